@@ -71,7 +71,14 @@ function cluster_methods.measures(self, options)
   all.clients, all.nodes, all.slots = {}, {}, core.measured_each(number, from, to, "slot")
   for _, row in ipairs(core.measured_each(number, from, to, "client")) do
     row.client = registry.by_host[row.number]
-    if registry.cluster_count == 1 or clients.cluster_of[row.client] == self then all.clients[#all.clients + 1] = measures_of(row, recorded, "client") end
+    local is_own = registry.cluster_count == 1 or clients.cluster_of[row.client] == self
+    if is_own and not registry.real_programs[row.number] then
+      all.clients[#all.clients + 1] = measures_of(row, recorded, "client")
+    end
+  end
+  for _, row in ipairs(core.measured_programs(number, from, to)) do
+    row.client = require("real_clients").real_clients(row.program)
+    all.clients[#all.clients + 1] = measures_of(row, recorded, "client")
   end
   local own = {}
   for _, each in ipairs(registry.nodes_of(self, "measures")) do own[each] = true end
@@ -86,10 +93,28 @@ function cluster_methods.measures(self, options)
   return measures_of(all, recorded, "cluster")
 end
 
+-- Real clients are measured at all nodes. The program "" stands for all of them.
+local REAL = {}
+local function measure_program(program, from, to)
+  if not measured[REAL] then measured[REAL], measured_count = measured_count, measured_count + 1 end
+  local number, nodes = measured[REAL], {}
+  for host = 0, registry.host_count - 1 do
+    if registry.is_node(registry.by_host[host]) then nodes[#nodes + 1] = host end
+  end
+  core.measure(number, nodes)
+  for _, row in ipairs(core.measured_programs(number, from, to)) do
+    if row.program == program then return measures_of(row, {}, "client") end
+  end
+  if program == "" then return measures_of(core.measured(number, from, to), {}, "client") end
+  return measures_of(core.measured(number, from, from), {}, "client") -- it has sent nothing: all zero
+end
+
 ---@param self Client
 ---@param options MeasuresOptions?
 ---@return Measures
 function client_methods.measures(self, options)
+  local program = registry.real_programs[registry.client_hosts[self]]
+  if program then return measure_program(program, measured_time(options)) end
   clients.workload_of(self, "measures")
   local from, to = measured_time(options)
   local number, recorded = measure(clients.cluster_of[self], "measures")

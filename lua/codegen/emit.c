@@ -200,6 +200,7 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     case CMD_RULE_REMOVE: tell_fault(writer, index, &command); break;
     case CMD_CALL:
     case CMD_CONN_CALL: emit_call(writer, index, &command); break;
+    case CMD_AUDIT:        /* it only observes real clients */
     case CMD_REAL_CLIENTS: /* what the commands of these clients say already */
     case CMD_GATE_BACKLOG: /* the connections of a script read everything */
     case CMD_FIRST_PID:

@@ -1,6 +1,8 @@
 /* core_measure.c -- the part of `core` about the measures of a run (sim/analysis/metrics/metrics.h). */
 #include "lua/host/host.h"
 
+#include "sim/world/audit.h"
+
 #include <string.h>
 
 static Metrics *measure_of(lua_State *L, uint32_t cluster)
@@ -19,6 +21,7 @@ static int l_measure(lua_State *L)
     Metrics *measure = measure_of(L, (uint32_t)luaL_checkinteger(L, 1));
     bool is_one = host_check_cluster(L, 2, hosts);
     metrics_limit(measure, is_one ? hosts : NULL);
+    sim_audit_flush(host_of(L)->sim);
     metrics_read(measure, trace);
     host_charge_query(L, 100 + sim_now(host_of(L)->sim) / SIM_SEC * 10, STEPS_MAX / 4 / HOSTS_MAX);
     lua_pushinteger(L, trace_header(trace)->level);
@@ -71,7 +74,26 @@ static int l_measured_each(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_measure_functions[] = {{"measure", l_measure},
+/* core.measured_programs(cluster number, from, to) -> a row for each real client, with its name in `program` */
+static int l_measured_programs(lua_State *L)
+{
+    const Metrics *measure = measure_of(L, (uint32_t)luaL_checkinteger(L, 1));
+    SimTime from = host_check_span(L, 2), to = host_check_span(L, 3);
+    lua_newtable(L);
+    for (uint32_t i = 0; i < metrics_program_count(measure); i++) {
+        uint32_t number;
+        const char *name = metrics_program(measure, i, &number);
+        MetricsRow row = metrics_row(measure, METRIC_CLIENT, number, from, to);
+        push_row(L, &row);
+        lua_pushstring(L, name);
+        lua_setfield(L, -2, "program");
+        lua_rawseti(L, -2, (lua_Integer)i + 1);
+    }
+    return 1;
+}
+
+const luaL_Reg core_measure_functions[] = {{"measured_programs", l_measured_programs},
+                                           {"measure", l_measure},
                                            {"measured", l_measured},
                                            {"measured_each", l_measured_each},
                                            {NULL, NULL}};

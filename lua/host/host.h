@@ -272,11 +272,11 @@ void sandbox_open(lua_State *L);
 void sandbox_meter_core(lua_State *L); /* of the complete table `core` on top of the stack */
 /* The functions of the table `core`, by file. */
 extern const luaL_Reg core_functions[], core_node_functions[], core_event_functions[],
-    core_call_functions[], core_client_functions[], core_measure_functions[], core_twin_functions[],
-    core_drill_functions[], core_grade_functions[], core_invariant_functions[],
-    core_nemesis_functions[], core_warnings_functions[], core_lesson_functions[],
-    core_try_functions[], core_explain_functions[], core_poll_functions[], core_text_functions[],
-    core_control_functions[], reply_functions[];
+    core_audit_functions[], core_call_functions[], core_client_functions[],
+    core_measure_functions[], core_twin_functions[], core_drill_functions[], core_grade_functions[],
+    core_invariant_functions[], core_nemesis_functions[], core_warnings_functions[],
+    core_lesson_functions[], core_try_functions[], core_explain_functions[], core_poll_functions[],
+    core_text_functions[], core_control_functions[], reply_functions[];
 /* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */

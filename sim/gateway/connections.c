@@ -77,12 +77,54 @@ static void reset(Client *client)
         uv_close((uv_handle_t *)&client->tcp, on_closed);
 }
 
+static void give_buffer(uv_handle_t *handle, size_t wanted, uv_buf_t *buffer)
+{
+    const Client *client = handle->data;
+    (void)wanted;
+    *buffer = uv_buf_init(client->gateway->bytes, READ_SIZE);
+}
+
+/* As a kernel does, data for a dead process is answered with a reset. */
+static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
+{
+    Client *client = stream->data;
+    Gateway *gateway = client->gateway;
+    struct linger abortive = {.l_onoff = 1};
+    uv_os_fd_t fd;
+    (void)buffer;
+    if (size == 0) return;
+    clock_catch_up(gateway);
+    sim_audit_note_disconnect(gateway->sim, client->host, client->program);
+    clients_remove(&gateway->orphans, client);
+    if (size > 0 && uv_fileno((uv_handle_t *)stream, &fd) == 0)
+        (void)setsockopt(fd, SOL_SOCKET, SO_LINGER, &abortive, sizeof(abortive));
+    uv_close((uv_handle_t *)stream, on_closed);
+}
+
+/* Attempts to connect to a dead node leave no trace. So the audit needs the moment at which the client finds its old
+ * connection closed, and the socket stays half open until then. */
+static void keep_orphan(Client *client)
+{
+    detach(client);
+    if (uv_read_start((uv_stream_t *)&client->tcp, give_buffer, on_orphan_read) == 0)
+        array_push(NULL, &client->gateway->orphans, client);
+    else uv_close((uv_handle_t *)&client->tcp, on_closed);
+}
+
+void connections_close_orphans(Gateway *gateway)
+{
+    for (uint32_t i = 0; i < gateway->orphans.count; i++)
+        uv_close((uv_handle_t *)&gateway->orphans.items[i]->tcp, on_closed);
+    array_deinit(NULL, &gateway->orphans);
+}
+
 static void on_shut_down(uv_shutdown_t *request, int status)
 {
     Client *client = request->handle->data;
-    (void)status;
     mem_free(NULL, request, sizeof(*request));
-    connections_close(client);
+    if (status == 0 && client->is_orphan && !client->is_closing && !client->has_finished)
+        keep_orphan(client);
+    else connections_close(client);
 }
 
 void connections_shut_down(Client *client)

@@ -82,6 +82,7 @@ Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err)
     }
     uv_timer_init(&gateway->loop, &gateway->timer);
     sim_gate_listen(sim, config->records);
+    sim_audit_begin(sim);
     gateway->account = account_create(sim);
     clock_start(gateway);
     if (controls_open(gateway, err)) return gateway;
@@ -93,6 +94,7 @@ void gateway_destroy(Gateway *gateway)
 {
     if (!gateway) return;
     while (gateway->clients.count > 0) connections_close(gateway->clients.items[0]);
+    connections_close_orphans(gateway);
     ports_close(gateway);
     controls_close(gateway);
     uv_close((uv_handle_t *)&gateway->timer, NULL);

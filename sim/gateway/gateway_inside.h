@@ -15,6 +15,7 @@
 #include "sim/gateway/control_port.h"
 #include "sim/gateway/gateway.h"
 #include "sim/gateway/relay.h"
+#include "sim/world/audit.h"
 #include "sim/world/gate.h"
 
 #include <uv.h>
@@ -73,6 +74,7 @@ struct Gateway {
     Clients clients;
     Clients by_conn;       /* those that have a connection in the run, sorted by its number */
     Clients waiting;       /* whose input has to wait for the node */
+    Clients orphans;       /* whose server has died, and which have not noticed that yet */
     Clients slow;          /* that have a backlog */
     uint64_t backlog_size; /* of all clients */
     uint64_t began;        /* ns of uv_hrtime at virtual time 0 */
@@ -117,6 +119,7 @@ void connections_end(Client *client, const GateNews *news);
 /* Sends FIN, and then closes the socket. */
 void connections_shut_down(Client *client);
 void connections_close(Client *client);
+void connections_close_orphans(Gateway *gateway);
 void clients_remove(Clients *clients, const Client *client);
 
 /* requests.c */

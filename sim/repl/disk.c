@@ -33,6 +33,7 @@ void disk_lose_power(DataDisk *disk)
 {
     text_cut(&disk->aof.tail, disk->aof.safe);
     disk->aof.data = disk->aof.safe_data;
+    disk->aof.lineage = disk->aof.safe_lineage;
 }
 
 void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem)
@@ -59,6 +60,8 @@ void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem)
     uint32_t left = aof->tail.size - from;
     if (left > 0) memmove(aof->tail.chars, aof->tail.chars + from, left);
     text_cut(&aof->tail, left);
+    if (aof->safe <= from) aof->safe_lineage = base.lineage;
+    if (left == 0) aof->lineage = base.lineage;
     aof->safe = aof->safe > from ? aof->safe - from : 0;
 }
 

@@ -24,6 +24,7 @@ typedef struct DiskRdb {
     Blob image;      /* image_save */
     uint64_t data;   /* bytes of data without contents (repl_feed) */
     ReplPoint point; /* replication ID and offset, if the server had some (§2.8) */
+    Lineage lineage;
 } DiskRdb;
 
 /* A base, and the commands since, as redis-server's multi-part files are. */
@@ -35,6 +36,7 @@ typedef struct DiskAof {
     uint32_t safe;   /* bytes of `tail` that are on the disk for good */
     uint64_t data;   /* as above, as of the last write */
     uint64_t safe_data;
+    Lineage lineage, safe_lineage; /* of the whole file, and up to `safe` */
 } DiskAof;
 
 struct DataDisk {

@@ -270,6 +270,7 @@ void repl_change_id(Repl *repl, NodeEnv *env)
 void repl_flush(Repl *repl)
 {
     repl->data = 0;
+    repl_set_lineage(repl, 0);
     if (!repl->keys) return;
     keyspace_clear_all(repl->keys);
     journal_commit(repl->keys, KEY_DROPPED, 0);

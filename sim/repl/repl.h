@@ -68,6 +68,7 @@ typedef struct ReplMsg {
     uint64_t offset;
     uint64_t stream;   /* STREAM: how many bytes of stream; RDB: pieces still to come */
     uint64_t data;     /* RDB, STREAM: size of the data set then */
+    Lineage lineage;   /* RDB, STREAM: of the data set then */
     AddrId addr;       /* PING, CONF: where the replica listens */
     AddrId announced;  /* CONF: where it says that it does */
     uint32_t database; /* FULLRESYNC: as ReplPoint.database */
@@ -89,6 +90,8 @@ ReplMsgId replmsg_new(ReplPool *pool, const ReplMsg *msg); /* takes over msg->co
 /* Valid until the next replmsg_new. */
 const ReplMsg *replmsg_at(const ReplPool *pool, ReplMsgId id);
 void replmsg_free(ReplPool *pool, ReplMsgId id);
+/* Appends, on the plain heap, the lineage of each message. */
+void replpool_list_copies(const ReplPool *pool, Lineages *copies);
 
 /* For INFO. Answers to PSYNC: a copy of everything, going on, and a wish to go on that failed. */
 typedef struct ReplStats {
@@ -252,6 +255,9 @@ NodeId repl_primary(const Repl *repl);       /* NODE_NONE for a primary */
 AddrId repl_primary_addr(const Repl *repl);  /* where it connects to */
 uint64_t repl_offset(const Repl *repl);      /* what SELF_OFFSET says */
 uint64_t repl_data_size(const Repl *repl);
+bool repl_was_promoted(const Repl *repl); /* it is a primary that continues an earlier history */
+/* Appends, on the plain heap, the lineage of all that it has yet to send or to apply. */
+void repl_list_copies(const Repl *repl, Lineages *copies);
 uint64_t repl_backlog_used(const Repl *repl); /* bytes in it */
 
 /* Replicas that are no nodes of the run: repl_outside.c. The server says after each change how many there are, and how

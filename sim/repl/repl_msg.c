@@ -45,6 +45,15 @@ void replmsg_free(ReplPool *pool, ReplMsgId id)
     idpool_give(&pool->ids, id, pool->mem);
 }
 
+void replpool_list_copies(const ReplPool *pool, Lineages *copies)
+{
+    for (uint32_t i = 0; i < pool->msgs.count; i++) {
+        const ReplMsg *msg = &pool->msgs.items[i];
+        if (msg->kind == REPLMSG_STREAM || msg->kind == REPLMSG_RDB)
+            array_push(NULL, copies, msg->lineage);
+    }
+}
+
 /* Without the digits of an offset; 0: depends on the content. */
 static const uint32_t WIRE_BYTES[REPLMSG_KIND_COUNT] = {
     [REPLMSG_PING] = 14,        [REPLMSG_PONG] = 7,

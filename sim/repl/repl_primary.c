@@ -79,6 +79,7 @@ static void serve(Repl *repl, Attached *attached, NodeEnv *env)
                    .offset = repl->offset,
                    .stream = missing,
                    .data = repl->data,
+                   .lineage = repl_lineage(repl),
                    .content = stream_pack(repl, from, env)};
     repl_send(repl, attached->link, msg, env);
 }

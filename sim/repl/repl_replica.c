@@ -186,6 +186,7 @@ static void keep_rdb(Repl *repl, Slice image, uint64_t data, NodeEnv *env)
                    .version = repl->sync_version,
                    .image = blob_copy(env->mem, image),
                    .data = data,
+                   .lineage = repl->copy_lineage,
                    .point = {true, repl->sync_id, repl->sync_offset, repl->sync_database}};
     disk_put_rdb(repl->disk, rdb, env->mem);
 }
@@ -297,6 +298,7 @@ void follow_on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     if (msg->stream > 0) return; /* more pieces follow */
     repl->copy = blob_copy(env->mem, blob_slice(msg->content));
     repl->copy_data = msg->data;
+    repl->copy_lineage = msg->lineage;
     repl->is_copy_waiting = true;
     follow_open_if_due(repl, env);
 }
@@ -313,6 +315,7 @@ void repl_load_copy(Repl *repl, NodeEnv *env)
 {
     if (!repl->has_copy) return;
     repl->data = repl->copy_data;
+    repl_set_lineage(repl, repl->copy_lineage);
     text_clear(&repl->apply);
     if (repl->keys) {
         bool loaded = image_load(repl->keys, blob_slice(repl->copy), env->mem);
@@ -359,6 +362,7 @@ void follow_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     SIM_ASSERT(msg->offset == repl->offset + msg->stream);
     repl->data = msg->data;
+    repl_set_lineage(repl, msg->lineage);
     stream_unpack(repl, msg->content, env);
     SIM_ASSERT(repl->offset == msg->offset);
 }

@@ -18,7 +18,8 @@ static void send_next(Repl *repl, Attached *attached, NodeEnv *env)
                    .bytes = replmsg_clamp(bytes),
                    .offset = attached->sent,
                    .stream = slow->pieces,
-                   .data = slow->data};
+                   .data = slow->data,
+                   .lineage = slow->lineage};
     if (slow->pieces == 0) {
         msg.content = slow->image;
         slow->image = (Blob){0};

@@ -37,7 +37,8 @@ typedef enum AttachPhase {
 typedef struct SlowCopy {
     Blob image;
     uint64_t data, bytes; /* as ReplMsg.data; still to be sent */
-    uint32_t pieces;      /* still to be sent; 0: there is none */
+    Lineage lineage;
+    uint32_t pieces; /* still to be sent; 0: there is none */
     NodeMs due_ms, step_ms;
 } SlowCopy;
 
@@ -155,6 +156,7 @@ struct Repl {
     bool has_copy;         /* all of it is there, and it is not loaded yet */
     Blob copy;
     uint64_t copy_data;
+    Lineage copy_lineage;
     ReplLoad load;
     ReplLoading loading;  /* in state REPL_SYNC */
     bool has_loaded_file; /* repl_loaded_from_file */
@@ -309,6 +311,10 @@ void repl_log_role(const Repl *repl, const NodeEnv *env);      /* the letter in 
 
 /* repl_msg.c */
 uint32_t replmsg_wire_bytes(const ReplMsg *msg);
+
+/* repl_lineage.c: that of its keys, if it has any. */
+Lineage repl_lineage(const Repl *repl);
+void repl_set_lineage(Repl *repl, Lineage lineage);
 uint32_t replmsg_clamp(uint64_t bytes); /* at most 4 GB count on the wire */
 
 #endif

@@ -19,7 +19,8 @@
 
 /* The RDB in pieces, so that a slow transfer shows as progress. Simplified: it is read at one
  * instant and loaded in one. `data` is the size of what has no contents. */
-static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data, NodeEnv *env)
+static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data, Lineage lineage,
+                     NodeEnv *env)
 {
     uint64_t keys = image_count(image) > 0 ? image.size : 0;
     uint64_t left = RDB_EMPTY_BYTES + RDB_MARK_BYTES + data + keys;
@@ -28,6 +29,7 @@ static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data,
     if (repl->save_delay_us > 0 && attached->phase == ATTACH_SENDING && keys > 0) {
         SlowCopy copy = {.image = blob_copy(env->mem, image),
                          .data = data,
+                         .lineage = lineage,
                          .bytes = left,
                          .pieces = (uint32_t)pieces};
         slow_begin(repl, attached, copy, image_count(image), env);
@@ -40,7 +42,8 @@ static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data,
                        .bytes = replmsg_clamp(bytes),
                        .offset = attached->sent,
                        .stream = pieces - 1,
-                       .data = data};
+                       .data = data,
+                       .lineage = lineage};
         if (pieces == 1) msg.content = blob_copy(env->mem, image);
         repl_send(repl, attached->link, msg, env);
     }
@@ -108,7 +111,7 @@ static void start(Repl *repl, bool channels, NodeEnv *env)
         set_up(repl, attached, ATTACH_SENDING, repl->offset, env);
         if (channels) channel_on_fork(repl, attached, env);
         Slice bytes = {(const char *)image.bytes, (uint32_t)image.size};
-        send_rdb(repl, attached, bytes, repl->data, env);
+        send_rdb(repl, attached, bytes, repl->data, repl_lineage(repl), env);
     }
     bytes_deinit(&image);
 }
@@ -196,7 +199,7 @@ void repl_save_done(Repl *repl, const DiskRdb *rdb, NodeEnv *env)
         }
         attached->phase = ATTACH_SENDING_FILE;
         attached->since_s = repl_now_s(env);
-        send_rdb(repl, attached, blob_slice(rdb->image), rdb->data, env);
+        send_rdb(repl, attached, blob_slice(rdb->image), rdb->data, rdb->lineage, env);
     }
     sync_start_if_due(repl, env);
 }

@@ -9,6 +9,7 @@
 #include "sim/base/resp.h"
 #include "sim/cluster/effect.h"
 #include "sim/server/pending.h"
+#include "sim/server/receipts.h"
 #include "sim/server/tracking.h"
 #include "sim/trace/state.h"
 
@@ -105,6 +106,7 @@ typedef struct Client {
     bool follows_redirects;     /* CLIENT CAPA redirect, which has no effect in cluster mode */
     ClientTotals totals;
     RequestUsage usage;
+    ReceiptState receipt;
     ARRAY_OF(Pending) queued;
     ARRAY_OF(Watched) watched;
     Blobs channels, patterns, shard_channels;

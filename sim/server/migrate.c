@@ -230,6 +230,7 @@ static void append_keys(Server *server, const NodeEnv *env, Text *out)
         if (key->expire_ms != 0 && key->expire_ms < now_ms) continue;
         uint64_t left_ms = key->expire_ms > now_ms ? key->expire_ms - now_ms : 1;
         append_restore(server, key, key->expire_ms ? left_ms : 0, env, out);
+        provenance_export(migrate->from, key);
         migrate->keys.items[sent++] = migrate->keys.items[i];
     }
     migrate->keys.count = sent;

@@ -77,6 +77,7 @@ static void read_image(Server *server, Blob image)
 static void read_rdb(Server *server, Text *stream, NodeEnv *env)
 {
     read_image(server, server->parts.disk->rdb.image);
+    keyspace_origin(server->parts.keys)->lineage = server->parts.disk->rdb.lineage;
     slotstates_after_file(server, env);
     if (server_is_replica(server)) return;
     for (Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
@@ -100,6 +101,7 @@ void persist_read_aof(Server *server, NodeEnv *env)
     else keyspace_clear_all(server->parts.keys);
     slotstates_after_file(server, env);
     server_replay(server, (Slice){text_chars(&aof->tail), aof->tail.size}, env);
+    keyspace_origin(server->parts.keys)->lineage = aof->lineage;
     cost_of_work(server); /* it is in persist_aof_span */
     server->persist.is_loading = was_loading;
 }

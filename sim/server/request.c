@@ -580,7 +580,11 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
         scripting_runs(server, request->client) ? scripting_caller(server) : request->client;
     server->current_reply = server->current->reply.out.size;
     if (is_script) monitor_show(request);
+    uint64_t dirty = server->persist.dirty;
+    bool is_audited = keyspace_origin(server->parts.keys)->provenance != NULL;
+    if (is_audited) receipts_begin_command(request);
     run(request, stream, commands);
+    if (is_audited) receipts_end_command(request, server->persist.dirty != dirty);
     commit_changes(request);
     if (!is_script) monitor_show(request);
     notify_publish(server, request->env);

@@ -32,7 +32,7 @@ void slotkeys_deinit(SlotCopy *copy, Mem *mem)
 /* --- the copy --- */
 
 /* The keys of one database. With rdb-key-save-delay each key is a piece. */
-static void copy_database(SlotCopy *copy, const Keyspace *keys, const uint64_t *slots)
+static void copy_database(SlotCopy *copy, Keyspace *keys, const uint64_t *slots)
 {
     uint32_t piece_bytes = copy->key_delay > 0 ? 1 : SLOTKEYS_PIECE_BYTES;
     uint32_t begin = copy->pieces.count > 0 ? copy->pieces.items[copy->pieces.count - 1] : 0;
@@ -47,6 +47,7 @@ static void copy_database(SlotCopy *copy, const Keyspace *keys, const uint64_t *
         }
         for (; key; key = key->slot_next) {
             keycommands_append(key, copy->restore_max, &copy->keys);
+            provenance_export(keys, key);
             if (copy->keys.size - begin < piece_bytes) continue;
             begin = copy->keys.size;
             array_push(copy->keys.mem, &copy->pieces, begin);
@@ -60,7 +61,7 @@ void slotkeys_begin(Server *server, SlotCopy *copy, const uint64_t *slots, SimTi
     copy->began = now;
     copy->key_delay = configure_number(server, "rdb-key-save-delay", 0) * SIM_US;
     keyspace_work_fork(server->parts.keys, repl_data_size(server->parts.repl));
-    for (const Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
+    for (Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
         copy_database(copy, keys, slots);
     array_push(server->mem, &copy->pieces, copy->keys.size);
 }

@@ -31,8 +31,10 @@ static bool is_satisfied(const Server *server, const Wait *wait)
     return replicas_with(server, wait) >= wait->replicas;
 }
 
-static void reply_counts(const Server *server, const Wait *wait, Reply *reply)
+static void reply_counts(const Server *server, const Wait *wait, Client *client)
 {
+    Reply *reply = &client->reply;
+    client->receipt.is_unconfirmed = !is_satisfied(server, wait);
     if (wait->is_for_disks) {
         reply_array(reply, 2);
         reply_integer(reply, repl_has_fsynced(server->parts.repl, wait->offset));
@@ -61,7 +63,7 @@ void wait_reply(const Server *server, Client *client)
 {
     Wait wait = wait_of(client);
     if (lacks_aof(server, &wait)) reply_error(&client->reply, NEEDS_AOF);
-    else reply_counts(server, &wait, &client->reply);
+    else reply_counts(server, &wait, client);
 }
 
 /* --- the commands --- */
@@ -86,7 +88,7 @@ static void begin(Request *request, Wait wait, int64_t timeout_ms)
     bool is_in_script = scripting_runs(server, client);
     wait.offset = (is_in_script ? scripting_caller(server) : client)->write_offset;
     if (is_satisfied(server, &wait) || client->in_multi || is_in_script) {
-        reply_counts(server, &wait, &client->reply);
+        reply_counts(server, &wait, client);
         return;
     }
     int64_t count = wait.replicas < 0 ? 0 : wait.replicas;

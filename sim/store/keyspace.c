@@ -12,6 +12,7 @@
 #include "sim/store/dict.h"
 #include "sim/store/footprint.h"
 #include "sim/store/journal.h"
+#include "sim/store/provenance.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -51,6 +52,7 @@ typedef struct Shared {
     uint64_t *hidden; /* a bit for each slot; NULL: none is */
     FieldExpiry field_expiry;
     uint32_t used_slots; /* slots with keys, counted once for each database */
+    DataOrigin origin;
 } Shared;
 
 struct Keyspace {
@@ -243,6 +245,7 @@ static void note_change(Keyspace *keyspace, const Key *key)
 {
     Slice name = {key->name, key->size};
     if (keyspace->journal.watched) journal_open(&keyspace->journal, key);
+    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, false);
     if (keyspace->shared->wants_changes)
         array_push(keyspace->mem, &keyspace->shared->changes.names, blob_copy(keyspace->mem, name));
 }
@@ -486,6 +489,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     keyspace->count++;
     keyspace->hidden_count += keyspace_is_hidden(keyspace, key->slot);
     touch_name(keyspace, name);
+    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, true);
     return key;
 }
 
@@ -522,8 +526,20 @@ void keyspace_remove(Keyspace *keyspace, Key *key)
 void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change)
 {
     JournalEntry *entry = journal_open(&keyspace->journal, key);
+    DataOrigin *origin = &keyspace->shared->origin;
+    bool was_recording = origin->is_recording;
+    if (origin->provenance && !(change == KEY_DROPPED && origin->drops_on_request)) {
+        provenance_remove(keyspace, key, change);
+        origin->is_recording = false;
+    }
     keyspace_remove(keyspace, key); /* finds the same entry, so that it does not move */
+    origin->is_recording = was_recording;
     if (entry) *entry = (JournalEntry){.key = entry->key, .change = change};
+}
+
+DataOrigin *keyspace_origin(Keyspace *keyspace)
+{
+    return &keyspace->shared->origin;
 }
 
 Journal *keyspace_journal(Keyspace *keyspace)
@@ -573,7 +589,12 @@ static void clear_slot(Keyspace *keyspace, uint32_t slot)
 void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot)
 {
     SIM_ASSERT(slot < SLOT_COUNT);
-    for (Keyspace *db = keyspace->shared->first; db; db = db->next) clear_slot(db, slot);
+    for (Keyspace *db = keyspace->shared->first; db; db = db->next) {
+        for (const Key *key = db->slots->first[slot]; key && db->shared->origin.provenance;
+             key = key->slot_next)
+            provenance_remove(db, key, KEY_DROPPED);
+        clear_slot(db, slot);
+    }
     SIM_ASSERT(keyspace_slot_counts(keyspace)[slot] == 0);
 }
 

@@ -13,6 +13,7 @@
  *   keyspace.c  keys            value.h    the five types of values
  *   events.h    what is told of keys
  *   journal.h   changes of the keys that a figure shows
+ *   provenance.h which writes of real clients the keys contain
  *   keyscan.h   the keys in the order of a real server's tables */
 #ifndef STORE_KEYSPACE_H
 #define STORE_KEYSPACE_H
@@ -80,6 +81,19 @@ void keyspace_remove(Keyspace *keyspace, Key *key); /* with its value */
 void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change);
 typedef struct Journal Journal; /* journal.h */
 Journal *keyspace_journal(Keyspace *keyspace);
+/* Which writes a copy of the data contains (provenance.h); 0: none. */
+typedef uint64_t Lineage;
+typedef ARRAY_OF(Lineage) Lineages;
+typedef struct Provenance Provenance;
+typedef struct DataOrigin { /* of all databases */
+    Lineage lineage;
+    Provenance *provenance; /* NULL: writes are not recorded */
+    uint64_t request;       /* the number of the present one */
+    HostId host;
+    bool is_recording;     /* a command of a client is running */
+    bool drops_on_request; /* keys that it drops count as deleted by that client */
+} DataOrigin;
+DataOrigin *keyspace_origin(Keyspace *keyspace);
 /* Tells watchers and statistics that the key's value or expiry has changed. */
 void keyspace_touch(Keyspace *keyspace, Key *key);
 /* Of all values that change from now on. */

@@ -322,6 +322,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_REPLICA_BEHIND: case TRACE_REAL_CLIENTS: case TRACE_ATOMIC_MIGRATION: case TRACE_COPY_REFUSED:
     case TRACE_BEAT: case TRACE_BACKSTAGE: case TRACE_FIGURE: case TRACE_REASONS: case TRACE_TURN:
     case TRACE_SCENE: case TRACE_VERDICT:
+    case TRACE_REAL_REPLIES: case TRACE_REAL_ERRORS: case TRACE_REAL_OUTAGE: case TRACE_REAL_RETRIES:
     case TRACE_TAKEAWAY: case TRACE_KEY_CHANGED: case TRACE_HEARTBEAT: case TRACE_LOAD_SAMPLED:
         return true;
     case TRACE_TYPE_COUNT: break;

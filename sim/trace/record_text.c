@@ -104,6 +104,11 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_REAL_CLIENTS] = "serves {program}: {connections} connections, {answers} replies/s, {moved} MOVED, "
         "{ask} ASK, {errors} errors{lost?, :}{lost|}{lost? connections lost:}{waiting?, :}{waiting|}"
         "{waiting? waiting for :}{waits|}{question?, request :}{question|}{reply?, reply :}{reply|}",
+    [TRACE_REAL_REPLIES] = "has answered {count} requests of {program}, in {took} on average",
+    [TRACE_REAL_ERRORS] = "gives {program} {count} times {kind|}{kind?:a closed connection}{request?, request :}"
+        "{request|}{reply?, reply :}{reply|}",
+    [TRACE_REAL_OUTAGE] = "has left {program} without service for {span}{recovered?; it is served again:}",
+    [TRACE_REAL_RETRIES] = "requests of {program}: {failed} failed, {repeated} sent again, {succeeded} succeeded then",
     [TRACE_COPY_REFUSED] = "cannot load the RDB file from {primary}, which has RDB version {version}"
         "{emptied?; it has deleted its keys:}",
     [TRACE_ATOMIC_MIGRATION] = "atomic migration {importing?from:to} {peer} of slots {slots}: {step}, {keys} keys",

@@ -1,6 +1,7 @@
 /* gate.c -- see gate.h. */
 #include "sim/world/gate.h"
 
+#include "sim/world/audit_inside.h"
 #include "sim/world/carry.h"
 #include "sim/world/world.h"
 
@@ -20,6 +21,7 @@ uint32_t command_gate_open(Sim *sim, const Command *command)
     conn->port = (uint16_t)command->u.number;
     conn->gate.is_external = slice_is(command->text, GATE_EXTERNAL);
     gate_name_conn(sim, conn, slice_of(""));
+    if (sim->audit) audit_on_open(sim, conn);
     return number;
 }
 
@@ -36,6 +38,8 @@ uint32_t command_gate_send(Sim *sim, const Command *command)
 {
     Conn *conn = conns_at(sim, command->u.number);
     if (conn->number > 0 && command->text2.size > 0) gate_name_conn(sim, conn, command->text2);
+    if (conn->audit && command->text2.size > 0) audit_on_name(sim, conn, conn->gate.program.chars);
+    if (conn->audit) audit_on_send(sim, conn, command->text);
     if (conns_send(sim, command->u.number, command->text, sim->now))
         conn->unread += command->text.size;
     return 0;
@@ -62,12 +66,16 @@ uint32_t command_gate_backlog(Sim *sim, const Command *command)
 
 uint32_t command_gate_finish(Sim *sim, const Command *command)
 {
+    Conn *conn = conns_at(sim, command->u.number);
+    if (conn->audit) audit_on_finish(sim, conn);
     conns_finish(sim, command->u.number, sim->now);
     return 0;
 }
 
 uint32_t command_gate_close(Sim *sim, const Command *command)
 {
+    Conn *conn = conns_at(sim, command->u.number);
+    if (conn->audit) audit_on_close(sim, conn);
     conns_close(sim, command->u.number, sim->now);
     conns_at(sim, command->u.number)->open = false;
     conns_forget(sim, command->u.number);
@@ -97,6 +105,7 @@ void gate_on_news(Sim *sim, uint32_t number, ConnNews news)
     Conn *conn = conns_at(sim, number);
     if (news == CONN_UP) return;
     if (news != CONN_BYTES) conn->has_ended = true;
+    if (news != CONN_BYTES && conn->audit) audit_on_end(sim, conn, news);
     if (!sim->gate.is_heard) { /* a run that is played again */
         text_clear(&conn->input);
         if (conn->has_ended) conn->open = false;

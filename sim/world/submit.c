@@ -101,6 +101,7 @@ bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
     refusals_expand_all(sim);
     revision_note_change(sim);
     bool is_gate = command->kind == CMD_REAL_CLIENTS || command->kind == CMD_GATE_BACKLOG ||
+                   command->kind == CMD_AUDIT ||
                    (command->kind >= CMD_GATE_OPEN && command->kind <= CMD_GATE_CLOSE);
     if (!is_gate || !sim->gate.is_forgotten) keep(sim, command);
     sim->cause = 0;

@@ -36,7 +36,6 @@ static bool turn(Serving *serving, uint32_t wait_ms, Error *err)
 {
     if (!gateway_turn(serving->gateway, wait_ms, err) || !serve_control_turn(serving, err))
         return false;
-    serve_report_turn(serving);
     return true;
 }
 
@@ -63,6 +62,7 @@ static bool become_ready(Serving *serving, Error *err)
     if (!serve_ready_publish(serving, err)) return false;
     serve_scenario_print_idle(serving);
     serve_control_begin(serving);
+    serving->outcome.has_started = true;
     return true;
 }
 
@@ -103,8 +103,8 @@ static int run(Serving *serving)
         (outcome->has_command ? run_command(serving, &err) : run_until_interrupted(serving, &err));
     launch_finish(serving->launch);
     serving->launch = NULL;
-    serve_control_end(serving);
     serve_report_end(serving);
+    serve_control_end(serving);
     if (ok) {
         narrator_finish(serving->narrator);
         serve_flush(serving);
@@ -165,7 +165,6 @@ static bool open_gateway(Serving *serving, Error *err)
                             .run = serve_scenario_run,
                             .before_replies = write_logs};
     serve_control_configure(serving, &config);
-    serve_report_configure(serving, &config);
     serving->gateway = gateway_create(script_sim(serving->script), &config, err);
     if (!serving->gateway) return false;
     if (serving->plan.bind_ip >> 24 != 127)

@@ -27,6 +27,7 @@ typedef struct ServePlan {
 } ServePlan;
 
 typedef struct ServeOutcome {
+    bool has_started; /* the cluster became ready */
     bool has_command;
     int command_status; /* 0 if the command was never started */
     int status;         /* of this program */
@@ -103,9 +104,7 @@ void serve_control_close(Serving *serving); /* also if it was never opened */
 
 /* --- serve_report.c: the report on the clients --- */
 
-bool serve_report_open(Serving *serving, Error *err); /* before the script exists */
-void serve_report_configure(Serving *serving, GatewayConfig *config);
-void serve_report_turn(Serving *serving);
+bool serve_report_open(Serving *serving, Error *err);  /* before the script exists */
 void serve_report_end(Serving *serving);               /* after the command, or Ctrl-C */
 bool serve_report_write(Serving *serving, Error *err); /* serving->outcome is complete */
 void serve_report_close(Serving *serving);             /* also if it was never opened */

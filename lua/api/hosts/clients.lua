@@ -252,6 +252,36 @@ function cluster_methods.set(self, key, value) return user_of(self, "set"):set(k
 ---@return string? error
 function cluster_methods.get(self, key) return user_of(self, "get"):get(key) end
 
+local function new_ledger(acked)
+  local ledger = { acked = acked, lost = 0, undecided = 0, superseded = 0, by_window = {}, unexplained = 0, writes = {} }
+  for window = 1, 11 do ledger.by_window[window] = 0 end
+  return ledger
+end
+
+local function count_loss(ledger, window, count)
+  ledger.lost = ledger.lost + count
+  if window == 0 then ledger.unexplained = ledger.unexplained + count
+  else ledger.by_window[window] = ledger.by_window[window] + count end
+end
+
+local function margin() return 50000000 + 4 * links.longest_delay end
+
+-- The writes of one real program, or of all, to these hosts, or to all.
+local function add_real_writes(ledger, hosts, program)
+  local acked, writes = core.real_ledger(margin(), hosts, program)
+  ledger.acked = ledger.acked + acked
+  for _, write in ipairs(tables.filter(writes, function(each) return each.program == (program or each.program) end)) do
+    if write.is_undecided then ledger.undecided = ledger.undecided + write.count
+    elseif not write.is_missing then ledger.superseded = ledger.superseded + write.count end
+    if write.is_missing then
+      count_loss(ledger, write.window, write.count)
+      ledger.writes[#ledger.writes + 1] = { number = write.number, key = write.key, count = write.count,
+        client = require("real_clients").real_clients(write.program), by = registry.by_host[write.by],
+        acked = duration.from_ns(write.acked), window = write.window, why = write.word }
+    end
+  end
+end
+
 ---The acknowledged writes that are lost, of all clients or of one (docs/protocol.md §10.5).
 ---@param cluster Cluster
 ---@param acked integer?
@@ -266,19 +296,17 @@ function clients.ledger(cluster, acked, only)
       fail("ledger: cannot track individual writes of %s, which has weight %d; remove the option weight", client.name, weights[client])
     end
   end
-  local total, lost = core.ledger(50000000 + 4 * links.longest_delay, hosts, writers)
-  local ledger = { acked = acked or total, lost = 0, by_window = {}, unexplained = 0, writes = {} }
-  for window = 1, 11 do ledger.by_window[window] = 0 end
+  local total, lost = core.ledger(margin(), hosts, writers)
+  local ledger = new_ledger(acked or total)
   for _, write in ipairs(lost) do
     local by, client = registry.by_host[write.by], registry.by_host[write.client]
     if only == nil or client == only then
-      ledger.lost = ledger.lost + 1
-      if write.window == 0 then ledger.unexplained = ledger.unexplained + 1
-      else ledger.by_window[write.window] = ledger.by_window[write.window] + 1 end
+      count_loss(ledger, write.window, 1)
       ledger.writes[ledger.lost] = { number = write.number, key = write.key, value = write.value, client = client, by = by, acked = duration.from_ns(write.acked),
-        window = write.window, why = write.word }
+        window = write.window, why = write.word, count = 1 }
     end
   end
+  if not only then add_real_writes(ledger, hosts) end
   return object.strict(ledger, "the ledger")
 end
 
@@ -289,6 +317,12 @@ function cluster_methods.ledger(self) return clients.ledger(self) end
 ---@param self Client
 ---@return Ledger
 function client_methods.ledger(self)
+  local program = registry.real_programs[registry.client_hosts[self]]
+  if program then
+    local ledger = new_ledger(0)
+    add_real_writes(ledger, nil, program ~= "" and program or nil)
+    return object.strict(ledger, "the ledger")
+  end
   clients.workload_of(self, "ledger")
   return clients.ledger(clients.cluster_of[self], self.acked, self)
 end

@@ -3,7 +3,7 @@
 #define ANALYSIS_BRANCH_LOSSES_H
 
 #include "sim/analysis/check/ledger.h"
-#include "sim/world/sim.h"
+#include "sim/world/audit.h"
 
 #define LOSSES_MARGIN (50 * SIM_MS) /* of ledger_create, where no path is slow */
 
@@ -12,5 +12,20 @@
 void losses_judge(Ledger *ledger, const Sim *sim, const uint64_t *hosts);
 /* How many there are; false: no client of this run writes, or one request of a client stands for many. */
 bool losses_count(const Sim *sim, uint64_t *lost);
+
+/* The acknowledged writes of real clients that are not safe, with the step at which each was lost. */
+typedef struct RealLosses {
+    AuditLosses writes;
+    ARRAY_OF(LostWrite) steps;  /* many writes share one */
+    ARRAY_OF(uint32_t) step_of; /* by write; only for AUDIT_LOST and AUDIT_OBSOLETE */
+} RealLosses;
+
+/* `losses` starts all zero, and is valid until the run goes on. */
+void losses_judge_real(RealLosses *losses, const Sim *sim, const uint64_t *hosts, SimSpan margin);
+void losses_deinit_real(RealLosses *losses);
+/* NULL while the loss is undecided. */
+const LostWrite *losses_step(const RealLosses *losses, uint32_t write);
+/* Does it count as lost for scenarios? As for workloads, so does a write whose key no node serves. */
+bool losses_is_missing(const AuditLoss *write);
 
 #endif

@@ -223,6 +223,21 @@ void ledger_judge(Ledger *ledger, const Trace *trace)
     ledger_classify(ledger, trace);
 }
 
+void ledger_explain(const Trace *trace, SimSpan margin, LostWrite *writes, uint32_t count)
+{
+    if (count == 0) return;
+    Ledger *ledger = ledger_create(NULL, margin);
+    for (uint32_t i = 0; i < count; i++) {
+        Lost lost = {.write = writes[i], .seq = trace_last_at(trace, writes[i].acked)};
+        lost.write.key = i;
+        array_push(NULL, &ledger->keys, (LedgerKey){.slot = (uint16_t)writes[i].key});
+        array_push(NULL, &ledger->lost, lost);
+    }
+    ledger_classify(ledger, trace);
+    for (uint32_t i = 0; i < count; i++) writes[i] = ledger->lost.items[i].write;
+    ledger_destroy(ledger);
+}
+
 /* --- results --- */
 
 uint64_t ledger_acked(const Ledger *ledger)

@@ -45,6 +45,7 @@ typedef struct LostWrite {
     LossWindow window;
     SimTime step; /* when the slot went to somebody without it ... */
     HostId to;    /* ... and to whom; HOST_NONE: it stayed, and `step` is when it was emptied */
+    HostId from;  /* who owned the slot before that step */
 } LostWrite;
 
 typedef struct Ledger Ledger; /* opaque; sim/analysis/check/ledger.c */
@@ -68,5 +69,9 @@ uint64_t ledger_acked(const Ledger *ledger);
 uint32_t ledger_lost_count(const Ledger *ledger);
 const LostWrite *ledger_lost(const Ledger *ledger, uint32_t index); /* in the order acknowledged */
 uint32_t ledger_count(const Ledger *ledger, LossWindow window);
+
+/* Names the windows of writes that are known to be lost: those of real clients, whose values are not unique. `writes`
+ * are in the order of `acked`, and have `by`, `sent` and `acked`; `key` is the slot. */
+void ledger_explain(const Trace *trace, SimSpan margin, LostWrite *writes, uint32_t count);
 
 #endif

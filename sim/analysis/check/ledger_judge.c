@@ -245,6 +245,7 @@ static LossWindow window_of_stale(const Judge *judge, HostId by, HostId owner, S
 
 static void conclude(Trail *trail, LossWindow window, HostId to, SimTime now)
 {
+    trail->lost->write.from = trail->owner;
     trail->lost->write.to = to;
     trail->lost->write.window = window;
     trail->lost->write.step = now;
@@ -255,7 +256,7 @@ static void begin_trail(Judge *judge, Lost *lost)
 {
     HostId by = lost->write.by;
     uint16_t slot = judge->ledger->keys.items[lost->write.key].slot;
-    SimTime now = judge->state.time;
+    SimTime now = lost->write.acked;
     Trail trail = {.lost = lost, .owner = by, .importer = HOST_NONE};
     if (by == HOST_NONE || by >= judge->state.hosts.count) return;
     trail.owner_node = judge->state.hosts.items[by].node;

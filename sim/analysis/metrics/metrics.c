@@ -31,6 +31,7 @@ static void deinit(Metrics *measure)
         array_deinit(NULL, &measure->slots[i]);
     mem_free(NULL, measure->slots, SLOT_COUNT * sizeof(*measure->slots));
     mem_free(NULL, measure->slot_since, SLOT_COUNT * sizeof(*measure->slot_since));
+    programs_deinit(measure);
     array_deinit(NULL, &measure->pending);
     array_deinit(NULL, &measure->machines);
     array_deinit(NULL, &measure->vain);
@@ -340,6 +341,9 @@ static void take(Metrics *measure, const TraceRecord *record)
     case TRACE_WRITE_ENDED:
     case TRACE_WRITES_ENDED:
     case TRACE_REQUEST_ENDED: take_operation(measure, record); break;
+    case TRACE_REAL_REPLIES:
+    case TRACE_REAL_ERRORS:
+    case TRACE_REAL_OUTAGE: programs_take(measure, record); break;
     case TRACE_REQUEST_SENT: pending_begin_call(measure, record); break;
     case TRACE_CLIENT_MAP:
     case TRACE_WORKLOAD_RESTS: take_rest(measure, record); break;
@@ -473,6 +477,11 @@ const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count)
 {
     *count = measure->marks.count;
     return measure->marks.items;
+}
+
+const FaultList *metrics_faults(const Metrics *measure)
+{
+    return &measure->faults;
 }
 
 bool metrics_has_clients(const Metrics *measure)

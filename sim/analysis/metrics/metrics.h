@@ -98,6 +98,11 @@ const char *metrics_name(const Metrics *measure, HostId host); /* of a client or
 /* The CLIENT or NODE of that name, HOST_NONE; and all their names, "n1, n2 and n3". */
 HostId metrics_find(const Metrics *measure, MetricKind kind, const char *name);
 void metrics_list_names(const Metrics *measure, MetricKind kind, Text *out);
+/* Real clients are programs, not hosts. Each has a number for metrics_row and metrics_gaps of METRIC_CLIENT. */
+uint32_t metrics_program_count(const Metrics *measure);
+const char *metrics_program(const Metrics *measure, uint32_t index, uint32_t *number);
+/* The faults of the annotations of kind ANNOTATION_FAULT, in the same order. */
+const struct FaultList *metrics_faults(const Metrics *measure);
 /* In the order in which they began. */
 const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count);
 bool metrics_has_clients(const Metrics *measure); /* there are client machines */

@@ -3,6 +3,7 @@
  *   metrics.c        from records to counts
  *   metrics_table.c  from counts to the answers of metrics.h
  *   pending.c        operations that have not completed
+ *   programs.c       the records of real clients
  *   tally.c          counts over time
  *   tally_store.c    where they are kept
  *   stretches.c      times without service
@@ -54,6 +55,12 @@ typedef struct Machine {
     bool runs, is_frozen, is_ok, was_ok;
 } Machine;
 
+typedef struct
+    ProgramMetrics { /* of a real client; their numbers count down from the last one of hosts */
+    Text name;
+    Stretches vain;
+} ProgramMetrics;
+
 typedef struct CallUnderWay { /* a single command */
     uint32_t call;
     SimTime sent;
@@ -89,6 +96,7 @@ struct Metrics {
     uint64_t only[BITSET_WORDS_HOSTS]; /* is_limited: whose records count */
     SimTime first, last; /* operations of workloads ended between; first > last: none */
     ARRAY_OF(Machine) machines;
+    ARRAY_OF(ProgramMetrics) programs;
     TraceState names;             /* only the names and zones of its hosts are set */
     Stretches *slots;             /* SLOT_COUNT: without service; NULL while there is none */
     Stretches vain;               /* of all clients */
@@ -122,6 +130,12 @@ void pending_read(Metrics *measure, const Trace *trace); /* after the records */
  * has the number 0. */
 void pending_take(const Metrics *measure, MetricKind kind, uint32_t first, uint32_t end,
                   Stretch window, TallyCounts *out);
+
+/* programs.c */
+void programs_take(Metrics *measure, const TraceRecord *record);
+const Stretches *programs_outages(const Metrics *measure,
+                                  uint32_t number); /* NULL: it is no program */
+void programs_deinit(Metrics *measure);
 
 /* annotations.c */
 void marks_take(Metrics *measure, const TraceRecord *record);

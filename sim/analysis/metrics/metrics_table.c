@@ -136,7 +136,8 @@ static const Stretches *outages_of(const Metrics *measure, MetricKind kind, uint
                                                           : SIM_TIME_NEVER;
     if (kind == METRIC_ALL) return &measure->vain;
     if (kind == METRIC_SLOT) return measure->slots ? &measure->slots[number] : &none;
-    if (number >= measure->machines.count) return &none;
+    const Stretches *of_program = programs_outages(measure, number);
+    if (number >= measure->machines.count) return of_program ? of_program : &none;
     *since = measure->machines.items[number].since;
     return &measure->machines.items[number].vain;
 }

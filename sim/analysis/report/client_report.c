@@ -1,0 +1,257 @@
+/* client_report.c -- collects the report from a run (client_report.h). */
+#include "sim/analysis/report/client_report.h"
+
+#include "sim/store/dict.h"
+#include "sim/trace/record.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define OUTAGE_MIN SIM_MS /* a shorter one is a single failed request */
+
+static bool is_text(const Text *text, TraceText other)
+{
+    return trace_text_equal((TraceText){text_chars(text), text->size}, other);
+}
+
+/* --- clients --- */
+
+/* Adds the client if it is new. */
+static ReportedClient *client_named(ClientReport *report, TraceText name)
+{
+    for (uint32_t i = 0; i < report->clients.count; i++)
+        if (trace_text_equal(trace_text(report->clients.items[i].name), name))
+            return &report->clients.items[i];
+    ReportedClient added = {0};
+    snprintf(added.name, sizeof(added.name), "%.*s", (int)name.size, name.chars);
+    added.acked = sim_audit_acked(report->sim, NULL, added.name);
+    array_push(NULL, &report->clients, added);
+    return &report->clients.items[report->clients.count - 1];
+}
+
+static void list_clients(ClientReport *report)
+{
+    for (uint32_t i = 0; i < metrics_program_count(report->metrics); i++) {
+        uint32_t number;
+        const char *name = metrics_program(report->metrics, i, &number);
+        client_named(report, trace_text(name))->totals =
+            metrics_row(report->metrics, METRIC_CLIENT, number, 0, SIM_TIME_NEVER);
+    }
+}
+
+/* --- records --- */
+
+static bool has_cause(const TraceREAL_ERRORS *errors)
+{
+    return errors->end != REAL_REJECTED &&
+           !trace_text_equal(errors->kind, trace_text(REAL_LOST_REPLY));
+}
+
+static void take_errors(const ClientReport *report, ReportedClient *client,
+                        const TraceRecord *record)
+{
+    const TraceREAL_ERRORS *errors = &record->u.REAL_ERRORS;
+    if (errors->kind.size == 0 || errors->end == REAL_MOVED || errors->end == REAL_ASKED) return;
+    SimTime first = record->time - errors->first_ago, last = record->time - errors->last_ago;
+    const Annotation *cause =
+        has_cause(errors) ? report_cause_of_failure(report, record->host, first) : NULL;
+    ErrorGroup *group = NULL;
+    for (uint32_t i = client->errors.count; !group && i-- > 0;) {
+        ErrorGroup *each = &client->errors.items[i];
+        if (each->cause == cause && is_text(&each->kind, errors->kind)) group = each;
+    }
+    if (!group) {
+        array_push(NULL, &client->errors,
+                   (ErrorGroup){.cause = cause, .first = first, .node = record->host});
+        group = &client->errors.items[client->errors.count - 1];
+        text_append_bytes(&group->kind, errors->kind.chars, errors->kind.size);
+    }
+    if (group->request.size == 0 && errors->request.size > 0) {
+        group->node = record->host;
+        text_append_bytes(&group->request, errors->request.chars, errors->request.size);
+        text_append_bytes(&group->reply, errors->reply.chars, errors->reply.size);
+    }
+    group->count += errors->count;
+    group->unknown += errors->end == REAL_UNKNOWN ? errors->count : 0;
+    if (first < group->first) group->first = first;
+    if (last > group->last) group->last = last;
+    client->error_count += errors->count;
+}
+
+/* Each record repeats the outage so far. One without a span that says `recovered` refers to the last outage. */
+static void take_outage(const ClientReport *report, ReportedClient *client,
+                        const TraceRecord *record)
+{
+    const TraceREAL_OUTAGE *told = &record->u.REAL_OUTAGE;
+    SimTime from = record->time - told->span;
+    ClientOutage *outage = NULL;
+    for (uint32_t i = client->outages.count; !outage && i-- > 0;)
+        if (client->outages.items[i].node == record->host) outage = &client->outages.items[i];
+    if (outage && told->span == 0 && told->recovered) {
+        outage->recovered = true;
+        return;
+    }
+    if (!outage || from > outage->to) {
+        const Annotation *cause = report_cause_of_failure(report, record->host, record->time);
+        array_push(NULL, &client->outages,
+                   (ClientOutage){.from = from, .node = record->host, .cause = cause});
+        outage = &client->outages.items[client->outages.count - 1];
+    }
+    if (from < outage->from) outage->from = from;
+    outage->to = record->time;
+    outage->recovered = told->recovered;
+}
+
+static void take_expectation(ClientReport *report, const TraceRecord *record, Dict *places)
+{
+    const TraceEXPECT *expect = &record->u.EXPECT;
+    Text key = {0};
+    bool is_new;
+    text_append(&key, "%d", expect->held);
+    text_append_bytes(&key, expect->text.chars, expect->text.size);
+    DictEntry *entry = dict_need(places, (Slice){key.chars, key.size}, &is_new, NULL);
+    uint32_t place = report->expectations.count;
+    if (is_new) {
+        Expectation added = {.time = record->time, .held = expect->held};
+        text_append_bytes(&added.text, expect->text.chars, expect->text.size);
+        array_push(NULL, &report->expectations, added);
+        dict_set_value(places, entry, (Slice){(const char *)&place, sizeof(place)}, NULL);
+    }
+    memcpy(&place, entry->value.chars, sizeof(place));
+    report->expectations.items[place].count++;
+    text_deinit(&key);
+}
+
+static void take_retries(ReportedClient *client, const TraceREAL_RETRIES *retries)
+{
+    client->failed += retries->failed;
+    client->repeated += retries->repeated;
+    client->succeeded += retries->succeeded;
+}
+
+static void read_records(ClientReport *report)
+{
+    const Trace *trace = sim_trace(report->sim);
+    Dict *places = dict_create(NULL);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_REAL_ERRORS)
+            take_errors(report, client_named(report, record.u.REAL_ERRORS.program), &record);
+        if (record.type == TRACE_REAL_OUTAGE)
+            take_outage(report, client_named(report, record.u.REAL_OUTAGE.program), &record);
+        if (record.type == TRACE_REAL_RETRIES)
+            take_retries(client_named(report, record.u.REAL_RETRIES.program),
+                         &record.u.REAL_RETRIES);
+        if (record.type == TRACE_EXPECT) take_expectation(report, &record, places);
+    }
+    dict_destroy(places, NULL);
+}
+
+static int compare_errors(const void *first, const void *second)
+{
+    const ErrorGroup *a = first, *b = second;
+    if (a->first != b->first) return a->first < b->first ? -1 : 1;
+    return strcmp(text_chars(&a->kind), text_chars(&b->kind));
+}
+
+static void arrange(ReportedClient *client)
+{
+    uint32_t kept = 0;
+    if (client->errors.count > 1)
+        qsort(client->errors.items, client->errors.count, sizeof(ErrorGroup), compare_errors);
+    for (uint32_t i = 0; i < client->outages.count; i++) {
+        const ClientOutage *outage = &client->outages.items[i];
+        if (outage->to - outage->from >= OUTAGE_MIN) client->outages.items[kept++] = *outage;
+    }
+    client->outages.count = kept;
+}
+
+/* --- writes --- */
+
+static uint32_t group_of(ReportedClient *client, const AuditLoss *write, const LostWrite *step,
+                         const Annotation *cause)
+{
+    for (uint32_t i = client->losses.count; i-- > 0;) {
+        const LossGroup *group = &client->losses.items[i];
+        if (group->verdict == write->verdict && group->by == write->by && group->cause == cause &&
+            (!step || step->window == group->step->window))
+            return i;
+    }
+    array_push(NULL, &client->losses,
+               (LossGroup){.verdict = write->verdict,
+                           .by = write->by,
+                           .cause = cause,
+                           .step = step,
+                           .first = write->first});
+    return client->losses.count - 1;
+}
+
+/* The runs of one key point to the same name. */
+static bool is_new_key(Dict *seen, const AuditLoss *write, uint32_t group)
+{
+    const uintptr_t words[] = {(uintptr_t)write->key.chars, (uintptr_t)write->program, group};
+    bool is_new;
+    dict_need(seen, (Slice){(const char *)words, sizeof(words)}, &is_new, NULL);
+    return is_new;
+}
+
+static void read_losses(ClientReport *report)
+{
+    Dict *seen = dict_create(NULL);
+    losses_judge_real(&report->losses, report->sim, NULL, LOSSES_MARGIN);
+    for (uint32_t i = 0; i < report->losses.writes.count; i++) {
+        const AuditLoss *write = &report->losses.writes.items[i];
+        const LostWrite *step = losses_step(&report->losses, i);
+        ReportedClient *client = client_named(report, trace_text(write->program));
+        uint32_t place = group_of(client, write, step, report_cause_of_loss(report, write, step));
+        LossGroup *group = &client->losses.items[place];
+        if (is_new_key(seen, write, place)) array_push(NULL, &group->writes, i);
+        if (write->first < group->first) group->first = write->first;
+        group->last = write->last;
+        group->count += write->count;
+        group->unconfirmed += write->unconfirmed;
+        client->by_verdict[write->verdict] += write->count;
+    }
+    dict_destroy(seen, NULL);
+}
+
+/* --- life --- */
+
+void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome)
+{
+    *report = (ClientReport){.sim = sim, .outcome = *outcome, .metrics = metrics_create()};
+    metrics_read(report->metrics, sim_trace(sim));
+    report->events = metrics_annotations(report->metrics, &report->event_count);
+    list_clients(report);
+    read_records(report);
+    read_losses(report);
+    for (uint32_t i = 0; i < report->clients.count; i++) arrange(&report->clients.items[i]);
+}
+
+static void client_deinit_lists(ReportedClient *client)
+{
+    for (uint32_t i = 0; i < client->errors.count; i++) {
+        text_deinit(&client->errors.items[i].kind);
+        text_deinit(&client->errors.items[i].request);
+        text_deinit(&client->errors.items[i].reply);
+    }
+    for (uint32_t i = 0; i < client->losses.count; i++)
+        array_deinit(NULL, &client->losses.items[i].writes);
+    array_deinit(NULL, &client->errors);
+    array_deinit(NULL, &client->outages);
+    array_deinit(NULL, &client->losses);
+}
+
+void client_report_deinit(ClientReport *report)
+{
+    for (uint32_t i = 0; i < report->clients.count; i++)
+        client_deinit_lists(&report->clients.items[i]);
+    for (uint32_t i = 0; i < report->expectations.count; i++)
+        text_deinit(&report->expectations.items[i].text);
+    array_deinit(NULL, &report->clients);
+    array_deinit(NULL, &report->expectations);
+    losses_deinit_real(&report->losses);
+    metrics_destroy(report->metrics);
+}

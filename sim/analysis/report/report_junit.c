@@ -1,0 +1,89 @@
+/* report_junit.c -- the report as JUnit XML: the command, the scenario, and the writes of each client. */
+#include "sim/analysis/report/client_report.h"
+
+#include "sim/analysis/export/junit.h"
+
+#include <inttypes.h>
+
+#define DETAILS_MAX 50u
+
+static void describe_client(const ClientReport *report, const ReportedClient *client, Text *out)
+{
+    text_append(out, "\nClient %s: ", client->name);
+    report_describe_totals(client, out);
+    text_append(out, "Errors: ");
+    report_describe_errors(report, client, DETAILS_MAX, out);
+    text_append(out, "Outages: ");
+    report_describe_outages(report, client, DETAILS_MAX, out);
+    text_append(out, "Lost writes: ");
+    report_describe_losses(report, client, DETAILS_MAX, out);
+}
+
+static void describe_run(const ClientReport *report, Text *out)
+{
+    text_append(out, "To repeat: %s\n\nFaults:\n", report->outcome.reproduce);
+    report_describe_events(report, DETAILS_MAX, out);
+}
+
+/* The command, and whatever else has made the exit status non-zero. */
+static void add_outcome(const ClientReport *report, JunitSuite *suite)
+{
+    const RunOutcome *outcome = &report->outcome;
+    Text details = {0}, message = {0};
+    describe_run(report, &details);
+    for (uint32_t i = 0; i < report->clients.count; i++)
+        describe_client(report, &report->clients.items[i], &details);
+    text_append(&message, "the command exited with status %d", outcome->command_status);
+    JunitCase command = {"serve", "command",
+                         outcome->command_status == 0 ? JUNIT_PASSED : JUNIT_FAILED,
+                         text_chars(&message), text_chars(&details)};
+    bool has_problem = outcome->problem[0] != '\0' || outcome->status != outcome->command_status;
+    if (outcome->has_command) junit_add(suite, &command);
+    JunitCase run = {"serve", "scenario", has_problem ? JUNIT_FAILED : JUNIT_PASSED,
+                     outcome->problem[0] != '\0' ? outcome->problem : "the run did not complete",
+                     text_chars(&details)};
+    junit_add(suite, &run);
+    text_deinit(&details);
+    text_deinit(&message);
+}
+
+static void add_expectation(const Expectation *expectation, JunitSuite *suite)
+{
+    Text message = {0};
+    text_append(&message, "failed at ");
+    text_append_time(&message, expectation->time);
+    text_append(&message, " s");
+    junit_add(suite, &(JunitCase){"expectations", text_chars(&expectation->text),
+                                  expectation->held ? JUNIT_PASSED : JUNIT_FAILED,
+                                  text_chars(&message), NULL});
+    text_deinit(&message);
+}
+
+static void add_writes(const ClientReport *report, const ReportedClient *client, JunitSuite *suite)
+{
+    uint64_t lost = client->by_verdict[AUDIT_LOST], undecided = client_undecided(client);
+    Text name = {0}, message = {0}, details = {0};
+    text_append(&name, "%s: no acknowledged write is lost", client->name);
+    text_append(&message, "%" PRIu64 " of %" PRIu64 " acknowledged writes are %s",
+                lost > 0 ? lost : undecided, client->acked, lost > 0 ? "lost" : "undecided");
+    describe_run(report, &details);
+    describe_client(report, client, &details);
+    JunitResult result = lost > 0 ? JUNIT_FAILED : undecided > 0 ? JUNIT_SKIPPED : JUNIT_PASSED;
+    junit_add(suite, &(JunitCase){"clients", text_chars(&name), result, text_chars(&message),
+                                  text_chars(&details)});
+    text_deinit(&name);
+    text_deinit(&message);
+    text_deinit(&details);
+}
+
+void client_report_junit(const ClientReport *report, Text *out)
+{
+    JunitSuite suite = {0};
+    add_outcome(report, &suite);
+    for (uint32_t i = 0; i < report->expectations.count; i++)
+        add_expectation(&report->expectations.items[i], &suite);
+    for (uint32_t i = 0; i < report->clients.count; i++)
+        add_writes(report, &report->clients.items[i], &suite);
+    junit_write(&suite, "slotscope serve", out);
+    junit_deinit(&suite);
+}

@@ -1,0 +1,263 @@
+/* report_lines.c -- the sentences of the report, for the terminal and for JUnit (client_report.h). */
+#include "sim/analysis/report/client_report.h"
+
+#include "sim/base/duration.h"
+#include "sim/base/resp.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define KEYS_NAMED 3u
+#define KEY_SHOWN  48u
+
+/* --- words --- */
+
+static void append_count(Text *out, uint64_t count, const char *noun)
+{
+    text_append(out, "%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
+}
+
+static void append_times(Text *out, SimTime from, SimTime to)
+{
+    text_append_time(out, from);
+    if (to / SIM_MS > from / SIM_MS) {
+        text_append(out, " to ");
+        text_append_time(out, to);
+    }
+    text_append(out, " s");
+}
+
+static void append_cause(Text *out, const Annotation *cause)
+{
+    if (!cause) return;
+    text_append(out, " Cause: %s at ", cause->text);
+    append_times(out, cause->from, cause->from);
+    text_append(out, ".");
+}
+
+static const char *name_of(const ClientReport *report, HostId host)
+{
+    return host == HOST_NONE ? "no node" : sim_host_name(report->sim, host);
+}
+
+/* The last details are shown, since a command that fails usually ends soon after. Returns the first of them. */
+static uint32_t skip_early(uint32_t count, uint32_t most, Text *out)
+{
+    if (count <= most) return 0;
+    text_append(out, "(%" PRIu32 " earlier; --json lists all)\n", count - most);
+    return count - most;
+}
+
+/* --- faults and totals --- */
+
+void report_describe_events(const ClientReport *report, uint32_t most, Text *out)
+{
+    if (report->event_count == 0) text_append(out, "none\n");
+    for (uint32_t i = skip_early(report->event_count, most, out); i < report->event_count; i++) {
+        const Annotation *event = &report->events[i];
+        bool lasts = event->to == SIM_TIME_NEVER;
+        append_times(out, event->from, lasts ? event->from : event->to);
+        text_append(out, "%s: %s\n", lasts ? " to the end" : "", event->text);
+    }
+}
+
+void report_describe_totals(const ReportedClient *client, Text *out)
+{
+    append_count(out, client->totals.operations, "successful request");
+    text_append(out, ", ");
+    append_count(out, client->totals.moved + client->totals.asked, "redirection");
+    text_append(out, ", ");
+    append_count(out, client->acked, "acknowledged write");
+    text_append(out, "\n");
+}
+
+/* --- errors --- */
+
+static void append_kinds(const ReportedClient *client, Text *out)
+{
+    for (uint32_t i = 0; i < client->errors.count; i++) {
+        const char *kind = text_chars(&client->errors.items[i].kind);
+        uint64_t count = 0;
+        bool is_first = true;
+        for (uint32_t k = 0; k < client->errors.count && is_first; k++) {
+            if (strcmp(text_chars(&client->errors.items[k].kind), kind) != 0) continue;
+            is_first = k >= i;
+            count += client->errors.items[k].count;
+        }
+        if (is_first) text_append(out, "%s %" PRIu64 " %s", i == 0 ? ":" : ",", count, kind);
+    }
+}
+
+static void describe_error(const ClientReport *report, const ErrorGroup *group, Text *out)
+{
+    append_times(out, group->first, group->last);
+    text_append(out, ": %" PRIu64 " %s", group->count, text_chars(&group->kind));
+    if (group->request.size == 0) text_append(out, ", to %s.", name_of(report, group->node));
+    else
+        text_append(out, ", %s%s to %s (%s).", group->count > 1 ? "such as " : "",
+                    text_chars(&group->request), name_of(report, group->node),
+                    text_chars(&group->reply));
+    if (group->unknown > 0) {
+        text_append(out, " ");
+        append_count(out, group->unknown, "write");
+        text_append(out, " may or may not have been executed.");
+    }
+    append_cause(out, group->cause);
+    text_append(out, "\n");
+}
+
+static void describe_retries(const ReportedClient *client, Text *out)
+{
+    if (client->failed == 0) return;
+    if (client->repeated == 0) {
+        text_append(out, "No retry reached a node: ");
+        append_count(out, client->failed, "request");
+        text_append(out, " failed and %s not sent again.\n", client->failed == 1 ? "was" : "were");
+        return;
+    }
+    text_append(out, "Retries: of ");
+    append_count(out, client->failed, "failed request");
+    text_append(out, ", the client sent %" PRIu64 " again, and %" PRIu64 " succeeded in the end.\n",
+                client->repeated, client->succeeded);
+}
+
+void report_describe_errors(const ClientReport *report, const ReportedClient *client, uint32_t most,
+                            Text *out)
+{
+    if (client->error_count == 0) {
+        text_append(out, "none\n");
+        return;
+    }
+    text_append(out, "%" PRIu64, client->error_count);
+    append_kinds(client, out);
+    text_append(out, "\n");
+    for (uint32_t i = skip_early(client->errors.count, most, out); i < client->errors.count; i++)
+        describe_error(report, &client->errors.items[i], out);
+    describe_retries(client, out);
+}
+
+/* --- outages --- */
+
+void report_describe_outages(const ClientReport *report, const ReportedClient *client,
+                             uint32_t most, Text *out)
+{
+    if (client->outages.count == 0) {
+        text_append(out, "none\n");
+        return;
+    }
+    text_append(out, "%s without service\n",
+                duration_text(client->totals.without_service, DURATION_MEASURED).chars);
+    for (uint32_t i = skip_early(client->outages.count, most, out); i < client->outages.count;
+         i++) {
+        const ClientOutage *outage = &client->outages.items[i];
+        append_times(out, outage->from, outage->to);
+        text_append(out, ": the keys of %s.", name_of(report, outage->node));
+        append_cause(out, outage->cause);
+        text_append(out, "%s\n", outage->recovered ? "" : " No later request for them succeeded.");
+    }
+}
+
+/* --- writes --- */
+
+static void explain_step(const ClientReport *report, const LostWrite *step, Text *out)
+{
+    static const char *const reasons[LOSS_WINDOWS] = {
+        [LOSS_FINDING] = "no longer has them",
+        [LOSS_ASYNC] = "stopped before it had replicated them",
+        [LOSS_MINORITY] = "could not reach its replica",
+        [LOSS_OVERLAP] = "was cut off and had been replaced already",
+        [LOSS_RETURN] = "did not know yet that it had been replaced",
+        [LOSS_RESUMED] = "resumed after it had been replaced",
+        [LOSS_FORCED] = "was replaced by a forced failover",
+        [LOSS_TWO_OWNERS] = "lost the slot to another owner",
+        [LOSS_EMPTY_START] = "lost its data, and no replica took over",
+        [LOSS_RANK] = "was replaced by a replica that was behind another one",
+        [LOSS_MIGRATION] = "lost the keys of a slot migration",
+        [LOSS_UNREADABLE] = "was replaced by a replica that could not load its copy"};
+    bool is_replaced = step->to != HOST_NONE;
+    if (step->window == LOSS_FINDING && is_replaced)
+        text_append(out, "%s took over from %s without them", name_of(report, step->to),
+                    name_of(report, step->from));
+    else if (step->window == LOSS_FINDING)
+        text_append(out, "the node that serves the keys does not have them");
+    else text_append(out, "%s %s", name_of(report, step->from), reasons[step->window]);
+    if (step->window != LOSS_FINDING && is_replaced)
+        text_append(out, "; %s took over", name_of(report, step->to));
+}
+
+void report_explain_loss(const ClientReport *report, const LossGroup *group, Text *out)
+{
+    if (group->step) explain_step(report, group->step, out);
+    else if (group->verdict == AUDIT_UNAVAILABLE)
+        text_append(out, "the run ended while no node served their keys");
+    else
+        text_append(out,
+                    "the run ended while a failover was possible that would decide their fate");
+}
+
+static void append_keys(const ClientReport *report, const LossGroup *group, Text *out)
+{
+    append_count(out, group->writes.count, "key");
+    for (uint32_t i = 0; i < group->writes.count && i < KEYS_NAMED; i++) {
+        Slice key = report->losses.writes.items[group->writes.items[i]].key;
+        text_append(out, i == 0 ? " (" : ", ");
+        resp_append_quoted(out, (Slice){key.chars, key.size < KEY_SHOWN ? key.size : KEY_SHOWN});
+        if (key.size > KEY_SHOWN) text_append(out, "…");
+    }
+    text_append(out, group->writes.count > KEYS_NAMED ? ", …)" : ")");
+}
+
+static void describe_loss(const ClientReport *report, const LossGroup *group, Text *out)
+{
+    static const char *const verdicts[VERDICT_COUNT] = {[AUDIT_LOST] = "lost",
+                                                        [AUDIT_OBSOLETE] = "lost but superseded",
+                                                        [AUDIT_UNAVAILABLE] = "undecided",
+                                                        [AUDIT_AT_RISK] = "undecided"};
+    append_times(out, group->first, group->last);
+    text_append(out, ": ");
+    append_count(out, group->count, "write");
+    text_append(out, " to ");
+    append_keys(report, group, out);
+    text_append(out, " on %s, %s: ", name_of(report, group->by), verdicts[group->verdict]);
+    report_explain_loss(report, group, out);
+    text_append(out, ".");
+    append_cause(out, group->cause);
+    if (group->unconfirmed > 0)
+        text_append(out, " For %" PRIu64 " of them, WAIT had reported too few replicas.",
+                    group->unconfirmed);
+    text_append(out, "\n");
+}
+
+static void append_verdicts(const ReportedClient *client, Text *out)
+{
+    uint64_t lost = client->by_verdict[AUDIT_LOST], undecided = client_undecided(client);
+    uint64_t obsolete = client->by_verdict[AUDIT_OBSOLETE];
+    if (lost > 0)
+        text_append(out, "%" PRIu64 " of %" PRIu64 " acknowledged writes", lost, client->acked);
+    if (lost > 0 && undecided > 0) text_append(out, "; %" PRIu64 " more are undecided", undecided);
+    if (lost == 0 && undecided > 0)
+        text_append(out, "undecided for %" PRIu64 " of %" PRIu64 " acknowledged writes", undecided,
+                    client->acked);
+    if (lost == 0 && undecided == 0)
+        text_append(out, obsolete > 0 ? "none is missing at the end" : "none");
+    if (obsolete > 0)
+        text_append(out, "; %" PRIu64 " %s lost, but overwritten, deleted or expired since",
+                    obsolete, obsolete == 1 ? "was" : "were");
+    text_append(out, "\n");
+}
+
+/* Lost writes come first, so that the limit hides the less important ones. */
+void report_describe_losses(const ClientReport *report, const ReportedClient *client, uint32_t most,
+                            Text *out)
+{
+    static const AuditVerdict order[] = {AUDIT_LOST, AUDIT_UNAVAILABLE, AUDIT_AT_RISK,
+                                         AUDIT_OBSOLETE};
+    uint32_t count = 0;
+    append_verdicts(client, out);
+    for (size_t k = 0; k < ARRAY_LENGTH(order); k++) {
+        for (uint32_t i = 0; i < client->losses.count; i++)
+            if (client->losses.items[i].verdict == order[k] && count++ < most)
+                describe_loss(report, &client->losses.items[i], out);
+    }
+    if (count > most) text_append(out, "(%" PRIu32 " more; --json lists all)\n", count - most);
+}

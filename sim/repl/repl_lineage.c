@@ -1,0 +1,32 @@
+/* repl_lineage.c -- which writes the data of a Repl contains, and the copies that it holds (sim/store/provenance.h). */
+#include "sim/repl/repl_state.h"
+
+Lineage repl_lineage(const Repl *repl)
+{
+    return repl->keys ? keyspace_origin(repl->keys)->lineage : 0;
+}
+
+void repl_set_lineage(Repl *repl, Lineage lineage)
+{
+    if (repl->keys) keyspace_origin(repl->keys)->lineage = lineage;
+}
+
+bool repl_was_promoted(const Repl *repl)
+{
+    return repl->primary == NODE_NONE && repl->id2_end > 0;
+}
+
+void repl_list_copies(const Repl *repl, Lineages *copies)
+{
+    if (repl->has_copy || repl->is_copy_waiting) array_push(NULL, copies, repl->copy_lineage);
+    for (uint32_t i = 0; i < repl->attached.count; i++) {
+        const SlowCopy *slow = &repl->attached.items[i].slow;
+        if (slow->pieces > 0) array_push(NULL, copies, slow->lineage);
+    }
+    for (uint32_t i = 0; i < repl->paused_stream.count; i++)
+        array_push(NULL, copies, repl->paused_stream.items[i].lineage);
+    for (uint32_t i = 0; i < repl->channel.buffer.count; i++)
+        array_push(NULL, copies, repl->channel.buffer.items[i].lineage);
+    for (uint32_t i = 0; i < repl->wishes.count; i++)
+        array_push(NULL, copies, repl->wishes.items[i].msg.lineage);
+}

@@ -1,0 +1,149 @@
+/* receipts.c -- see receipts.h. */
+#include "sim/server/receipts.h"
+
+#include "sim/base/bitpool.h"
+#include "sim/server/server_inside.h"
+#include "sim/server/slotkeys.h"
+
+#include <string.h>
+
+#define ERROR_SIZE_MAX 160u
+
+void server_want_receipts(Server *server, uint32_t id, uint8_t program, Receipts *sink)
+{
+    Client *client = server_client(server, id);
+    if (!client) return;
+    client->receipt.program = program;
+    client->receipt.sink = sink;
+}
+
+/* --- what a command has changed --- */
+
+typedef enum CommandEffect { CHANGES_PART, REPLACES, DELETES, FLUSHES } CommandEffect;
+
+static CommandEffect effect_of(const CommandRow *row)
+{
+    /* clang-format off */
+    static const uint8_t effects[COMMAND_COUNT] = {
+        [COMMAND_SET] = REPLACES, [COMMAND_SETEX] = REPLACES, [COMMAND_PSETEX] = REPLACES, [COMMAND_SETNX] = REPLACES,
+        [COMMAND_GETSET] = REPLACES, [COMMAND_MSET] = REPLACES, [COMMAND_MSETEX] = REPLACES,
+        [COMMAND_MSETNX] = REPLACES, [COMMAND_RESTORE] = REPLACES, [COMMAND_RESTORE_ASKING] = REPLACES,
+        [COMMAND_RENAME] = REPLACES, [COMMAND_RENAMENX] = REPLACES, [COMMAND_COPY] = REPLACES,
+        [COMMAND_BITOP] = REPLACES, [COMMAND_GEOSEARCHSTORE] = REPLACES, [COMMAND_SORT] = REPLACES,
+        [COMMAND_SDIFFSTORE] = REPLACES, [COMMAND_SINTERSTORE] = REPLACES, [COMMAND_SUNIONSTORE] = REPLACES,
+        [COMMAND_ZDIFFSTORE] = REPLACES, [COMMAND_ZINTERSTORE] = REPLACES, [COMMAND_ZUNIONSTORE] = REPLACES,
+        [COMMAND_ZRANGESTORE] = REPLACES, [COMMAND_DELEX] = REPLACES, [COMMAND_DELIFEQ] = REPLACES,
+        [COMMAND_GETDEL] = REPLACES, [COMMAND_DEL] = DELETES, [COMMAND_UNLINK] = DELETES,
+        [COMMAND_FLUSHALL] = FLUSHES, [COMMAND_FLUSHDB] = FLUSHES};
+    /* clang-format on */
+    size_t number = (size_t)(row - command_rows);
+    if (number < COMMAND_COUNT) return (CommandEffect)effects[number];
+    return strcmp(row->name, "cluster|flushslot") == 0 ? REPLACES : CHANGES_PART;
+}
+
+void receipts_begin_command(const Request *request)
+{
+    Server *server = request->server;
+    DataOrigin *origin = keyspace_origin(server->parts.keys);
+    origin->is_recording = request->client != server->primary;
+    origin->drops_on_request = origin->is_recording && effect_of(request->row) != CHANGES_PART;
+    if (!scripting_runs(server, request->client))
+        origin->request = ++origin->provenance->request_count;
+}
+
+/* Commands on consumer groups change a stream without touching its key. */
+static void open_named_keys(const Request *request, Keyspace *keys)
+{
+    KeyPositions at = {0};
+    command_keys(request->row, request->argv, request->argc, &at, request->server->mem);
+    for (uint32_t i = 0; i < at.count; i++) {
+        const Key *key = keyspace_find(keys, request->argv[at.items[i]]);
+        if (key) provenance_open(keys, key, false);
+    }
+    array_deinit(request->server->mem, &at);
+}
+
+/* A client that deletes a key no longer expects its earlier writes, even if the key is missing already. */
+static void note_deletions(const Request *request, Keyspace *keys, CommandEffect effect)
+{
+    const Node *node = request->server->parts.node;
+    for (uint32_t i = 1; effect == DELETES && i < request->argc; i++)
+        provenance_delete(keys, request->argv[i]);
+    if (effect != FLUSHES) return;
+    const uint64_t *slots = server_in_cluster(request->server)
+                                ? bitpool_words(request->env->slots, node->peers[node->self].slots)
+                                : NULL;
+    provenance_flush(keys, slots, command_is(request->row, COMMAND_FLUSHALL));
+}
+
+static void commit(const Request *request, Keyspace *keys, CommandEffect effect)
+{
+    ReceiptState *state = &request->server->current->receipt;
+    bool restores = command_is(request->row, COMMAND_RESTORE_ASKING) ||
+                    command_is(request->row, COMMAND_RESTORE);
+    Writer writer = {.program = state->program,
+                     .replaces = effect != CHANGES_PART,
+                     .imports =
+                         request->client->imports || (restores && state->program == PROGRAM_NONE),
+                     .exports = slotkeys_leave(request->server),
+                     .request = keyspace_origin(keys)->request,
+                     .refs = state->program == PROGRAM_NONE ? NULL : &state->writes};
+    provenance_commit(keys, &writer);
+}
+
+void receipts_end_command(const Request *request, bool is_dirty)
+{
+    DataOrigin *origin = keyspace_origin(request->server->parts.keys);
+    bool was_recording = origin->is_recording;
+    origin->is_recording = origin->drops_on_request = false;
+    if (!was_recording) return;
+    if (!(request->row->flags & CF_WRITE)) {
+        provenance_discard(origin->provenance);
+        return;
+    }
+    Keyspace *keys = server_keys(request->server, request->client);
+    CommandEffect effect = effect_of(request->row);
+    if (is_dirty && origin->provenance->open.count == 0) open_named_keys(request, keys);
+    if (effect >= DELETES && !request->client->imports) note_deletions(request, keys, effect);
+    if (is_dirty || effect == FLUSHES) commit(request, keys, effect);
+    else provenance_discard(origin->provenance);
+}
+
+/* --- the end of a request --- */
+
+static bool is_running(const Server *server, const Client *client)
+{
+    return client->block != BLOCK_NONE || scripting_is_caller(server, client) ||
+           (migrate_is_running(server) && server->migrate.client == client->id);
+}
+
+static Blob error_of(const Text *reply, Mem *mem)
+{
+    if (reply->size == 0 || reply->chars[0] != '-') return (Blob){0};
+    uint32_t size = 0;
+    while (size < ERROR_SIZE_MAX && size + 1 < reply->size && reply->chars[size + 1] != '\r')
+        size++;
+    return blob_copy(mem, size > 0 ? (Slice){reply->chars + 1, size} : slice_of("ERR"));
+}
+
+void receipts_on_flush(Server *server, Client *client, bool is_muted)
+{
+    ReceiptState *state = &client->receipt;
+    const Text *reply = &client->reply.out;
+    if (client->block == BLOCK_KEYS || client->block == BLOCK_WAIT) state->has_blocked = true;
+    if (is_running(server, client)) return;
+    Receipt receipt = {.request_end = client->totals.bytes_in - client->input.size,
+                       .reply_end = state->reply_bytes + (is_muted ? 0 : reply->size),
+                       .row = client->last,
+                       .error = is_muted ? (Blob){0} : error_of(reply, server->mem),
+                       .client = client->number,
+                       .write_count = state->writes.count,
+                       .has_reply = !is_muted && reply->size > 0,
+                       .has_blocked = state->has_blocked,
+                       .is_unconfirmed = state->is_unconfirmed};
+    array_push(server->mem, &state->sink->list, receipt);
+    for (uint32_t i = 0; i < state->writes.count; i++)
+        array_push(server->mem, &state->sink->writes, state->writes.items[i]);
+    array_clear(&state->writes);
+    state->is_open = state->has_blocked = state->is_unconfirmed = false;
+}

@@ -1,0 +1,269 @@
+/* provenance.c -- the tree of writes, and the list of writes of each key (provenance.h). */
+#include "sim/store/provenance.h"
+
+#include "sim/base/assert.h"
+#include "sim/base/bitset.h"
+#include "sim/base/hash.h"
+#include "sim/base/xxh3.h"
+
+#include <string.h>
+
+#define PLACES_FIRST    256u
+#define DIGEST_SIZE_MAX 128u
+
+Provenance *provenance_create(Mem *mem, const SimTime *now)
+{
+    Provenance *provenance = mem_alloc(mem, sizeof(*provenance));
+    provenance->mem = mem;
+    provenance->now = now;
+    provenance->places = PLACES_FIRST;
+    provenance->table = mem_alloc(mem, PLACES_FIRST * sizeof(KeyHistory *));
+    array_push(mem, &provenance->branches, (Branch){.host = HOST_NONE});
+    return provenance;
+}
+
+/* --- the tree --- */
+
+/* A branch has a higher number than its parent. */
+bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write)
+{
+    while (lineage_branch(copy) > lineage_branch(write))
+        copy = provenance->branches.items[lineage_branch(copy)].parent;
+    return copy >= write;
+}
+
+HostId provenance_writer(const Provenance *provenance, Lineage write)
+{
+    return provenance->branches.items[lineage_branch(write)].host;
+}
+
+bool provenance_are_related(const Provenance *provenance, Lineage a, Lineage b)
+{
+    while (lineage_branch(a) != lineage_branch(b)) {
+        Lineage *later = a > b ? &a : &b;
+        *later = provenance->branches.items[lineage_branch(*later)].parent;
+    }
+    return lineage_branch(a) != 0;
+}
+
+/* The data gets one more write. */
+static Lineage advance(DataOrigin *origin)
+{
+    Provenance *provenance = origin->provenance;
+    uint64_t number = lineage_branch(origin->lineage);
+    const Branch *branch = &provenance->branches.items[number];
+    if (branch->host != origin->host || branch->tip != origin->lineage) {
+        number = provenance->branches.count;
+        SIM_ASSERT(number >> (64 - LINEAGE_WRITE_BITS) == 0);
+        array_push(provenance->mem, &provenance->branches,
+                   (Branch){.parent = origin->lineage, .host = origin->host});
+    }
+    origin->lineage = number << LINEAGE_WRITE_BITS | ++provenance->write_count;
+    provenance->branches.items[number].tip = origin->lineage;
+    return origin->lineage;
+}
+
+/* --- keys --- */
+
+static KeyHistory **place_of(const Provenance *provenance, uint32_t hash)
+{
+    return &provenance->table[hash & (provenance->places - 1)];
+}
+
+static KeyHistory *find(Keyspace *keys, Slice name, uint32_t hash)
+{
+    KeyHistory *history = *place_of(keyspace_origin(keys)->provenance, hash);
+    for (; history; history = history->next) {
+        if (history->hash == hash && history->database == keyspace_number(keys) &&
+            slice_equal((Slice){history->name, history->size}, name))
+            break;
+    }
+    return history;
+}
+
+static KeyHistory *find_key(Keyspace *keys, const Key *key)
+{
+    return find(keys, (Slice){key->name, key->size}, key->table_hash);
+}
+
+static void insert(Provenance *provenance, KeyHistory *history)
+{
+    KeyHistory **place = place_of(provenance, history->hash);
+    history->next = *place;
+    *place = history;
+}
+
+static void grow_table(Provenance *provenance)
+{
+    KeyHistory **old = provenance->table;
+    uint32_t old_places = provenance->places;
+    provenance->places *= 2;
+    provenance->table = mem_alloc(provenance->mem, provenance->places * sizeof(KeyHistory *));
+    for (uint32_t i = 0; i < old_places; i++) {
+        for (KeyHistory *history = old[i], *next; history; history = next) {
+            next = history->next;
+            insert(provenance, history);
+        }
+    }
+    mem_free(provenance->mem, old, old_places * sizeof(KeyHistory *));
+}
+
+static void mark_changed(Provenance *provenance, KeyHistory *history)
+{
+    if (history->rounds == 0) array_push(provenance->mem, &provenance->changed, history);
+    history->rounds = 2; /* the copies that are under way now will have arrived by the second */
+}
+
+static KeyHistory *add_key(Keyspace *keys, const Key *key)
+{
+    Provenance *provenance = keyspace_origin(keys)->provenance;
+    if (++provenance->key_count > provenance->places) grow_table(provenance);
+    KeyHistory *history = mem_alloc(provenance->mem, sizeof(*history) + key->size);
+    history->id = ++provenance->last_id;
+    history->hash = key->table_hash;
+    history->database = keyspace_number(keys);
+    history->size = key->size;
+    history->slot = key->slot;
+    memcpy(history->name, key->name, key->size);
+    insert(provenance, history);
+    return history;
+}
+
+/* --- writes --- */
+
+/* Most keys have one or two runs, so the list starts smaller than an ARRAY_OF. */
+static WriteRun *add_run(DataOrigin *origin, KeyHistory *history, uint32_t flags)
+{
+    Provenance *provenance = origin->provenance;
+    if (history->count == history->capacity) {
+        uint32_t capacity = history->capacity > 0 ? 2 * history->capacity : 1;
+        history->runs =
+            mem_resize(provenance->mem, history->runs, history->capacity * sizeof(WriteRun),
+                       capacity * sizeof(WriteRun));
+        history->capacity = capacity;
+    }
+    WriteRun *run = &history->runs[history->count++];
+    Lineage last = advance(origin);
+    *run = (WriteRun){.last = last,
+                      .first = lineage_write(last),
+                      .first_time = *provenance->now,
+                      .last_time = *provenance->now,
+                      .flags = (uint8_t)flags};
+    if (history->count > 1) mark_changed(provenance, history);
+    return run;
+}
+
+uint32_t provenance_digest(const Key *key)
+{
+    const Value *value = &key->value;
+    if (value->type != VALUE_STRING || value->u.string.size > DIGEST_SIZE_MAX) return 0;
+    return (uint32_t)xxh3_of(blob_slice(value->u.string)) | 1;
+}
+
+void provenance_open(Keyspace *keys, const Key *key, bool creates)
+{
+    Provenance *provenance = keyspace_origin(keys)->provenance;
+    KeyHistory *history = find_key(keys, key);
+    if (!history) history = add_key(keys, key);
+    if (history->is_open) return;
+    history->is_open = true;
+    array_push(provenance->mem, &provenance->open, (OpenWrite){history, creates});
+}
+
+static void commit_key(Keyspace *keys, OpenWrite open, const Writer *writer)
+{
+    DataOrigin *origin = keyspace_origin(keys);
+    KeyHistory *history = open.history;
+    const Key *key = keyspace_find(keyspace_database(keys, history->database),
+                                   (Slice){history->name, history->size});
+    history->is_open = false;
+    if (writer->imports && history->exported != 0) {
+        add_run(origin, history, WRITE_IMPORTS)->source = history->exported;
+        return;
+    }
+    uint32_t flags = (open.creates ? WRITE_CREATES : 0) | (key ? 0 : WRITE_REMOVES) |
+                     (writer->replaces && !writer->imports ? WRITE_REPLACES : 0);
+    WriteRun *run = add_run(origin, history, flags);
+    run->program = writer->program;
+    run->expire_ms = key ? key->expire_ms : 0;
+    run->digest = key && writer->replaces ? provenance_digest(key) : 0;
+    if (writer->exports) history->exported = run->last;
+    if (writer->refs && history->request != writer->request)
+        array_push(origin->provenance->mem, writer->refs,
+                   (WriteRef){run->first, history->hash, history->id, writer->program});
+    history->request = writer->request;
+}
+
+void provenance_commit(Keyspace *keys, const Writer *writer)
+{
+    Provenance *provenance = keyspace_origin(keys)->provenance;
+    for (uint32_t i = 0; i < provenance->open.count; i++)
+        commit_key(keys, provenance->open.items[i], writer);
+    array_clear(&provenance->open);
+}
+
+void provenance_discard(Provenance *provenance)
+{
+    for (uint32_t i = 0; i < provenance->open.count; i++) {
+        provenance->open.items[i].history->is_open = false;
+        mark_changed(provenance, provenance->open.items[i].history); /* it may have no runs */
+    }
+    array_clear(&provenance->open);
+}
+
+void provenance_remove(Keyspace *keys, const Key *key, KeyChange change)
+{
+    KeyHistory *history = find_key(keys, key);
+    if (history)
+        add_run(keyspace_origin(keys), history,
+                change == KEY_EXPIRED ? WRITE_REMOVES : WRITE_DROPS);
+}
+
+void provenance_export(Keyspace *keys, const Key *key)
+{
+    KeyHistory *history = keyspace_origin(keys)->provenance ? find_key(keys, key) : NULL;
+    if (history) history->exported = keyspace_origin(keys)->lineage;
+}
+
+/* Simplified: the deletion of a missing key is not replicated, so it cannot be lost either. */
+static void note_deleted(Provenance *provenance, KeyHistory *history)
+{
+    if (!history->is_open) history->replaced = ++provenance->write_count;
+}
+
+void provenance_delete(Keyspace *keys, Slice name)
+{
+    uint32_t hash = (uint32_t)hash_bytes(HASH_START, name.size > 0 ? name.chars : "", name.size);
+    KeyHistory *history = find(keys, name, hash);
+    if (history) note_deleted(keyspace_origin(keys)->provenance, history);
+}
+
+void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
+{
+    Provenance *provenance = keyspace_origin(keys)->provenance;
+    for (uint32_t i = 0; i < provenance->places; i++) {
+        for (KeyHistory *history = provenance->table[i]; history; history = history->next) {
+            if (!all_databases && history->database != keyspace_number(keys)) continue;
+            if (!slots || bitset_has(slots, history->slot)) note_deleted(provenance, history);
+        }
+    }
+}
+
+/* A merged run spans writes of other programs, which lie in runs of their own. */
+static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
+{
+    uint32_t at;
+    array_search(at, 0, history->count, lineage_write(history->runs[at].last) < ref.number);
+    for (; at < history->count; at++) {
+        WriteRun *run = &history->runs[at];
+        if (run->program == ref.program) return run->first <= ref.number ? run : NULL;
+    }
+    return NULL;
+}
+
+WriteRun *provenance_find(const Provenance *provenance, WriteRef ref)
+{
+    for (KeyHistory *history = *place_of(provenance, ref.hash); history; history = history->next)
+        if (history->id == ref.key) return find_run(history, ref);
+    return NULL;
+}

@@ -1,0 +1,157 @@
+/* provenance.h -- which writes each copy of the data contains, for the ledger of real clients (sim/world/audit.h).
+ *
+ * The values of real clients are neither unique nor always strings, so their writes cannot be found by value. Instead
+ * all writes of a run are numbered, and form a tree: a server appends to its branch, and starts a new one when it
+ * writes to data that came from elsewhere. A Lineage is a position in that tree. It accompanies every copy of the data:
+ * keyspaces, replication messages and files. A copy contains exactly the writes between its position and the root.
+ *
+ * Each key has a list of its writes. Writes that no existing copy tells apart are merged, so the list stays short.
+ * Nothing here changes the run.
+ *
+ *   provenance.c          records writes
+ *   provenance_compact.c  merges them
+ *   provenance_judge.c    finds those that some copies lack */
+#ifndef STORE_PROVENANCE_H
+#define STORE_PROVENANCE_H
+
+#include "sim/store/keyspace.h"
+
+#define LINEAGE_WRITE_BITS 42 /* the number of the last write; above it, that of its branch */
+#define PROGRAM_NONE       0  /* the writer is no real client */
+
+typedef enum WriteFlag {
+    WRITE_CREATES = 1,  /* the key did not exist before */
+    WRITE_REMOVES = 2,  /* it does not exist afterwards */
+    WRITE_REPLACES = 4, /* the result does not depend on the old value: SET, DEL */
+    WRITE_DROPS = 8,    /* the server has given the key up: it migrated, or its slot did */
+    WRITE_IMPORTS = 16  /* the key has migrated here */
+} WriteFlag;
+
+/* Successive writes of one program to one key. */
+typedef struct WriteRun {
+    Lineage last;
+    uint64_t first; /* the number of the first write */
+    SimTime first_time, last_time;
+    union {
+        uint64_t expire_ms; /* of the key afterwards */
+        Lineage source;     /* WRITE_IMPORTS: the data that the key was taken from */
+    };
+    uint64_t acked;       /* writes whose reply has reached the client */
+    uint32_t unconfirmed; /* of those: the next WAIT of the client reported too few copies */
+    uint32_t digest;      /* of the short string that the last write has set; else 0 */
+    uint8_t program, flags;
+} WriteRun;
+
+typedef struct KeyHistory {
+    struct KeyHistory *next;
+    WriteRun *runs; /* the oldest first */
+    uint32_t count, capacity;
+    uint64_t
+        replaced; /* the number of the last write that has replaced the value and cannot be lost */
+    Lineage exported; /* the data from which the key was last sent to another server */
+    uint64_t request; /* that has changed it last */
+    uint32_t id, hash, database, size;
+    uint16_t slot;
+    uint8_t rounds; /* of compaction that it still takes part in */
+    bool is_open;   /* the present command has changed it */
+    char name[];
+} KeyHistory;
+
+typedef struct Branch {
+    Lineage parent, tip;
+    HostId host;
+} Branch;
+
+typedef struct OpenWrite {
+    KeyHistory *history;
+    bool creates;
+} OpenWrite;
+
+struct Provenance {
+    Mem *mem;
+    const SimTime *now;
+    uint64_t write_count, compacted_count, request_count;
+    ARRAY_OF(Branch) branches; /* the first one is the root, without writes */
+    KeyHistory **table;
+    uint32_t places, key_count, last_id;
+    ARRAY_OF(OpenWrite) open;
+    ARRAY_OF(KeyHistory *) changed; /* those with `rounds` */
+};
+
+typedef struct WriteRef {
+    uint64_t number;
+    uint32_t hash, key; /* KeyHistory.hash and .id */
+    uint8_t program;
+} WriteRef;
+typedef ARRAY_OF(WriteRef) WriteRefs;
+
+/* The command whose changes are committed. */
+typedef struct Writer {
+    uint8_t program;
+    bool replaces, imports;
+    bool exports;     /* its changes go on to the target of an atomic slot migration */
+    uint64_t request; /* a request counts as one write of each key */
+    WriteRefs *refs;  /* receives the writes that count; may be NULL */
+} Writer;
+
+static inline uint64_t lineage_write(Lineage lineage)
+{
+    return lineage & ((UINT64_C(1) << LINEAGE_WRITE_BITS) - 1);
+}
+
+static inline uint32_t lineage_branch(Lineage lineage)
+{
+    return (uint32_t)(lineage >> LINEAGE_WRITE_BITS);
+}
+
+/* It is freed with its Mem. */
+Provenance *provenance_create(Mem *mem, const SimTime *now);
+bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write);
+HostId provenance_writer(const Provenance *provenance, Lineage write);
+/* Do the two have a write in common? */
+bool provenance_are_related(const Provenance *provenance, Lineage a, Lineage b);
+uint32_t provenance_digest(const Key *key); /* WriteRun.digest */
+
+/* The functions below need a keyspace whose origin has a Provenance. */
+
+/* The present command changes the key; provenance_commit or provenance_discard follows. */
+void provenance_open(Keyspace *keys, const Key *key, bool creates);
+void provenance_commit(Keyspace *keys, const Writer *writer);
+void provenance_discard(Provenance *provenance);
+/* The server removes the key on its own account: `change` says why. */
+void provenance_remove(Keyspace *keys, const Key *key, KeyChange change);
+/* The key is sent to another server. This one needs no Provenance. */
+void provenance_export(Keyspace *keys, const Key *key);
+/* A client has deleted this key, or all keys of these slots (NULL: of all), whether they existed or not. */
+void provenance_delete(Keyspace *keys, Slice name);
+void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases);
+
+/* The run that has this write; NULL if the write can no longer be lost. */
+WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
+
+/* --- provenance_compact.c --- */
+
+bool provenance_wants_compaction(const Provenance *provenance);
+/* `copies` must have the lineage of every copy that exists in the run. */
+void provenance_compact(Provenance *provenance, const Lineages *copies);
+
+/* --- provenance_judge.c --- */
+
+typedef enum WriteFate {
+    FATE_KEPT,
+    FATE_OBSOLETE, /* missing, but the key was replaced later, or would be gone anyway */
+    FATE_LOST
+} WriteFate;
+
+/* What some copies of the data hold of one key. */
+typedef struct Holding {
+    const Lineages *copies; /* a write is kept if any of them contains it */
+    const Key *key;         /* NULL: none has the key */
+    uint64_t now_ms;
+} Holding;
+
+/* Sets one WriteFate for each run of the key. */
+void provenance_judge(const Provenance *provenance, const KeyHistory *history,
+                      const Holding *holding, uint8_t *fates);
+
+#endif

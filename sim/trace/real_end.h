@@ -1,0 +1,24 @@
+/* real_end.h -- how a request or a connection of a real client has ended: the field `end` of REAL_ERRORS.
+ *
+ * Append only: the numbers are in files. */
+#ifndef TRACE_REAL_END_H
+#define TRACE_REAL_END_H
+
+typedef enum RealEnd {
+    REAL_DENIED,     /* an error reply that is due to the state of the node */
+    REAL_REJECTED,   /* one that is due to the request */
+    REAL_UNKNOWN,    /* a write without a reply */
+    REAL_UNANSWERED, /* another request without a reply */
+    REAL_MOVED,
+    REAL_ASKED,
+    REAL_CLOSED,  /* a connection that the node has closed */
+    REAL_REFUSED, /* or not accepted */
+    REAL_END_COUNT
+} RealEnd;
+
+#define REAL_PROGRAM_SIZE 24u /* bytes of a program's name, with its NUL */
+#define REAL_PROGRAMS_MAX 64u /* further programs count as unnamed */
+#define REAL_UNNAMED      "clients"
+#define REAL_LOST_REPLY   "lost reply" /* the kind of error that drop_reply causes */
+
+#endif

@@ -1,0 +1,60 @@
+/* audit.h -- what real clients get from the nodes: replies, errors, outages, and the fate of their writes
+ * (docs/reference/serve-report.md).
+ *
+ * The audit only observes. It starts with a command, so a replay repeats it, and older traces replay without it. Counts
+ * go into the trace as REAL_* records, by program and node. Writes stay in a Provenance (sim/store/provenance.h).
+ *
+ *   audit.c          commands, the tick, and the copies of the data
+ *   audit_conns.c    pairs the requests of a connection with receipts (sim/server/receipts.h) and replies
+ *   audit_counts.c   counts them, and finds repeated requests
+ *   audit_outages.c  time without service
+ *   audit_writes.c   acknowledged writes that the cluster lacks */
+#ifndef WORLD_AUDIT_H
+#define WORLD_AUDIT_H
+
+#include "sim/base/array.h"
+#include "sim/world/sim.h"
+
+/* Command.u.number of CMD_AUDIT. Append only. */
+typedef enum AuditStep {
+    AUDIT_BEGIN,
+    AUDIT_FLUSH,      /* all that has been counted is recorded now */
+    AUDIT_DISCONNECT, /* text: a program, that finds its connection to the host closed */
+    AUDIT_END,        /* requests that still wait have failed, and outages end */
+    AUDIT_STEP_COUNT
+} AuditStep;
+
+/* Each submits its command, if that has any effect. */
+void sim_audit_begin(Sim *sim);
+void sim_audit_flush(Sim *sim);
+void sim_audit_note_disconnect(Sim *sim, HostId host, const char *program);
+void sim_audit_end(Sim *sim);
+
+typedef enum AuditVerdict {
+    AUDIT_LOST,
+    AUDIT_OBSOLETE,    /* lost, but the key was replaced later, or would be gone anyway */
+    AUDIT_UNAVAILABLE, /* no running node serves the key; some copy has the write */
+    AUDIT_AT_RISK      /* the outcome of a failover that may follow decides */
+} AuditVerdict;
+
+/* Acknowledged writes of one program to one key. The texts are valid until the run goes on. */
+typedef struct AuditLoss {
+    Slice key;
+    const char *program;
+    uint64_t number; /* orders the writes of a run */
+    uint64_t count, unconfirmed;
+    SimTime first, last; /* they were executed between these times */
+    uint16_t slot;
+    HostId by, owner; /* who executed the last one; who serves the key now, or HOST_NONE */
+    AuditVerdict verdict;
+} AuditLoss;
+typedef ARRAY_OF(AuditLoss) AuditLosses;
+
+/* In these functions `hosts` limits the answer to the writes that those nodes executed; NULL: all. */
+
+/* Appends the acknowledged writes that are not safe, the oldest first, on the plain heap. */
+void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses);
+/* How many writes of this program (NULL: of all) were acknowledged. */
+uint64_t sim_audit_acked(const Sim *sim, const uint64_t *hosts, const char *program);
+
+#endif

@@ -1,0 +1,482 @@
+/* audit_conns.c -- the requests of one connection of a real client, from their sending to their end (audit.h).
+ *
+ * A request ends when the reply that its receipt describes has reached the client, or when the connection ends. Only
+ * the first acknowledges its writes. The bytes of a request are kept until then, and parsed only if it fails or if an
+ * earlier failure makes that necessary. */
+#include "sim/world/audit_inside.h"
+
+#include "sim/base/keyslot.h"
+
+#include <string.h>
+
+#define OVERDUE SIM_SEC /* a longer wait is time without service, as for workloads */
+/* A client that closes its connection sooner after a request has not timed out; it may still read, as netcat does. */
+#define PATIENCE_MIN (10 * SIM_MS)
+#define BRIEF_GAP    (500 * SIM_MS) /* between connections that a program opens for single requests */
+#define WRITES_KEPT  4096u          /* acknowledged writes that a later WAIT can refer to */
+
+typedef struct Sending {
+    uint64_t end; /* in all bytes that the client has sent */
+    SimTime time;
+} Sending;
+
+/* Each list is a queue: `done_*` elements at its front have been dealt with. */
+struct AuditConn {
+    Dealings *dealings;
+    uint32_t number, place;
+    uint8_t told_program; /* as its server knows it */
+    bool has_data_replies, has_quit, was_redirected;
+    Text requests;
+    uint64_t requests_start, answered; /* offsets in all bytes that the client has sent */
+    ARRAY_OF(Sending) sendings;
+    ARRAY_OF(Receipt) receipts;
+    WriteRefs writes;
+    uint32_t done_sendings, done_receipts, done_writes;
+    uint32_t waited_writes; /* so many of `writes` precede the last WAIT */
+    uint64_t received;
+    SimTime progress; /* the client cannot have been waiting in vain before this */
+    SimTime finished; /* it has sent its FIN then; SIM_TIME_NEVER */
+};
+
+#define drop_front(array, dropped)                                                                 \
+    do {                                                                                           \
+        (array)->count -= (dropped);                                                               \
+        memmove((array)->items, (array)->items + (dropped),                                        \
+                (array)->count * sizeof(*(array)->items));                                         \
+    } while (0)
+
+/* --- requests --- */
+
+static Slice unanswered_bytes(const AuditConn *conn)
+{
+    uint32_t done = (uint32_t)(conn->answered - conn->requests_start);
+    return (Slice){text_chars(&conn->requests) + done, conn->requests.size - done};
+}
+
+/* Takes the next request off `bytes`; false if there is no whole one. */
+static bool parse(Sim *sim, Slice *bytes, Asked *asked)
+{
+    Slices *words = &sim->audit->words;
+    KeyPositions keys = {0};
+    Error err;
+    *asked = (Asked){.slot = SLOT_COUNT};
+    do {
+        uint32_t used;
+        if (bytes->size == 0 || resp_take_request(*bytes, words, &sim->audit->scratch, &used, &err,
+                                                  sim->mem) != RESP_DONE)
+            return false;
+        asked->bytes = (Slice){bytes->chars, used};
+        *bytes = (Slice){bytes->chars + used, bytes->size - used};
+    } while (words->count == 0);
+    asked->name = words->items[0];
+    asked->row = command_resolve(words->items, words->count);
+    if (asked->row && command_arity_ok(asked->row, words->count) &&
+        command_keys(asked->row, words->items, words->count, &keys, sim->mem) && keys.count > 0) {
+        asked->key = words->items[keys.items[0]];
+        if (!asked->key.chars) asked->key = slice_of("");
+        asked->slot = keyslot_of(asked->key.chars, asked->key.size);
+    }
+    array_deinit(sim->mem, &keys);
+    return true;
+}
+
+static bool has_keys(const CommandRow *row)
+{
+    return row && (row->first > 0 || row->flags & CF_MOVABLE);
+}
+
+/* What a library sends on its own, around the requests of its program. */
+static bool is_preamble(const CommandRow *row)
+{
+    if (!row || has_keys(row)) return false;
+    return command_is(row, COMMAND_HELLO) || command_is(row, COMMAND_AUTH) ||
+           command_is(row, COMMAND_SELECT) || command_is(row, COMMAND_READONLY) ||
+           command_is(row, COMMAND_ASKING) || strncmp(row->name, "client|", 7) == 0;
+}
+
+static bool is_wait(const CommandRow *row)
+{
+    return command_is(row, COMMAND_WAIT) || command_is(row, COMMAND_WAITAOF);
+}
+
+static bool may_block(const Asked *asked)
+{
+    return asked->row && (asked->row->flags & CF_BLOCKING || is_wait(asked->row));
+}
+
+/* When the byte before this offset was sent. */
+static SimTime sent_time(AuditConn *conn, uint64_t end)
+{
+    while (conn->sendings.items[conn->done_sendings].end < end) conn->done_sendings++;
+    return conn->sendings.items[conn->done_sendings].time;
+}
+
+static SimTime waiting_since(const AuditConn *conn, SimTime sent)
+{
+    return sent > conn->progress ? sent : conn->progress;
+}
+
+/* The oldest request without a reply; false if there is none. */
+static bool find_wait(Sim *sim, AuditConn *conn, Asked *asked, SimTime *since)
+{
+    Slice all = unanswered_bytes(conn), rest = all;
+    if (!parse(sim, &rest, asked)) return false;
+    *since = waiting_since(conn, sent_time(conn, conn->answered + all.size - rest.size));
+    return true;
+}
+
+/* --- replies --- */
+
+static bool is_word(Slice word, const char *other)
+{
+    return slice_equal(word, slice_of(other));
+}
+
+/* "CLUSTERDOWN"; scripts may begin their errors with any text. */
+static Slice kind_of(Slice error)
+{
+    uint32_t size = 0;
+    while (size < error.size && error.chars[size] >= 'A' && error.chars[size] <= 'Z') size++;
+    bool is_code = size > 0 && size < 20 && (size == error.size || error.chars[size] == ' ');
+    return is_code ? (Slice){error.chars, size} : slice_of("ERR");
+}
+
+/* False: the request itself is at fault. */
+static bool find_scope(Slice kind, OutageScope *scope)
+{
+    static const struct {
+        const char *kind;
+        OutageScope scope;
+    } rows[] = {{"CLUSTERDOWN", OUTAGE_OF_SHARD}, {"LOADING", OUTAGE_OF_SHARD},
+                {"MASTERDOWN", OUTAGE_OF_SHARD},  {"BUSY", OUTAGE_OF_SHARD},
+                {"UNBLOCKED", OUTAGE_OF_SHARD},   {"TRYAGAIN", OUTAGE_OF_SLOT},
+                {"READONLY", OUTAGE_OF_WRITES},   {"NOREPLICAS", OUTAGE_OF_WRITES},
+                {"MISCONF", OUTAGE_OF_WRITES},    {"OOM", OUTAGE_OF_WRITES}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        *scope = rows[i].scope;
+        if (is_word(kind, rows[i].kind)) return true;
+    }
+    return false;
+}
+
+/* Libraries try HELLO and CLIENT SETINFO, and do without them; after a redirection they repeat a transaction. */
+static bool is_handled_by_library(const AuditConn *conn, const Asked *asked, Slice kind)
+{
+    if (is_word(kind, "EXECABORT")) return conn->was_redirected;
+    return (is_word(kind, "ERR") || is_word(kind, "NOPROTO")) &&
+           (slice_is(asked->name, "client") || slice_is(asked->name, "hello"));
+}
+
+static void take_redirection(Sim *sim, AuditConn *conn, const Asked *asked, Slice kind, Slice error)
+{
+    conn->was_redirected = true;
+    audit_count_error(sim, conn->dealings, is_word(kind, "ASK") ? REAL_ASKED : REAL_MOVED, kind,
+                      asked, error);
+    if (asked->slot == SLOT_COUNT) return;
+    NodeId owner = sim_owner_seen(sim, conn->dealings->host, (uint16_t)asked->slot);
+    HostId target = owner == NODE_NONE ? HOST_NONE : sim_node_host(sim, owner);
+    if (target == HOST_NONE || host_has_process(world_host(sim, target))) return;
+    /* The client is sent to a closed port, where its attempt leaves no trace. */
+    const char *program = sim->audit->programs.items[conn->dealings->program].name;
+    outage_note_failure(sim, audit_dealings(sim, program, target), asked->slot, OUTAGE_OF_SHARD,
+                        sim->now);
+}
+
+static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice error, SimTime since)
+{
+    Slice kind = kind_of(error);
+    OutageScope scope;
+    if (is_word(kind, "MOVED") || is_word(kind, "ASK")) {
+        take_redirection(sim, conn, asked, kind, error);
+        return;
+    }
+    if (is_handled_by_library(conn, asked, kind)) return;
+    bool is_outage = find_scope(kind, &scope);
+    audit_count_error(sim, conn->dealings, is_outage ? REAL_DENIED : REAL_REJECTED, kind, asked,
+                      error);
+    audit_note_attempt(sim, &sim->audit->programs.items[conn->dealings->program], asked,
+                       is_outage ? ATTEMPT_FAILED : ATTEMPT_REJECTED);
+    if (is_outage) outage_note_failure(sim, conn->dealings, asked->slot, scope, since);
+}
+
+static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
+{
+    for (uint32_t i = conn->done_writes; i < conn->done_writes + count; i++) {
+        WriteRun *run = provenance_find(sim->audit->provenance, conn->writes.items[i]);
+        if (run) run->acked++;
+    }
+    conn->dealings->acked += count;
+}
+
+static void take_wait(Sim *sim, AuditConn *conn, const Receipt *receipt)
+{
+    for (uint32_t i = conn->waited_writes; receipt->is_unconfirmed && i < conn->done_writes; i++) {
+        WriteRun *run = provenance_find(sim->audit->provenance, conn->writes.items[i]);
+        if (run && run->unconfirmed < run->acked) run->unconfirmed++;
+    }
+    conn->waited_writes = conn->done_writes;
+}
+
+static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimTime sent)
+{
+    acknowledge(sim, conn, receipt->write_count);
+    if (has_keys(receipt->row)) conn->has_data_replies = conn->dealings->has_data_replies = true;
+    else if (is_wait(receipt->row)) take_wait(sim, conn, receipt);
+    else if (command_is(receipt->row, COMMAND_MULTI)) conn->was_redirected = false;
+    if (!is_preamble(receipt->row))
+        audit_count_reply(sim, conn->dealings, receipt->has_blocked ? 0 : sim->now - sent);
+}
+
+static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
+{
+    Program *program = &sim->audit->programs.items[conn->dealings->program];
+    SimTime sent = sent_time(conn, receipt->request_end);
+    SimTime since = receipt->has_blocked ? sim->now : waiting_since(conn, sent);
+    bool has_failed = receipt->error.size > 0, is_late = sim->now - since >= OVERDUE;
+    if (!has_failed) take_success(sim, conn, receipt, sent);
+    if (!has_failed && !is_late && !program->failures && program->outage_count == 0) return;
+    Slice bytes = {unanswered_bytes(conn).chars, (uint32_t)(receipt->request_end - conn->answered)};
+    Asked asked;
+    parse(sim, &bytes, &asked); /* a protocol error has no words */
+    if (is_late) outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
+    if (has_failed) {
+        take_error(sim, conn, &asked, blob_slice(receipt->error), since);
+        return;
+    }
+    audit_note_attempt(sim, program, &asked, ATTEMPT_SUCCEEDED);
+    outage_note_success(sim, conn->dealings, &asked);
+}
+
+/* A queue is moved only when at least half of it is done, so that long pipelines take linear time. */
+static void trim(AuditConn *conn)
+{
+    uint32_t done = (uint32_t)(conn->answered - conn->requests_start),
+             left = conn->requests.size - done;
+    if (done > 0 && done >= left) {
+        memmove(conn->requests.chars, conn->requests.chars + done, left);
+        text_cut(&conn->requests, left);
+        conn->requests_start = conn->answered;
+        if (left == 0 && conn->requests.capacity > CONN_IDLE_BUFFER_MAX)
+            text_deinit(&conn->requests);
+        if (left == 0) conn->done_sendings = conn->sendings.count;
+        drop_front(&conn->sendings, conn->done_sendings);
+        conn->done_sendings = 0;
+    }
+    if (conn->done_receipts > 0 && conn->done_receipts >= conn->receipts.count / 2) {
+        drop_front(&conn->receipts, conn->done_receipts);
+        conn->done_receipts = 0;
+    }
+    if (conn->done_writes >= 2 * WRITES_KEPT && conn->done_writes >= conn->writes.count / 2) {
+        uint32_t dropped = conn->done_writes - WRITES_KEPT;
+        drop_front(&conn->writes, dropped);
+        conn->done_writes -= dropped;
+        conn->waited_writes -= conn->waited_writes < dropped ? conn->waited_writes : dropped;
+    }
+}
+
+static void take_replies(Sim *sim, AuditConn *conn)
+{
+    for (; conn->done_receipts < conn->receipts.count; conn->done_receipts++) {
+        Receipt *receipt = &conn->receipts.items[conn->done_receipts];
+        if (receipt->reply_end > conn->received) break;
+        if (receipt->has_reply) take_reply(sim, conn, receipt);
+        conn->has_quit = command_is(receipt->row, COMMAND_QUIT);
+        conn->answered = receipt->request_end;
+        conn->done_writes += receipt->write_count;
+        blob_free(sim->mem, &receipt->error);
+    }
+    trim(conn);
+}
+
+void audit_take_receipts(Sim *sim)
+{
+    Receipts *receipts = &sim->audit->receipts;
+    uint32_t write = 0;
+    for (uint32_t i = 0; i < receipts->list.count; i++) {
+        Receipt *receipt = &receipts->list.items[i];
+        AuditConn *conn = conns_at(sim, receipt->client)->audit;
+        write += receipt->write_count;
+        if (!conn) {
+            blob_free(sim->mem, &receipt->error);
+            continue;
+        }
+        array_push(sim->mem, &conn->receipts, *receipt);
+        for (uint32_t k = write - receipt->write_count; k < write; k++)
+            array_push(sim->mem, &conn->writes, receipts->writes.items[k]);
+        if (!receipt->has_reply) take_replies(sim, conn);
+    }
+    array_clear(&receipts->list);
+    array_clear(&receipts->writes);
+}
+
+/* --- ends --- */
+
+static void release(Sim *sim, AuditConn *conn)
+{
+    Audit *audit = sim->audit;
+    AuditConn *last = audit->conns.items[--audit->conns.count];
+    last->place = conn->place;
+    audit->conns.items[conn->place] = last;
+    conns_at(sim, conn->number)->audit = NULL;
+    for (uint32_t i = conn->done_receipts; i < conn->receipts.count; i++)
+        blob_free(sim->mem, &conn->receipts.items[i].error);
+    text_deinit(&conn->requests);
+    array_deinit(sim->mem, &conn->sendings);
+    array_deinit(sim->mem, &conn->receipts);
+    array_deinit(sim->mem, &conn->writes);
+    mem_free(sim->mem, conn, sizeof(*conn));
+}
+
+/* All requests without a reply fail. */
+static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
+{
+    Program *program = &sim->audit->programs.items[conn->dealings->program];
+    Slice bytes = unanswered_bytes(conn);
+    Text detail = {0};
+    Asked asked;
+    text_append(&detail, "no reply after ");
+    text_append_span(&detail, sim->now - since);
+    while (parse(sim, &bytes, &asked)) {
+        audit_count_error(sim, conn->dealings,
+                          asked_writes(&asked) ? REAL_UNKNOWN : REAL_UNANSWERED, slice_of(kind),
+                          &asked, (Slice){detail.chars, detail.size});
+        audit_note_attempt(sim, program, &asked, ATTEMPT_FAILED);
+        outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
+    }
+    text_deinit(&detail);
+}
+
+/* A blocking command waits by design, and a client that does not read delays its own replies. */
+static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
+{
+    if (!audit_node_answers(sim, conn->dealings->host)) return true;
+    return !may_block(asked) && conns_at(sim, conn->number)->gate.backlog == 0;
+}
+
+/* False: no request has waited so long. */
+static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan patience, const char *kind)
+{
+    Asked asked;
+    SimTime since;
+    if (!find_wait(sim, conn, &asked, &since) || sim->now - since < patience) return false;
+    if (waits_in_vain(sim, conn, &asked)) fail_requests(sim, conn, kind, since);
+    return true;
+}
+
+static void note_brief_use(Sim *sim, const AuditConn *conn)
+{
+    Dealings *dealings = conn->dealings;
+    if (!conn->has_data_replies) return;
+    if (sim->now - dealings->brief_time > BRIEF_GAP) dealings->brief_count = 0;
+    dealings->brief_count++;
+    dealings->brief_time = sim->now;
+}
+
+void audit_on_finish(Sim *sim, Conn *of)
+{
+    AuditConn *conn = of->audit;
+    conn->finished = sim->now;
+    note_brief_use(sim, conn);
+    if (fail_if_waiting(sim, conn, PATIENCE_MIN, "timeout")) release(sim, conn);
+}
+
+void audit_on_close(Sim *sim, Conn *of)
+{
+    if (of->audit->finished == SIM_TIME_NEVER) audit_on_finish(sim, of);
+    if (of->audit) release(sim, of->audit);
+}
+
+void audit_on_end(Sim *sim, Conn *of, ConnNews news)
+{
+    AuditConn *conn = of->audit;
+    Asked asked;
+    SimTime since;
+    if (conn->finished == SIM_TIME_NEVER && !conn->has_quit) {
+        bool waits = find_wait(sim, conn, &asked, &since), is_refused = news == CONN_REFUSED;
+        const char *kind = of->gate.dropped_reply ? REAL_LOST_REPLY
+                           : is_refused           ? "connection refused"
+                                                  : "connection closed";
+        if (waits && may_block(&asked)) since = sim->now;
+        if (waits) fail_requests(sim, conn, kind, since);
+        audit_count_error(sim, conn->dealings, is_refused ? REAL_REFUSED : REAL_CLOSED,
+                          slice_of(waits ? "" : kind), NULL, slice_of(""));
+    }
+    release(sim, conn);
+}
+
+void audit_end_conns(Sim *sim)
+{
+    while (sim->audit->conns.count > 0) {
+        AuditConn *conn = sim->audit->conns.items[0];
+        if (conn->finished == SIM_TIME_NEVER) fail_if_waiting(sim, conn, OVERDUE, "no reply");
+        release(sim, conn);
+    }
+}
+
+/* --- an open connection --- */
+
+bool audit_check_waits(Sim *sim)
+{
+    bool has_waits = false;
+    for (uint32_t i = 0; i < sim->audit->conns.count; i++) {
+        AuditConn *conn = sim->audit->conns.items[i];
+        Asked asked;
+        SimTime since;
+        if (conn->finished != SIM_TIME_NEVER || !find_wait(sim, conn, &asked, &since)) continue;
+        has_waits = true;
+        if (!waits_in_vain(sim, conn, &asked)) conn->progress = sim->now;
+        else if (sim->now - since >= OVERDUE)
+            outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
+    }
+    return has_waits;
+}
+
+void audit_on_open(Sim *sim, Conn *of)
+{
+    if (sim->audit->has_ended) return;
+    AuditConn *conn = mem_alloc(sim->mem, sizeof(*conn));
+    *conn = (AuditConn){.dealings = audit_dealings(sim, "", of->to),
+                        .number = of->number,
+                        .place = sim->audit->conns.count,
+                        .requests.mem = sim->mem,
+                        .finished = SIM_TIME_NEVER};
+    array_push(sim->mem, &sim->audit->conns, conn);
+    of->audit = conn;
+}
+
+void audit_on_name(Sim *sim, Conn *of, const char *program)
+{
+    of->audit->dealings = audit_dealings(sim, program, of->to);
+}
+
+void audit_on_send(Sim *sim, Conn *of, Slice bytes)
+{
+    AuditConn *conn = of->audit;
+    if (bytes.size == 0) return;
+    text_append_bytes(&conn->requests, bytes.chars, bytes.size);
+    array_push(sim->mem, &conn->sendings,
+               (Sending){conn->requests_start + conn->requests.size, sim->now});
+    audit_want_tick(sim);
+}
+
+void audit_on_input(Sim *sim, Conn *of)
+{
+    AuditConn *conn = of->audit;
+    if (conn->told_program == conn->dealings->program) return;
+    conn->told_program = conn->dealings->program;
+    audit_attach(sim, of->to);
+    server_want_receipts(world_host(sim, of->to)->server, of->number, conn->told_program,
+                         &sim->audit->receipts);
+}
+
+void audit_on_reply(Sim *sim, Conn *of, uint32_t size)
+{
+    AuditConn *conn = of->audit;
+    if (conn->finished != SIM_TIME_NEVER && sim->now - conn->finished > PATIENCE_MIN) {
+        release(sim, conn); /* the client has gone */
+        return;
+    }
+    conn->received += size;
+    take_replies(sim, conn);
+    conn->progress = sim->now;
+}

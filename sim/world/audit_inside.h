@@ -1,0 +1,136 @@
+/* audit_inside.h -- the state of the audit (audit.h), and its hooks for the other files of sim/world. */
+#ifndef WORLD_AUDIT_INSIDE_H
+#define WORLD_AUDIT_INSIDE_H
+
+#include "sim/server/receipts.h"
+#include "sim/trace/real_end.h"
+#include "sim/world/audit.h"
+#include "sim/world/world.h"
+
+#define AUDIT_TICK   (125 * SIM_MS)
+#define LATENCY_BINS 32 /* one for each power of two, in microseconds */
+
+typedef struct ErrorTally {
+    RealEnd end;
+    char kind[24]; /* "CLUSTERDOWN", "timeout" */
+    uint32_t count;
+    SimTime first, last;
+    Text request, reply; /* of the first one */
+} ErrorTally;
+
+typedef struct LatencyBin {
+    uint32_t count;
+    SimSpan sum;
+} LatencyBin;
+
+typedef struct Outage {
+    SimTime began, troubled, recorded; /* `troubled`: the last sign that it lasts */
+    uint32_t slot;    /* whose owner shows whether it lasts; SLOT_COUNT: no cluster */
+    bool needs_write; /* the node refuses only writes */
+    bool has_new_failure, is_unserved;
+    bool is_presumed; /* nothing shows yet that the program needs the node */
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
+} Outage;
+
+/* One program at one node. */
+typedef struct Dealings {
+    HostId host;
+    uint8_t program;
+    bool has_data_replies;
+    uint64_t acked;
+    uint32_t
+        brief_count;    /* connections that the program has used and closed, in quick succession */
+    SimTime brief_time; /* the last of them */
+    LatencyBin replies[LATENCY_BINS]; /* this and `errors`: not recorded yet */
+    ARRAY_OF(ErrorTally) errors;
+    Outage *outage; /* NULL: none */
+} Dealings;
+
+typedef struct Program {
+    char name[REAL_PROGRAM_SIZE];
+    uint32_t outage_count;
+    Dict *failures; /* digests of failed requests that have not succeeded since; NULL: none */
+    SimTime last_failure;
+    uint32_t failed, repeated, succeeded; /* not recorded yet */
+} Program;
+
+typedef struct AuditConn AuditConn; /* audit_conns.c */
+
+typedef struct Audit {
+    Provenance *provenance;
+    ARRAY_OF(Program) programs; /* by number; the first is PROGRAM_NONE */
+    ARRAY_OF(Dealings *) dealings;
+    ARRAY_OF(AuditConn *) conns;
+    Receipts receipts; /* of the present turn */
+    Slices words;      /* of the request that was parsed last */
+    Text scratch;
+    SimTime replies_due;
+    bool has_tick, has_news, has_ended;
+} Audit;
+
+/* A request, parsed only when that is needed. */
+typedef struct Asked {
+    Slice bytes;
+    const CommandRow *row; /* NULL: unknown */
+    Slice name, key;       /* key.chars is NULL if it has none */
+    uint32_t slot;         /* SLOT_COUNT: none */
+} Asked;
+
+static inline bool asked_writes(const Asked *asked)
+{
+    return asked->row && asked->row->flags & (CF_WRITE | CF_MAY_REPLICATE);
+}
+
+/* --- hooks; the callers check sim->audit, or Conn.audit --- */
+
+void audit_on_event(Sim *sim);
+void audit_after_turn(Sim *sim, HostId host);
+void audit_on_open(Sim *sim, Conn *conn);
+void audit_on_name(Sim *sim, Conn *conn, const char *program);
+void audit_on_send(Sim *sim, Conn *conn, Slice bytes);
+void audit_on_input(Sim *sim, Conn *conn); /* its server is about to read */
+void audit_on_reply(Sim *sim, Conn *conn, uint32_t size);
+void audit_on_finish(Sim *sim, Conn *conn);
+void audit_on_close(Sim *sim, Conn *conn);
+void audit_on_end(Sim *sim, Conn *conn, ConnNews news); /* by the node, or the network */
+
+/* --- audit.c --- */
+
+Dealings *audit_dealings(Sim *sim, const char *program, HostId host);
+/* The process of this host records its writes from now on. */
+void audit_attach(Sim *sim, HostId host);
+void audit_want_tick(Sim *sim);
+/* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
+void audit_list_copies(const Sim *sim, Lineages *copies);
+
+/* --- audit_conns.c --- */
+
+void audit_take_receipts(Sim *sim);
+bool audit_check_waits(Sim *sim); /* false: no request waits */
+void audit_end_conns(Sim *sim);
+
+/* --- audit_counts.c --- */
+
+void audit_count_reply(Sim *sim, Dealings *dealings, SimSpan took);
+/* `asked` may be NULL; an empty `kind` is not an error that the program sees. */
+void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, const Asked *asked,
+                       Slice reply);
+/* A request has ended, other than by a redirection. */
+typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
+void audit_note_attempt(Sim *sim, Program *program, const Asked *asked, Attempt attempt);
+void audit_record_errors(Sim *sim);
+void audit_record_replies(Sim *sim);
+
+/* --- audit_outages.c --- */
+
+typedef enum OutageScope { OUTAGE_OF_SHARD, OUTAGE_OF_SLOT, OUTAGE_OF_WRITES } OutageScope;
+bool audit_node_answers(const Sim *sim, HostId host);
+/* A request for this slot, or for none, has been failing since then. */
+void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope,
+                         SimTime since);
+void outage_note_disconnect(Sim *sim, Dealings *dealings);
+void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked);
+bool outages_on_tick(Sim *sim); /* false: there is nothing to follow */
+void outages_record(Sim *sim);
+
+#endif

@@ -1,0 +1,196 @@
+/* audit_outages.c -- the time in which a real client was without service (audit.h).
+ *
+ * A library waits between its attempts, and the kernel refuses those to a dead node unseen. So failed requests alone
+ * cover little of an outage. It begins with the first of them, and ends with the next success in the slots of that
+ * node. If the program takes longer than GRACE to come back, it is taken to be idle: the outage then ends with the
+ * last failure, or when the slots are served again. */
+#include "sim/world/audit_inside.h"
+
+#include "sim/cluster/peers.h"
+#include "sim/trace/record.h"
+
+#include <string.h>
+
+#define GRACE        (2 * SIM_SEC)
+#define FORGET_AFTER (60 * SIM_SEC)
+/* A program that has just used so many connections one after the other would go on, if the node accepted them. */
+#define BRIEF_COUNT_MIN 5u
+#define BRIEF_WITHIN    (500 * SIM_MS)
+
+bool audit_node_answers(const Sim *sim, HostId number)
+{
+    const Host *host = &sim->hosts.items[number];
+    return host->status == PROCESS_RUNNING && !host->loading &&
+           sim_gate_port(sim, number) == GATE_PORT_OPEN;
+}
+
+static bool is_served(const Sim *sim, const Dealings *dealings)
+{
+    uint32_t slot = dealings->outage->slot;
+    if (slot == SLOT_COUNT) return audit_node_answers(sim, dealings->host);
+    HostId owner = sim_owner(sim, (uint16_t)slot);
+    return owner != HOST_NONE && audit_node_answers(sim, owner) &&
+           sim->hosts.items[owner].node->state == STATE_OK;
+}
+
+/* The slots of a host as it knows them; if it is down, as another node does. NULL: nobody knows it. */
+static const uint64_t *slots_of(const Sim *sim, HostId number)
+{
+    NodeId identity = sim->hosts.items[number].identity;
+    const Node *witness = sim->hosts.items[number].node;
+    for (uint32_t i = 0; !witness && identity != NODE_NONE && i < sim->hosts.count; i++) {
+        const Node *node = sim->hosts.items[i].node;
+        if (node && peer_known(node, identity)) witness = node;
+    }
+    return witness ? bitpool_words(sim->slots, witness->peers[identity].slots) : NULL;
+}
+
+static void record(Sim *sim, const Dealings *dealings, SimSpan span, bool recovered)
+{
+    TraceRecord record = {.type = TRACE_REAL_OUTAGE};
+    record.u.REAL_OUTAGE = (TraceREAL_OUTAGE){
+        .program = trace_text(sim->audit->programs.items[dealings->program].name),
+        .span = span,
+        .recovered = recovered};
+    world_note(sim, dealings->host, &record);
+}
+
+static void record_so_far(Sim *sim, const Dealings *dealings)
+{
+    Outage *outage = dealings->outage;
+    if (outage->is_presumed) return;
+    record(sim, dealings, sim->now - outage->began, false);
+    outage->recorded = sim->now;
+    outage->has_new_failure = false;
+}
+
+static void forget(Sim *sim, Dealings *dealings)
+{
+    mem_free(sim->mem, dealings->outage, sizeof(*dealings->outage));
+    dealings->outage = NULL;
+    sim->audit->programs.items[dealings->program].outage_count--;
+}
+
+static bool is_over(const Sim *sim, const Outage *outage)
+{
+    return sim->now - outage->troubled > GRACE;
+}
+
+/* NULL if no slot depends on the node. */
+static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope, SimTime since)
+{
+    bool is_cluster = sim_host_config(sim, dealings->host)->cluster_enabled;
+    const uint64_t *slots =
+        is_cluster && scope != OUTAGE_OF_SLOT ? slots_of(sim, dealings->host) : NULL;
+    if (slot == SLOT_COUNT && slots) slot = bitset_next(slots, SLOT_COUNT, 0);
+    if (is_cluster && slot == SLOT_COUNT) return NULL;
+    if (dealings->outage) forget(sim, dealings);
+    Outage *outage = mem_alloc(sim->mem, sizeof(*outage));
+    outage->began = since;
+    outage->troubled = sim->now;
+    outage->slot = is_cluster ? slot : SLOT_COUNT;
+    outage->needs_write = scope == OUTAGE_OF_WRITES;
+    if (slots) memcpy(outage->slots, slots, sizeof(outage->slots));
+    if (is_cluster) bitset_add(outage->slots, slot);
+    dealings->outage = outage;
+    outage->is_unserved = !is_served(sim, dealings);
+    sim->audit->programs.items[dealings->program].outage_count++;
+    audit_want_tick(sim);
+    return outage;
+}
+
+void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope,
+                         SimTime since)
+{
+    Outage *outage = dealings->outage;
+    if (!outage || is_over(sim, outage)) {
+        if (begin(sim, dealings, slot, scope, since)) record_so_far(sim, dealings);
+        return;
+    }
+    if (slot < SLOT_COUNT) bitset_add(outage->slots, slot);
+    if (since < outage->began) outage->began = since;
+    outage->troubled = sim->now;
+    outage->is_presumed = false;
+    outage->has_new_failure = outage->has_new_failure || sim->now > outage->recorded;
+}
+
+/* The program would now connect again. That fails unseen, unless the node is back. */
+void outage_note_disconnect(Sim *sim, Dealings *dealings)
+{
+    if (dealings->has_data_replies && !audit_node_answers(sim, dealings->host))
+        outage_note_failure(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, sim->now);
+}
+
+/* Without a cluster, a program that writes elsewhere has followed a failover only if its old node is still failing. */
+static bool ends(const Sim *sim, const Dealings *failed, const Dealings *served, const Asked *asked)
+{
+    const Outage *outage = failed->outage;
+    if (outage->needs_write && !asked_writes(asked)) return false;
+    if (outage->slot < SLOT_COUNT) return bitset_has(outage->slots, asked->slot);
+    if (failed == served) return true;
+    const Host *host = &sim->hosts.items[served->host];
+    return host_has_process(host) && repl_was_promoted(host->repl);
+}
+
+void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked)
+{
+    if (!asked->key.chars) return;
+    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+        Dealings *failed = sim->audit->dealings.items[i];
+        const Outage *outage = failed->outage;
+        if (!outage || failed->program != dealings->program || !ends(sim, failed, dealings, asked))
+            continue;
+        if (!is_over(sim, outage)) record(sim, failed, sim->now - outage->began, true);
+        else if (!outage->is_presumed) record(sim, failed, 0, true);
+        forget(sim, failed);
+    }
+}
+
+/* A program without lasting connections has none that could show its attempts. */
+static void presume_outage(Sim *sim, Dealings *dealings)
+{
+    const Host *host = world_host(sim, dealings->host);
+    if (dealings->brief_count < BRIEF_COUNT_MIN || host_has_process(host)) return;
+    dealings->brief_count = 0;
+    if (host->since > dealings->brief_time + BRIEF_WITHIN) return;
+    Outage *outage = begin(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, host->since);
+    if (outage) outage->is_presumed = true;
+}
+
+static void follow(Sim *sim, Dealings *dealings)
+{
+    Outage *outage = dealings->outage;
+    if (is_over(sim, outage)) {
+        if (sim->now - outage->troubled > FORGET_AFTER) forget(sim, dealings);
+        return;
+    }
+    bool was_unserved = outage->is_unserved;
+    outage->is_unserved = !is_served(sim, dealings);
+    if (outage->is_unserved) outage->troubled = sim->now;
+    bool is_due = outage->is_unserved ? sim->now - outage->recorded >= SIM_SEC
+                                      : was_unserved || outage->has_new_failure;
+    if (is_due) record_so_far(sim, dealings);
+    else if (outage->is_unserved) sim->audit->has_news = true;
+}
+
+bool outages_on_tick(Sim *sim)
+{
+    bool has_more = false;
+    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+        Dealings *dealings = sim->audit->dealings.items[i];
+        if (!dealings->outage) presume_outage(sim, dealings);
+        if (dealings->outage) follow(sim, dealings);
+        has_more = has_more || dealings->outage || sim->now - dealings->brief_time <= BRIEF_WITHIN;
+    }
+    return has_more;
+}
+
+void outages_record(Sim *sim)
+{
+    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+        const Dealings *dealings = sim->audit->dealings.items[i];
+        const Outage *outage = dealings->outage;
+        if (outage && (outage->is_unserved || outage->has_new_failure))
+            record_so_far(sim, dealings);
+    }
+}

@@ -1,0 +1,323 @@
+/* audit_writes.c -- the acknowledged writes of real clients that the nodes lack now, or may soon lack (audit.h). */
+#include "sim/world/audit_inside.h"
+
+#include "sim/cluster/peers.h"
+#include "sim/world/service.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define CHAIN_MAX 16 /* replicas of replicas */
+
+/* Where a key is found. */
+typedef struct Holder {
+    HostId owner, target; /* HOST_NONE; `target` imports its slot */
+} Holder;
+
+typedef struct HostFacts {
+    const Service *service; /* of its cluster; NULL until it is needed */
+    bool is_endangered;     /* as a primary, it may be replaced soon */
+    HostId primary;         /* HOST_NONE: it is no running replica */
+} HostFacts;
+
+typedef struct Judging {
+    const Sim *sim;
+    const uint64_t *hosts;
+    AuditLosses *losses;
+    HostFacts *facts; /* by host */
+    ARRAY_OF(Service *) services;
+    Lineages all_copies, copies;
+    ARRAY_OF(uint8_t) fates, other_fates;
+    /* Of the present key: */
+    const KeyHistory *history;
+    Holding holding;
+    HostId owner;
+} Judging;
+
+/* --- the nodes --- */
+
+static const Host *host_at(const Judging *judging, HostId host)
+{
+    return &judging->sim->hosts.items[host];
+}
+
+static Lineage lineage_of(const Judging *judging, HostId host)
+{
+    return keyspace_origin(host_at(judging, host)->keys)->lineage;
+}
+
+static HostId primary_of(const Sim *sim, const Host *host)
+{
+    if (!host_has_process(host) || node_is_primary(host->node)) return HOST_NONE;
+    AddrId addr = repl_primary_addr(host->repl);
+    NodeId primary = repl_primary(host->repl);
+    if (host->config.cluster_enabled)
+        return primary == NODE_NONE ? HOST_NONE : sim_node_host(sim, primary);
+    return addr < sim->addr_places.count ? sim->addr_places.items[addr].clients : HOST_NONE;
+}
+
+static bool is_endangered(const Sim *sim, HostId number)
+{
+    const Host *host = &sim->hosts.items[number];
+    NetProfile path;
+    if (!host_has_process(host) || !host->config.cluster_enabled) return false;
+    if (host->node->state != STATE_OK) return true;
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Node *other = sim->hosts.items[i].node;
+        if (i == number || !other || !peer_known(other, host->identity)) continue;
+        if (other->peers[host->identity].flags & (FLAG_PFAIL | FLAG_FAIL)) return true;
+        if (!net_path(sim->net, number, (HostId)i, &path) ||
+            !net_path(sim->net, (HostId)i, number, &path))
+            return true;
+    }
+    return false;
+}
+
+/* A host that is down, or has been replaced, belongs to the cluster of those that know one of its identities. */
+static void find_cluster(const Sim *sim, HostId host, uint64_t *members)
+{
+    bitset_add(members, host);
+    for (uint32_t id = 0; id < sim->directory.nodes.count; id++) {
+        for (uint32_t i = 0; sim_node_host(sim, (NodeId)id) == host && i < sim->hosts.count; i++) {
+            const Node *node = sim->hosts.items[i].node;
+            if (node && peer_known(node, (NodeId)id)) bitset_add(members, i);
+        }
+    }
+    sim_add_acquainted(sim, members);
+}
+
+/* A node that all have forgotten may have belonged to any cluster. */
+static const Service *service_of(Judging *judging, HostId host)
+{
+    uint64_t members[BITSET_WORDS_HOSTS] = {0};
+    if (judging->facts[host].service) return judging->facts[host].service;
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    array_push(NULL, &judging->services, service);
+    find_cluster(judging->sim, host, members);
+    sim_service(judging->sim, members, service);
+    if (bitset_count(members, BITSET_WORDS_HOSTS) == 1 && service->slots == 0)
+        sim_service(judging->sim, NULL, service);
+    for (uint32_t i = 0; i < judging->sim->hosts.count; i++)
+        if (bitset_has(members, i)) judging->facts[i].service = service;
+    return service;
+}
+
+static bool is_serving_alone(const Judging *judging, HostId number)
+{
+    const Host *host = host_at(judging, number);
+    return host->status == PROCESS_RUNNING && !host->loading && !host->config.cluster_enabled &&
+           node_is_primary(host->node);
+}
+
+/* Without a cluster: the writer, the primary that it follows by now, or its promoted replica. */
+static HostId successor_of(const Judging *judging, HostId host, Lineage write)
+{
+    for (int i = 0; i < CHAIN_MAX && judging->facts[host].primary != HOST_NONE; i++)
+        host = judging->facts[host].primary;
+    if (is_serving_alone(judging, host)) return host;
+    for (uint32_t i = 0; i < judging->sim->hosts.count; i++) {
+        if (is_serving_alone(judging, (HostId)i) &&
+            repl_was_promoted(host_at(judging, (HostId)i)->repl) &&
+            provenance_are_related(judging->sim->audit->provenance, lineage_of(judging, (HostId)i),
+                                   write))
+            return (HostId)i;
+    }
+    return HOST_NONE;
+}
+
+static Holder holder_of(Judging *judging, Lineage write)
+{
+    HostId writer = provenance_writer(judging->sim->audit->provenance, write);
+    if (!host_at(judging, writer)->config.cluster_enabled)
+        return (Holder){successor_of(judging, writer, write), HOST_NONE};
+    const Service *service = service_of(judging, writer);
+    return (Holder){service->owner[judging->history->slot],
+                    service->target[judging->history->slot]};
+}
+
+/* --- one key --- */
+
+static const Key *key_at(const Judging *judging, HostId host)
+{
+    const KeyHistory *history = judging->history;
+    const Keyspace *keys = keyspace_find_database(host_at(judging, host)->keys, history->database);
+    return keys ? keyspace_find(keys, (Slice){history->name, history->size}) : NULL;
+}
+
+static void add_copy(Judging *judging, HostId host)
+{
+    const Sim *sim = judging->sim;
+    Lineage lineage = lineage_of(judging, host);
+    for (uint32_t i = 0; i < judging->copies.count; i++)
+        if (judging->copies.items[i] == lineage) return;
+    array_push(NULL, &judging->copies, lineage);
+    if (judging->holding.key) return;
+    judging->holding.key = key_at(judging, host);
+    judging->holding.now_ms =
+        server_unix_ms(clock_unix_base_ms(sim, host_at(judging, host)), sim->now);
+}
+
+/* The owner sends a client to the target of a migration only for a key that it lacks. */
+static bool find_copies(Judging *judging)
+{
+    const KeyHistory *history = judging->history;
+    array_clear(&judging->copies);
+    judging->holding = (Holding){.copies = &judging->copies};
+    for (uint32_t i = 0; i < history->count; i++) {
+        if (i > 0 &&
+            lineage_branch(history->runs[i].last) == lineage_branch(history->runs[i - 1].last))
+            continue;
+        Holder holder = holder_of(judging, history->runs[i].last);
+        judging->owner = holder.owner;
+        if (holder.owner == HOST_NONE) return false;
+        add_copy(judging, holder.owner);
+        if (holder.target != HOST_NONE && !key_at(judging, holder.owner))
+            add_copy(judging, holder.target);
+    }
+    return true;
+}
+
+/* Between the nodes of a migration, one of them down: the key is with neither of the running ones. */
+static bool has_left_open_slot(const Judging *judging)
+{
+    const Node *node = host_at(judging, judging->owner)->node;
+    for (uint32_t i = 0; !judging->holding.key && i < node->open_slots.count; i++)
+        if (node->open_slots.items[i].slot == judging->history->slot) return true;
+    return false;
+}
+
+#define FATE_DISPUTED (FATE_LOST + 1)
+
+/* Marks the writes whose fate would differ if a replica of the owner took over. */
+static void mark_disputed(Judging *judging)
+{
+    const KeyHistory *history = judging->history;
+    for (uint32_t i = 0; i < judging->sim->hosts.count; i++) {
+        if (judging->facts[i].primary != judging->owner) continue;
+        Lineage lineage = lineage_of(judging, (HostId)i);
+        Lineages copies = {&lineage, 1, 1};
+        Holding holding = {&copies, key_at(judging, (HostId)i), judging->holding.now_ms};
+        provenance_judge(judging->sim->audit->provenance, history, &holding,
+                         judging->other_fates.items);
+        for (uint32_t k = 0; k < history->count; k++) {
+            bool is_lost = judging->fates.items[k] == FATE_LOST;
+            if (is_lost != (judging->other_fates.items[k] == FATE_LOST))
+                judging->fates.items[k] = FATE_DISPUTED;
+        }
+    }
+}
+
+static void add_loss(Judging *judging, const WriteRun *run, AuditVerdict verdict)
+{
+    const Audit *audit = judging->sim->audit;
+    const KeyHistory *history = judging->history;
+    HostId by = provenance_writer(audit->provenance, run->last);
+    if (run->acked == 0 || (judging->hosts && !bitset_has(judging->hosts, by))) return;
+    AuditLoss loss = {.key = {history->name, history->size},
+                      .program = audit->programs.items[run->program].name,
+                      .number = lineage_write(run->last),
+                      .count = run->acked,
+                      .unconfirmed = run->unconfirmed,
+                      .first = run->first_time,
+                      .last = run->last_time,
+                      .slot = history->slot,
+                      .by = by,
+                      .owner = judging->owner,
+                      .verdict = verdict};
+    array_push(NULL, judging->losses, loss);
+}
+
+/* No node serves the key. What no copy has is lost whichever of them serves it again. */
+static void judge_unavailable(Judging *judging)
+{
+    const KeyHistory *history = judging->history;
+    const WriteRun *last = &history->runs[history->count - 1];
+    Holding holding = {.copies = &judging->all_copies};
+    provenance_judge(judging->sim->audit->provenance, history, &holding, judging->fates.items);
+    for (uint32_t i = 0; i < history->count; i++) {
+        WriteFate fate = judging->fates.items[i];
+        if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
+        else if (fate == FATE_OBSOLETE) /* a deletion is missed if the key comes back */
+            add_loss(judging, &history->runs[i],
+                     history->runs[i].flags & WRITE_REMOVES ? AUDIT_UNAVAILABLE : AUDIT_OBSOLETE);
+        else if (!(last->flags & WRITE_REMOVES))
+            add_loss(judging, &history->runs[i], AUDIT_UNAVAILABLE);
+    }
+}
+
+static bool has_lost_run(const Judging *judging)
+{
+    for (uint32_t i = 0; i < judging->history->count; i++)
+        if (judging->fates.items[i] == FATE_LOST && judging->history->runs[i].acked > 0)
+            return true;
+    return false;
+}
+
+static void judge_key(Judging *judging, const KeyHistory *history)
+{
+    if (history->count == 0) return;
+    judging->history = history;
+    array_reserve(NULL, &judging->fates, history->count);
+    array_reserve(NULL, &judging->other_fates, history->count);
+    bool is_served = find_copies(judging);
+    if (is_served)
+        provenance_judge(judging->sim->audit->provenance, history, &judging->holding,
+                         judging->fates.items);
+    if (!is_served || (has_lost_run(judging) && has_left_open_slot(judging))) {
+        judge_unavailable(judging);
+        return;
+    }
+    if (judging->facts[judging->owner].is_endangered) mark_disputed(judging);
+    for (uint32_t i = 0; i < history->count; i++) {
+        uint8_t fate = judging->fates.items[i];
+        if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
+        else if (fate == FATE_OBSOLETE) add_loss(judging, &history->runs[i], AUDIT_OBSOLETE);
+        else if (fate == FATE_DISPUTED) add_loss(judging, &history->runs[i], AUDIT_AT_RISK);
+    }
+}
+
+/* --- all keys --- */
+
+static int compare_losses(const void *first, const void *second)
+{
+    const AuditLoss *a = first, *b = second;
+    return (a->number > b->number) - (a->number < b->number);
+}
+
+void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses)
+{
+    if (!sim->audit || sim->audit->provenance->key_count == 0) return;
+    const Provenance *provenance = sim->audit->provenance;
+    size_t facts_size = sim->hosts.count * sizeof(HostFacts);
+    Judging judging = {
+        .sim = sim, .hosts = hosts, .losses = losses, .facts = mem_alloc(NULL, facts_size)};
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        judging.facts[i].primary = primary_of(sim, &sim->hosts.items[i]);
+        judging.facts[i].is_endangered = is_endangered(sim, (HostId)i);
+    }
+    audit_list_copies(sim, &judging.all_copies);
+    for (uint32_t i = 0; i < provenance->places; i++)
+        for (const KeyHistory *history = provenance->table[i]; history; history = history->next)
+            judge_key(&judging, history);
+    if (losses->count > 1) qsort(losses->items, losses->count, sizeof(AuditLoss), compare_losses);
+    for (uint32_t i = 0; i < judging.services.count; i++)
+        mem_free(NULL, judging.services.items[i], sizeof(Service));
+    mem_free(NULL, judging.facts, facts_size);
+    array_deinit(NULL, &judging.services);
+    array_deinit(NULL, &judging.all_copies);
+    array_deinit(NULL, &judging.copies);
+    array_deinit(NULL, &judging.fates);
+    array_deinit(NULL, &judging.other_fates);
+}
+
+uint64_t sim_audit_acked(const Sim *sim, const uint64_t *hosts, const char *program)
+{
+    uint64_t acked = 0;
+    for (uint32_t i = 0; sim->audit && i < sim->audit->dealings.count; i++) {
+        const Dealings *dealings = sim->audit->dealings.items[i];
+        const char *name = sim->audit->programs.items[dealings->program].name;
+        if (hosts && !bitset_has(hosts, dealings->host)) continue;
+        if (!program || strcmp(name, program) == 0) acked += dealings->acked;
+    }
+    return acked;
+}
