@@ -296,6 +296,14 @@ bench-gateway: packages
 	@tests/real/gateway/startup.py $(OUT)
 	@tests/real/gateway/bench.sh $(OUT) $(or $(N),100000)
 
+# Load with faults on `slotscope serve`, under the sanitizers unless MODE is given: no finding, and no growth of memory.
+SOAK_MODE := $(if $(filter command line,$(origin MODE)),$(MODE),asan)
+SOAK_OUT := build$(if $(filter release,$(SOAK_MODE)),,/$(SOAK_MODE))
+.PHONY: soak
+soak: packages
+	@$(MAKE) $(SUB) MODE=$(SOAK_MODE) $(SOAK_OUT)/slotscope
+	@tests/real/gateway/soak.py $(SOAK_OUT) $(or $(SECONDS),600) $(or $(RATE),2000)
+
 # Every trace of the commit BASE and of today's program, byte for byte.
 .PHONY: same-traces
 same-traces: packages

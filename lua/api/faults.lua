@@ -9,7 +9,10 @@ local faults = {}
 local Fault = object.class("fault")
 local fault_methods = Fault.methods
 local INTERACTIVE = 1000000 -- the number of the first fault that the user makes in the window (LINE_INTERACTIVE_FAULTS)
-local made = {}     -- in the order of creation
+local HEALED_KEPT = 1000 -- older healed faults are forgotten, so that a served cluster can run for days
+local made, made_count = {}, 0 -- number -> fault
+local active = {} -- the faults of `made` that are not healed, in the order of creation
+local healed, healed_count = {}, 0 -- a ring of those healed last
 local is_healed = {}  -- fault -> true
 local rule_of = {}    -- fault -> number
 
@@ -65,7 +68,7 @@ end
 
 local function new_fault(number)
   local fault = object.new(Fault)
-  made[number], rule_of[fault] = fault, number
+  made[number], rule_of[fault], active[#active + 1], made_count = fault, number, fault, number
   return fault
 end
 
@@ -77,7 +80,7 @@ local function add_fault(what, from, to, oneway, is_cut, ...)
   for _, host in ipairs(to) do
     if sides[host] then fail("%s: %s is on both sides", what, registry.by_host[host].name) end
   end
-  local number = #made + 1
+  local number = made_count + 1
   core.rule_add(number, from, to, oneway, is_cut, ...)
   return new_fault(number)
 end
@@ -136,7 +139,7 @@ function faults.firewall(nodes, options, ...)
   local to = servers_of(nodes, "firewall: the first side")
   local from = options.from ~= nil and group_of(options.from, "firewall: from") or nil
   local bus = is_bus(options.port, to)
-  local number = #made + 1
+  local number = made_count + 1
   core.firewall_add(number, from, to, bus, options.new_only == true)
   return new_fault(number)
 end
@@ -188,26 +191,35 @@ function faults.zone_link(a, b, quality)
   core.zone_profile(a, b, links.properties(quality, "zone_link", 500000, 100000))
 end
 
+local function note_healed(fault)
+  local index = tables.index_of(active, fault)
+  is_healed[fault] = true
+  if not index then return end
+  table.remove(active, index)
+  local place = healed_count % HEALED_KEPT + 1
+  local old = healed[place]
+  if old then made[rule_of[old]], rule_of[old], is_healed[old], tables.creation_order[old] = nil, nil, nil, nil end
+  healed[place], healed_count = fault, healed_count + 1
+end
+
 ---@param self Fault
 function fault_methods.heal(self)
   local rule = rule_of[self]
-  if not rule then fail("heal expects a fault, as in partition:heal(); heal() ends all faults") end
-  if is_healed[self] then fail("the fault is already healed") end
-  is_healed[self] = true
+  if not rule and core.meta(self) ~= Fault then fail("heal expects a fault, as in partition:heal(); heal() ends all faults") end
+  if faults.is_healed(self) then fail("the fault is already healed") end
+  note_healed(self)
   core.rule_remove(rule) -- refused, harmlessly, if the user has healed it interactively
 end
 
 ---@param fault Fault?
 function faults.heal(fault)
   if fault ~= nil then return fault_methods.heal(fault) end
-  for _, each in ipairs(made) do
-    if not is_healed[each] then each:heal() end
-  end
+  while active[1] do active[1]:heal() end
 end
 
 ---@param fault Fault
 ---@return boolean
-function faults.is_healed(fault) return is_healed[fault] == true end
+function faults.is_healed(fault) return is_healed[fault] or not rule_of[fault] end
 
 ---@param number integer
 ---@return Fault
@@ -217,8 +229,8 @@ function faults.fault(number)
     rule_of[fault] = number
     return fault
   end
-  if #made == 0 then fail("fault: the scenario has not created any fault") end
-  return made[check.integer(number, 1, #made, "fault: the number")]
+  if made_count == 0 then fail("fault: the scenario has not created any fault") end
+  return made[check.integer(number, 1, made_count, "fault: the number")] or setmetatable({}, Fault)
 end
 
 ---@return integer

@@ -1318,6 +1318,20 @@ function drop_message(options) end
 ---@param options DelayMessageOptions
 function delay_message(options) end
 
+---The real clients of `slotscope serve`, as a side of a fault.
+---@param program? string Only those that have given this name, or use a library of this name.
+---@return Client
+function real_clients(program) end
+
+---@class DropReplyOptions
+---@field from Node
+---@field to? Client A result of real_clients. Default: all real clients.
+---@field count? integer Default: 1. 0 cancels the drops that wait at this node.
+
+---Executes the next data command of a real client, and resets its connection instead of replying.
+---@param options DropReplyOptions
+function drop_reply(options) end
+
 ---@class PublishOptions
 ---@field ip string
 ---@field port? integer Of the first node. Default: 7001.

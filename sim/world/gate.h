@@ -4,9 +4,9 @@
  * with real clients can be played again without them. Such a connection leads from the machine of its node to
  * that node, so partitions between machines do not cut it.
  *
- * With GATE_EXTERNAL the client has a place of its own in the network (net_set_external): a power failure of the node is
- * silence, and faults reach it through a client machine that stands for it (gate_faults.c). Without, as in older traces,
- * no fault reaches it, and it learns of its node's end at once.
+ * With GATE_EXTERNAL the client has a place of its own in the network (net_set_external): a power failure of the
+ * node is silence, and faults reach it through a client machine that stands for it (gate_faults.c). Without, as in
+ * older traces, no fault reaches it, and it learns of its node's end at once.
  *
  *     sim_gate_listen(sim);
  *     sim_submit(sim, &(Command){.kind = CMD_GATE_OPEN, .host = n1, .u.number = 51234}, &conn, &err);
