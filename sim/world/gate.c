@@ -192,6 +192,7 @@ GateIntake sim_gate_intake(Sim *sim, uint32_t number)
     uint64_t under_way = is_far ? net_unsent(sim->net, conn->near) : 0;
     if (conn->far == LINK_NONE) return GATE_READY;
     const Host *host = world_host(sim, conn->to);
+    if (host->status == PROCESS_IS_FROZEN) return GATE_READY; /* its kernel accepts what fits */
     if (server_is_blocked(host->server, number)) return GATE_BLOCKED;
     bool is_busy = conn->unread > under_way || host->busy_until > sim->now ||
                    server_has_request(host->server, number);

@@ -86,8 +86,9 @@ def serve(scenario: str, *options: str, password: str = "") -> Iterator[Served]:
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "test.lua").write_text(scenario)
         ready = Path(folder, "ready.json")
-        command = [PROGRAM, "serve", "test.lua", "--port", "0", "--control-port", "0", "--ready-file", str(ready), *options]
-        with subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL) as process, ExitStack() as stack:
+        command = [PROGRAM, "serve", "test.lua", "--port", "0", "--control-port", "0", "--ready-file", str(ready)]
+        process = subprocess.Popen([*command, *options], cwd=folder, stdout=subprocess.DEVNULL)
+        with process, ExitStack() as stack:
             stack.callback(process.terminate)
             until(lambda: ready.exists() or process.poll() is not None)
             served = Served(int(json.loads(ready.read_text())["control"].rpartition(":")[2]))
@@ -130,6 +131,13 @@ def replies_keep_their_order() -> None:
         same(other("SLOTSCOPE THAW n2"), "OK")
         same([client.read(), client.read()], ["OK", "300"])
 
+        with served.node(1).socket as leaving:
+            leaving.sendall(encode("BLPOP jobs 0") + encode("SLOTSCOPE KILL n2"))
+            until(lambda: "blocked_clients:1" in other("INFO clients"))
+            leaving.shutdown(socket.SHUT_WR)
+            until(lambda: "blocked_clients:0" in other("INFO clients"))
+        same(served.states(), ["running", "running"])
+
         client.send("CLIENT REPLY SKIP", "SLOTSCOPE SAY unanswered")
         same(client("PING"), "PONG")
         client.send("GET n", "SLOTSCOPE SAY last")
@@ -162,6 +170,9 @@ def a_frozen_node_obeys() -> None:
         waiting = served.node(1)
         same(waiting.pipeline("AUTH secret", "SLOTSCOPE FREEZE n1"), ["OK", "OK"])
         same(waiting.pipeline("SET a 1", "SLOTSCOPE SAY x", "GET a", "SLOTSCOPE THAW n1"), ["OK", "OK", "1", "OK"])
+
+        same(waiting("SLOTSCOPE FREEZE n1"), "OK")
+        same(waiting.pipeline(*["GET a"] * 1000, "SLOTSCOPE THAW n1"), ["1"] * 1000 + ["OK"])
 
         same(waiting("SLOTSCOPE FREEZE n1"), "OK")
         fresh = served.node(1)
@@ -209,10 +220,10 @@ def the_control_port_outlives_the_nodes() -> None:
 def http_is_never_obeyed() -> None:
     with serve(TWO % "") as served:
         same(served.order("FREEZE n1"), "OK")
-        for head in ("POST / HTTP/1.1\r\nHost: x\r\n\r\n", "PUT / HTTP/1.1\r\nHost: x\r\n\r\n", "GET / HTTP/1.0\r\n\r\n"):
+        for head in ("POST / HTTP/1.1\r\nHost: x", "PUT / HTTP/1.1\r\nHost: x", "GET / HTTP/1.0"):
             for port in (*served.ports, served.control):
                 page = Connection(port)
-                page.socket.sendall(head.encode() + b"SLOTSCOPE KILL n2\r\n")
+                page.socket.sendall(head.encode() + b"\r\n\r\nSLOTSCOPE KILL n2\r\n")
                 page.socket.shutdown(socket.SHUT_WR)
                 while port != served.ports[0] and page.read() != "closed":
                     pass

@@ -32,7 +32,8 @@ local function card(stream, index, size)
   return deck[index % size + 1]
 end
 
--- Each kind gets the fault: { node, slot, shards, timeout, draw }. It returns when it has undone what it did.
+-- Each kind gets the fault: { node, target (its description), slot, shards, timeout, draw }.
+-- It returns when it has undone what it did.
 local KINDS = {}
 
 function KINDS.freeze(fault)
@@ -67,11 +68,12 @@ function KINDS.failover(fault)
 end
 
 function KINDS.reshard(fault)
-  local to = fault.shards > 1 and selection.owner((fault.slot + fault.draw(fault.shards - 1) * 16384 // fault.shards) % 16384)
+  local distance = fault.shards > 1 and fault.draw(fault.shards - 1) * 16384 // fault.shards or 0
+  local to = selection.owner((fault.slot + distance) % 16384)
   if to == fault.node then to = tables.find(selection.primaries(), function(node) return node ~= fault.node end) end
   if not to or not selection.in_cluster(to) then return KINDS.latency(fault) end
-  local last = fault.slot
-  while last < math.min(fault.slot + RESHARD_SLOTS - 1, 16383) and selection.owner(last + 1) == fault.node do last = last + 1 end
+  local last, limit = fault.slot, math.min(fault.slot + RESHARD_SLOTS - 1, 16383)
+  while last < limit and selection.owner(last + 1) == fault.node do last = last + 1 end
   if last - fault.slot + 1 >= fault.node:slots() then return KINDS.latency(fault) end -- it would lose its shard
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
   operations.reshard(fault.slot, last, to, MS // 2)

@@ -10,8 +10,8 @@ local losing = {} -- the nodes that may still have replies to lose
 ---@param node Node
 ---@param delay integer ns
 function client_faults.set_latency(node, delay)
-  local old = latencies[node]
-  latencies[node] = delay > 0 and faults.link(node, real.real_clients(), { latency = duration.from_ns(delay), one_way = true }) or nil
+  local old, path = latencies[node], { latency = duration.from_ns(delay), one_way = true }
+  latencies[node] = delay > 0 and faults.link(node, real.real_clients(), path) or nil
   if old and not faults.is_healed(old) then old:heal() end
 end
 

@@ -49,7 +49,8 @@ function operations.reshard(first, last, to, pace)
   in_progress("reshard", function()
     local cluster = object.new(registry.Cluster) -- nodes that redis-cli has joined are no cluster of the scenario
     registry.members[cluster] = { nodes = { to }, names = {} }
-    local result, err = cluster:reshard { slots = first .. "-" .. last, to = to, pace = pace and duration.from_ns(pace) }
+    local options = { slots = first .. "-" .. last, to = to, pace = pace and duration.from_ns(pace) }
+    local result, err = cluster:reshard(options)
     registry.members[cluster] = nil
     if not result then fail("the reshard has failed: %s", err) end
   end)

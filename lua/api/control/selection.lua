@@ -50,10 +50,14 @@ function selection.is_running(node) return node:status() == "running" end
 ---@return boolean
 function selection.in_cluster(node) return core.node_timeout(host_of[node]) ~= nil end
 
+local function is_replica(node) return node:role() == "replica" end
+
 ---The nodes that own slots, and primaries without cluster mode.
 ---@return Node[]
 function selection.primaries()
-  return selection.nodes(function(node) return node:slots() > 0 or node:role() == "primary" and not selection.in_cluster(node) end)
+  return selection.nodes(function(node)
+    return node:slots() > 0 or node:role() == "primary" and not selection.in_cluster(node)
+  end)
 end
 
 ---@param primary Node
@@ -64,20 +68,21 @@ function selection.replicas_of(primary) return selection.nodes(function(node) re
 ---@param slot integer
 ---@return Node?
 function selection.owner(slot)
-  local first = registry.first_cluster
-  local owner = first and first:owner(slot) or registry.cluster_count <= 1 and registry.by_host[core.owner(slot) or false]
+  local cluster = registry.cluster_count > 1 and registry.first_cluster or nil
+  local owner = cluster and cluster:owner(slot) or not cluster and registry.by_host[core.owner(slot)]
   if owner then return owner end
-  for _, node in ipairs(registry.cluster_count > 1 and first.nodes or selection.nodes()) do
+  for _, node in ipairs(cluster and cluster.nodes or selection.nodes()) do
     if node:owner(slot) then return node:owner(slot) end
   end
-  local standalone = selection.nodes(function(node) return not selection.in_cluster(node) and node:role() ~= "replica" end)
+  local standalone = selection.nodes(function(node) return not selection.in_cluster(node) and not is_replica(node) end)
   return #standalone == 1 and standalone[1] or nil
 end
 
 ---@param slot integer
 ---@return Node
 function selection.required_owner(slot)
-  return selection.owner(slot) or fail("no node owns slot %d; create the cluster first, as with redis-cli --cluster create", slot)
+  return selection.owner(slot)
+    or fail("no node owns slot %d; create the cluster first, as with redis-cli --cluster create", slot)
 end
 
 ---@param word string
@@ -95,7 +100,7 @@ end
 -- What follows OF: a node's name, a key, KEY key or SLOT number.
 local function read_shard(words)
   local kind = words[words.at + 1] and selection.keyword(words, "key", "slot")
-  local word = selection.word(words, "OF must be followed by a key, a node name or SLOT number, as in PRIMARY OF cart:mia")
+  local word = selection.word(words, "OF must be followed by a key, a node or SLOT n, as in PRIMARY OF cart:mia")
   local node = not kind and node_named(word)
   if node then return node:primary() or node end
   return selection.required_owner(kind == "slot" and selection.slot_number(word) or core.slot_of(word))
@@ -104,8 +109,8 @@ end
 local function read_role(words, role)
   local wants_primary, found = role:find "^primar" ~= nil, nil
   if not selection.keyword(words, "of") then
-    found = wants_primary and selection.primaries() or selection.nodes(function(node) return node:role() == "replica" end)
-    if #found == 0 then fail("there is no %s; SLOTSCOPE NODES lists the nodes", wants_primary and "primary with slots" or "replica") end
+    found = wants_primary and selection.primaries() or selection.nodes(is_replica)
+    if #found == 0 then fail("there is no %s that is up", wants_primary and "primary with slots" or "replica") end
   else
     local primary = read_shard(words)
     found = wants_primary and { primary } or selection.replicas_of(primary)
@@ -127,8 +132,8 @@ local function at_port(word, port)
   return node or fail("no node has the port of %s; SLOTSCOPE NODES lists the ports", shown(word))
 end
 
-local ROLES = { primary = "primary", master = "primary", primaries = "primaries", masters = "primaries", replica = "replica",
-  replicas = "replicas" }
+local ROLES = { primary = "primary", master = "primary", primaries = "primaries", masters = "primaries",
+  replica = "replica", replicas = "replicas" }
 local STATES = { all = true, running = true, frozen = true, dead = true }
 
 ---Takes one selector. A name has priority over a keyword, and may be that of a client.
@@ -149,16 +154,18 @@ function selection.read_one(words)
     or "give a name, port, role or key, as in " .. selection.EXAMPLES)
 end
 
----Takes selectors until the words end. Each node appears once.
+---Takes selectors until the words end. Each node appears once. A group leaves out those with a status in `skips`.
 ---@param words Words
----@param options { accepts_clients: boolean?, skips: table<string, boolean>? }? A group leaves out nodes with a status in `skips`.
+---@param options { accepts_clients: boolean?, skips: table<string, boolean>? }?
 ---@return Node[]
 function selection.read_all(words, options)
   local nodes, seen, skips = {}, {}, options and options.skips or {}
   repeat
     local selected, is_group = selection.read_one(words)
     for _, node in ipairs(selected) do
-      if not registry.is_node(node) and not (options and options.accepts_clients) then fail("%s is a client, not a node", node.name) end
+      if not registry.is_node(node) and not (options and options.accepts_clients) then
+        fail("%s is a client, not a node", node.name)
+      end
       if not seen[node] and not (is_group and skips[node:status()]) then nodes[#nodes + 1], seen[node] = node, true end
     end
   until words[words.at] == nil
