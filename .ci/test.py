@@ -41,6 +41,7 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     jobs["fuzz-corpus"] = [f"{build}/fuzz-corpus", "tests/fuzz/corpus"]
     skipped = OWN_TARGET if build == "build" else OWN_TARGET | RELEASE_ONLY
     real = [Path("tests/real/versions/versions.sh"), Path("tests/real/twin/connect.py")]
+    real.append(Path("tests/real/gateway/applications.py"))
     real.append(Path("tests/real/gateway/network.py"))
     for path in [*sorted(Path("tests/e2e").iterdir()), *real]:
         if path.is_file() and os.access(path, os.X_OK) and path.name not in skipped:

@@ -150,10 +150,9 @@ class Command(Serve):
     def test_the_command_gets_the_terminal_and_its_ctrl_c(self) -> None:
         command = ["--", "sh", "-c", 'read word; echo "got $word"; read word']
         # As a job of its own, and as a line of a script.
-        for prefix in ([], ["/bin/sh", "-c", '"$@"; exit $?', "sh"]):
+        for words in ([PROGRAM, "serve", *command], ["/bin/sh", "-c", '"$@"; exit $?', "sh", PROGRAM, "serve", *command]):
             pid, terminal = pty.fork()
             if pid == 0:
-                words = [*prefix, PROGRAM, "serve", *command]
                 os.execv(words[0], words)
             self.addCleanup(os.close, terminal)
             os.write(terminal, b"this\n")
@@ -196,6 +195,13 @@ class Scenario(Serve):
         self.assertIn("have not formed a cluster", self.serve(2, "fresh", "--ready-timeout", "1", "--", "touch", "ran"))
         self.assertFalse((self.folder / "ran").exists())
         self.serve(0, "fresh", "--ready-timeout", "0", "--", "true")
+
+    def test_the_command_waits_for_a_cluster_that_is_formed_later(self) -> None:
+        process = self.start(self.scenario('node {}\nwait "200ms"\n' + FORMED), "--", *HOLD)
+        nodes, url, _ = read_line(process).split()
+        self.assertEqual(len(nodes.split(",")), 6)  # without the empty node
+        self.assertEqual(ask(url, "SET b 1"), "+OK")
+        self.finish(process, 0)
 
     def test_directives_without_effect_are_named(self) -> None:
         err = self.serve(0, self.scenario('node "cluster-enabled no\\nactivedefrag yes"'), "--", "true")

@@ -34,9 +34,7 @@ void serve_flush(Serving *serving)
 
 static bool turn(Serving *serving, uint32_t wait_ms, Error *err)
 {
-    if (!gateway_turn(serving->gateway, wait_ms, err) || !serve_control_turn(serving, err))
-        return false;
-    return true;
+    return gateway_turn(serving->gateway, wait_ms, err) && serve_control_turn(serving, err);
 }
 
 static bool narrated_turn(Serving *serving, uint32_t wait_ms, Error *err)
@@ -93,6 +91,12 @@ static bool run_command(Serving *serving, Error *err)
     return true;
 }
 
+static void fail_output(ServeOutcome *outcome, const Error *err)
+{
+    cli_refuse("%s", err->text);
+    if (outcome->command_status == 0) outcome->status = EXIT_BAD_INPUT;
+}
+
 /* The files are written even after an error. Returns the exit status. */
 static int run(Serving *serving)
 {
@@ -113,13 +117,12 @@ static int run(Serving *serving)
         outcome->status = EXIT_BAD_INPUT;
         outcome->problem = err;
     }
-    int status = outcome->status;
     const Trace *trace = sim_trace(script_sim(serving->script));
     if (serving->record.stream && !outfile_write_trace(&serving->record, trace, &err))
-        status = cli_refuse("%s", err.text);
-    if (!serve_report_write(serving, &err)) status = cli_refuse("%s", err.text);
+        fail_output(outcome, &err);
+    if (!serve_report_write(serving, &err)) fail_output(outcome, &err);
     if (outcome->problem.text[0] != '\0') report_error("slotscope", outcome->problem.text);
-    return outcome->command_status != 0 ? outcome->command_status : status;
+    return outcome->status;
 }
 
 /* --- the beginning and the end --- */

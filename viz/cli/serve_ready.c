@@ -146,6 +146,7 @@ static void append_greeting(const Serving *serving, const Addresses *addresses, 
     const ServePlan *plan = &serving->plan;
     uint32_t count = count_nodes(script_sim(serving->script));
     uint32_t first = (uint32_t)serving->line->values[OPTION_PORT].number;
+    SIM_ASSERT(addresses->ports.count > 0);
     uint16_t port = addresses->ports.items[0];
     Text cli = {0};
     if (!plan->has_free_ports)

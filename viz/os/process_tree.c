@@ -19,6 +19,7 @@
 #define KILL_SECONDS  1.0 /* a process that outlasts SIGKILL is stuck in the kernel, or a zombie */
 #define POLL_NS       20000000
 
+#ifdef __linux__
 static bool contains(const Pids *pids, pid_t pid)
 {
     for (uint32_t i = 0; i < pids->count; i++)
@@ -26,7 +27,6 @@ static bool contains(const Pids *pids, pid_t pid)
     return false;
 }
 
-#ifdef __linux__
 /* 0 if the process is gone. Its stat file begins "PID (NAME) STATE PARENT", and NAME may contain parentheses. */
 static pid_t parent_of(pid_t pid)
 {
