@@ -203,6 +203,13 @@ class Scenario(Serve):
         self.assertEqual(ask(url, "SET b 1"), "+OK")
         self.finish(process, 0)
 
+    def test_the_command_waits_for_the_replicas_of_a_created_cluster(self) -> None:
+        text = 'cluster { primaries = 3, replicas = 1, node_timeout = "1s", repl_diskless_sync_delay = 0 }:create()'
+        process = self.start(self.scenario(text), "--", *HOLD)
+        nodes = read_line(process).split()[0].split(",")
+        self.assertEqual(sum("master_link_status:up" in ask(node, "INFO replication") for node in nodes), 3)
+        self.finish(process, 0)
+
     def test_directives_without_effect_are_named(self) -> None:
         err = self.serve(0, self.scenario('node "cluster-enabled no\\nactivedefrag yes"'), "--", "true")
         self.assertEqual(err.count("no effect in the simulation: activedefrag"), 1, err)

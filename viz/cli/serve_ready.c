@@ -1,5 +1,6 @@
 /* serve_ready.c -- when the clients of `slotscope serve` may start, and the three ways in which they get its addresses:
  * the ready line, the ready file and the environment. */
+#include "sim/trace/record.h"
 #include "sim/world/details.h"
 #include "viz/cli/serve.h"
 
@@ -44,6 +45,11 @@ static bool is_seed(Sim *sim, HostId host)
     return is_running(sim, host) && !is_spare(sim, host);
 }
 
+static bool is_up(Sim *sim, HostId host)
+{
+    return !sim_host_config(sim, host)->cluster_enabled || sim_self(sim, host)->state == STATE_OK;
+}
+
 /* Spare nodes do not count, provided that there is a cluster beside them. */
 static bool serves(Sim *sim, Error *why)
 {
@@ -52,14 +58,48 @@ static bool serves(Sim *sim, Error *why)
         HostId host = (HostId)i;
         has_spare |= is_running(sim, host) && is_spare(sim, host);
         if (!is_seed(sim, host)) continue;
-        if (!sim_is_ready(sim, host))
-            return error_set(why, "%s reports cluster_state:fail, or does not have its data",
-                             sim_host_name(sim, host));
+        if (!is_up(sim, host))
+            return error_set(why, "%s reports cluster_state:fail", sim_host_name(sim, host));
         has_seed = true;
         has_cluster |= sim_host_config(sim, host)->cluster_enabled;
     }
     if (has_spare && !has_cluster) return error_set(why, "the nodes have not formed a cluster");
     return has_seed || error_set(why, "no node is running");
+}
+
+/* c:create() assigns the replicas last, when the cluster already serves. */
+static bool is_created(const Trace *trace, Error *why)
+{
+    uint64_t unfinished = 0;
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_OPERATION_BEGUN) {
+            TraceText name = record.u.OPERATION_BEGUN.name;
+            if (slice_is((Slice){name.chars, name.size}, "create")) unfinished = seq;
+        }
+        if (record.type == TRACE_OPERATION_ENDED &&
+            record.u.OPERATION_ENDED.operation == unfinished)
+            unfinished = 0;
+    }
+    return unfinished == 0 || error_set(why, "create has not finished");
+}
+
+static bool are_in_sync(Sim *sim, Error *why)
+{
+    for (uint32_t i = 0; i < sim_host_count(sim); i++)
+        if (is_seed(sim, (HostId)i) && !sim_is_ready(sim, (HostId)i))
+            return error_set(why, "%s is not in sync with its primary",
+                             sim_host_name(sim, (HostId)i));
+    return true;
+}
+
+/* While the scenario runs, waiting for replicas could make the command miss its faults. */
+static bool may_start_command(const Serving *serving, Error *why)
+{
+    Sim *sim = script_sim(serving->script);
+    return serves(sim, why) && is_created(sim_trace(sim), why) &&
+           (!serving->scenario.is_over || are_in_sync(sim, why));
 }
 
 bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, Error *err)
@@ -76,8 +116,8 @@ bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, E
                          "%s creates no nodes; add some, as in cluster { primaries = 3, formed = "
                          "true }",
                          text_chars(&scenario->path));
-    *is_ready =
-        has_nodes && have_started(sim, &why) && (!has_command || limit == 0 || serves(sim, &why));
+    *is_ready = has_nodes && have_started(sim, &why) &&
+                (!has_command || limit == 0 || may_start_command(serving, &why));
     if (*is_ready || !has_command || limit == 0 || seconds < (double)limit) return true;
     return error_set(err,
                      "the cluster does not serve after %" PRIu64 " s: %s; use formed = true in the "
