@@ -14,6 +14,7 @@ typedef struct ControlSocket {
     uv_tcp_t tcp;
     uv_write_t write;
     ControlPort *port;
+    struct ControlSocket *next;
     ControlClient client;
     Text input, output;
     bool is_reading, is_writing;
@@ -23,7 +24,7 @@ typedef struct ControlSocket {
 struct ControlPort {
     uv_tcp_t tcp;
     const Control *control;
-    ARRAY_OF(ControlSocket *) sockets;
+    ControlSocket *sockets; /* a linked list */
 };
 
 /* --- a connection --- */
@@ -39,11 +40,10 @@ static void on_socket_closed(uv_handle_t *handle)
 
 static void close_socket(ControlSocket *socket)
 {
-    ControlPort *port = socket->port;
+    ControlSocket **link = &socket->port->sockets;
     if (uv_is_closing((uv_handle_t *)&socket->tcp)) return;
-    for (uint32_t i = port->sockets.count; i-- > 0;) {
-        if (port->sockets.items[i] == socket) array_remove(&port->sockets, i);
-    }
+    while (*link != socket) link = &(*link)->next;
+    *link = socket->next;
     uv_close((uv_handle_t *)&socket->tcp, on_socket_closed);
 }
 
@@ -105,9 +105,9 @@ static bool serve_socket(ControlSocket *socket)
 
 void control_port_turn(ControlPort *port)
 {
-    for (uint32_t i = 0; i < port->sockets.count;) {
-        if (serve_socket(port->sockets.items[i])) i++;
-        else close_socket(port->sockets.items[i]);
+    for (ControlSocket *socket = port->sockets, *next; socket; socket = next) {
+        next = socket->next;
+        if (!serve_socket(socket)) close_socket(socket);
     }
 }
 
@@ -121,7 +121,8 @@ static void on_connection(uv_stream_t *stream, int status)
     socket->port = port;
     uv_tcp_init(stream->loop, &socket->tcp);
     socket->tcp.data = socket;
-    array_push(NULL, &port->sockets, socket);
+    socket->next = port->sockets;
+    port->sockets = socket;
     if (uv_accept(stream, (uv_stream_t *)&socket->tcp) == 0) uv_tcp_nodelay(&socket->tcp, 1);
     else close_socket(socket);
 }
@@ -129,14 +130,13 @@ static void on_connection(uv_stream_t *stream, int status)
 static void on_port_closed(uv_handle_t *handle)
 {
     ControlPort *port = handle->data;
-    array_deinit(NULL, &port->sockets);
     mem_free(NULL, port, sizeof(*port));
 }
 
 void control_port_close(ControlPort *port)
 {
     if (!port) return;
-    while (port->sockets.count > 0) close_socket(port->sockets.items[0]);
+    while (port->sockets) close_socket(port->sockets);
     uv_close((uv_handle_t *)&port->tcp, on_port_closed);
 }
 

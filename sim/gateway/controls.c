@@ -27,7 +27,6 @@ bool controls_open(Gateway *gateway, Error *err)
 void controls_close(Gateway *gateway)
 {
     control_port_close(gateway->control_port);
-    array_deinit(NULL, &gateway->controlling);
 }
 
 uint16_t gateway_control_port(const Gateway *gateway)
@@ -45,17 +44,18 @@ void controls_watch(Client *client)
     bool is_waiting = !client->is_closing && relay_is_waiting(&client->relay);
     if (is_waiting == client->is_controlling) return;
     client->is_controlling = is_waiting;
-    if (is_waiting) array_push(NULL, &client->gateway->controlling, client);
-    else clients_remove(&client->gateway->controlling, client);
+    Client **link = &client->gateway->controlling;
+    while (*link && *link != client) link = &(*link)->next_controlling;
+    *link = is_waiting ? client : client->next_controlling;
+    client->next_controlling = NULL;
 }
 
 void controls_turn(Gateway *gateway)
 {
-    for (uint32_t i = 0; i < gateway->controlling.count;) {
-        Client *client = gateway->controlling.items[i];
+    for (Client *client = gateway->controlling, *next; client; client = next) {
+        next = client->next_controlling;
         relay_advance(&client->relay);
         controls_watch(client);
-        i += client->is_controlling;
     }
     if (gateway->control_port) control_port_turn(gateway->control_port);
 }

@@ -46,6 +46,7 @@ typedef struct Client {
     uint32_t conn;  /* of the run; 0: it has ended there */
     uint32_t place; /* in Gateway.clients */
     Relay relay;
+    struct Client *next_controlling;
     Text input;       /* that has not been passed on, ... */
     uint32_t done;    /* ... after so many bytes that have */
     uint32_t portion; /* requests to pass on at once */
@@ -85,7 +86,7 @@ struct Gateway {
     bool has_had_client;
     Control control;
     ControlPort *control_port; /* NULL: there is none */
-    Clients controlling;       /* whose relay is waiting */
+    Client *controlling;       /* a linked list of those whose relay is waiting */
     Account *account;
     char bytes[READ_SIZE];
 };

@@ -8,6 +8,7 @@
 typedef enum ItemKind { ITEM_BYTES, ITEM_REQUEST, ITEM_FINISH } ItemKind;
 
 struct RelayItem {
+    RelayItem *next;
     ItemKind kind;
     SplitCommand command; /* ITEM_REQUEST */
     Text bytes;
@@ -29,19 +30,30 @@ static Slice slice_of_text(const Text *text)
 
 /* --- items --- */
 
+static void append_item(RelayItems *items, RelayItem *item)
+{
+    item->next = NULL;
+    *(items->last ? &items->last->next : &items->first) = item;
+    items->last = item;
+    items->count++;
+}
+
 static RelayItem *push_item(Relay *relay, ItemKind kind, Slice bytes, uint64_t requests)
 {
     RelayItem *item = mem_alloc(NULL, sizeof(*item));
     *item = (RelayItem){.kind = kind, .requests = requests, .reply.protocol = 2};
     if (bytes.size > 0) text_append_bytes(&item->bytes, bytes.chars, bytes.size);
-    array_push(NULL, &relay->queue, item);
+    append_item(&relay->queue, item);
     relay->queued_bytes += sizeof(*item) + bytes.size;
     return item;
 }
 
-static void free_item(RelayItem *item)
+static void remove_first(RelayItems *items)
 {
-    if (!item) return;
+    RelayItem *item = items->first;
+    items->first = item->next;
+    if (!items->first) items->last = NULL;
+    items->count--;
     text_deinit(&item->bytes);
     text_deinit(&item->scratch);
     array_deinit(NULL, &item->words);
@@ -49,23 +61,16 @@ static void free_item(RelayItem *item)
     mem_free(NULL, item, sizeof(*item));
 }
 
-static void free_items(RelayItems *items)
-{
-    for (uint32_t i = 0; i < items->count; i++) free_item(items->items[i]);
-    array_deinit(NULL, items);
-    *items = (RelayItems){0};
-}
-
 static void clear_queue(Relay *relay)
 {
-    free_items(&relay->queue);
-    relay->head = relay->scanned = 0;
+    while (relay->queue.first) remove_first(&relay->queue);
+    relay->scanned = NULL;
     relay->queued_bytes = 0;
 }
 
 static void end_transaction(Relay *relay)
 {
-    free_items(&relay->transaction);
+    while (relay->transaction.first) remove_first(&relay->transaction);
     relay->is_aborted = false;
 }
 
@@ -165,8 +170,7 @@ static bool reach_turn(Relay *relay, const GatePeer *peer)
                sim_gate_is_powered(relay->control->sim, relay->conn);
     if (!has_executed_all(relay, peer)) return false;
     relay->settled = relay->passed;
-    if (relay->unsent_login.size == 0 && relay->scanned <= relay->head)
-        relay->has_own_login = false;
+    if (relay->unsent_login.size == 0 && !relay->scanned) relay->has_own_login = false;
     set_limit(relay, true, peer->bytes_out);
     return relay->forwarded == relay->limit;
 }
@@ -198,9 +202,11 @@ static void join_transaction(Relay *relay, RelayItem *item, const GatePeer *peer
         send(relay, slice_of_text(&item->reply.out));
         return;
     }
-    item->position = peer->queued;
-    array_push(NULL, &relay->transaction, item);
-    relay->queue.items[relay->head] = NULL;
+    RelayItem *queued = mem_alloc(NULL, sizeof(*queued)); /* it takes over the item's memory */
+    *queued = *item;
+    queued->position = peer->queued;
+    *item = (RelayItem){.next = item->next};
+    append_item(&relay->transaction, queued);
     send(relay, slice_of("+QUEUED\r\n"));
 }
 
@@ -228,8 +234,8 @@ static bool answer_control(Relay *relay, RelayItem *item)
 /* False while one of their verbs takes time. */
 static bool obey_transaction(Relay *relay)
 {
-    for (uint32_t i = 0; i < relay->transaction.count; i++) {
-        if (!obey(relay, relay->transaction.items[i])) return false;
+    for (RelayItem *item = relay->transaction.first; item; item = item->next) {
+        if (!obey(relay, item)) return false;
     }
     return true;
 }
@@ -241,8 +247,7 @@ static void send_exec_reply(Relay *relay, ExecReply *exec)
         exec_reply_abort(exec, &out);
     } else {
         exec_reply_begin(exec, relay->transaction.count, &out);
-        for (uint32_t i = 0; exec->has_run && i < relay->transaction.count; i++) {
-            const RelayItem *item = relay->transaction.items[i];
+        for (RelayItem *item = relay->transaction.first; item && exec->has_run; item = item->next) {
             exec_reply_insert(exec, item->position, slice_of_text(&item->reply.out), &out);
         }
     }
@@ -328,9 +333,8 @@ static bool is_login(const RelayItem *item)
 /* Obeys the queued requests ahead of their turn: one of them may be the THAW that lets the others be answered. */
 static void obey_early(Relay *relay)
 {
-    if (relay->scanned < relay->head) relay->scanned = relay->head;
-    for (; relay->scanned < relay->queue.count && is_frozen(relay); relay->scanned++) {
-        RelayItem *item = relay->queue.items[relay->scanned];
+    RelayItem *item = relay->scanned ? relay->scanned->next : relay->queue.first;
+    for (; item && is_frozen(relay); relay->scanned = item, item = item->next) {
         GatePeer peer = peer_of(relay);
         follow_peer(relay, &peer);
         if (is_login(item) && !item->follows_multi) log_in(relay, item);
@@ -360,7 +364,7 @@ static bool handle(Relay *relay, RelayItem *item)
     }
     if (is_login(item) && is_frozen(relay)) {
         if (answer_auth(relay, item)) return true;
-        if (!item->follows_multi && relay->scanned <= relay->head) log_in(relay, item);
+        if (!item->follows_multi && !relay->scanned) log_in(relay, item);
     }
     pass(relay, slice_of_text(&item->bytes), item->requests);
     return true;
@@ -369,8 +373,7 @@ static bool handle(Relay *relay, RelayItem *item)
 /* A node frees a blocked client as soon as it has gone, and never executes its further requests. */
 static bool has_left_blocked(const Relay *relay)
 {
-    const RelayItem *last = relay->queue.items[relay->queue.count - 1];
-    return last->kind == ITEM_FINISH && peer_of(relay).is_blocked;
+    return relay->queue.last->kind == ITEM_FINISH && peer_of(relay).is_blocked;
 }
 
 bool relay_is_waiting(const Relay *relay)
@@ -380,19 +383,18 @@ bool relay_is_waiting(const Relay *relay)
 
 void relay_advance(Relay *relay)
 {
-    for (; relay->head < relay->queue.count; relay->head++) {
-        RelayItem *item = relay->queue.items[relay->head];
+    while (relay->queue.first) {
+        RelayItem *item = relay->queue.first;
         uint64_t size = sizeof(*item) + item->bytes.size;
-        if (!handle(relay, item)) {
-            obey_early(relay);
-            if (!has_left_blocked(relay)) return;
-            relay->sink->finish(relay->state);
-            break;
-        }
-        free_item(relay->queue.items[relay->head]);
-        relay->queue.items[relay->head] = NULL;
+        if (!handle(relay, item)) break;
+        if (relay->scanned == item) relay->scanned = NULL;
         relay->queued_bytes -= size;
+        remove_first(&relay->queue);
     }
+    if (!relay->queue.first) return;
+    obey_early(relay);
+    if (!has_left_blocked(relay)) return;
+    relay->sink->finish(relay->state);
     clear_queue(relay);
 }
 

@@ -19,7 +19,11 @@ typedef struct RelaySink {
 } RelaySink;
 
 typedef struct RelayItem RelayItem; /* sim/gateway/relay.c */
-typedef ARRAY_OF(RelayItem *) RelayItems;
+
+typedef struct RelayItems { /* a linked list */
+    RelayItem *first, *last;
+    uint32_t count;
+} RelayItems;
 
 typedef struct Relay {
     const Control *control;
@@ -32,8 +36,7 @@ typedef struct Relay {
     bool sent_multi;  /* the last request about transactions was MULTI */
 
     RelayItems queue;
-    uint32_t head,
-        scanned; /* the items before `scanned` were looked at while the node was frozen */
+    RelayItem *scanned; /* the last item that was looked at while the node was frozen; or NULL */
     uint64_t queued_bytes;
 
     uint64_t passed;    /* bytes that the node was given */

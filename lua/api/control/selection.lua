@@ -107,7 +107,8 @@ local function read_shard(words)
 end
 
 local function read_role(words, role)
-  local wants_primary, found = role:find "^primar" ~= nil, nil
+  local wants_primary = role:find "^primar" ~= nil
+  local found
   if not selection.keyword(words, "of") then
     found = wants_primary and selection.primaries() or selection.nodes(is_replica)
     if #found == 0 then fail("there is no %s that is up", wants_primary and "primary with slots" or "replica") end
