@@ -26,15 +26,14 @@ static bool walk_back(Walk *walk)
     return false;
 }
 
-/* Returns whether one of these writes has created the key. */
+/* Marks the writes since the key was created. False: that was before the first recorded one. */
 static bool mark_copy(Walk walk, uint8_t *fates)
 {
-    bool creates = false;
     while (walk_back(&walk)) {
         fates[walk.at] = FATE_KEPT | IN_COPY;
-        creates = creates || walk.history->runs[walk.at].flags & WRITE_CREATES;
+        if (walk.history->runs[walk.at].flags & WRITE_CREATES) return true;
     }
-    return creates;
+    return false;
 }
 
 /* The walk starts at a removal. If no copy has any part of the life that it ended, the absence of the key is the

@@ -64,10 +64,9 @@ void audit_list_copies(const Sim *sim, Lineages *copies)
     replpool_list_copies(sim->repl_msgs, copies);
 }
 
-void audit_after_turn(Sim *sim, HostId host)
+void audit_after_turn(Sim *sim)
 {
     Lineages copies = {0};
-    audit_attach(sim, host); /* it may be a new process */
     audit_take_receipts(sim);
     if (!provenance_wants_compaction(sim->audit->provenance)) return;
     audit_list_copies(sim, &copies);

@@ -194,8 +194,7 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     bool is_outage = find_scope(kind, &scope);
     audit_count_error(sim, conn->dealings, is_outage ? REAL_DENIED : REAL_REJECTED, kind, asked,
                       error);
-    audit_note_attempt(sim, &sim->audit->programs.items[conn->dealings->program], asked,
-                       is_outage ? ATTEMPT_FAILED : ATTEMPT_REJECTED);
+    audit_note_attempt(sim, conn->dealings, asked, is_outage ? ATTEMPT_FAILED : ATTEMPT_REJECTED);
     if (is_outage) outage_note_failure(sim, conn->dealings, asked->slot, scope, since);
 }
 
@@ -229,7 +228,7 @@ static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimT
 
 static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
 {
-    Program *program = &sim->audit->programs.items[conn->dealings->program];
+    const Program *program = &sim->audit->programs.items[conn->dealings->program];
     SimTime sent = sent_time(conn, receipt->request_end);
     SimTime since = receipt->has_blocked ? sim->now : waiting_since(conn, sent);
     bool has_failed = receipt->error.size > 0, is_late = sim->now - since >= OVERDUE;
@@ -243,7 +242,7 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
         take_error(sim, conn, &asked, blob_slice(receipt->error), since);
         return;
     }
-    audit_note_attempt(sim, program, &asked, ATTEMPT_SUCCEEDED);
+    audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_SUCCEEDED);
     outage_note_success(sim, conn->dealings, &asked);
 }
 
@@ -330,7 +329,6 @@ static void release(Sim *sim, AuditConn *conn)
 /* All requests without a reply fail. */
 static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
 {
-    Program *program = &sim->audit->programs.items[conn->dealings->program];
     Slice bytes = unanswered_bytes(conn);
     Text detail = {0};
     Asked asked;
@@ -340,7 +338,7 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
         audit_count_error(sim, conn->dealings,
                           asked_writes(&asked) ? REAL_UNKNOWN : REAL_UNANSWERED, slice_of(kind),
                           &asked, (Slice){detail.chars, detail.size});
-        audit_note_attempt(sim, program, &asked, ATTEMPT_FAILED);
+        audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_FAILED);
         outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
     }
     text_deinit(&detail);
@@ -464,7 +462,6 @@ void audit_on_input(Sim *sim, Conn *of)
     AuditConn *conn = of->audit;
     if (conn->told_program == conn->dealings->program) return;
     conn->told_program = conn->dealings->program;
-    audit_attach(sim, of->to);
     server_want_receipts(world_host(sim, of->to)->server, of->number, conn->told_program,
                          &sim->audit->receipts);
 }

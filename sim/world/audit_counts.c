@@ -151,8 +151,9 @@ static void remember_failure(Sim *sim, Program *program, Slice digest)
     program->failed++;
 }
 
-void audit_note_attempt(Sim *sim, Program *program, const Asked *asked, Attempt attempt)
+void audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt)
 {
+    Program *program = &sim->audit->programs.items[dealings->program];
     if (program->failures && sim->now - program->last_failure > RETRY_WITHIN)
         forget_failures(sim, program);
     if (!asked->key.chars || (!program->failures && attempt != ATTEMPT_FAILED)) return;
@@ -160,6 +161,7 @@ void audit_note_attempt(Sim *sim, Program *program, const Asked *asked, Attempt 
     Slice digest = {(const char *)&hash, sizeof(hash)};
     DictEntry *entry = program->failures ? dict_find(program->failures, digest) : NULL;
     if (attempt == ATTEMPT_FAILED) program->last_failure = sim->now;
+    if (entry || attempt == ATTEMPT_FAILED) program->last_host = dealings->host;
     if (!entry) {
         if (attempt == ATTEMPT_FAILED) remember_failure(sim, program, digest);
         return;
@@ -181,7 +183,7 @@ static void record_retries(Sim *sim, Program *program)
                                                 .failed = program->failed,
                                                 .repeated = program->repeated,
                                                 .succeeded = program->succeeded};
-    world_note(sim, HOST_NONE, &record);
+    world_note(sim, program->last_host, &record);
     program->failed = program->repeated = program->succeeded = 0;
 }
 

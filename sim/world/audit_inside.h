@@ -51,6 +51,7 @@ typedef struct Program {
     uint32_t outage_count;
     Dict *failures; /* digests of failed requests that have not succeeded since; NULL: none */
     SimTime last_failure;
+    HostId last_host;                     /* of the last attempt that has changed the next counts */
     uint32_t failed, repeated, succeeded; /* not recorded yet */
 } Program;
 
@@ -84,7 +85,8 @@ static inline bool asked_writes(const Asked *asked)
 /* --- hooks; the callers check sim->audit, or Conn.audit --- */
 
 void audit_on_event(Sim *sim);
-void audit_after_turn(Sim *sim, HostId host);
+void audit_attach(Sim *sim, HostId host); /* to its new keyspace */
+void audit_after_turn(Sim *sim);
 void audit_on_open(Sim *sim, Conn *conn);
 void audit_on_name(Sim *sim, Conn *conn, const char *program);
 void audit_on_send(Sim *sim, Conn *conn, Slice bytes);
@@ -97,8 +99,6 @@ void audit_on_end(Sim *sim, Conn *conn, ConnNews news); /* by the node, or the n
 /* --- audit.c --- */
 
 Dealings *audit_dealings(Sim *sim, const char *program, HostId host);
-/* The process of this host records its writes from now on. */
-void audit_attach(Sim *sim, HostId host);
 void audit_want_tick(Sim *sim);
 /* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
 void audit_list_copies(const Sim *sim, Lineages *copies);
@@ -117,7 +117,7 @@ void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, co
                        Slice reply);
 /* A request has ended, other than by a redirection. */
 typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
-void audit_note_attempt(Sim *sim, Program *program, const Asked *asked, Attempt attempt);
+void audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt);
 void audit_record_errors(Sim *sim);
 void audit_record_replies(Sim *sim);
 
