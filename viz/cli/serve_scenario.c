@@ -1,4 +1,4 @@
-/* serve_scenario.c -- the scenario of `slotscope serve`: it runs in real time, and its verdict joins the exit status. */
+/* serve_scenario.c -- the scenario of `slotscope serve`: its run in real time, and its part in the exit status. */
 #include "viz/cli/serve.h"
 #include "viz/os/files.h"
 #include "viz/os/spill_file.h"
