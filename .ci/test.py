@@ -43,6 +43,7 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     real = [Path("tests/real/versions/versions.sh"), Path("tests/real/twin/connect.py")]
     real.append(Path("tests/real/gateway/applications.py"))
     real.append(Path("tests/real/gateway/network.py"))
+    real.append(Path("tests/real/gateway/oracle.py"))
     for path in [*sorted(Path("tests/e2e").iterdir()), *real]:
         if path.is_file() and os.access(path, os.X_OK) and path.name not in skipped:
             jobs[str(path)] = [str(path), build]

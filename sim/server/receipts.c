@@ -41,14 +41,17 @@ static CommandEffect effect_of(const CommandRow *row)
     return strcmp(row->name, "cluster|flushslot") == 0 ? REPLACES : CHANGES_PART;
 }
 
-void receipts_begin_command(const Request *request)
+bool receipts_begin_command(const Request *request)
 {
     Server *server = request->server;
     DataOrigin *origin = keyspace_origin(server->parts.keys);
-    origin->is_recording = request->client != server->primary;
-    origin->drops_on_request = origin->is_recording && effect_of(request->row) != CHANGES_PART;
+    if (!origin->provenance) return false;
     if (!scripting_runs(server, request->client))
         origin->request = ++origin->provenance->request_count;
+    if (!(request->row->flags & CF_WRITE)) return false;
+    origin->is_recording = true;
+    origin->drops_on_request = effect_of(request->row) != CHANGES_PART;
+    return true;
 }
 
 /* Commands on consumer groups change a stream without touching its key. */
@@ -58,7 +61,7 @@ static void open_named_keys(const Request *request, Keyspace *keys)
     command_keys(request->row, request->argv, request->argc, &at, request->server->mem);
     for (uint32_t i = 0; i < at.count; i++) {
         const Key *key = keyspace_find(keys, request->argv[at.items[i]]);
-        if (key) provenance_open(keys, key, false);
+        if (key) provenance_open(keys, key, OPEN_CHANGED);
     }
     array_deinit(request->server->mem, &at);
 }
@@ -94,13 +97,7 @@ static void commit(const Request *request, Keyspace *keys, CommandEffect effect)
 void receipts_end_command(const Request *request, bool is_dirty)
 {
     DataOrigin *origin = keyspace_origin(request->server->parts.keys);
-    bool was_recording = origin->is_recording;
     origin->is_recording = origin->drops_on_request = false;
-    if (!was_recording) return;
-    if (!(request->row->flags & CF_WRITE)) {
-        provenance_discard(origin->provenance);
-        return;
-    }
     Keyspace *keys = server_keys(request->server, request->client);
     CommandEffect effect = effect_of(request->row);
     if (is_dirty && origin->provenance->open.count == 0) open_named_keys(request, keys);

@@ -41,10 +41,11 @@ typedef struct ReceiptState { /* of a Client */
 /* This connection belongs to a real client. The owner of `sink` frees the errors in it. */
 void server_want_receipts(Server *server, uint32_t client, uint8_t program, Receipts *sink);
 
-/* --- inside the server; for the first two, it must have a Provenance --- */
+/* --- inside the server --- */
 
-/* Before and after a command; `is_dirty`: it has changed data. */
-void receipts_begin_command(const Request *request);
+/* Before a command of a client. True: its changes are recorded, and receipts_end_command must follow. */
+bool receipts_begin_command(const Request *request);
+/* `is_dirty`: it has changed data. */
 void receipts_end_command(const Request *request, bool is_dirty);
 /* The reply buffer of the client is about to be sent, or discarded if `is_muted`. */
 void receipts_on_flush(Server *server, Client *client, bool is_muted);

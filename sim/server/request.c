@@ -581,8 +581,7 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     server->current_reply = server->current->reply.out.size;
     if (is_script) monitor_show(request);
     uint64_t dirty = server->persist.dirty;
-    bool is_audited = keyspace_origin(server->parts.keys)->provenance != NULL;
-    if (is_audited) receipts_begin_command(request);
+    bool is_audited = request->client != server->primary && receipts_begin_command(request);
     run(request, stream, commands);
     if (is_audited) receipts_end_command(request, server->persist.dirty != dirty);
     commit_changes(request);

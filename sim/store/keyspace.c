@@ -245,7 +245,6 @@ static void note_change(Keyspace *keyspace, const Key *key)
 {
     Slice name = {key->name, key->size};
     if (keyspace->journal.watched) journal_open(&keyspace->journal, key);
-    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, false);
     if (keyspace->shared->wants_changes)
         array_push(keyspace->mem, &keyspace->shared->changes.names, blob_copy(keyspace->mem, name));
 }
@@ -489,7 +488,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     keyspace->count++;
     keyspace->hidden_count += keyspace_is_hidden(keyspace, key->slot);
     touch_name(keyspace, name);
-    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, true);
+    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_ADDED);
     return key;
 }
 
@@ -519,6 +518,7 @@ void keyspace_remove(Keyspace *keyspace, Key *key)
 {
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
+    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_REMOVED);
     unlink_key(keyspace, key);
     free_key(keyspace, key);
 }
@@ -568,6 +568,7 @@ void keyspace_touch(Keyspace *keyspace, Key *key)
     else untrack_fields(keyspace, key);
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
+    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_CHANGED);
 }
 
 void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms)

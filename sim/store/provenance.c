@@ -160,23 +160,27 @@ uint32_t provenance_digest(const Key *key)
     return (uint32_t)xxh3_of(blob_slice(value->u.string)) | 1;
 }
 
-void provenance_open(Keyspace *keys, const Key *key, bool creates)
+void provenance_open(Keyspace *keys, const Key *key, OpenStep step)
 {
     Provenance *provenance = keyspace_origin(keys)->provenance;
+    uint32_t count = provenance->open.count;
+    if (step == OPEN_CHANGED && count > 0 && provenance->open.items[count - 1].key == key) return;
     KeyHistory *history = find_key(keys, key);
     if (!history) history = add_key(keys, key);
-    if (history->is_open) return;
-    history->is_open = true;
-    array_push(provenance->mem, &provenance->open, (OpenWrite){history, creates});
+    if (history->open == 0) {
+        array_push(provenance->mem, &provenance->open,
+                   (OpenWrite){history, key, step == OPEN_ADDED});
+        history->open = provenance->open.count;
+    }
+    provenance->open.items[history->open - 1].key = step == OPEN_REMOVED ? NULL : key;
 }
 
 static void commit_key(Keyspace *keys, OpenWrite open, const Writer *writer)
 {
     DataOrigin *origin = keyspace_origin(keys);
     KeyHistory *history = open.history;
-    const Key *key = keyspace_find(keyspace_database(keys, history->database),
-                                   (Slice){history->name, history->size});
-    history->is_open = false;
+    const Key *key = open.key;
+    history->open = 0;
     if (writer->imports && history->exported != 0) {
         add_run(origin, history, WRITE_IMPORTS)->source = history->exported;
         return;
@@ -190,7 +194,8 @@ static void commit_key(Keyspace *keys, OpenWrite open, const Writer *writer)
     if (writer->exports) history->exported = run->last;
     if (writer->refs && history->request != writer->request)
         array_push(origin->provenance->mem, writer->refs,
-                   (WriteRef){run->first, history->hash, history->id, writer->program});
+                   (WriteRef){run->first, history->hash, history->id, history->count - 1,
+                              writer->program});
     history->request = writer->request;
 }
 
@@ -205,7 +210,7 @@ void provenance_commit(Keyspace *keys, const Writer *writer)
 void provenance_discard(Provenance *provenance)
 {
     for (uint32_t i = 0; i < provenance->open.count; i++) {
-        provenance->open.items[i].history->is_open = false;
+        provenance->open.items[i].history->open = 0;
         mark_changed(provenance, provenance->open.items[i].history); /* it may have no runs */
     }
     array_clear(&provenance->open);
@@ -214,9 +219,10 @@ void provenance_discard(Provenance *provenance)
 void provenance_remove(Keyspace *keys, const Key *key, KeyChange change)
 {
     KeyHistory *history = find_key(keys, key);
-    if (history)
-        add_run(keyspace_origin(keys), history,
-                change == KEY_EXPIRED ? WRITE_REMOVES : WRITE_DROPS);
+    if (!history) return;
+    DataOrigin *origin = keyspace_origin(keys);
+    if (history->open > 0) origin->provenance->open.items[history->open - 1].key = NULL;
+    add_run(origin, history, change == KEY_EXPIRED ? WRITE_REMOVES : WRITE_DROPS);
 }
 
 void provenance_export(Keyspace *keys, const Key *key)
@@ -228,7 +234,7 @@ void provenance_export(Keyspace *keys, const Key *key)
 /* Simplified: the deletion of a missing key is not replicated, so it cannot be lost either. */
 static void note_deleted(Provenance *provenance, KeyHistory *history)
 {
-    if (!history->is_open) history->replaced = ++provenance->write_count;
+    if (history->open == 0) history->replaced = ++provenance->write_count;
 }
 
 void provenance_delete(Keyspace *keys, Slice name)
@@ -252,7 +258,8 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
 /* A merged run spans writes of other programs, which lie in runs of their own. */
 static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 {
-    uint32_t at;
+    uint32_t at = ref.run;
+    if (at < history->count && history->runs[at].first == ref.number) return &history->runs[at];
     array_search(at, 0, history->count, lineage_write(history->runs[at].last) < ref.number);
     for (; at < history->count; at++) {
         WriteRun *run = &history->runs[at];

@@ -51,9 +51,9 @@ typedef struct KeyHistory {
     Lineage exported; /* the data from which the key was last sent to another server */
     uint64_t request; /* that has changed it last */
     uint32_t id, hash, database, size;
+    uint32_t open; /* 1 + its place in Provenance.open; 0: the present command has not changed it */
     uint16_t slot;
     uint8_t rounds; /* of compaction that it still takes part in */
-    bool is_open;   /* the present command has changed it */
     char name[];
 } KeyHistory;
 
@@ -64,6 +64,7 @@ typedef struct Branch {
 
 typedef struct OpenWrite {
     KeyHistory *history;
+    const Key *key; /* NULL: the command has removed it */
     bool creates;
 } OpenWrite;
 
@@ -81,6 +82,7 @@ struct Provenance {
 typedef struct WriteRef {
     uint64_t number;
     uint32_t hash, key; /* KeyHistory.hash and .id */
+    uint32_t run;       /* its place there, until a compaction */
     uint8_t program;
 } WriteRef;
 typedef ARRAY_OF(WriteRef) WriteRefs;
@@ -115,7 +117,8 @@ uint32_t provenance_digest(const Key *key); /* WriteRun.digest */
 /* The functions below need a keyspace whose origin has a Provenance. */
 
 /* The present command changes the key; provenance_commit or provenance_discard follows. */
-void provenance_open(Keyspace *keys, const Key *key, bool creates);
+typedef enum OpenStep { OPEN_ADDED, OPEN_CHANGED, OPEN_REMOVED } OpenStep;
+void provenance_open(Keyspace *keys, const Key *key, OpenStep step);
 void provenance_commit(Keyspace *keys, const Writer *writer);
 void provenance_discard(Provenance *provenance);
 /* The server removes the key on its own account: `change` says why. */

@@ -25,7 +25,7 @@ struct AuditConn {
     Dealings *dealings;
     uint32_t number, place;
     uint8_t told_program; /* as its server knows it */
-    bool has_data_replies, has_quit, was_redirected;
+    bool has_data_replies, expects_close, was_redirected;
     Text requests;
     uint64_t requests_start, answered; /* offsets in all bytes that the client has sent */
     ARRAY_OF(Sending) sendings;
@@ -92,6 +92,13 @@ static bool is_preamble(const CommandRow *row)
     return command_is(row, COMMAND_HELLO) || command_is(row, COMMAND_AUTH) ||
            command_is(row, COMMAND_SELECT) || command_is(row, COMMAND_READONLY) ||
            command_is(row, COMMAND_ASKING) || strncmp(row->name, "client|", 7) == 0;
+}
+
+/* After SYNC, the node may close the connection once it has sent its data. */
+static bool leads_to_close(const CommandRow *row)
+{
+    return command_is(row, COMMAND_QUIT) || command_is(row, COMMAND_SYNC) ||
+           command_is(row, COMMAND_PSYNC);
 }
 
 static bool is_wait(const CommandRow *row)
@@ -279,10 +286,10 @@ static void take_replies(Sim *sim, AuditConn *conn)
         Receipt *receipt = &conn->receipts.items[conn->done_receipts];
         if (receipt->reply_end > conn->received) break;
         if (receipt->has_reply) take_reply(sim, conn, receipt);
-        conn->has_quit = command_is(receipt->row, COMMAND_QUIT);
+        conn->expects_close = conn->expects_close || leads_to_close(receipt->row);
         conn->answered = receipt->request_end;
         conn->done_writes += receipt->write_count;
-        blob_free(sim->mem, &receipt->error);
+        if (receipt->error.size > 0) blob_free(sim->mem, &receipt->error);
     }
     trim(conn);
 }
@@ -290,10 +297,11 @@ static void take_replies(Sim *sim, AuditConn *conn)
 void audit_take_receipts(Sim *sim)
 {
     Receipts *receipts = &sim->audit->receipts;
+    AuditConn *conn = NULL;
     uint32_t write = 0;
     for (uint32_t i = 0; i < receipts->list.count; i++) {
         Receipt *receipt = &receipts->list.items[i];
-        AuditConn *conn = conns_at(sim, receipt->client)->audit;
+        if (!conn || conn->number != receipt->client) conn = conns_at(sim, receipt->client)->audit;
         write += receipt->write_count;
         if (!conn) {
             blob_free(sim->mem, &receipt->error);
@@ -389,7 +397,7 @@ void audit_on_end(Sim *sim, Conn *of, ConnNews news)
     AuditConn *conn = of->audit;
     Asked asked;
     SimTime since;
-    if (conn->finished == SIM_TIME_NEVER && !conn->has_quit) {
+    if (conn->finished == SIM_TIME_NEVER && !conn->expects_close) {
         bool waits = find_wait(sim, conn, &asked, &since), is_refused = news == CONN_REFUSED;
         const char *kind = of->gate.dropped_reply ? REAL_LOST_REPLY
                            : is_refused           ? "connection refused"

@@ -42,10 +42,14 @@ static void list_clients(ClientReport *report)
 
 /* --- records --- */
 
-static bool has_cause(const TraceREAL_ERRORS *errors)
+static const Annotation *cause_of(const ClientReport *report, const TraceRecord *record)
 {
-    return errors->end != REAL_REJECTED &&
-           !trace_text_equal(errors->kind, trace_text(REAL_LOST_REPLY));
+    const TraceREAL_ERRORS *errors = &record->u.REAL_ERRORS;
+    SimTime time = record->time - errors->first_ago;
+    if (errors->end == REAL_REJECTED) return NULL;
+    if (trace_text_equal(errors->kind, trace_text(REAL_LOST_REPLY)))
+        return report_lost_reply(report, record->host, time);
+    return report_cause_of_failure(report, record->host, time);
 }
 
 static void take_errors(const ClientReport *report, ReportedClient *client,
@@ -54,8 +58,7 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
     const TraceREAL_ERRORS *errors = &record->u.REAL_ERRORS;
     if (errors->kind.size == 0 || errors->end == REAL_MOVED || errors->end == REAL_ASKED) return;
     SimTime first = record->time - errors->first_ago, last = record->time - errors->last_ago;
-    const Annotation *cause =
-        has_cause(errors) ? report_cause_of_failure(report, record->host, first) : NULL;
+    const Annotation *cause = cause_of(report, record);
     ErrorGroup *group = NULL;
     for (uint32_t i = client->errors.count; !group && i-- > 0;) {
         ErrorGroup *each = &client->errors.items[i];
@@ -93,7 +96,8 @@ static void take_outage(const ClientReport *report, ReportedClient *client,
         return;
     }
     if (!outage || from > outage->to) {
-        const Annotation *cause = report_cause_of_failure(report, record->host, record->time);
+        const Annotation *cause = report_lost_reply(report, record->host, record->time);
+        if (!cause) cause = report_cause_of_failure(report, record->host, record->time);
         array_push(NULL, &client->outages,
                    (ClientOutage){.from = from, .node = record->host, .cause = cause});
         outage = &client->outages.items[client->outages.count - 1];
@@ -223,7 +227,7 @@ void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *
 {
     *report = (ClientReport){.sim = sim, .outcome = *outcome, .metrics = metrics_create()};
     metrics_read(report->metrics, sim_trace(sim));
-    report->events = metrics_annotations(report->metrics, &report->event_count);
+    report_list_events(report);
     list_clients(report);
     read_records(report);
     read_losses(report);
@@ -252,6 +256,8 @@ void client_report_deinit(ClientReport *report)
         text_deinit(&report->expectations.items[i].text);
     array_deinit(NULL, &report->clients);
     array_deinit(NULL, &report->expectations);
+    mem_free(NULL, report->events, report->event_count * sizeof(*report->events));
+    mem_free(NULL, report->faults, report->event_count * sizeof(const Fault *));
     losses_deinit_real(&report->losses);
     metrics_destroy(report->metrics);
 }

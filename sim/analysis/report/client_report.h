@@ -10,6 +10,7 @@
 
 #include "sim/analysis/branch/losses.h"
 #include "sim/analysis/metrics/metrics.h"
+#include "sim/trace/fault.h"
 #include "sim/trace/real_end.h"
 
 #define VERDICT_COUNT (AUDIT_AT_RISK + 1)
@@ -74,7 +75,8 @@ typedef struct ClientReport {
     RunOutcome outcome;
     Metrics *metrics;
     RealLosses losses;
-    const Annotation *events; /* faults, failovers and operations */
+    Annotation *events;   /* faults, failovers and operations, in the order of their starts */
+    const Fault **faults; /* by event; NULL if it is none of the trace */
     uint32_t event_count;
     ARRAY_OF(ReportedClient) clients;
     ARRAY_OF(Expectation) expectations;
@@ -91,6 +93,9 @@ static inline uint64_t client_undecided(const ReportedClient *client)
 
 /* --- report_causes.c --- */
 
+void report_list_events(ClientReport *report);
+/* The lost reply of this node at that time. */
+const Annotation *report_lost_reply(const ClientReport *report, HostId node, SimTime time);
 /* Why a request to this node failed at that time. */
 const Annotation *report_cause_of_failure(const ClientReport *report, HostId node, SimTime time);
 /* `step` is NULL for an undecided write. */

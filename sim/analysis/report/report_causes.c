@@ -2,7 +2,9 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/base/bitset.h"
-#include "sim/trace/fault.h"
+#include "sim/trace/record.h"
+
+#include <stdio.h>
 
 #define AFTERMATH (10 * SIM_SEC) /* so long after its end an event may still cause errors */
 
@@ -15,6 +17,64 @@ typedef enum Suspicion {
     DEGRADES_HERE,
     STOPS_HERE
 } Suspicion;
+
+/* --- events --- */
+
+typedef ARRAY_OF(Annotation) Annotations;
+
+/* The trace has no fault for a dropped reply, only the error that follows. */
+static void list_lost_replies(const Sim *sim, Annotations *list)
+{
+    const Trace *trace = sim_trace(sim);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        const TraceREAL_ERRORS *errors = &record.u.REAL_ERRORS;
+        if (record.type != TRACE_REAL_ERRORS ||
+            !trace_text_equal(errors->kind, trace_text(REAL_LOST_REPLY)))
+            continue;
+        SimTime time = record.time - errors->first_ago;
+        Annotation event = {
+            .from = time, .to = time, .kind = ANNOTATION_FAULT, .host = record.host};
+        snprintf(event.text, sizeof(event.text), "%s loses a reply",
+                 sim_host_name(sim, record.host));
+        uint32_t at = list->count; /* the records of one tick are not in order */
+        array_push(NULL, list, event);
+        for (; at > 0 && list->items[at - 1].from > time; at--)
+            list->items[at] = list->items[at - 1];
+        list->items[at] = event;
+    }
+}
+
+void report_list_events(ClientReport *report)
+{
+    uint32_t count, next = 0, next_reply = 0;
+    const Annotation *marks = metrics_annotations(report->metrics, &count);
+    const Fault *fault = metrics_faults(report->metrics)->all.items;
+    Annotations replies = {0};
+    list_lost_replies(report->sim, &replies);
+    report->event_count = count + replies.count;
+    report->events = mem_alloc(NULL, report->event_count * sizeof(*report->events));
+    report->faults = mem_alloc(NULL, report->event_count * sizeof(const Fault *));
+    for (uint32_t i = 0; i < report->event_count; i++) {
+        bool is_reply = next_reply < replies.count &&
+                        (next == count || replies.items[next_reply].from < marks[next].from);
+        report->events[i] = is_reply ? replies.items[next_reply++] : marks[next++];
+        if (!is_reply && report->events[i].kind == ANNOTATION_FAULT) report->faults[i] = fault++;
+    }
+    array_deinit(NULL, &replies);
+}
+
+const Annotation *report_lost_reply(const ClientReport *report, HostId node, SimTime time)
+{
+    uint32_t at;
+    array_search(at, 0, report->event_count, report->events[at].from < time);
+    for (; at < report->event_count && report->events[at].from == time; at++)
+        if (report->events[at].host == node && !report->faults[at]) return &report->events[at];
+    return NULL;
+}
+
+/* --- causes --- */
 
 static bool concerns(const Fault *fault, HostId node)
 {
@@ -41,13 +101,13 @@ static Suspicion suspicion_of(const Annotation *event, const Fault *fault, HostI
 /* The latest of the most likely events for what happened to the node in this span. */
 static const Annotation *find_cause(const ClientReport *report, HostId node, Stretch span)
 {
-    const Fault *faults = metrics_faults(report->metrics)->all.items;
     const Annotation *cause = NULL;
     Suspicion highest = AFTERMATH_ELSEWHERE;
-    for (uint32_t i = 0, fault_count = 0;
-         i < report->event_count && report->events[i].from <= span.to; i++) {
+    for (uint32_t i = 0; i < report->event_count && report->events[i].from <= span.to; i++) {
         const Annotation *event = &report->events[i];
-        const Fault *fault = event->kind == ANNOTATION_FAULT ? &faults[fault_count++] : NULL;
+        const Fault *fault = report->faults[i];
+        if (!fault && event->kind == ANNOTATION_FAULT)
+            continue; /* a lost reply explains only itself */
         Suspicion suspicion = suspicion_of(event, fault, node, span);
         if (suspicion < highest) continue;
         highest = suspicion;

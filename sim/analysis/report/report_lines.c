@@ -92,7 +92,7 @@ static void describe_error(const ClientReport *report, const ErrorGroup *group, 
 {
     append_times(out, group->first, group->last);
     text_append(out, ": %" PRIu64 " %s", group->count, text_chars(&group->kind));
-    if (group->request.size == 0) text_append(out, ", to %s.", name_of(report, group->node));
+    if (group->request.size == 0) text_append(out, " on %s.", name_of(report, group->node));
     else
         text_append(out, ", %s%s to %s (%s).", group->count > 1 ? "such as " : "",
                     text_chars(&group->request), name_of(report, group->node),
