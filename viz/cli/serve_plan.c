@@ -2,9 +2,11 @@
 #include "sim/base/ip.h"
 #include "sim/base/quote.h"
 #include "viz/cli/serve.h"
+#include "viz/os/scenarios.h"
 
 #include <inttypes.h>
 #include <string.h>
+#include <unistd.h>
 #include <uv.h>
 
 #define LOOPBACK         0x7F000001u
@@ -34,9 +36,21 @@ static bool ends_with_separator(const CommandLine *line)
     return strcmp(*last, "--") == 0;
 }
 
+/* As in the other commands, `--` may stand before the scenario. A Lua file that is executable is a command. */
+static bool is_scenario(const char *word)
+{
+    Text path = {0};
+    const char *ending = scenario_find(word, &path, NULL) ? strrchr(text_chars(&path), '.') : NULL;
+    bool is_lua = ending && strcmp(ending, ".lua") == 0 && access(text_chars(&path), R_OK) == 0 &&
+                  access(text_chars(&path), X_OK) != 0;
+    text_deinit(&path);
+    return is_lua;
+}
+
 static bool read_operands(const CommandLine *line, ServePlan *plan, Error *err)
 {
     uint32_t files = line->operands.count - line->trailing;
+    if (line->operands.count == 1 && is_scenario(line->operands.items[0])) files = 1;
     if (files > 1)
         return error_set(err,
                          "unexpected argument \"%s\"; expected one scenario, and a command only "
@@ -45,8 +59,8 @@ static bool read_operands(const CommandLine *line, ServePlan *plan, Error *err)
     if (line->trailing == 0 && ends_with_separator(line))
         return error_set(err, "expected a command after --, as in `slotscope serve -- make test`");
     plan->has_file = files > 0;
-    plan->command_count = line->trailing;
-    if (line->trailing > 0) plan->command = line->operands.items + files;
+    plan->command_count = line->operands.count - files;
+    if (plan->command_count > 0) plan->command = line->operands.items + files;
     return true;
 }
 
