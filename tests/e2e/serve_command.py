@@ -110,7 +110,8 @@ class Command(Serve):
 
     def test_statuses_are_those_of_a_shell(self) -> None:
         self.assertIn("was not found", self.serve(127, "--", "./missing"))
-        self.assertIn("cannot be executed", self.serve(126, "--", "./" + self.scenario("")))
+        (self.folder / "run.sh").write_text("true")
+        self.assertIn("cannot be executed", self.serve(126, "--", "./run.sh"))
         self.serve(128 + signal.SIGPIPE, "--", "sh", "-c", "kill -PIPE $$")
 
     def test_the_cluster_serves_at_once_with_the_given_shape(self) -> None:
