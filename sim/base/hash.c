@@ -23,6 +23,8 @@ uint64_t hash_bytes(uint64_t hash, const void *bytes, size_t size)
     size_t left = size;
     for (; left >= 8; left -= 8, at += 8) hash = hash_u64(hash, endian_read_little(at));
     uint64_t tail = 0;
-    for (size_t i = left; i > 0; i--) tail = tail << 8 | at[i - 1];
+    if (left > 0 && size >= 8) tail = endian_read_little(at + left - 8) >> (64 - 8 * left);
+    else
+        for (size_t i = left; i > 0; i--) tail = tail << 8 | at[i - 1];
     return hash_u64(hash_u64(hash, tail), size);
 }

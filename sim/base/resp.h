@@ -85,6 +85,8 @@ RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t
 /* The same; no word of an array may be longer than this (proto-max-bulk-len). */
 RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words, Text *scratch,
                                    uint32_t *used, Error *err, Mem *mem);
+/* The size of the request at the front, if it is a whole array as libraries write it; else 0. */
+uint32_t resp_usual_size(Slice bytes);
 /* How far an array that is not complete has been checked. All zero: not at all. */
 typedef struct RespProgress {
     uint32_t at, words_left;

@@ -69,7 +69,8 @@ static BulkHead take_any_head(Slice bytes, uint32_t at, Error *err)
     return head;
 }
 
-static RespStatus take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice *word, Error *err)
+static inline __attribute__((always_inline)) RespStatus
+take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice *word, Error *err)
 {
     int64_t size = 0;
     uint32_t next = bytes.chars[*at] == '$' ? take_usual_number(bytes, *at, &size) : 0;
@@ -110,6 +111,19 @@ static RespStatus take_array(Slice bytes, uint64_t word_max, Slices *words, uint
     }
     *used = at;
     return RESP_DONE;
+}
+
+uint32_t resp_usual_size(Slice bytes)
+{
+    int64_t count = 0, size = 0;
+    uint32_t at = bytes.size > 0 && bytes.chars[0] == '*' ? take_usual_number(bytes, 0, &count) : 0;
+    for (; count > 0; count--) {
+        if (at == bytes.size || bytes.chars[at] != '$') return 0;
+        at = take_usual_number(bytes, at, &size);
+        if (at == 0 || bytes.size - at < size + 2) return 0;
+        at += (uint32_t)size + 2;
+    }
+    return at;
 }
 
 bool resp_lacks_words(Slice bytes, uint64_t word_max, RespProgress *progress)

@@ -58,7 +58,7 @@ bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err)
     take(gateway, gateway->waiting.count > 0 && wait_ms > 0 ? 1 : clock_wait_ms(gateway, wait_ms));
     requests_feed(gateway);
     clock_run(gateway);
-    if (gateway->config.records || gateway->config.is_seen) account_tell(gateway->account);
+    if (gateway->shows_clients) account_tell(gateway->account);
     bool fine = give(gateway, err);
     controls_turn(gateway);
     return fine;
@@ -84,6 +84,7 @@ Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err)
     sim_gate_listen(sim, config->records);
     sim_audit_begin(sim);
     gateway->account = account_create(sim);
+    gateway->shows_clients = config->records || config->is_seen;
     clock_start(gateway);
     if (controls_open(gateway, err)) return gateway;
     gateway_destroy(gateway);

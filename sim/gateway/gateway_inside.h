@@ -88,6 +88,7 @@ struct Gateway {
     ControlPort *control_port; /* NULL: there is none */
     Client *controlling;       /* a linked list of those whose relay is waiting */
     Account *account;
+    bool shows_clients; /* in a trace or a window; else the account only finds their names */
     char bytes[READ_SIZE];
 };
 

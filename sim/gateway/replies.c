@@ -134,7 +134,8 @@ static void serve_slow_client(Client *client)
 static void deliver(Client *client, const GateNews *news)
 {
     client->answered += news->bytes.size;
-    account_answer(client->gateway->account, &client->caller, news->bytes);
+    if (client->gateway->shows_clients)
+        account_answer(client->gateway->account, &client->caller, news->bytes);
     relay_give(&client->relay, news->bytes);
     if (news->ended) relay_end(&client->relay);
     if (news->ended) connections_end(client, news);

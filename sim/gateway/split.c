@@ -203,7 +203,8 @@ uint32_t split_take(Split *split, Slice bytes, uint32_t most, const SplitSink *s
                 continue;
             }
         }
-        at += follow(split, rest);
+        uint32_t whole = split->state == SPLIT_START ? resp_usual_size(rest) : 0; /* for speed */
+        at += whole > 0 ? whole : follow(split, rest);
         split->requests += split->state == SPLIT_START;
     }
     pass(sink, (Slice){bytes.chars + from, at - from});
