@@ -14,3 +14,9 @@ void net_set_external_machine(Net *net, HostId machine)
 {
     net->external.machine_of_all = machine;
 }
+
+bool net_external_is_loopback(const Net *net)
+{
+    const NetProfile *path = &net->external.profile;
+    return net->rules.count == 0 && path->latency + path->jitter <= net->config.loopback;
+}

@@ -5,6 +5,9 @@
 #include "sim/world/carry.h"
 #include "sim/world/world.h"
 
+#define INPUT_KEPT                                                                                 \
+    (256u * 1024) /* a larger buffer for replies is freed when they have been taken */
+
 /* --- commands --- */
 
 bool allow_gate_open(Sim *sim, const Command *command, Error *err)
@@ -93,7 +96,7 @@ void sim_gate_listen(Sim *sim, bool records)
 static bool is_delayed(const Sim *sim, const Conn *conn)
 {
     NetProfile path;
-    if (conn->near == LINK_NONE) return false;
+    if (conn->near == LINK_NONE || net_external_is_loopback(sim->net)) return false;
     net_link_path(sim->net, conn->near ^ 1, &path);
     if (path.latency + path.jitter >= SIM_MS) return true;
     net_link_path(sim->net, conn->near, &path);
@@ -124,7 +127,8 @@ static void forget_last(Sim *sim)
     sim->gate.last = 0;
     if (number == 0 || conns_at(sim, number)->number == 0) return;
     Conn *conn = conns_at(sim, number);
-    text_clear(&conn->input);
+    if (conn->input.capacity > INPUT_KEPT) text_deinit(&conn->input);
+    else text_clear(&conn->input);
     if (!conn->has_ended) return;
     conn->open = false;
     conns_forget(sim, number);
@@ -158,15 +162,6 @@ bool sim_gate_next(Sim *sim, GateNews *news)
 bool sim_gate_has_news(const Sim *sim)
 {
     return sim->gate.head < sim->gate.news.count;
-}
-
-bool sim_gate_has_read(Sim *sim, uint32_t number)
-{
-    const Conn *conn = conns_at(sim, number);
-    const Host *host = conn->number > 0 ? world_host(sim, conn->to) : NULL;
-    if (!host || !host_has_process(host)) return true; /* its end is on the way */
-    return conn->unread == 0 && host->busy_until <= sim->now &&
-           !server_has_request(host->server, number);
 }
 
 bool sim_gate_has_delayed_news(const Sim *sim)
@@ -212,11 +207,6 @@ bool sim_gate_is_powered(Sim *sim, uint32_t number)
 {
     const Conn *conn = conns_at(sim, number);
     return conn->number == 0 || world_host(sim, conn->to)->powered;
-}
-
-const char *sim_gate_program(Sim *sim, uint32_t number)
-{
-    return conns_at(sim, number)->gate.program.chars;
 }
 
 GatePort sim_gate_port(const Sim *sim, HostId number)

@@ -47,15 +47,12 @@ typedef enum GateIntake {
 void sim_gate_listen(Sim *sim, bool records);
 bool sim_gate_next(Sim *sim, GateNews *news);
 bool sim_gate_has_news(const Sim *sim);
-/* The server has executed all whole requests that it got on this connection, and has the time for more. */
-bool sim_gate_has_read(Sim *sim, uint32_t conn);
 GateIntake sim_gate_intake(Sim *sim, uint32_t conn);
 /* The socket buffers between the client and its server are full. */
 bool sim_gate_is_full(Sim *sim, uint32_t conn);
 /* The server runs and reaches the client, so it can write from its output buffer. */
 bool sim_gate_can_write(Sim *sim, uint32_t conn);
-bool sim_gate_is_powered(Sim *sim, uint32_t conn);     /* the machine of its node */
-const char *sim_gate_program(Sim *sim, uint32_t conn); /* "" if it has given no name */
+bool sim_gate_is_powered(Sim *sim, uint32_t conn); /* the machine of its node */
 GatePort sim_gate_port(const Sim *sim, HostId host);
 /* Some of the news have come over a path with a latency of 1 ms or more. */
 bool sim_gate_has_delayed_news(const Sim *sim);

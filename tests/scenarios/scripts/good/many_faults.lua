@@ -8,5 +8,6 @@ for _, old in ipairs { first, fault(1) } do
   expect(not ok and why:find("already healed") ~= nil, "a forgotten fault is still known to be healed")
 end
 expect(fault(2) == kept, "an active fault is never forgotten")
+expect(isolate(c.n3) == fault(1103), "forgotten faults keep their numbers")
 heal()
 expect(wait_until(function() return c:converged() end, "30s"), "heal ends it")
