@@ -1195,9 +1195,11 @@ function Client:get(key) end
 ---@class Ledger
 ---@field acked integer
 ---@field lost integer
+---@field undecided integer Writes of real clients whose fate depends on a failover or a restart.
+---@field superseded integer Writes of real clients that were lost, and overwritten, deleted or expired since.
 ---@field unexplained integer
 ---@field by_window integer[] Lost writes by cause (docs/reference/clients.md).
----@field writes { number: integer, key: string, value: string, client: Client, by: Node, acked: Duration, window: integer, why: string }[]
+---@field writes { number: integer, key: string, value: string?, count: integer, client: Client, by: Node, acked: Duration, window: integer, why: string }[]
 
 ---The acknowledged writes that were lost.
 ---@return Ledger
@@ -1230,6 +1232,7 @@ function Client:ledger() end
 ---@field lag? Duration
 ---@field bus_bytes? integer
 ---@field client? Client
+---@field program? string The name of a real client.
 ---@field node? Node
 ---@field slot? integer
 

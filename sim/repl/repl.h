@@ -255,7 +255,6 @@ NodeId repl_primary(const Repl *repl);       /* NODE_NONE for a primary */
 AddrId repl_primary_addr(const Repl *repl);  /* where it connects to */
 uint64_t repl_offset(const Repl *repl);      /* what SELF_OFFSET says */
 uint64_t repl_data_size(const Repl *repl);
-bool repl_was_promoted(const Repl *repl); /* it is a primary that continues an earlier history */
 /* Appends, on the plain heap, the lineage of all that it has yet to send or to apply. */
 void repl_list_copies(const Repl *repl, Lineages *copies);
 uint64_t repl_backlog_used(const Repl *repl); /* bytes in it */

@@ -11,11 +11,6 @@ void repl_set_lineage(Repl *repl, Lineage lineage)
     if (repl->keys) keyspace_origin(repl->keys)->lineage = lineage;
 }
 
-bool repl_was_promoted(const Repl *repl)
-{
-    return repl->primary == NODE_NONE && repl->id2_end > 0;
-}
-
 void repl_list_copies(const Repl *repl, Lineages *copies)
 {
     if (repl->has_copy || repl->is_copy_waiting) array_push(NULL, copies, repl->copy_lineage);

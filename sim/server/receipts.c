@@ -136,6 +136,7 @@ void receipts_on_flush(Server *server, Client *client, bool is_muted)
                        .client = client->number,
                        .write_count = state->writes.count,
                        .has_reply = !is_muted && reply->size > 0,
+                       .is_queued = client->in_multi,
                        .has_blocked = state->has_blocked,
                        .is_unconfirmed = state->is_unconfirmed};
     array_push(server->mem, &state->sink->list, receipt);

@@ -20,7 +20,7 @@ typedef struct Receipt {
     Blob error;            /* the beginning of an error reply, without the "-"; else empty */
     uint32_t client;
     uint32_t write_count; /* so many WriteRefs belong to it */
-    bool has_reply;
+    bool has_reply, is_queued;
     bool has_blocked;    /* it has waited for keys or replicas, as it asked to */
     bool is_unconfirmed; /* a WAIT that reports too few copies */
 } Receipt;

@@ -90,7 +90,8 @@ typedef struct DataOrigin { /* of all databases */
     Provenance *provenance; /* NULL: writes are not recorded */
     uint64_t request;       /* the number of the present one */
     HostId host;
-    bool is_recording;     /* a command of a client is running */
+    bool is_alone;     /* without cluster mode: its keys are not those of the same name elsewhere */
+    bool is_recording; /* a command of a client is running */
     bool drops_on_request; /* keys that it drops count as deleted by that client */
 } DataOrigin;
 DataOrigin *keyspace_origin(Keyspace *keyspace);

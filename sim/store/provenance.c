@@ -37,15 +37,6 @@ HostId provenance_writer(const Provenance *provenance, Lineage write)
     return provenance->branches.items[lineage_branch(write)].host;
 }
 
-bool provenance_are_related(const Provenance *provenance, Lineage a, Lineage b)
-{
-    while (lineage_branch(a) != lineage_branch(b)) {
-        Lineage *later = a > b ? &a : &b;
-        *later = provenance->branches.items[lineage_branch(*later)].parent;
-    }
-    return lineage_branch(a) != 0;
-}
-
 /* The data gets one more write. */
 static Lineage advance(DataOrigin *origin)
 {
@@ -65,16 +56,28 @@ static Lineage advance(DataOrigin *origin)
 
 /* --- keys --- */
 
+static uint32_t hash_of(Slice name) /* as Key.table_hash */
+{
+    return (uint32_t)hash_bytes(HASH_START, name.size > 0 ? name.chars : "", name.size);
+}
+
 static KeyHistory **place_of(const Provenance *provenance, uint32_t hash)
 {
     return &provenance->table[hash & (provenance->places - 1)];
+}
+
+static HostId server_of(Keyspace *keys)
+{
+    const DataOrigin *origin = keyspace_origin(keys);
+    return origin->is_alone ? origin->host : HOST_NONE;
 }
 
 static KeyHistory *find(Keyspace *keys, Slice name, uint32_t hash)
 {
     KeyHistory *history = *place_of(keyspace_origin(keys)->provenance, hash);
     for (; history; history = history->next) {
-        if (history->hash == hash && history->database == keyspace_number(keys) &&
+        if (history->hash == hash && history->server == server_of(keys) &&
+            history->database == keyspace_number(keys) &&
             slice_equal((Slice){history->name, history->size}, name))
             break;
     }
@@ -124,6 +127,7 @@ static KeyHistory *add_key(Keyspace *keys, const Key *key)
     history->database = keyspace_number(keys);
     history->size = key->size;
     history->slot = key->slot;
+    history->server = server_of(keys);
     memcpy(history->name, key->name, key->size);
     insert(provenance, history);
     return history;
@@ -192,7 +196,8 @@ static void commit_key(Keyspace *keys, OpenWrite open, const Writer *writer)
     run->expire_ms = key ? key->expire_ms : 0;
     run->digest = key && writer->replaces ? provenance_digest(key) : 0;
     if (writer->exports) history->exported = run->last;
-    if (writer->refs && history->request != writer->request)
+    run->unacked = writer->refs && history->request != writer->request;
+    if (run->unacked > 0)
         array_push(origin->provenance->mem, writer->refs,
                    (WriteRef){run->first, history->hash, history->id, history->count - 1,
                               writer->program});
@@ -222,13 +227,15 @@ void provenance_remove(Keyspace *keys, const Key *key, KeyChange change)
     if (!history) return;
     DataOrigin *origin = keyspace_origin(keys);
     if (history->open > 0) origin->provenance->open.items[history->open - 1].key = NULL;
-    add_run(origin, history, change == KEY_EXPIRED ? WRITE_REMOVES : WRITE_DROPS);
+    /* MIGRATE takes a key out of a single server for good. */
+    add_run(origin, history,
+            change == KEY_EXPIRED || origin->is_alone ? WRITE_REMOVES : WRITE_DROPS);
 }
 
 void provenance_export(Keyspace *keys, const Key *key)
 {
     KeyHistory *history = keyspace_origin(keys)->provenance ? find_key(keys, key) : NULL;
-    if (history) history->exported = keyspace_origin(keys)->lineage;
+    if (history && history->server == HOST_NONE) history->exported = keyspace_origin(keys)->lineage;
 }
 
 /* Simplified: the deletion of a missing key is not replicated, so it cannot be lost either. */
@@ -239,8 +246,7 @@ static void note_deleted(Provenance *provenance, KeyHistory *history)
 
 void provenance_delete(Keyspace *keys, Slice name)
 {
-    uint32_t hash = (uint32_t)hash_bytes(HASH_START, name.size > 0 ? name.chars : "", name.size);
-    KeyHistory *history = find(keys, name, hash);
+    KeyHistory *history = find(keys, name, hash_of(name));
     if (history) note_deleted(keyspace_origin(keys)->provenance, history);
 }
 
@@ -249,6 +255,7 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
     Provenance *provenance = keyspace_origin(keys)->provenance;
     for (uint32_t i = 0; i < provenance->places; i++) {
         for (KeyHistory *history = provenance->table[i]; history; history = history->next) {
+            if (history->server != server_of(keys)) continue;
             if (!all_databases && history->database != keyspace_number(keys)) continue;
             if (!slots || bitset_has(slots, history->slot)) note_deleted(provenance, history);
         }
@@ -272,5 +279,21 @@ WriteRun *provenance_find(const Provenance *provenance, WriteRef ref)
 {
     for (KeyHistory *history = *place_of(provenance, ref.hash); history; history = history->next)
         if (history->id == ref.key) return find_run(history, ref);
+    return NULL;
+}
+
+WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
+                                  uint8_t program)
+{
+    for (KeyHistory *history = *place_of(provenance, hash_of(name)); history;
+         history = history->next) {
+        if (!slice_equal((Slice){history->name, history->size}, name)) continue;
+        for (uint32_t i = history->count; i-- > 0;) {
+            WriteRun *run = &history->runs[i];
+            if (run->program == program && run->unacked > 0 &&
+                provenance_contains(provenance, copy, run->last))
+                return run;
+        }
+    }
     return NULL;
 }

@@ -37,7 +37,8 @@ typedef struct WriteRun {
         Lineage source;     /* WRITE_IMPORTS: the data that the key was taken from */
     };
     uint64_t acked;       /* writes whose reply has reached the client */
-    uint32_t unconfirmed; /* of those: the next WAIT of the client reported too few copies */
+    uint32_t unacked;     /* the others */
+    uint32_t unconfirmed; /* of `acked`: the next WAIT of the client reported too few copies */
     uint32_t digest;      /* of the short string that the last write has set; else 0 */
     uint8_t program, flags;
 } WriteRun;
@@ -53,6 +54,7 @@ typedef struct KeyHistory {
     uint32_t id, hash, database, size;
     uint32_t open; /* 1 + its place in Provenance.open; 0: the present command has not changed it */
     uint16_t slot;
+    HostId server;  /* without cluster mode; else HOST_NONE */
     uint8_t rounds; /* of compaction that it still takes part in */
     char name[];
 } KeyHistory;
@@ -110,8 +112,6 @@ static inline uint32_t lineage_branch(Lineage lineage)
 Provenance *provenance_create(Mem *mem, const SimTime *now);
 bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write);
 HostId provenance_writer(const Provenance *provenance, Lineage write);
-/* Do the two have a write in common? */
-bool provenance_are_related(const Provenance *provenance, Lineage a, Lineage b);
 uint32_t provenance_digest(const Key *key); /* WriteRun.digest */
 
 /* The functions below need a keyspace whose origin has a Provenance. */
@@ -131,6 +131,9 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
 
 /* The run that has this write; NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
+/* The last run of a key in this copy that has a write of the program without a reply; NULL. */
+WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
+                                  uint8_t program);
 
 /* --- provenance_compact.c --- */
 

@@ -5,6 +5,7 @@
  * earlier failure makes that necessary. */
 #include "sim/world/audit_inside.h"
 
+#include "sim/base/duration.h"
 #include "sim/base/keyslot.h"
 
 #include <string.h>
@@ -205,11 +206,30 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     if (is_outage) outage_note_failure(sim, conn->dealings, asked->slot, scope, since);
 }
 
+static void count_acked(WriteRun *run)
+{
+    run->acked++;
+    run->unacked--;
+}
+
+/* A retry that changes nothing, as a second SADD does, acknowledges the first attempt, whose reply was lost. */
+static void acknowledge_first_attempt(Sim *sim, const AuditConn *conn, const Asked *asked)
+{
+    const Host *host = world_host(sim, conn->dealings->host);
+    if (!host_has_process(host)) return;
+    WriteRun *run =
+        provenance_find_unacked(sim->audit->provenance, keyspace_origin(host->keys)->lineage,
+                                asked->key, conn->dealings->program);
+    if (!run) return;
+    count_acked(run);
+    conn->dealings->acked++;
+}
+
 static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
 {
     for (uint32_t i = conn->done_writes; i < conn->done_writes + count; i++) {
         WriteRun *run = provenance_find(sim->audit->provenance, conn->writes.items[i]);
-        if (run) run->acked++;
+        if (run) count_acked(run);
     }
     conn->dealings->acked += count;
 }
@@ -249,7 +269,9 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
         take_error(sim, conn, &asked, blob_slice(receipt->error), since);
         return;
     }
-    audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_SUCCEEDED);
+    bool is_retry = audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_SUCCEEDED);
+    if (is_retry && receipt->write_count == 0 && asked_writes(&asked) && !receipt->is_queued)
+        acknowledge_first_attempt(sim, conn, &asked);
     outage_note_success(sim, conn->dealings, &asked);
 }
 
@@ -340,8 +362,8 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
     Slice bytes = unanswered_bytes(conn);
     Text detail = {0};
     Asked asked;
-    text_append(&detail, "no reply after ");
-    text_append_span(&detail, sim->now - since);
+    text_append(&detail, "no reply after %s",
+                duration_text(sim->now - since, DURATION_MEASURED).chars);
     while (parse(sim, &bytes, &asked)) {
         audit_count_error(sim, conn->dealings,
                           asked_writes(&asked) ? REAL_UNKNOWN : REAL_UNANSWERED, slice_of(kind),

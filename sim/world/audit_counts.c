@@ -151,12 +151,12 @@ static void remember_failure(Sim *sim, Program *program, Slice digest)
     program->failed++;
 }
 
-void audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt)
+bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt)
 {
     Program *program = &sim->audit->programs.items[dealings->program];
     if (program->failures && sim->now - program->last_failure > RETRY_WITHIN)
         forget_failures(sim, program);
-    if (!asked->key.chars || (!program->failures && attempt != ATTEMPT_FAILED)) return;
+    if (!asked->key.chars || (!program->failures && attempt != ATTEMPT_FAILED)) return false;
     uint64_t hash = xxh3_of(asked->bytes);
     Slice digest = {(const char *)&hash, sizeof(hash)};
     DictEntry *entry = program->failures ? dict_find(program->failures, digest) : NULL;
@@ -164,7 +164,7 @@ void audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, 
     if (entry || attempt == ATTEMPT_FAILED) program->last_host = dealings->host;
     if (!entry) {
         if (attempt == ATTEMPT_FAILED) remember_failure(sim, program, digest);
-        return;
+        return false;
     }
     program->repeated += entry->value.size == 0;
     program->succeeded += attempt == ATTEMPT_SUCCEEDED;
@@ -173,6 +173,7 @@ void audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, 
     else dict_remove(program->failures, digest, sim->mem);
     if (dict_count(program->failures) == 0) forget_failures(sim, program);
     note_news(sim);
+    return true;
 }
 
 static void record_retries(Sim *sim, Program *program)

@@ -117,7 +117,8 @@ void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, co
                        Slice reply);
 /* A request has ended, other than by a redirection. */
 typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
-void audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt);
+/* Returns whether the same request has failed before. */
+bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt);
 void audit_record_errors(Sim *sim);
 void audit_record_replies(Sim *sim);
 

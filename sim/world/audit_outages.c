@@ -121,15 +121,11 @@ void outage_note_disconnect(Sim *sim, Dealings *dealings)
         outage_note_failure(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, sim->now);
 }
 
-/* Without a cluster, a program that writes elsewhere has followed a failover only if its old node is still failing. */
-static bool ends(const Sim *sim, const Dealings *failed, const Dealings *served, const Asked *asked)
+static bool ends(const Dealings *failed, const Dealings *served, const Asked *asked)
 {
     const Outage *outage = failed->outage;
     if (outage->needs_write && !asked_writes(asked)) return false;
-    if (outage->slot < SLOT_COUNT) return bitset_has(outage->slots, asked->slot);
-    if (failed == served) return true;
-    const Host *host = &sim->hosts.items[served->host];
-    return host_has_process(host) && repl_was_promoted(host->repl);
+    return outage->slot < SLOT_COUNT ? bitset_has(outage->slots, asked->slot) : failed == served;
 }
 
 void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked)
@@ -138,7 +134,7 @@ void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked)
     for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
         Dealings *failed = sim->audit->dealings.items[i];
         const Outage *outage = failed->outage;
-        if (!outage || failed->program != dealings->program || !ends(sim, failed, dealings, asked))
+        if (!outage || failed->program != dealings->program || !ends(failed, dealings, asked))
             continue;
         if (!is_over(sim, outage)) record(sim, failed, sim->now - outage->began, true);
         else if (!outage->is_presumed) record(sim, failed, 0, true);

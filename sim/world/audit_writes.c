@@ -7,8 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CHAIN_MAX 16 /* replicas of replicas */
-
 /* Where a key is found. */
 typedef struct Holder {
     HostId owner, target; /* HOST_NONE; `target` imports its slot */
@@ -48,12 +46,8 @@ static Lineage lineage_of(const Judging *judging, HostId host)
 
 static HostId primary_of(const Sim *sim, const Host *host)
 {
-    if (!host_has_process(host) || node_is_primary(host->node)) return HOST_NONE;
-    AddrId addr = repl_primary_addr(host->repl);
-    NodeId primary = repl_primary(host->repl);
-    if (host->config.cluster_enabled)
-        return primary == NODE_NONE ? HOST_NONE : sim_node_host(sim, primary);
-    return addr < sim->addr_places.count ? sim->addr_places.items[addr].clients : HOST_NONE;
+    NodeId primary = host_has_process(host) ? repl_primary(host->repl) : NODE_NONE;
+    return primary == NODE_NONE ? HOST_NONE : sim_node_host(sim, primary);
 }
 
 static bool is_endangered(const Sim *sim, HostId number)
@@ -102,34 +96,13 @@ static const Service *service_of(Judging *judging, HostId host)
     return service;
 }
 
-static bool is_serving_alone(const Judging *judging, HostId number)
-{
-    const Host *host = host_at(judging, number);
-    return host->status == PROCESS_RUNNING && !host->loading && !host->config.cluster_enabled &&
-           node_is_primary(host->node);
-}
-
-/* Without a cluster: the writer, the primary that it follows by now, or its promoted replica. */
-static HostId successor_of(const Judging *judging, HostId host, Lineage write)
-{
-    for (int i = 0; i < CHAIN_MAX && judging->facts[host].primary != HOST_NONE; i++)
-        host = judging->facts[host].primary;
-    if (is_serving_alone(judging, host)) return host;
-    for (uint32_t i = 0; i < judging->sim->hosts.count; i++) {
-        if (is_serving_alone(judging, (HostId)i) &&
-            repl_was_promoted(host_at(judging, (HostId)i)->repl) &&
-            provenance_are_related(judging->sim->audit->provenance, lineage_of(judging, (HostId)i),
-                                   write))
-            return (HostId)i;
-    }
-    return HOST_NONE;
-}
-
 static Holder holder_of(Judging *judging, Lineage write)
 {
     HostId writer = provenance_writer(judging->sim->audit->provenance, write);
-    if (!host_at(judging, writer)->config.cluster_enabled)
-        return (Holder){successor_of(judging, writer, write), HOST_NONE};
+    const Host *host = host_at(judging, writer);
+    if (judging->history->server != HOST_NONE)
+        return (Holder){host->status == PROCESS_RUNNING && !host->loading ? writer : HOST_NONE,
+                        HOST_NONE};
     const Service *service = service_of(judging, writer);
     return (Holder){service->owner[judging->history->slot],
                     service->target[judging->history->slot]};

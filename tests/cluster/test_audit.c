@@ -141,6 +141,24 @@ static void an_empty_restart_loses_all_that_still_existed(void)
     fixture_close(&fixture);
 }
 
+static void a_retry_acknowledges_its_first_attempt(void)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster(1);
+    cut_first(&fixture);
+    fixture_submit(&fixture, &(Command){.kind = CMD_DROP_REPLY, .host = 0, .u.number = 1});
+    real_talk(&fixture, 0, "SADD b 1\n", NULL);
+    real_talk(&fixture, 0, "SADD b 1\n", NULL);
+    fixture_run(&fixture, 5 * SIM_SEC);
+
+    const ReportedClient *app = real_report(&fixture, &report);
+
+    CU_ASSERT_FATAL(app->acked == 1 && app->by_verdict[AUDIT_LOST] == 1 && app->errors.count == 1);
+    CU_ASSERT_TRUE(is_caused_by(app->errors.items[0].cause, "n1 loses a reply"));
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
 static void eviction_is_no_loss(void)
 {
     ClientReport report;
@@ -311,6 +329,8 @@ void test_audit_suite(void)
     CU_add_test(suite, "an open failover is undecided", an_open_failover_is_undecided);
     CU_add_test(suite, "an empty restart loses all that still existed",
                 an_empty_restart_loses_all_that_still_existed);
+    CU_add_test(suite, "a retry acknowledges its first attempt",
+                a_retry_acknowledges_its_first_attempt);
     CU_add_test(suite, "eviction is no loss", eviction_is_no_loss);
     CU_add_test(suite, "a client that gave up has no acknowledgement",
                 a_client_that_gave_up_has_no_acknowledgement);

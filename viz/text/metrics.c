@@ -133,11 +133,18 @@ static void put_table(FILE *stream, const Metrics *measure, const Table *table, 
     MetricsRows rows = {0};
     metrics_table(measure, table->kind, from, to, &rows);
     if (table->kind == METRIC_SLOT) metrics_sort_busiest(&rows);
+    uint32_t host_rows = rows.count, number;
+    for (uint32_t i = 0; table->kind == METRIC_CLIENT && i < metrics_program_count(measure); i++) {
+        metrics_program(measure, i, &number);
+        array_push(NULL, &rows, metrics_row(measure, METRIC_CLIENT, number, from, to));
+    }
     const char *between = "\n";
     fprintf(stream, ",\"%s\":[", table->name);
     for (uint32_t i = 0; i < rows.count; i++) {
         cJSON *row = cJSON_CreateObject();
         if (table->kind == METRIC_SLOT) add_count(row, "slot", rows.items[i].number);
+        else if (i >= host_rows)
+            cJSON_AddStringToObject(row, "name", metrics_program(measure, i - host_rows, &number));
         else
             cJSON_AddStringToObject(row, "name",
                                     metrics_name(measure, (HostId)rows.items[i].number));

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define OUTAGE_MIN SIM_MS /* a shorter one is a single failed request */
+#define OUTAGE_MIN SIM_MS /* a shorter one is a single failed request and its retry */
 
 static bool is_text(const Text *text, TraceText other)
 {
@@ -167,7 +167,8 @@ static void arrange(ReportedClient *client)
         qsort(client->errors.items, client->errors.count, sizeof(ErrorGroup), compare_errors);
     for (uint32_t i = 0; i < client->outages.count; i++) {
         const ClientOutage *outage = &client->outages.items[i];
-        if (outage->to - outage->from >= OUTAGE_MIN) client->outages.items[kept++] = *outage;
+        if (outage->to - outage->from >= OUTAGE_MIN || !outage->recovered)
+            client->outages.items[kept++] = *outage;
     }
     client->outages.count = kept;
 }

@@ -50,6 +50,13 @@ static uint32_t skip_early(uint32_t count, uint32_t most, Text *out)
 
 /* --- faults and totals --- */
 
+static bool has_closed_port(const ClientReport *report)
+{
+    for (uint32_t i = 0; i < report->event_count; i++)
+        if (report->faults[i] && report->faults[i]->kind == FAULT_EXIT) return true;
+    return false;
+}
+
 void report_describe_events(const ClientReport *report, uint32_t most, Text *out)
 {
     if (report->event_count == 0) text_append(out, "none\n");
@@ -59,6 +66,8 @@ void report_describe_events(const ClientReport *report, uint32_t most, Text *out
         append_times(out, event->from, lasts ? event->from : event->to);
         text_append(out, "%s: %s\n", lasts ? " to the end" : "", event->text);
     }
+    if (has_closed_port(report))
+        text_append(out, "A dead node refuses connections; those errors cannot be counted.\n");
 }
 
 void report_describe_totals(const ReportedClient *client, Text *out)
