@@ -49,6 +49,7 @@ bool receipts_begin_command(const Request *request)
     if (!scripting_runs(server, request->client))
         origin->request = ++origin->provenance->request_count;
     if (!(request->row->flags & CF_WRITE)) return false;
+    if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
     origin->is_recording = true;
     origin->drops_on_request = effect_of(request->row) != CHANGES_PART;
     return true;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define PLACES_FIRST    256u
+#define PREFETCH_FROM   4096u /* keys; fewer stay in the cache */
 #define DIGEST_SIZE_MAX 128u
 
 Provenance *provenance_create(Mem *mem, const SimTime *now)
@@ -120,7 +121,7 @@ static void mark_changed(Provenance *provenance, KeyHistory *history)
 static KeyHistory *add_key(Keyspace *keys, const Key *key)
 {
     Provenance *provenance = keyspace_origin(keys)->provenance;
-    if (++provenance->key_count > provenance->places) grow_table(provenance);
+    if (++provenance->key_count > provenance->places / 2) grow_table(provenance);
     KeyHistory *history = mem_alloc(provenance->mem, sizeof(*history) + key->size);
     history->id = ++provenance->last_id;
     history->hash = key->table_hash;
@@ -164,6 +165,12 @@ uint32_t provenance_digest(const Key *key)
     return (uint32_t)xxh3_of(blob_slice(value->u.string)) | 1;
 }
 
+void provenance_prefetch(const Provenance *provenance, Slice name)
+{
+    if (provenance->key_count >= PREFETCH_FROM)
+        __builtin_prefetch(place_of(provenance, hash_of(name)));
+}
+
 void provenance_open(Keyspace *keys, const Key *key, OpenStep step)
 {
     Provenance *provenance = keyspace_origin(keys)->provenance;
@@ -199,7 +206,7 @@ static void commit_key(Keyspace *keys, OpenWrite open, const Writer *writer)
     run->unacked = writer->refs && history->request != writer->request;
     if (run->unacked > 0)
         array_push(origin->provenance->mem, writer->refs,
-                   (WriteRef){run->first, history->hash, history->id, history->count - 1,
+                   (WriteRef){run->first, history->hash, history->id, history, history->count - 1,
                               writer->program});
     history->request = writer->request;
 }
@@ -265,8 +272,7 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
 /* A merged run spans writes of other programs, which lie in runs of their own. */
 static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 {
-    uint32_t at = ref.run;
-    if (at < history->count && history->runs[at].first == ref.number) return &history->runs[at];
+    uint32_t at;
     array_search(at, 0, history->count, lineage_write(history->runs[at].last) < ref.number);
     for (; at < history->count; at++) {
         WriteRun *run = &history->runs[at];
@@ -277,6 +283,7 @@ static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref)
 {
+    if (ref.number > provenance->compacted_count) return &ref.history->runs[ref.run];
     for (KeyHistory *history = *place_of(provenance, ref.hash); history; history = history->next)
         if (history->id == ref.key) return find_run(history, ref);
     return NULL;

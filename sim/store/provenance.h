@@ -83,8 +83,9 @@ struct Provenance {
 
 typedef struct WriteRef {
     uint64_t number;
-    uint32_t hash, key; /* KeyHistory.hash and .id */
-    uint32_t run;       /* its place there, until a compaction */
+    uint32_t hash, key;  /* KeyHistory.hash and .id */
+    KeyHistory *history; /* this and the place in it are valid until the next compaction */
+    uint32_t run;
     uint8_t program;
 } WriteRef;
 typedef ARRAY_OF(WriteRef) WriteRefs;
@@ -116,6 +117,8 @@ uint32_t provenance_digest(const Key *key); /* WriteRun.digest */
 
 /* The functions below need a keyspace whose origin has a Provenance. */
 
+/* Starts to load what a write to this key will need; it changes no result. */
+void provenance_prefetch(const Provenance *provenance, Slice name);
 /* The present command changes the key; provenance_commit or provenance_discard follows. */
 typedef enum OpenStep { OPEN_ADDED, OPEN_CHANGED, OPEN_REMOVED } OpenStep;
 void provenance_open(Keyspace *keys, const Key *key, OpenStep step);
