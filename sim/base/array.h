@@ -20,6 +20,8 @@
     }
 
 #define ARRAY_LENGTH(a) (sizeof(a) / sizeof((a)[0]))
+/* NOLINTNEXTLINE(bugprone-sizeof-expression): the items may be pointers */
+#define ARRAY_ITEM_SIZE(array) sizeof(*(array)->items)
 
 /* Makes room for at least `wanted` elements of `size` bytes; returns the new items and sets
  * *capacity. */
@@ -28,7 +30,7 @@ void *array_grow(Mem *mem, void *items, uint32_t *capacity, uint32_t wanted, siz
 #define array_reserve(mem, array, wanted)                                                          \
     ((void)((array)->capacity < (uint32_t)(wanted)                                                 \
                 ? ((array)->items = array_grow((mem), (array)->items, &(array)->capacity,          \
-                                               (uint32_t)(wanted), sizeof(*(array)->items)))       \
+                                               (uint32_t)(wanted), ARRAY_ITEM_SIZE(array)))        \
                 : (array)->items))
 
 #define array_push(mem, array, ...)                                                                \
@@ -39,7 +41,7 @@ void *array_grow(Mem *mem, void *items, uint32_t *capacity, uint32_t wanted, siz
 
 /* Removes element i, keeping the order of the others. */
 #define array_remove(array, i)                                                                     \
-    array_remove_at((array)->items, &(array)->count, (i), sizeof(*(array)->items))
+    array_remove_at((array)->items, &(array)->count, (i), ARRAY_ITEM_SIZE(array))
 void array_remove_at(void *items, uint32_t *count, uint32_t index, size_t size);
 
 /* `at`, a variable of type uint32_t, becomes the first number from `low` to `high` for which `is_before`, a
@@ -58,11 +60,11 @@ void array_remove_at(void *items, uint32_t *count, uint32_t index, size_t size);
 /* How many elements come at or before `number`. Each begins with a uint64_t, as with the number of
  * its record, and they lie in the order of it. */
 #define array_until(array, number)                                                                 \
-    array_count_until((array)->items, (array)->count, sizeof(*(array)->items), (number))
+    array_count_until((array)->items, (array)->count, ARRAY_ITEM_SIZE(array), (number))
 uint32_t array_count_until(const void *items, uint32_t count, size_t size, uint64_t number);
 
 #define array_deinit(mem, array)                                                                   \
-    (mem_free((mem), (array)->items, (array)->capacity * sizeof(*(array)->items)),                 \
+    (mem_free((mem), (array)->items, (array)->capacity * ARRAY_ITEM_SIZE(array)),                  \
      (void)((array)->items = NULL, (array)->count = 0, (array)->capacity = 0))
 
 #endif

@@ -104,7 +104,7 @@ local options = {
   CreateOptions = { with(c.create, c) }, CredentialOptions = { with(c.n1.migrate, c.n1, c.n2, "key") },
   DesiredOptions = { with(c.reconcile, c), skip = 1 }, ExerciseOptions = { with(exercise) }, FailoverOptions = { with(c.n1.failover, c.n1) },
   DelayMessageOptions = { with(delay_message) }, DropMessageOptions = { with(drop_message) },
-  ExplainOptions = { with(c.explain, c) },
+  DropReplyOptions = { with(drop_reply) }, ExplainOptions = { with(c.explain, c) },
   FirewallOptions = { with(firewall, c.n1) }, FixOptions = { with(c.fix, c) }, HotOptions = { with(c.client, c), skip = 2 },
   KeyPictureOptions = { with(picture.key) }, KillOptions = { with(c.n1.kill, c.n1) },
   LinkOptions = { with(link, c.n1, c.n2), unlisted = { one_way = true } }, MachineOptions = { with(c.n1.machine, c.n1) },
