@@ -24,7 +24,7 @@
  *   core_invariant.c  invariants               core_nemesis.c  random faults
  *   core_lesson.c     beats and figures        reply.c         replies as redis-cli prints them
  *   core_explain.c    the diagnosis            core_state.c    single values of the nodes' state
- *   core_text.c       texts with many parts
+ *   core_text.c       texts with many parts    core_audit.c    the writes of real clients
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,

@@ -6,6 +6,7 @@
  *   repl_stream.c   contents of the stream       repl_msg.c      messages
  *   repl_text.c     INFO                            repl_outside.c  replicas that are no nodes
  *   repl_clients.c  what CLIENT shows and closes   repl_log.c  lines of the server log
+ *   repl_lineage.c  which writes its copies of the data contain
  *   channel_primary.c, channel_replica.c  a full synchronization over two connections
  *
  * Always holds: a primary has state REPL_NONE, primary NODE_NONE and no link. A replica that is

@@ -115,9 +115,9 @@ static bool is_running(const Server *server, const Client *client)
            (migrate_is_running(server) && server->migrate.client == client->id);
 }
 
-static Blob error_of(const Text *reply, Mem *mem)
+static Blob error_of(const Text *reply, bool is_muted, Mem *mem)
 {
-    if (reply->size == 0 || reply->chars[0] != '-') return (Blob){0};
+    if (is_muted || reply->size == 0 || reply->chars[0] != '-') return (Blob){0};
     uint32_t size = 0;
     while (size < ERROR_SIZE_MAX && size + 1 < reply->size && reply->chars[size + 1] != '\r')
         size++;
@@ -133,7 +133,7 @@ void receipts_on_flush(Server *server, Client *client, bool is_muted)
     Receipt receipt = {.request_end = client->totals.bytes_in - client->input.size,
                        .reply_end = state->reply_bytes + (is_muted ? 0 : reply->size),
                        .row = client->last,
-                       .error = is_muted ? (Blob){0} : error_of(reply, server->mem),
+                       .error = error_of(reply, is_muted, server->mem),
                        .client = client->number,
                        .write_count = state->writes.count,
                        .has_reply = !is_muted && reply->size > 0,

@@ -5,7 +5,7 @@
  * go into the trace as REAL_* records, by program and node. Writes stay in a Provenance (sim/store/provenance.h).
  *
  *   audit.c          commands, the tick, and the copies of the data
- *   audit_conns.c    pairs the requests of a connection with receipts (sim/server/receipts.h) and replies
+ *   audit_conns.c    pairs the requests of a connection with the receipts of its server, and with replies
  *   audit_counts.c   counts them, and finds repeated requests
  *   audit_outages.c  time without service
  *   audit_writes.c   acknowledged writes that the cluster lacks */

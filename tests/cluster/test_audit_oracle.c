@@ -129,7 +129,7 @@ static void migrate_keys(Play *play, uint32_t key, HostId from, HostId to)
     set_slot(play, to, slot_of(key), "IMPORTING", from);
     set_slot(play, from, slot_of(key), "MIGRATING", to);
     for (uint32_t each = key / 3 * 3; each < key / 3 * 3 + 3; each++) {
-        snprintf(line, sizeof(line), "MIGRATE 10.0.0.%u 6379 %s 0 50 REPLACE", to + 1,
+        snprintf(line, sizeof(line), "MIGRATE 10.0.0.%u 6379 %s 0 50 REPLACE", to + 1u,
                  key_name(each).chars);
         call(play, from, line);
         fixture_run(&play->fixture, 60 * SIM_MS);

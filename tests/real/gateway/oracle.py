@@ -15,7 +15,7 @@ import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 from typing import Any
 
-import redis  # type: ignore[import-untyped, unused-ignore]
+import redis  # type: ignore
 
 # The keys with this tag belong to n1 at first.
 LIST, SET, HASH, COUNTER = "{b}list", "{b}set", "{b}hash", "{b}counter"
