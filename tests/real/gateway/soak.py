@@ -102,10 +102,11 @@ def overflow_subscribers(ports: list[int], stop: threading.Event) -> None:
     while not stop.wait(1):
         port = chance.choice(ports)
         with suppress(OSError):
-            sleeper = Connection(port, TIMEOUT)
+            sleeper, probe = Connection(port, TIMEOUT), Connection(port, TIMEOUT)
             sleeper.call("SUBSCRIBE", "news")
             for _ in range(120):
                 sleeper.socket.sendall(request("PING", b"x" * 50000))
+                probe.call("PING")  # megabytes piled up at a frozen node would be a peak that hides a leak
                 time.sleep(0.005)
 
 
