@@ -102,6 +102,13 @@ static bool leads_to_close(const CommandRow *row)
            command_is(row, COMMAND_PSYNC);
 }
 
+static bool asks_for_topology(const CommandRow *row)
+{
+    return row &&
+           (strcmp(row->name, "cluster|slots") == 0 || strcmp(row->name, "cluster|shards") == 0 ||
+            strcmp(row->name, "cluster|nodes") == 0);
+}
+
 static bool is_wait(const CommandRow *row)
 {
     return command_is(row, COMMAND_WAIT) || command_is(row, COMMAND_WAITAOF);
@@ -246,9 +253,16 @@ static void take_wait(Sim *sim, AuditConn *conn, const Receipt *receipt)
 static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimTime sent)
 {
     acknowledge(sim, conn, receipt->write_count);
-    if (has_keys(receipt->row)) conn->has_data_replies = conn->dealings->has_data_replies = true;
-    else if (is_wait(receipt->row)) take_wait(sim, conn, receipt);
-    else if (command_is(receipt->row, COMMAND_MULTI)) conn->was_redirected = false;
+    if (has_keys(receipt->row)) {
+        conn->has_data_replies = conn->dealings->has_data_replies = true;
+        sim->audit->programs.items[conn->dealings->program].polling.last_success = sim->now;
+    } else if (is_wait(receipt->row)) {
+        take_wait(sim, conn, receipt);
+    } else if (command_is(receipt->row, COMMAND_MULTI)) {
+        conn->was_redirected = false;
+    } else if (asks_for_topology(receipt->row)) {
+        outage_note_topology_request(sim, conn->dealings);
+    }
     if (!is_preamble(receipt->row))
         audit_count_reply(sim, conn->dealings, receipt->has_blocked ? 0 : sim->now - sent);
 }

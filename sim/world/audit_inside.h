@@ -29,6 +29,7 @@ typedef struct Outage {
     bool needs_write; /* the node refuses only writes */
     bool has_new_failure, is_unserved;
     bool is_presumed; /* nothing shows yet that the program needs the node */
+    bool needs_round; /* it is presumed from a single request for the topology */
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } Outage;
 
@@ -46,9 +47,16 @@ typedef struct Dealings {
     Outage *outage; /* NULL: none */
 } Dealings;
 
+/* A series of requests for the topology in quick succession. Requests at almost the same time are one round. */
+typedef struct Polling {
+    SimTime last_round, last_success; /* the second: of a request with a key */
+    uint32_t routine_count;           /* rounds while all primaries accepted connections */
+} Polling;
+
 typedef struct Program {
     char name[REAL_PROGRAM_SIZE];
     uint32_t outage_count;
+    Polling polling;
     Dict *failures; /* digests of failed requests that have not succeeded since; NULL: none */
     SimTime last_failure;
     HostId last_host;                     /* of the last attempt that has changed the next counts */
@@ -130,6 +138,7 @@ bool audit_node_answers(const Sim *sim, HostId host);
 void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope,
                          SimTime since);
 void outage_note_disconnect(Sim *sim, Dealings *dealings);
+void outage_note_topology_request(Sim *sim, const Dealings *dealings);
 void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked);
 bool outages_on_tick(Sim *sim); /* false: there is nothing to follow */
 void outages_record(Sim *sim);

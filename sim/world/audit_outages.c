@@ -16,6 +16,11 @@
 /* A program that has just used so many connections one after the other would go on, if the node accepted them. */
 #define BRIEF_COUNT_MIN 5u
 #define BRIEF_WITHIN    (500 * SIM_MS)
+/* A library that cannot connect to a primary asks other nodes for the topology, round after round. A periodic refresh
+ * is slower, or has had ROUTINE_MIN rounds before the fault. */
+#define ROUND_GAP_MIN (20 * SIM_MS)
+#define ROUND_GAP_MAX (2500 * SIM_MS)
+#define ROUTINE_MIN   3u
 
 bool audit_node_answers(const Sim *sim, HostId number)
 {
@@ -103,7 +108,7 @@ void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScop
                          SimTime since)
 {
     Outage *outage = dealings->outage;
-    if (!outage || is_over(sim, outage)) {
+    if (!outage || is_over(sim, outage) || outage->needs_round) {
         if (begin(sim, dealings, slot, scope, since)) record_so_far(sim, dealings);
         return;
     }
@@ -121,6 +126,66 @@ void outage_note_disconnect(Sim *sim, Dealings *dealings)
         outage_note_failure(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, sim->now);
 }
 
+static bool is_closed_primary(const Sim *sim, HostId host)
+{
+    if (sim_host_is_client(sim, host) || sim_gate_port(sim, host) == GATE_PORT_OPEN) return false;
+    const uint64_t *slots = slots_of(sim, host);
+    return slots && bitset_next(slots, SLOT_COUNT, 0) < SLOT_COUNT;
+}
+
+static bool has_closed_primary(const Sim *sim)
+{
+    for (uint32_t i = 0; i < sim->hosts.count; i++)
+        if (is_closed_primary(sim, (HostId)i)) return true;
+    return false;
+}
+
+/* A program that was at work until then has stalled with its last success, or with the death of the node. */
+static SimTime stall_start(const Sim *sim, const Polling *polling, const Host *host)
+{
+    if (host_has_process(host) || sim->now - polling->last_success > ROUND_GAP_MAX) return sim->now;
+    return host->since > polling->last_success ? host->since : polling->last_success;
+}
+
+/* The outages are only presumed: a program that merely watches the cluster never confirms them. */
+static void presume_stall(Sim *sim, const Program *program)
+{
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        if (!is_closed_primary(sim, (HostId)i)) continue;
+        Dealings *dealings = audit_dealings(sim, program->name, (HostId)i);
+        if (dealings->outage && !is_over(sim, dealings->outage)) continue;
+        SimTime since = stall_start(sim, &program->polling, &sim->hosts.items[i]);
+        Outage *outage = begin(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, since);
+        if (outage) outage->is_presumed = outage->needs_round = true;
+    }
+}
+
+/* The first round of a series discards what earlier ones have left unconfirmed; a further one confirms it. */
+static void settle_stalls(Sim *sim, uint8_t program, bool is_repeated)
+{
+    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+        Dealings *dealings = sim->audit->dealings.items[i];
+        if (dealings->program != program || !dealings->outage || !dealings->outage->needs_round)
+            continue;
+        if (is_repeated) dealings->outage->needs_round = false;
+        else forget(sim, dealings);
+    }
+}
+
+void outage_note_topology_request(Sim *sim, const Dealings *dealings)
+{
+    Program *program = &sim->audit->programs.items[dealings->program];
+    Polling *polling = &program->polling;
+    SimSpan gap = sim->now - polling->last_round;
+    if (gap < ROUND_GAP_MIN) return;
+    if (gap > ROUND_GAP_MAX) polling->routine_count = 0;
+    settle_stalls(sim, dealings->program,
+                  gap <= ROUND_GAP_MAX && polling->last_success < polling->last_round);
+    polling->last_round = sim->now;
+    if (!has_closed_primary(sim)) polling->routine_count++;
+    else if (polling->routine_count < ROUTINE_MIN) presume_stall(sim, program);
+}
+
 static bool ends(const Dealings *failed, const Dealings *served, const Asked *asked)
 {
     const Outage *outage = failed->outage;
@@ -136,7 +201,8 @@ void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked)
         const Outage *outage = failed->outage;
         if (!outage || failed->program != dealings->program || !ends(failed, dealings, asked))
             continue;
-        if (!is_over(sim, outage)) record(sim, failed, sim->now - outage->began, true);
+        if (!is_over(sim, outage) && !outage->needs_round)
+            record(sim, failed, sim->now - outage->began, true);
         else if (!outage->is_presumed) record(sim, failed, 0, true);
         forget(sim, failed);
     }

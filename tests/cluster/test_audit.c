@@ -253,6 +253,118 @@ static void an_idle_client_has_no_outage(void)
     CU_ASSERT_EQUAL(outage_after_crash(false), 0);
 }
 
+typedef struct Poller {
+    uint32_t rounds_before; /* requests for the topology before the crash */
+    SimSpan period;
+    bool writes; /* after the failover */
+    uint32_t outages;
+} Poller;
+
+static void poll_topology(Fixture *fixture, SimSpan period)
+{
+    real_talk(fixture, 1, "CLUSTER SLOTS\n", NULL);
+    real_talk(fixture, 2, "CLUSTER SHARDS\n", NULL);
+    fixture_run(fixture, period);
+}
+
+static void check_poller(const Poller *poller)
+{
+    ClientReport report;
+    Text lines = {0};
+    Fixture fixture = open_cluster(1);
+    for (uint32_t i = 0; i < poller->rounds_before; i++) poll_topology(&fixture, poller->period);
+    fixture_kill(&fixture, 0, false);
+    for (SimSpan span = 0; span < 3500 * SIM_MS; span += poller->period)
+        poll_topology(&fixture, poller->period);
+    if (poller->writes) real_talk(&fixture, sim_owner(fixture.sim, SLOT_OF_B), "SET b 1\n", NULL);
+
+    const ReportedClient *app = real_report(&fixture, &report);
+
+    report_describe_outages(&report, app, 10, &lines);
+    CU_ASSERT_FATAL(app->outages.count == poller->outages && report.unserved.count == 1);
+    CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "Cause: n1 killed"));
+    CU_ASSERT_EQUAL(strstr(lines.chars, "the cluster did not serve") != NULL, poller->outages == 0);
+    CU_ASSERT_EQUAL(app->totals.without_service > 3 * SIM_SEC, poller->outages == 1);
+    text_deinit(&lines);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+static void repeated_topology_requests_show_a_stall(void)
+{
+    static const Poller pollers[] = {{1, 250 * SIM_MS, true, 1},  {1, 250 * SIM_MS, false, 0},
+                                     {5, 250 * SIM_MS, true, 0},  {1, 1200 * SIM_MS, true, 1},
+                                     {3, 1200 * SIM_MS, true, 0}, {1, 2600 * SIM_MS, true, 0}};
+    for (size_t i = 0; i < ARRAY_LENGTH(pollers); i++) check_poller(&pollers[i]);
+}
+
+static void a_firewall_is_an_unserved_period(void)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster(1);
+    real_talk(&fixture, 0, "SET b 1\n", NULL);
+    NetRule firewall = {.port = PORT_CLIENTS};
+    memset(firewall.from, 0xFF, sizeof(firewall.from));
+    uint32_t rule = fixture_fault(&fixture, UINT64_MAX, 1, firewall);
+    fixture_run(&fixture, 2 * SIM_SEC);
+    fixture_heal(&fixture, rule);
+
+    real_report(&fixture, &report);
+
+    CU_ASSERT_FATAL(report.unserved.count == 1);
+    CU_ASSERT_EQUAL(report.unserved.items[0].to - report.unserved.items[0].from, 2 * SIM_SEC);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+/* --- causes --- */
+
+static void a_short_power_loss_is_named(void)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster(1);
+    real_talk(&fixture, 0, "SET b 1\n", NULL);
+    fixture_kill(&fixture, 0, true);
+    fixture_command(&fixture, CMD_START, 0);
+    fixture_run(&fixture, 5 * SIM_SEC);
+
+    const ReportedClient *app = real_report(&fixture, &report);
+
+    CU_ASSERT_FATAL(app->losses.count == 1);
+    CU_ASSERT_TRUE(is_caused_by(app->losses.items[0].cause, "n1 lost power"));
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+static void check_manual_failover(const char *request)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster(1);
+    fixture_kill(&fixture, 0, false);
+    fixture_run(&fixture, 4 * SIM_SEC);
+    fixture_command(&fixture, CMD_START, 0);
+    CU_ASSERT_TRUE(fixture_converge(&fixture, 30 * SIM_SEC));
+    fixture_run(&fixture, 6 * SIM_SEC);
+    HostId primary = sim_owner(fixture.sim, SLOT_OF_B);
+    real_talk(&fixture, primary, "SET b 1\n", NULL);
+    real_talk(&fixture, 0, request, NULL);
+    fixture_run(&fixture, 500 * SIM_MS);
+
+    real_report(&fixture, &report);
+
+    CU_ASSERT_PTR_NOT_NULL(strstr(report.events[1].text, "takes over"));
+    CU_ASSERT_TRUE(is_caused_by(report_cause_of_failure(&report, primary, sim_now(fixture.sim)),
+                                "manual failover from n4 to n1"));
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+static void a_manual_failover_is_a_cause(void)
+{
+    check_manual_failover("CLUSTER FAILOVER\n");
+    check_manual_failover("CLUSTER FAILOVER TAKEOVER\n");
+}
+
 /* --- long runs --- */
 
 static void load(Fixture *fixture, uint32_t *next)
@@ -337,6 +449,11 @@ void test_audit_suite(void)
     CU_add_test(suite, "redirections and blocking are no failures",
                 redirections_and_blocking_are_no_failures);
     CU_add_test(suite, "an idle client has no outage", an_idle_client_has_no_outage);
+    CU_add_test(suite, "repeated topology requests show a stall",
+                repeated_topology_requests_show_a_stall);
+    CU_add_test(suite, "a firewall is an unserved period", a_firewall_is_an_unserved_period);
+    CU_add_test(suite, "a short power loss is named", a_short_power_loss_is_named);
+    CU_add_test(suite, "a manual failover is a cause", a_manual_failover_is_a_cause);
     CU_add_test(suite, "memory is bounded", memory_is_bounded);
     CU_add_test(suite, "a replay has the same ledger", a_replay_has_the_same_ledger);
 }

@@ -254,10 +254,11 @@ end }
 
 -- Requests --
 
-local function find_verb(word)
+local function find_verb(word, next_word)
   local name = (word or ""):upper()
   if by_name[name] then return by_name[name] end
-  local near = word and core.nearest(name, tables.names_of(by_name))
+  local joined = name .. (next_word or ""):upper() -- POWER OFF
+  local near = by_name[joined] and joined or word and core.nearest(name, tables.names_of(by_name))
   return fail("expected SLOTSCOPE KILL, TERMINATE or another verb%s; %sSLOTSCOPE HELP lists them",
     word and ", not " .. shown(word) or "", near and "did you mean " .. near .. "? " or "")
 end
@@ -269,7 +270,7 @@ end
 ---@return string|string[]|integer|nil
 ---@return boolean?
 function verbs.run(words, ticket)
-  local verb, count = find_verb(words[1]), #words - 1
+  local verb, count = find_verb(words[1], words[2]), #words - 1
   if count < (verb.least or 0) or count > (verb.most or count) then
     local advice = verb.advice or verb.usage:find "<node>" and "a node is, for example, " .. selection.EXAMPLES
     fail("wrong number of arguments; write SLOTSCOPE %s%s", verb.usage, advice and "; " .. advice or "")

@@ -19,7 +19,10 @@ static void begin(Metrics *measure, const TraceRecord *record, AnnotationKind ki
                        .host = record->host};
     if (measure->marks.count >= MARKS_MAX) return;
     memcpy(mark.text, text, utf8_prefix(slice_of(text), sizeof(mark.text) - 1));
-    if (lasts) array_push(NULL, &measure->open_marks, (MarkPlace){measure->marks.count, of});
+    bool lost_power =
+        record->type == TRACE_PROCESS_EXITED && record->u.PROCESS_EXITED.reason == EXIT_POWER;
+    if (lasts)
+        array_push(NULL, &measure->open_marks, (MarkPlace){measure->marks.count, of, lost_power});
     array_push(NULL, &measure->marks, mark);
 }
 
@@ -37,7 +40,8 @@ static void end(Metrics *measure, const TraceRecord *record)
         if (!ends) continue;
         mark->to = record->time;
         /* A process that is back within a second was most likely restarted on purpose. */
-        if (fault && fault->kind == FAULT_EXIT && mark->to - mark->from < SIM_SEC)
+        if (fault && fault->kind == FAULT_EXIT && !place.lost_power &&
+            mark->to - mark->from < SIM_SEC)
             snprintf(mark->text, sizeof(mark->text), "%s restarts",
                      measure->names.hosts.items[mark->host].name);
         array_remove(&measure->open_marks, i);

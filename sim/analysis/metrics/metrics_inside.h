@@ -80,7 +80,8 @@ typedef struct Pending { /* a request that has waited for OVERDUE at the end of 
 
 typedef struct MarkPlace { /* a mark that has not ended */
     uint32_t mark;
-    uint64_t of; /* the index of its fault, or the number of its operation */
+    uint64_t of;     /* the index of its fault, or the number of its operation */
+    bool lost_power; /* never labelled as a restart */
 } MarkPlace;
 
 struct Metrics {

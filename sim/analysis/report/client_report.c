@@ -97,7 +97,8 @@ static void take_outage(const ClientReport *report, ReportedClient *client,
     }
     if (!outage || from > outage->to) {
         const Annotation *cause = report_lost_reply(report, record->host, record->time);
-        if (!cause) cause = report_cause_of_failure(report, record->host, record->time);
+        if (!cause)
+            cause = report_cause_of_outage(report, record->host, (Stretch){from, record->time});
         array_push(NULL, &client->outages,
                    (ClientOutage){.from = from, .node = record->host, .cause = cause});
         outage = &client->outages.items[client->outages.count - 1];
@@ -229,6 +230,8 @@ void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *
     *report = (ClientReport){.sim = sim, .outcome = *outcome, .metrics = metrics_create()};
     metrics_read(report->metrics, sim_trace(sim));
     report_list_events(report);
+    report_find_manual_failovers(report);
+    report_list_unserved(report);
     list_clients(report);
     read_records(report);
     read_losses(report);
@@ -259,6 +262,8 @@ void client_report_deinit(ClientReport *report)
     array_deinit(NULL, &report->expectations);
     mem_free(NULL, report->events, report->event_count * sizeof(*report->events));
     mem_free(NULL, report->faults, report->event_count * sizeof(const Fault *));
+    mem_free(NULL, report->replaced, report->event_count * sizeof(*report->replaced));
+    array_deinit(NULL, &report->unserved);
     losses_deinit_real(&report->losses);
     metrics_destroy(report->metrics);
 }

@@ -3,8 +3,9 @@
  * It arranges facts that are computed elsewhere: the records of the audit (sim/world/audit.h), the metrics, and the
  * ledger. Its own part is to name the fault behind each error, outage and loss.
  *
- *   client_report.c  reads the run          report_lines.c  the sentences
- *   report_causes.c  faults                 report_json.c, report_junit.c */
+ *   client_report.c     reads the run       report_unserved.c  periods in which attempts are invisible
+ *   report_causes.c     faults              report_lines.c     the sentences
+ *   report_failovers.c  manual failovers    report_json.c, report_junit.c */
 #ifndef ANALYSIS_REPORT_CLIENT_REPORT_H
 #define ANALYSIS_REPORT_CLIENT_REPORT_H
 
@@ -33,6 +34,14 @@ typedef struct ClientOutage {
     const Annotation *cause;
     bool recovered; /* a later request for the same slots has succeeded */
 } ClientOutage;
+
+/* A period in which attempts to connect may have failed unobserved. */
+typedef struct Unserved {
+    SimTime from, to;
+    uint32_t
+        slots; /* the fewest that were not served; 0: a firewall, a cut or a dead single server */
+    const Annotation *cause;
+} Unserved;
 
 typedef struct LossGroup { /* with one verdict, node and cause */
     AuditVerdict verdict;
@@ -77,7 +86,9 @@ typedef struct ClientReport {
     RealLosses losses;
     Annotation *events;   /* faults, failovers and operations, in the order of their starts */
     const Fault **faults; /* by event; NULL if it is none of the trace */
+    HostId *replaced;     /* by event: the old primary of a manual failover, or HOST_NONE */
     uint32_t event_count;
+    ARRAY_OF(Unserved) unserved; /* in the order of their starts */
     ARRAY_OF(ReportedClient) clients;
     ARRAY_OF(Expectation) expectations;
 } ClientReport;
@@ -98,9 +109,15 @@ void report_list_events(ClientReport *report);
 const Annotation *report_lost_reply(const ClientReport *report, HostId node, SimTime time);
 /* Why a request to this node failed at that time. */
 const Annotation *report_cause_of_failure(const ClientReport *report, HostId node, SimTime time);
+const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span);
 /* `step` is NULL for an undecided write. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
                                        const LostWrite *step);
+
+/* --- report_failovers.c, report_unserved.c: both need the events --- */
+
+void report_find_manual_failovers(ClientReport *report);
+void report_list_unserved(ClientReport *report);
 
 /* --- report_lines.c: each appends sentences that end with a line feed; at most `most` details --- */
 

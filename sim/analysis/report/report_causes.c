@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #define AFTERMATH (10 * SIM_SEC) /* so long after its end an event may still cause errors */
+#define HANDOVER  SIM_SEC        /* the old primary learns of a manual failover within this time */
 
 /* Higher is more likely. */
 typedef enum Suspicion {
@@ -56,7 +57,9 @@ void report_list_events(ClientReport *report)
     report->event_count = count + replies.count;
     report->events = mem_alloc(NULL, report->event_count * sizeof(*report->events));
     report->faults = mem_alloc(NULL, report->event_count * sizeof(const Fault *));
+    report->replaced = mem_alloc(NULL, report->event_count * sizeof(*report->replaced));
     for (uint32_t i = 0; i < report->event_count; i++) {
+        report->replaced[i] = HOST_NONE;
         bool is_reply = next_reply < replies.count &&
                         (next == count || replies.items[next_reply].from < marks[next].from);
         report->events[i] = is_reply ? replies.items[next_reply++] : marks[next++];
@@ -70,7 +73,9 @@ const Annotation *report_lost_reply(const ClientReport *report, HostId node, Sim
     uint32_t at;
     array_search(at, 0, report->event_count, report->events[at].from < time);
     for (; at < report->event_count && report->events[at].from == time; at++)
-        if (report->events[at].host == node && !report->faults[at]) return &report->events[at];
+        if (report->events[at].host == node && report->events[at].kind == ANNOTATION_FAULT &&
+            !report->faults[at])
+            return &report->events[at];
     return NULL;
 }
 
@@ -98,6 +103,13 @@ static Suspicion suspicion_of(const Annotation *event, const Fault *fault, HostI
     return is_here ? AFTERMATH_HERE : AFTERMATH_ELSEWHERE;
 }
 
+/* A manual failover is not the result of a fault: it disturbs the clients of its two nodes by itself. */
+static Suspicion suspicion_of_manual(const Annotation *event, Stretch span)
+{
+    if (event->to + HANDOVER >= span.from) return DEGRADES_HERE;
+    return span.from - event->to > AFTERMATH ? UNRELATED : AFTERMATH_HERE;
+}
+
 /* The latest of the most likely events for what happened to the node in this span. */
 static const Annotation *find_cause(const ClientReport *report, HostId node, Stretch span)
 {
@@ -108,7 +120,10 @@ static const Annotation *find_cause(const ClientReport *report, HostId node, Str
         const Fault *fault = report->faults[i];
         if (!fault && event->kind == ANNOTATION_FAULT)
             continue; /* a lost reply explains only itself */
-        Suspicion suspicion = suspicion_of(event, fault, node, span);
+        HostId replaced = report->replaced[i];
+        bool is_manual = replaced != HOST_NONE && (node == replaced || node == event->host);
+        Suspicion suspicion =
+            is_manual ? suspicion_of_manual(event, span) : suspicion_of(event, fault, node, span);
         if (suspicion < highest) continue;
         highest = suspicion;
         cause = event;
@@ -119,6 +134,11 @@ static const Annotation *find_cause(const ClientReport *report, HostId node, Str
 const Annotation *report_cause_of_failure(const ClientReport *report, HostId node, SimTime time)
 {
     return find_cause(report, node, (Stretch){time, time});
+}
+
+const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span)
+{
+    return find_cause(report, node, span);
 }
 
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,

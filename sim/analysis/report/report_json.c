@@ -188,6 +188,20 @@ static void add_expectations(const ClientReport *report, cJSON *root)
     }
 }
 
+static void add_unserved(const ClientReport *report, cJSON *root)
+{
+    cJSON *list = cJSON_AddArrayToObject(root, "unserved");
+    for (uint32_t i = 0; i < report->unserved.count; i++) {
+        const Unserved *period = &report->unserved.items[i];
+        cJSON *object = append_object(list);
+        add_seconds(object, "from", period->from);
+        add_seconds(object, "to", period->to);
+        if (period->slots > 0) add_count(object, "slots", period->slots);
+        else cJSON_AddNullToObject(object, "slots");
+        add_cause(report, object, period->cause);
+    }
+}
+
 void client_report_json(const ClientReport *report, Text *out)
 {
     cJSON *root = cJSON_CreateObject();
@@ -200,6 +214,7 @@ void client_report_json(const ClientReport *report, Text *out)
     cJSON *events = cJSON_AddArrayToObject(root, "events");
     for (uint32_t i = 0; i < report->event_count; i++)
         fill_event(report, append_object(events), &report->events[i]);
+    add_unserved(report, root);
     add_expectations(report, root);
     cJSON *clients = cJSON_AddArrayToObject(root, "clients");
     for (uint32_t i = 0; i < report->clients.count; i++)

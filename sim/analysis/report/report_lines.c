@@ -147,15 +147,52 @@ void report_describe_errors(const ClientReport *report, const ReportedClient *cl
 
 /* --- outages --- */
 
+/* No outage of the client overlaps the period. */
+static bool is_unobserved(const ReportedClient *client, const Unserved *period)
+{
+    for (uint32_t i = 0; i < client->outages.count; i++) {
+        const ClientOutage *outage = &client->outages.items[i];
+        if (outage->from < period->to && outage->to > period->from) return false;
+    }
+    return true;
+}
+
+static uint32_t count_unobserved(const ClientReport *report, const ReportedClient *client)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < report->unserved.count; i++)
+        count += is_unobserved(client, &report->unserved.items[i]);
+    return count;
+}
+
+static void describe_unobserved(const ClientReport *report, const ReportedClient *client,
+                                uint32_t most, Text *out)
+{
+    uint32_t first = skip_early(count_unobserved(report, client), most, out), count = 0;
+    for (uint32_t i = 0; i < report->unserved.count; i++) {
+        const Unserved *period = &report->unserved.items[i];
+        if (!is_unobserved(client, period) || count++ < first) continue;
+        append_times(out, period->from, period->to);
+        text_append(out, ": for %s, ",
+                    duration_text(period->to - period->from, DURATION_MEASURED).chars);
+        if (period->slots == 0) text_append(out, "clients could not connect to some nodes");
+        else
+            text_append(out, "the cluster did not serve %" PRIu32 " slots%s", period->slots,
+                        period->slots < SLOT_COUNT ? " or more" : "");
+        text_append(out, "; this client may have waited unobserved.");
+        append_cause(out, period->cause);
+        text_append(out, "\n");
+    }
+}
+
 void report_describe_outages(const ClientReport *report, const ReportedClient *client,
                              uint32_t most, Text *out)
 {
-    if (client->outages.count == 0) {
-        text_append(out, "none\n");
-        return;
-    }
-    text_append(out, "%s without service\n",
-                duration_text(client->totals.without_service, DURATION_MEASURED).chars);
+    if (client->outages.count == 0)
+        text_append(out, report->unserved.count > 0 ? "none observed\n" : "none\n");
+    else
+        text_append(out, "%s without service\n",
+                    duration_text(client->totals.without_service, DURATION_MEASURED).chars);
     for (uint32_t i = skip_early(client->outages.count, most, out); i < client->outages.count;
          i++) {
         const ClientOutage *outage = &client->outages.items[i];
@@ -164,6 +201,7 @@ void report_describe_outages(const ClientReport *report, const ReportedClient *c
         append_cause(out, outage->cause);
         text_append(out, "%s\n", outage->recovered ? "" : " No later request for them succeeded.");
     }
+    describe_unobserved(report, client, most, out);
 }
 
 /* --- writes --- */

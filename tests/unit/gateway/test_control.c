@@ -122,6 +122,8 @@ static void processes_stop_and_start(void)
         {"WAIT HEALED", "+OK"},
         {"NODES n2", "n2 7001 dead"},
         {"POWERON n3", "-ERR n3 cannot be powered on: it is running"},
+        {"POWER OFF n1", "did you mean POWEROFF?"},
+        {"power on n1", "did you mean POWERON?"},
         {"POWEROFF n1", "+OK"},
         {"NODES DEAD", "*2\r\n"},
         {"POWERON DEAD", "+OK"},
