@@ -106,7 +106,7 @@ void serve_control_close(Serving *serving); /* also if it was never opened */
 
 bool serve_report_open(Serving *serving, Error *err);  /* before the script exists */
 void serve_report_end(Serving *serving);               /* after the command, or Ctrl-C */
-bool serve_report_write(Serving *serving, Error *err); /* serving->outcome is complete */
+bool serve_report_write(Serving *serving, Error *err); /* it may still fail serving->outcome */
 void serve_report_close(Serving *serving);             /* also if it was never opened */
 
 #endif

@@ -17,8 +17,9 @@
 
 static const OptionId shape_options[] = {OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT};
 static const OptionId windowless_options[] = {
-    OPTION_PRIMARIES, OPTION_REPLICAS,     OPTION_NODE_TIMEOUT, OPTION_READY_FILE, OPTION_TIMEOUT,
-    OPTION_ANNOUNCE,  OPTION_CONTROL_PORT, OPTION_CHAOS,        OPTION_JSON,       OPTION_JUNIT};
+    OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT, OPTION_READY_FILE,
+    OPTION_TIMEOUT,   OPTION_ANNOUNCE, OPTION_CONTROL_PORT, OPTION_CHAOS,
+    OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS};
 
 /* The name of the first of these options that is given, or NULL. */
 static const char *first_given(const CommandLine *line, const OptionId *ids, size_t count)

@@ -69,7 +69,8 @@ static void print_client(const ClientReport *report, const ReportedClient *clien
     report_describe_errors(report, client, DETAILS_SHOWN, &lines);
     print_section(printer, "errors", &lines, client->error_count > 0 ? STYLE_DOUBT : STYLE_GOOD);
     report_describe_outages(report, client, DETAILS_SHOWN, &lines);
-    print_section(printer, "outages", &lines, client->outages.count > 0 ? STYLE_DOUBT : STYLE_GOOD);
+    print_section(printer, "outages", &lines,
+                  client->outages.count + report->unserved.count > 0 ? STYLE_DOUBT : STYLE_GOOD);
     report_describe_losses(report, client, DETAILS_SHOWN, &lines);
     print_section(printer, "lost writes", &lines,
                   client->by_verdict[AUDIT_LOST] > 0 ? STYLE_BAD
@@ -130,6 +131,34 @@ static bool write_file(OutFile *file, const ClientReport *report,
     return is_written;
 }
 
+/* --fail-on-loss. Without it, a run that passes in spite of lost writes says so. */
+static void judge_losses(Serving *serving, ClientReport *report)
+{
+    ServeOutcome *outcome = &serving->outcome;
+    uint64_t lost = 0, undecided = 0;
+    for (uint32_t i = 0; i < report->clients.count; i++) {
+        lost += client_ever_lost(&report->clients.items[i]);
+        undecided += client_undecided(&report->clients.items[i]);
+    }
+    if (outcome->status != EXIT_FINE || lost + undecided == 0) return;
+    if (!serving->line->values[OPTION_FAIL_ON_LOSS].given) {
+        if (lost > 0 && outcome->has_command)
+            fputs("slotscope: acknowledged writes were lost; add --fail-on-loss to fail the "
+                  "run for that\n",
+                  stderr);
+        return;
+    }
+    if (lost > 0)
+        error_set(&outcome->problem, "%" PRIu64 " acknowledged write%s lost", lost,
+                  lost == 1 ? " was" : "s were");
+    else
+        error_set(&outcome->problem,
+                  "%" PRIu64 " acknowledged write%s undecided, because the cluster has not healed; "
+                  "end the test with SLOTSCOPE WAIT HEALED",
+                  undecided, undecided == 1 ? " is" : "s are");
+    report->outcome.status = outcome->status = EXIT_NOT_HELD;
+}
+
 bool serve_report_write(Serving *serving, Error *err)
 {
     const ServeOutcome *served = &serving->outcome;
@@ -142,6 +171,7 @@ bool serve_report_write(Serving *serving, Error *err)
     client_report_init(&report, script_sim(serving->script), &outcome);
     if (served->has_started) print_report(&report, &serving->printer);
     serve_flush(serving);
+    judge_losses(serving, &report);
     bool has_json = write_file(&serving->report->json, &report, client_report_json, err);
     bool has_junit = write_file(&serving->report->junit, &report, client_report_junit, err);
     client_report_deinit(&report);

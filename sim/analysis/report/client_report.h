@@ -97,6 +97,12 @@ typedef struct ClientReport {
 void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome);
 void client_report_deinit(ClientReport *report);
 
+/* A write that was lost counts even if its key was overwritten or deleted later, as by the teardown of a test. */
+static inline uint64_t client_ever_lost(const ReportedClient *client)
+{
+    return client->by_verdict[AUDIT_LOST] + client->by_verdict[AUDIT_OBSOLETE];
+}
+
 static inline uint64_t client_undecided(const ReportedClient *client)
 {
     return client->by_verdict[AUDIT_UNAVAILABLE] + client->by_verdict[AUDIT_AT_RISK];

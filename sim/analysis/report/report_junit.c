@@ -61,7 +61,7 @@ static void add_expectation(const Expectation *expectation, JunitSuite *suite)
 
 static void add_writes(const ClientReport *report, const ReportedClient *client, JunitSuite *suite)
 {
-    uint64_t lost = client->by_verdict[AUDIT_LOST], undecided = client_undecided(client);
+    uint64_t lost = client_ever_lost(client), undecided = client_undecided(client);
     Text name = {0}, message = {0}, details = {0};
     text_append(&name, "%s: no acknowledged write is lost", client->name);
     text_append(&message, "%" PRIu64 " of %" PRIu64 " acknowledged writes are %s",

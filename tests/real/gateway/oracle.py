@@ -92,13 +92,13 @@ class Report(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def slotscope(self, *words: str) -> "subprocess.CompletedProcess[str]":
+    def slotscope(self, *words: str, status: int = 0) -> "subprocess.CompletedProcess[str]":
         done = subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, timeout=300, check=False)
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         return done
 
-    def serve(self, *words: str) -> tuple["subprocess.CompletedProcess[str]", Any, ElementTree.Element]:
-        done = self.slotscope("serve", "--json", "report.json", "--junit", "report.xml", *words)
+    def serve(self, *words: str, status: int = 0) -> tuple["subprocess.CompletedProcess[str]", Any, ElementTree.Element]:
+        done = self.slotscope("serve", "--json", "report.json", "--junit", "report.xml", *words, status=status)
         return done, json.loads((self.folder / "report.json").read_text()), ElementTree.parse(self.folder / "report.xml").getroot()
 
     def test_lost_writes_are_those_that_cannot_be_read_back(self) -> None:
@@ -123,6 +123,20 @@ class Report(unittest.TestCase):
         self.assertIn("undecided for 1 of 1", done.stderr)
         self.assertEqual((report["lost_writes"], report["undecided_writes"], report["command_status"]), (None, 1, 0))
         self.assertEqual(len(junit.findall(".//skipped")), 1)
+        done, _, _ = self.serve("--fail-on-loss", "--node-timeout", "60s", "--", "sh", "-c", script, status=1)
+        self.assertIn("1 acknowledged write is undecided", done.stderr)
+
+    def test_a_loss_fails_the_run_although_the_key_is_deleted_afterwards(self) -> None:
+        node, control = 'redis-cli -c -u "$REDIS_URL"', 'redis-cli -u "redis://$SLOTSCOPE_CONTROL" SLOTSCOPE'
+        write = f"{node} SET b 0 && {control} WAIT HEALED && {node} SET b 1"
+        self.serve("--fail-on-loss", "--", "sh", "-c", write)
+        lose = f"{control} CUT n1 && {node} SET b 2 && {control} POWEROFF n1 && {control} HEAL && {control} WAIT HEALED"
+        script = f"{write} && {lose} && {control} POWERON n1 && {control} WAIT HEALED && {node} DEL b"
+        done, report, junit = self.serve("--fail-on-loss", "--node-timeout", "300ms", "--", "sh", "-c", script, status=1)
+        self.assertEqual((report["status"], report["command_status"], report["lost_writes"]), (1, 0, 0))
+        self.assertGreater(report["superseded_writes"], 0)
+        self.assertIn("clients: no acknowledged write is lost", [case.get("name") for case in junit.findall(".//failure/..")])
+        self.assertRegex(done.stderr, r"acknowledged writes? w\w+ lost\n$")
 
 
 if __name__ == "__main__":
