@@ -11,7 +11,7 @@
 #   .ci/packages.sh clients  also client libraries: redis-cli, redis-py, and ioredis, node-redis and BullMQ from the npm registry
 #                              into build/npm
 #   .ci/packages.sh machines  also GNU parallel and an ssh server (Debian starts it as a service)
-#   .ci/packages.sh web      also emscripten, and the sources of Lua and cJSON into build/web
+#   .ci/packages.sh web      also emscripten
 #   .ci/packages.sh browser  also Chromium
 #   .ci/packages.sh bench    also Python and GNU time
 #   .ci/packages.sh deb      also what `make deb` needs
@@ -35,7 +35,7 @@ for task; do
     deb) want="$want dpkg-dev" ;;
     browser) want="$want chromium" ;;
     web)
-        want="$want clang emscripten dpkg-dev fonttools python3-brotli"
+        want="$want clang emscripten fonttools python3-brotli"
         command -v npm >/dev/null 2>&1 || want="$want nodejs npm"
         ;;
     machines) want="$want parallel rsync openssh-client openssh-server netcat-openbsd" ;;
@@ -100,6 +100,5 @@ for task; do
         if command -v npm >/dev/null 2>&1; then npm_libraries --fetch-retries=0 --fetch-timeout=10000 || true; fi
         ;;
     tools) linters ;;
-    web) viz/web/sources.sh build/web ;;
     esac
 done

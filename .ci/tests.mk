@@ -342,7 +342,7 @@ $(call obj,$(call under,tests/fuzz tests/unit)): | $(OUT)/gen/targets.inc
 $(OUT)/fuzz-corpus: $(call obj,$(call find,tests/fuzz)) $(FUZZ_LINKED)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 $(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: build/fuzz/obj/tests/fuzz/%.o $(FUZZ_LINKED)
-	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(call libs,$(LUA_PKG) $(CJSON_PKG) $(ZSTD_PKG)) -lm
+	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(SOURCE_LIBS) $(call libs,$(LUA_PKG) $(CJSON_PKG) $(ZSTD_PKG)) -lm
 FUZZ_CHOSEN := $(if $(ONLY),$(addprefix fuzz_,$(ONLY)),$(FUZZ))
 .PHONY: fuzz
 fuzz: packages

@@ -3,8 +3,8 @@
 # Two things are changed in them, both by renaming symbols:
 #   1. Both versions of Lua define the same names, so those of 5.1 get the prefix lua51_.
 #   2. Some calls go to other functions (HOOKS_*, and lua/eval/hooks.h).
-# The native build renames the symbols of Debian's static libraries with objcopy. The web build compiles Debian's sources
-# with a macro for each name; a system without these libraries, or without objcopy, can do the same.
+# Where the system has both as static libraries, objcopy renames their symbols. Elsewhere, and for the web, their sources
+# are compiled with a macro for each name (.ci/libraries.mk).
 LUA51_FILES := lapi lauxlib lbaselib lcode ldebug ldo ldump lfunc lgc llex lmathlib lmem lobject lopcodes lparser lstate \
   lstring lstrlib ltable ltablib ltm lundump lvm lzio
 LUA51_JSON_FILES := lua_cjson fpconv strbuf
@@ -28,51 +28,74 @@ HOOKS_lua_cjson := $(call hook,lua_type) lua_next=redis_next
 HOOKS_lvm := $(call hook,luaC_step luaD_call luaH_set luaS_newlstr luaZ_openspace sprintf) $(call elementary,pow) \
   __sprintf_chk=hook_sprintf_chk strcoll=strcmp
 
+# The objects of a build in this folder.
+lua51_objects = $(patsubst %,$(1)/obj/lua51/%.o,$(LUA51_FILES) $(LUA51_JSON_FILES) $(LUA51_SHARED))
+# From a list of names to a header that renames them, unless they have a hook.
+LUA51_DEFINE := awk '{ print "\#ifndef " $$1 "\n\#define " $$1 " lua51_" $$1 "\n\#endif" }'
+
+# --- from the sources ---
+
+lua51_source_flags = -isystem $(SOURCE)/lua51/src -include lua/eval/portable.h -include $(1)/obj/lua51/source_names.h
+# The names that Lua's headers declare, without three that are macros. luaL_openlib and lua_ident are not declared so.
+LUA51_DECLARED := sed -nE 's/^LUA[A-Z]*_(API|FUNC|DATA).*[ *(](lua[A-Z]?[a-z]*_[A-Za-z0-9_]+)\)?[[:blank:]]*[([;].*/\2/p' \
+  $(SOURCE)/lua51/src/*.h | grep -vE '^(luaI_openlib|luaL_[gs]etn)$$'; printf '%s\n' luaL_openlib lua_ident
+# From lines OLD=NEW to macros. Lua's headers declare their own functions afterwards; those of the C library came before.
+LUA51_REDIRECT := awk -F= '/^[a-z]/ { if (!/^lua/) print "extern __typeof__(" $$1 ") " $$2 ";\n\#undef " $$1; \
+  print "\#define " $$1 " " $$2 }'
+lua51_source = $(SOURCE)/$(if $(filter $(1),$(LUA51_JSON_FILES)),lua-cjson,lua51/src)/$(1).c
+
+# $(call lua51_source_rules,BUILD,STAMP,COMPILE): the last is the name of a variable.
+define lua51_source_rules
+$(1)/obj/lua51/source_names.h: $(2) lua/eval/eval.mk
+	@mkdir -p $$(@D)
+	$$(Q){ $$(LUA51_DECLARED) $(LUA51_SHARED_NAMES); } | $$(LUA51_DEFINE) > $$@
+$(patsubst %,$(1)/obj/lua51/%.o,$(LUA51_FILES) $(LUA51_JSON_FILES)): $(1)/obj/lua51/%.o: $(1)/obj/lua51/source_names.h lua/eval/portable.h
+	@echo "compile $$(call lua51_source,$$*) into $(1)"
+	$$(Q)printf '%s\n' $$(HOOKS_$$*) | $$(LUA51_REDIRECT) > $$@.h
+	$$(Q)$$($(3)) -include lua/eval/portable.h -include $$@.h $(call lua51_source_flags,$(1)) -c -o $$@ $$(call lua51_source,$$*)
+endef
+
 # --- native ---
 
 LUA51 := $(OUT)/obj/lua51
-LUA51_CFLAGS = $(call pkg,lua5.1) -include $(LUA51)/names.h
-static_library = "$$($(CC) -print-file-name=lib$(1).a)"
-
+ifneq ($(call compiled,lua51),)
+LUA51_NAMES := $(LUA51)/source_names.h
+LUA51_CFLAGS = $(call lua51_source_flags,$(OUT))
+$(eval $(call lua51_source_rules,$(OUT),$(SOURCE_STAMP),COMPILE_LIBRARY))
+else
+LUA51_NAMES := $(LUA51)/names.h
+LUA51_CFLAGS = $(call pkg,lua5.1) -include $(LUA51_NAMES)
 $(LUA51)/names.txt: lua/eval/eval.mk
 	@mkdir -p $(@D)
-	$(Q)nm -gP --defined-only $(call static_library,lua5.1) > $@.all
+	$(Q)nm -gP --defined-only $(SYSTEM_LUA51).a > $@.all
 	$(Q){ awk 'NF > 1 { print $$1 }' $@.all; printf '%s\n' $(LUA51_SHARED_NAMES); } | sed 's/.*/& lua51_&/' > $@
-$(LUA51)/names.h: $(LUA51)/names.txt
-	$(Q)awk '{ print "#ifndef " $$1 "\n#define " $$0 "\n#endif" }' $< > $@
-
+$(LUA51_NAMES): $(LUA51)/names.txt
+	$(Q)$(LUA51_DEFINE) $< > $@
 $(patsubst %,$(LUA51)/%.o,$(LUA51_FILES) $(LUA51_JSON_FILES)): $(LUA51)/%.o: $(LUA51)/names.txt
-	$(Q)ar p $(call static_library,lua5.1$(if $(filter $*,$(LUA51_JSON_FILES)),-cjson)) $*.o > $@.original
+	$(Q)$(AR) p $(SYSTEM_LUA51)$(if $(filter $*,$(LUA51_JSON_FILES)),-cjson).a $*.o > $@.original
 	$(Q)objcopy $(addprefix --redefine-sym ,$(HOOKS_$*)) $@.original
 	$(Q)objcopy --redefine-syms=$< $@.original $@
 	@rm $@.original
-$(LUA51_SHARED:%=$(LUA51)/%.o): $(LUA51)/%.o: lua/stdlib/%.c $(LUA51)/names.h
+endif
+
+$(LUA51_SHARED:%=$(LUA51)/%.o): $(LUA51)/%.o: lua/stdlib/%.c $(LUA51_NAMES)
 	@echo "compile $< for Lua 5.1"
 	$(Q)$(CC) $(CFLAGS_ALL) $(LUA51_CFLAGS) -c -o $@ $<
-$(OUT)/lua51.a: $(patsubst %,$(LUA51)/%.o,$(LUA51_FILES) $(LUA51_JSON_FILES) $(LUA51_SHARED))
+$(OUT)/lua51.a: $(call lua51_objects,$(OUT))
 	@rm -f $@
-	@ar qcsD $@ $^
+	@$(AR) qcs $@ $^
 
-$(call obj,$(call find,lua/eval)): $(LUA51)/names.h
+$(call obj,$(call find,lua/eval)): $(LUA51_NAMES)
 $(call obj,$(call find,lua/eval)): EXTRA = $(LUA51_CFLAGS)
 
 # --- for the web ---
 
-WEB_LUA51 := $(WEB)/obj/lua51
-WEB_EVAL_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(call find,lua/eval))
-WEB_LUA51_OBJ := $(patsubst %,$(WEB_LUA51)/%.o,$(LUA51_FILES) $(LUA51_JSON_FILES) $(LUA51_SHARED))
-$(WEB_EVAL_OBJ) $(WEB_LUA51_OBJ): $(LUA51)/names.h
-$(WEB_EVAL_OBJ) $(WEB_LUA51_OBJ): WEB_LUA_FLAGS = -I$(WEB_SOURCE)/lua51/src -include $(LUA51)/names.h -include lua/eval/portable.h
-
-define compile_lua51_for_web
-@mkdir -p $(@D)
-@echo "compile $< for the web"
-$(Q)$(WEB_CC) $(WEB_FLAGS) $(addprefix -D,$(HOOKS_$*)) -c -o $@ $<
-endef
-$(LUA51_FILES:%=$(WEB_LUA51)/%.o): $(WEB_LUA51)/%.o: $(WEB_SOURCE)/lua51/src/%.c
-	$(compile_lua51_for_web)
-$(LUA51_JSON_FILES:%=$(WEB_LUA51)/%.o): $(WEB_LUA51)/%.o: $(WEB_SOURCE)/lua-cjson/%.c
-	$(compile_lua51_for_web)
-$(LUA51_SHARED:%=$(WEB_LUA51)/%.o): $(WEB_LUA51)/%.o: lua/stdlib/%.c
-	$(compile_lua51_for_web)
-$(WEB)/module.js: $(WEB_LUA51_OBJ)
+$(eval $(call lua51_source_rules,$(WEB),$(WEB_STAMP),WEB_COMPILE_LUA51))
+WEB_COMPILE_LUA51 = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON)
+WEB_EVAL_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(call find,lua/eval)) $(LUA51_SHARED:%=$(WEB)/obj/lua51/%.o)
+$(WEB_EVAL_OBJ): $(WEB)/obj/lua51/source_names.h
+$(WEB_EVAL_OBJ): WEB_LUA_FLAGS = $(call lua51_source_flags,$(WEB))
+$(LUA51_SHARED:%=$(WEB)/obj/lua51/%.o): $(WEB)/obj/lua51/%.o: lua/stdlib/%.c
+	@echo "compile $< for Lua 5.1 and the web"
+	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
+$(WEB)/module.js: $(call lua51_objects,$(WEB))

@@ -3,14 +3,18 @@
 # All of it goes to build/web: the module (our C, Lua, cJSON and utf8proc as WebAssembly), fonts as subsets, and
 # player.js and player.css, which `slotscope page` puts into a page and `make site` beside many.
 WEB := build/web
-WEB_SOURCE := $(WEB)/source# sources of Debian's packages: lua, lua51, lua-cjson, cjson, utf8proc
+WEB_LIBRARIES := lua lua51 cjson lzf xxhash utf8proc# compiled from their sources (.ci/libraries.mk)
+WEB_STAMP := $(call source_stamp,$(WEB_LIBRARIES),$(WEB))
 WEB_CC := clang
+WEB_AR := emar
 # Asked once, and only when something is compiled for the web.
 WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARGET)
-WEB_LUA_FLAGS = -I$(WEB_SOURCE)/lua/src
+WEB_LUA_FLAGS = $(call source_includes,lua)
 # Our code is compiled for size, which decides how soon a page opens. The libraries are compiled for speed.
-WEB_FLAGS = $(WEB_TARGET) -std=gnu17 -Os -DNDEBUG -I. -I$(WEB)/include $(WEB_LUA_FLAGS) \
-  -Ibuild/gen -ffp-contract=off $(POSIX) -MMD -MP -w
+WEB_COMMON = -std=gnu17 -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
+WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) -I. -Ibuild/gen $(WEB_LUA_FLAGS) \
+  $(call source_includes,$(filter-out lua,$(WEB_LIBRARIES))) -MMD -MP
+WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
 # What the player calls of the runtime; our own functions are exported where they stand.
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
@@ -31,26 +35,18 @@ web: packages
 	@.ci/packages.sh web
 	@$(MAKE) $(SUB) $(WEB)/player.js
 
-$(WEB)/obj/%.o: %.c
+$(WEB)/obj/%.o: %.c $(WEB_STAMP)
 	@mkdir -p $(@D)
 	@echo "compile $< for the web"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
 $(WEB)/obj/lua/host/api.o: build/gen/api.inc
 $(WEB)/obj/lua/exam/exam.o: build/gen/night.inc
-$(WEB)/obj/viz/draw/letters.o: WEB_FLAGS += -I$(WEB_SOURCE)/utf8proc
-$(WEB)/obj/sim/rdb/lzf.o: WEB_FLAGS += $(LZF_CFLAGS)
 $(WEB)/obj/viz/scene/course.o: build/gen/lessons.inc
 
-$(WEB)/lua.a: $(WEB_SOURCE)/lua/src/lua.h viz/web/web.mk
-	@mkdir -p $(WEB)/obj/lua54
-	@echo "compile Lua, cJSON and utf8proc for the web"
-	@cd $(WEB)/obj/lua54 && for file in $(filter-out %/lua.c %/luac.c,$(wildcard $(WEB_SOURCE)/lua/src/l*.c)) $(WEB_SOURCE)/cjson/cJSON.c \
-	  $(WEB_SOURCE)/utf8proc/utf8proc.c; do \
-	  $(WEB_CC) $(WEB_FLAGS) -O2 -I$(CURDIR)/$(WEB)/include -c $(CURDIR)/$$file || exit 1; done
-	@rm -f $@; emar rcs $@ $(WEB)/obj/lua54/*.o
+$(eval $(call source_rules,$(WEB_LIBRARIES),$(WEB),WEB_COMPILE_LIBRARY,WEB_AR))
 
 # Debian's emcc looks for the modules of Debian's node, also when another node is installed.
-$(WEB)/module.js: $(WEB_OBJ) $(WEB)/lua.a
+$(WEB)/module.js: $(WEB_OBJ) $(call source_archives,$(WEB_LIBRARIES),$(WEB))
 	@echo "link $@"
 	$(Q)NODE_PATH=/usr/share/nodejs emcc $(WEB_LINK) -o $@ $^
 

@@ -1,0 +1,107 @@
+# libraries.mk -- libraries that are compiled from their sources; included by the Makefile.
+#
+# FROM_SOURCE names them. By default they are those that few systems package, if this one lacks them. .ci/sources.sh
+# fetches the sources. The web build and the static builds use the same rules.
+SOURCE := build/source
+LIBRARIES := lua lua51 cjson lzf xxhash zstd uv utf8proc# lua is Lua 5.4; lua51 is Lua 5.1 with lua-cjson
+
+lacks_package = $(shell pkg-config --exists $(1) 2>/dev/null || echo yes)
+lacks_files = $(filter-out $(wildcard $(1)),$(1))
+# These have a use only in the form that Debian packages: static libraries (lua/eval/eval.mk), and sources (sim/rdb/lzf.c).
+SYSTEM_LUA51 := $(shell pkg-config --variable=libdir lua5.1 2>/dev/null)/liblua5.1
+SYSTEM_LZF := /usr/src/liblzf
+ifeq ($(origin FROM_SOURCE),undefined)
+FROM_SOURCE := $(if $(call lacks_files,$(SYSTEM_LUA51).a $(SYSTEM_LUA51)-cjson.a),lua51) \
+  $(if $(call lacks_files,$(SYSTEM_LZF)/lzf_c.c),lzf) \
+  $(if $(call lacks_package,libcjson),cjson) $(if $(call lacks_package,libxxhash),xxhash)
+LACKS_LUAC := $(shell command -v $(or $(LUAC),luac5.4) >/dev/null || echo yes)
+# lua/host defines `pow` for Lua, but on macOS a shared library keeps calling that of the system.
+FROM_SOURCE += $(if $(filter Darwin,$(SYSTEM))$(call lacks_package,$(LUA_PKG))$(LACKS_LUAC),lua)
+endif
+ifneq ($(filter-out all $(LIBRARIES),$(FROM_SOURCE)),)
+$(error FROM_SOURCE=$(FROM_SOURCE) is unknown; allowed: all, or some of $(LIBRARIES))
+endif
+COMPILED := $(if $(filter all,$(FROM_SOURCE)),$(LIBRARIES),$(filter $(FROM_SOURCE),$(LIBRARIES)))
+compiled = $(filter $(1),$(COMPILED))
+
+# For each library, below $(SOURCE): the folder of its headers, and its files as patterns for the shell; then its flags.
+# Our own files include all of lzf and xxhash, and lua/eval/eval.mk compiles lua51.
+INCLUDE_lua := lua/src
+FILES_lua := lua/src/l[!u]*.c lua/src/lundump.c lua/src/lutf8lib.c
+FLAGS_lua := -DLUA_COMPAT_5_3# as in Lua's own Makefile
+INCLUDE_cjson := .
+FILES_cjson := cjson/cJSON.c
+INCLUDE_lzf := lzf
+INCLUDE_xxhash := xxhash
+INCLUDE_zstd := zstd/lib
+FILES_zstd := zstd/lib/common/*.c zstd/lib/compress/*.c zstd/lib/decompress/*.c
+FLAGS_zstd := -DZSTD_DISABLE_ASM -DDYNAMIC_BMI2=0
+INCLUDE_utf8proc := utf8proc
+FILES_utf8proc := utf8proc/utf8proc.c
+INCLUDE_uv := uv/include
+UV_Linux := linux procfs-exepath random-getrandom random-sysctl-linux
+UV_Darwin := bsd-ifaddrs darwin darwin-proctitle fsevents kqueue random-getentropy
+FILES_uv := uv/src/*.c $(patsubst %,uv/src/unix/%.c,async core dl fs getaddrinfo getnameinfo loop loop-watcher pipe poll \
+  process proctitle random-devurandom signal stream tcp thread tty udp $(UV_$(SYSTEM)))
+FLAGS_uv := -I$(SOURCE)/uv/src -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -D_DARWIN_UNLIMITED_SELECT=1
+
+# Each takes a list of libraries; the last two also the folder of a build.
+source_includes = $(foreach name,$(1),$(addprefix -isystem $(SOURCE)/,$(INCLUDE_$(name))))
+source_archives = $(foreach name,$(1),$(if $(FILES_$(name)),$(2)/libraries/$(name).a))
+source_stamp = $(2)/libraries/$(subst $() ,+,$(strip $(1))).stamp
+
+# $(call source_rules,LIBRARIES,BUILD,COMPILE,AR): the last two are names of variables.
+# The stamp says that the sources are there; it is renewed if they were deleted.
+.PHONY: missing-sources
+define source_rules
+$(call source_stamp,$(1),$(2)): .ci/sources.txt $(if $(call lacks_files,$(1:%=$(SOURCE)/%)),missing-sources)
+	@.ci/sources.sh $(1) $(if $(filter lua51,$(1)),lua-cjson)
+	@mkdir -p $$(@D)
+	@rm -f $$(@D)/*.stamp
+	@touch $$@
+$(2)/libraries/%.a: $(call source_stamp,$(1),$(2))
+	@echo "compile the library $$* into $$@"
+	@rm -rf $$@ $$(@D)/$$* && mkdir $$(@D)/$$*
+	$$(Q)for file in $$(addprefix $(SOURCE)/,$$(FILES_$$*)); do \
+	  $$($(3)) $$(call source_includes,$$*) $$(FLAGS_$$*) -c -o $$(@D)/$$*/"$$$${file##*/}.o" "$$$$file" || exit 1; done
+	$$(Q)$$($(4)) rcs $$@ $$(@D)/$$*/*.o
+endef
+
+# --- the native build ---
+
+SOURCE_STAMP := $(if $(COMPILED),$(call source_stamp,$(COMPILED),$(OUT)))
+SOURCE_LIBS := $(call source_archives,$(COMPILED),$(OUT))
+# LUA_USE_POSIX: errors in Lua do not save the signal mask.
+COMPILE_LIBRARY = $(CC) -std=gnu17 -O2 -w -ffp-contract=off -DLUA_USE_POSIX $(CFLAGS)
+
+ifneq ($(COMPILED),)
+$(eval $(call source_rules,$(COMPILED),$(OUT),COMPILE_LIBRARY,AR))
+# The two versions of Lua have headers of the same names, so each file chooses one.
+CFLAGS_ALL += $(call source_includes,$(filter-out lua,$(COMPILED)))
+endif
+LZF_CFLAGS := $(if $(call compiled,lzf),$(call source_includes,lzf),-isystem $(SYSTEM_LZF))
+ifneq ($(call compiled,cjson),)
+CJSON_PKG :=
+endif
+ifneq ($(call compiled,zstd),)
+ZSTD_PKG :=
+endif
+ifneq ($(call compiled,utf8proc),)
+UTF8_PKG :=
+endif
+ifneq ($(call compiled,uv),)
+UV_PKG :=
+SOURCE_SYSTEM_LIBS := -pthread $(if $(filter Linux,$(SYSTEM)),-ldl)
+endif
+
+ifneq ($(call compiled,lua),)
+LUA_PKG :=
+LUA_CFLAGS += $(call source_includes,lua)
+# Lua's compiler runs during the build, so a cross build gives HOST_CC, the C compiler for this machine.
+HOST_CC ?= $(CC)
+LUAC := $(OUT)/libraries/luac
+$(OUT)/gen/api.inc: $(LUAC)
+$(LUAC): $(SOURCE_STAMP)
+	@echo "compile $@"
+	$(Q)$(HOST_CC) -w -DLUA_USE_POSIX -o $@ $(SOURCE)/lua/src/luac.c $(addprefix $(SOURCE)/,$(FILES_lua)) -lm
+endif
