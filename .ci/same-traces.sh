@@ -20,9 +20,10 @@ without=0
 
 # The first section of a trace, HEAD, names the program. If the names differ, the comparison begins behind it.
 named=yes
-if [ "$("$old" --version)" != "$("$new" --version)" ]; then
+name_of() { "$1" --version | cut -d ' ' -f 1,2; } # without the commit, which is not in traces
+if [ "$(name_of "$old")" != "$(name_of "$new")" ]; then
     named=no
-    echo "the programs call themselves \"$("$old" --version)\" and \"$("$new" --version)\": the headers of the traces are not compared"
+    echo "the programs call themselves \"$(name_of "$old")\" and \"$(name_of "$new")\": the headers of the traces are not compared"
 fi
 head_end() { # magic 8, version 4, tag 4, length 8, the payload, checksum 8
     echo $((24 + $(od -A n -t u8 -j 16 -N 8 "$1") + 8))

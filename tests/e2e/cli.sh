@@ -94,7 +94,7 @@ prints "slotscope run FILE" "$work/out"
 wants 2
 prints "Usage:" "$work/out"
 wants 0 --version
-prints "slotscope 0." "$work/out"
+prints "slotscope $(.packaging/version.sh)" "$work/out"
 for command in run sweep merge view render plot check list slot; do
     wants 0 help $command
     wants 0 $command --help

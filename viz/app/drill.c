@@ -3,7 +3,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/overview.h"
-#include "viz/os/scenarios.h"
+#include "viz/os/program.h"
 
 #include <errno.h>
 #include <fcntl.h>

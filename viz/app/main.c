@@ -4,10 +4,12 @@
 #include "viz/app/loop.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
+#include "viz/os/program.h"
 #include "viz/os/report.h"
 
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 
 #define STATUS_REFUSED 2
 
@@ -119,12 +121,20 @@ static int run(Options *options)
     return status;
 }
 
+static int print_version(int argc)
+{
+    if (argc > 2) return loop_refuse("--version takes no arguments");
+    program_print_version("slotscope-view");
+    return 0;
+}
+
 int main(int argc, char **argv)
 {
     CommandLine line;
     Options options;
     Error err = {{0}};
     int status = 0;
+    if (argc > 1 && strcmp(argv[1], "--version") == 0) return print_version(argc);
     signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
     if (!options_parse(argc, argv, &line, &options, &err)) status = loop_refuse(err.text);
     else if (line.wants_help) cli_print_help(line.command);

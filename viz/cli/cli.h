@@ -9,8 +9,6 @@
 #include "viz/os/progress.h"
 #include "viz/os/report.h"
 
-#define PROGRAM_VERSION "0.1"
-
 /* Exit statuses. */
 enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 130 };
 

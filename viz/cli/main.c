@@ -2,6 +2,7 @@
 #include "viz/cli/cli.h"
 
 #include "viz/os/output.h"
+#include "viz/os/program.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -55,7 +56,7 @@ int main(int argc, char **argv)
         status = print_help(argc - 2, argv + 2);
     } else if (strcmp(name, "--version") == 0) {
         status = argc > 2 ? cli_refuse("--version takes no arguments") : EXIT_FINE;
-        if (status == EXIT_FINE) puts("slotscope " PROGRAM_VERSION);
+        if (status == EXIT_FINE) program_print_version("slotscope");
     } else if (name[0] == '-') {
         status = cli_refuse("expected a command, not the option \"%.*s\"; `slotscope --help` lists "
                             "the commands",

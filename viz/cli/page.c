@@ -5,7 +5,7 @@
 #include "sim/analysis/export/json.h"
 #include "viz/cli/cli.h"
 #include "viz/os/files.h"
-#include "viz/os/scenarios.h"
+#include "viz/os/program.h"
 
 #include "lua/host/script.h"
 #include "sim/trace/file.h"

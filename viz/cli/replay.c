@@ -11,16 +11,21 @@
 #include "lua/eval/redis_script.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #define REPLAY_TIMEOUT_S 3600
 
-/* Format 1 encodes failure reports differently, in records and in keyframes, so the same run may have another hash. */
+/* The same run may have another hash: it covers the version of the program, and format 1 encodes failure reports
+ * differently, in records and in keyframes. */
 static bool is_same_run(const Trace *simulated, const Trace *recorded)
 {
     TraceDifference found;
     if (trace_hash(simulated) == trace_hash(recorded)) return true;
-    return trace_format(recorded) == 1 && !trace_difference(simulated, recorded, 2, &found);
+    bool is_same_version =
+        strcmp(trace_header(simulated)->program, trace_header(recorded)->program) == 0;
+    if (is_same_version && trace_format(recorded) != 1) return false;
+    return !trace_difference(simulated, recorded, 2, &found);
 }
 
 /* What real clients have sent is among the commands (sim/world/gate.h). */

@@ -1,7 +1,7 @@
 /* view.c -- the commands that draw: they replace this process with slotscope-view, which parses the
  * same arguments with the same table. */
 #include "viz/cli/cli.h"
-#include "viz/os/scenarios.h"
+#include "viz/os/program.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -68,7 +68,8 @@ const CliCommand cli_view_program = {
     "the option --view. FILE is a scenario, a trace, or the output folder of sweep,\n"
     "drill or odds; without it, the start screen opens. F1 in a run lists the keys.\n",
     "  slotscope-view split.trace --from 12.5 --select n1\n"
-    "  slotscope-view split.trace --render --at 14,end -o split.png\n",
+    "  slotscope-view split.trace --render --at 14,end -o split.png\n"
+    "  slotscope-view --version\n",
     (const Option[]){
         SEED, PROFILE, SET, LEVEL, FROM, FOCUS, APPEARANCE,
         FLAG(RENDER, "--render", "draw images instead of opening a window"), TIMES, BEATS, IMAGE(),

@@ -3,6 +3,7 @@
 
 #include "sim/base/quote.h"
 #include "viz/os/files.h"
+#include "viz/os/program.h"
 
 #include <dirent.h>
 #include <inttypes.h>
@@ -388,16 +389,4 @@ bool scenarios_list(Scenarios *scenarios)
     read_titles(scenarios);
     for (uint32_t i = 0; i < scenarios->count; i++) choose_name(&scenarios->items[i]);
     return found;
-}
-
-bool program_folder(Text *folder)
-{
-    char path[4096];
-    ssize_t size = readlink("/proc/self/exe", path, sizeof(path) - 1);
-    if (size <= 0) return false;
-    path[size] = '\0';
-    char *slash = strrchr(path, '/');
-    if (!slash) return false;
-    text_append_bytes(folder, path, (uint32_t)(slash - path));
-    return true;
 }

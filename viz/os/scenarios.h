@@ -32,7 +32,5 @@ void scenarios_deinit(Scenarios *scenarios);
  * False and *err when the name is a number that no lesson has or several have, or nearly the name
  * of a lesson. */
 bool scenario_find(const char *name, Text *path, Error *err);
-/* Folder of this program's own file, without the last slash. */
-bool program_folder(Text *folder);
 
 #endif

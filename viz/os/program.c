@@ -1,0 +1,60 @@
+/* program.c -- see program.h. */
+#include "viz/os/program.h"
+
+#include "sim/base/version.h"
+
+#include "commit.inc"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#if defined(__APPLE__)
+#include <mach-o/dyld.h>
+
+static bool find_file(char path[PATH_MAX])
+{
+    char started_as[PATH_MAX];
+    uint32_t size = sizeof(started_as);
+    return _NSGetExecutablePath(started_as, &size) == 0 && realpath(started_as, path) != NULL;
+}
+#else
+#include <sys/auxv.h>
+
+/* AT_EXECFN is the path that was passed to execve, after any search of PATH. It may be relative, which is safe because
+ * the programs never change their working folder. /proc comes first: it is right even if a link has changed since. */
+static bool find_file(char path[PATH_MAX])
+{
+    ssize_t size = readlink("/proc/self/exe", path, PATH_MAX - 1);
+    if (size > 0) {
+        path[size] = '\0';
+        return true;
+    }
+    const char *started_as = (const char *)getauxval(AT_EXECFN);
+    return started_as != NULL && realpath(started_as, path) != NULL;
+}
+#endif
+
+bool program_path(Text *path)
+{
+    char file[PATH_MAX];
+    if (!find_file(file)) return false;
+    text_append(path, "%s", file);
+    return true;
+}
+
+bool program_folder(Text *folder)
+{
+    if (!program_path(folder)) return false;
+    const char *chars = text_chars(folder), *slash = strrchr(chars, '/');
+    if (slash != NULL) text_cut(folder, (uint32_t)(slash - chars));
+    return slash != NULL;
+}
+
+void program_print_version(const char *name)
+{
+    if (strlen(COMMIT) > 0) printf("%s " SLOTSCOPE_VERSION " (commit " COMMIT ")\n", name);
+    else printf("%s " SLOTSCOPE_VERSION "\n", name);
+}
