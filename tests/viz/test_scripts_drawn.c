@@ -1,6 +1,6 @@
 /* test_scripts_drawn.c -- pictures of texts in the scripts of the world, with the fonts of this
- * machine: letters join, words of both directions stand in order, and without any font nothing
- * fails.
+ * machine: letters join, words of both directions stand in order, and without any other font
+ * than our own nothing fails.
  *
  * The program that paints is slotscope-view, beside this one. Two pictures are compared byte for
  * byte: U+202D makes letters stand in the order in which they are written, so that a text whose
@@ -23,6 +23,18 @@ typedef struct Studio {
     char folder[64], program[256];
 } Studio;
 
+/* Links the files of Inter and JetBrains Mono into the folder `own`, for FONTS_OWN. */
+static void link_own_fonts(const Studio *studio)
+{
+    char command[300];
+    snprintf(command, sizeof(command),
+             "cd '%s' && mkdir own && for family in Inter 'JetBrains Mono'; do "
+             "for weight in regular medium semibold bold; do "
+             "ln -sf \"$(fc-match -f '%%{file}' \"$family:$weight\")\" own; done; done",
+             studio->folder);
+    CU_ASSERT_EQUAL(system(command), 0);
+}
+
 static bool studio_open(Studio *studio)
 {
     ssize_t size = readlink("/proc/self/exe", studio->program, sizeof(studio->program) - 32);
@@ -35,7 +47,9 @@ static bool studio_open(Studio *studio)
         return false;
     }
     snprintf(studio->folder, sizeof(studio->folder), "/tmp/slotscope-test-XXXXXX");
-    return mkdtemp(studio->folder) != NULL;
+    if (mkdtemp(studio->folder) == NULL) return false;
+    link_own_fonts(studio);
+    return true;
 }
 
 static void studio_close(const Studio *studio)
@@ -56,17 +70,17 @@ static void write_file(const Studio *studio, const char *name, const char *befor
     fclose(file);
 }
 
-typedef enum Fonts { FONTS_OF_MACHINE, FONTS_NONE } Fonts;
+typedef enum Fonts { FONTS_OF_MACHINE, FONTS_OWN } Fonts;
 
 /* Paints a moment of a scenario into the folder. */
 static void paint(const Studio *studio, const char *name, const char *scenario, const char *moment,
                   Fonts fonts)
 {
     char command[600], variable[96] = "";
-    write_file(studio, "none.conf", "<fontconfig><cachedir>", studio->folder,
-               "</cachedir></fontconfig>");
-    if (fonts == FONTS_NONE)
-        snprintf(variable, sizeof(variable), "FONTCONFIG_FILE='%s/none.conf'", studio->folder);
+    write_file(studio, "own.conf", "<fontconfig><dir prefix='relative'>own</dir><cachedir>",
+               studio->folder, "</cachedir></fontconfig>");
+    if (fonts == FONTS_OWN)
+        snprintf(variable, sizeof(variable), "FONTCONFIG_FILE='%s/own.conf'", studio->folder);
     snprintf(command, sizeof(command),
              "%s '%s' --render '%s' --at %s --size 1280x720 -o '%s/%s' >'%s/said' 2>&1", variable,
              studio->program, scenario, moment, studio->folder, name, studio->folder);
@@ -98,12 +112,12 @@ static bool look_same(const Studio *studio, const char *one, const char *other)
     return is_same(studio, "one.png", "other.png");
 }
 
-/* Without fonts each letter is a box with its number; with one it looks otherwise. */
+/* Without a font for it each letter is a box with its number; with one it looks otherwise. */
 static bool has_font(const Studio *studio, const char *letters)
 {
     paint_title(studio, "font.png", letters, FONTS_OF_MACHINE);
-    paint_title(studio, "none.png", letters, FONTS_NONE);
-    bool has = !is_same(studio, "font.png", "none.png");
+    paint_title(studio, "own.png", letters, FONTS_OWN);
+    bool has = !is_same(studio, "font.png", "own.png");
     if (!has) printf("\n  no font has %s: it is passed over ", letters);
     return has;
 }
@@ -159,13 +173,13 @@ static void own_letters_need_no_other_font(void)
     if (!studio_open(&studio)) return;
     for (size_t i = 0; i < sizeof(titles) / sizeof(*titles); i++) {
         paint_title(&studio, "font.png", titles[i], FONTS_OF_MACHINE);
-        paint_title(&studio, "none.png", titles[i], FONTS_NONE);
-        CU_ASSERT_TRUE(is_same(&studio, "font.png", "none.png"));
+        paint_title(&studio, "own.png", titles[i], FONTS_OWN);
+        CU_ASSERT_TRUE(is_same(&studio, "font.png", "own.png"));
     }
     studio_close(&studio);
 }
 
-/* Names, story, question: the whole frame, with and without fonts. */
+/* Names, story, question: the whole frame, with and without other fonts. */
 static void a_story_has_letters_everywhere(void)
 {
     static const char story[] = "tests/scenarios/scripts/good/story_of_the_world.lua";
@@ -175,8 +189,8 @@ static void a_story_has_letters_everywhere(void)
     bool has_chinese = has_font(&studio, "节");
     for (size_t i = 0; i < sizeof(moments) / sizeof(*moments); i++) {
         paint(&studio, "font.png", story, moments[i], FONTS_OF_MACHINE);
-        paint(&studio, "none.png", story, moments[i], FONTS_NONE);
-        CU_ASSERT_EQUAL(is_same(&studio, "font.png", "none.png"), !has_chinese);
+        paint(&studio, "own.png", story, moments[i], FONTS_OWN);
+        CU_ASSERT_EQUAL(is_same(&studio, "font.png", "own.png"), !has_chinese);
     }
     studio_close(&studio);
 }

@@ -8,7 +8,7 @@
 /* render.c */
 float render_scale(const Options *options); /* --scale, or the one that suits the size */
 int render_fail(const Error *err);          /* prints it */
-/* A painter of the size of --size; the app is resized to it. NULL and *err if there is no font. */
+/* A painter of the size of --size; the app is resized to it. NULL and *err as painter_create. */
 Painter *render_begin(App *app, const Options *options, Error *err);
 /* Fills app->list with the present moment, once all its panels are computed. */
 void render_frame(App *app, Painter *painter);

@@ -4,7 +4,10 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/mem.h"
+#include "sim/base/text.h"
 #include "viz/draw/letters.h"
+#include "viz/os/report.h"
+#include "viz/sdl/font_search.h"
 #include "viz/sdl/shaper.h"
 
 #include <SDL_ttf.h>
@@ -21,22 +24,6 @@
 #define MASK_BYTES    (24u << 20)
 #define WIDTH_BYTES   (4u << 20)
 
-static const char *const inter_folder = "/usr/share/fonts/opentype/inter/";
-static const char *const mono_folder = "/usr/share/fonts/truetype/jetbrains-mono/";
-static const char *const dejavu_folder = "/usr/share/fonts/truetype/dejavu/";
-
-static const struct {
-    const char *file, *fallback;
-} faces[FONT_FACE_COUNT] = {
-    [FONT_SANS] = {"Inter-Regular.otf", "DejaVuSans.ttf"},
-    [FONT_SANS_MEDIUM] = {"Inter-Medium.otf", "DejaVuSans.ttf"},
-    [FONT_SANS_SEMIBOLD] = {"Inter-SemiBold.otf", "DejaVuSans-Bold.ttf"},
-    [FONT_SANS_BOLD] = {"Inter-Bold.otf", "DejaVuSans-Bold.ttf"},
-    [FONT_MONO] = {"JetBrainsMono-Regular.ttf", "DejaVuSansMono.ttf"},
-    [FONT_MONO_MEDIUM] = {"JetBrainsMono-Medium.ttf", "DejaVuSansMono.ttf"},
-    [FONT_MONO_SEMIBOLD] = {"JetBrainsMono-SemiBold.ttf", "DejaVuSansMono-Bold.ttf"},
-};
-
 typedef struct SizedFont {
     FontFace face;
     int dpi; /* stands for the size */
@@ -45,9 +32,10 @@ typedef struct SizedFont {
 
 /* A font file in memory: SDL_ttf would read the file anew for every character. */
 typedef struct FontFile {
-    char path[128];
-    void *bytes; /* of SDL_LoadFile */
+    void *bytes; /* of SDL_LoadFile; NULL: the machine has no font for the face */
     size_t size;
+    int index; /* of the font in the file */
+    Text family;
 } FontFile;
 
 struct FontSet {
@@ -68,36 +56,40 @@ typedef struct TextKey {
 static TTF_Font *open_font(const FontFile *file, int dpi)
 {
     SDL_RWops *stream = SDL_RWFromConstMem(file->bytes, (int)file->size);
-    TTF_Font *font = TTF_OpenFontDPIRW(stream, 1, 1, (unsigned)dpi, (unsigned)dpi);
+    TTF_Font *font =
+        TTF_OpenFontIndexDPIRW(stream, 1, 1, file->index, (unsigned)dpi, (unsigned)dpi);
     if (font == NULL) return NULL;
     /* Stems keep their place in x, so advances are the same at all sizes; y snaps. */
     TTF_SetFontHinting(font, TTF_HINTING_LIGHT_SUBPIXEL);
     return font;
 }
 
-/* Loads a file and opens it for measuring; false if it is not there or no font. */
-static bool load_face(FontSet *fonts, FontFace face, const char *folder, const char *name)
+/* A FontAcceptor: loads the file into a FontFile. False if it cannot be read or is damaged. */
+static bool load_file(void *state, const FontCandidate *candidate)
 {
-    FontFile *file = &fonts->files[face];
-    SDL_snprintf(file->path, sizeof(file->path), "%s%s", folder, name);
-    file->bytes = SDL_LoadFile(file->path, &file->size);
-    if (file->bytes == NULL) return false;
-    fonts->measure[face] = open_font(file, MEASURE_PX * DPI_PER_PX);
-    if (fonts->measure[face] != NULL) return true;
-    SDL_free(file->bytes);
-    file->bytes = NULL;
-    return false;
+    FontFile file = {.index = candidate->index};
+    file.bytes = SDL_LoadFile(candidate->path, &file.size);
+    TTF_Font *font = file.bytes != NULL ? open_font(&file, DPI_PER_PX) : NULL;
+    if (font == NULL) {
+        SDL_free(file.bytes);
+        return false;
+    }
+    TTF_CloseFont(font);
+    text_append(&file.family, "%s", candidate->family);
+    *(FontFile *)state = file;
+    return true;
 }
 
-static bool find_face(FontSet *fonts, FontFace face, Error *err)
+static void find_faces(FontSet *fonts)
 {
-    const char *folder = face >= FONT_MONO ? mono_folder : inter_folder;
-    if (load_face(fonts, face, folder, faces[face].file)) return true;
-    if (load_face(fonts, face, dejavu_folder, faces[face].fallback)) return true;
-    return error_set(err,
-                     "no font: neither %s%s nor %s%s can be opened; install fonts-inter and "
-                     "fonts-jetbrains-mono, or fonts-dejavu-core",
-                     folder, faces[face].file, dejavu_folder, faces[face].fallback);
+    for (int face = 0; face < FONT_FACE_COUNT; face++) {
+        if (font_search((FontFace)face, load_file, &fonts->files[face]))
+            fonts->measure[face] = open_font(&fonts->files[face], MEASURE_PX * DPI_PER_PX);
+    }
+    if (fonts->measure[FONT_SANS] == NULL)
+        report_error("slotscope-view",
+                     "fontconfig knows no font with Latin letters, so text is drawn with a "
+                     "built-in one; install Inter and JetBrains Mono, or DejaVu");
 }
 
 FontSet *font_set_create(Error *err)
@@ -109,11 +101,7 @@ FontSet *font_set_create(Error *err)
     FontSet *fonts = mem_alloc(NULL, sizeof(*fonts));
     fonts->masks = mask_cache_create(MASK_BYTES);
     fonts->widths = mask_cache_create(WIDTH_BYTES);
-    for (int face = 0; face < FONT_FACE_COUNT; face++) {
-        if (find_face(fonts, (FontFace)face, err)) continue;
-        font_set_destroy(fonts);
-        return NULL;
-    }
+    find_faces(fonts);
     return fonts;
 }
 
@@ -131,6 +119,7 @@ void font_set_destroy(FontSet *fonts)
     for (int face = 0; face < FONT_FACE_COUNT; face++) {
         if (fonts->measure[face] != NULL) TTF_CloseFont(fonts->measure[face]);
         SDL_free(fonts->files[face].bytes);
+        text_deinit(&fonts->files[face].family);
     }
     mask_cache_destroy(fonts->masks);
     mask_cache_destroy(fonts->widths);
@@ -178,6 +167,7 @@ static uint32_t key_init(TextKey *key, FontFace face, int dpi, const char *chars
 static bool is_own(FontSet *fonts, FontFace face, const char *chars)
 {
     uint32_t count = (uint32_t)strlen(chars), code;
+    if (fonts->measure[face] == NULL) return false;
     for (uint32_t at = 0; at < count;) {
         if ((unsigned char)chars[at] < 0x80) {
             at++;
@@ -195,8 +185,11 @@ static bool is_own(FontSet *fonts, FontFace face, const char *chars)
 static Shaper *shaper_of(FontSet *fonts)
 {
     if (fonts->shaper != NULL) return fonts->shaper;
-    for (int face = 0; face < FONT_FACE_COUNT; face++) shaper_offer(fonts->files[face].path);
-    fonts->shaper = shaper_create();
+    const char *families[FONT_FACE_COUNT];
+    for (int face = 0; face < FONT_FACE_COUNT; face++)
+        families[face] =
+            fonts->measure[face] != NULL ? text_chars(&fonts->files[face].family) : NULL;
+    fonts->shaper = shaper_create(families);
     return fonts->shaper;
 }
 

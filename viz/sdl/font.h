@@ -1,8 +1,7 @@
 /* font.h -- the fonts: how wide a text is and what it looks like at a size.
  *
- * Faces are the static Inter and JetBrains Mono of Debian (fonts-inter, fonts-jetbrains-mono); a
- * face whose file is missing is replaced by the nearest of DejaVu. Sizes are px of em, fractions
- * allowed. A text with a letter that its face lacks is laid out by shaper.h. */
+ * font_search.h chooses a font for each face. Sizes are px of em, fractions allowed. A text with a
+ * letter that its face lacks is laid out by shaper.h. */
 #ifndef SDL_FONT_H
 #define SDL_FONT_H
 
@@ -14,7 +13,7 @@
 
 typedef struct FontSet FontSet; /* opaque; font.c */
 
-/* NULL and *err when neither the fonts nor their replacements are there. */
+/* NULL and *err if SDL_ttf does not start. A machine without fonts only gets a warning. */
 FontSet *font_set_create(Error *err);
 void font_set_destroy(FontSet *fonts); /* NULL is allowed */
 void font_set_begin_frame(FontSet *fonts);

@@ -12,8 +12,7 @@
 typedef struct Painter Painter; /* opaque; viz/sdl/painter.c */
 
 /* A painter for frames of width x height device px at `scale` device px per logical px. Loads the
- * fonts (Inter and JetBrains Mono of Debian; DejaVu when they are missing); NULL and *err when none
- * is found. */
+ * fonts (font.h); NULL and *err if their library does not start. */
 Painter *painter_create(int width, int height, float scale, Error *err);
 void painter_destroy(Painter *painter);
 void painter_resize(Painter *painter, int width, int height, float scale);

@@ -4,8 +4,9 @@
 #include "sim/base/assert.h"
 #include "sim/base/mem.h"
 #include "viz/draw/letters.h"
+#include "viz/sdl/font_search.h"
+#include "viz/sdl/stroke_font.h"
 
-#include <fontconfig/fontconfig.h>
 #include <pango/pangocairo.h>
 
 #include <math.h>
@@ -15,23 +16,6 @@
  * take Pango longer than a frame may last. */
 #define LAYOUT_PX 64
 #define WIDTH_MAX 16384 /* px of a text; no frame is wider */
-
-/* Our own family comes first, so that Latin words in such a text look as everywhere. */
-#define SANS "Inter,DejaVu Sans"
-#define MONO "JetBrains Mono,DejaVu Sans Mono"
-
-static const struct {
-    const char *family;
-    PangoWeight weight;
-} faces[FONT_FACE_COUNT] = {
-    [FONT_SANS] = {SANS, PANGO_WEIGHT_NORMAL},
-    [FONT_SANS_MEDIUM] = {SANS, PANGO_WEIGHT_MEDIUM},
-    [FONT_SANS_SEMIBOLD] = {SANS, PANGO_WEIGHT_SEMIBOLD},
-    [FONT_SANS_BOLD] = {SANS, PANGO_WEIGHT_BOLD},
-    [FONT_MONO] = {MONO, PANGO_WEIGHT_NORMAL},
-    [FONT_MONO_MEDIUM] = {MONO, PANGO_WEIGHT_MEDIUM},
-    [FONT_MONO_SEMIBOLD] = {MONO, PANGO_WEIGHT_SEMIBOLD},
-};
 
 /* A part of a text in one font and one direction. */
 typedef struct Stretch {
@@ -43,18 +27,12 @@ typedef struct Stretch {
 struct Shaper {
     PangoFontMap *map;
     PangoContext *context;
-    PangoFontDescription *fonts[FONT_FACE_COUNT];
-    char *text;                  /* the last one, as valid UTF-8 */
-    ARRAY_OF(Stretch) stretches; /* of that text, from left to right */
-    uint32_t prepared;           /* how many steps of shaper_prepare are done */
+    PangoFontDescription *fonts[FONT_FACE_COUNT]; /* NULL: stroke_font.h draws this face */
+    char *text;                                   /* the last one, as valid UTF-8 */
+    FontFace face;                                /* of that text */
+    ARRAY_OF(Stretch) stretches;                  /* of that text, from left to right */
+    uint32_t prepared;                            /* how many steps of shaper_prepare are done */
 };
-
-void shaper_offer(const char *path)
-{
-    const FcFontSet *known = FcConfigGetFonts(NULL, FcSetSystem);
-    if (known != NULL && known->nfont > 0) return;
-    FcConfigAppFontAddFile(NULL, (const FcChar8 *)path);
-}
 
 /* Letters keep their place in x at all sizes, as those of our own fonts do; y snaps. */
 static void set_options(PangoContext *context)
@@ -68,21 +46,29 @@ static void set_options(PangoContext *context)
     pango_context_set_round_glyph_positions(context, FALSE);
 }
 
-Shaper *shaper_create(void)
+/* The family of the face comes first, so that Latin words in such a text look as everywhere. */
+static PangoFontDescription *describe(FontFace face, const char *family)
+{
+    PangoFontDescription *font = pango_font_description_new();
+    char *families = g_strconcat(family, ",", font_search_families(face), NULL);
+    pango_font_description_set_family(font, families);
+    g_free(families);
+    pango_font_description_set_weight(font, (PangoWeight)font_search_weight(face));
+    pango_font_description_set_absolute_size(font, LAYOUT_PX * PANGO_SCALE);
+    return font;
+}
+
+Shaper *shaper_create(const char *const families[FONT_FACE_COUNT])
 {
     Shaper *shaper = mem_alloc(NULL, sizeof(*shaper));
     shaper->map = pango_cairo_font_map_new_for_font_type(CAIRO_FONT_TYPE_FT);
-    SIM_ASSERT(shaper->map != NULL); /* Debian's cairo always has FreeType */
+    SIM_ASSERT(shaper->map != NULL); /* every cairo that has fontconfig has FreeType */
     shaper->context = pango_font_map_create_context(shaper->map);
     set_options(shaper->context);
     /* No language: else Pango looks for fonts anew for each script. That of the user still counts. */
     pango_context_set_language(shaper->context, pango_language_from_string("xx"));
-    for (int face = 0; face < FONT_FACE_COUNT; face++) {
-        shaper->fonts[face] = pango_font_description_new();
-        pango_font_description_set_family_static(shaper->fonts[face], faces[face].family);
-        pango_font_description_set_weight(shaper->fonts[face], faces[face].weight);
-        pango_font_description_set_absolute_size(shaper->fonts[face], LAYOUT_PX * PANGO_SCALE);
-    }
+    for (int face = 0; face < FONT_FACE_COUNT; face++)
+        if (families[face] != NULL) shaper->fonts[face] = describe((FontFace)face, families[face]);
     return shaper;
 }
 
@@ -126,6 +112,8 @@ static void lay_out(Shaper *shaper, FontFace face, const char *chars)
     int size = (int)strlen(valid);
     clear(shaper);
     shaper->text = valid;
+    shaper->face = face;
+    if (shaper->fonts[face] == NULL) return;
     pango_context_set_font_description(shaper->context, shaper->fonts[face]);
     GList *items = pango_itemize_with_base_dir(
         shaper->context, is_leftward ? PANGO_DIRECTION_RTL : PANGO_DIRECTION_LTR, valid, 0, size,
@@ -137,13 +125,21 @@ static void lay_out(Shaper *shaper, FontFace face, const char *chars)
     g_list_free(seen);
 }
 
-float shaper_width(Shaper *shaper, FontFace face, const char *chars)
+/* Of the last text, in px at LAYOUT_PX. */
+static double laid_out_width(const Shaper *shaper)
 {
-    int width = 0;
-    lay_out(shaper, face, chars);
+    double width = 0;
+    if (shaper->fonts[shaper->face] == NULL)
+        return stroke_font_width(shaper->face, shaper->text) * LAYOUT_PX;
     for (uint32_t i = 0; i < shaper->stretches.count; i++)
         width += shaper->stretches.items[i].width;
-    return (float)width / PANGO_SCALE / LAYOUT_PX;
+    return width / PANGO_SCALE;
+}
+
+float shaper_width(Shaper *shaper, FontFace face, const char *chars)
+{
+    lay_out(shaper, face, chars);
+    return (float)laid_out_width(shaper) / LAYOUT_PX;
 }
 
 void shaper_prepare(Shaper *shaper)
@@ -167,6 +163,8 @@ static void show_stretches(const Shaper *shaper, double scale, cairo_t *cairo)
     double x = 0;
     cairo_save(cairo);
     cairo_scale(cairo, scale, scale);
+    if (shaper->fonts[shaper->face] == NULL)
+        stroke_font_show(shaper->face, LAYOUT_PX, shaper->text, cairo);
     for (uint32_t i = 0; i < shaper->stretches.count; i++) {
         const Stretch *stretch = &shaper->stretches.items[i];
         PangoGlyphItem glyphs = {.item = stretch->item, .glyphs = stretch->glyphs};
@@ -188,12 +186,10 @@ void shaper_show(Shaper *shaper, FontFace face, float size, const char *chars, c
 /* A place that surely has room for the text: marks may stand above and below a line. */
 static Mask paper_for(const Shaper *shaper, double scale)
 {
-    double width = 0, em = LAYOUT_PX * scale;
-    for (uint32_t i = 0; i < shaper->stretches.count; i++)
-        width += shaper->stretches.items[i].width;
+    double width = laid_out_width(shaper), em = LAYOUT_PX * scale;
     return (Mask){.left = -(int)ceil(em),
                   .top = -(int)ceil(2.5 * em),
-                  .width = (int)ceil(fmin(width * scale / PANGO_SCALE + 2 * em, WIDTH_MAX)),
+                  .width = (int)ceil(fmin(width * scale + 2 * em, WIDTH_MAX)),
                   .height = (int)ceil(4 * em)};
 }
 

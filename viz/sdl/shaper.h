@@ -14,10 +14,9 @@
 
 typedef struct Shaper Shaper; /* opaque; shaper.c */
 
-Shaper *shaper_create(void);
+/* Takes the family that was found for each face; a face with NULL is drawn by stroke_font.h. */
+Shaper *shaper_create(const char *const families[FONT_FACE_COUNT]);
 void shaper_destroy(Shaper *shaper); /* NULL is allowed */
-/* Offers a font file to a machine whose fontconfig knows no font at all. */
-void shaper_offer(const char *path);
 
 /* Looks for a few more fonts, which takes some milliseconds. Called once a frame, it spares a later
  * frame from looking for all of them. */

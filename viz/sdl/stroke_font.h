@@ -1,0 +1,16 @@
+/* stroke_font.h -- the font that is built into cairo, for a machine without any usable font.
+ *
+ * It has only ASCII. The signs that the view uses are replaced by similar ASCII, and other characters by "?". */
+#ifndef SDL_STROKE_FONT_H
+#define SDL_STROKE_FONT_H
+
+#include "viz/draw/draw.h"
+
+#include <cairo.h>
+
+/* Width in em. */
+double stroke_font_width(FontFace face, const char *chars);
+/* Shows the text at `size` px in cairo's source, from the origin of its baseline. */
+void stroke_font_show(FontFace face, double size, const char *chars, cairo_t *cairo);
+
+#endif
