@@ -2,12 +2,14 @@
 # `make install` and `make uninstall`: puts the programs and all that belongs to them below a folder, or takes them away.
 #   .packaging/install.sh install BUILD        PREFIX=/usr/local: where; DESTDIR=: a folder that stands for / meanwhile
 #   .packaging/install.sh uninstall
+# If BUILD has no slotscope-view, nothing of the window is installed. STRIP= names the program that removes debug symbols.
 # PREFIX/share/slotscope/installed lists all files and the folders that were made for them. Only these are removed, also by a
 # later version that has other files.
 set -eu
 umask 022
 task=$1
 out=${2:-}
+web=build/web # the player is the same for every build
 prefix=${PREFIX:-/usr/local}
 case $prefix in
 \~ | \~/*) prefix=$HOME${prefix#\~} ;; # not every shell does this behind PREFIX=
@@ -36,7 +38,7 @@ remove_files() {
 
 # A folder stays when somebody has put files there.
 remove_folders() {
-    tac "$root/$list" >"$work/folders"
+    LC_ALL=C sort -r "$root/$list" >"$work/folders" # each folder after those in it
     rm -f -- "$root/$list"
     grep '/$' "$work/folders" | while IFS= read -r name; do
         rmdir -- "$root/$name" 2>/dev/null || echo "$name" >>"$work/kept"
@@ -66,32 +68,40 @@ put_page() {
     put 644 "$work/page" "share/doc/slotscope/$1"
 }
 
+put_program() {
+    cp -- "$out/$1" "$work/$1"
+    if command -v "${STRIP:-strip}" >/dev/null; then "${STRIP:-strip}" "$work/$1"; fi
+    put 755 "$work/$1" "bin/$1"
+    gzip -9n <"docs/man/$1.1" >"$work/page"
+    put 644 "$work/page" "share/man/man1/$1.1.gz"
+}
+
+put_window() {
+    put_program slotscope-view
+    put 644 .packaging/slotscope.desktop share/applications/slotscope.desktop
+    put 644 .packaging/slotscope.svg share/icons/hicolor/scalable/apps/slotscope.svg
+    put 644 .packaging/slotscope.xml share/mime/packages/slotscope.xml
+}
+
 put_all() {
-    for program in slotscope slotscope-view; do
-        strip -o "$work/program" -- "$out/$program"
-        put 755 "$work/program" "bin/$program"
-        gzip -9n <"docs/man/$program.1" >"$work/page"
-        put 644 "$work/page" "share/man/man1/$program.1.gz"
-    done
+    put_program slotscope
+    [ ! -f "$out/slotscope-view" ] || put_window
     for file in player.js player.css; do # of `slotscope page`; `make web` builds them
-        [ ! -f "$out/web/$file" ] || put 644 "$out/web/$file" "share/slotscope/player/$file"
+        [ ! -f "$web/$file" ] || put 644 "$web/$file" "share/slotscope/player/$file"
     done
     for file in scenarios/*/*.*; do put 644 "$file" "share/slotscope/$file"; done
     put 644 lua/api/slotscope.d.lua share/slotscope/lua/slotscope.d.lua
     for page in $(find docs -name '*.md' | sort); do put_page "${page#docs/}"; done
     for file in docs/pictures/*.png docs/pictures/*.gif docs/notices/*.txt; do put 644 "$file" "share/doc/slotscope/${file#docs/}"; done
     # The notices of the player begin with the license and with the notices of the programs.
-    if [ -f "$out/web/notices.txt" ]; then
-        cp "$out/web/notices.txt" "$work/page"
+    if [ -f "$web/notices.txt" ]; then
+        cp "$web/notices.txt" "$work/page"
     else
         { cat LICENSE && echo && cat docs/notices/program.txt; } >"$work/page"
     fi
     put 644 "$work/page" share/doc/slotscope/copyright
     put 644 .packaging/slotscope.bash share/bash-completion/completions/slotscope
     put 644 .packaging/slotscope.zsh "share/$zsh/_slotscope"
-    put 644 .packaging/slotscope.desktop share/applications/slotscope.desktop
-    put 644 .packaging/slotscope.svg share/icons/hicolor/scalable/apps/slotscope.svg
-    put 644 .packaging/slotscope.xml share/mime/packages/slotscope.xml
     echo "$list" >>"$work/list"
     install -m 644 "$work/list" "$root/$list"
 }
@@ -108,8 +118,10 @@ is_for_desktop() {
 
 tell_desktop() {
     is_for_desktop || return 0
-    if command -v update-mime-database >/dev/null; then update-mime-database "$share/mime"; fi
-    if command -v update-desktop-database >/dev/null; then update-desktop-database "$share/applications"; fi
+    if [ -d "$share/mime/packages" ] && command -v update-mime-database >/dev/null; then update-mime-database "$share/mime"; fi
+    if [ -d "$share/applications" ] && command -v update-desktop-database >/dev/null; then
+        update-desktop-database "$share/applications"
+    fi
 }
 
 # Summaries of nothing.
@@ -124,21 +136,30 @@ remove_summaries() {
     if [ "$(ls -A "$share/applications" 2>/dev/null)" = mimeinfo.cache ]; then rm -f -- "$share/applications/mimeinfo.cache"; fi
 }
 
+report_missing_parts() {
+    [ -f "$out/slotscope-view" ] ||
+        echo "slotscope: slotscope-view was not built, so \`view\`, \`render\` and \`plot\` will not work; see docs/howto/install.md"
+    [ -f "$web/player.js" ] ||
+        echo "slotscope: the player was not built, so \`page\` will not work; to add it, run \`make web\` and install again"
+}
+
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 case $task in
 install)
+    [ -f "$out/slotscope" ] || refuse "there is no $out/slotscope; \`make install\` builds and installs it"
     if ! mkdir -p -- "$root" 2>/dev/null || ! [ -w "$root" ]; then
         refuse "$root cannot be written; use sudo, or another folder: make install PREFIX=~/.local"
     fi
     if [ -f "$root/$list" ]; then
         remove_files
         remove_folders
-        [ ! -f "$work/kept" ] || tac "$work/kept" >"$work/list" # they are still ours
+        [ ! -f "$work/kept" ] || cp "$work/kept" "$work/list" # they are still ours
     fi
     put_all
     tell_desktop
     echo "slotscope: installed below $root"
+    report_missing_parts
     ;;
 uninstall)
     [ -f "$root/$list" ] || refuse "\`make install\` has put nothing below $root; PREFIX=... names another folder"

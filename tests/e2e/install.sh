@@ -122,4 +122,15 @@ check "DESTDIR" env PREFIX=/usr DESTDIR="$work/stage" .packaging/install.sh inst
 check "DESTDIR: no program" test -x "$work/stage/usr/bin/slotscope"
 check "DESTDIR: no completion for zsh" test -f "$work/stage/usr/share/zsh/vendor-completions/_slotscope"
 
+# Without the window program, and without the player: a copy of the sources that has no build/web.
+mkdir -p "$work/sources/only"
+for name in .packaging LICENSE lua scenarios; do ln -s "$PWD/$name" "$work/sources"; done
+mkdir "$work/sources/docs" && cp -R docs/README.md docs/man docs/notices docs/pictures "$work/sources/docs"
+cp "$out/slotscope" "$work/sources/only"
+prefix=$work/small
+prints 'so `page` will not work' sh -c 'cd "$1" && PREFIX=$2 .packaging/install.sh install only' sh "$work/sources" "$prefix"
+check "no word about the window" grep -q "slotscope-view was not built" "$work/out"
+check "files of the window are installed" test ! -e "$prefix/share/applications" -a ! -e "$prefix/share/man/man1/slotscope-view.1.gz"
+prints "Hash slots" as_user slotscope run 4 --until 1s
+
 verdict "the installed program"
