@@ -7,7 +7,7 @@
 #include <SDL.h>
 
 typedef struct EventState {
-    float scale;      /* px of the desktop per logical px */
+    float scale;      /* SDL's coordinates per logical px */
     uint32_t buttons; /* held */
     Point at;         /* logical px */
     Point from;       /* where the first button held went down */

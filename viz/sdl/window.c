@@ -8,7 +8,9 @@
 #include "sim/base/assert.h"
 #include "sim/base/mem.h"
 #include "viz/os/interrupt.h"
+#include "viz/sdl/desktop.h"
 #include "viz/sdl/events.h"
+#include "viz/sdl/icon.h"
 
 #include <SDL.h>
 
@@ -23,8 +25,8 @@ struct Window {
     SDL_Window *window;
     SDL_Renderer *renderer; /* NULL: the window surface is used */
     SDL_Texture *texture;
-    float scale;   /* the person's: logical px to px of the desktop */
-    float density; /* px of the desktop to device px */
+    float scale; /* the person's: logical px to px of the desktop */
+    float unit;  /* px of the desktop to SDL's coordinates (desktop_unit) */
     EventState events;
     bool was_rescaled; /* a resize is still to be reported */
     bool has_quit;     /* a signal has been reported */
@@ -47,12 +49,6 @@ static bool has_gpu(void)
     return found;
 }
 
-static bool is_driver(const char *name)
-{
-    const char *driver = SDL_GetCurrentVideoDriver();
-    return driver != NULL && strcmp(driver, name) == 0;
-}
-
 /* SDL reads these when its video subsystem starts. */
 static void set_early_hints(void)
 {
@@ -65,70 +61,95 @@ static void set_hints(void)
 {
     /* Only X11 has a window surface without textures; elsewhere the hint would leave us without
      * any. A setting of the environment wins over a hint. */
-    if (is_driver("x11") && !has_gpu()) SDL_SetHint(SDL_HINT_FRAMEBUFFER_ACCELERATION, "0");
+    if (desktop_is("x11") && !has_gpu()) SDL_SetHint(SDL_HINT_FRAMEBUFFER_ACCELERATION, "0");
 }
 
-static void measure_density(Window *window)
+/* Device px per px of the desktop. It changes when the window moves to another monitor. */
+static float density(const Window *window)
 {
-    int desktop = 0, device = 0;
-    SDL_GetWindowSize(window->window, &desktop, NULL);
+    int coordinates = 0, device = 0;
+    SDL_GetWindowSize(window->window, &coordinates, NULL);
     SDL_GetWindowSizeInPixels(window->window, &device, NULL);
-    if (desktop <= 0 || device <= 0) return; /* minimised: as it was */
-    window->density = (float)device / (float)desktop;
+    if (coordinates <= 0 || device <= 0) return window->unit; /* minimised */
+    return window->unit * (float)device / (float)coordinates;
 }
 
-static SDL_Window *open_window(const char *title, int width, int height)
+/* Width and height are px of the desktop. On failure SDL_GetError has the reason. */
+static bool open_window(Window *window, const char *title, int width, int height)
 {
-    SDL_Rect usable = {0, 0, width, height};
-    if (SDL_GetDisplayUsableBounds(0, &usable) == 0) {
-        if (width > usable.w) width = usable.w;
-        if (height > usable.h) height = usable.h;
+    float unit = desktop_unit();
+    SDL_Rect place = desktop_place((int)((float)width * unit), (int)((float)height * unit), unit);
+    window->unit = unit;
+    window->window =
+        SDL_CreateWindow(title, place.x, place.y, place.w, place.h,
+                         SDL_WINDOW_RESIZABLE | SDL_WINDOW_ALLOW_HIGHDPI | SDL_WINDOW_HIDDEN);
+    if (window->window == NULL) return false;
+    if (desktop_is("wayland")) {
+        window->renderer = SDL_CreateRenderer(window->window, -1, 0);
+        if (window->renderer == NULL) return false;
     }
-    SDL_Window *window =
-        SDL_CreateWindow(title, SDL_WINDOWPOS_CENTERED, SDL_WINDOWPOS_CENTERED, width, height,
-                         SDL_WINDOW_RESIZABLE | SDL_WINDOW_ALLOW_HIGHDPI);
-    if (window != NULL) SDL_SetWindowMinimumSize(window, WIDTH_MIN, HEIGHT_MIN);
-    return window;
+    SDL_Rect smallest = desktop_place((int)(WIDTH_MIN * unit), (int)(HEIGHT_MIN * unit), unit);
+    SDL_SetWindowMinimumSize(window->window, smallest.w, smallest.h);
+    icon_set(window->window);
+    SDL_ShowWindow(window->window);
+    return true;
 }
 
 /* Without any display SDL falls back to a window in memory that nobody sees: useful only to who
  * asks for it by SDL_VIDEODRIVER. */
 static bool is_visible(void)
 {
-    return !is_driver("offscreen") || SDL_getenv("SDL_VIDEODRIVER") != NULL;
+    return !desktop_is("offscreen") || SDL_getenv("SDL_VIDEODRIVER") != NULL;
 }
 
-static Window *no_window(Error *err, const char *reason)
+static bool no_window(Error *err, const char *reason)
 {
-    error_set(err, "no window: %s; `slotscope render` makes pictures without a display", reason);
-    return NULL;
+    return error_set(err, "no window: %s; `slotscope render` makes pictures without a display",
+                     reason);
+}
+
+/* Starts SDL's video subsystem and opens the window; on failure neither remains. */
+static bool start_video(Window *window, const char *title, int width, int height, Error *err)
+{
+    if (SDL_InitSubSystem(SDL_INIT_VIDEO) != 0) return no_window(err, SDL_GetError());
+    set_hints();
+    if (is_visible() && open_window(window, title, width, height)) return true;
+    no_window(err, is_visible() ? SDL_GetError()
+                                : "there is no display (is DISPLAY or WAYLAND_DISPLAY set?)");
+    if (window->window != NULL) SDL_DestroyWindow(window->window);
+    window->window = NULL;
+    SDL_QuitSubSystem(SDL_INIT_VIDEO);
+    return false;
+}
+
+/* SDL 2 prefers X11, but a scaled Wayland desktop enlarges the pixels of X11 windows, which blurs them. */
+static bool start_wayland(Window *window, const char *title, int width, int height)
+{
+    Error ignored;
+    if (SDL_getenv("WAYLAND_DISPLAY") == NULL || SDL_getenv("SDL_VIDEODRIVER") != NULL)
+        return false;
+    SDL_SetHint(SDL_HINT_VIDEODRIVER, "wayland");
+    bool is_open = start_video(window, title, width, height, &ignored);
+    SDL_ResetHint(SDL_HINT_VIDEODRIVER);
+    return is_open;
 }
 
 Window *window_create(const char *title, int width, int height, float scale, Error *err)
 {
     SIM_ASSERT(scale > 0);
+    Window *window = mem_alloc(NULL, sizeof(*window));
+    width = (int)((float)width * scale);
+    height = (int)((float)height * scale);
     set_early_hints();
-    if (SDL_InitSubSystem(SDL_INIT_VIDEO) != 0) return no_window(err, SDL_GetError());
-    if (!is_visible()) {
-        SDL_QuitSubSystem(SDL_INIT_VIDEO);
-        return no_window(err, "there is no display (is DISPLAY or WAYLAND_DISPLAY set?)");
-    }
-    set_hints();
-    SDL_Window *sdl_window =
-        open_window(title, (int)((float)width * scale), (int)((float)height * scale));
-    if (sdl_window == NULL) {
-        no_window(err, SDL_GetError());
-        SDL_QuitSubSystem(SDL_INIT_VIDEO);
+    desktop_identify();
+    if (!start_wayland(window, title, width, height) &&
+        !start_video(window, title, width, height, err)) {
+        mem_free(NULL, window, sizeof(*window));
         return NULL;
     }
-    Window *window = mem_alloc(NULL, sizeof(*window));
-    window->window = sdl_window;
-    if (is_driver("wayland")) window->renderer = SDL_CreateRenderer(sdl_window, -1, 0);
     window->scale = scale;
-    window->density = 1;
-    window->events = (EventState){.scale = scale, .at = {-1, -1}};
+    window->events = (EventState){.scale = scale * window->unit, .at = {-1, -1}};
     window->started_ms = SDL_GetTicks64();
-    measure_density(window);
     SDL_StartTextInput(); /* all keys that type something are read as text */
     interrupt_catch();
     return window;
@@ -166,15 +187,15 @@ void window_size(const Window *window, int *width, int *height, float *scale)
     SDL_GetWindowSizeInPixels(window->window, width, height);
     if (*width < 1) *width = 1; /* minimised */
     if (*height < 1) *height = 1;
-    *scale = window->scale * window->density;
+    *scale = window->scale * density(window);
 }
 
 float window_desktop_size(const Window *window, int *width, int *height)
 {
     float scale;
     window_size(window, width, height, &scale);
-    *width = (int)((float)*width / window->density);
-    *height = (int)((float)*height / window->density);
+    *width = (int)((float)*width / density(window));
+    *height = (int)((float)*height / density(window));
     return window->scale;
 }
 
@@ -183,7 +204,7 @@ void window_set_scale(Window *window, float scale)
     SIM_ASSERT(scale > 0);
     if (scale == window->scale) return;
     window->scale = scale;
-    events_set_scale(&window->events, scale);
+    events_set_scale(&window->events, scale * window->unit);
     window->was_rescaled = true;
 }
 
@@ -210,7 +231,7 @@ bool window_is_minimized(const Window *window)
 
 void window_set_caret(Window *window, Rect caret)
 {
-    float scale = window->scale;
+    float scale = window->events.scale;
     SDL_Rect rect = {(int)(caret.x * scale), (int)(caret.y * scale), (int)(caret.w * scale) + 1,
                      (int)(caret.h * scale)};
     if (rect.h <= 0 || SDL_RectEquals(&rect, &window->caret)) return;
@@ -261,9 +282,7 @@ bool window_wait(Window *window, int timeout_ms, Input *input)
             return true;
         }
         if (event.type == SDL_MOUSEMOTION) merge_motion(&event);
-        if (!events_translate(&window->events, &event, input)) continue;
-        if (input->kind == INPUT_RESIZE) measure_density(window);
-        return true;
+        if (events_translate(&window->events, &event, input)) return true;
     }
     *input = (Input){.kind = INPUT_NOTHING, .at = window->events.at};
     return false;
