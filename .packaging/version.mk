@@ -6,4 +6,4 @@ $(OUT)/gen/commit.inc: always
 	@mkdir -p $(@D)
 	@line="#define COMMIT \"$$(.packaging/version.sh commit)\""; [ "$$line" = "$$(cat $@ 2>/dev/null)" ] || echo "$$line" > $@
 $(OUT)/obj/viz/os/program.o: $(OUT)/gen/commit.inc
-$(OUT)/obj/viz/os/program.o: EXTRA = $(POSIX) -D_XOPEN_SOURCE=700 -I$(OUT)/gen
+$(OUT)/obj/viz/os/program.o: EXTRA = $(POSIX) -I$(OUT)/gen

@@ -1,4 +1,5 @@
 /* program.c -- see program.h. */
+#define _XOPEN_SOURCE 700 /* realpath */
 #include "viz/os/program.h"
 
 #include "sim/base/version.h"
