@@ -15,7 +15,11 @@ if [ ! -f "$scenario" ]; then
     echo "slotscope: there is no scenario $scenario; \`$out/slotscope list\` shows those there are" >&2
     exit 2
 fi
-if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
+if [ ! -x "$out/slotscope-view" ]; then
+    echo "slotscope: $out/slotscope-view is not built; printing the text"
+    exec "$out/slotscope" run "$scenario"
+fi
+if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || [ "$(uname -s)" = Darwin ]; then
     if "$out/slotscope" view ${2:+"$scenario"}; then exit 0; fi
     echo "slotscope: the window has failed; printing the text, and writing pictures to build/run"
 else

@@ -25,8 +25,8 @@ SIM_OBJ := $(call obj,$(SIM_SRC))
 ifeq ($(LTO_KIND),)
 $(LIBSIM): $(SIM_OBJ)
 else
-$(SIM_OBJ): private CFLAGS_ALL += $(LTO_COMPILE_$(LTO_KIND))
-$(call obj,$(call under,$(LTO_HOT))): private CFLAGS_ALL += $(LTO_HOT_$(LTO_KIND))
+$(SIM_OBJ): CFLAGS_ALL += $(LTO_COMPILE_$(LTO_KIND))
+$(call obj,$(call under,$(LTO_HOT))): CFLAGS_ALL += $(LTO_HOT_$(LTO_KIND))
 $(LIBSIM): $(OUT)/obj/sim.o
 $(OUT)/obj/sim.o: $(SIM_OBJ)
 	@echo "optimise $(LIBSIM)"

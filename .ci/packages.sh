@@ -1,87 +1,129 @@
 #!/bin/sh
-# Finds the Debian packages that building and testing need, says which are missing, and installs them with apt-get (through
-# sudo when we are not root). Prints nothing when all are there.
-#   .ci/packages.sh          what `make run` and `make test` need
-#   .ci/packages.sh test     also redis-cli and redis-server, to be compared with (no service is started), pdftotext, redis-py, pytest,
-#                              and where there is npm, the libraries of `clients` for Node.js
-#   .ci/packages.sh lint     also the linters, and clang's libraries for sanitizers and fuzzing
-#   .ci/packages.sh tools    also the linters that Debian lacks, from conda-forge into build/tools
-#   .ci/packages.sh addresses  also redis-server and ip
-#   .ci/packages.sh compare  also redis-server (its program is in redis-tools; no service is started) and strace
-#   .ci/packages.sh clients  also client libraries: redis-cli, redis-py, and ioredis, node-redis and BullMQ from the npm registry
-#                              into build/npm
-#   .ci/packages.sh machines  also GNU parallel and an ssh server (Debian starts it as a service)
-#   .ci/packages.sh web      also emscripten
-#   .ci/packages.sh browser  also Chromium
-#   .ci/packages.sh bench    also Python and GNU time
-#   .ci/packages.sh deb      also what `make deb` needs
-#   .ci/packages.sh --fonts  only prints the fonts that the view needs, for the .deb
-# Several tasks in one call are installed together.
+# Finds what is missing for a build, and names its packages for this system (.ci/dependencies.txt). With apt it installs
+# them: as root at once, through sudo after asking on a terminal. Prints nothing when all is there.
+#   .ci/packages.sh            what `make` needs. It succeeds without the window's libraries and without fonts.
+#   .ci/packages.sh TASK...    also these groups of the table, and the window's libraries. Some tasks do more:
+#       test, clients          ioredis, node-redis and BullMQ from npm into build/npm (test: only where there is npm)
+#       tools                  the linters that Debian lacks, from conda-forge into build/tools
+#   .ci/packages.sh --fonts    only prints Debian's packages of the fonts, for the .deb
 set -eu
-fonts="fonts-inter fonts-jetbrains-mono fonts-dejavu-core fonts-noto-ui-core fonts-wqy-microhei fonts-noto-color-emoji"
-want="gcc make pkg-config libsdl2-dev libsdl2-ttf-dev libcairo2-dev libpango1.0-dev liblua5.4-dev lua5.4 liblua5.1-0-dev lua-cjson-dev libcjson-dev liblzf-dev libxxhash-dev libzstd-dev libutf8proc-dev libuv1-dev libcunit1-dev
-$fonts"
-for task; do
-    case $task in
-    --fonts)
-        echo "$fonts"
-        exit 0
-        ;;
-    test) want="$want redis-tools openssl python3 python3-redis python3-pytest poppler-utils" ;;
-    compare) want="$want redis-tools strace" ;;
-    addresses) want="$want redis-tools iproute2" ;;
-    lint) want="$want clang libclang-rt-dev clang-format clang-tidy cppcheck emscripten mypy node-typescript shellcheck lua-check" ;;
-    bench) want="$want python3 time" ;;
-    deb) want="$want dpkg-dev" ;;
-    browser) want="$want chromium" ;;
-    web)
-        want="$want clang emscripten fonttools python3-brotli"
-        command -v npm >/dev/null 2>&1 || want="$want nodejs npm"
-        ;;
-    machines) want="$want parallel rsync openssh-client openssh-server netcat-openbsd" ;;
-    clients)
-        want="$want redis-tools python3-redis iproute2 nftables"
-        command -v npm >/dev/null 2>&1 || want="$want nodejs npm" # some have Node.js from elsewhere
-        ;;
-    esac
-done
+table=$(dirname "$0")/dependencies.txt
+# shellcheck source=.ci/dependencies.sh
+. "$(dirname "$0")/dependencies.sh"
+if [ "${1:-}" = --fonts ]; then
+    rows apt font | grep '^font:' | package_names
+    exit 0
+fi
+PATH=$PATH:${SBIN_PATH-/usr/sbin:/sbin} # an ordinary user's PATH lacks sshd and nft
+manager=$(package_manager)
+declined=build/declined-packages # optional packages that the user does not want to be asked about again
 
+say() { echo "slotscope: $*" >&2; }
 refuse() {
-    echo "slotscope: $*" >&2
+    say "$@"
     exit 1
 }
+names() { printf '%s\n' "$@" | package_names; }
 
-# The wanted packages that are not installed, each once and after a space. A package may be held, and it may be there for two
-# architectures: then there is a status for each.
+# Sets `required`, `embedded`, `view` and `optional` to the rows that are missing. A task makes the view a requirement.
 find_missing() {
+    libraries='' embedded='' view=''
+    for library in uv zstd; do
+        case " ${FROM_SOURCE:-} " in *" all "* | *" $library "*) ;; *) libraries="$libraries $library" ;; esac
+    done
+    [ "${FROM_SOURCE:-}" = all ] || embedded=$(missing "$manager" embedded)
+    # shellcheck disable=SC2086 # several groups
+    required=$(missing "$manager" build $libraries ${1:+view} "$@")
+    [ $# != 0 ] || view=$(missing "$manager" view)
+    optional=$(missing "$manager" desktop font)
+}
+
+# --- installing ---
+
+# Succeeds if apt-get may be run, and sets `sudo`.
+may_install() {
+    sudo=
+    [ "$manager" = apt ] || return 1
+    [ "$(id -u)" != 0 ] || return 0
+    has_program sudo && [ -t 0 ] && [ -t 2 ] || return 1
+    [ "$(cat "$declined" 2>/dev/null)" != "$1" ] || [ -n "$required" ] || return 1
+    printf 'slotscope: install with sudo apt-get: %s? [y/N] ' "$1" >&2
+    read -r answer || answer=
+    case $answer in [yY] | [yY][eE][sS]) sudo=sudo && return 0 ;; esac
+    { mkdir -p build && echo "$1" >"$declined"; } 2>/dev/null
+    return 1
+}
+
+apt_install() {
     # shellcheck disable=SC2086 # several packages
-    dpkg-query -W -f '${Package} ${Status}\n' $want 2>/dev/null | WANT=$want awk '
-        / ok installed/ { settled[$1] = 1 }
-        END {
-            count = split(ENVIRON["WANT"], names)
-            for (i = 1; i <= count; i++) if (!settled[names[i]]++) printf " %s", names[i]
-        }'
+    [ -z "$1" ] || $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $1
 }
 
+# apt-get installs all or nothing, so a package that it cannot get must not keep out more important ones.
 install_missing() {
-    echo "slotscope: these packages are missing:$missing"
-    command -v apt-get >/dev/null 2>&1 ||
-        refuse "there is no apt-get here; install them by the means of this system, then \`make programs\` builds"
-    sudo=""
-    if [ "$(id -u)" != 0 ]; then
-        command -v sudo >/dev/null 2>&1 || refuse "run this as root: apt-get install$missing"
-        sudo=sudo
-    fi
-    # One source that does not answer is no reason to stop: another one may have the packages.
-    $sudo apt-get update -q -o Acquire::Retries=1 ||
-        echo "slotscope: some package lists could not be renewed; going on with those there are"
-    # shellcheck disable=SC2086
-    $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $missing ||
-        refuse "apt-get could not install$missing; its messages above say why"
+    say "installing the missing packages: $1"
+    $sudo apt-get update -q -o Acquire::Retries=1 || say "some package lists could not be updated; using the old ones"
+    tried=
+    for packages in "$1" "$(names "$required" "$embedded" "$view")" "$(names "$required")"; do
+        [ "$packages" != "$tried" ] || continue
+        tried=$packages
+        if apt_install "$packages"; then return; fi
+        say "apt-get could not install $packages; its messages above say why"
+    done
 }
 
-missing=$(find_missing)
-[ -z "$missing" ] || install_missing
+# --- reporting ---
+
+# Lists what these rows check for.
+describe() {
+    echo "$1" | awk -v compiler="${CC:-gcc}" '{
+        name = $1
+        if (name == "compiler") name = "a C compiler (" compiler ")"
+        else if (name == "sanitizers") name = "the sanitizers of clang"
+        else if (sub(/^source:/, "", name)) name = "the sources of " name
+        else if (sub(/^(python|system):/, "", name)) name = "the Python modules " name
+        else sub(/^[a-z]*:/, "", name)
+        printf "%s%s", (NR > 1 ? ", " : ""), name
+    }'
+}
+
+install_command() {
+    root=
+    if [ "$(id -u)" != 0 ] && has_program sudo; then root="sudo "; fi
+    case $manager in
+    apt) echo "${root}apt-get install $1" ;;
+    dnf) echo "${root}dnf install $1" ;;
+    pacman) echo "${root}pacman -S --needed $1" ;;
+    brew) echo "brew install $1" ;;
+    conda) echo "$(conda_program || echo conda) install -c conda-forge $1" ;;
+    esac
+}
+
+report() {
+    [ -z "$required" ] || say "missing: $(describe "$required")"
+    [ -z "$(names "$embedded")" ] || say "compiled from source instead of packages: $(names "$embedded")"
+    [ -z "$view" ] || say "the window and pictures (slotscope-view) are not built without: $(describe "$view")"
+    [ -z "$(names "$optional")" ] || say "optional packages are missing: $(names "$optional")"
+    packages=$(names "$required" "$embedded" "$view" "$optional")
+    [ -z "$packages" ] || say "to install them: $(install_command "$packages")"
+    unknown=$(printf '%s\n' "$required" "$view" | grep ' -$' || true)
+    [ -z "$unknown" ] || say "no package is known on this system for: $(describe "$unknown")"
+    if [ -n "$required$view" ] && [ "$manager" != conda ] && [ "$(id -u)" != 0 ]; then
+        say "without root, .packaging/conda.sh builds in a conda-forge environment"
+    fi
+}
+
+find_missing "$@"
+wanted=$(names "$required" "$embedded" "$view" "$optional")
+if [ -n "$wanted" ] && may_install "$wanted"; then
+    install_missing "$wanted"
+    find_missing "$@"
+fi
+report
+[ -z "$required" ] || exit 1
+
+# --- what no system package provides ---
+
 # Libraries for Node.js, in the versions with which virtual nodes have been compared.
 npm_libraries() {
     [ -d build/npm/node_modules/bullmq ] ||

@@ -1,16 +1,22 @@
 # tests.mk -- tests, lints, benchmarks and comparisons with real servers; included by the Makefile.
 
-$(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
+CUNIT_CFLAGS := $(call pkg,cunit)
+$(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(CUNIT_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
 # The suites spend their time in the libraries, so optimising their own code would only slow the build.
 ifeq ($(MODE),release)
 $(call obj,$(call under,tests/unit tests/cluster tests/scenarios) $(filter tests/viz/test_%,$(SOURCES))): \
   EXTRA += -O0 -Wno-format-truncation
 endif
 
+# What `packages` finds, and CUnit.
+.PHONY: unit-packages
+unit-packages: packages
+	@.ci/packages.sh unit
+
 LIBSUPPORT := $(OUT)/libsupport.a
 $(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support)))
 	@rm -f $@
-	@ar qcsD $@ $^
+	@$(AR) qcs $@ $^
 
 UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/viz) \
   $(call find,$(addprefix tests/real/,replay histories operators clients)) \
@@ -24,7 +30,7 @@ $(OUT)/gen/suites.inc: always
 	@mkdir -p $(@D)
 	@printf 'SUITE(%s)\n' $(SUITES) > $@.new; if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 $(OUT)/obj/tests/support/runner.o: $(OUT)/gen/suites.inc
-$(OUT)/obj/tests/support/runner.o: EXTRA = -I$(OUT)/gen $(POSIX)
+$(OUT)/obj/tests/support/runner.o: EXTRA = $(CUNIT_CFLAGS) -I$(OUT)/gen $(POSIX)
 $(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
 
@@ -44,7 +50,7 @@ test: packages
 	@LESSON_SHARE=$$(seq 0 2 | .ci/share.sh 3) .ci/test.py $(OUT)
 
 .PHONY: asan
-asan: packages
+asan: unit-packages
 	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper build/asan/beats
 	@ASAN_OPTIONS=detect_leaks=1 .ci/test.py build/asan
 
@@ -52,7 +58,7 @@ asan: packages
 # and the comparison of traces with that build. The two shares have no common divisor, so every suite meets every file.
 SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf .ci/slow.txt | .ci/share.sh 5)
 .PHONY: asan-share
-asan-share: packages
+asan-share: unit-packages
 	@$(MAKE) $(SUB) programs build/tests
 	@$(MAKE) $(SUB) MODE=asan-share build/asan-share/tests build/asan-share/slotscope
 	@.ci/test.py build/asan-share test_monkey $(SHARED_SUITES)
@@ -75,7 +81,7 @@ $(OUT)/monkey-test: $(call obj,tests/monkey_runner.c $(addprefix tests/viz/,test
   $(LIBVIZ) $(patsubst %.c,build/obj/%.o,$(LUA_SRC)) build/libos.a build/libsim.a
 	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
 .PHONY: monkey
-monkey: packages
+monkey: unit-packages
 	@$(MAKE) $(SUB) programs
 	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/monkey-test
 	$(if $(N),MONKEY_SEEDS=$(N) )build/asan-O0/monkey-test
@@ -111,7 +117,7 @@ format-check:
 	@clang-format --dry-run --Werror $(FORMAT_SRC)
 
 .PHONY: golden
-golden: packages
+golden: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	GOLDEN=write $(OUT)/tests test_golden
 
@@ -136,11 +142,11 @@ FIDELITY_SRC := $(call find,tests/real/fidelity tests/real/replay)
 $(OUT)/fidelity: $(call obj,$(FIDELITY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: fidelity
-fidelity: packages
+fidelity: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
 	$(OUT)/fidelity --seeds $(or $(N),200)
 .PHONY: fidelity-share
-fidelity-share: packages
+fidelity-share: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
 	$(OUT)/fidelity $$($(OUT)/fidelity --list | .ci/share.sh 12)
 
@@ -163,7 +169,7 @@ REAL_ENV := REDIS="$(abspath $(REDIS))" VALKEY="$(abspath $(VALKEY))"
 $(OUT)/compare: $(call obj,$(call find,tests/real/replies) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: compare
-compare: packages $(REAL_SERVER)
+compare: unit-packages $(REAL_SERVER)
 	@.ci/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/slotscope $(OUT)/compare $(OUT)/operators
 	$(REAL_ENV) $(OUT)/compare --profile $(REAL_PROFILE) --count $(or $(N),20000) --seed $(or $(SEED),1) \
@@ -181,7 +187,7 @@ CALIBRATE_SRC := $(call find,tests/real/calibrate) tests/real/replies/real.c tes
 $(OUT)/calibrate: $(call obj,$(CALIBRATE_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: calibrate
-calibrate: packages
+calibrate: unit-packages
 	@.ci/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/calibrate
 	$(OUT)/calibrate tests/real/calibrate/ratios.txt
@@ -192,7 +198,7 @@ STORY_SRC := $(call find,tests/real/histories/real) $(filter-out tests/real/hist
 $(OUT)/stories: $(call obj,$(STORY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: stories
-stories: packages $(REAL_SERVER)
+stories: unit-packages $(REAL_SERVER)
 	@.ci/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/stories
 	$(REAL_ENV) $(OUT)/stories --profile $(REAL_PROFILE) --count $(or $(N),500) --seed $(or $(SEED),1)
@@ -280,7 +286,7 @@ OLDER = CC="$(CC)" .ci/base.sh $(OUT) "$(BASE)"
 # The benchmarks of single components run only without BASE and ONLY.
 BENCH_PROGRAMS := $(if $(BASE)$(ONLY),,$(addprefix $(OUT)/,$(BENCH)))
 .PHONY: bench
-bench: packages
+bench: unit-packages
 	@.ci/packages.sh bench
 	@$(if $(BASE),$(OLDER) slotscope slotscope-view >/dev/null)
 	@$(MAKE) $(SUB) programs $(BENCH_PROGRAMS)
@@ -313,7 +319,7 @@ same-traces: packages
 
 # Slots that move under load while something goes wrong, for many seeds.
 .PHONY: reshards
-reshards: packages
+reshards: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	RESHARD_SLOTS=4096 RESHARD_SEEDS=$(or $(N),200) $(OUT)/tests test_reshards
 
@@ -323,12 +329,12 @@ drill-groups: packages
 	tests/e2e/drill_groups.py $(OUT) $(or $(N),30)
 
 .PHONY: broken-states
-broken-states: packages
+broken-states: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	BROKEN_STATES=$(or $(N),2000) $(OUT)/tests test_broken_states
 
 .PHONY: sweep
-sweep: packages
+sweep: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/tests
 	SWEEP_SEEDS=$(or $(N),1000) $(OUT)/tests test_sweep
 
@@ -342,7 +348,8 @@ $(call obj,$(call under,tests/fuzz tests/unit)): | $(OUT)/gen/targets.inc
 $(OUT)/fuzz-corpus: $(call obj,$(call find,tests/fuzz)) $(FUZZ_LINKED)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 $(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: build/fuzz/obj/tests/fuzz/%.o $(FUZZ_LINKED)
-	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(SOURCE_LIBS) $(call libs,$(LUA_PKG) $(CJSON_PKG) $(ZSTD_PKG)) -lm
+	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(SOURCE_LIBS) $(call libs,$(LUA_PKG) $(CJSON_PKG) $(ZSTD_PKG)) \
+	  $(ICONV_LIBS) -lm $(LDLIBS)
 FUZZ_CHOSEN := $(if $(ONLY),$(addprefix fuzz_,$(ONLY)),$(FUZZ))
 .PHONY: fuzz
 fuzz: packages

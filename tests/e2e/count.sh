@@ -8,6 +8,16 @@ fail() {
     failures=$((failures + 1))
     echo "${suite:?}: $*"
 }
+# on_terminal LINE: runs a line of shell on a pseudo-terminal. util-linux and the BSDs differ in the arguments.
+on_terminal() {
+    if script --version >/dev/null 2>&1; then
+        timeout 60 script -qec "$1" /dev/null
+    else
+        timeout 60 script -q /dev/null sh -c "$1"
+    fi
+}
+# macOS has no timeout(1).
+command -v timeout >/dev/null 2>&1 || timeout() { perl -e 'alarm shift; exec { $ARGV[0] } @ARGV; exit 127' "$@"; }
 # verdict OF_WHAT
 verdict() {
     if [ "$failures" = 0 ]; then

@@ -1,101 +1,169 @@
 #!/bin/sh
-# .ci/packages.sh beside a dpkg-query and an apt-get that only play: what counts as installed, what is asked for, and what a
-# user is told when apt-get cannot do it. Nothing is installed.
+# .ci/packages.sh on simulated systems: what counts as missing, how it is named for each package manager, and when
+# apt-get and sudo are called. PATH has only mocks and text tools, so nothing is installed.
 #   tests/e2e/packages.sh
+# shellcheck disable=SC2016,SC2086,SC2317 # scripts for another shell; words of a command; functions as arguments
 set -u
+top=$PWD
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 suite=packages
 . tests/e2e/count.sh
+unset CC CONDA_PREFIX FROM_SOURCE MAMBA_EXE CONDA_EXE
+cd "$work" || exit 1
+mkdir tools mocks prefix prefix/src prefix/src/liblzf prefix/libdecor prefix/libdecor/plugins-1
+: >prefix/src/liblzf/lzf_c.c
+for tool in awk cat dirname env grep ls mkdir rm tr uname; do ln -s "$(command -v $tool)" tools/; done
 
-# A package's status stands in the file with its name; without one it is installed.
-cat >"$work/dpkg-query" <<'END'
-#!/bin/sh
-cd "$(dirname "$0")/status" || exit 2
-shift 3 # -W -f FORMAT
-status=0
-for package; do
-    if [ ! -f "$package" ]; then
-        echo "$package install ok installed"
-    elif [ -s "$package" ]; then
-        awk -v package="$package" '{ print package, $0 }' "$package"
-    else
-        status=1
-    fi
-done
-exit $status
-END
-# Keeps what it is asked for; "update" and "install" end with the status in the file of that name.
-cat >"$work/apt-get" <<'END'
-#!/bin/sh
-cd "$(dirname "$0")" || exit 2
-echo "$@" >>asked
-[ ! -f "fails-$1" ] || { echo "E: $1 failed"; exit 100; }
-END
-printf '#!/bin/sh\necho 0\n' >"$work/id" # as root
-chmod +x "$work/dpkg-query" "$work/apt-get" "$work/id"
+mock() { printf '#!/bin/sh\n%s\n' "$2" >"mocks/$1" && chmod +x "mocks/$1"; }
+# A library or font is missing if absent/NAME exists. That file names the package whose installation removes it.
+mock pkg-config '[ ! -f "absent/$2" ] && echo "$PWD/prefix"'
+mock fc-list '[ ! -f "absent/$2" ]'
+mock id 'cat uid'
+mock sudo 'echo "sudo $1" >>asked; exec "$@"'
+mock apt-get 'echo "$@" >>asked
+for word; do [ ! -f "fails-$word" ] || { echo "E: $word failed"; exit 100; }; done
+for word; do for file in $(grep -lsx -- "$word" absent/*); do rm "$file"; done; done'
+mock micromamba 'echo "$@" >>"$WORK/asked"; [ "$1" != create ] || mkdir -p "$SLOTSCOPE_CONDA/conda-meta"'
+for program in gcc make ar luac5.4 dnf pacman brew; do mock $program :; done
 
-# looks WANTED-STATUS ARGUMENTS...: calls packages.sh anew, with what was prepared
-looks() {
+# system UID PROGRAM...: a complete system that also has these programs
+system() {
+    echo "$1" >uid
+    shift
+    rm -rf absent bin build fails-*
+    mkdir absent bin
+    (cd mocks && ln gcc make ar luac5.4 pkg-config fc-list id "$@" ../bin)
+}
+lacks() { echo "$2" >"absent/$1"; }
+
+# ends STATUS COMMAND...
+ends() {
     checks=$((checks + 1))
     wanted=$1
     shift
-    : >"$work/asked"
-    PATH=$work:$PATH .ci/packages.sh "$@" >"$work/out" 2>&1
+    : >asked
+    "$@" >out 2>&1 </dev/null
     status=$?
-    [ $status = "$wanted" ] || fail "$*: status $status, not $wanted: $(cat "$work/out")"
+    [ $status = "$wanted" ] || fail "$*: status $status, not $wanted: $(cat out)"
 }
-prepare() {
-    rm -rf "$work/status" "$work"/fails-*
-    mkdir "$work/status"
-}
-asked() { grep -qE -- "$1" "$work/asked" || fail "apt-get is not asked for \"$1\" but: $(cat "$work/asked")"; }
-silent() {
-    if [ -s "$work/out" ] || [ -s "$work/asked" ]; then fail "$1: not silent: $(cat "$work/out" "$work/asked")"; fi
-}
-told() { grep -qF -- "$1" "$work/out" || fail "\"$1\" is not told: $(cat "$work/out")"; }
+isolated="env SBIN_PATH=$work/bin PATH=$work/bin:$work/tools"
+packages() { $isolated "$top/.ci/packages.sh" "$@"; }
+answering() { echo "$1" | on_terminal "$isolated '$top/.ci/packages.sh'"; }
+asked() { grep -qE -- "$1" asked || fail "\"$1\" is not run, but: $(cat asked)"; }
+runs_nothing() { [ ! -s asked ] || fail "$1: runs $(cat asked)"; }
+says() { grep -qF -- "$1" out || fail "\"$1\" is not in: $(cat out)"; }
+omits() { ! grep -qF -- "$1" out || fail "\"$1\" is in: $(cat out)"; }
 
-prepare
-looks 0
-silent "all is installed"
+system 1000 # no package manager, and no dpkg
+ends 0 packages
+[ ! -s out ] || fail "a complete system gets a message: $(cat out)"
+lacks libuv libuv1-dev
+ends 1 packages
+says "no package is known on this system for: libuv"
+says .packaging/conda.sh
+ends 0 $isolated FROM_SOURCE=all "$top/.ci/packages.sh"
+ends 0 $isolated FROM_SOURCE="lua uv" "$top/.ci/packages.sh"
+ends 1 $isolated FROM_SOURCE=zstd "$top/.ci/packages.sh"
 
-prepare
-printf 'hold ok installed' >"$work/status/gcc"
-printf 'install ok installedinstall ok installed' >"$work/status/libcairo2-dev"
-printf 'deinstall ok config-files\ninstall ok installed\n' >"$work/status/liblua5.4-dev"
-looks 0
-silent "held, two architectures"
+# As root, apt installs at once.
+system 0 apt-get
+lacks libuv libuv1-dev && lacks liblzf liblzf-dev && lacks sdl2 libsdl2-dev && lacks Inter fonts-inter
+touch fails-update
+ends 0 packages
+says "using the old ones"
+asked '^install .*recommends libuv1-dev liblzf-dev libsdl2-dev fonts-inter$'
+omits "to install them"
 
-prepare
-: >"$work/status/make" # dpkg does not know it
-printf 'deinstall ok config-files\n' >"$work/status/libcunit1-dev"
-printf 'install ok half-installed\n' >"$work/status/libcjson-dev"
-printf 'unknown ok not-installed\n' >"$work/status/fonts-inter"
-looks 0
-told "these packages are missing: make libcjson-dev libcunit1-dev fonts-inter"
-asked '^update'
-asked '^install .* make libcjson-dev libcunit1-dev fonts-inter$'
+# A font that apt-get cannot get does not keep out the libraries; a missing library stops the build.
+lacks libuv libuv1-dev && lacks sdl2 libsdl2-dev && lacks :lang=zh-cn fonts-wqy-microhei
+touch fails-fonts-wqy-microhei
+ends 0 packages
+asked '^install .*recommends libuv1-dev libsdl2-dev$'
+says "optional packages are missing: fonts-wqy-microhei"
+lacks libuv libuv1-dev
+touch fails-install
+ends 1 packages
+says "apt-get could not install libuv1-dev;"
 
-touch "$work/fails-update" # a source does not answer
-looks 0
-told "going on with those there are"
-asked '^install '
+# Several tasks make one call, with each package once.
+system 0 apt-get
+lacks cunit libcunit1-dev
+ends 1 packages unit browser unit
+asked '^install .*recommends libcunit1-dev chromium$'
+says "missing: chromium"
 
-touch "$work/fails-install"
-looks 1
-told "apt-get could not install make libcjson-dev libcunit1-dev fonts-inter"
+# sudo runs only after a yes on a terminal.
+system 1000 apt-get sudo
+lacks libuv libuv1-dev
+ends 1 packages
+runs_nothing "without a terminal"
+says "sudo apt-get install libuv1-dev"
+for answer in n "" n; do
+    ends 1 answering "$answer"
+    says "[y/N]"
+    runs_nothing "after the answer \"$answer\""
+done
+ends 0 answering y
+asked '^sudo env'
+asked '^install .* libuv1-dev$'
 
-prepare
-looks 0 lint
-silent "lint"
-: >"$work/status/libclang-rt-dev"
-looks 0 lint
-asked '^install .* libclang-rt-dev$'
-grep -q '[a-z]-[0-9][0-9]*\(-\| \|$\)' "$work/asked" && fail "a version of clang is asked for: $(cat "$work/asked")"
+# An optional package is offered once.
+lacks Inter fonts-inter
+ends 0 answering n
+says "[y/N]"
+ends 0 answering n
+omits "[y/N]"
 
-prepare # several tasks: one call of apt-get, with each package once
-for package in clang chromium redis-tools; do : >"$work/status/$package"; done
-looks 0 lint browser lint
-asked '^install .*recommends clang chromium$'
+# Without sudo: fonts, the window and libraries that have sources do not stop a build. Tests need the window.
+system 1000 apt-get
+lacks :lang=zh-cn fonts-wqy-microhei && lacks sdl2 libsdl2-dev && lacks libcjson libcjson-dev
+ends 0 packages
+says "are not built without: sdl2"
+says "them: apt-get install libcjson-dev libsdl2-dev fonts-wqy-microhei"
+runs_nothing "without sudo"
+ends 1 packages unit
+
+# Other systems get the command, even as root.
+for case in "dnf:dnf install libzstd-devel SDL2_ttf-devel" "pacman:pacman -S --needed zstd sdl2_ttf" \
+    "brew:brew install zstd sdl2_ttf"; do
+    system 0 "${case%%:*}"
+    lacks libzstd - && lacks SDL2_ttf - && lacks lua5.1-cjson -
+    ends 1 packages
+    says "${case#*:}"
+    omits cjson
+done
+system 0 apt-get micromamba
+lacks libzstd libzstd-dev
+ends 1 $isolated CONDA_PREFIX="$work" "$top/.ci/packages.sh"
+says "micromamba install -c conda-forge zstd"
+runs_nothing "in a conda environment"
+ends 0 $isolated CONDA_PREFIX="$work/prefix" "$top/.ci/packages.sh" # an environment without build tools
+asked '^install .* libzstd-dev$'
+
+# conda.sh creates its environment once, and adds to it only what a target needs.
+in_conda() { $isolated WORK="$work" SLOTSCOPE_CONDA="$work/env" "$top/.packaging/conda.sh" "$@"; }
+ends 0 in_conda install PREFIX=/opt
+asked '^create .* conda-forge c-compiler .* sdl2 .* font-inter'
+asked '^run .* make install PREFIX=/opt$'
+ends 0 in_conda
+[ "$(cut -d ' ' -f 1 asked)" = run ] || fail "the environment is changed again: $(cat asked)"
+ends 0 in_conda test
+asked '^install .* conda-forge cunit '
+system 1000
+ends 1 in_conda
+says "there is no micromamba"
+
+# Objects are kept, except when the build moves into or out of a conda environment.
+toolchain() { $isolated "$@" "$top/.ci/toolchain.sh" build; }
+for case in kept:"$work/prefix" removed:"$work" kept:"$work" removed:; do
+    mkdir -p build/obj
+    ends 0 toolchain CONDA_PREFIX="${case#*:}"
+    if [ -d build/obj ]; then objects=kept; else objects=removed; fi
+    [ $objects = "${case%%:*}" ] || fail "with CONDA_PREFIX=${case#*:} the objects are $objects"
+done
+
+ends 0 packages --fonts
+says "fonts-inter fonts-jetbrains-mono fonts-dejavu-core"
 
 verdict "the search for packages"

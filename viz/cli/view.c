@@ -18,8 +18,9 @@ int cli_start_view(const CommandLine *line)
     line->argv[0] = name;
     execv(text_chars(&program), line->argv);
     if (errno == ENOENT)
-        cli_refuse("there is no %s; `make` builds it (it needs SDL2), and `slotscope run` prints "
-                   "a run as text",
+        cli_refuse("the window and pictures need %s, which `make` builds if SDL2, SDL2_ttf, cairo, "
+                   "Pango, fontconfig and utf8proc are installed; `slotscope run` prints a run as "
+                   "text, and `slotscope page` writes it as a page for browsers",
                    text_chars(&program));
     else cli_refuse("%s cannot be started: %s", text_chars(&program), strerror(errno));
     text_deinit(&program);
