@@ -7,17 +7,20 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from dataclasses import dataclass
+from importlib.util import find_spec
 from pathlib import Path
 
 SLOW = Path(".ci/slow.txt")
 OWN_TARGET = {"compilers.sh", "machines.sh"}  # make test-compilers, make test-machines
 RELEASE_ONLY = {"install.sh", "packages.sh", "manual.py"}
 GATEWAY = ("verbs.sh", "clients.sh", "codegen.sh", "data.sh", "view.sh")
+NEED_REDIS_PY = ("tests/real/gateway/applications.py", "tests/real/gateway/oracle.py")
 SUMMARY_ROW = re.compile(r"^ +(suites|tests|asserts) +(\d+) +(\d+) +\S+ +(\d+) ", re.MULTILINE)
 
 
@@ -35,6 +38,13 @@ def run(name: str, command: list[str]) -> Result:
     return Result(name, done.returncode, done.stdout.decode(errors="replace"), time.monotonic() - start)
 
 
+def python_with_redis() -> str:
+    """A version manager may hide the system's Python, for which the package manager installs modules."""
+    if all(map(find_spec, ("redis", "pytest"))):
+        return sys.executable
+    return shutil.which("python3", path=os.defpath) or sys.executable
+
+
 def all_jobs(build: str) -> dict[str, list[str]]:
     suites = subprocess.run([f"{build}/tests", "--list"], check=True, capture_output=True, text=True).stdout.split()
     jobs = {suite: [f"{build}/tests", suite] for suite in suites}
@@ -47,6 +57,8 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     for path in [*sorted(Path("tests/e2e").iterdir()), *real]:
         if path.is_file() and os.access(path, os.X_OK) and path.name not in skipped:
             jobs[str(path)] = [str(path), build]
+    for name in NEED_REDIS_PY:
+        jobs[name].insert(0, python_with_redis())
     return jobs
 
 
@@ -67,7 +79,7 @@ def main(build: str, suites: list[str]) -> int:
     jobs = {suite: [f"{build}/tests", suite] for suite in suites} or all_jobs(build)
     gateway = [f"tests/real/gateway/{name}" for name in GATEWAY] if build == "build" and not suites else []
     results: list[Result] = []
-    workers = len(os.sched_getaffinity(0)) + 1  # some tests wait for files and processes
+    workers = int(subprocess.check_output([".ci/cores.sh"])) + 1  # some tests wait for files and processes
     # The gateway's tests use fixed ports and mostly wait, so they run one after the other, beside the rest.
     with ThreadPoolExecutor(workers) as cores, ThreadPoolExecutor(1) as ports:
         futures = [cores.submit(run, name, jobs[name]) for name in slowest_first(list(jobs))]

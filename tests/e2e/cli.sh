@@ -34,7 +34,7 @@ refused() {
     shift
     wants 2 "$@"
     [ -s "$work/out" ] && fail "slotscope $*: wrote to standard output"
-    [ "$(wc -l <"$work/err")" = 1 ] || fail "slotscope $*: not one line: $(head -c 300 "$work/err")"
+    [ "$(wc -l <"$work/err")" -eq 1 ] || fail "slotscope $*: not one line: $(head -c 300 "$work/err")"
     grep -q '^slotscope: ' "$work/err" || fail "slotscope $*: no name before the sentence"
     grep -qF -- "$part" "$work/err" || fail "slotscope $*: \"$part\" is not in: $(cat "$work/err")"
 }

@@ -24,7 +24,7 @@ refused() {
     shift
     wants 2 "$@"
     holds "slotscope $*: $(head -c 300 err)" grep -q "section \"$section\", byte [0-9]*: .* the file is damaged$" err
-    holds "slotscope $*: more than one line" test "$(wc -l <err)" = 1
+    holds "slotscope $*: more than one line" test "$(wc -l <err)" -eq 1
 }
 
 echo 'cluster { primaries = 6, replicas = 1, formed = true } wait "200s"' >idle.lua

@@ -119,7 +119,7 @@ wants 1 drill many.lua --seeds 2 --faults nodes -o many --resume --all --json al
 says '^13 failures in 26 runs'
 for each in grouped all; do grep -o 'If n[0-9]* crashes, [0-9]* slots' $each.json >$each.txt; done
 holds "inferred weak places have the slots of other nodes" cmp grouped.txt all.txt
-holds "no effects were compared" test "$(wc -l <all.txt)" = 13
+holds "no effects were compared" test "$(wc -l <all.txt)" -eq 13
 holds "--all keeps inferred rows" test "$(grep -c inferred many/results.jsonl)" = 0
 echo 'local c = cluster { primaries = 13, formed = true } c[seed]:call "CONFIG SET maxclients 99"' >varied.lua
 wants 1 drill varied.lua --seeds 2 --faults nodes

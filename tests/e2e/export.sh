@@ -30,11 +30,11 @@ END
 # --- slides ---
 wants 0 render 13 -o slides.pdf
 pdftotext slides.pdf all
-holds "the number of slides is not reported" grep -qx "slides.pdf  $(tr -cd '\f' <all | wc -c) slides" out
+holds "the number of slides is not reported" grep -qx "slides.pdf  $(($(tr -cd '\f' <all | wc -c))) slides" out
 for text in "Pick moves, in order" "A solution" "1. On n4: mark it IMPORTING" "Answer: TRYAGAIN" "End of lesson 13"; do says all "$text"; done
 lacks all "Dashboard|^Next|^Skip|Show me|Try again|Play with this"
 holds "a font is not embedded" test "$(pdffonts slides.pdf | awk 'NR > 2 { print $(NF - 4) }' | sort -u)" = yes
-holds "a slide has a bitmap" test "$(pdfimages -list slides.pdf | wc -l)" = 2
+holds "a slide has a bitmap" test "$(pdfimages -list slides.pdf | wc -l)" -eq 2
 
 wants 0 render short.lua --size 1280x720 -o short.PDF
 has_pages short.PDF 4
@@ -56,7 +56,7 @@ has_pages two.pdf 2
 wants 0 run 13 --quiet --trace 13.trace
 wants 0 render 13.trace -o trace.pdf
 pdftotext trace.pdf recorded
-has_pages trace.pdf "$(tr -cd '\f' <all | wc -c)"
+has_pages trace.pdf "$(($(tr -cd '\f' <all | wc -c)))"
 lacks recorded "This is a recording"
 
 # --- without beats ---
@@ -66,7 +66,7 @@ says page "At 5.000 s, n1 is killed"
 pdftotext crash.pdf all
 says all "won the election"
 lacks all "F10|Paused"
-holds "the slot map is a bitmap" test "$(pdfimages -list crash.pdf | wc -l)" = 2
+holds "the slot map is a bitmap" test "$(pdfimages -list crash.pdf | wc -l)" -eq 2
 printf '%s\n' 'cluster { primaries = 3, formed = true }' 'say "First." say "Second." wait "1s" say "Third." wait "1s"' >said.lua
 wants 0 render said.lua -o said.pdf
 has_pages said.pdf 3
@@ -158,7 +158,7 @@ echo interrupts >bin/mode
 wants 143 render short.lua --size 320x240 -o old.mp4
 holds "a failed film has replaced a file" test "$(cat old.mp4)" = old -a ! -e old.vtt
 env PATH="$work/empty" "$program" render short.lua -o no.gif 2>err
-holds "a missing ffmpeg is not one sentence and status 2" test $? = 2 -a "$(wc -l <err)" = 1
+holds "a missing ffmpeg is not one sentence and status 2" test $? = 2 -a "$(wc -l <err)" -eq 1
 says err "needs ffmpeg"
 is_tidy "a failed film"
 PATH=$real_path

@@ -4,7 +4,7 @@
 # on_a_terminal ARGUMENTS...: the text as a terminal gets it, without colours
 on_a_terminal() {
     checks=$((checks + 1))
-    NO_COLOR=1 script -qec "$program $*" /dev/null </dev/null 2>&1 | tr -d '\r' >"$work/out"
+    on_terminal "NO_COLOR=1 $program $*" </dev/null 2>&1 | tr -d '\r' >"$work/out"
 }
 group "the story, with and without the log of events"
 wants 0 run "$story"
@@ -37,7 +37,7 @@ wants 0 run "$work/lesson.lua" --story
 prints "A term." "$work/out"
 grep -qE "passed|Your prediction" "$work/out" && fail "the prose of a lesson has more than its text: $(cat "$work/out")"
 if command -v script >/dev/null 2>&1; then
-    printf '7\n1\n 2\n\n' | NO_COLOR=1 timeout 20 script -qec "$program run $work/lesson.lua" /dev/null >"$work/out" 2>&1 ||
+    printf '7\n1\n 2\n\n' | on_terminal "NO_COLOR=1 $program run $work/lesson.lua" >"$work/out" 2>&1 ||
         fail "a lesson does not go on at the end of the input"
     prints "That is not the number of a choice." "$work/out"
     prints "Not quite. Not a." "$work/out"

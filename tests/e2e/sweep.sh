@@ -18,7 +18,7 @@ END
 wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o whole --jobs 2
 holds "no number of runs" grep -q '^80 runs, 7[0-9] passed$' out
 holds "no command for a failed run" grep -q '^    slotscope run heal.lua --seed [0-9]* --set T=2s$' out
-holds "not 80 lines" test "$(wc -l <whole/results.jsonl)" = 80
+holds "not 80 lines" test "$(wc -l <whole/results.jsonl)" -eq 80
 holds "no table" grep -q '^T,seed,end,why,took,failover,' whole/results.csv
 
 wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o alone --jobs 1
@@ -68,7 +68,7 @@ END
 "$program" sweep spin.lua --seeds 1..4 --jobs 1 -o crash >out 2>err &
 sweep=$!
 sleep 1
-kill -SEGV "$(ps -o pid= --ppid "$sweep" | tr -d ' ')"
+kill -SEGV "$(pgrep -P "$sweep")"
 wait "$sweep"
 holds "the crash is not told" grep -q '"seed":"2","end":"crashed","why":"signal 11"' crash/results.jsonl
 holds "the others suffer from it" test "$(grep -c '"end":"held"' crash/results.jsonl)" = 3

@@ -42,7 +42,7 @@ holds "results.jsonl loses bytes" grep -qF '"bytes":"a\uefff\u0000b"' results/re
 binary=$(printf 'where=a\377,b')
 wants 1 sweep "my sweep.lua" --seeds 1..1 --vary "$binary" -o binary
 wants 1 sweep "my sweep.lua" --seeds 1..1 --vary "$binary" -o binary --resume
-holds "a setting that is not UTF-8 loses its runs" test "$(wc -l <binary/results.jsonl)" = 2
+holds "a setting that is not UTF-8 loses its runs" test "$(wc -l <binary/results.jsonl)" -eq 2
 wants 1 sweep "my sweep.lua" --seeds 1..4 --shard 1/2 -o half
 wants 1 merge half -o merged
 holds "merge does not report a missing part" grep -q '2 of 4 runs are missing' err

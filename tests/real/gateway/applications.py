@@ -18,8 +18,8 @@ BUILD = Path(sys.argv[1]).resolve()
 PAGE = Path("docs/howto/test-an-application.md").read_text()
 ORDERS = str(Path("tests/real/gateway/orders.py").resolve())
 NODE_MODULES = Path("build/npm/node_modules").resolve()
-# Debian's Python comes first, since it has python3-redis and python3-pytest.
-ENVIRONMENT = {**os.environ, "PATH": f"{BUILD}:/usr/bin:{os.environ['PATH']}", "NODE_PATH": str(NODE_MODULES)}
+PYTHON = Path(sys.executable).parent  # comes first, since it has redis-py and pytest (.ci/test.py)
+ENVIRONMENT = {**os.environ, "PATH": f"{BUILD}:{PYTHON}:{os.environ['PATH']}", "NODE_PATH": str(NODE_MODULES)}
 
 
 class Applications(unittest.TestCase):

@@ -84,7 +84,7 @@ cmp -s recorded again || fail "the scenario leads to another cluster: $(diff rec
 faults() { grep -E '^ +[0-9.]+  (n1 .* is killed|the network is cut|the network heals|n7 starts)'; }
 "$program" run friday.trace --log | faults >recorded
 "$program" run friday.lua --log | faults >again
-holds "there are not four faults" test "$(wc -l <recorded)" = 4
+holds "there are not four faults" test "$(wc -l <recorded)" -eq 4
 checks=$((checks + 1))
 cmp -s recorded again || fail "the faults come at other times: $(diff recorded again)"
 verdict "a record as a scenario"

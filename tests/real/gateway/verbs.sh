@@ -5,12 +5,13 @@
 # PROFILE=redis-8.6 or valkey-9.1 takes the server in REDIS or VALKEY, and the command line tool beside it.
 set -u
 PATH=$PWD/tests/real/bin:$PATH
-profile=${PROFILE:-redis-7.0} primaries=masters
-case $profile in
+profile=${PROFILE:-$(installed-profile)} primaries=masters
+case ${PROFILE:-} in
 redis-8.6) server=$REDIS ;;
-valkey-9.1) server=$VALKEY primaries=primaries ;;
+valkey-9.1) server=$VALKEY ;;
 *) server=redis-server ;;
 esac
+[ "$profile" != valkey-9.1 ] || primaries=primaries
 cli=${server%-server}-cli
 program=$PWD/$1/slotscope
 work=$(mktemp -d)
@@ -55,8 +56,9 @@ done
 
 # IDs, ports, colours and times are those of no run; the lines of replicas and what depends on their order go.
 plain() {
-    sed -E -e 's/\x1b\[[0-9;]*m//g' -e 's/[0-9a-f]{40}/ID/g' -e 's/[0-9a-f]{8}\.\.\./ID.../g' -e "s/127\.0\.0\.1:($((real / 10))|$((ours / 10)))([0-9])/n\2/g" \
-        -e "s/\b($((real / 10))|$((ours / 10)))([0-9])\b/n\2/g" -e 's/Node n[345] has slots/A replica has slots/' -e 's/^\.+$/./' -e '/^\.?$/d' |
+    sed -E -e "s/$(printf '\033')\[[0-9;]*m//g" -e 's/[0-9a-f]{40}/ID/g' -e 's/[0-9a-f]{8}\.\.\./ID.../g' -e "s/127\.0\.0\.1:($((real / 10))|$((ours / 10)))([0-9])/n\2/g" \
+        -e "s/(^|[^0-9A-Za-z_])($((real / 10))|$((ours / 10)))([0-9])([^0-9A-Za-z_]|\$)/\1n\3\4/g" \
+        -e 's/Node n[345] has slots/A replica has slots/' -e 's/^\.+$/./' -e '/^\.?$/d' |
         grep -vE '^(S: |   replicates |Adding replica|>>> Trying to optimize|\[OK\] Perfect|\[WARNING\] Some (slaves|replicas)|.*slots: \(0 slots\) (slave|replica))'
 }
 
