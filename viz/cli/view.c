@@ -18,7 +18,8 @@ int cli_start_view(const CommandLine *line)
     line->argv[0] = name;
     execv(text_chars(&program), line->argv);
     if (errno == ENOENT)
-        cli_refuse("the window and pictures need %s, which `make` builds if SDL2, SDL2_ttf, cairo, "
+        cli_refuse("there is no %s for the window and pictures; `make` builds it if SDL2, "
+                   "SDL2_ttf, cairo, "
                    "Pango, fontconfig and utf8proc are installed; `slotscope run` prints a run as "
                    "text, and `slotscope page` writes it as a page for browsers",
                    text_chars(&program));
