@@ -149,7 +149,7 @@ bool text_parse_span(const char *chars, SimSpan *span, Error *err)
             chars);
     }
     if (whole > SIM_TIME_MAX / unit) {
-        return error_set(err, "\"%s\" is longer than the longest run of 104 days", chars);
+        return error_set(err, "\"%s\" is longer than the limit of 104 days", chars);
     }
     *span =
         whole * unit + fraction * (unit / (unit < scale ? 1 : scale)) / (unit < scale ? scale : 1);
@@ -172,7 +172,7 @@ bool text_parse_time(const char *chars, SimTime *time, Error *err)
                          "800ms, end",
                          chars);
     if (whole > SIM_TIME_MAX / SIM_SEC)
-        return error_set(err, "\"%s\" is longer than the longest run of 104 days", chars);
+        return error_set(err, "\"%s\" is longer than the limit of 104 days", chars);
     *time = whole * SIM_SEC + fraction * (SIM_SEC / scale);
     return true;
 }
