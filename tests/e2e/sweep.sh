@@ -21,6 +21,12 @@ holds "no command for a failed run" grep -q '^    slotscope run heal.lua --seed 
 holds "not 80 lines" test "$(wc -l <whole/results.jsonl)" -eq 80
 holds "no table" grep -q '^T,seed,end,why,took,failover,' whole/results.csv
 
+holds "a warning about a setting that is read" test -z "$(grep 'no such setting' err)"
+wants 0 sweep heal.lua --seeds 1..2 --vary typo=1,2
+holds "no warning about a misspelt setting" grep -q 'typo: the scenario has no such setting' err
+wants 0 fork heal.lua --at 1s --reseed 2 --set typo=1
+holds "no warning about a misspelt setting in fork" grep -q 'typo: the scenario has no such setting' err
+
 wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o alone --jobs 1
 holds "one process gives other results" diff -r whole alone
 

@@ -20,6 +20,8 @@ enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 
 int cli_start_view(const CommandLine *line);
 /* Prints "slotscope: ..." to standard error; returns EXIT_BAD_INPUT. */
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Warns that a finished scenario has not read this setting. NULL: no warning. */
+void cli_warn_unread(const char *setting);
 /* --rdb: the files' keys are there when the script waits for the first time. False and *err. */
 bool cli_import(const CommandLine *line, Script *script, Error *err);
 /* Resolves the only operand into `path` (viz/os/scenarios.h). On failure it prints the error;

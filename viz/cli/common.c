@@ -28,6 +28,12 @@ int cli_refuse(const char *format, ...)
     return EXIT_BAD_INPUT;
 }
 
+void cli_warn_unread(const char *setting)
+{
+    if (setting)
+        report_print(stderr, "slotscope: --set %s: the scenario has no such setting\n", setting);
+}
+
 bool cli_import(const CommandLine *line, Script *script, Error *err)
 {
     if (line->files.count == 0) return true;

@@ -60,6 +60,8 @@ static bool play(Fork *fork, int future, Error *err)
     fork->rules[future] = sim_rules(script_sim(script));
     bool has_ended = origin_end(&fork->origin, script, why);
     if (script_has_failed_by_hand(script)) return refuse_change(fork, why, err);
+    if (future == 0 && has_ended && !fork->origin.has_until)
+        cli_warn_unread(script_unused_setting(script));
     fork->stopped[future] = has_ended ? script_stopped_at(script) : sim_now(script_sim(script));
     if (has_ended) error_set(why, "it does not expect the change. Nodes and clients keep running.");
     return true;

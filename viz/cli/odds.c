@@ -126,6 +126,7 @@ static bool play_run(Search *search, uint32_t runs, bool *holds, Error *err)
     RunNumbers numbers = {0};
     search->run = origin_begin(&search->origin, ORIGIN_ALL, err);
     if (!search->run || !origin_end(&search->origin, search->run, err)) return false;
+    if (!search->origin.has_until) cli_warn_unread(script_unused_setting(search->run));
     ending_numbers(script_sim(search->run), &numbers);
     bool fine = condition_check(search->condition, &numbers, err);
     *holds = fine && condition_holds(search->condition, &numbers);

@@ -190,9 +190,7 @@ void serve_scenario_judge(Serving *serving)
     else if (!serving->scenario.is_over && outcome->has_command)
         print_unfinished(serving, "the rest was not run");
     serve_scenario_print_idle(serving);
-    const char *unused = script_unused_setting(serving->script);
-    if (unused && serving->scenario.is_over)
-        report_print(stderr, "slotscope: --set %s: the scenario has no such setting\n", unused);
+    if (serving->scenario.is_over) cli_warn_unread(script_unused_setting(serving->script));
     int status = verdict(serving, must_end, &outcome->problem);
     if (outcome->status == EXIT_FINE) outcome->status = status;
 }

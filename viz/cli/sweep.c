@@ -54,7 +54,23 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
         line_write(group, seed, sim_trace(sim), &end, status == SCRIPT_FAILED ? err.text : "",
                    result);
     }
+    const char *unread = script_unused_setting(script);
+    if (unread && status == SCRIPT_FINISHED) line_add_unread(result, unread);
     script_destroy(script);
+}
+
+/* A setting that only some runs read is legitimate; one that none reads is probably misspelt. */
+static void warn_of_unread(const Runs *runs)
+{
+    RunSetting settings[RUN_SETTINGS_MAX];
+    uint32_t count = plan_settings(&runs->plan, &runs->plan.groups.items[0], settings);
+    const SweepLine *lines = runs->results.lines.items;
+    for (uint32_t i = 0; i < count; i++) {
+        bool is_unread = runs->results.lines.count > 0;
+        for (uint32_t k = 0; is_unread && k < runs->results.lines.count; k++)
+            is_unread = line_has_unread(lines[k].chars, settings[i].name);
+        if (is_unread) cli_warn_unread(settings[i].name);
+    }
 }
 
 /* --- what is asked for --- */
@@ -96,6 +112,7 @@ int cmd_sweep(const CommandLine *line)
     if (read_line(&runs, line, &err) && runs_carry_out(&runs, values[OPTION_RESUME].given, &err)) {
         const char *measure = values[OPTION_MEASURE].text;
         uint32_t bad = sweep_print(&runs.plan, runs.path, &runs.results, measure);
+        warn_of_unread(&runs);
         status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     } else cli_refuse("%s", err.text);
     runs_deinit(&runs);

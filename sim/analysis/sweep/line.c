@@ -105,3 +105,20 @@ void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, con
 {
     finish(begin(group, seed, end, why), out);
 }
+
+void line_add_unread(Text *line, const char *setting)
+{
+    cJSON *root = json_parse(text_chars(line));
+    cJSON_AddStringToObject(root, "unread", setting);
+    text_clear(line);
+    finish(root, line);
+}
+
+bool line_has_unread(const char *line, const char *setting)
+{
+    cJSON *root = json_parse(line);
+    const char *name = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "unread"));
+    bool has = name && strcmp(name, setting) == 0;
+    cJSON_Delete(root);
+    return has;
+}

@@ -17,4 +17,9 @@ void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace
 void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, const char *why,
                     Text *out);
 
+/* Adds the name of a setting that the finished run has not read to its line. */
+void line_add_unread(Text *line, const char *setting);
+/* Whether the line has that name. */
+bool line_has_unread(const char *line, const char *setting);
+
 #endif
