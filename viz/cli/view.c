@@ -19,9 +19,8 @@ int cli_start_view(const CommandLine *line)
     execv(text_chars(&program), line->argv);
     if (errno == ENOENT)
         cli_refuse("there is no %s for the window and pictures; `make` builds it if SDL2, "
-                   "SDL2_ttf, cairo, "
-                   "Pango, fontconfig and utf8proc are installed; `slotscope run` prints a run as "
-                   "text, and `slotscope page` writes it as a page for browsers",
+                   "SDL2_ttf, cairo, Pango, fontconfig and utf8proc are installed; `slotscope run` "
+                   "prints a run as text, and `slotscope page` writes it as a page for browsers",
                    text_chars(&program));
     else cli_refuse("%s cannot be started: %s", text_chars(&program), strerror(errno));
     text_deinit(&program);
