@@ -10,6 +10,9 @@ suite=drill
 # With the default of 15 s, a split vote in the loss of a zone would make the outage longer than a minute.
 echo 'cluster-node-timeout 5000' >redis.conf
 wants 0 twin "$text" redis.conf -o twin.lua
+echo 'cluster { primaries = 3, formed = true }' >plain.lua
+wants 2 run plain.lua --set 'fault=zone a'
+holds "an empty name is suggested" grep -q 'no node is in zone "a"$' err
 wants 1 drill twin.lua --seeds 1..1 --faults zones,restart -o zones
 holds "not two zones that are lost for good" grep -q '^One zone is lost  *1 of 3 ' out
 holds "no word about the shard in one zone" grep -q '^1  n18 and its replicas are in zone c$' out

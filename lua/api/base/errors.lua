@@ -103,6 +103,7 @@ end
 ---@param names string[]
 ---@return string
 function errors.hint(word, names)
+  names = tables.filter(names, function(name) return name ~= "" end) -- as the zone of a node without one
   local near = type(word) == "string" and core.nearest(word, names)
   if near then return format("; did you mean \"%s\"?", near) end
   local scores, plain = {}, type(word) == "string" and word:sub(1, 40):lower() or ""
