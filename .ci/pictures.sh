@@ -62,7 +62,7 @@ END
     for name in drill outages odds; do "$slotscope" render "$folder/$name" -o "$folder/$name.png"; done
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
     "$slotscope" render 9 --at "$asked" --select n4 -o "$folder/failover.png"
-    "$slotscope" render upgrade --at 30.5 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
+    "$slotscope" render upgrade --at 30.6 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
     "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
