@@ -9,9 +9,9 @@ static DurationText decimal(uint64_t scaled, int decimals, const char *unit)
     static const uint64_t powers[] = {1, 10, 100, 1000};
     DurationText text;
     /* With a precision of 0, printf writes nothing for the value 0. */
-    (void)snprintf(text.chars, sizeof(text.chars), "%" PRIu64 "%s%.*" PRIu64 " %s",
+    (void)snprintf(text.chars, sizeof(text.chars), "%" PRIu64 "%s%.*d %s",
                    scaled / powers[decimals], decimals > 0 ? "." : "", decimals,
-                   scaled % powers[decimals], unit);
+                   (uint16_t)(scaled % powers[decimals]), unit);
     return text;
 }
 
