@@ -302,6 +302,7 @@ static bool read_line(Slice line, Slices *words, Text *scratch, uint16_t *slot, 
 {
     KeyPositions keys = {0};
     *slot = 0;
+    *is_read = false;
     if (!resp_split_line(line, words, scratch, NULL) || words->count == 0) return false;
     const CommandRow *row = command_resolve(words->items, words->count);
     *is_read = row && row->flags & CF_READONLY;
