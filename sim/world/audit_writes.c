@@ -254,7 +254,8 @@ static void judge_key(Judging *judging, const KeyHistory *history)
 static int compare_losses(const void *first, const void *second)
 {
     const AuditLoss *a = first, *b = second;
-    return (a->number > b->number) - (a->number < b->number);
+    if (a->number != b->number) return a->number < b->number ? -1 : 1;
+    return slice_compare(a->key, b->key); /* one write may change several keys */
 }
 
 void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses)

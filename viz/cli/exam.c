@@ -166,7 +166,7 @@ static bool carry_out_file(Sitting *sitting, const char *command, const char *pa
 /* *ok becomes false if the line is refused. Returns false for "quit". */
 static bool take_line(Sitting *sitting, const char *line, bool *ok)
 {
-    ExamLine read = {EXAM_LINE_EMPTY};
+    ExamLine read = {.kind = EXAM_LINE_EMPTY};
     if (sitting->session.reads != SESSION_NONE || !exam_line_read(line, &read, NULL))
         read.kind = EXAM_LINE_EMPTY;
     if (read.kind == EXAM_LINE_QUIT) return false;

@@ -261,7 +261,7 @@ bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err
     search.variants = OF_RULES + search.count * WAYS;
     size_t room = (size_t)question->parting->rows.count * search.variants * DRAWS;
     search.values = mem_alloc(NULL, room * sizeof(double));
-    for (size_t i = 0; i < room; i++) search.values[i] = NAN;
+    for (size_t i = 0; i < room; i++) search.values[i] = (double)NAN;
     bool fine = play_all(&search, err);
     if (fine && !interrupt_signal) tell(&search, printer);
     mem_free(NULL, search.values, room * sizeof(double));

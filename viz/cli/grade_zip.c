@@ -1,16 +1,19 @@
 /* grade_zip.c -- `slotscope grade --zip`: an autograder as an archive, as Gradescope and others unpack it.
  *
  * Its container has the archive in the folder `source`, the student's files in `submission`, and waits for
- * results/results.json. The archive brings this very program with the libraries that it runs with, so that the
- * container needs no package and no network. */
+ * results/results.json. The archive brings this very program with the shared libraries that it runs with, if any, so
+ * that the container needs no package and no network. */
 #define _GNU_SOURCE 1 /* dl_iterate_phdr */
 #include "lua/grading/zip.h"
 #include "sim/base/quote.h"
 #include "viz/cli/grade.h"
+#include "viz/os/program.h"
 
 #include <inttypes.h>
-#include <link.h>
 #include <string.h>
+#ifdef __linux__
+#include <link.h>
+#endif
 
 #define PROGRAM_MOST ((size_t)256 << 20)
 
@@ -25,19 +28,21 @@ static bool add_file(Zip *zip, const char *path, const char *name, Error *err)
 
 /* --- the program --- */
 
+#ifdef __linux__
 typedef struct Libraries {
     Zip *zip;
     Error *err;
+    uint32_t visited;
     bool has_loader, failed;
 } Libraries;
 
-/* Called for the program itself (no name), the kernel's own library (no file), the loader, and all libraries. */
+/* Called for the program itself (first), the kernel's own library (no file), the loader, and all libraries. */
 static int add_library(struct dl_phdr_info *info, size_t size, void *state)
 {
     Libraries *libraries = state;
     Text name = {0};
     (void)size;
-    if (info->dlpi_name[0] != '/') return 0;
+    if (libraries->visited++ == 0 || info->dlpi_name[0] != '/') return 0;
     const char *file = text_file_name(info->dlpi_name);
     bool is_loader = strncmp(file, "ld-", 3) == 0 || strncmp(file, "ld.", 3) == 0;
     text_append(&name, "program/lib/%s", is_loader ? "loader" : file);
@@ -48,20 +53,37 @@ static int add_library(struct dl_phdr_info *info, size_t size, void *state)
     return libraries->failed;
 }
 
-static bool add_program(Zip *zip, Error *err)
+/* A static program has no loader. */
+static bool add_libraries(Zip *zip, bool *has_loader, Error *err)
 {
     Libraries libraries = {.zip = zip, .err = err};
     dl_iterate_phdr(add_library, &libraries);
-    if (libraries.failed) return false;
-    return add_file(zip, "/proc/self/exe", "program/slotscope", err) &&
-           (libraries.has_loader ||
-            error_set(err, "this program has no dynamic loader; an autograder requires a "
-                           "dynamically linked build"));
+    *has_loader = libraries.has_loader;
+    return !libraries.failed;
+}
+#else
+static bool add_libraries(Zip *zip, bool *has_loader, Error *err)
+{
+    (void)zip;
+    *has_loader = false;
+    return error_set(err, "an autograder contains this program and runs on Linux; "
+                          "use `grade --zip` on a Linux machine");
+}
+#endif
+
+static bool add_program(Zip *zip, Error *err)
+{
+    Text path = {0};
+    bool fine = program_path(&path)
+                    ? add_file(zip, text_chars(&path), "program/slotscope", err)
+                    : error_set(err, "the file of this program is not found; call it by its path");
+    text_deinit(&path);
+    return fine;
 }
 
 /* --- notices --- */
 
-static void add_notices(Zip *zip)
+static void add_notices(Zip *zip, bool has_loader)
 {
     static const char *const lines[] = {
 #include "notices.inc"
@@ -76,7 +98,7 @@ static void add_notices(Zip *zip)
     for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s", lines[i]);
     zip_add(zip, "NOTICES.txt", text_chars(&text), text.size, false);
     text_deinit(&text);
-    for (size_t i = 0; i < ARRAY_LENGTH(of_system); i++) {
+    for (size_t i = 0; has_loader && i < ARRAY_LENGTH(of_system); i++) {
         ByteWriter bytes = {0};
         if (file_read(of_system[i][0], PROGRAM_MOST, &bytes, NULL))
             zip_add(zip, of_system[i][1], bytes.bytes, (uint32_t)bytes.size, false);
@@ -91,7 +113,14 @@ static void add_script(Zip *zip, const char *name, const Text *text)
     zip_add(zip, name, text_chars(text), text->size, true);
 }
 
-static void add_setup(Zip *zip)
+/* The words that start the program in this folder. */
+static void append_start(Text *text, const char *folder, bool has_loader)
+{
+    if (has_loader) text_append(text, "%s/lib/loader --library-path %s/lib ", folder, folder);
+    text_append(text, "%s/slotscope", folder);
+}
+
+static void add_setup(Zip *zip, bool has_loader)
 {
     Text text = {0};
     text_append(&text,
@@ -99,13 +128,15 @@ static void add_setup(Zip *zip)
                 "# Everything is in the archive. This script only checks that the program runs.\n"
                 "set -eu\n"
                 "cd \"$(dirname \"$0\")\"\n"
-                "chmod 755 run_autograder program/slotscope program/lib/*\n"
-                "program/lib/loader --library-path program/lib program/slotscope --version\n");
+                "chmod 755 run_autograder program/slotscope%s\n",
+                has_loader ? " program/lib/*" : "");
+    append_start(&text, "program", has_loader);
+    text_append(&text, " --version\n");
     add_script(zip, "setup.sh", &text);
     text_deinit(&text);
 }
 
-static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
+static void add_run(Zip *zip, const CommandLine *line, bool has_scenario, bool has_loader)
 {
     Text text = {0};
     text_append(&text,
@@ -113,11 +144,10 @@ static void add_run(Zip *zip, const CommandLine *line, bool has_scenario)
                 "# Grades one submission. Run it in the folder that contains source, submission\n"
                 "# and results.\n"
                 "set -eu\n"
-                "program=source/program\n"
                 "mkdir -p results\n"
-                "exec \"$program/lib/loader\" --library-path \"$program/lib\" "
-                "\"$program/slotscope\" grade \\\n"
-                "    --hand-in submission -o results/results.json");
+                "exec ");
+    append_start(&text, "source/program", has_loader);
+    text_append(&text, " grade \\\n    --hand-in submission -o results/results.json");
     if (line->values[OPTION_SEED].given)
         text_append(&text, " --seed %" PRIu64, line->values[OPTION_SEED].number);
     if (line->values[OPTION_UNTIL].given) {
@@ -166,10 +196,12 @@ int grade_make_zip(const CommandLine *line)
             "--zip cannot be combined with %s: an autograder receives its answers later",
             line->values[OPTION_ANSWERS].given ? "--answers" : "--hand-in");
     if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
-    add_notices(&zip);
-    add_setup(&zip);
-    add_run(&zip, line, has_scenario);
-    bool fine = (!has_scenario || add_scenario(&zip, line, &err)) && add_program(&zip, &err);
+    bool has_loader = false;
+    bool fine = add_libraries(&zip, &has_loader, &err) && add_program(&zip, &err) &&
+                (!has_scenario || add_scenario(&zip, line, &err));
+    add_notices(&zip, has_loader);
+    add_setup(&zip, has_loader);
+    add_run(&zip, line, has_scenario, has_loader);
     if (fine) zip_finish(&zip);
     fine = fine && file_write(path, zip.bytes.bytes, zip.bytes.size, &err);
     if (fine) report_line("%s is ready to upload (%zu MB)", path, (zip.bytes.size >> 20) + 1);

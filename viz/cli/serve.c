@@ -131,8 +131,10 @@ static void allow_clients(void)
 {
     struct rlimit files;
     if (getrlimit(RLIMIT_NOFILE, &files) != 0 || files.rlim_cur >= FILES) return;
+    rlim_t before = files.rlim_cur;
     files.rlim_cur = files.rlim_max < FILES ? files.rlim_max : FILES;
-    setrlimit(RLIMIT_NOFILE, &files);
+    /* macOS has a maximum below the hard limit that it reports. */
+    while (files.rlim_cur > before && setrlimit(RLIMIT_NOFILE, &files) != 0) files.rlim_cur /= 2;
 }
 
 /* Prints the error. */

@@ -13,6 +13,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#ifdef __APPLE__
+#define st_mtim st_mtimespec
+#endif
+
 /* mkstemp replaces the last six characters. */
 #define TEMPORARY                                                                                  \
     ".slotscope.part."                                                                             \

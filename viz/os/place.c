@@ -2,6 +2,8 @@
 #define _XOPEN_SOURCE 700 /* realpath */
 #include "viz/os/place.h"
 
+#include "sim/base/array.h"
+
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -26,13 +28,19 @@ static bool find_folder(const char *path, Text *folder, const char **base)
     return found;
 }
 
-/* The descriptor that "/proc/PID/fd" has under this name; -1 when the folder is another. */
-static int own_descriptor(const char *folder, const char *base)
+/* The descriptor of this process that the path names, or -1. The folders need not exist: /proc may be missing. */
+static int own_descriptor(const char *path)
 {
-    char own[64];
-    snprintf(own, sizeof(own), "/proc/%ld/fd", (long)getpid());
-    bool is_number = *base != '\0' && strlen(base) < 9 && base[strspn(base, "0123456789")] == '\0';
-    return strcmp(folder, own) == 0 && is_number ? atoi(base) : -1;
+    char by_id[64];
+    snprintf(by_id, sizeof(by_id), "/proc/%ld/fd/", (long)getpid());
+    const char *const folders[] = {"/dev/fd/", "/proc/self/fd/", by_id};
+    for (size_t i = 0; i < ARRAY_LENGTH(folders); i++) {
+        if (strncmp(path, folders[i], strlen(folders[i])) != 0) continue;
+        const char *base = path + strlen(folders[i]);
+        size_t digits = strspn(base, "0123456789");
+        if (digits > 0 && digits < 9 && base[digits] == '\0') return atoi(base);
+    }
+    return -1;
 }
 
 /* What the link says, seen from its folder; false when it is none. */
@@ -48,6 +56,17 @@ static bool follow(const char *folder, Text *path)
     return true;
 }
 
+/* Resolves the links in the folder of the path. */
+static bool resolve_folder(const char *path, Text *folder, Text *resolved)
+{
+    const char *base;
+    text_clear(resolved);
+    if (own_descriptor(path) >= 0) text_append(resolved, "%s", path);
+    else if (!find_folder(path, folder, &base)) return false;
+    else text_append(resolved, "%s%s%s", text_chars(folder), folder->size > 1 ? "/" : "", base);
+    return true;
+}
+
 bool place_find(const char *name, Place *place, Error *err)
 {
     Text folder = {0}, path = {0};
@@ -56,11 +75,8 @@ bool place_find(const char *name, Place *place, Error *err)
     *place = (Place){.descriptor = -1};
     text_append(&path, "%s", name);
     for (; !found && links < LINKS_MAX; links++) {
-        const char *base;
-        if (!find_folder(text_chars(&path), &folder, &base)) break;
-        place->descriptor = own_descriptor(text_chars(&folder), base);
-        text_clear(&place->path);
-        text_append(&place->path, "%s%s%s", text_chars(&folder), folder.size > 1 ? "/" : "", base);
+        if (!resolve_folder(text_chars(&path), &folder, &place->path)) break;
+        place->descriptor = own_descriptor(text_chars(&place->path));
         text_clear(&path);
         text_append(&path, "%s", text_chars(&place->path));
         found = place->descriptor >= 0 || !follow(text_chars(&folder), &path);

@@ -5,6 +5,7 @@
 #include "viz/os/pool.h"
 
 #include "sim/base/array.h"
+#include "viz/os/address_space.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/progress.h"
 
@@ -99,15 +100,6 @@ static void lower_limit(int resource, rlim_t value)
         value = limit.rlim_max - 1;
     if (value < limit.rlim_cur) limit.rlim_cur = value;
     setrlimit(resource, &limit);
-}
-
-static size_t address_space_size(void)
-{
-    char pages[32] = "0";
-    FILE *file = fopen("/proc/self/statm", "r");
-    if (file && !fgets(pages, sizeof(pages), file)) pages[0] = '\0';
-    if (file) fclose(file);
-    return strtoul(pages, NULL, 10) * (size_t)sysconf(_SC_PAGESIZE);
 }
 
 void pool_limit_task(uint32_t cpu_seconds, size_t more_memory)

@@ -1,0 +1,41 @@
+/* address_space.c -- see address_space.h.
+ *
+ * It searches for the lowest limit that leaves room for a page. This needs neither /proc nor an interface of macOS. */
+#define _DEFAULT_SOURCE 1 /* MAP_ANONYMOUS */
+#include "viz/os/address_space.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+
+#define STEP ((size_t)1 << 20)
+
+/* macOS refuses a limit below the present size; Linux refuses the next mapping. */
+static bool has_room_below(size_t size, const struct rlimit *original)
+{
+    if (size >= original->rlim_cur) return true;
+    if (setrlimit(RLIMIT_AS, &(struct rlimit){size, original->rlim_max}) != 0) return false;
+    void *page = mmap(NULL, 1, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    setrlimit(RLIMIT_AS, original);
+    if (page == MAP_FAILED) return false;
+    munmap(page, 1);
+    return true;
+}
+
+size_t address_space_size(void)
+{
+    struct rlimit original;
+    size_t too_low = 0, enough = STEP;
+    if (getrlimit(RLIMIT_AS, &original) != 0) return STEP;
+    while (enough <= SIZE_MAX / 4 && !has_room_below(enough, &original)) {
+        too_low = enough;
+        enough *= 2;
+    }
+    while (enough - too_low > STEP) {
+        size_t middle = too_low + (enough - too_low) / 2;
+        if (has_room_below(middle, &original)) enough = middle;
+        else too_low = middle;
+    }
+    return enough;
+}
