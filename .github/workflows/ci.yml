@@ -31,3 +31,18 @@ jobs:
       - name: Check everything
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: make check-all
+
+  # Builds both programs on a Mac with arm64, and runs the lessons.
+  macos:
+    runs-on: macos-14
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: brew install pkgconf libuv zstd xxhash utf8proc sdl2 sdl2_ttf cairo pango fontconfig
+      - run: make
+      - name: Run the lessons, a sweep, a server and a picture
+        run: |
+          for file in scenarios/lessons/*.lua; do build/slotscope run "$file" --quiet; done
+          build/slotscope sweep crash --seeds 1..4 --jobs 2
+          build/slotscope serve -- true
+          build/slotscope render 13 --at 10 -o build/13.png

@@ -1,6 +1,7 @@
 /* process_tree.h -- finds and ends the processes that a command has started.
  *
- * Everywhere these are the members of its process group. On Linux they include descendants that have left the group. */
+ * Everywhere these are the members of its process group. On Linux with /proc they include descendants that
+ * have left the group. */
 #ifndef OS_PROCESS_TREE_H
 #define OS_PROCESS_TREE_H
 

@@ -1,0 +1,67 @@
+# dist.mk -- the files of a release, and builds for other systems (docs/howto/release.md); included by the Makefile.
+#
+# zig is a C compiler that brings the C libraries of Linux (musl) and macOS with it.
+CONDA_ZIG := build/zig/bin/zig
+ZIG ?= $(CONDA_ZIG)
+.PHONY: zig-packages
+zig-packages: packages $(filter $(CONDA_ZIG),$(ZIG))
+	@.ci/packages.sh zig
+$(CONDA_ZIG):
+	@.ci/servers.sh zig=0.15.2 $(CURDIR)/build/zig ZIG
+
+# $(call zig_cc,TARGET); without optimisation, zig would turn its sanitizer on.
+zig_cc = $(ZIG) cc -target $(1) -fno-sanitize=undefined
+# $(call cross,TARGET,SYSTEM,FOLDER): arguments for make. zig keeps a copy of each object in its cache.
+cross = $(SUB) CC="$(call zig_cc,$(1))" AR="$(ZIG) ar" HOST_CC="$(CC)" SYSTEM=$(2) OUT=$(3) MODE=release LTO= \
+  FROM_SOURCE=all ZIG_GLOBAL_CACHE_DIR="$(CURDIR)/$(3)/cache" ZIG_LOCAL_CACHE_DIR="$(CURDIR)/$(3)/cache"
+
+# --- one static program for Linux ---
+
+STATIC := build/static
+STATIC_TARGET = $(shell uname -m)-linux-musl
+.PHONY: static
+static: zig-packages
+	@.ci/sources.sh uv
+	@mkdir -p $(STATIC)
+	@.packaging/static_notices.sh "$(ZIG)" $(STATIC)/notices.txt
+	@$(MAKE) $(call cross,$(STATIC_TARGET),Linux,$(STATIC)) RUNTIME_NOTICES=$(STATIC)/notices.txt $(STATIC)/slotscope
+
+.PHONY: dist
+dist: zig-packages
+	@$(MAKE) --no-print-directory site
+	@$(MAKE) --no-print-directory deb
+	@$(MAKE) --no-print-directory static
+	@.packaging/dist.sh $(OUT) $(STATIC) build/dist
+
+# The archive in an empty root, and its traces beside those of the ordinary build.
+.PHONY: test-dist
+test-dist: dist
+	$(Q)$(call zig_cc,$(STATIC_TARGET)) -O2 -std=c17 $(POSIX) -o $(STATIC)/client tests/dist/client.c
+	@tests/dist/empty_root.sh $(OUT) build/dist $(STATIC)/client
+
+# --- macOS: compiled here, not run ---
+
+MACOS := build/macos
+.PHONY: cross-macos
+cross-macos: zig-packages $(MACOS)/libiconv.tbd
+	@$(MAKE) $(call cross,aarch64-macos,Darwin,$(MACOS)) LDFLAGS=-L$(MACOS) $(MACOS)/slotscope
+	@echo "slotscope: $(MACOS)/slotscope is linked for macOS on arm64"
+	@$(MAKE) --no-print-directory $(MACOS)/include
+	@$(MAKE) $(call cross,aarch64-macos,Darwin,$(MACOS)) $(patsubst %.c,$(MACOS)/obj/%.o,$(VIZ_SRC) $(APP_SRC) $(SDL_SRC)) \
+	  VIEW_CFLAGS="-isystem $(MACOS)/include -isystem $(MACOS)/include/SDL2 $(VIEW_CFLAGS)"
+	@echo "slotscope: the sources of the window compile for macOS on arm64"
+
+# zig describes only libSystem to its linker. This describes what we call of the system's libiconv.
+$(MACOS)/libiconv.tbd:
+	@mkdir -p $(@D)
+	@printf '%s\n' '--- !tapi-tbd' 'tbd-version: 4' 'targets: [ arm64-macos ]' "install-name: '/usr/lib/libiconv.2.dylib'" \
+	  'current-version: 7' 'compatibility-version: 7' 'exports:' '  - targets: [ arm64-macos ]' \
+	  '    symbols: [ _iconv, _iconv_close, _iconv_open ]' '...' > $@
+
+# The window is compiled with this system's headers of its libraries. These two folders lie among the headers of the
+# C library, which must stay hidden, and SDL's configuration describes Linux.
+$(MACOS)/include:
+	@rm -rf $@.new && mkdir -p $@.new
+	@cp -RL "$$(pkg-config --variable=includedir sdl2)/SDL2" "$$(pkg-config --variable=includedir fontconfig)/fontconfig" $@.new/
+	@{ echo '#include "SDL_platform.h"'; printf '#define %s 1\n' STDC_HEADERS HAVE_STDINT_H HAVE_STDIO_H HAVE_MATH_H; } > $@.new/SDL2/SDL_config.h
+	@mv $@.new $@
