@@ -21,7 +21,7 @@ static float threshold_x(const DrawList *list)
     return -1;
 }
 
-/* protocol.md §7.3: a majority of all voting primaries, the dead ones included, is floor(n/2)+1. */
+/* protocol.md §5.9: a majority of all voting primaries, the dead ones included, is floor(n/2)+1. */
 static void quorum_line_stands_behind_the_majority(void)
 {
     static const struct {
