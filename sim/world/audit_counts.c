@@ -10,7 +10,8 @@
 #define KEY_SHOWN    64u
 #define KINDS_MAX    32u            /* in one tick; further kinds count as ERR */
 #define FAILURES_MAX 50000u         /* failed requests that are remembered, ... */
-#define RETRY_WITHIN (60 * SIM_SEC) /* ... for so long after the last one */
+#define RETRY_WITHIN (60 * SIM_SEC) /* ... each for so long after its last failure */
+#define EXPIRE_EVERY (10 * SIM_SEC)
 
 static void note_news(Sim *sim)
 {
@@ -142,25 +143,41 @@ static void forget_failures(Sim *sim, Program *program)
     program->failures = NULL;
 }
 
+/* Under continual faults, the requests that are never repeated would otherwise accumulate. */
+static void expire_failures(Sim *sim, Program *program)
+{
+    if (!program->failures || sim->now < program->next_expiry) return;
+    program->next_expiry = sim->now + EXPIRE_EVERY;
+    Slices digests = {0};
+    dict_list_expired(program->failures, sim->now / SIM_MS, FAILURES_MAX, &digests, sim->mem);
+    for (uint32_t i = 0; i < digests.count; i++)
+        dict_remove(program->failures, digests.items[i], sim->mem);
+    array_deinit(sim->mem, &digests);
+    if (dict_count(program->failures) == 0) forget_failures(sim, program);
+}
+
+static void renew_failure(const Sim *sim, Program *program, DictEntry *entry)
+{
+    dict_set_expiry(program->failures, entry, (sim->now + RETRY_WITHIN) / SIM_MS);
+}
+
 static void remember_failure(Sim *sim, Program *program, Slice digest)
 {
     bool is_new;
     if (!program->failures) program->failures = dict_create(sim->mem);
     if (dict_count(program->failures) >= FAILURES_MAX) return;
-    dict_need(program->failures, digest, &is_new, sim->mem);
+    renew_failure(sim, program, dict_need(program->failures, digest, &is_new, sim->mem));
     program->failed++;
 }
 
 bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt)
 {
     Program *program = &sim->audit->programs.items[dealings->program];
-    if (program->failures && sim->now - program->last_failure > RETRY_WITHIN)
-        forget_failures(sim, program);
+    expire_failures(sim, program);
     if (!asked->key.chars || (!program->failures && attempt != ATTEMPT_FAILED)) return false;
     uint64_t hash = xxh3_of(asked->bytes);
     Slice digest = {(const char *)&hash, sizeof(hash)};
     DictEntry *entry = program->failures ? dict_find(program->failures, digest) : NULL;
-    if (attempt == ATTEMPT_FAILED) program->last_failure = sim->now;
     if (entry || attempt == ATTEMPT_FAILED) program->last_host = dealings->host;
     if (!entry) {
         if (attempt == ATTEMPT_FAILED) remember_failure(sim, program, digest);
@@ -168,9 +185,10 @@ bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, 
     }
     program->repeated += entry->value.size == 0;
     program->succeeded += attempt == ATTEMPT_SUCCEEDED;
-    if (attempt == ATTEMPT_FAILED)
+    if (attempt == ATTEMPT_FAILED) {
+        renew_failure(sim, program, entry);
         dict_set_value(program->failures, entry, slice_of("r"), sim->mem);
-    else dict_remove(program->failures, digest, sim->mem);
+    } else dict_remove(program->failures, digest, sim->mem);
     if (dict_count(program->failures) == 0) forget_failures(sim, program);
     note_news(sim);
     return true;

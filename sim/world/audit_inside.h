@@ -57,9 +57,9 @@ typedef struct Program {
     char name[REAL_PROGRAM_SIZE];
     uint32_t outage_count;
     Polling polling;
-    Dict *failures; /* digests of failed requests that have not succeeded since; NULL: none */
-    SimTime last_failure;
-    HostId last_host;                     /* of the last attempt that has changed the next counts */
+    Dict *failures;      /* digests of failed requests that have not succeeded since; NULL: none */
+    SimTime next_expiry; /* of those that are too old */
+    HostId last_host;    /* of the last attempt that has changed the next counts */
     uint32_t failed, repeated, succeeded; /* not recorded yet */
 } Program;
 

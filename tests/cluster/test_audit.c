@@ -204,6 +204,25 @@ static void a_client_that_gave_up_has_no_acknowledgement(void)
     fixture_close(&fixture);
 }
 
+static void a_failure_is_forgotten_although_others_follow(void)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster(0);
+    fixture_call(&fixture, 0, "CONFIG SET min-replicas-to-write 1");
+    real_talk(&fixture, 0, "SET b early\n", NULL);
+    fixture_run(&fixture, 40 * SIM_SEC);
+    real_talk(&fixture, 0, "SET b late\n", NULL);
+    fixture_run(&fixture, 40 * SIM_SEC);
+    fixture_call(&fixture, 0, "CONFIG SET min-replicas-to-write 0");
+    real_talk(&fixture, 0, "SET b early\nSET b late\n", NULL);
+
+    const ReportedClient *app = real_report(&fixture, &report);
+
+    CU_ASSERT_TRUE(app->failed == 2 && app->repeated == 1 && app->succeeded == 1);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
 static void redirections_and_blocking_are_no_failures(void)
 {
     ClientReport report;
@@ -446,6 +465,8 @@ void test_audit_suite(void)
     CU_add_test(suite, "eviction is no loss", eviction_is_no_loss);
     CU_add_test(suite, "a client that gave up has no acknowledgement",
                 a_client_that_gave_up_has_no_acknowledgement);
+    CU_add_test(suite, "a failure is forgotten although others follow",
+                a_failure_is_forgotten_although_others_follow);
     CU_add_test(suite, "redirections and blocking are no failures",
                 redirections_and_blocking_are_no_failures);
     CU_add_test(suite, "an idle client has no outage", an_idle_client_has_no_outage);
