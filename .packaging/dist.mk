@@ -39,6 +39,17 @@ test-dist: dist
 	$(Q)$(call zig_cc,$(STATIC_TARGET)) -O2 -std=c17 $(POSIX) -o $(STATIC)/client tests/dist/client.c
 	@tests/dist/empty_root.sh $(OUT) build/dist $(STATIC)/client
 
+.PHONY: test-install
+test-install: deb
+	@.ci/packages.sh lintian
+	+@tests/dist/installed.sh $(OUT)/slotscope_$$(.packaging/version.sh)_$$(dpkg --print-architecture).deb "$(ROOT)"
+
+.PHONY: test-desktop
+test-desktop:
+	@.ci/packages.sh screens
+	@$(MAKE) $(SUB) programs
+	@tests/dist/windows.sh $(OUT)
+
 # --- macOS: compiled here, not run ---
 
 MACOS := build/macos
