@@ -42,7 +42,7 @@ test-dist: dist
 .PHONY: test-install
 test-install: deb
 	@.ci/packages.sh lintian
-	+@tests/dist/installed.sh $(OUT)/slotscope_$$(.packaging/version.sh)_$$(dpkg --print-architecture).deb "$(ROOT)"
+	@tests/dist/installed.sh $(OUT)/slotscope_$$(.packaging/version.sh)_$$(dpkg --print-architecture).deb "$(ROOT)"
 
 .PHONY: test-desktop
 test-desktop:
