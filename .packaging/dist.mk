@@ -11,9 +11,11 @@ $(CONDA_ZIG):
 
 # $(call zig_cc,TARGET); without optimisation, zig would turn its sanitizer on.
 zig_cc = $(ZIG) cc -target $(1) -fno-sanitize=undefined
-# $(call cross,TARGET,SYSTEM,FOLDER): arguments for make. zig keeps a copy of each object in its cache.
+# $(call zig_cache,FOLDER): there zig keeps the C library that it compiles, and a copy of each object.
+zig_cache = ZIG_GLOBAL_CACHE_DIR="$(CURDIR)/$(1)/cache" ZIG_LOCAL_CACHE_DIR="$(CURDIR)/$(1)/cache"
+# $(call cross,TARGET,SYSTEM,FOLDER): arguments for make.
 cross = $(SUB) CC="$(call zig_cc,$(1))" AR="$(ZIG) ar" HOST_CC="$(CC)" SYSTEM=$(2) OUT=$(3) MODE=release LTO= \
-  FROM_SOURCE=all ZIG_GLOBAL_CACHE_DIR="$(CURDIR)/$(3)/cache" ZIG_LOCAL_CACHE_DIR="$(CURDIR)/$(3)/cache"
+  FROM_SOURCE=all $(call zig_cache,$(3))
 
 # --- one static program for Linux ---
 
@@ -36,7 +38,8 @@ dist: zig-packages
 # The archive in an empty root, and its traces beside those of the ordinary build.
 .PHONY: test-dist
 test-dist: dist
-	$(Q)$(call zig_cc,$(STATIC_TARGET)) -O2 -std=c17 $(POSIX) -o $(STATIC)/client tests/dist/client.c
+	$(Q)$(call zig_cache,$(STATIC)) $(call zig_cc,$(STATIC_TARGET)) -O2 -g1 -std=c17 $(POSIX) \
+	  -o $(STATIC)/client tests/dist/client.c
 	@tests/dist/empty_root.sh $(OUT) build/dist $(STATIC)/client
 
 .PHONY: test-install
@@ -58,9 +61,13 @@ cross-macos: zig-packages $(MACOS)/libiconv.tbd
 	@$(MAKE) $(call cross,aarch64-macos,Darwin,$(MACOS)) LDFLAGS=-L$(MACOS) $(MACOS)/slotscope
 	@echo "slotscope: $(MACOS)/slotscope is linked for macOS on arm64"
 	@$(MAKE) --no-print-directory $(MACOS)/include
-	@$(MAKE) $(call cross,aarch64-macos,Darwin,$(MACOS)) $(patsubst %.c,$(MACOS)/obj/%.o,$(VIZ_SRC) $(APP_SRC) $(SDL_SRC)) \
+	@$(MAKE) $(call cross,aarch64-macos,Darwin,$(MACOS)) view-objects \
 	  VIEW_CFLAGS="-isystem $(MACOS)/include -isystem $(MACOS)/include/SDL2 $(VIEW_CFLAGS)"
 	@echo "slotscope: the sources of the window compile for macOS on arm64"
+
+.PHONY: view-objects
+view-objects: $(call obj,$(VIZ_SRC) $(APP_SRC) $(SDL_SRC))
+	@:
 
 # zig describes only libSystem to its linker. This describes what we call of the system's libiconv.
 $(MACOS)/libiconv.tbd:
@@ -74,5 +81,6 @@ $(MACOS)/libiconv.tbd:
 $(MACOS)/include:
 	@rm -rf $@.new && mkdir -p $@.new
 	@cp -RL "$$(pkg-config --variable=includedir sdl2)/SDL2" "$$(pkg-config --variable=includedir fontconfig)/fontconfig" $@.new/
-	@{ echo '#include "SDL_platform.h"'; printf '#define %s 1\n' STDC_HEADERS HAVE_STDINT_H HAVE_STDIO_H HAVE_MATH_H; } > $@.new/SDL2/SDL_config.h
+	@{ echo '#include "SDL_platform.h"'; \
+	  printf '#define %s 1\n' STDC_HEADERS $(patsubst %,HAVE_%_H,STDINT STDIO STRING MATH); } > $@.new/SDL2/SDL_config.h
 	@mv $@.new $@

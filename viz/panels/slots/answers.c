@@ -193,7 +193,7 @@ bool slots_draw_answers(const SlotView *view, Rect rect, float *below)
     char words[48];
     bool is_alone = moving_slot_find(view->model, view->state, &moving) && view->open.count <= 1 &&
                     moving.source < view->model->state.hosts.count;
-    float room = rect.h - height_of_owners(view) - TITLE - HEAD - ROW * ASKED_COUNT;
+    float room = rect.h - height_of_owners(view) - TITLE - HEAD - ROW * (float)ASKED_COUNT;
     if (!is_alone || room < 0) return false;
     snprintf(words, sizeof(words), "Slot %u: replies by node", moving.slot);
     label_in(&view->ui, (Rect){rect.x, rect.y + 13, rect.w, 24}, ALIGN_LEFT, 0, TYPE_TITLE,

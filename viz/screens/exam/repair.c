@@ -162,7 +162,7 @@ void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui)
     else
         control_lamp(ui, (Point){left.x, left.y + 126}, points >= EXAM_PASS,
                      points >= EXAM_PASS ? "passed" : "failed");
-    float high = rest.h / EXAM_ITEMS;
+    float high = rest.h / (float)EXAM_ITEMS;
     for (ExamItem item = 0; item < EXAM_ITEMS; item++) {
         uint32_t count;
         int value = exam_item(exam, item, &count);

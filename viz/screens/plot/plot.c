@@ -117,7 +117,7 @@ void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
     static const float usual[CHART_COUNT] = {0.38f, 0.38f, 0.24f},
                        even[CHART_COUNT] = {0.33f, 0.33f, 0.34f};
     const float *parts = plot->projector && plot->run_count > 2 ? even : usual;
-    float room = rest.h - gap * CHART_COUNT;
+    float room = rest.h - gap * (float)CHART_COUNT;
     for (uint32_t i = 0; i < CHART_COUNT; i++) {
         rect_take_top(&rest, gap);
         charts_draw(&page, (ChartKind)i, rect_take_top(&rest, room * parts[i]));
