@@ -28,6 +28,8 @@ if [ ! -d "$root/etc" ]; then
 fi
 [ -d "$tree" ] || git init --quiet "$tree"
 git -C "$tree" -c safe.directory="$tree" fetch --quiet "$PWD" HEAD
+# After chown, git would write every file again, and make would compile them all.
+git -C "$tree" -c safe.directory="$tree" update-index -q --refresh || true
 git -C "$tree" -c safe.directory="$tree" checkout --quiet --force --detach FETCH_HEAD
 
 if [ "$route" = apt ]; then
