@@ -18,7 +18,7 @@ bool desktop_is(const char *driver);
  * On X11 they are device px, and it is the resolution that the user has set, divided by 96 dpi. */
 float desktop_unit(void);
 
-/* The place for a new window, in SDL's coordinates: of this size, or smaller so that it fits the screen with its frame. */
+/* The place for a new window, in SDL's coordinates: of this size, or smaller so that it and its frame fit. */
 SDL_Rect desktop_place(int width, int height, float unit);
 
 #endif
