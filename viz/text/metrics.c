@@ -59,6 +59,7 @@ void metrics_print(const Metrics *measure, Printer *printer)
             text_append(&text, ", %" PRIu64 " of them still pending at the end", all.pending);
     }
     text_append(&text, "; %.1f s without service", (double)all.without_service / 1e9);
+    if (all.denied > 0) text_append(&text, ", not counting the time between refusals");
     say(printer, "          ", &text);
     text_deinit(&text);
 }
