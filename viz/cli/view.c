@@ -18,9 +18,9 @@ int cli_start_view(const CommandLine *line)
     line->argv[0] = name;
     execv(text_chars(&program), line->argv);
     if (errno == ENOENT)
-        cli_refuse("there is no %s for the window and pictures; `make` builds it if SDL2, "
-                   "SDL2_ttf, cairo, Pango, fontconfig and utf8proc are installed; `slotscope run` "
-                   "prints a run as text, and `slotscope page` writes it as a page for browsers",
+        cli_refuse("the window and pictures need %s, which is missing; use `slotscope page` for a "
+                   "browser or `slotscope run` for text, install the Debian package, or build from "
+                   "source with SDL2, SDL2_ttf, cairo, Pango, fontconfig and utf8proc",
                    text_chars(&program));
     else cli_refuse("%s cannot be started: %s", text_chars(&program), strerror(errno));
     text_deinit(&program);
