@@ -189,8 +189,8 @@ for signal in TERM HUP KILL; do
     echo 'cause 2' >&3
     while ! grep -qs 'Your diagnosis' "$signal.out" && kill -0 $!; do sleep 0.05; done
     kill -s $signal $!
+    exec 3>&- # before the wait: under nohup, only the end of its input stops the program
     wait $! 2>/dev/null
-    exec 3>&-
     holds "SIG$signal loses the record" test "$(tr '\n' ' ' <"$signal.txt")" = "seed 3 cause 2 "
 done
 wants 1 exam --seed 3 -o KILL.txt
