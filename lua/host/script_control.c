@@ -13,7 +13,7 @@ static int l_node_timeout(lua_State *L)
     const HostState *self = sim_self(sim, host);
     uint32_t ms = self ? self->node_timeout_ms : node_timeout_told(sim_host_config(sim, host));
     if (ms == 0) return 0;
-    lua_pushinteger(L, (lua_Integer)(ms * SIM_MS));
+    lua_pushinteger(L, (lua_Integer)ms * (lua_Integer)SIM_MS);
     return 1;
 }
 
