@@ -244,7 +244,7 @@ cp "$program" "$work/alone/slotscope"
 checks=$((checks + 1))
 "$work/alone/slotscope" view "$story" >"$work/out" 2>"$work/err"
 [ $? = 2 ] || fail "a missing slotscope-view: wrong status"
-prints "there is no" "$work/err"
+prints "slotscope-view, which is missing" "$work/err"
 if [ -x "$out/slotscope-view" ]; then
     wants 0 render "$work/a" --at=14s -o "$work/picture.png" --size 640x360
     [ "$(head -c 4 "$work/picture.png" | tail -c 3)" = PNG ] || fail "render wrote no PNG"
