@@ -12,17 +12,23 @@
 
 #define LEDGER_RECORDS_MOST 500000 /* the ledger reads the whole trace */
 
-/* Of the copies of a key, the one that expires last comes first. */
 static int by_hash(const void *a, const void *b)
 {
+    uint64_t first = ((const KeyMark *)a)->hash, second = ((const KeyMark *)b)->hash;
+    return (first > second) - (first < second);
+}
+
+/* Of the copies of a key, the one that expires last comes first. */
+static int by_hash_expiry(const void *a, const void *b)
+{
     const KeyMark *first = a, *second = b;
-    if (first->hash != second->hash) return first->hash < second->hash ? -1 : 1;
+    if (first->hash != second->hash) return by_hash(a, b);
     return (first->expire_s < second->expire_s) - (first->expire_s > second->expire_s);
 }
 
 static void sort_keys(KeyMarks *keys)
 {
-    if (keys->count > 1) qsort(keys->items, keys->count, sizeof(*keys->items), by_hash);
+    if (keys->count > 1) qsort(keys->items, keys->count, sizeof(*keys->items), by_hash_expiry);
 }
 
 static bool has_outdated_claim(const Survey *survey, NodeId node)
