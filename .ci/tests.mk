@@ -100,7 +100,7 @@ lint:
 	  { cat build/luals.log; exit 1; }
 	@build/tools/bin/actionlint .github/workflows/*.yml
 	@SHARE=$(or $(SHARE),1) .ci/new_files.sh "$(TIDY_FLAGS)"
-	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(nproc)" --quiet \
+	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(.ci/cores.sh)" --quiet \
 	  --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability --suppress=missingIncludeSystem \
 	  --suppress=unknownMacro --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
 tidy:
