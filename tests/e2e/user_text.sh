@@ -123,7 +123,8 @@ holds "a temporary file is left" test -z "$(find . -name '.slotscope*')"
 
 # --- a closed terminal sends SIGHUP twice ---
 rm -f out # earlier output would end the wait below
-env --default-signal=HUP "$program" serve one.lua --port "${PORT:-27130}" --record day.trace >out 2>err &
+with_sighup='import os, signal, sys; signal.signal(signal.SIGHUP, signal.SIG_DFL); os.execv(sys.argv[1], sys.argv[1:])'
+python3 -c "$with_sighup" "$program" serve one.lua --port "${PORT:-27130}" --record day.trace >out 2>err &
 serving=$!
 for _ in $(seq 100); do [ -s out ] && break; sleep 0.1; done
 kill -HUP "$serving"
