@@ -12,7 +12,7 @@ const { Queue, Worker } = require(path.join(modules, "bullmq"));
 const host = process.argv[2], port = Number(process.argv[3]), jobs = Number(process.argv[4]), speed = Number(process.argv[5]);
 
 const WORKERS = 4;
-const QUIET_MS = 15000; // longer than a worker needs to find a stalled job
+const QUIET_MS = 25000; // longer than a worker waits after a connection error (15 s) and then needs to find a stalled job
 /** All keys of a queue are in one slot: 105, which is among the first that a reshard moves. */
 const prefix = "{orders}";
 
