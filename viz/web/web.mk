@@ -56,6 +56,7 @@ $(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css $(NOTICES)
 	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && npx tsc && node build.mjs .. $(addprefix ../../../,$(NOTICES))
 
 $(WEB)/fonts.css: viz/web/fonts.sh
+	@mkdir -p $(@D)
 	@viz/web/fonts.sh $@
 
 -include $(shell find $(WEB)/obj -name '*.d' 2>/dev/null)
