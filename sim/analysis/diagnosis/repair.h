@@ -46,6 +46,8 @@ typedef struct Action {
     HostId host, other;
     uint32_t number;
     char line[128];
+    bool
+        is_handover; /* the call gives slot `number` away from `other`, which must have no key in it */
     SimSpan after; /* since the start of the repair */
 } Action;
 

@@ -39,8 +39,13 @@ static void finish(Planner *planner, uint16_t slot, HostId source, HostId target
     remedy_add(
         planner,
         (Action){.kind = ACTION_MIGRATE_KEYS, .host = source, .other = target, .number = slot});
-    set_slot(planner, target, slot, "NODE", target);
-    set_slot(planner, source, slot, "NODE", target);
+    Action handover = {
+        .kind = ACTION_CALL, .host = target, .other = source, .number = slot, .is_handover = true};
+    snprintf(handover.line, sizeof(handover.line), "CLUSTER SETSLOT %u NODE %.40s", slot,
+             id_of(planner, target));
+    remedy_add(planner, handover);
+    handover.host = source;
+    remedy_add(planner, handover);
 }
 
 /* Either finishes each migration of the node, or cancels it, which strands the keys that have moved. */

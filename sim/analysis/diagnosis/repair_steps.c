@@ -279,6 +279,10 @@ void action_append_command(Text *out, const Action *action, const TraceState *st
     case ACTION_WAIT: break;
     case ACTION_HEAL: append_heal(out, state, action); break;
     case ACTION_CALL:
+        if (action->is_handover) {
+            append_cli(out, state, action->other, cli);
+            text_append(out, " CLUSTER COUNTKEYSINSLOT %u | grep -qx 0 && ", action->number);
+        }
         append_cli(out, state, host, cli);
         text_append(out, " %s", action->line);
         break;
