@@ -80,8 +80,13 @@ static void take_field(Reading *reading, Slice name, Slice value, uint32_t i)
     if (slice_is(name, "tcp_port") && number <= UINT16_MAX) view->port = (uint16_t)number;
     if (slice_is(name, "cluster_current_epoch")) reading->epoch = number;
     if (scan_starts(name, "db") && scan_starts(value, "keys=")) {
-        if (slice_is(name, "db0")) set_keys(reading, leading_number(scan_from(value, 5)), i);
-        else reading_cite(reading, TWIN_UNUSED, i, i, "the keys of databases other than 0");
+        uint64_t keys = leading_number(scan_from(value, 5));
+        if (slice_is(name, "db0")) {
+            set_keys(reading, keys, i);
+        } else {
+            view->other_keys += keys;
+            reading_cite(reading, TWIN_UNUSED, i, i, "the keys of databases other than 0");
+        }
     }
     for (size_t row = 0; row < ARRAY_LENGTH(reported); row++) {
         if (!slice_is(name, reported[row].field)) continue;

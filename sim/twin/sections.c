@@ -53,6 +53,7 @@ static void separate_list(Reading *reading)
                        .fields = list.fields,
                        .has_data = true,
                        .keys = list.keys,
+                       .other_keys = list.other_keys,
                        .keys_line = list.keys_line};
     memcpy(rest->address, list.address, sizeof(rest->address));
     list.names = list.hosts = list.fields = (Text){0};

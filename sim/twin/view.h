@@ -54,8 +54,8 @@ struct TwinView {
     bool has_tls_cluster;
     bool is_over_tls;              /* its command line has --tls or a rediss:// address */
     uint16_t plain_port, tls_port; /* the directives port and tls-port */
-    uint64_t keys;
-    uint32_t keys_line; /* 0: the view has no key count */
+    uint64_t keys, other_keys;     /* in database 0, and in the others */
+    uint32_t keys_line;            /* 0: the view has no key count */
 };
 
 /* Adds `node` to the list. `address` is the word that describes its address. */

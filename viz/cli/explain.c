@@ -107,12 +107,13 @@ static int explain(const Subject *subject, OutFile *json)
 
 /* --- node lists --- */
 
-static int explain_twin(const Twin *twin, OutFile *json)
+static int explain_twin(Twin *twin, OutFile *json)
 {
     ListDiagnosis lists;
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     Text document = {0};
-    list_diagnosis_init(&lists, twin);
+    Error err = {{0}};
+    if (!list_diagnosis_init(&lists, twin, &err)) return cli_refuse("%s", err.text);
     list_explanation_print(&lists, &printer);
     if (json->stream) list_explanation_write_json(&lists, &document);
     int status = write_results(&printer, &document, json, diagnosis_is_healthy(&lists.diagnosis));
@@ -130,7 +131,7 @@ static int explain_lists(const CommandLine *line, const TwinInput *input)
             return cli_refuse("%s has no effect on the node lists of a real cluster; remove it",
                               option->name);
     }
-    Twin *twin = twin_input_read(input, &err);
+    Twin *twin = twin_input_read_texts(input, &err);
     bool ok = twin && output_check_stdout(&err) &&
               (!output->given || outfile_open(&json, output->text, &err));
     int status = ok ? explain_twin(twin, &json) : cli_refuse("%s", err.text);

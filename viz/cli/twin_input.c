@@ -39,7 +39,7 @@ static bool read_file(Twin *twin, const char *path, Error *err)
     return fine;
 }
 
-Twin *twin_input_read(const TwinInput *input, Error *err)
+Twin *twin_input_read_texts(const TwinInput *input, Error *err)
 {
     Twin *twin = twin_create();
     twin->is_collected = input->is_collected;
@@ -47,7 +47,15 @@ Twin *twin_input_read(const TwinInput *input, Error *err)
     bool fine = !input->name || read_bytes(twin, input->name, input->text, err);
     for (uint32_t i = 0; fine && i < input->path_count; i++)
         fine = read_file(twin, input->paths[i], err);
-    if (!fine || !twin_finish(twin, err)) {
+    if (fine) return twin;
+    twin_destroy(twin);
+    return NULL;
+}
+
+Twin *twin_input_read(const TwinInput *input, Error *err)
+{
+    Twin *twin = twin_input_read_texts(input, err);
+    if (!twin || !twin_finish(twin, err)) {
         twin_destroy(twin);
         return NULL;
     }

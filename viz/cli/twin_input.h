@@ -18,5 +18,7 @@ typedef struct TwinInput {
 bool twin_input_recognise(const char *const *paths, uint32_t count);
 /* Returns the finished twin, which the caller must twin_destroy(), or NULL and *err. */
 Twin *twin_input_read(const TwinInput *input, Error *err);
+/* The same before twin_finish. */
+Twin *twin_input_read_texts(const TwinInput *input, Error *err);
 
 #endif

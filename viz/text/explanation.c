@@ -1,7 +1,6 @@
 /* explanation.c -- see explanation.h. */
 #include "viz/text/explanation.h"
 
-#include "sim/analysis/diagnosis/outline.h"
 #include "sim/analysis/export/json.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/clusters.h"
@@ -116,7 +115,7 @@ static void print_verdict(const Explanation *explanation, const ExplainedCluster
     text_deinit(&text);
 }
 
-static void print_line(const OutlineLine *line, Printer *printer)
+void explanation_print_line(const OutlineLine *line, Printer *printer)
 {
     const char *text = text_chars(&line->text);
     switch (line->kind) {
@@ -132,12 +131,11 @@ static void print_line(const OutlineLine *line, Printer *printer)
     }
 }
 
-void explanation_print_diagnosis(const Diagnosis *diagnosis, const char *const *names,
-                                 Printer *printer)
+static void print_diagnosis(const Diagnosis *diagnosis, const char *const *names, Printer *printer)
 {
     Outline outline = {0};
     outline_write(&outline, diagnosis, names);
-    for (uint32_t i = 0; i < outline.count; i++) print_line(&outline.items[i], printer);
+    for (uint32_t i = 0; i < outline.count; i++) explanation_print_line(&outline.items[i], printer);
     outline_deinit(&outline);
 }
 
@@ -147,7 +145,7 @@ void explanation_print(const Explanation *explanation, Printer *printer)
         const ExplainedCluster *cluster = &explanation->clusters.items[i];
         if (i > 0) text_append(&printer->out, "\n");
         print_verdict(explanation, cluster, printer);
-        explanation_print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
+        print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
     }
     if (!explanation->is_stored) return;
     text_append(&printer->out, "\n");

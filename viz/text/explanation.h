@@ -2,7 +2,7 @@
 #ifndef TEXT_EXPLANATION_H
 #define TEXT_EXPLANATION_H
 
-#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/diagnosis/outline.h"
 #include "sim/trace/state.h"
 #include "viz/text/printer.h"
 
@@ -33,8 +33,7 @@ void explanation_deinit(Explanation *explanation);
 /* --- shared with list_explanation.c; `names` has the name of each host --- */
 
 const char *explanation_condition(const Diagnosis *diagnosis); /* "is down" */
-void explanation_print_diagnosis(const Diagnosis *diagnosis, const char *const *names,
-                                 Printer *printer);
+void explanation_print_line(const OutlineLine *line, Printer *printer);
 struct cJSON *explanation_create_json(void); /* with `format` and `version` */
 void explanation_add_diagnosis(struct cJSON *object, const Diagnosis *diagnosis,
                                const char *const *names);

@@ -2,6 +2,7 @@
 #include "viz/text/list_explanation.h"
 
 #include "sim/analysis/export/json.h"
+#include "sim/twin/twin.h"
 #include "viz/text/explanation.h"
 
 #include <string.h>
@@ -18,9 +19,17 @@ static Names names_of(const ListDiagnosis *lists)
     return names;
 }
 
+bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text, Error *err)
+{
+    Twin *twin = twin_create();
+    bool ok = twin_read(twin, name, text, err) && list_diagnosis_init(out, twin, err);
+    twin_destroy(twin);
+    return ok;
+}
+
 /* --- text --- */
 
-static void print_verdict(const ListDiagnosis *lists, Printer *printer)
+static void add_verdict(const ListDiagnosis *lists, Outline *outline)
 {
     const NamedNode *reporter = NULL;
     uint32_t count = 0;
@@ -37,39 +46,55 @@ static void print_verdict(const ListDiagnosis *lists, Printer *printer)
     bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
     text_append(&text, ", the cluster %s%s.", explanation_condition(&lists->diagnosis),
                 is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
-    Style style = !is_healthy ? STYLE_BAD : lists->risks.count > 0 ? STYLE_DOUBT : STYLE_GOOD;
-    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), style);
-    text_deinit(&text);
+    array_push(NULL, outline, (OutlineLine){.kind = OUTLINE_PROSE, .text = text});
+}
+
+/* Returns the text of the new line, which is valid until the next one is added. */
+static Text *add_line(Outline *outline, OutlineLine line, const char *text)
+{
+    text_append(&line.text, "%s", text);
+    array_push(NULL, outline, line);
+    return &outline->items[outline->count - 1].text;
 }
 
 /* Remarks of one kind follow each other. */
-static void print_remarks(const char *heading, const Remarks *remarks, uint32_t shown,
-                          Printer *printer)
+static void add_section(const char *heading, const Remarks *remarks, uint32_t shown,
+                        Outline *outline)
 {
+    const OutlineLine item = {.kind = OUTLINE_PROSE, .margin = "  - "};
     if (remarks->count == 0) return;
-    text_append(&printer->out, "\n");
-    printer_wrap(printer, "", STYLE_PLAIN, heading, STYLE_HEADING);
+    add_line(outline, (OutlineLine){.kind = OUTLINE_HEADING}, heading);
     for (uint32_t i = 0, run = 0; i < remarks->count; i++) {
         const Remark *remark = &remarks->items[i];
-        if (++run <= shown)
-            printer_prose(printer, "  - ", STYLE_PLAIN, text_chars(&remark->text), STYLE_PLAIN);
+        if (++run <= shown) add_line(outline, item, text_chars(&remark->text));
         if (i + 1 < remarks->count && strcmp(remark[1].id, remark->id) == 0) continue;
         if (run > shown)
-            text_append(&printer->out, "  - %u more of this kind (%s); --json has all.\n",
+            text_append(add_line(outline, item, ""), "%u more of this kind (%s); --json has all.",
                         run - shown, remark->id);
         run = 0;
     }
 }
 
-void list_explanation_print(const ListDiagnosis *lists, Printer *printer)
+void list_explanation_outline(const ListDiagnosis *lists, Outline *outline)
 {
     Names names = names_of(lists);
-    print_verdict(lists, printer);
-    explanation_print_diagnosis(&lists->diagnosis, names.items, printer);
-    print_remarks("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, printer);
-    print_remarks("Risks", &lists->risks, UINT32_MAX, printer);
-    print_remarks("What was assumed", &lists->limits, UINT32_MAX, printer);
+    add_verdict(lists, outline);
+    outline_write(outline, &lists->diagnosis, names.items);
+    add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, outline);
+    add_section("Risks", &lists->risks, UINT32_MAX, outline);
+    add_section("What was assumed", &lists->limits, UINT32_MAX, outline);
     array_deinit(NULL, &names);
+}
+
+void list_explanation_print(const ListDiagnosis *lists, Printer *printer)
+{
+    Outline outline = {0};
+    bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
+    Style style = !is_healthy ? STYLE_BAD : lists->risks.count > 0 ? STYLE_DOUBT : STYLE_GOOD;
+    list_explanation_outline(lists, &outline);
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&outline.items[0].text), style);
+    for (uint32_t i = 1; i < outline.count; i++) explanation_print_line(&outline.items[i], printer);
+    outline_deinit(&outline);
 }
 
 /* --- JSON --- */

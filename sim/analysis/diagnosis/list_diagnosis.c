@@ -61,6 +61,8 @@ static void insert_all_names(ListDiagnosis *out)
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         Repair *repair = &diagnosis->repairs.items[i];
         insert_names(out, &repair->title);
+        insert_names(out, &repair->loss);
+        insert_names(out, &repair->warning);
         for (uint32_t k = 0; k < repair->steps.count; k++)
             insert_names(out, &repair->steps.items[k].command);
     }
@@ -72,11 +74,10 @@ static void insert_all_names(ListDiagnosis *out)
 
 /* --- the interface --- */
 
-void list_diagnosis_init(ListDiagnosis *out, const Twin *twin)
+static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
 {
     Lists lists;
     Survey survey;
-    *out = (ListDiagnosis){0};
     lists_init(&lists, twin, out);
     survey_init(&survey, &lists.facts, NULL);
     lists_find_disagreements(&survey);
@@ -89,6 +90,14 @@ void list_diagnosis_init(ListDiagnosis *out, const Twin *twin)
     insert_all_names(out);
     survey_deinit(&survey);
     lists_deinit(&lists);
+}
+
+bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err)
+{
+    *out = (ListDiagnosis){0};
+    if (!twin_finish(twin, err)) return false;
+    diagnose_lists(out, twin);
+    return true;
 }
 
 static void remarks_deinit(Remarks *remarks)

@@ -30,8 +30,9 @@ typedef struct ListDiagnosis {
     Remarks limits;            /* what was assumed, and what the input cannot show */
 } ListDiagnosis;
 
-/* `twin` is finished and not anonymous. The result does not borrow from it. */
-void list_diagnosis_init(ListDiagnosis *out, const Twin *twin);
+/* `twin` has read all texts, and is finished here. The result does not borrow from it. False and *err if the texts
+ * are damaged; *out then needs no deinit. */
+bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err);
 void list_diagnosis_deinit(ListDiagnosis *diagnosis);
 
 #endif

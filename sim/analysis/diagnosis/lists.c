@@ -240,14 +240,30 @@ bool lists_use(const Lists *lists, const TwinView *view)
     return false;
 }
 
+/* INFO without a prompt, beside the only list, is from the same node. */
+static bool is_about(const Lists *lists, const TwinView *view, NodeId node)
+{
+    return view->node == node || (view->node == TWIN_NO_NODE && lists->items.count == 1 &&
+                                  lists->items.items[0].reporter == node);
+}
+
 bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value)
 {
     for (uint32_t i = lists->twin->views.count; i-- > 0;) {
         const TwinView *view = &lists->twin->views.items[i];
-        /* INFO without a prompt, beside the only list, is from the same node. */
-        bool is_implied = view->node == TWIN_NO_NODE && lists->items.count == 1 &&
-                          lists->items.items[0].reporter == node;
-        if ((view->node == node || is_implied) && twin_view_field(view, name, value)) return true;
+        if (is_about(lists, view, node) && twin_view_field(view, name, value)) return true;
+    }
+    return false;
+}
+
+bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys)
+{
+    if (lists_field_is(lists, node, "loading", "1")) return false; /* its disk has more */
+    for (uint32_t i = lists->twin->views.count; i-- > 0;) {
+        const TwinView *view = &lists->twin->views.items[i];
+        if (view->node != node || view->keys_line == 0) continue;
+        *keys = view->keys + view->other_keys;
+        return true;
     }
     return false;
 }

@@ -10,6 +10,7 @@
  *   lists_open_slots.c      open slots
  *   lists_network.c         network faults
  *   lists_disagreements.c   where the lists differ
+ *   lists_complete.c        whether the input shows the whole cluster
  *   lists_risks.c           risks
  *   lists_remarks.c         assumptions and limits
  *   why_lists.c             the causes that only lists have
@@ -81,6 +82,8 @@ bool lists_use(const Lists *lists, const TwinView *view);
 /* A field of INFO or CLUSTER INFO of a node; false if the input has none. */
 bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value);
 bool lists_field_is(const Lists *lists, NodeId node, const char *name, const char *value);
+/* The number of keys that the node itself reports, in all databases; false if the input has none. */
+bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys);
 /* The entry with the highest epoch; NULL if no list has the node. */
 const ListEntry *lists_newest(const Lists *lists, NodeId node);
 /* The flags that any list has for the node. */
@@ -96,6 +99,10 @@ void lists_infer_open_slots(Lists *lists);
 void lists_infer_network(Lists *lists);
 /* What a node that runs believes about itself. */
 Belief lists_own_belief(const Lists *lists, NodeId node);
+
+/* Whether the input shows the whole cluster, so that what it lacks does not exist: each node that answers has its own
+ * CLUSTER NODES, and the silent ones cannot be a working cluster elsewhere. */
+bool lists_are_complete(const Survey *survey);
 
 void lists_find_disagreements(const Survey *survey);
 void lists_find_risks(const Survey *survey);

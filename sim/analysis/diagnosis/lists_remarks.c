@@ -180,10 +180,6 @@ static void note_addresses(const Survey *survey, const Diagnosis *diagnosis, Rem
 
 static void note_causes(const Diagnosis *diagnosis, Remarks *limits)
 {
-    if (diagnosis->repairs.count > 0)
-        remarks_add(limits, "connection",
-                    "Add your options for passwords and certificates to the commands. They have "
-                    "`--tls` only if the input shows that the ports require it.");
     if (diagnosis_has(diagnosis, CAUSE_OPEN_SLOT))
         remarks_add(limits, "open-slot",
                     "A reshard that is still running also has an open slot. Repair it only if a "
