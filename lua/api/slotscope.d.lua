@@ -747,6 +747,7 @@ function Cluster:disagreement() end
 ---@class Repair
 ---@field title string
 ---@field steps RepairStep[]
+---@field script string for a shell: the steps with their checks
 ---@field tested boolean whether it has worked on a branch of the run
 ---@field takes? Duration on that branch
 ---@field loss? string what it would lose

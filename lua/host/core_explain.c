@@ -52,6 +52,7 @@ static void push_repair(lua_State *L, const Repair *repair)
 {
     lua_newtable(L);
     host_set_text(L, "title", text_chars(&repair->title));
+    host_set_text(L, "script", text_chars(&repair->script));
     set_boolean(L, "tested", repair->is_tested);
     if (repair->is_tested) host_set_integer(L, "takes", repair->takes);
     if (repair->loss.size > 0) host_set_text(L, "loss", text_chars(&repair->loss));

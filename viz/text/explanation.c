@@ -208,6 +208,7 @@ static void add_repair(cJSON *object, const Repair *repair, const char *const *n
     if (repair->is_tested) add_seconds(object, "takes_s", repair->takes);
     if (repair->loss.size > 0) explanation_add_prose(object, "loss", &repair->loss);
     if (repair->warning.size > 0) explanation_add_prose(object, "warning", &repair->warning);
+    cJSON_AddStringToObject(object, "script", text_chars(&repair->script));
     cJSON *steps = cJSON_AddArrayToObject(object, "steps");
     for (uint32_t i = 0; i < repair->steps.count; i++) {
         const RepairStep *step = &repair->steps.items[i];

@@ -65,10 +65,12 @@ typedef struct RepairStep {
 typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
-    bool is_tested; /* it has worked on a branch of the run */
-    SimSpan takes;  /* on that branch */
-    Text loss;      /* a sentence about what it would lose; empty: nothing */
-    Text warning;   /* what to check before it is applied; may be empty */
+    Text script; /* for a shell: the steps with their checks, which stops at the first failure */
+    bool calls_redis; /* so the script needs the operator's credentials */
+    bool is_tested;   /* it has worked on a branch of the run */
+    SimSpan takes;    /* on that branch */
+    Text loss;        /* a sentence about what it would lose; empty: nothing */
+    Text warning;     /* what to check before it is applied; may be empty */
 } Repair;
 
 typedef struct Diagnosis {

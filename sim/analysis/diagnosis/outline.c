@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/outline.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define NAMES_MAX 8 /* of one cause; the others are counted */
 #define MARGIN    "  "
@@ -55,25 +56,10 @@ static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
     if (rule[0] != '\0') text_append(details, " Rule: protocol %s.", rule);
 }
 
-/* In tenths of a second, rounded up. */
-static void add_sleep(Outline *outline, SimSpan span)
-{
-    unsigned tenths = (unsigned)((span + 100 * SIM_MS - 1) / (100 * SIM_MS));
-    Text *text = add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, "sleep ");
-    text_append(text, "%u", tenths / 10);
-    if (tenths % 10 != 0) text_append(text, ".%u", tenths % 10);
-}
-
+/* The risks stand before the script, so that they are read first. */
 static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
 {
-    SimSpan elapsed = 0;
     add_item(outline, index, &repair->title);
-    for (uint32_t i = 0; i < repair->steps.count; i++) {
-        const RepairStep *step = &repair->steps.items[i];
-        if (step->after > elapsed) add_sleep(outline, step->after - elapsed);
-        elapsed = step->after;
-        add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, text_chars(&step->command));
-    }
     Text *result = add_line(outline, OUTLINE_PROSE, IN_ITEM,
                             repair->is_tested ? "Tested: it takes " : "Untested");
     if (repair->is_tested) text_append_span(result, repair->takes);
@@ -83,6 +69,24 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
                                       : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
+    for (const char *at = text_chars(&repair->script); *at != '\0';) {
+        uint32_t size = (uint32_t)strcspn(at, "\n");
+        text_append_bytes(add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, ""), at, size);
+        at += size + (at[size] == '\n');
+    }
+}
+
+static void add_usage(Outline *outline, const Diagnosis *diagnosis)
+{
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+        if (!diagnosis->repairs.items[i].calls_redis) continue;
+        add_line(outline, OUTLINE_PROSE, MARGIN,
+                 "Paste a whole block, from `(` to `)`. It checks the live cluster, and stops at "
+                 "the first failure. "
+                 "Before that, export `REDISCLI_AUTH` for a password, and `CLI_OPTIONS` for "
+                 "options such as `--user` or `--cacert`.");
+        return;
+    }
 }
 
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
@@ -102,6 +106,7 @@ void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *con
     add_line(outline, OUTLINE_HEADING, "",
              diagnosis->repairs.count == 1 ? "What would help"
                                            : "What would help (any one of these)");
+    add_usage(outline, diagnosis);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         add_repair(outline, i, &diagnosis->repairs.items[i]);
 }

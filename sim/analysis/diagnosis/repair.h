@@ -2,13 +2,14 @@
  *
  *   repairs.c          searches for combinations of remedies that work
  *   repair_guess.c     the same without a branch
- *   repair_lists.c     the same for the node lists of a real cluster
- *   repair_proposal.c  the commands and warnings of those plans
+ *   repair_lists.c     the same for the node lists of a real cluster; repair_silent.c for nodes that do not answer
+ *   repair_proposal.c  the data that those plans risk, and their warnings
  *   repair_run.c       carries out one combination on a branch, and judges the result
  *   repair_plans.c     orders the combinations, and names them
  *   repair_remedies.c  what may help against each cause; repair_topology.c for node tables and the
  *                      owners of slots, repair_open_slots.c for migrations
- *   repair_steps.c     an action as a command, as Lua, and on a branch
+ *   repair_steps.c     an action as Lua, and on a branch; repair_commands.c as a command
+ *   repair_script.c    a plan as a shell script (repair_shell.c), with the checks of repair_checks.c
  *   repair_trial.c     runs a branch within a budget, and sends requests to it
  *   repair_loss.c      the keys and acknowledged writes that a branch has lost */
 #ifndef DIAGNOSIS_REPAIR_H
@@ -36,7 +37,9 @@ typedef enum ActionKind {
     ACTION_DISK_SPEED,
     ACTION_WAIT,          /* number: ms; it is no step, and only delays the next ones */
     ACTION_HEAL,          /* number: the network fault */
-    ACTION_CALL,          /* line */
+    ACTION_CALL,          /* line; other: the node that MEET names; number: the open slot */
+    ACTION_FIX_COVERAGE,  /* --cluster fix; of node lists only */
+    ACTION_ADD_REPLICA,   /* --cluster add-node; other: the primary; of node lists only */
     ACTION_MIGRATE_KEYS,  /* number: the slot; other: the target */
     ACTION_SET_MASTERAUTH /* other: the primary */
 } ActionKind;
@@ -46,9 +49,8 @@ typedef struct Action {
     HostId host, other;
     uint32_t number;
     char line[128];
-    bool
-        is_handover; /* the call gives slot `number` away from `other`, which must have no key in it */
-    SimSpan after; /* since the start of the repair */
+    bool is_handover; /* the call takes the open slot from `other` */
+    SimSpan after;    /* since the start of the repair */
 } Action;
 
 /* In ascending order of risk. */
@@ -132,9 +134,19 @@ bool trial_would_serve(Trial *trial);
 /* repair_steps.c */
 bool action_perform(Trial *trial, const Action *action); /* false: it has failed */
 RepairStep action_step(const Action *action, const Facts *facts);
-/* As an operator types it. `cli` is the program with its options: "redis-cli". */
-void action_append_command(Text *out, const Action *action, const TraceState *state,
-                           const char *cli);
+
+/* repair_commands.c */
+typedef struct Endpoint {
+    char chars[IP_TEXT_SIZE + 8];
+} Endpoint;
+
+Endpoint action_endpoint(const TraceState *state, HostId host); /* "IP:PORT", without brackets */
+const char *action_program(const Facts *facts);                 /* "redis-cli" */
+bool action_calls_redis(const Action *action);
+bool action_sends(const Action *action, const char *command); /* "CLUSTER MEET" */
+bool action_needs_tls(const Action *action, const Facts *facts);
+/* As an operator types it, without any check. */
+void action_append_command(Text *out, const Action *action, const Facts *facts);
 
 /* repair_loss.c */
 typedef struct Holdings {
@@ -174,7 +186,12 @@ void plan_append_title(const Plan *plan, Text *out);
 void plans_keep(Plans *plans,
                 Plan *plan); /* takes it over; the list stays sorted, the best first */
 /* Adds the best ones to the diagnosis, and frees all. */
-void plans_offer(Diagnosis *diagnosis, Plans *plans, const Facts *facts, bool is_tested);
+void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested);
+
+/* repair_script.c */
+void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair); /* and its script */
+/* The node is a replica that is separated from its running primary, and may copy it after the plan. */
+bool plan_reconnects(const Plan *plan, const Survey *survey, NodeId replica);
 
 /* repair_run.c */
 typedef struct Search {
@@ -192,6 +209,6 @@ bool plan_complete(Search *search, Plan *plan); /* extends a plan of one remedy 
 bool plan_replay(Search *search, Plan *plan, TrialClients clients);
 
 /* repair_guess.c */
-void repairs_guess(Diagnosis *diagnosis, const Facts *facts, const uint64_t *hosts);
+void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *hosts);
 
 #endif

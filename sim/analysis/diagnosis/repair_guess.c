@@ -42,11 +42,11 @@ static void guess_times(Plan *plan)
 }
 
 /* A plan begins with a remedy of the first cause that has any, or with a restart. */
-void repairs_guess(Diagnosis *diagnosis, const Facts *facts, const uint64_t *hosts)
+void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *hosts)
 {
     Plans plans = {0};
     Remedies offered = {0};
-    remedies_list(&offered, diagnosis, facts, hosts);
+    remedies_list(&offered, diagnosis, survey->facts, hosts);
     for (uint32_t i = 0; i < offered.count; i++) {
         const Remedy *first = &offered.items[i];
         bool is_decisive = diagnosis->causes.items[first->cause].is_decisive;
@@ -58,6 +58,6 @@ void repairs_guess(Diagnosis *diagnosis, const Facts *facts, const uint64_t *hos
         guess_times(&plan);
         plans_keep(&plans, &plan);
     }
-    plans_offer(diagnosis, &plans, facts, false);
+    plans_offer(diagnosis, &plans, survey, false);
     remedies_deinit(&offered);
 }

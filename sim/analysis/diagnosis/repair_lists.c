@@ -1,138 +1,20 @@
 /* repair_lists.c -- the repairs of a real cluster (lists.h).
  *
- * No branch can show that a part of a repair is enough, so each plan treats every cause. The first plan brings back the
- * nodes that do not answer, the second does without them, and the third takes the destructive remedy of causes that
- * have one. */
+ * No branch can show that a part of a repair is enough, so each plan treats every cause, in one of several approaches.
+ * The plans are ranked by the keys that they risk. */
 #include "sim/analysis/diagnosis/repair_proposal.h"
 
 #define SETSLOTS_MOST  8    /* more slots are corrected by ranges */
 #define GOSSIP_WAIT_MS 3000 /* until a node that was met has completed its handshakes */
 
-/* --- nodes that do not answer --- */
-
-static bool can_return(const Proposal *proposal, NodeId node)
-{
-    return !proposal->survey->nodes[node].runs && !proposal->lists->nodes[node].is_replaced;
-}
-
-static void bring_back(Proposal *proposal)
-{
-    const Survey *survey = proposal->survey;
-    Nodes nodes = {0};
-    for (EACH_NODE(node, &survey->members)) {
-        if (can_return(proposal, node)) array_push(NULL, &nodes, node);
-    }
-    remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(survey, &nodes));
-    for (EACH_NODE(node, &nodes)) {
-        remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
-        proposal->restarts_owner |= survey->nodes[node].owned > 0;
-    }
-    array_deinit(NULL, &nodes);
-}
-
-static uint32_t fitness_of(const Survey *survey, NodeId replica)
-{
-    uint8_t bars = survey->nodes[replica].bars;
-    return 8u - (bars & BAR_NEVER_SYNCED ? 4 : 0) - (bars & BAR_STALE ? 2 : 0) -
-           (bars & BAR_NO_FAILOVER ? 1 : 0);
-}
-
-static NodeId best_replica(const Survey *survey, NodeId primary)
-{
-    NodeId best = NODE_NONE;
-    for (EACH_REPLICA(replica, survey, primary)) {
-        if (survey_is_on_main_side(survey, replica) &&
-            (best == NODE_NONE || fitness_of(survey, replica) > fitness_of(survey, best)))
-            best = replica;
-    }
-    return best;
-}
-
-static bool can_get_votes(const Survey *survey, NodeId replica)
-{
-    uint32_t votes = 0;
-    for (EACH_NODE(voter, &survey->voters))
-        votes += matrix_has(&survey->links, replica, voter) &&
-                 matrix_has(&survey->links, voter, replica);
-    return votes >= survey->quorum;
-}
-
-static bool has_running_replica(const Survey *survey, NodeId primary)
-{
-    for (EACH_REPLICA(replica, survey, primary)) {
-        if (survey->nodes[replica].runs) return true;
-    }
-    return false;
-}
-
-/* A primary that is known to run is never replaced without a vote, and no copy that runs is abandoned. */
-static void replace_primary(Proposal *proposal, NodeId primary)
-{
-    const Survey *survey = proposal->survey;
-    Planner *planner = &proposal->planner;
-    NodeId replica = proposal->promoted = best_replica(survey, primary);
-    if (replica != NODE_NONE && can_get_votes(survey, replica)) {
-        remedy_begin(planner, HARM_FORCE, "force a failover to %s", NAME(survey, replica));
-        remedy_call(planner, replica, "CLUSTER FAILOVER FORCE");
-    } else if (survey->nodes[primary].runs ||
-               (replica == NODE_NONE && has_running_replica(survey, primary))) {
-        proposal->is_incomplete = true;
-    } else if (replica != NODE_NONE) {
-        remedy_begin(planner, HARM_TAKEOVER, "promote %s without a vote", NAME(survey, replica));
-        remedy_call(planner, replica, "CLUSTER FAILOVER TAKEOVER");
-    } else {
-        uint32_t before = planner->out->count;
-        remedies_abandon(planner, primary);
-        proposal->is_incomplete |= planner->out->count == before;
-    }
-}
-
-/* Also at its replicas, which have another primary by then. */
-static void forget(Proposal *proposal, NodeId node)
-{
-    const Survey *survey = proposal->survey;
-    remedy_begin(&proposal->planner, HARM_SETTING, "forget %s", NAME(survey, node));
-    for (EACH_NODE(other, &survey->members)) {
-        bool still_follows = survey->nodes[other].primary == node && survey->nodes[node].owned == 0;
-        if (survey->nodes[other].runs && survey_belief(survey, other, node)->known &&
-            !still_follows)
-            remedy_call(&proposal->planner, other, "CLUSTER FORGET %.40s",
-                        id_of(&proposal->planner, node));
-    }
-}
-
-static bool has_lost_owner(const Survey *survey)
-{
-    for (EACH_NODE(primary, &survey->voters)) {
-        if (survey->nodes[primary].is_lost) return true;
-    }
-    return false;
-}
-
-/* During an outage, nodes that may return are not forgotten: they can hold the only copy of the data. */
-static void treat_silent_nodes(Proposal *proposal)
-{
-    const Survey *survey = proposal->survey;
-    bool replaces = proposal->approach == APPROACH_REPLACE, is_outage = has_lost_owner(survey);
-    if (!replaces) bring_back(proposal);
-    for (EACH_NODE(primary, &survey->voters)) {
-        if (survey->nodes[primary].is_lost &&
-            (replaces || proposal->lists->nodes[primary].is_replaced))
-            replace_primary(proposal, primary);
-    }
-    for (EACH_NODE(node, &survey->members)) {
-        if (proposal->lists->nodes[node].is_replaced ||
-            (can_return(proposal, node) && replaces && !is_outage))
-            forget(proposal, node);
-    }
-}
-
-/* --- the other causes --- */
+/* --- by cause --- */
 
 static void restore_network(Proposal *proposal)
 {
     const TraceState *state = proposal->planner.state;
-    if (proposal->approach == APPROACH_REPLACE && has_lost_owner(proposal->survey)) return;
+    bool replaces =
+        proposal->approach == APPROACH_REPLACE || proposal->approach == APPROACH_PROMOTE;
+    if (replaces && survey_has_lost_owner(proposal->survey)) return;
     remedy_begin(&proposal->planner, HARM_NONE, "repair the network");
     for (uint32_t i = 0; i < state->rules.count; i++)
         remedy_add(
@@ -162,7 +44,7 @@ static void correct_owners(Proposal *proposal, NodeId node)
 static NodeId find_orphan(const Survey *survey)
 {
     for (EACH_NODE(primary, &survey->voters)) {
-        if (!survey->nodes[primary].is_lost && !has_running_replica(survey, primary))
+        if (!survey->nodes[primary].is_lost && !survey_has_running_replica(survey, primary))
             return primary;
     }
     return NODE_NONE;
@@ -180,21 +62,66 @@ static void attach(Proposal *proposal, NodeId node, NodeId primary, uint32_t wai
                 id_of(&proposal->planner, primary));
 }
 
+/* A replica without a primary may have the only copy of the uncovered slots. */
+static bool has_stray_replica(const Survey *survey)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->is_primary && member->primary == NODE_NONE) return true;
+    }
+    return false;
+}
+
+static bool may_assign_slots(const Proposal *proposal)
+{
+    const Diagnosis *diagnosis = proposal->planner.diagnosis;
+    return proposal->sees_all && !has_stray_replica(proposal->survey) &&
+           !diagnosis_has(diagnosis, CAUSE_SEPARATE_CLUSTERS);
+}
+
+/* `--cluster fix` gives each slot to the primary that has its keys, which no list shows. It must reach all
+ * primaries, and must find no open slot (protocol.md §9.14). */
+static bool fix_coverage(Proposal *proposal)
+{
+    const Survey *survey = proposal->survey;
+    const Diagnosis *diagnosis = proposal->planner.diagnosis;
+    if (!may_assign_slots(proposal) || survey->assigned == 0 || survey_has_lost_owner(survey) ||
+        diagnosis_has(diagnosis, CAUSE_OPEN_SLOT) || diagnosis_has(diagnosis, CAUSE_NOT_MET))
+        return false;
+    remedy_begin(&proposal->planner, HARM_SETTING, "assign the uncovered slot%s",
+                 survey->assigned == SLOT_COUNT - 1 ? "" : "s");
+    remedy_add(&proposal->planner, (Action){.kind = ACTION_FIX_COVERAGE, .host = survey->witness});
+    return true;
+}
+
+/* `--cluster add-node` works if the cluster has no other fault, and does not list the node yet. */
+static bool add_replica(Proposal *proposal)
+{
+    const Survey *survey = proposal->survey;
+    NodeId primary = find_orphan(survey);
+    if (proposal->planner.diagnosis->causes.count > 1 || survey->outsiders.count != 1 ||
+        primary == NODE_NONE)
+        return false;
+    NodeId node = survey->outsiders.items[0];
+    remedy_begin(&proposal->planner, HARM_SETTING, "add %s as a replica of %s", NAME(survey, node),
+                 NAME(survey, primary));
+    remedy_add(&proposal->planner,
+               (Action){.kind = ACTION_ADD_REPLICA, .host = node, .other = primary});
+    return true;
+}
+
 /* False if the remedy for a run applies. */
 static bool treat_for_lists(Proposal *proposal, const Cause *cause)
 {
     const Survey *survey = proposal->survey;
+    if (cause->kind == CAUSE_UNCOVERED_SLOTS) return fix_coverage(proposal);
+    if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
     if (cause->hosts.count == 0) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
-    if (cause->kind == CAUSE_OPEN_SLOT && cause->hosts.count == 1) {
-        remedy_begin(&proposal->planner, HARM_ABANDON_DATA, "close the open slots of %s",
-                     NAME(survey, subject));
-        remedy_call(&proposal->planner, subject, "CLUSTER SETSLOT %u STABLE", cause->slot);
-        return true;
-    }
     if (cause->kind == CAUSE_WRONG_OWNER) correct_owners(proposal, subject);
     if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return cause->kind == CAUSE_WRONG_OWNER;
     /* A link that is down is repaired with the network, or for a reason that only its log has. */
+    if (primary == NODE_NONE && (!proposal->sees_all || survey->assigned < SLOT_COUNT)) return true;
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
         attach(proposal, subject, survey->nodes[primary].primary, 0);
@@ -205,14 +132,16 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
 static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
 {
     CauseKind kind = proposal->planner.diagnosis->causes.items[remedy->cause].kind;
-    if (kind == CAUSE_FORGOTTEN && proposal->survey->assigned == SLOT_COUNT) {
+    if (kind == CAUSE_FORGOTTEN) {
         NodeId node = proposal->planner.diagnosis->causes.items[remedy->cause].hosts.items[0];
-        return remedy->harm == HARM_SETTING || proposal->survey->nodes[node].owned == 0;
+        return remedy->harm == HARM_SETTING ||
+               (proposal->sees_all && proposal->survey->assigned == SLOT_COUNT &&
+                proposal->survey->nodes[node].owned == 0);
     }
-    return kind == CAUSE_UNCOVERED_SLOTS || kind == CAUSE_NOT_MET ||
-           kind == CAUSE_STALE_ADDRESSES || kind == CAUSE_OLD_OWN_ADDRESS ||
-           kind == CAUSE_IMPORT_BLOCKED || kind == CAUSE_OPEN_SLOT || kind == CAUSE_WRONG_ADDRESS ||
-           kind == CAUSE_MIN_REPLICAS || kind == CAUSE_FORGOTTEN;
+    if (kind == CAUSE_UNCOVERED_SLOTS) return may_assign_slots(proposal);
+    return kind == CAUSE_NOT_MET || kind == CAUSE_STALE_ADDRESSES ||
+           kind == CAUSE_OLD_OWN_ADDRESS || kind == CAUSE_WRONG_ADDRESS ||
+           kind == CAUSE_MIN_REPLICAS || kind == CAUSE_MEMORY_FULL || kind == CAUSE_DISK_FULL;
 }
 
 static void adopt(Proposal *proposal, const Remedies *offered, uint32_t cause)
@@ -239,16 +168,37 @@ static void attach_newcomer(Proposal *proposal, const Cause *cause)
     attach(proposal, cause->hosts.items[0], primary, GOSSIP_WAIT_MS);
 }
 
+/* Last, because keys move only while the cluster is up. */
+static void close_open_slots(Proposal *proposal)
+{
+    const Diagnosis *diagnosis = proposal->planner.diagnosis;
+    uint64_t slots[SLOT_WORDS] = {0};
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        if (cause->kind == CAUSE_OPEN_SLOT || cause->kind == CAUSE_IMPORT_BLOCKED)
+            bitset_add(slots, cause->slot);
+    }
+    if (proposal->approach == APPROACH_DISCARD) remedies_cancel(&proposal->planner, slots);
+    else remedies_finish(&proposal->planner, slots);
+    const Remedy *remedy = &proposal->plan.remedies.items[proposal->plan.remedies.count - 1];
+    for (uint32_t i = 0; i < remedy->actions.count; i++)
+        bitset_remove(slots, remedy->actions.items[i].number);
+    proposal->is_partial |= bitset_count(slots, SLOT_WORDS) > 0;
+}
+
 static void write_plan(Proposal *proposal, const Remedies *offered)
 {
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
     Remedies *remedies = proposal->planner.out = &proposal->plan.remedies;
     restore_network(proposal);
-    treat_silent_nodes(proposal);
+    proposal_treat_silent_nodes(proposal);
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        if (!treat_for_lists(proposal, &diagnosis->causes.items[i])) adopt(proposal, offered, i);
+        if (treat_for_lists(proposal, &diagnosis->causes.items[i])) continue;
+        adopt(proposal, offered, i);
         attach_newcomer(proposal, &diagnosis->causes.items[i]);
     }
+    proposal->is_partial = proposal->survey->assigned < SLOT_COUNT && !may_assign_slots(proposal);
+    close_open_slots(proposal);
     for (uint32_t i = remedies->count; i-- > 0;) {
         if (remedies->items[i].actions.count == 0) array_remove(remedies, i);
     }
@@ -256,15 +206,41 @@ static void write_plan(Proposal *proposal, const Remedies *offered)
 
 /* --- the alternatives --- */
 
-static bool is_new(const Plans *plans, const Plan *plan)
+static bool includes(const Plan *plan, const Plan *part)
 {
-    for (uint32_t i = 0; i < plans->count; i++) {
-        bool is_included = true;
-        for (uint32_t k = 0; k < plan->remedies.count; k++)
-            is_included &= remedies_have(&plans->items[i].remedies, &plan->remedies.items[k]);
-        if (is_included) return false;
+    for (uint32_t i = 0; i < part->remedies.count; i++) {
+        if (!remedies_have(&plan->remedies, &part->remedies.items[i])) return false;
     }
-    return plan->remedies.count > 0;
+    return true;
+}
+
+static bool is_worth_offering(const Proposal *proposal, const Plans *earlier)
+{
+    const Plan *plan = &proposal->plan;
+    if (proposal->is_incomplete || plan->remedies.count == 0) return false;
+    if (proposal->approach == APPROACH_PROMOTE && proposal->promoted == NODE_NONE) return false;
+    if (proposal->approach == APPROACH_DISCARD && !plan_has_harm(plan, HARM_ABANDON_DATA))
+        return false;
+    for (uint32_t i = 0; i < earlier->count; i++) {
+        if (includes(plan, &earlier->items[i]) && includes(&earlier->items[i], plan)) return false;
+    }
+    return true;
+}
+
+/* By the keys at risk; of equals, a whole repair comes first, and then the earlier approach. */
+static void insert_repair(Diagnosis *diagnosis, Proposal *proposal, uint64_t *risks)
+{
+    uint64_t keys;
+    Repair repair = proposal_describe(proposal, &keys);
+    uint64_t risk = 2 * keys + proposal->is_partial;
+    uint32_t at = diagnosis->repairs.count;
+    array_push(NULL, &diagnosis->repairs, repair);
+    for (; at > 0 && risks[at - 1] > risk; at--) {
+        diagnosis->repairs.items[at] = diagnosis->repairs.items[at - 1];
+        risks[at] = risks[at - 1];
+    }
+    diagnosis->repairs.items[at] = repair;
+    risks[at] = risk;
 }
 
 void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
@@ -275,6 +251,7 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
         .diagnosis = diagnosis, .facts = facts, .state = &facts->state, .hosts = hosts};
     Remedies offered = {0};
     Plans plans = {0};
+    uint64_t risks[APPROACH_COUNT] = {0};
     if (!diagnosis_wants_repair(diagnosis) || facts->lists->twin->missing_nodes > 0) return;
     for (EACH_NODE(node, &survey->members)) array_push(NULL, &planner.members, node);
     for (EACH_NODE(node, &survey->outsiders)) {
@@ -289,13 +266,14 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
                              .lists = facts->lists,
                              .approach = approach,
                              .planner = planner,
+                             .sees_all = lists_are_complete(survey),
                              .promoted = NODE_NONE};
         write_plan(&proposal, &offered);
-        if (proposal.is_incomplete || !is_new(&plans, &proposal.plan)) {
+        if (!is_worth_offering(&proposal, &plans)) {
             remedies_deinit(&proposal.plan.remedies);
             continue;
         }
-        array_push(NULL, &diagnosis->repairs, proposal_describe(&proposal));
+        insert_repair(diagnosis, &proposal, risks);
         array_push(NULL, &plans, proposal.plan);
     }
     for (uint32_t i = 0; i < plans.count; i++) remedies_deinit(&plans.items[i].remedies);

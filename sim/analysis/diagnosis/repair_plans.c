@@ -135,19 +135,12 @@ bool plan_has_harm(const Plan *plan, Harm harm)
     return false;
 }
 
-static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Facts *facts, bool is_tested)
+static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *survey, bool is_tested)
 {
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
     plan_append_title(plan, &repair.title);
-    for (uint32_t i = 0; i < plan->remedies.count; i++) {
-        const Remedy *remedy = &plan->remedies.items[i];
-        for (uint32_t k = 0; k < remedy->actions.count; k++) {
-            const Action *action = &remedy->actions.items[k];
-            if (action->kind != ACTION_WAIT)
-                array_push(NULL, &repair.steps, action_step(action, facts));
-        }
-    }
-    loss_text(plan->loss, &facts->state, &repair.loss);
+    plan_write_steps(plan, survey, &repair);
+    loss_text(plan->loss, &survey->facts->state, &repair.loss);
     if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
     if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
         text_append(&repair.warning,
@@ -158,14 +151,14 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Facts *fact
 
 /* A failed machine may not come back, so the last place goes to a plan that needs none, if the
  * others all do. */
-void plans_offer(Diagnosis *diagnosis, Plans *plans, const Facts *facts, bool is_tested)
+void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested)
 {
     uint32_t independent = 0;
     while (independent < plans->count && plan_starts_node(&plans->items[independent]))
         independent++;
     for (uint32_t i = 0; i < plans->count && i < REPAIRS_MOST; i++) {
         bool yields = i == REPAIRS_MOST - 1 && independent > i && independent < plans->count;
-        add_repair(diagnosis, &plans->items[yields ? independent : i], facts, is_tested);
+        add_repair(diagnosis, &plans->items[yields ? independent : i], survey, is_tested);
     }
     for (uint32_t i = 0; i < plans->count; i++) remedies_deinit(&plans->items[i].remedies);
     array_deinit(NULL, plans);

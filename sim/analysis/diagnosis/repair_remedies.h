@@ -12,7 +12,8 @@ typedef struct Planner {
     const TraceState *state;
     const uint64_t *hosts;
     Hosts members;
-    uint32_t cause; /* whose remedies are written */
+    bool brings_back; /* the plan has started the nodes that are down */
+    uint32_t cause;   /* whose remedies are written */
 } Planner;
 
 /* A remedy that gets no action is dropped. */
@@ -35,6 +36,15 @@ void remedies_add_ranges(Planner *planner, HostId host, const char *command, con
 
 /* repair_open_slots.c */
 void remedies_close_slots(Planner *planner, HostId host);
+void remedies_finish(Planner *planner,
+                     const uint64_t *slots); /* those with an owner and a target */
+void remedies_cancel(Planner *planner, const uint64_t *slots);
+
+static inline Action *last_action(const Planner *planner)
+{
+    const Remedy *remedy = &planner->out->items[planner->out->count - 1];
+    return &remedy->actions.items[remedy->actions.count - 1];
+}
 
 static inline const HostState *host_of(const Planner *planner, HostId host)
 {

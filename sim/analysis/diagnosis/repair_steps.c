@@ -1,8 +1,7 @@
-/* repair_steps.c -- an action of a repair: the command of an operator, the line of Lua, and its effect
- * on a branch. The branch sends the same requests at the same times as the Lua line does. */
+/* repair_steps.c -- an action of a repair: the line of Lua, and its effect on a branch. The branch
+ * sends the same requests at the same times as the Lua line does. */
 #include "sim/analysis/diagnosis/repair.h"
 
-#include "sim/base/bitset.h"
 #include "sim/base/quote.h"
 #include "sim/base/resp.h"
 #include "sim/world/credentials.h"
@@ -12,12 +11,6 @@
 #include <string.h>
 
 #define REPLY_LIMIT (5 * SIM_SEC)
-#define NAMES_SHOWN 4
-
-static void append_ip(Text *out, AddrState addr)
-{
-    text_append(out, "%s", addr_ip(&addr).chars);
-}
 
 /* --- on a branch --- */
 
@@ -56,9 +49,7 @@ static bool write_migrate(const Sim *sim, HostId target, Slice reply, Text *line
     uint32_t used;
     AddrState addr = sim_host_addr(sim, target);
     Credentials login = sim_credentials(sim, target, CREDENTIALS_MIGRATE);
-    text_append(line, "MIGRATE ");
-    append_ip(line, addr);
-    text_append(line, " %u \"\" 0 60000 REPLACE", addr.port);
+    text_append(line, "MIGRATE %s %u \"\" 0 60000 REPLACE", addr_ip(&addr).chars, addr.port);
     if (login.status == CREDENTIALS_FOUND) {
         text_append(line, has_own_user(login) ? " AUTH2" : " AUTH");
         if (has_own_user(login)) append_word(line, login.user);
@@ -131,6 +122,8 @@ bool action_perform(Trial *trial, const Action *action)
         command.u.rule.id = action->number;
         break;
     case ACTION_CALL: return call(trial, action->host, action->line).size > 0;
+    case ACTION_FIX_COVERAGE:
+    case ACTION_ADD_REPLICA: return false;
     case ACTION_MIGRATE_KEYS: return migrate_keys(trial, action);
     case ACTION_SET_MASTERAUTH: return set_masterauth(trial, action);
     }
@@ -157,6 +150,8 @@ static void append_statement(Text *out, const Action *action, const TraceState *
     case ACTION_SET_CLOCK: text_append(out, ":set_clock("); break;
     case ACTION_FULL_SPEED: text_append(out, ":slow(1"); break;
     case ACTION_DISK_SPEED: text_append(out, ":slow_disk(1"); break;
+    case ACTION_FIX_COVERAGE:
+    case ACTION_ADD_REPLICA:
     case ACTION_WAIT: break;
     case ACTION_HEAL: text_append(out, "fault(%u):heal(", action->number); break;
     case ACTION_CALL:
@@ -187,127 +182,19 @@ static void append_lua(Text *out, const Action *action, const TraceState *state)
     if (is_task) text_append(out, " end)");
 }
 
-/* --- as an operator types it --- */
-
-static AddrState address_of(const TraceState *state, HostId host)
-{
-    return state->addrs.items[state->hosts.items[host].addr];
-}
-
-static void append_ssh(Text *out, const TraceState *state, HostId host, const char *command)
-{
-    text_append(out, "ssh ");
-    append_ip(out, address_of(state, host));
-    text_append(out, " %s", command);
-}
-
-/* Several servers on one machine are instances of a unit, named by their ports. */
-static void append_systemctl(Text *out, const TraceState *state, HostId host, const char *verb)
-{
-    append_ssh(out, state, host, "systemctl");
-    text_append(out, " %s redis-server", verb);
-    if (address_of(state, host).port != 6379) text_append(out, "@%u", address_of(state, host).port);
-}
-
-static void append_cli(Text *out, const TraceState *state, HostId host, const char *cli)
-{
-    AddrState address = address_of(state, host);
-    text_append(out, "%s -h ", cli);
-    append_ip(out, address);
-    if (address.port != 6379) text_append(out, " -p %u", address.port);
-}
-
-/* "n1", "{n1, n2}", or "{n1, n2, n3, n4, ...}" */
-static void append_group(Text *out, const TraceState *state, const uint64_t *hosts)
-{
-    uint32_t count = 0;
-    bool is_single = bitset_count(hosts, BITSET_WORDS_HOSTS) == 1;
-    if (!is_single) text_append(out, "{");
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        if (!bitset_has(hosts, i) || ++count > NAMES_SHOWN) continue;
-        text_append(out, "%s%s", count > 1 ? ", " : "", state->hosts.items[i].name);
-    }
-    if (!is_single) text_append(out, count > NAMES_SHOWN ? ", ...}" : "}");
-}
-
-static void append_open_port(Text *out, const TraceState *state, const NetRuleState *rule)
-{
-    for (uint32_t host = 0; host < state->hosts.count; host++) {
-        if (!bitset_has(rule->to, host)) continue;
-        AddrState address = address_of(state, (HostId)host);
-        if (out->size > 0) text_append(out, "; ");
-        append_ssh(out, state, (HostId)host, "iptables -I INPUT -p tcp --dport");
-        text_append(out, " %u -j ACCEPT", rule->port == PORT_BUS ? address.bus_port : address.port);
-    }
-}
-
-/* No command repairs a network, so the step is a comment. */
-static void append_heal(Text *out, const TraceState *state, const Action *action)
-{
-    for (uint32_t i = 0; i < state->rules.count; i++) {
-        const NetRuleState *rule = &state->rules.items[i];
-        if (rule->rule != action->number) continue;
-        if (rule->port != PORT_ANY) {
-            append_open_port(out, state, rule);
-            return;
-        }
-        text_append(out, "# restore the network %s ", rule->oneway ? "from" : "between");
-        append_group(out, state, rule->from);
-        text_append(out, rule->oneway ? " to " : " and ");
-        append_group(out, state, rule->to);
-    }
-}
-
-void action_append_command(Text *out, const Action *action, const TraceState *state,
-                           const char *cli)
-{
-    HostId host = action->host;
-    switch (action->kind) {
-    case ACTION_START: append_systemctl(out, state, host, "start"); break;
-    case ACTION_POWER_OFF: append_ssh(out, state, host, "systemctl poweroff"); break;
-    case ACTION_THAW: append_systemctl(out, state, host, "kill -s CONT"); break;
-    case ACTION_FREE_DISK:
-        text_append(out, "# free disk space on %s", state->hosts.items[host].name);
-        break;
-    case ACTION_SET_CLOCK: append_ssh(out, state, host, "chronyc makestep"); break;
-    case ACTION_DISK_SPEED:
-        text_append(out, "# remove what slows down the disk of %s", state->hosts.items[host].name);
-        break;
-    case ACTION_FULL_SPEED:
-        text_append(out, "# remove what slows down %s", state->hosts.items[host].name);
-        break;
-    case ACTION_WAIT: break;
-    case ACTION_HEAL: append_heal(out, state, action); break;
-    case ACTION_CALL:
-        if (action->is_handover) {
-            append_cli(out, state, action->other, cli);
-            text_append(out, " CLUSTER COUNTKEYSINSLOT %u | grep -qx 0 && ", action->number);
-        }
-        append_cli(out, state, host, cli);
-        text_append(out, " %s", action->line);
-        break;
-    case ACTION_MIGRATE_KEYS:
-        append_cli(out, state, host, cli);
-        text_append(out, " CLUSTER GETKEYSINSLOT %u 1000000 | xargs -r -d '\\n' -n 100 ",
-                    action->number);
-        append_cli(out, state, host, cli);
-        text_append(out, " MIGRATE ");
-        append_ip(out, address_of(state, action->other));
-        text_append(out, " %u '' 0 60000 REPLACE KEYS", address_of(state, action->other).port);
-        break;
-    case ACTION_SET_MASTERAUTH:
-        append_cli(out, state, host, cli);
-        text_append(out, " CONFIG SET masterauth \"$PASSWORD\"");
-        break;
-    }
-}
+/* --- as a step --- */
 
 RepairStep action_step(const Action *action, const Facts *facts)
 {
     RepairStep step = {.host = action->host, .after = action->after};
-    bool is_tls = action->host != HOST_NONE && bitset_has(facts->tls_hosts, action->host);
-    action_append_command(&step.command, action, &facts->state,
-                          is_tls ? "redis-cli --tls" : "redis-cli");
-    append_lua(&step.lua, action, &facts->state);
+    /* Programs run the commands of the JSON one by one, and go on after a failed MIGRATE. */
+    if (action->is_handover) {
+        Action count = {
+            .kind = ACTION_CALL, .host = action->other, .line = "CLUSTER COUNTKEYSINSLOT"};
+        action_append_command(&step.command, &count, facts);
+        text_append(&step.command, " %u | grep -qx 0 && ", action->number);
+    }
+    action_append_command(&step.command, action, facts);
+    if (!facts->lists) append_lua(&step.lua, action, &facts->state);
     return step;
 }

@@ -21,6 +21,7 @@ static void meet(Planner *planner, HostId from, HostId to)
         snprintf(bus_port, sizeof(bus_port), " %u", address.bus_port);
     remedy_call(planner, from, "CLUSTER MEET %s %u%s", addr_ip(&address).chars, address.port,
                 bus_port);
+    last_action(planner)->other = to;
 }
 
 /* A node that can reach the first of these and is not among them; else one of them. */

@@ -134,7 +134,7 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
     facts_of_trace(&facts, trace, seq, diagnosis->time);
     survey_init(&survey, &facts, hosts);
     list_members(&survey, members);
-    repairs_guess(diagnosis, &facts, members);
+    repairs_guess(diagnosis, &survey, members);
     survey_deinit(&survey);
     facts_deinit(&facts);
 }
@@ -159,8 +159,8 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
         find_plans(&search, diagnosis, &offered, &plans);
         trial_close(&search.trial);
     }
-    if (plans.count == 0 && search.trial.budget == 0) repairs_guess(diagnosis, &facts, members);
-    plans_offer(diagnosis, &plans, &facts, true);
+    if (plans.count == 0 && search.trial.budget == 0) repairs_guess(diagnosis, &survey, members);
+    plans_offer(diagnosis, &plans, &survey, true);
     remedies_deinit(&offered);
     array_deinit(NULL, &search.holdings.keys);
     diagnosis_deinit(&search.now);

@@ -1,12 +1,16 @@
 """A real cluster on loopback that can be broken in many ways. Each node has an IP of its own, and all use one port."""
 
+import re
 import signal
 import socket
+import ssl
 import subprocess
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
+from io import BufferedReader
 from pathlib import Path
 
 SLOTS = 16384
@@ -18,6 +22,39 @@ KEYS = [
 ]  # in slots 5061, 7365 and 12182: one for each of three primaries
 BUS_OFFSET = 10000
 HIDDEN_BUS_OFFSET = 10500  # behind a relay
+CROWDED_SLOT = 5061  # of {bar}; it has more keys than one MIGRATE moves
+PASSWORD = "s3 \"c'r\\et$(x)!"
+# Keys are Latin-1, so that each character is one byte.
+BINARY_PARTS = ["\0", "\n", "\r\n", " ", '"', "'", "\\", '","', "\xff\xfe", "\xc3\xa9", "1) ", "%s", "$(x)", "*"]
+
+
+@dataclass(frozen=True)
+class Setup:
+    password: str = ""
+    user: str = ""  # an ACL user, instead of the default one
+    has_tls: bool = False
+    has_binary_keys: bool = False
+
+
+def read_reply(stream: BufferedReader) -> list[str]:
+    """The elements of a reply, flattened. An error begins with a minus."""
+    line = stream.readline().decode("latin-1").rstrip()
+    if not line:
+        raise ConnectionError("the connection was closed")
+    if line.startswith("*"):
+        return [element for _ in range(int(line[1:])) for element in read_reply(stream)]
+    if line.startswith("$") and line != "$-1":
+        return [stream.read(int(line[1:]) + 2)[:-2].decode("latin-1")]
+    return [line if line.startswith("-") else line[1:]]
+
+
+def encode(words: Sequence[object]) -> bytes:
+    texts = [str(word).encode("latin-1") for word in words]
+    return b"*%d\r\n" % len(texts) + b"".join(b"$%d\r\n%s\r\n" % (len(text), text) for text in texts)
+
+
+def quoted(text: str) -> str:
+    return '"' + re.sub(r'["\\]', r"\\\g<0>", text) + '"'
 
 
 def wait_until(what: str, condition: Callable[[], bool], seconds: float = 30) -> None:
@@ -37,6 +74,7 @@ class Node:
         self.directives: list[str] = []
         self.process: subprocess.Popen[bytes] | None = None
         self.is_frozen = False
+        self.kept: set[str] = set()  # the keys that it holds while it is frozen, or on its disk
 
     @property
     def address(self) -> str:
@@ -46,24 +84,24 @@ class Node:
     def answers(self) -> bool:
         return self.process is not None and not self.is_frozen
 
-    def call(self, *words: object) -> str:
-        """The reply if it is no array; an error begins with a minus."""
-        texts = [str(word).encode() for word in words]
-        request = b"*%d\r\n" % len(texts) + b"".join(
-            b"$%d\r\n%s\r\n" % (len(text), text) for text in texts
-        )
+    def pipeline(self, requests: Sequence[Sequence[object]]) -> list[list[str]]:
+        setup = self.cluster.setup
+        preamble: list[Sequence[object]] = [["AUTH", setup.user or "default", setup.password], ["SELECT", self.cluster.database]]
         try:
-            with socket.create_connection(
-                (self.ip, self.cluster.port), timeout=10
-            ) as connection:
-                connection.sendall(request)
-                with connection.makefile("rb") as stream:
-                    line = stream.readline().decode().rstrip()
-                    if line.startswith("$") and line != "$-1":
-                        return stream.read(int(line[1:])).decode()
-                    return line if line.startswith("-") else line[1:]
-        except ConnectionError as error:
-            return f"-{error}"
+            connection = socket.create_connection((self.ip, self.cluster.port), timeout=20)
+            if self.cluster.tls:
+                connection = self.cluster.tls.wrap_socket(connection)
+            with connection, connection.makefile("rb") as stream:
+                connection.sendall(b"".join(map(encode, [*preamble, *requests])))
+                return [read_reply(stream) for _ in [*preamble, *requests]][len(preamble) :]
+        except (ConnectionError, ssl.SSLError) as error:
+            return [[f"-{error}"] for _ in requests]
+
+    def call(self, *words: object) -> str:
+        return "\n".join(self.pipeline([words])[0])
+
+    def held_keys(self) -> set[str]:
+        return set(self.pipeline([["KEYS", "*"]])[0]) & set(self.cluster.data) if self.answers else self.kept
 
     def must(self, *words: object) -> None:
         reply = self.call(*words)
@@ -88,7 +126,6 @@ class Node:
         lines = [
             f"bind {self.ip}",
             f"bind-source-addr {self.ip}",
-            f"port {port}",
             "protected-mode no",
             "logfile log",
         ]
@@ -108,7 +145,7 @@ class Node:
                 f"cluster-announce-bus-port {port + BUS_OFFSET}",
             ]
         (self.folder / "server.conf").write_text(
-            "\n".join([*lines, *self.directives, ""])
+            "\n".join([*lines, *self.cluster.directives, *self.directives, ""])
         )
         self.process = subprocess.Popen(
             [self.cluster.program, "server.conf"], cwd=self.folder
@@ -116,6 +153,7 @@ class Node:
         wait_until(f"{self.address} starts", lambda: self.call("PING") == "PONG")
 
     def kill(self) -> None:
+        self.kept = self.held_keys() if "appendonly yes" in self.cluster.directives else set()
         if self.process:
             self.process.kill()
             self.process.wait()
@@ -123,6 +161,7 @@ class Node:
 
     def freeze(self) -> None:
         assert self.process
+        self.kept = self.held_keys()
         self.process.send_signal(signal.SIGSTOP)
         self.is_frozen = True
 
@@ -181,7 +220,7 @@ class Relay:
 class Cluster:
     """Its nodes have the addresses 127.0.NETWORK.x. `close` ends them."""
 
-    def __init__(self, program: str, folder: Path, network: int, port: int) -> None:
+    def __init__(self, program: str, folder: Path, network: int, port: int, setup: Setup) -> None:
         self.program, self.folder, self.network, self.port = (
             program,
             folder,
@@ -194,6 +233,37 @@ class Cluster:
         self.blocked: set[tuple[str, str]] = (
             set()
         )  # the first IP cannot connect to the bus port of the second
+        self.setup = setup
+        self.data: dict[str, str] = {}  # what clients have written
+        self.database = 0
+        self.directives = [f"port {port}", "user denied on nopass -@all"]
+        self.cli_options: list[str] = []
+        self.tls: ssl.SSLContext | None = None
+        if setup.password:
+            self.require_password()
+        if setup.has_tls:
+            self.require_tls()
+
+    def require_password(self) -> None:
+        user, password = self.setup.user, self.setup.password
+        self.directives.append(f"masterauth {quoted(password)}")
+        if user:
+            self.directives += ["user default off", f"user {user} on >{password} ~* &* +@all", f"masteruser {user}"]
+            self.cli_options += ["--user", user]
+        else:
+            self.directives.append(f"requirepass {quoted(password)}")
+
+    def require_tls(self) -> None:
+        pem = str(self.folder / "key and certificate.pem")
+        request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -keyout -"
+        Path(pem).write_bytes(subprocess.run(request.split(), check=True, capture_output=True).stdout)
+        self.directives += ["port 0", f"tls-port {self.port}", "tls-cluster yes", "tls-replication yes"]
+        self.directives += [f"tls-{kind}-file {quoted(pem)}" for kind in ("cert", "key", "ca-cert")]
+        self.cli_options += ["--tls", "--cacert", pem, "--cert", pem, "--key", pem]
+        self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        self.tls.check_hostname = False
+        self.tls.load_verify_locations(pem)
+        self.tls.load_cert_chain(pem)
 
     def close(self) -> None:
         for node in self.nodes:
@@ -210,7 +280,7 @@ class Cluster:
         return node
 
     def form(self, replicas: int = 3, relays: bool = False) -> list[Node]:
-        """Three primaries, then one replica for each of the first `replicas`."""
+        """Three primaries, then the replicas, which are dealt to them in turn."""
         self.has_relays = relays
         nodes = [self.add() for _ in range(3 + replicas)]
         for i, node in enumerate(nodes):
@@ -227,8 +297,8 @@ class Cluster:
             nodes,
             lambda text: text.count(" connected") == len(nodes) and "hands" not in text,
         )
-        for replica, primary in zip(nodes[3:], nodes, strict=False):
-            replica.must("CLUSTER", "REPLICATE", primary.id())
+        for i, replica in enumerate(nodes[3:]):
+            replica.must("CLUSTER", "REPLICATE", nodes[i % 3].id())
         self.await_all(
             "the roles spread",
             nodes,
@@ -239,7 +309,38 @@ class Cluster:
             "the replicas synchronize",
             lambda: all(node.call("DBSIZE") == "1" for node in nodes),
         )
+        self.fill(nodes[:3])
         return nodes
+
+    def fill(self, primaries: list[Node]) -> None:
+        """Each primary accepts the keys of its own slots."""
+        parts = BINARY_PARTS if self.setup.has_binary_keys else [""]
+        keys = [f"key:{i}" for i in range(300)] + [f"{{bar}}{i}" for i in range(130)]
+        self.data = {key + parts[i % len(parts)]: f"value {i}" for i, key in enumerate(keys)}
+        for primary in primaries:
+            primary.pipeline([["SET", *item] for item in self.data.items()])
+        self.await_replication()
+
+    def await_replication(self) -> None:
+        def is_current(node: Node) -> bool:
+            role = node.pipeline([["ROLE"]])[0]
+            primary = self.find(f"{role[1]}:{role[2]}") if role[0] == "slave" else None
+            return primary is None or node.held_keys() == primary.held_keys()
+
+        wait_until("the replicas have the keys", lambda: all(map(is_current, self.answering())))
+
+    def held_keys(self) -> set[str]:
+        return set().union(*(node.held_keys() for node in self.nodes))
+
+    def served_keys(self) -> set[str]:
+        """Those that an owner returns with their last value."""
+        requests = [["GET", key] for key in self.data]
+        return {
+            key
+            for node in self.members()
+            for (key, value), reply in zip(self.data.items(), node.pipeline(requests), strict=True)
+            if reply == [value]
+        }
 
     def await_all(
         self, what: str, nodes: list[Node], condition: Callable[[str], bool]

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import Any
 
 from broken_cluster import BUS_OFFSET, TIMEOUT_S, Cluster, Node, wait_until
 
@@ -11,23 +12,26 @@ from broken_cluster import BUS_OFFSET, TIMEOUT_S, Cluster, Node, wait_until
 class Fault:
     name: str
     cause: Callable[[Cluster], None]
-    expected: str  # the impact, then every cause in order, from the lists of all nodes
-    from_first: str  # the same from the first list alone
-    with_info: bool  # INFO replication is recorded too
-    lasts_on: str  # the start of the names of the versions that do not repair it by themselves
+    expected: str = ""  # the impact, then every cause in order, from the lists of all nodes
+    from_first: str = ""  # the same from the first list alone
+    with_info: bool = False  # INFO replication is recorded too
+    lasts_on: str = ""  # the start of the names of the versions that do not repair it by themselves
+    sends: str = ""  # a repair must have this command, and the fault stands for that kind of repair
+    modes: tuple[str, ...] = ()  # only these
+    has_twin: bool = False  # the repairs of its twin are run too
+    witness: int = 0  # the node, among those that answer, which gives the partial evidence
+    surprise: Callable[[Cluster], None] | None = None  # happens after the diagnosis
 
 
 FAULTS: list[Fault] = []
 
 
 def fault(
-    expected: str, from_first: str = "", with_info: bool = False, lasts_on: str = ""
+    expected: str = "", from_first: str = "", **properties: Any
 ) -> Callable[[Callable[[Cluster], None]], Callable[[Cluster], None]]:
     def register(cause: Callable[[Cluster], None]) -> Callable[[Cluster], None]:
         name = cause.__name__.replace("_", "-")
-        FAULTS.append(
-            Fault(name, cause, expected, from_first or expected, with_info, lasts_on)
-        )
+        FAULTS.append(Fault(name, cause, expected, from_first or expected, **properties))
         return cause
 
     return register
@@ -51,7 +55,7 @@ def healthy(c: Cluster) -> None:
     c.form()
 
 
-@fault("down no-replica unreachable")
+@fault("down no-replica unreachable", sends="ADDSLOTS", has_twin=True)
 def primary_without_replica(c: Cluster) -> None:
     stop(c.form(replicas=2)[2])
 
@@ -62,7 +66,7 @@ def primary_and_replica(c: Cluster) -> None:
     stop(n[2], n[5])
 
 
-@fault("down too-few-voters unreachable")
+@fault("down too-few-voters unreachable", sends="TAKEOVER", has_twin=True)
 def majority_lost(c: Cluster) -> None:
     n = c.form()
     stop(n[1], n[2])
@@ -76,7 +80,7 @@ def majority_frozen(c: Cluster) -> None:
     settle()
 
 
-@fault("none unreachable lost-replica")
+@fault("none unreachable lost-replica", sends="FORGET")
 def after_failover(c: Cluster) -> None:
     n = c.form()
     stop(n[2])
@@ -89,7 +93,7 @@ def slot_deleted(c: Cluster) -> None:
     settle()
 
 
-@fault("down uncovered-slots")
+@fault("down uncovered-slots", sends="--cluster fix")
 def slots_unassigned(c: Cluster) -> None:
     for node in c.form():
         node.call("CLUSTER", "DELSLOTSRANGE", 5000, 5100)
@@ -103,13 +107,13 @@ def open_slot(c: Cluster) -> None:
     n[0].must("CLUSTER", "SETSLOT", 5061, "MIGRATING", n[1].id())
 
 
-@fault("none wrong-owner", from_first="healthy")
+@fault("none wrong-owner", from_first="healthy", sends="SETSLOT")
 def wrong_owner(c: Cluster) -> None:
     n = c.form()
     n[0].must("CLUSTER", "SETSLOT", 7365, "NODE", n[2].id())
 
 
-@fault("down no-failover unreachable")
+@fault("down no-failover unreachable", sends="FORCE", has_twin=True)
 def no_failover(c: Cluster) -> None:
     n = c.form()
     n[5].must("CONFIG", "SET", "cluster-replica-no-failover", "yes")
@@ -154,6 +158,7 @@ def wrong_masterauth(c: Cluster) -> None:
 @fault(
     "none not-met new-identity lost-replica",
     from_first="none new-identity lost-replica",
+    sends="REPLICATE",
 )
 def replica_reset_hard(c: Cluster) -> None:
     c.form()[5].must("CLUSTER", "RESET", "HARD")
@@ -166,7 +171,7 @@ def replica_reset_soft(c: Cluster) -> None:
     settle()
 
 
-@fault("none forgotten", from_first="healthy", lasts_on="redis")
+@fault("none forgotten", from_first="healthy", lasts_on="redis", sends="RESET")
 def forgotten(c: Cluster) -> None:
     n = c.form()
     node_id = n[5].id()
@@ -183,7 +188,7 @@ def stuck_handshake(c: Cluster) -> None:
     time.sleep(1)
 
 
-@fault("degraded wrong-address", from_first="degraded no-replica unreachable")
+@fault("degraded wrong-address", from_first="degraded no-replica unreachable", sends="cluster-announce-ip")
 def wrong_ip(c: Cluster) -> None:
     c.form(replicas=2)[2].must(
         "CONFIG", "SET", "cluster-announce-ip", f"127.0.{c.network}.99"

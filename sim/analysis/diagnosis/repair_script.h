@@ -1,0 +1,27 @@
+/* repair_script.h -- a plan as the script that an operator pastes (docs/howto/explain.md, "Repairs").
+ *
+ * The diagnosis may be outdated or based on partial input when the script runs. So each step that cannot be undone
+ * checks its precondition on the live cluster. The checks follow from the command, whichever remedy sends it. */
+#ifndef DIAGNOSIS_REPAIR_SCRIPT_H
+#define DIAGNOSIS_REPAIR_SCRIPT_H
+
+#include "sim/analysis/diagnosis/repair.h"
+#include "sim/analysis/diagnosis/repair_shell.h"
+
+typedef struct RepairScript {
+    const Survey *survey; /* of the state before the plan */
+    const Plan *plan;
+    Shell shell;
+    /* What the steps so far have done: */
+    uint64_t identified[BITSET_WORDS_HOSTS], started[BITSET_WORDS_HOSTS];
+    uint64_t found_down[BITSET_WORDS(NODES_MAX)];
+    NodeId forgotten; /* the last one; NODE_NONE */
+    bool has_promoted;
+} RepairScript;
+
+/* repair_checks.c */
+void checks_write_start(RepairScript *script);
+/* An action that calls redis-cli, between its checks. */
+void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action);
+
+#endif

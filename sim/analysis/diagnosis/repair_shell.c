@@ -1,0 +1,126 @@
+/* repair_shell.c -- see repair_shell.h. */
+#include "sim/analysis/diagnosis/repair_shell.h"
+
+#define NEEDS(name) (1u << SHELL_##name)
+/* Placeholders in a definition. */
+#define PROGRAM "\x01"
+#define TLS     "\x02"
+
+/* A function needs only earlier ones. Names have two words, so that no alias of the user replaces one. */
+/* clang-format off */
+static const struct {
+    const char *name;
+    uint32_t needs;
+    const char *definition;
+} functions[SHELL_FUNCTION_COUNT] = {
+    [SHELL_ABORT_REPAIR] = {"abort_repair", 0,
+        "{ echo \"Stopped: ${1:-a command has failed}.\" >&2; exit 1; }"},
+    /* zsh does not split a variable into words, but eval does. */
+    [SHELL_WITH_OPTIONS] = {"with_options", 0,
+        "{ tool=$1; shift; eval \"$tool -e ${CLI_OPTIONS-}\" '\"$@\"'; }"},
+    [SHELL_QUERY_NODE] = {"query_node", NEEDS(WITH_OPTIONS),
+        "{ at=$1; shift; with_options " PROGRAM TLS " -h \"${at%:*}\" -p \"${at##*:}\" \"$@\"; }"},
+    [SHELL_NODE_LISTS] = {"node_lists", NEEDS(QUERY_NODE),
+        "{ query_node \"$1\" CLUSTER NODES | grep -E \"$2\" >/dev/null; }"},
+    [SHELL_NODE_SERVES] = {"node_serves", NEEDS(QUERY_NODE),
+        "{ query_node \"$1\" CLUSTER INFO | grep cluster_state:ok >/dev/null; }"},
+    [SHELL_WAIT_FOR] = {"wait_for", 0,
+        "{ for i in $(seq 60); do \"$@\" && return; sleep 1; done; abort_repair \"timeout of $*\"; }"},
+    [SHELL_ASK_OPERATOR] = {"ask_operator", 0,
+        "{\n"
+        "  printf '%s. Type yes to continue: ' \"$1\"\n"
+        "  read -r answer && [ \"$answer\" = yes ] || abort_repair \"not confirmed\"\n"
+        "}"},
+    [SHELL_CHECK_NODE] = {"check_node", NEEDS(NODE_LISTS),
+        "{ node_lists \"$@\" || abort_repair \"cannot confirm that $1 is still as diagnosed\"; }"},
+    /* NOAUTH or a failed TLS handshake is an answer too, so it sends no credentials. A frozen
+     * process never replies, and macOS has no `timeout`. */
+    [SHELL_CHECK_DOWN] = {"check_down", 0,
+        "{\n"
+        "  reply=$(env -i PATH=\"$PATH\" " PROGRAM " -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 & sleep 2; kill $! 2>&-)\n"
+        "  case $reply in\n"
+        "    \"\" | *refused* | *\"No route\"* | *\"is down\"* | *\"not known\"*) ;;\n"
+        "    *) abort_repair \"$1 may be running, so add its CLUSTER NODES to the input ($reply)\" ;;\n"
+        "  esac\n"
+        "}"},
+    [SHELL_CHECK_COPY] = {"check_copy", NEEDS(QUERY_NODE) | NEEDS(ASK_OPERATOR),
+        "{\n"
+        "  kept=$(query_node \"$1\" DBSIZE) && erased=$(query_node \"$2\" DBSIZE) || abort_repair\n"
+        "  [ \"$kept\" -ge \"$erased\" ] || ask_operator \"$2 will lose its $erased keys, and copy the $kept of $1\"\n"
+        "}"},
+    [SHELL_CHECK_STRANDED] = {"check_stranded", NEEDS(QUERY_NODE) | NEEDS(ASK_OPERATOR),
+        "{\n"
+        "  first=$1 last=$2; shift 2\n"
+        "  for node in \"$@\"; do\n"
+        "    keys=$(seq \"$first\" \"$last\" | sed 's/^/CLUSTER COUNTKEYSINSLOT /' | query_node \"$node\" |\n"
+        "      awk -v n=$((last - first + 1)) '/^[0-9]+$/ { sum += $1; n-- } END { if (n) exit 1; print sum }') ||\n"
+        "      abort_repair \"cannot count the keys of $node\"\n"
+        "    [ \"$keys\" = 0 ] || ask_operator \"Clients will lose the $keys keys that $node has in slots $first-$last\"\n"
+        "  done\n"
+        "}"},
+    /* redis-cli reads on standard input the quoting that --no-raw writes, so any key survives, and
+     * the password is in no argument list. REPLACE is right because the source serves a key for as long as it
+     * has it (protocol.md §9). */
+    [SHELL_MOVE_KEYS] = {"move_keys", NEEDS(QUERY_NODE),
+        "{\n"
+        "  auth=$(printf %s \"${VALKEYCLI_AUTH-${REDISCLI_AUTH-}}\" | sed 's/[\"\\\\]/\\\\&/g')\n"
+        "  [ -z \"$auth\" ] || auth=\"AUTH2 $(query_node \"$2\" --csv ACL WHOAMI) \\\"$auth\\\"\" || abort_repair\n"
+        "  info=$(query_node \"$2\" INFO keyspace) || abort_repair\n"
+        "  for db in 0 $(echo \"$info\" | sed -n 's/^db\\([1-9][0-9]*\\):.*/\\1/p'); do\n"
+        "    while :; do\n"
+        "      keys=$(query_node \"$2\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$1\" 100) || abort_repair\n"
+        "      keys=$(printf '%s\\n' \"$keys\" | sed -n 's/^ *[0-9]*)//p' | tr -d '\\n')\n"
+        "      [ -n \"$keys\" ] || break\n"
+        "      reply=$(printf '%s\\n' \"MIGRATE ${3%:*} ${3##*:} '' $db 60000 REPLACE $auth KEYS$keys\" |\n"
+        "        query_node \"$2\" -n \"$db\" 2>&1)\n"
+        "      case $reply in *OK | *NOKEY) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac\n"
+        "    done\n"
+        "    [ \"$(query_node \"$2\" -n \"$db\" CLUSTER COUNTKEYSINSLOT \"$1\")\" = 0 ] || abort_repair \"$2 still has keys\"\n"
+        "  done\n"
+        "}"},
+};
+/* clang-format on */
+
+const char *shell_use(Shell *shell, ShellFunction function)
+{
+    shell->used |= 1u << function;
+    return functions[function].name;
+}
+
+Text *shell_line(Shell *shell)
+{
+    text_append(&shell->body, "\n%*s", 2 * (int)(shell->depth + 1), "");
+    return &shell->body;
+}
+
+Text *shell_call(Shell *shell, ShellFunction function)
+{
+    text_append(shell_line(shell), "%s ", shell_use(shell, function));
+    return &shell->body;
+}
+
+static void append_definition(const Shell *shell, ShellFunction function, Text *out)
+{
+    text_append(out, "  %s() ", functions[function].name);
+    for (const char *at = functions[function].definition; *at != '\0'; at++) {
+        if (*at == PROGRAM[0]) text_append(out, "%s", shell->program);
+        else if (*at == TLS[0]) text_append(out, "%s", shell->is_tls ? " --tls" : "");
+        else if (*at == '\n') text_append(out, "\n  ");
+        else text_append_bytes(out, at, 1);
+    }
+    text_append(out, "\n");
+}
+
+void shell_finish(Shell *shell, Text *out)
+{
+    uint32_t used = shell->used | NEEDS(ABORT_REPAIR);
+    for (uint32_t i = SHELL_FUNCTION_COUNT; i-- > 0;) {
+        if (used & 1u << i) used |= functions[i].needs;
+    }
+    text_append(out, "(\n");
+    for (ShellFunction function = 0; function < SHELL_FUNCTION_COUNT; function++) {
+        if (used & 1u << function) append_definition(shell, function, out);
+    }
+    text_append(out, "%s\n  echo \"All steps have succeeded.\"\n)", text_chars(&shell->body));
+    text_deinit(&shell->body);
+}

@@ -1,0 +1,197 @@
+/* repair_silent.c -- what a plan for a real cluster does about the nodes that do not answer (repair_proposal.h). */
+#include "sim/analysis/diagnosis/repair_proposal.h"
+
+static bool can_return(const Proposal *proposal, NodeId node)
+{
+    return !proposal->survey->nodes[node].runs && !proposal->lists->nodes[node].is_replaced;
+}
+
+static void bring_back(Proposal *proposal, const Nodes *nodes)
+{
+    remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(proposal->survey, nodes));
+    for (EACH_NODE(node, nodes))
+        remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
+}
+
+/* --- the choice of a replica --- */
+
+static bool is_empty(const Lists *lists, NodeId node)
+{
+    uint64_t keys;
+    return lists_keys(lists, node, &keys) && keys == 0;
+}
+
+/* A replica that has restarted reports 0 or 1, whatever it has loaded. */
+static bool find_offset(const Lists *lists, NodeId replica, int64_t *offset)
+{
+    Slice value;
+    return lists_field(lists, replica, "slave_repl_offset", &value) &&
+           slice_integer(value, offset) && *offset > 1;
+}
+
+static uint32_t fitness_of(const Survey *survey, NodeId replica)
+{
+    uint8_t bars = survey->nodes[replica].bars;
+    return 8u - (bars & BAR_NEVER_SYNCED ? 4 : 0) - (bars & BAR_STALE ? 2 : 0) -
+           (bars & BAR_NO_FAILOVER ? 1 : 0);
+}
+
+/* The offset decides before the key count, because later writes can be deletions. */
+static bool has_better_copy(const Survey *survey, NodeId replica, NodeId other)
+{
+    const Lists *lists = survey->facts->lists;
+    int64_t offset, other_offset;
+    uint64_t keys, other_keys;
+    if (is_empty(lists, replica) != is_empty(lists, other)) return is_empty(lists, other);
+    if (find_offset(lists, replica, &offset) && find_offset(lists, other, &other_offset) &&
+        offset != other_offset)
+        return offset > other_offset;
+    if (lists_keys(lists, replica, &keys) && lists_keys(lists, other, &other_keys) &&
+        keys != other_keys)
+        return keys > other_keys;
+    return fitness_of(survey, replica) > fitness_of(survey, other);
+}
+
+static NodeId best_replica(const Survey *survey, NodeId primary)
+{
+    NodeId best = NODE_NONE;
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey_is_on_main_side(survey, replica) &&
+            (best == NODE_NONE || has_better_copy(survey, replica, best)))
+            best = replica;
+    }
+    return best;
+}
+
+/* --- replacing a primary --- */
+
+/* A node votes only for the replica of a primary that it knows (protocol.md §6.6). */
+static bool can_get_votes(const Survey *survey, NodeId replica)
+{
+    uint32_t votes = 0;
+    for (EACH_NODE(voter, &survey->voters))
+        votes += matrix_has(&survey->links, replica, voter) &&
+                 matrix_has(&survey->links, voter, replica) &&
+                 survey_belief(survey, voter, replica)->primary == survey->nodes[replica].primary;
+    return votes >= survey->quorum;
+}
+
+bool survey_has_running_replica(const Survey *survey, NodeId primary)
+{
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey->nodes[replica].runs) return true;
+    }
+    return false;
+}
+
+/* A node that reaches no other one may be cut off from a working cluster, or have an old table. */
+static bool may_take_over(const Proposal *proposal, NodeId replica)
+{
+    const Matrix *links = &proposal->survey->links;
+    return proposal->sees_all || bitset_count(matrix_row(links, replica), links->words) > 0;
+}
+
+/* A primary that is known to run is never replaced without a vote. */
+static bool promote(Proposal *proposal, NodeId primary)
+{
+    const Survey *survey = proposal->survey;
+    Planner *planner = &proposal->planner;
+    NodeId replica = best_replica(survey, primary);
+    if (replica == NODE_NONE) return false;
+    if (proposal->approach == APPROACH_PROMOTE && is_empty(proposal->lists, replica) &&
+        can_return(proposal, primary))
+        return false;
+    if (can_get_votes(survey, replica)) {
+        remedy_begin(planner, HARM_FORCE, "force a failover to %s", NAME(survey, replica));
+        remedy_call(planner, replica, "CLUSTER FAILOVER FORCE");
+    } else if (!survey->nodes[primary].runs && may_take_over(proposal, replica)) {
+        remedy_begin(planner, HARM_TAKEOVER, "promote %s without a vote", NAME(survey, replica));
+        remedy_call(planner, replica, "CLUSTER FAILOVER TAKEOVER");
+    } else {
+        return false;
+    }
+    proposal->promoted = replica;
+    return true;
+}
+
+/* No copy that runs is abandoned. */
+static void abandon(Proposal *proposal, NodeId primary)
+{
+    uint32_t before = proposal->planner.out->count;
+    if (proposal->sees_all && !proposal->survey->nodes[primary].runs &&
+        !survey_has_running_replica(proposal->survey, primary))
+        remedies_abandon(&proposal->planner, primary);
+    proposal->is_incomplete |= proposal->planner.out->count == before;
+    bitset_add(proposal->abandoned, primary);
+}
+
+/* --- forgetting --- */
+
+/* FORGET would clear the mark, and so strand the keys that have moved (protocol.md §4.6). */
+static bool is_in_migration(const Survey *survey, NodeId node)
+{
+    for (EACH_NODE(other, &survey->members)) {
+        const OpenSlotStates *marks = &survey_state(survey, other)->open_slots;
+        for (uint32_t i = 0; i < marks->count; i++) {
+            if (marks->items[i].peer == node) return true;
+        }
+    }
+    return false;
+}
+
+/* Also at its replicas, which have another primary by then. */
+static void forget(Proposal *proposal, NodeId node)
+{
+    const Survey *survey = proposal->survey;
+    if (!proposal->sees_all || is_in_migration(survey, node)) return;
+    remedy_begin(&proposal->planner, HARM_SETTING, "forget %s", NAME(survey, node));
+    for (EACH_NODE(other, &survey->members)) {
+        bool still_follows = survey->nodes[other].primary == node && survey->nodes[node].owned == 0;
+        if (survey->nodes[other].runs && survey_belief(survey, other, node)->known &&
+            !still_follows)
+            remedy_call(&proposal->planner, other, "CLUSTER FORGET %.40s",
+                        id_of(&proposal->planner, node));
+    }
+}
+
+/* --- the interface --- */
+
+bool survey_has_lost_owner(const Survey *survey)
+{
+    for (EACH_NODE(primary, &survey->voters)) {
+        if (survey->nodes[primary].is_lost) return true;
+    }
+    return false;
+}
+
+/* During an outage, nodes that may return are not forgotten: they can hold the only copy of the data. */
+void proposal_treat_silent_nodes(Proposal *proposal)
+{
+    const Survey *survey = proposal->survey;
+    Approach approach = proposal->approach;
+    bool is_outage = survey_has_lost_owner(survey);
+    bool restores = approach == APPROACH_RESTORE || (approach == APPROACH_DISCARD && is_outage);
+    Nodes returning = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        if (restores && can_return(proposal, node)) array_push(NULL, &returning, node);
+    }
+    bring_back(proposal, &returning);
+    proposal->planner.brings_back = restores;
+    array_clear(&returning);
+    for (EACH_NODE(primary, &survey->voters)) {
+        if (!survey->nodes[primary].is_lost ||
+            (restores && !proposal->lists->nodes[primary].is_replaced) ||
+            promote(proposal, primary))
+            continue;
+        if (approach == APPROACH_PROMOTE && can_return(proposal, primary))
+            array_push(NULL, &returning, primary);
+        else abandon(proposal, primary);
+    }
+    bring_back(proposal, &returning);
+    array_deinit(NULL, &returning);
+    for (EACH_NODE(node, &survey->members)) {
+        if (proposal->lists->nodes[node].is_replaced ||
+            (can_return(proposal, node) && approach == APPROACH_REPLACE && !is_outage))
+            forget(proposal, node);
+    }
+}

@@ -1,0 +1,26 @@
+#!/bin/sh
+# Stands in for redis-cli and sleep (run_failing in operator_shell.py). Call number FAILING_CALL and its repetitions are sent as
+# a user without permissions. An earlier call is executed once, and replayed afterwards. `failed` lists the calls from the failure on.
+calls=${0%/*}
+# The probe of a node that should be down has no environment, and its failure is no error.
+[ -n "${FAILING_CALL-}" ] || exec "$calls/real-cli" "$@"
+read -r count <"$calls/count"
+count=$((count + 1))
+if [ "${0##*/}" = sleep ]; then
+    [ "$count" != "$FAILING_CALL" ] || exec "$calls/real-sleep" "$@"
+    exit 0
+fi
+echo "$count" >"$calls/count"
+if [ "$count" -ge "$FAILING_CALL" ]; then
+    printf '%s\n' "$*" >>"$calls/failed"
+    read -r failed <"$calls/failed"
+    [ "$failed" != "$*" ] || set -- --user denied --pass none --no-auth-warning "$@"
+    exec "$calls/real-cli" "$@"
+fi
+if [ ! -e "$calls/$count.status" ]; then
+    "$calls/real-cli" "$@" >"$calls/$count.reply"
+    echo $? >"$calls/$count.status"
+fi
+cat "$calls/$count.reply"
+read -r status <"$calls/$count.status"
+exit "$status"
