@@ -2,6 +2,8 @@
 #include "lua/eval/redis_script.h"
 #include "lua/host/host.h"
 #include "lua/syntax/autocorrect.h"
+#include "sim/twin/scan.h"
+#include "sim/twin/settings.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -189,6 +191,23 @@ static int compile(Script *script, const char *chunk, const Text *source)
     return status;
 }
 
+/* A syntax error quotes a token of its line, which in a redis.conf may be a password. */
+static void fail_syntax(Script *script, const Text *source, int line, const char *message)
+{
+    Slice rest = {text_chars(source), source->size};
+    for (int i = 1; i < line; i++) rest = scan_from(rest, scan_until(rest, 0, "\n") + 1);
+    rest = scan_from(rest, scan_over(rest, 0, " \t#"));
+    Slice name = {rest.chars, scan_until(rest, 0, " \t:")};
+    if (line > 0 && settings_is_secret(name) &&
+        scan_at(rest, scan_over(rest, name.size, ":"), " \t") &&
+        !scan_starts(scan_from(rest, scan_over(rest, name.size, " \t")), "= "))
+        host_fail(script, line,
+                  "%.*s is a directive of redis.conf, not Lua; a scenario takes it as cluster { "
+                  "conf = [[...]] }",
+                  (int)name.size, name.chars);
+    else host_fail(script, line, "%s", message);
+}
+
 /* Lua's message on top, "x.lua:3: '=' expected near 'foo'": the place comes first, whatever the
  * name looks like. */
 static void tell_mistake(Script *script, int status, const Text *source)
@@ -203,9 +222,9 @@ static void tell_mistake(Script *script, int status, const Text *source)
         host_fail(script, 0, "the scenario exceeds the memory limit");
     } else if (sentence &&
                autocorrect_hint((Slice){text_chars(source), source->size}, line, &better)) {
-        host_fail(script, better.line, "%s", better.what.text);
+        fail_syntax(script, source, better.line, better.what.text);
     } else if (sentence) {
-        host_fail(script, line, "%s", sentence + 2);
+        fail_syntax(script, source, line, sentence + 2);
     } else if (strstr(text, "binary chunk")) {
         host_fail(script, 0, "this is a compiled Lua chunk; a scenario must be source text");
     } else {
@@ -250,7 +269,7 @@ bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source)
     if (source->size > 0 && source->chars[0] == '#')
         memset(source->chars, ' ', strcspn(source->chars, "\n"));
     bool fine = problem.what.text[0] == '\0' && load_text(script, chunk, source, &problem);
-    if (problem.what.text[0] != '\0') host_fail(script, problem.line, "%s", problem.what.text);
+    if (problem.what.text[0] != '\0') fail_syntax(script, source, problem.line, problem.what.text);
     return fine && problem.what.text[0] == '\0';
 }
 

@@ -10,8 +10,10 @@ typedef struct RunSetting {
     const char *name, *value;
 } RunSetting;
 
-/* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell. */
+/* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell and without passwords. */
 void run_command_line(Text *out, const char *command, const char *path, uint64_t seed,
                       const RunSetting *settings, uint32_t count);
+/* Appends "name=value" without passwords, and returns whether it has one. */
+bool run_setting_redact(Text *out, RunSetting setting);
 
 #endif

@@ -3,10 +3,9 @@
  *
  * A request is shown when it has been executed; a script before, so that its commands follow it.
  * Refused requests and those of administrators are not shown, passwords neither. */
+#include "sim/base/redact.h"
 #include "sim/server/scripting_inside.h"
 #include "sim/server/server_inside.h"
-
-#include <string.h>
 
 void do_monitor(Request *request)
 {
@@ -25,32 +24,6 @@ void monitor_end(Server *server, Client *client)
 {
     server->monitors -= client->is_monitor;
     client->is_monitor = false;
-}
-
-/* The value of a directive with SENSITIVE_CONFIG. */
-static bool is_secret_value(const Request *request, uint32_t at)
-{
-    static const char *const secret[] = {"requirepass", "masterauth", "masteruser"};
-    if (at < 3 || at % 2 == 0) return false;
-    for (uint32_t i = 0; i < ARRAY_LENGTH(secret); i++)
-        if (slice_is(request->argv[at - 1], secret[i])) return true;
-    return false;
-}
-
-/* redactClientCommandArgument: what follows AUTH, as a command or as an option; users and their
- * rules; passwords among the directives. */
-bool request_is_secret(const Request *request, uint32_t at)
-{
-    const Slice *argv = request->argv;
-    if (strcmp(request->row->name, "acl|setuser") == 0) return at >= 2;
-    if (strcmp(request->row->name, "config|set") == 0) return is_secret_value(request, at);
-    bool migrates = command_is(request->row, COMMAND_MIGRATE);
-    if (command_is(request->row, COMMAND_AUTH)) return at > 0;
-    if (!migrates && !command_is(request->row, COMMAND_HELLO)) return false;
-    uint32_t first = migrates ? 6 : 2; /* option */
-    const char *pair = migrates ? "auth2" : "auth";
-    if (at > first && (slice_is(argv[at - 1], "auth") || slice_is(argv[at - 1], pair))) return true;
-    return at > first + 1 && slice_is(argv[at - 2], pair);
 }
 
 static void append_source(const Request *request, Text *out)
@@ -74,8 +47,8 @@ static void append_request(const Request *request, Text *out)
     text_append(out, "]");
     for (uint32_t i = 0; i < request->argc; i++) {
         text_append(out, " ");
-        resp_append_quoted(out, request_is_secret(request, i) ? slice_of("(redacted)")
-                                                              : request->argv[i]);
+        resp_append_quoted(out, redact_is_sensitive(request->argv, i) ? slice_of(REDACTED)
+                                                                      : request->argv[i]);
     }
     text_append(out, "\r\n");
 }

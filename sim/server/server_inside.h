@@ -306,8 +306,6 @@ void follower_on_cron(Server *server, uint64_t now_ms, NodeEnv *env);
 /* monitor.c */
 void monitor_end(Server *server, Client *client); /* if it is one */
 void monitor_show(const Request *request);
-/* MONITOR and SLOWLOG show "(redacted)" for this word. */
-bool request_is_secret(const Request *request, uint32_t at);
 
 /* notify.c */
 void notify_on_config(Server *server);

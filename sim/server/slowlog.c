@@ -2,6 +2,7 @@
 #include "sim/server/slowlog.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/redact.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
@@ -31,7 +32,7 @@ static void copy_words(SlowEntry *entry, const Request *request)
     uint32_t whole = argc > SLOW_ARGUMENTS_MAX ? SLOW_ARGUMENTS_MAX - 1 : argc;
     for (uint32_t i = 0; i < whole; i++) {
         Text text = {.mem = mem};
-        Slice word = request_is_secret(request, i) ? slice_of("(redacted)") : request->argv[i];
+        Slice word = redact_is_sensitive(request->argv, i) ? slice_of(REDACTED) : request->argv[i];
         uint32_t size = word.size > SLOW_CHARS_MAX ? SLOW_CHARS_MAX : word.size;
         text_append_bytes(&text, size ? word.chars : "", size);
         if (size < word.size) text_append(&text, "... (%" PRIu32 " more bytes)", word.size - size);

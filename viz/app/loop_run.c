@@ -2,10 +2,12 @@
 #include "viz/app/loop.h"
 
 #include "sim/trace/record.h"
+#include "sim/world/recorded_credentials.h"
 #include "viz/app/keys.h"
 #include "viz/app/navigation.h"
 #include "viz/app/serve.h"
 #include "viz/os/files.h"
+#include "viz/os/report.h"
 
 #include <stdio.h>
 
@@ -165,6 +167,8 @@ int loop_serve(Loop *loop, App *app, const Options *options)
         drawing = window_milliseconds(loop->window) - begun;
     }
     bool is_saved = !options->record || file_write_trace(options->record, app->source.trace, &err);
+    if (options->record && is_saved && recorded_credentials_exist(app->source.trace))
+        report_credentials(options->record);
     gateway_destroy(gateway);
     return is_saved ? 0 : loop_refuse(err.text);
 }

@@ -10,6 +10,7 @@
 #include "lua/host/script.h"
 #include "sim/trace/file.h"
 #include "sim/trace/record.h"
+#include "sim/world/recorded_credentials.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -22,7 +23,7 @@
 typedef struct Page {
     const char *path;
     ByteWriter file;
-    bool is_trace, has_beats;
+    bool is_trace, has_beats, has_credentials;
     Text title;
     cJSON *run;
 } Page;
@@ -102,6 +103,7 @@ static bool add_trace(Page *page, Error *err)
     if (!trace) return false;
     take_title(trace, &page->title);
     page->has_beats = records_beats(trace);
+    page->has_credentials |= recorded_credentials_exist(trace);
     page->file.size = 0;
     trace_write_as(trace, TRACE_STORED, &page->file);
     trace_destroy(trace);
@@ -130,6 +132,7 @@ static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error
     bool fine = script_run(script, 0, err) != SCRIPT_FAILED;
     if (fine) take_title(sim_trace(script_sim(script)), &page->title);
     page->has_beats = script_has_beats(script);
+    page->has_credentials |= recorded_credentials_exist(sim_trace(script_sim(script)));
     script_destroy(script);
     cJSON_AddStringToObject(page->run, "text", (const char *)page->file.bytes);
     return fine;
@@ -164,9 +167,13 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     if (values[OPTION_GUIDE].given)
         cJSON_AddStringToObject(page->run, "guide", values[OPTION_GUIDE].text);
     cJSON *settings = cJSON_AddObjectToObject(page->run, "settings");
-    for (uint32_t i = 0; i < line->settings.count; i++)
-        cJSON_AddStringToObject(settings, line->settings.items[i].name,
-                                line->settings.items[i].value);
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        RunSetting setting = line->settings.items[i];
+        Text shown = {0};
+        cJSON_AddStringToObject(settings, setting.name, setting.value);
+        page->has_credentials |= run_setting_redact(&shown, setting);
+        text_deinit(&shown);
+    }
     bool fine = page->is_trace ? add_trace(page, err) : add_script(page, line, seed, err);
     if (page->title.size == 0) text_append(&page->title, "%s", name);
     cJSON_AddStringToObject(page->run, "title", text_chars(&page->title));
@@ -271,6 +278,7 @@ static int make_page(Page *page, const CommandLine *line)
     if (fine) fine = outfile_finish(&file, &err);
     else outfile_abandon(&file);
     if (!fine && status == EXIT_FINE) status = cli_refuse("%s", err.text);
+    if (fine && page->has_credentials) report_credentials(text_chars(&output));
     if (fine && strcmp(text_chars(&output), "-") != 0)
         report_print(stdout, "%s\n", text_chars(&output));
     text_deinit(&folder);

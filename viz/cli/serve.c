@@ -1,6 +1,7 @@
 /* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/howto/gateway.md). */
 #include "viz/cli/serve.h"
 
+#include "sim/world/recorded_credentials.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 
@@ -97,6 +98,15 @@ static void fail_output(ServeOutcome *outcome, const Error *err)
     if (outcome->command_status == 0) outcome->status = EXIT_BAD_INPUT;
 }
 
+static bool write_record(Serving *serving, Error *err)
+{
+    const Trace *trace = sim_trace(script_sim(serving->script));
+    if (!outfile_write_trace(&serving->record, trace, err)) return false;
+    if (recorded_credentials_exist(trace))
+        report_credentials(serving->line->values[OPTION_RECORD].text);
+    return true;
+}
+
 /* The files are written even after an error. Returns the exit status. */
 static int run(Serving *serving)
 {
@@ -117,9 +127,7 @@ static int run(Serving *serving)
         outcome->status = EXIT_BAD_INPUT;
         outcome->problem = err;
     }
-    const Trace *trace = sim_trace(script_sim(serving->script));
-    if (serving->record.stream && !outfile_write_trace(&serving->record, trace, &err))
-        fail_output(outcome, &err);
+    if (serving->record.stream && !write_record(serving, &err)) fail_output(outcome, &err);
     if (!serve_report_write(serving, &err)) fail_output(outcome, &err);
     if (outcome->problem.text[0] != '\0') report_error("slotscope", outcome->problem.text);
     return outcome->status;

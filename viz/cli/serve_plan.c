@@ -1,6 +1,7 @@
 /* serve_plan.c -- the options of `slotscope serve`: their combinations, and the defaults that depend on them. */
 #include "sim/base/ip.h"
 #include "sim/base/quote.h"
+#include "sim/base/redact.h"
 #include "viz/cli/serve.h"
 #include "viz/os/scenarios.h"
 
@@ -145,8 +146,15 @@ void serve_command_line(const CommandLine *line, uint64_t seed, Text *out)
 {
     text_append(out, "slotscope serve");
     if (!line->values[OPTION_SEED].given) text_append(out, " --seed %" PRIu64, seed);
+    ARRAY_OF(Slice) words = {0};
+    Text shown = {0};
     for (char **word = line->argv + 2; *word; word++) {
+        array_push(NULL, &words, slice_of(*word));
+        text_clear(&shown);
+        redact_argument(&shown, words.items, words.count - 1);
         text_append(out, " ");
-        quote_shell(out, slice_of(*word));
+        quote_shell(out, slice_of(text_chars(&shown)));
     }
+    text_deinit(&shown);
+    array_deinit(NULL, &words);
 }

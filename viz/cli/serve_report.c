@@ -2,6 +2,7 @@
 #include "viz/cli/serve.h"
 
 #include "sim/analysis/report/client_report.h"
+#include "sim/base/redact.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -161,7 +162,11 @@ static void judge_losses(Serving *serving, ClientReport *report)
 
 bool serve_report_write(Serving *serving, Error *err)
 {
-    const ServeOutcome *served = &serving->outcome;
+    ServeOutcome *served = &serving->outcome;
+    Text problem = {0};
+    redact_message(&problem, slice_of(served->problem.text));
+    error_set(&served->problem, "%s", text_chars(&problem));
+    text_deinit(&problem);
     RunOutcome outcome = {.reproduce = text_chars(&serving->reproduce),
                           .problem = served->problem.text,
                           .has_command = served->has_command && served->has_started,

@@ -92,8 +92,12 @@ const CliCommand *cli_find_command(const char *name, Error *err)
         names[i] = cli_commands[i].name;
     }
     const char *near = text_nearest(name, names, (uint32_t)COMMAND_COUNT + 1);
+    int size = name[0] == '-' ? options_name_size(name) : (int)strlen(name);
+    const char *rest = name[size] != '\0' ? "..." : "";
     if (near) error_set(err, "there is no command \"%s\"; did you mean %s?", name, near);
-    else error_set(err, "there is no command \"%s\"; `slotscope --help` lists them", name);
+    else
+        error_set(err, "there is no command \"%.*s%s\"; `slotscope --help` lists them", size, name,
+                  rest);
     return NULL;
 }
 

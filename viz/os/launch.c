@@ -1,6 +1,7 @@
 /* launch.c -- see launch.h. It uses fork, because uv_spawn cannot create a process group within the session. */
 #include "viz/os/launch.h"
 
+#include "sim/base/redact.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/process_tree.h"
 #include "viz/os/progress.h"
@@ -122,17 +123,17 @@ static _Noreturn void become_command(int pipe, const char *const *words, uint32_
     char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
     memcpy(arguments, words, count * sizeof(*arguments));
     execvp(words[0], arguments);
-    bool is_missing = errno == ENOENT || errno == ENOTDIR;
-    if (is_missing && strchr(words[0], ' '))
-        report_print(stderr,
-                     "slotscope: command \"%s\" was not found; give its words separately, or use "
-                     "sh -c\n",
-                     words[0]);
-    else if (is_missing)
-        report_print(stderr, "slotscope: command \"%s\" was not found\n", words[0]);
+    int reason = errno;
+    bool is_missing = reason == ENOENT || reason == ENOTDIR;
+    Slice name = slice_of(words[0]);
+    Text shown = {0};
+    redact_argument(&shown, &name, 0);
+    if (is_missing)
+        report_print(stderr, "slotscope: command \"%s\" was not found%s\n", text_chars(&shown),
+                     strchr(words[0], ' ') ? "; give its words separately, or use sh -c" : "");
     else
-        report_print(stderr, "slotscope: command \"%s\" cannot be executed: %s\n", words[0],
-                     strerror(errno));
+        report_print(stderr, "slotscope: command \"%s\" cannot be executed: %s\n",
+                     text_chars(&shown), strerror(reason));
     _exit(is_missing ? STATUS_NOT_FOUND : STATUS_NOT_EXECUTABLE);
 }
 

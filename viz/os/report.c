@@ -2,13 +2,24 @@
 #include "viz/os/report.h"
 
 #include "sim/base/quote.h"
+#include "sim/base/redact.h"
 
 #include <stdarg.h>
 
 void report_error(const char *program, const char *message)
 {
+    Text shown = {0};
+    redact_message(&shown, slice_of(message));
     fflush(stdout);
-    report_print(stderr, "%s: %s\n", program, message);
+    report_print(stderr, "%s: %s\n", program, text_chars(&shown));
+    text_deinit(&shown);
+}
+
+void report_credentials(const char *path)
+{
+    report_print(stderr,
+                 "slotscope: %s contains credentials; anyone who gets it can read the passwords\n",
+                 strcmp(path, "-") == 0 ? "the output" : path);
 }
 
 __attribute__((format(printf, 3, 0))) static void print_quoted(FILE *stream, TerminalText kind,

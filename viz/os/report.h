@@ -4,8 +4,11 @@
 
 #include <stdio.h>
 
-/* Prints "program: message" and a line feed to standard error, after flushing standard output. */
+/* Prints "program: message" and a line feed to standard error, after flushing standard output.
+ * Passwords are redacted. */
 void report_error(const char *program, const char *message);
+/* Warns that the file just written contains passwords. */
+void report_credentials(const char *path);
 
 /* As fprintf, but control characters other than line feed and tab are escaped. */
 void report_print(FILE *stream, const char *format, ...) __attribute__((format(printf, 2, 3)));

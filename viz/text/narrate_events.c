@@ -2,6 +2,7 @@
  *
  * Called before the record is folded, so that the state says what was so before it. */
 #include "sim/base/hash.h"
+#include "sim/base/redact.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/names.h"
 #include "sim/trace/record.h"
@@ -276,7 +277,11 @@ static void append_named(const Narrator *narrator, TraceText text, Text *out)
 static void emit_call(Narrator *narrator, const TraceRecord *record)
 {
     Line *line = narrator_line(LINE_ASKED);
-    append_named(narrator, record->u.CALL_SENT.command, &line->word);
+    TraceText command = record->u.CALL_SENT.command;
+    Text shown = {0};
+    redact_request(&shown, (Slice){command.chars, command.size});
+    append_named(narrator, (TraceText){text_chars(&shown), shown.size}, &line->word);
+    text_deinit(&shown);
     if (only_reads(&line->word)) {
         text_deinit(&line->word);
         mem_free(NULL, line, sizeof(*line));

@@ -1,6 +1,7 @@
 /* client_report.c -- collects the report from a run (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
+#include "sim/base/redact.h"
 #include "sim/store/dict.h"
 #include "sim/trace/record.h"
 
@@ -73,7 +74,7 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
     if (group->request.size == 0 && errors->request.size > 0) {
         group->node = record->host;
         text_append_bytes(&group->request, errors->request.chars, errors->request.size);
-        text_append_bytes(&group->reply, errors->reply.chars, errors->reply.size);
+        redact_message(&group->reply, (Slice){errors->reply.chars, errors->reply.size});
     }
     group->count += errors->count;
     group->unknown += errors->end == REAL_UNKNOWN ? errors->count : 0;
