@@ -65,6 +65,12 @@ void account_ignore(Twin *twin, TwinPlace place, const char *topic)
     find_note(twin, TWIN_UNUSED, topic)->is_routine = true;
 }
 
+void account_cite_diagnostic(Twin *twin, TwinPlace place, const char *topic, const char *name)
+{
+    account_cite(twin, TWIN_UNUSED, place, topic, name);
+    find_note(twin, TWIN_UNUSED, topic)->is_diagnostic = true;
+}
+
 void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
 {
     Error sentence;
@@ -218,12 +224,16 @@ static void append_wrapped(const char *text, Text *out)
     }
 }
 
-static void append_notes(const Twin *twin, TwinNoteKind kind, uint32_t count, Text *out)
+typedef enum NotePurpose { NOTES_FOR_TWIN, NOTES_FOR_DIAGNOSIS } NotePurpose;
+
+static void append_notes(const Twin *twin, TwinNoteKind kind, NotePurpose purpose, Text *out)
 {
+    uint32_t count = purpose == NOTES_FOR_TWIN ? twin->notes.count : twin->reading_notes;
     Text sentence = {0};
     for (uint32_t i = 0; i < 2 * count; i++) {
         const TwinNote *note = &twin->notes.items[i < count ? i : i - count];
         if (note->kind != kind || note->is_routine != (i >= count)) continue;
+        if (purpose == NOTES_FOR_DIAGNOSIS && note->is_diagnostic) continue;
         text_clear(&sentence);
         append_note(twin, note, &sentence);
         quote_terminal(out, slice_of(text_chars(&sentence)), TERMINAL_LINE);
@@ -234,12 +244,12 @@ static void append_notes(const Twin *twin, TwinNoteKind kind, uint32_t count, Te
 
 void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out)
 {
-    append_notes(twin, kind, twin->notes.count, out);
+    append_notes(twin, kind, NOTES_FOR_TWIN, out);
 }
 
 void twin_unread_notes(const Twin *twin, Text *out)
 {
-    append_notes(twin, TWIN_UNUSED, twin->reading_notes, out);
+    append_notes(twin, TWIN_UNUSED, NOTES_FOR_DIAGNOSIS, out);
 }
 
 void twin_account(const Twin *twin, Text *out)

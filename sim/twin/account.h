@@ -17,7 +17,8 @@ typedef struct TwinPlace {
 /* Printed as "TOPIC of NODES: NAMES (PLACES)". What was taken has file names without line numbers. */
 struct TwinNote {
     TwinNoteKind kind;
-    bool is_routine; /* printed after the others */
+    bool is_routine;    /* printed after the others */
+    bool is_diagnostic; /* a twin does not use these lines, but a diagnosis does */
     Text topic;
     Text names; /* ", a, b," */
     ARRAY_OF(TwinPlace) places;
@@ -39,6 +40,8 @@ void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *to
 void account_routine(Twin *twin, const char *name);
 /* Lines that a reader does not expect a twin to use: they come last among those not used. */
 void account_ignore(Twin *twin, TwinPlace place, const char *topic);
+/* The same as account_cite for lines that only a diagnosis uses. */
+void account_cite_diagnostic(Twin *twin, TwinPlace place, const char *topic, const char *name);
 /* Adds the note "BEFORE n1-n3, n5 AFTER", without the blanks, unless the set is empty. */
 void account_nodes(Twin *twin, TwinNoteKind kind, const char *before, const TwinSet *nodes,
                    const char *after);

@@ -1,6 +1,8 @@
 /* address.c -- see address.h. */
 #include "sim/twin/address.h"
 
+#include "sim/twin/scan.h"
+
 #include "sim/trace/state.h"
 
 #include <stdio.h>
@@ -16,6 +18,9 @@ IpKind twin_ip_kind(const TwinNode *node)
 bool twin_set_ip(TwinNode *node, Slice text)
 {
     IpText ip;
+    /* Bold in Markdown; line_split has removed the opening stars. */
+    if (scan_ends(text, "**") && ip_parse((Slice){text.chars, text.size - 2}, &ip) == IP_V4)
+        text.size -= 2;
     if (text.size > 2 && text.chars[0] == '[' && text.chars[text.size - 1] == ']')
         text = (Slice){text.chars + 1, text.size - 2};
     if (ip_parse(text, &ip) == IP_INVALID) return false;

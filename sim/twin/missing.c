@@ -42,10 +42,8 @@ bool missing_check(Twin *twin, Error *err)
     int64_t most = 0;
     for (uint32_t i = 0; i < twin->views.count; i++) {
         const TwinView *view = &twin->views.items[i];
-        Slice value;
-        int64_t known;
-        if (!twin_view_field(view, "cluster_known_nodes", &value) || !slice_integer(value, &known))
-            continue;
+        int64_t known = twin_view_number(view, "cluster_known_nodes");
+        if (known < 0) continue;
         const TwinView *list = find_list(twin, view);
         /* The replies that the program has collected are complete, but a handshake can begin between them. */
         bool is_collected = twin->is_collected && view->file == 0;

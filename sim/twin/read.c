@@ -1,4 +1,5 @@
 /* read.c -- twin_read: offers each line of a text to the readers (reading.h). */
+#include "sim/twin/lua_text.h"
 #include "sim/twin/reading.h"
 #include "sim/twin/scan.h"
 
@@ -51,47 +52,67 @@ static bool read_punctuation(Reading *reading)
     return scan_is_all(paste_line(&reading->paste, reading->at), " []{},\"'`|:+-");
 }
 
+/* Whether a node line precedes the next request for a node list. */
+static bool has_node_line_ahead(Reading *reading)
+{
+    for (uint32_t i = reading->at + 1; i < reading->paste.lines.count; i++) {
+        const Words *words = &reading->more;
+        line_split(paste_line(&reading->paste, i), &reading->more);
+        if (line_node_start(words) < words->count) return true;
+        if (words->count > 0 && slice_is(words->items[words->count - 1], "nodes")) break;
+    }
+    return false;
+}
+
 static bool read_other_text(Reading *reading)
 {
-    reading_cite(reading, TWIN_UNUSED, reading->at, reading->at, "text that was not recognised");
+    /* Text in place of a node list is an error, unless the list follows it. */
+    bool is_reply = reading->awaits_reply && !has_node_line_ahead(reading);
+    if (reading_find_problem(reading, paste_line(&reading->paste, reading->at),
+                             is_reply ? SEVERITY_ERROR : SEVERITY_UNKNOWN, 0))
+        account_cite_diagnostic(reading->twin, reading_place(reading, reading->at, reading->at),
+                                "messages of tools and clients", NULL);
+    else
+        reading_cite(reading, TWIN_UNUSED, reading->at, reading->at,
+                     "text that was not recognised");
     return true;
 }
 
 static void read_line(Reading *reading)
 {
     /* In this order: JSON can resemble a node line, and a node line can stand in a comment. */
-    static bool (*const readers[])(Reading *) = {read_punctuation,
-                                                 reading_topology,
-                                                 reading_check,
-                                                 reading_node_line,
-                                                 reading_prompt,
-                                                 reading_info,
-                                                 reading_heading,
-                                                 read_comment,
-                                                 reading_error,
-                                                 reading_config,
-                                                 reading_dbsize,
-                                                 reading_damaged_line,
-                                                 reading_unknown_directive,
+    static bool (*const readers[])(Reading *) = {read_punctuation,     reading_log,
+                                                 reading_topology,     reading_check,
+                                                 reading_node_line,    reading_prompt,
+                                                 reading_info,         reading_heading,
+                                                 read_comment,         reading_error,
+                                                 reading_config,       reading_dbsize,
+                                                 reading_damaged_line, reading_unknown_directive,
                                                  read_other_text};
     reading_follow_origin(reading);
     for (size_t i = 0; i < ARRAY_LENGTH(readers); i++) {
-        line_split(paste_line(&reading->paste, reading->at), &reading->words);
-        if (reading->words.count == 0 || readers[i](reading)) return;
+        Slice line = paste_line(&reading->paste, reading->at);
+        line_split(line, &reading->words);
+        if (reading->words.count == 0) return;
+        if (!readers[i](reading)) continue;
+        if (readers[i] != reading_prompt) reading->awaits_reply = false;
+        /* An error message can be framed like a heading, or begin with the name of a directive. */
+        if (readers[i] == reading_heading || readers[i] == reading_config ||
+            readers[i] == reading_unknown_directive)
+            reading_find_problem(reading, line, SEVERITY_NOTICE, 0);
+        return;
     }
 }
 
-/* Shows what the text begins with. */
+/* It quotes nothing, because any line can contain a password. */
 static bool refuse_text(const Reading *reading)
 {
     uint32_t i = 0;
     while (i < reading->paste.lines.count && reading->paste.lines.items[i].size == 0) i++;
     if (i == reading->paste.lines.count)
         return error_set(reading->err, "%s is empty; %s", file_name(reading), WANTED);
-    Slice line = paste_line(&reading->paste, i);
-    return error_set(reading->err, "%s, line %" PRIu32 ": \"%.*s\" does not describe a cluster; %s",
-                     file_name(reading), reading->paste.lines.items[i].number,
-                     line.size < 40 ? (int)line.size : 40, line.chars, WANTED);
+    return error_set(reading->err, "%s does not describe a cluster; %s", file_name(reading),
+                     WANTED);
 }
 
 static bool has_one_line(const Paste *paste)
@@ -116,6 +137,7 @@ static bool read_text(Twin *twin, const char *file, Slice text, Error *err, bool
     for (; !reading.has_failed && reading.at < reading.paste.lines.count; reading.at++) {
         if (reading.paste.lines.items[reading.at].size > 0) read_line(&reading);
     }
+    reading_end_reply(&reading);
     reading_section_end(&reading);
     bool fine = !reading.has_failed && (reading.is_understood || refuse_text(&reading));
     array_deinit(NULL, &reading.words);
@@ -133,23 +155,12 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
     return read_text(twin, file, text, err, &is_damaged);
 }
 
-/* A scenario contains the lines of nodes only as the value of `like` or for write_nodes. */
-static bool is_scenario(Slice text)
+bool twin_text_describes_cluster(Slice text)
 {
-    for (uint32_t at = scan_find(text, 0, "like"); at < text.size;
-         at = scan_find(text, at + 1, "like")) {
-        if (scan_at(text, scan_over(text, at + 4, " "), "=")) return true;
-    }
-    return scan_has(text, "write_nodes");
-}
-
-bool twin_text_has_nodes(Slice text)
-{
-    if (is_scenario(text)) return false;
+    if (lua_text_embeds_nodes(text)) return false;
     Twin *twin = twin_create();
-    bool is_damaged;
-    read_text(twin, "", text, NULL, &is_damaged);
+    bool is_damaged, is_read = read_text(twin, "", text, NULL, &is_damaged);
     bool has_nodes = twin->nodes.count > 0 || is_damaged;
     twin_destroy(twin);
-    return has_nodes;
+    return has_nodes || (is_read && !lua_text_resembles_scenario(text));
 }

@@ -58,7 +58,7 @@ static bool read_entry(Reading *reading)
     return true;
 }
 
-/* "[WARNING] Node 10.0.0.1:6379 has slots in migrating state 100,101." */
+/* "[WARNING] Node 10.0.0.1:6379 has slots in migrating state 100,101."; redis-trib has "(100,101)." */
 static bool read_open_slots(Reading *reading)
 {
     const Words *words = &reading->words;
@@ -75,13 +75,14 @@ static bool read_open_slots(Reading *reading)
     for (uint32_t at = (uint32_t)(words->items[8].chars - line.chars), end; at < line.size;
          at = end + 1) {
         int64_t slot;
-        end = scan_until(line, at, " ,.");
+        end = scan_until(line, at, " ,.()");
         if (!slice_integer((Slice){line.chars + at, end - at}, &slot)) continue;
         if (slot < 0 || slot >= SLOT_COUNT) continue;
         move.slot = (uint16_t)slot;
         array_push(NULL, &reading->twin->moves, move);
         array_push(NULL, &reading_view(reading)->moves, move);
     }
+    reading_add_problem(reading, PROBLEM_OPEN_SLOTS);
     reading_cite(reading, TWIN_TAKEN, reading->at, reading->at, TOPIC);
     return true;
 }
@@ -90,10 +91,13 @@ static bool read_open_slots(Reading *reading)
 static bool read_key_count(Reading *reading)
 {
     const Words *words = &reading->words;
-    int64_t keys;
+    int64_t keys, slots;
     if (words->count < 5 || !slice_is(words->items[2], "->") || !slice_is(words->items[4], "keys"))
         return false;
     if (!slice_integer(words->items[3], &keys) || keys < 0) return false;
+    if (words->count > 5 && slice_integer(words->items[5], &slots) && slots > 0 &&
+        slots <= SLOT_COUNT)
+        reading->counted_slots += (uint32_t)slots;
     uint32_t line = reading->paste.lines.items[reading->at].number;
     TwinView view = {.file = reading->file,
                      .line = line,
@@ -108,18 +112,39 @@ static bool read_key_count(Reading *reading)
     return true;
 }
 
+/* Compares a total with the lines above it. */
+static void check_total(Reading *reading, Slice line)
+{
+    if (scan_has(line, " keys in ")) {
+        bool is_checked =
+            scan_starts(paste_line(&reading->paste, reading->at + 2), "Performing Cluster Check");
+        if (!is_checked && reading->counted_slots > 0 && reading->counted_slots < SLOT_COUNT)
+            reading_add_problem(reading, PROBLEM_NOT_COVERED);
+        reading->counted_slots = 0;
+    } else if (scan_has(line, "slots covered") && reading_view(reading)->list == LIST_CHECK) {
+        uint32_t listed = 0;
+        for (uint32_t i = 0; i < reading->nodes.count; i++)
+            listed += bitset_count(reading->nodes.items[i].slots, BITSET_WORDS(SLOT_COUNT));
+        if (listed < SLOT_COUNT) reading_add_problem(reading, PROBLEM_CHECK_INCOMPLETE);
+    }
+}
+
 static bool read_message(Reading *reading)
 {
     Slice line = paste_line(&reading->paste, reading->at);
     bool is_problem = scan_starts(line, "[ERR] ") || scan_starts(line, "[WARNING] ");
-    bool is_progress =
-        scan_starts(line, "[OK] ") || scan_starts(line, "Performing Cluster Check") ||
-        scan_starts(line, "Check for open slots") || scan_starts(line, "Check slots coverage") ||
-        scan_ends(line, "keys per slot on average.");
+    bool is_progress = scan_starts(line, "[OK] ") || scan_starts(line, "Creating cluster") ||
+                       scan_starts(line, "Performing Cluster Check") ||
+                       scan_starts(line, "Check for open slots") ||
+                       scan_starts(line, "Check slots coverage") ||
+                       scan_ends(line, "keys per slot on average.");
     if (!is_problem && !is_progress) return false;
-    reading_cite(reading, TWIN_UNUSED, reading->at, reading->at,
-                 is_problem ? "errors and warnings of redis-cli"
-                            : "progress messages of redis-cli");
+    reading_find_problem(reading, line, is_problem ? SEVERITY_ERROR : SEVERITY_NOTICE, 0);
+    check_total(reading, line);
+    reading->is_understood = true;
+    account_cite_diagnostic(
+        reading->twin, reading_place(reading, reading->at, reading->at),
+        is_problem ? "errors and warnings of redis-cli" : "progress messages of redis-cli", NULL);
     return true;
 }
 

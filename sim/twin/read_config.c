@@ -195,6 +195,7 @@ static bool read_directive(Reading *reading)
     }
     settings_add_line(reading->twin, reading->view,
                       reading_place(reading, reading->at, reading->at), line);
+    if (slice_is(line, "cluster-enabled no")) reading_add_problem(reading, PROBLEM_NO_CLUSTER_MODE);
     bool may_continue = scan_has(line, "\"") || reading->paste.lines.items[reading->at].width > 60;
     reading->after_secret = settings_is_secret(name) && may_continue ? reading->at + 1 : 0;
     reading->is_understood = true;

@@ -47,6 +47,14 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     return true;
 }
 
+/* Managed services disable CONFIG, and old versions lack CLUSTER SHARDS. Neither is a fault. */
+static bool is_optional_command_refused(const Reading *reading, Slice line)
+{
+    return (reading->asked == ASKED_CONFIG || reading->asked == ASKED_SHARDS) &&
+           (scan_has(line, "ERR unknown") || scan_has(line, "ERR Unknown") ||
+            scan_has(line, "NOPERM"));
+}
+
 bool reading_error(Reading *reading)
 {
     Slice line = paste_line(&reading->paste, reading->at);
@@ -58,7 +66,10 @@ bool reading_error(Reading *reading)
     reading_view(reading)->has_data = true;
     text_append(&topic, reading_view(reading)->is_silent ? "unanswered %s" : "failed %s",
                 asked_names[reading->asked]);
-    account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), text_chars(&cause));
+    if (!is_optional_command_refused(reading, line) &&
+        reading_find_problem(reading, line, SEVERITY_ERROR, 0))
+        account_cite_diagnostic(reading->twin, place, text_chars(&topic), text_chars(&cause));
+    else account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), text_chars(&cause));
     text_deinit(&topic);
     text_deinit(&cause);
     reading->is_understood = true;

@@ -75,8 +75,7 @@ static void take_field(Reading *reading, Slice name, Slice value, uint32_t i)
     view->has_data = true;
     text_append(&view->fields, "%.*s:%.*s\n", (int)name.size, name.chars, (int)value.size,
                 value.chars);
-    if (scan_ends(name, "_version") || scan_starts(name, "cluster_") || slice_is(name, "role"))
-        reading->is_understood = true;
+    if (scan_has(name, "_") || scan_is_one_of(name, "role loading")) reading->is_understood = true;
     if (slice_is(name, "tcp_port") && number <= UINT16_MAX) view->port = (uint16_t)number;
     if (slice_is(name, "cluster_current_epoch")) reading->epoch = number;
     if (scan_starts(name, "db") && scan_starts(value, "keys=")) {
@@ -136,7 +135,7 @@ bool reading_info(Reading *reading)
         reading->asked = asked;
     }
     bool is_known = is_heading || scan_has(name, "_") || scan_starts(value, "keys=") ||
-                    scan_is_one_of(name, "role maxmemory maxclients");
+                    scan_is_one_of(name, "role loading maxmemory maxclients");
     if (!is_known && reading_view(reading)->fields.size == 0) return false;
     if (!is_heading) take_field(reading, name, value, reading->at);
     else if (slice_is(line, "# keyspace")) set_keys(reading, 0, reading->at);

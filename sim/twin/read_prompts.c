@@ -175,9 +175,27 @@ static bool read_command_line(Reading *reading)
     return true;
 }
 
+void reading_end_reply(Reading *reading)
+{
+    if (reading->awaits_reply) twin_add_problem(reading->twin, &reading->no_reply);
+}
+
 bool reading_prompt(Reading *reading)
 {
-    return read_cli_prompt(reading) || read_command_line(reading);
+    const Words *words = &reading->words;
+    Slice line = paste_line(&reading->paste, reading->at);
+    if (!read_cli_prompt(reading) && !read_command_line(reading)) return false;
+    reading->is_understood |= reading_view(reading)->address[0] || scan_has(line, "-cli ");
+    TwinProblem no_reply = reading_problem(reading, PROBLEM_NO_CONNECTION);
+    bool is_repeated = reading->asked == ASKED_NODES &&
+                       strcmp(no_reply.address.chars, reading->no_reply.address.chars) == 0;
+    if (!is_repeated) reading_end_reply(reading);
+    /* The output of a command line can go to a filter or a file. */
+    reading->awaits_reply = reading->asked == ASKED_NODES &&
+                            slice_is(words->items[words->count - 1], "nodes") &&
+                            !scan_has(line, " >");
+    reading->no_reply = no_reply;
+    return true;
 }
 
 /* --- headings --- */

@@ -10,6 +10,7 @@
 #include "sim/twin/lines.h"
 #include "sim/twin/merge.h"
 #include "sim/twin/paste.h"
+#include "sim/twin/problems.h"
 #include "sim/twin/view.h"
 
 /* The command that the following lines answer. */
@@ -40,8 +41,11 @@ typedef struct Reading {
     bool is_one_line;
     bool is_conf; /* most lines are directives */
     Break breaks;
-    uint32_t after_pair;   /* the line that follows the last raw pair of CONFIG GET; 0: none */
-    uint32_t after_secret; /* the same for a directive with a secret */
+    uint32_t after_pair;    /* the line that follows the last raw pair of CONFIG GET; 0: none */
+    uint32_t after_secret;  /* the same for a directive with a secret */
+    bool awaits_reply;      /* the previous line asks for CLUSTER NODES */
+    TwinProblem no_reply;   /* what it means if no reply follows */
+    uint32_t counted_slots; /* in the summary lines of `--cluster info` so far */
 
     /* The current section, which becomes one view. */
     uint32_t view;
@@ -73,8 +77,26 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
 /* Follows the pod, host or file that the prefix of the line names. */
 void reading_follow_origin(Reading *reading);
 bool reading_prompt(Reading *reading);
+/* At a prompt or the end of the text: notes a CLUSTER NODES that got no reply. */
+void reading_end_reply(Reading *reading);
 bool reading_heading(Reading *reading);
 bool reading_error(Reading *reading);
+
+/* --- read_problems.c, read_log.c --- */
+
+/* What a line means that has no phrase of problems.def. */
+typedef enum LineSeverity {
+    SEVERITY_NOTICE,  /* nothing */
+    SEVERITY_UNKNOWN, /* a problem if it has a word such as "failed" */
+    SEVERITY_ERROR    /* a problem */
+} LineSeverity;
+
+/* A problem at the current line, with the address of the node that was asked. */
+TwinProblem reading_problem(const Reading *reading, TwinProblemKind kind);
+void reading_add_problem(Reading *reading, TwinProblemKind kind);
+/* Adds or ends the problem that the current line reports; true if it adds one. `log` is as in TwinProblem. */
+bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint64_t log);
+bool reading_log(Reading *reading);
 
 /* --- read.c --- */
 

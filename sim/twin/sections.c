@@ -4,6 +4,7 @@
  * another node, and where something is said a second time. */
 #include "sim/trace/state.h"
 #include "sim/twin/reading.h"
+#include "sim/twin/scan.h"
 
 #include <string.h>
 
@@ -64,10 +65,29 @@ static void separate_list(Reading *reading)
     array_push(NULL, &reading->twin->views, list);
 }
 
+static void find_stray_loopback(Reading *reading)
+{
+    const TwinNode *local = NULL;
+    bool has_remote = false;
+    /* `--cluster check` shows its first node at the address that it was given. */
+    for (uint32_t i = reading_view(reading)->list == LIST_CHECK; i < reading->nodes.count; i++) {
+        const TwinNode *node = &reading->nodes.items[i];
+        if (!node->ip[0] || node->flags & FLAG_HANDSHAKE || twin_is_dead(node)) continue;
+        if (twin_is_loopback(node->ip)) local = node;
+        else has_remote = true;
+    }
+    if (local && has_remote)
+        twin_add_problem(reading->twin,
+                         &(TwinProblem){.kind = PROBLEM_LOOPBACK,
+                                        .place = place_of_line(local->file, local->line)});
+}
+
 void reading_section_end(Reading *reading)
 {
     Twin *twin = reading->twin;
     merge_text(twin, &reading->nodes, reading->epoch);
+    if (reading_view(reading)->fields.size > 0) twin_find_info_problems(twin, reading->view);
+    find_stray_loopback(reading);
     if (has_foreign_list(reading)) separate_list(reading);
     TwinView *view = reading_view(reading);
     if (view->rows.count > 0) view->line = view->rows.items[0].line;
@@ -123,6 +143,10 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
         reading_section_next(reading);
     TwinView *view = reading_view(reading);
     view->list = list;
+    if (!node->ip[0] && !node->host_name[0] && address.size > 0 && !scan_at(address, 0, ":?"))
+        twin_add_problem(reading->twin,
+                         &(TwinProblem){.kind = PROBLEM_UNREAD_ADDRESS,
+                                        .place = place_of_line(node->file, node->line)});
     if (node->flags & FLAG_MYSELF) memcpy(view->id, node->id, sizeof(view->id));
     array_push(NULL, &reading->nodes, *node);
     array_push(NULL, &reading->list_places, reading_place(reading, first, last));

@@ -5,6 +5,7 @@
 #include "sim/twin/address.h"
 #include "sim/twin/assumptions.h"
 #include "sim/twin/missing.h"
+#include "sim/twin/problems.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/versions.h"
 #include "sim/twin/view.h"
@@ -46,6 +47,7 @@ void twin_deinit(Twin *twin)
     account_deinit(twin);
     text_deinit(&twin->directive_lines);
     array_deinit(NULL, &twin->files);
+    array_deinit(NULL, &twin->problems);
     array_deinit(NULL, &twin->nodes);
     array_deinit(NULL, &twin->moves);
     array_deinit(NULL, &twin->directives);
@@ -64,6 +66,11 @@ bool twin_node_is_at(const TwinNode *node, const char *address)
     if (host.size == 0) return !node->ip[0];
     return slice_equal(host, slice_of(node->host_name)) ||
            (twin_set_ip(&at, host) && at.ip[0] && strcmp(at.ip, node->ip) == 0);
+}
+
+bool twin_is_loopback(const char *ip)
+{
+    return strncmp(ip, "127.", 4) == 0 || strcmp(ip, "::1") == 0;
 }
 
 void twin_node_line(const Twin *twin, uint32_t index, Text *out)
@@ -120,13 +127,27 @@ static void give_slots(Twin *twin)
     }
 }
 
-/* `--cluster check` leaves out dead nodes, but replicas name them. The slots that nobody has are those
- * of the dead one, if there is only one. */
+/* The input does not show which of the nodes from `first` on owns which slots, so each gets an equal part. */
+static void share_unassigned_slots(Twin *twin, uint32_t first)
+{
+    uint32_t owners = twin->nodes.count - first, slots = 0, given = 0;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) slots += twin->slot_epoch[slot] == 0;
+    if (owners == 0 || slots == 0) return;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (twin->slot_epoch[slot] == 0)
+            bitset_add(twin->nodes.items[first + given++ * owners / slots].slots, slot);
+    }
+    twin_note(twin, TWIN_ASSUMED, "%s the %u unassigned slots",
+              owners == 1 ? "that node owns" : "those nodes own equal parts of", slots);
+}
+
+/* `--cluster check` leaves out dead nodes, but replicas name them. */
 static void add_unlisted(Twin *twin)
 {
-    uint32_t count = twin->nodes.count, slots = 0;
+    uint32_t count = twin->nodes.count;
     for (uint32_t i = 0; i < count; i++) {
         TwinNode node = {.flags = FLAG_PRIMARY | FLAG_FAIL | FLAG_NOADDR,
+                         .is_omitted = true,
                          .file = twin->nodes.items[i].file};
         const TwinNode *replica = &twin->nodes.items[i];
         bool is_checked = replica->rank == 0 && replica->primary[0];
@@ -138,13 +159,7 @@ static void add_unlisted(Twin *twin)
                       "%.8s...") " is down, because redis-cli --cluster check does not list it",
                   node.id);
     }
-    if (twin->nodes.count != count + 1) return;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (twin->slot_epoch[slot]) continue;
-        bitset_add(twin->nodes.items[count].slots, slot);
-        slots++;
-    }
-    if (slots > 0) twin_note(twin, TWIN_ASSUMED, "that node owns the %u unassigned slots", slots);
+    share_unassigned_slots(twin, count);
 }
 
 /* Who follows whom. A replica of a replica, which lasts for a moment, follows the primary of both. */
@@ -347,11 +362,11 @@ bool twin_finish(Twin *twin, Error *err)
     if (twin->nodes.count == 0)
         return error_set(err,
                          "the input lists no nodes; add the output of CLUSTER NODES of any node");
+    give_slots(twin);
+    add_unlisted(twin);
     if (twin->nodes.count > TWIN_NODES_MAX)
         return error_set(err, "there are %" PRIu32 " nodes; the limit for a twin is %d",
                          twin->nodes.count, TWIN_NODES_MAX);
-    give_slots(twin);
-    add_unlisted(twin);
     if (!find_primaries(twin, err)) return false;
     drop_replica_slots(twin);
     make_epochs(twin);

@@ -10,6 +10,7 @@
  *   paste.c            lines, without markup (markup.c) and prefixes (prefix.c); scan.h has tests on them
  *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
  *   read_prompts.c     prompts and headings; read_errors.c has errors in place of replies
+ *   read_problems.c    errors in any line, also of a server log (read_log.c); problems.h keeps them
  *   lines.c, tokens.c  the fields of a node line, and the elements of a nested reply
  *   address.c          IP addresses, names and ports
  *   sections.c         which node the lines are about; each section becomes a view (view.c)
@@ -62,6 +63,7 @@ typedef struct TwinNode {
     uint32_t file, line;
     uint64_t rank;
     Profile profile;
+    bool is_omitted;  /* a primary that `--cluster check` left out, but that a replica names */
     bool is_unlinked; /* a replica that reports no link to its running primary */
     bool cannot_sync; /* a replica whose version cannot have loaded the data of its primary */
 } TwinNode;
@@ -88,6 +90,7 @@ typedef struct TwinZone {
 
 typedef struct TwinView TwinView;           /* view.h */
 typedef struct TwinNote TwinNote;           /* account.h */
+typedef struct TwinProblem TwinProblem;     /* problems.h */
 typedef struct TwinDirective TwinDirective; /* settings.h */
 
 /* The parts of the account. */
@@ -106,9 +109,11 @@ typedef struct Twin {
     ARRAY_OF(TwinSetting) settings;
     ARRAY_OF(TwinZone) zones;
     ARRAY_OF(Text) files;
+    ARRAY_OF(TwinProblem) problems;
     ARRAY_OF(TwinNote) notes;
     uint32_t reading_notes; /* so many of them were made before twin_finish */
     uint64_t missing_nodes; /* that CLUSTER INFO counts, and an input without CLUSTER NODES lacks */
+    uint16_t logged_port;   /* of the last start in a server log; 0: none */
     uint64_t epoch;
     uint64_t slot_epoch[SLOT_COUNT]; /* of the best claim so far, plus one; 0: none */
     uint32_t slot_node[SLOT_COUNT];
@@ -135,8 +140,8 @@ void twin_unread_notes(const Twin *twin, Text *out);
 void twin_deinit(Twin *twin);
 Twin *twin_create(void);
 void twin_destroy(Twin *twin); /* NULL is allowed */
-/* Whether a text lists the nodes of a cluster, and is not a scenario that contains such a list. */
-bool twin_text_has_nodes(Slice text);
+/* Whether a text is about a real cluster, with or without a node list, and is not a scenario. */
+bool twin_text_describes_cluster(Slice text);
 
 /* A node that does not run: others believe so, or it has no address any more. */
 bool twin_is_dead(const TwinNode *node);
@@ -147,6 +152,7 @@ NodeConfig twin_node_config(const Twin *twin, uint32_t node);
 bool twin_has_directive(const Twin *twin, const char *name);
 /* Whether "10.0.0.1:6379" or "host:6379" is the address of the node. */
 bool twin_node_is_at(const TwinNode *node, const char *address);
+bool twin_is_loopback(const char *ip);
 /* Adds a sentence to the account. */
 void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

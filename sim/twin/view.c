@@ -50,6 +50,15 @@ bool twin_view_field(const TwinView *view, const char *name, Slice *value)
     return false;
 }
 
+int64_t twin_view_number(const TwinView *view, const char *name)
+{
+    Slice value;
+    int64_t number;
+    return twin_view_field(view, name, &value) && slice_integer(value, &number) && number >= 0
+               ? number
+               : -1;
+}
+
 bool twin_view_address(const char *address, TwinNode *node)
 {
     return line_read_address(slice_of(address), node, NULL);

@@ -64,6 +64,8 @@ TwinRow *twin_view_add(TwinView *view, const TwinNode *node, Slice address);
 void twin_row_slots(const TwinView *view, const TwinRow *row, uint64_t *slots);
 /* The value of a field of INFO or CLUSTER INFO, such as "cluster_state"; false if the view has none. */
 bool twin_view_field(const TwinView *view, const char *name, Slice *value);
+/* The same as a count; -1 if the view has none. */
+int64_t twin_view_number(const TwinView *view, const char *name);
 /* Reads the `address` of a row or a view into the address fields of `node`; false if it is no address. */
 bool twin_view_address(const char *address, TwinNode *node);
 /* After twin_finish: whether the input shows that the `port` of a node requires TLS. */

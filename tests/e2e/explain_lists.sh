@@ -4,28 +4,9 @@
 set -u
 suite=explain_lists
 recorded=$PWD/tests/real/broken/recorded
+. tests/e2e/explain_text.sh
 . tests/e2e/wants.sh
 
-# The impact and the causes of the text in `out`, as in the head of a recording.
-summary() {
-    awk 'NR <= 2 { verdict = verdict " " $0 }
-        $1 == "Cause:" { sub(/\.$/, "", $2); if (!seen[$2]++) causes = causes " " $2 }
-        END { impact = match(verdict, /is (healthy|down|degraded)/) ? substr(verdict, RSTART + 3, RLENGTH - 3) : "none"
-            print impact causes }' out
-}
-# diagnoses SUMMARY FILE...
-diagnoses() {
-    expected=$1
-    shift
-    if [ "$expected" = healthy ]; then wants 0 explain "$@"; else wants 1 explain "$@"; fi
-    holds "explain $*: $(summary), not $expected" test "$(summary)" = "$expected"
-}
-# says PATTERN...: in the text, wherever its lines are wrapped.
-says() {
-    tr -s ' \n' '  ' <out >joined
-    for pattern; do holds "the text lacks $pattern: $(cat out)" grep -q -- "$pattern" joined; done
-}
-lacks() { holds "the text has $1: $(cat out)" test "$(grep -c -- "$1" out)" = 0; }
 recording() { grep -v '^#' "$recorded/$1".*.txt >all.txt; sed '/^$/q' all.txt >first.txt; }
 
 for file in "$recorded"/*.txt; do
@@ -117,7 +98,7 @@ END
 diagnoses 'none open-slot' check.txt
 says '-h 10.1.0.2 CLUSTER SETSLOT 77 STABLE'
 echo "$(id a) :6379@16379 myself,master - 0 0 0 connected" >lone.txt
-diagnoses 'down uncovered-slots' lone.txt
+diagnoses 'down not-met uncovered-slots' lone.txt
 says 'ADDSLOTSRANGE 0 16383'
 
 # A failure in a list that is set aside is not lost, and the name of its file is not markup.

@@ -154,13 +154,16 @@ static int explain_one_file(const CommandLine *line)
         cli_find_file(line, "a scenario (.lua), a trace or the output of CLUSTER NODES", &found);
     const char *path = text_chars(&found);
     bool is_trace = is_found && file_holds_trace(path);
-    bool is_read = is_found && !is_trace && origin_read(&subject.origin, line);
+    bool is_read =
+        is_found && !is_trace && origin_read_up_to(&subject.origin, line, TWIN_INPUT_SIZE_MAX);
     /* A pipe can be examined only after it is read. */
     TwinInput piped = {
         .name = strcmp(path, "-") == 0 ? "standard input" : path,
         .text = {(const char *)subject.origin.source.bytes, (uint32_t)subject.origin.source.size}};
-    if (is_read && !file_is_named_lua(path) && twin_text_has_nodes(piped.text)) {
+    if (is_read && !file_is_named_lua(path) && twin_text_describes_cluster(piped.text)) {
         status = explain_lists(line, &piped);
+    } else if (is_read && piped.text.size > SCRIPT_SIZE_MAX) {
+        cli_refuse("%s exceeds the limit of 1 MiB for a scenario", piped.name);
     } else if (is_trace || is_read) {
         bool ok =
             (!output->given || outfile_open(&json, output->text, &err)) &&

@@ -34,20 +34,25 @@ static bool retell_trace(Origin *origin, Error *err)
     return fine;
 }
 
-static bool read_source(Origin *origin, Error *err)
+static bool read_source(Origin *origin, size_t text_size_max, Error *err)
 {
     const char *path = text_chars(&origin->path);
-    size_t most = file_holds_trace(path) ? TRACE_SIZE_MAX : SCRIPT_SIZE_MAX;
+    size_t most = file_holds_trace(path) ? TRACE_SIZE_MAX : text_size_max;
     if (!file_read(path, most, &origin->source, err)) return false;
     origin->is_retold = file_is_trace(&origin->source);
     if (origin->is_retold && !retell_trace(origin, err)) return false;
-    if (origin->source.size > SCRIPT_SIZE_MAX)
+    if (origin->is_retold && origin->source.size > SCRIPT_SIZE_MAX)
         return error_set(
             err, "the run in %s is too long: as a scenario it exceeds the limit of 1 MiB", path);
     return true;
 }
 
 bool origin_read(Origin *origin, const CommandLine *line)
+{
+    return origin_read_up_to(origin, line, SCRIPT_SIZE_MAX);
+}
+
+bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size_max)
 {
     Error err = {{0}};
     const OptionValue *seed = &line->values[OPTION_SEED], *until = &line->values[OPTION_UNTIL];
@@ -58,7 +63,7 @@ bool origin_read(Origin *origin, const CommandLine *line)
     for (uint32_t i = 0; i < line->settings.count; i++)
         origin->settings[origin->setting_count++] = line->settings.items[i];
     if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
-    if (!read_source(origin, &err)) {
+    if (!read_source(origin, text_size_max, &err)) {
         cli_refuse("%s", err.text);
         return false;
     }

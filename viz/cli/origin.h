@@ -22,6 +22,8 @@ typedef struct Origin {
 
 /* False after telling why. */
 bool origin_read(Origin *origin, const CommandLine *line);
+/* The same for a text that need not be a scenario. If it is one, the caller checks SCRIPT_SIZE_MAX. */
+bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size_max);
 void origin_set_seed(Origin *origin, uint64_t seed); /* another one than the command line says */
 void origin_deinit(Origin *origin);
 /* At time 0, with a trace of that level. NULL and *err for a mistake in it. */

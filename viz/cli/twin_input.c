@@ -7,12 +7,10 @@
 
 #include <string.h>
 
-#define TEXT_SIZE_MAX ((size_t)64 << 20)
-
 bool twin_input_recognise(const char *const *paths, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        if (file_lists_nodes(paths[i])) return true;
+        if (file_describes_cluster(paths[i])) return true;
     }
     return false;
 }
@@ -33,7 +31,7 @@ static bool read_file(Twin *twin, const char *path, Error *err)
     ByteWriter bytes = {0};
     const char *name = strcmp(path, "-") == 0 ? "standard input" : path;
     bool fine =
-        file_read(path, TEXT_SIZE_MAX, &bytes, err) &&
+        file_read(path, TWIN_INPUT_SIZE_MAX, &bytes, err) &&
         read_bytes(twin, name, (Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, err);
     bytes_deinit(&bytes);
     return fine;

@@ -4,6 +4,8 @@
 
 #include "sim/twin/twin.h"
 
+#define TWIN_INPUT_SIZE_MAX ((size_t)64 << 20)
+
 typedef struct TwinInput {
     const char *const *paths; /* "-" is standard input */
     uint32_t path_count;
@@ -13,7 +15,7 @@ typedef struct TwinInput {
     bool is_anonymous;
 } TwinInput;
 
-/* Whether one of these files lists the nodes of a real cluster. Pipes and "-" are not examined, because they can be
+/* Whether one of these files is about a real cluster. Pipes and "-" are not examined, because they can be
  * read only once. */
 bool twin_input_recognise(const char *const *paths, uint32_t count);
 /* Returns the finished twin, which the caller must twin_destroy(), or NULL and *err. */

@@ -23,14 +23,14 @@ bool file_is_named_lua(const char *path)
     return size >= 4 && strcmp(path + size - 4, ".lua") == 0;
 }
 
-bool file_lists_nodes(const char *path)
+bool file_describes_cluster(const char *path)
 {
     Text head = {0}, text = {0};
     SourceProblem problem = {0};
     bool lists = !file_is_named_lua(path) && !file_holds_trace(path) &&
                  file_read_head(path, LIST_HEAD_SIZE, &head) &&
                  source_text_read_pasted((Slice){text_chars(&head), head.size}, &text, &problem) &&
-                 twin_text_has_nodes((Slice){text_chars(&text), text.size});
+                 twin_text_describes_cluster((Slice){text_chars(&text), text.size});
     text_deinit(&head);
     text_deinit(&text);
     return lists;
@@ -54,7 +54,7 @@ bool wrong_file_check(const char *path, Error *err)
         ok = error_set(
             err, "%s is the record of an exam, not a scenario; `slotscope exam %s` replays it",
             path, text_chars(&word));
-    else if (is_text && file_lists_nodes(path))
+    else if (is_text && file_describes_cluster(path))
         ok = error_set(err,
                        "%s describes a real cluster and is not a scenario; `slotscope twin %s -o "
                        "twin.lua` generates one from it",

@@ -7,8 +7,8 @@
 /* False, with the right command in *err, if the file is the text of a real cluster, an RDB file or
  * the record of an exam. True for everything else, including a file that cannot be read. */
 bool wrong_file_check(const char *path, Error *err);
-/* Whether a regular file, not named *.lua, lists the nodes of a real cluster. */
-bool file_lists_nodes(const char *path);
+/* Whether a regular file, not named *.lua, is about a real cluster. */
+bool file_describes_cluster(const char *path);
 bool file_is_named_lua(const char *path);
 
 #endif

@@ -263,6 +263,8 @@ void explanation_write_json(const Explanation *explanation, Text *out)
     cJSON *root = explanation_create_json();
     add_seconds(root, "time_s", explanation->time);
     cJSON_AddBoolToObject(root, "healthy", explanation_is_healthy(explanation));
+    cJSON_AddStringToObject(root, "verdict",
+                            explanation_is_healthy(explanation) ? "healthy" : "unhealthy");
     cJSON *clusters = cJSON_AddArrayToObject(root, "clusters");
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
         add_cluster(add_element(clusters), &explanation->clusters.items[i],

@@ -39,13 +39,15 @@ static void add_verdict(const ListDiagnosis *lists, Outline *outline)
         reporter = &lists->nodes.items[i];
         count++;
     }
-    if (count == 0) text_append(&text, "According to the input");
+    if (count == 0 || lists->is_unknown) text_append(&text, "According to the input");
     else if (count == 1) text_append(&text, "As %s sees it", text_chars(&reporter->name));
     else if (count == lists->nodes.count) text_append(&text, "As its %u nodes see it", count);
     else text_append(&text, "As %u of its %u nodes see it", count, lists->nodes.count);
     bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
-    text_append(&text, ", the cluster %s%s.", explanation_condition(&lists->diagnosis),
-                is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
+    if (lists->is_unknown) text_append(&text, ", the state of the cluster is unknown.");
+    else
+        text_append(&text, ", the cluster %s%s.", explanation_condition(&lists->diagnosis),
+                    is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
     array_push(NULL, outline, (OutlineLine){.kind = OUTLINE_PROSE, .text = text});
 }
 
@@ -75,11 +77,27 @@ static void add_section(const char *heading, const Remarks *remarks, uint32_t sh
     }
 }
 
+static void add_collection(const Collection *collection, Outline *outline)
+{
+    if (collection->commands.size == 0) return;
+    add_line(outline, (OutlineLine){.kind = OUTLINE_HEADING}, "What to collect next");
+    add_line(outline, (OutlineLine){.kind = OUTLINE_PROSE, .margin = "  "},
+             text_chars(&collection->text));
+    for (const char *at = text_chars(&collection->commands); *at != '\0';) {
+        int size = (int)strcspn(at, "\n");
+        text_append(add_line(outline, (OutlineLine){.kind = OUTLINE_COMMAND, .margin = "    "}, ""),
+                    "%.*s", size, at);
+        at += size + 1;
+    }
+}
+
 void list_explanation_outline(const ListDiagnosis *lists, Outline *outline)
 {
     Names names = names_of(lists);
     add_verdict(lists, outline);
-    outline_write(outline, &lists->diagnosis, names.items);
+    outline_write_state(outline, &lists->diagnosis, names.items);
+    add_collection(&lists->collection, outline);
+    outline_write_repairs(outline, &lists->diagnosis);
     add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, outline);
     add_section("Risks", &lists->risks, UINT32_MAX, outline);
     add_section("What was assumed", &lists->limits, UINT32_MAX, outline);
@@ -128,10 +146,24 @@ void list_explanation_write_json(const ListDiagnosis *lists, Text *out)
 {
     Names names = names_of(lists);
     cJSON *root = explanation_create_json(), *cluster = cJSON_CreateObject();
-    cJSON_AddBoolToObject(root, "healthy", diagnosis_is_healthy(&lists->diagnosis));
+    bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
+    cJSON_AddBoolToObject(root, "healthy", is_healthy);
+    cJSON_AddStringToObject(root, "verdict",
+                            lists->is_unknown ? "unknown"
+                            : is_healthy      ? "healthy"
+                                              : "unhealthy");
     cJSON_AddItemToArray(cJSON_AddArrayToObject(root, "clusters"), cluster);
-    cJSON_AddItemToObject(cluster, "nodes", cJSON_CreateStringArray(names.items, (int)names.count));
+    cJSON *nodes = cJSON_AddArrayToObject(cluster, "nodes");
+    for (uint32_t i = 0; i < names.count; i++)
+        cJSON_AddItemToArray(nodes, cJSON_CreateString(names.items[i]));
     explanation_add_diagnosis(cluster, &lists->diagnosis, names.items);
+    if (lists->is_unknown)
+        cJSON_ReplaceItemInObject(cluster, "impact", cJSON_CreateString("unknown"));
+    if (lists->collection.commands.size > 0) {
+        cJSON *collect = cJSON_AddObjectToObject(cluster, "collect");
+        explanation_add_prose(collect, "text", &lists->collection.text);
+        cJSON_AddStringToObject(collect, "commands", text_chars(&lists->collection.commands));
+    }
     add_members(cluster, lists);
     add_remarks(cluster, "disagreements", &lists->disagreements);
     add_remarks(cluster, "risks", &lists->risks);

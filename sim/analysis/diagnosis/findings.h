@@ -49,6 +49,9 @@ void find_node_causes(Findings *findings);
 void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
 /* The same for node lists, which show only that a node does not answer. */
 void find_silent_nodes(Findings *findings, const uint64_t *needed);
+/* False unless the input omits nodes that can own these slots. */
+bool find_unreached_owners(Findings *findings, const uint64_t *slots);
+void find_failed_persistence(Findings *findings, NodeId node);
 void find_list_causes(Findings *findings);
 void find_unexplained_disagreement(Findings *findings); /* after all other causes */
 void find_standalone(Findings *findings, const uint64_t *hosts);

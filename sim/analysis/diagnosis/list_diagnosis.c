@@ -1,7 +1,8 @@
 /* list_diagnosis.c -- see list_diagnosis.h. */
 #include "sim/analysis/diagnosis/list_diagnosis.h"
 
-#include "sim/analysis/diagnosis/lists.h"
+#include "sim/analysis/diagnosis/list_collection.h"
+#include "sim/analysis/diagnosis/list_problems.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -87,15 +88,37 @@ static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
     lists_find_risks(&survey);
     lists_find_remarks(&survey);
     diagnosis_shorten(&out->diagnosis);
+    list_problems_review(&lists);
+    if (out->is_unknown || (!diagnosis_is_healthy(&out->diagnosis) && !lists_are_complete(&survey)))
+        list_collection_write(&out->collection, twin, &survey);
     name_nodes(&lists);
     insert_all_names(out);
     survey_deinit(&survey);
     lists_deinit(&lists);
 }
 
+/* The plan of `create` is no state, and a part of `check` would show the missing lines as faults. */
+static bool has_usable_list(const Twin *twin)
+{
+    bool has_gap = false;
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        if (twin->views.items[i].rows.count > 0 && twin->views.items[i].list != LIST_CHECK)
+            return true;
+    }
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) has_gap |= twin->slot_epoch[slot] == 0;
+    return twin->nodes.count > 0 && !twin_has_problem(twin, PROBLEM_CREATE_UNFINISHED) &&
+           !(has_gap && (twin_has_problem(twin, PROBLEM_CHECK_INCOMPLETE) ||
+                         twin_has_problem(twin, PROBLEM_UNREAD_NODE)));
+}
+
 bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err)
 {
     *out = (ListDiagnosis){0};
+    if (!has_usable_list(twin)) {
+        list_problems_diagnose(out, twin);
+        list_collection_write(&out->collection, twin, NULL);
+        return true;
+    }
     if (!twin_finish(twin, err)) return false;
     diagnose_lists(out, twin);
     return true;
@@ -112,6 +135,8 @@ void list_diagnosis_deinit(ListDiagnosis *diagnosis)
     for (uint32_t i = 0; i < diagnosis->nodes.count; i++)
         text_deinit(&diagnosis->nodes.items[i].name);
     array_deinit(NULL, &diagnosis->nodes);
+    text_deinit(&diagnosis->collection.text);
+    text_deinit(&diagnosis->collection.commands);
     remarks_deinit(&diagnosis->disagreements);
     remarks_deinit(&diagnosis->risks);
     remarks_deinit(&diagnosis->limits);

@@ -22,9 +22,18 @@ typedef struct NamedNode {
     bool answers;  /* it has a list, or another node reaches it */
 } NamedNode;
 
+/* What to collect next; empty if the input suffices. */
+typedef struct Collection {
+    Text text;     /* in the markup of narration */
+    Text commands; /* lines for a shell */
+} Collection;
+
 typedef struct ListDiagnosis {
+    bool
+        is_unknown; /* the input cannot decide: the diagnosis is not healthy, and its impact means nothing */
+    Collection collection;
     Diagnosis diagnosis;       /* its repairs are untested and have no Lua */
-    ARRAY_OF(NamedNode) nodes; /* by HostId */
+    ARRAY_OF(NamedNode) nodes; /* by HostId; none if the input has no usable node list */
     Remarks disagreements;     /* between the lists of several nodes */
     Remarks risks;             /* that do not make the cluster unhealthy */
     Remarks limits;            /* what was assumed, and what the input cannot show */

@@ -15,6 +15,8 @@
  *   lists_remarks.c         assumptions and limits
  *   why_lists.c             the causes that only lists have
  *   repair_lists.c          repairs, which repair_proposal.c puts into words
+ *   list_problems.c         errors in the input that the lists do not explain
+ *   list_collection.c       the commands that collect what is missing
  *   list_diagnosis.c        all of these in order, and the names in the result */
 #ifndef DIAGNOSIS_LISTS_H
 #define DIAGNOSIS_LISTS_H
@@ -112,6 +114,7 @@ Text *remarks_add(Remarks *remarks, const char *id, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* "*n1*", or "line 3 of nodes.txt" for an anonymous list. */
 void lists_append_source(const Survey *survey, const NodeList *list, Text *out);
+void lists_append_line(const Twin *twin, uint32_t file, uint32_t line, Text *out);
 void lists_append_place(const Lists *lists, const TwinView *view, Text *out);
 
 /* Adds the slots that `node` attributes to a wrong owner for good; false if there are none. */

@@ -51,8 +51,7 @@ static AddrId with_ports(Lists *lists, AddrId ip, uint16_t port, uint16_t bus_po
 
 static bool is_loopback(const Lists *lists, AddrId addr)
 {
-    IpText ip = addr_ip(lists_addr(lists, addr));
-    return strncmp(ip.chars, "127.", 4) == 0 || strcmp(ip.chars, "::1") == 0;
+    return twin_is_loopback(addr_ip(lists_addr(lists, addr)).chars);
 }
 
 /* --- evidence --- */

@@ -1,5 +1,5 @@
 /* lists_facts.c -- what the lists imply: the processes, and the tables of nodes without a list (lists.h). */
-#include "sim/analysis/diagnosis/lists.h"
+#include "sim/analysis/diagnosis/list_problems.h"
 #include "sim/cluster/clusterstate.h"
 
 #define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
@@ -136,6 +136,25 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     find_state(lists, node);
 }
 
+/* Full memory and failed persistence, as the INFO of a primary shows them. */
+static void find_refusal(Lists *lists, const TwinProblem *problem)
+{
+    NodeId node =
+        problem->place.view == TWIN_NO_VIEW ? NODE_NONE : list_problems_node(lists, problem);
+    if (node == NODE_NONE || !lists_runs(lists, node) ||
+        lists_own_belief(lists, node).primary != NODE_NONE)
+        return;
+    ServerCondition *server = &lists->facts.details[node].server;
+    if (problem->kind == PROBLEM_MEMORY_FULL) {
+        server->is_out_of_memory = true;
+        server->used_memory = (uint64_t)twin_view_number(
+            &lists->twin->views.items[problem->place.view], "used_memory");
+    } else if (problem->kind == PROBLEM_SAVE_FAILED || problem->kind == PROBLEM_AOF_FAILED) {
+        lists_host(lists, node)->disk_full = server->has_disk_error = true;
+        server->has_save_error |= problem->kind == PROBLEM_SAVE_FAILED;
+    }
+}
+
 static void find_handshakes(Lists *lists, const NodeList *list)
 {
     for (uint32_t i = 0; list->reporter != NODE_NONE && i < list->view->rows.count; i++) {
@@ -163,6 +182,7 @@ void lists_infer_facts(Lists *lists)
     lists->knows_timeout = twin_has_directive(lists->twin, "cluster-node-timeout");
     for (NodeId node = 0; node < lists->node_count; node++)
         find_process(lists, node, has_tolerance);
+    for (EACH_PROBLEM(problem, lists->twin)) find_refusal(lists, problem);
     for (EACH_LIST(list, lists)) find_handshakes(lists, list);
     for (NodeId node = 0; node < lists->node_count; node++) find_overdue(lists, node);
 }

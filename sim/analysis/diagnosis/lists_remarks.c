@@ -32,11 +32,17 @@ static void append_literal(Text *out, Slice text)
     }
 }
 
+void lists_append_line(const Twin *twin, uint32_t file, uint32_t line, Text *out)
+{
+    text_append(out, "line %u of ", line);
+    append_literal(out, slice_of(text_chars(&twin->files.items[file])));
+}
+
 void lists_append_place(const Lists *lists, const TwinView *view, Text *out)
 {
-    text_append(out, "the list at line %u of ",
-                view->rows.count > 0 ? view->rows.items[0].line : view->line);
-    append_literal(out, slice_of(text_chars(&lists->twin->files.items[view->file])));
+    text_append(out, "the list at ");
+    lists_append_line(lists->twin, view->file,
+                      view->rows.count > 0 ? view->rows.items[0].line : view->line, out);
 }
 
 void lists_append_source(const Survey *survey, const NodeList *list, Text *out)
@@ -209,7 +215,8 @@ static void note_settings(const Survey *survey, Remarks *limits)
                                        "yours differ.");
     remarks_add(limits, "scope",
                 "A node list does not show memory, disks, passwords, replication lag, or whether "
-                "clients reach the listed addresses. These are taken to be in order.");
+                "clients reach the listed addresses. These are taken to be in order unless `INFO` "
+                "or an error in the input shows otherwise.");
 }
 
 static void note_unused(const Lists *lists, Remarks *limits)

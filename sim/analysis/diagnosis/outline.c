@@ -89,7 +89,7 @@ static void add_usage(Outline *outline, const Diagnosis *diagnosis)
     }
 }
 
-void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
+void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
 {
     add_line(outline, OUTLINE_HEADING, "", "What clients experience");
     add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->clients));
@@ -101,6 +101,10 @@ void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *con
 
     add_line(outline, OUTLINE_HEADING, "", "Whether it recovers");
     add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->forecast));
+}
+
+void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis)
+{
     if (diagnosis->repairs.count == 0) return;
 
     add_line(outline, OUTLINE_HEADING, "",
@@ -109,6 +113,12 @@ void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *con
     add_usage(outline, diagnosis);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         add_repair(outline, i, &diagnosis->repairs.items[i]);
+}
+
+void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
+{
+    outline_write_state(outline, diagnosis, names);
+    outline_write_repairs(outline, diagnosis);
 }
 
 void outline_deinit(Outline *outline)

@@ -19,6 +19,9 @@ typedef ARRAY_OF(OutlineLine) Outline;
 
 /* Appends the lines of the diagnosis. `names` has the name of each host. */
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
+/* Its two parts. */
+void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
+void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis);
 void outline_deinit(Outline *outline);
 
 /* The words for scripts and JSON: "degraded", "recovers". */

@@ -351,6 +351,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_NOT_PROMOTED:
     case CAUSE_UNREACHABLE:
     case CAUSE_CONTRADICTION:
+    case CAUSE_REPORTED_ERROR:
     case CAUSE_KIND_COUNT: break;
     }
 }

@@ -1,11 +1,12 @@
 /* why_lists.c -- the causes of a real cluster that differ from those of a run, because a node list shows only
  * symptoms (findings.h, lists.h). */
-#include "sim/analysis/diagnosis/lists.h"
+#include "sim/analysis/diagnosis/list_problems.h"
 
 /* --- nodes that do not answer --- */
 
 typedef enum Symptom {
     SYMPTOM_FLAGGED, /* the input has no link states */
+    SYMPTOM_OMITTED,
     SYMPTOM_CLOSED,
     SYMPTOM_SILENT,
     SYMPTOM_COUNT
@@ -14,6 +15,7 @@ typedef enum Symptom {
 /* The link to a crashed process is `connected` for a moment in each attempt, so one `disconnected` decides. */
 static Symptom symptom_of(const Lists *lists, NodeId node)
 {
+    if (lists->twin->nodes.items[node].is_omitted) return SYMPTOM_OMITTED;
     for (EACH_LIST(list, lists)) {
         if (!list_has_links(list)) return SYMPTOM_FLAGGED;
         if (list->entries[node].contact == CONTACT_CLOSED) return SYMPTOM_CLOSED;
@@ -32,14 +34,17 @@ static void add_unreachable(Findings *findings, const Nodes *nodes, unsigned wei
 {
     static const char *const meanings[SYMPTOM_COUNT] = {
         [SYMPTOM_FLAGGED] = "A crash, a frozen process and a partition all look like this.",
+        [SYMPTOM_OMITTED] = "The slots that it calls not covered are taken to belong to the "
+                            "primaries that it omits; it does not show which slots each one has.",
         [SYMPTOM_CLOSED] = "Connections fail, as after a crash; a firewall, a wrong address or a "
                            "partition can look the same.",
         [SYMPTOM_SILENT] =
             "The link is open or opening, as with a frozen process, a machine that is "
             "off, or a partition; a crash can look the same."};
-    const char *flag = verdict == FLAG_FAIL    ? "marked `fail`"
-                       : verdict == FLAG_PFAIL ? "only suspected (`fail?`)"
-                                               : "not suspected yet";
+    const char *flag = symptom == SYMPTOM_OMITTED ? "omitted by `--cluster check`"
+                       : verdict == FLAG_FAIL     ? "marked `fail`"
+                       : verdict == FLAG_PFAIL    ? "only suspected (`fail?`)"
+                                                  : "not suspected yet";
     findings_add(
         findings, CAUSE_UNREACHABLE, weight, nodes, "%s %s %s. %s", LIST(findings->survey, nodes),
         VERB(nodes, "does not answer and is", "do not answer and are"), flag, meanings[symptom]);
@@ -81,7 +86,52 @@ void find_silent_nodes(Findings *findings, const uint64_t *needed)
     }
 }
 
+bool find_unreached_owners(Findings *findings, const uint64_t *slots)
+{
+    const Lists *lists = findings->survey->facts->lists;
+    if (lists->merged.rows.count == 0 || !twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION))
+        return false;
+    findings->is_uncertain = true;
+    findings_add(findings, CAUSE_UNREACHABLE, LASTS | DECISIVE, NULL,
+                 "No node that was reached owns %s. The input omits the nodes that were not "
+                 "reached, which probably include the owners.",
+                 words_slots(slots).chars);
+    return true;
+}
+
+/* --- persistence --- */
+
+void find_failed_persistence(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    bool is_snapshot = survey_details(survey, node)->server.has_save_error;
+    findings_add(findings, CAUSE_DISK_FULL,
+                 LASTS | (survey->nodes[node].refuses & REFUSES_DISK ? DECISIVE : 0), NODES(node),
+                 "%s could not write its %s, as on a full or read-only disk; its log gives the "
+                 "reason. It refuses writes%s.",
+                 NAME(survey, node), is_snapshot ? "last snapshot" : "append-only file",
+                 is_snapshot ? ", unless `save` or `stop-writes-on-bgsave-error` is off" : "");
+}
+
 /* --- membership --- */
+
+static void find_lone_node(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const Lists *lists = survey->facts->lists;
+    if (survey->members.count > 1 || survey->outsiders.count > 0 ||
+        survey->assigned == SLOT_COUNT || lists->twin->missing_nodes > 0)
+        return;
+    /* The other formats omit failed nodes. */
+    if (lists->merged.rows.count > 0 &&
+        (survey->assigned > 0 || twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION)))
+        return;
+    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, NODES(survey->witness),
+                 "%s knows no other node. If it should join a cluster, add the lists of that "
+                 "cluster to the input; an empty node joins with `redis-cli --cluster add-node`. "
+                 "If there is no cluster yet, `redis-cli --cluster create` forms one.",
+                 NAME(survey, survey->witness));
+}
 
 static bool claims_owned_slots(const Survey *survey, NodeId node)
 {
@@ -252,6 +302,7 @@ void find_list_causes(Findings *findings)
     const Survey *survey = findings->survey;
     if (survey->witness == NODE_NONE) return;
     find_other_groups(findings);
+    find_lone_node(findings);
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].runs) continue;
         find_broken_replica(findings, node);

@@ -10,6 +10,7 @@ static void find_uncovered(Findings *findings)
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
     }
+    if (survey->facts->lists && find_unreached_owners(findings, slots)) return;
     Nodes former = {0};
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
     for (EACH_NODE(node, &survey->members)) {
@@ -233,7 +234,8 @@ void find_slot_causes(Findings *findings)
     for (EACH_NODE(node, &survey->members)) {
         if (survey->nodes[node].is_replaced) continue;
         if (survey_state(survey, node)->disk_full) {
-            find_full_disk(findings, node);
+            if (survey->facts->lists) find_failed_persistence(findings, node);
+            else find_full_disk(findings, node);
         } else if (survey->nodes[node].refuses & REFUSES_DISK) {
             findings_add(findings, CAUSE_DISK_FULL, LASTS | DECISIVE, NODES(node),
                          "The last snapshot of %s failed on a full disk. It refuses writes until "

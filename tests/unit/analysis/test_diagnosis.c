@@ -158,7 +158,8 @@ static void each_cause_has_a_state(void)
     for (int kind = 0; kind < CAUSE_UNKNOWN; kind++) {
         /* No run has these; tests/e2e/explain_lists.sh has node lists for each. */
         if (kind == CAUSE_SEPARATE_CLUSTERS || kind == CAUSE_WRONG_OWNER ||
-            kind == CAUSE_NOT_PROMOTED || kind == CAUSE_UNREACHABLE || kind == CAUSE_CONTRADICTION)
+            kind == CAUSE_NOT_PROMOTED || kind == CAUSE_UNREACHABLE ||
+            kind == CAUSE_CONTRADICTION || kind == CAUSE_REPORTED_ERROR)
             continue;
         if (!has_state(cause_id((CauseKind)kind)))
             printf("\nno state has %s\n", cause_id((CauseKind)kind));

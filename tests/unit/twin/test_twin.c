@@ -286,7 +286,7 @@ static void a_wrong_text_is_refused_with_one_sentence(void)
         const char *text, *why;
     } rows[] = {
         {"", "x is empty; expected the output of CLUSTER NODES"},
-        {"\n\nDear all,\nsee below.\n", "x, line 3: \"Dear all,\" does not describe a cluster; "
+        {"\n\nDear all,\nsee below.\n", "x does not describe a cluster; "
                                         "expected the output of CLUSTER NODES"},
         {A " 10.0.0.1:6379@16379 myself,master - 0 0 1 conected 0-16383\n",
          "x, line 1: expected connected or disconnected after the epoch, not \"conected\""},

@@ -183,7 +183,7 @@ static void a_damaged_list_is_refused(void)
         Error err = {{0}};
         Twin *twin = twin_create();
         CU_ASSERT_FALSE(twin_read(twin, "x", slice_of(rows[i][0]), &err));
-        CU_ASSERT_TRUE(twin_text_has_nodes(slice_of(rows[i][0])));
+        CU_ASSERT_TRUE(twin_text_describes_cluster(slice_of(rows[i][0])));
         text_append(&why, "%s", err.text);
         expect_in(rows[i][0], &why, rows[i][1], true);
         text_deinit(&why);

@@ -1,0 +1,64 @@
+/* problems.c -- see problems.h. */
+#include "sim/twin/problems.h"
+
+#include "sim/twin/lines.h"
+#include "sim/twin/scan.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define PROBLEMS_MAX (4 * TWIN_NODES_MAX) /* further ones become one PROBLEM_OTHER */
+
+static bool is_repetition(const TwinProblem *a, const TwinProblem *b)
+{
+    return a->kind == b->kind && a->log == b->log && a->place.file == b->place.file &&
+           a->place.view == b->place.view && strcmp(a->address.chars, b->address.chars) == 0 &&
+           strcmp(a->id, b->id) == 0;
+}
+
+void twin_add_problem(Twin *twin, const TwinProblem *problem)
+{
+    if (twin->problems.count > PROBLEMS_MAX) return;
+    for (uint32_t i = 0; i < twin->problems.count; i++) {
+        if (!is_repetition(&twin->problems.items[i], problem)) continue;
+        twin->problems.items[i] = *problem;
+        return;
+    }
+    TwinProblem added = *problem;
+    if (twin->problems.count == PROBLEMS_MAX) added.kind = PROBLEM_OTHER;
+    array_push(NULL, &twin->problems, added);
+}
+
+bool twin_has_problem(const Twin *twin, TwinProblemKind kind)
+{
+    for (uint32_t i = 0; i < twin->problems.count; i++) {
+        if (twin->problems.items[i].kind == kind && twin->problems.items[i].end_line == 0)
+            return true;
+    }
+    return false;
+}
+
+const char *twin_problem_meaning(TwinProblemKind kind)
+{
+    static const char *const meanings[PROBLEM_KIND_COUNT] = {
+#define PROBLEM(NAME, reports, ends, meaning) meaning,
+#include "sim/twin/problems.def"
+#undef PROBLEM
+    };
+    return meanings[kind];
+}
+
+TwinEndpoint twin_endpoint(Slice address)
+{
+    TwinEndpoint endpoint = {{0}};
+    TwinNode node = {0};
+    address.size = scan_until(address, 0, "@,");
+    /* An explicit bus port, because the default one of a high client port is out of range. */
+    char word[2 * TWIN_NAME_SIZE];
+    snprintf(word, sizeof(word), "%.*s@1", (int)address.size, address.chars);
+    if (line_read_address(slice_of(word), &node, NULL) && node.port > 0 &&
+        (node.ip[0] || node.host_name[0]))
+        snprintf(endpoint.chars, sizeof(endpoint.chars), "%s:%u",
+                 node.ip[0] ? node.ip : node.host_name, node.port);
+    return endpoint;
+}

@@ -1,0 +1,40 @@
+/* problems.h -- the errors that a pasted text reports beside its node lists: replies, messages of tools and clients,
+ * log lines, and fields of INFO. A twin ignores them; a diagnosis must explain each one.
+ *
+ * A problem keeps only an address and a node ID of its line, because any line can contain a password. */
+#ifndef TWIN_PROBLEMS_H
+#define TWIN_PROBLEMS_H
+
+#include "sim/twin/account.h"
+
+typedef enum TwinProblemKind {
+#define PROBLEM(NAME, reports, ends, meaning) PROBLEM_##NAME,
+#include "sim/twin/problems.def"
+#undef PROBLEM
+    PROBLEM_KIND_COUNT
+} TwinProblemKind;
+
+/* "10.0.0.1:6379", "::1:6379" or "cache-0:6379"; "": unknown. */
+typedef struct TwinEndpoint {
+    char chars[TWIN_NAME_SIZE + 8];
+} TwinEndpoint;
+
+/* Repetitions are one problem, at the place of the last one. */
+struct TwinProblem {
+    TwinProblemKind kind;
+    TwinPlace place; /* it has a view only if the fields of that view show the problem */
+    TwinEndpoint address;
+    char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED */
+    uint64_t log;              /* distinguishes the server logs of one file; 0: not from a log */
+    uint32_t end_line;         /* the line that reports its end; 0: none */
+};
+
+void twin_add_problem(Twin *twin, const TwinProblem *problem);
+bool twin_has_problem(const Twin *twin, TwinProblemKind kind); /* that has not ended */
+const char *twin_problem_meaning(TwinProblemKind kind);
+/* An address in any form that a node list or a prompt can have; empty if it is invalid or has no host. */
+TwinEndpoint twin_endpoint(Slice address);
+/* problems_info.c: adds the problems that the fields of a view show. */
+void twin_find_info_problems(Twin *twin, uint32_t index);
+
+#endif

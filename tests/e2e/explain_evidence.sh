@@ -1,0 +1,160 @@
+#!/bin/sh
+# `slotscope explain` on errors, logs and partial output: nothing is called healthy without evidence.
+#   tests/e2e/explain_evidence.sh BUILD
+set -u
+suite=explain_evidence
+manual=$PWD/docs/howto/explain.md
+. tests/e2e/explain_text.sh
+. tests/e2e/wants.sh
+
+id() { printf "%040d" 0 | tr 0 "$1"; }
+# with FILE SUMMARY LINE...: the diagnosis of the file followed by these lines.
+with() {
+    base=$1 result=$2
+    shift 2
+    { cat "$base"; printf '%s\n' "$@"; } >in.txt
+    diagnoses "$result" in.txt
+    lacks SECRET
+    case $result in unknown*)
+        says 'What to collect next'
+        lacks 'serves all\|Every slot'
+    esac
+}
+# alone SUMMARY LINE...: text without a node list, also from a pipe and for `drill`.
+alone() {
+    "$program" explain - >piped.txt 2>&1 <<END
+$(shift; printf '%s\n' "$@")
+END
+    holds "$2 from a pipe: $(cat piped.txt)" grep -q 'What to collect next' piped.txt
+    with /dev/null "$@"
+    "$program" drill - <in.txt >drill.txt 2>&1
+    holds "drill of $2: $(cat drill.txt)" grep -q 'lists no nodes' drill.txt
+}
+
+cat >nodes.txt <<END
+10.1.0.1:6379> cluster nodes
+$(id a) 10.1.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460
+$(id b) 10.1.0.2:6379@16379 master - 0 1700000100000 2 connected 5461-10922
+$(id c) 10.1.0.3:6379@16379 master - 0 1700000100000 3 connected 10923-16383
+END
+diagnoses healthy nodes.txt
+lacks 'What to collect'
+
+# Errors beside a list without a fault.
+for error in '' 'NOAUTH Authentication required.' '(error) LOADING Redis is loading the dataset in memory' '(error) NEWCODE SECRET' \
+    'CLUSTERDOWN The cluster is down' 'Could not connect to Redis at 10.1.0.2:6379: Connection refused' '[ERR] SECRET' '[WARNING] SECRET' \
+    'app.StoreException: SECRET' 'Unable to connect to redis://SECRET:123@10.1.0.2:6379' 'dddd... 10.1.0.4 slave,fail' 'something else'; do
+    with nodes.txt 'unknown reported-error' '10.1.0.2:6379> cluster nodes' "$error"
+done
+with nodes.txt healthy '10.1.0.1:6379> config get cluster-*' "ERR unknown command 'config'"
+with nodes.txt healthy "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe."
+with nodes.txt healthy '(error) MOVED 12182 10.1.0.3:6379'
+with /dev/null healthy '10.1.0.1:6379> cluster nodes' 'NOAUTH Authentication required.' '10.1.0.1:6379> auth SECRET' OK "$(cat nodes.txt)"
+for address in '10.1.*.*' 127.0.0.1 0.0.0.0; do
+    with /dev/null 'unknown reported-error' "$(sed "s/10.1.0.3/$address/" nodes.txt)"
+done
+with /dev/null healthy "$(sed 's/10.1.0.3/**&**/' nodes.txt)"
+
+# INFO
+with nodes.txt 'degraded memory-full' used_memory:2000000 maxmemory:1000000 maxmemory_policy:noeviction
+says 'CONFIG SET maxmemory' 'What to collect next.* withheld .*What would help'
+with nodes.txt 'unknown reported-error' used_memory:999000 maxmemory:1000000 maxmemory_policy:noeviction errorstat_OOM:count=5
+with nodes.txt healthy used_memory:1000100 maxmemory:1000000 maxmemory_policy:allkeys-lru
+with nodes.txt healthy used_memory:500000 maxmemory:1000000 maxmemory_policy:noeviction errorstat_OOM:count=5
+says 'only if it still grows'
+with nodes.txt 'degraded disk-full' rdb_last_bgsave_status:err
+with nodes.txt 'degraded disk-full' aof_last_write_status:err
+with nodes.txt 'unknown disk-full' '10.9.9.9:7000> info' aof_last_write_status:err
+with nodes.txt 'unknown reported-error' '# Persistence' loading:1
+
+# --cluster check, create and redis-trib
+primary() { printf 'M: %s 10.1.0.%s:6379\n   slots:[%s] (5461 slots) master\n' "$(id "$1")" "$2" "$3"; }
+replica() { printf 'S: %s 10.1.0.%s:6379\n   slots: (0 slots) slave\n   replicates %s\n' "$(id "$1")" "$2" "$(id "$3")"; }
+refused() { echo "Could not connect to Redis at 10.1.0.$1:6379: Connection refused"; }
+covered='[OK] All 16384 slots covered.' uncovered='[ERR] Not all 16384 slots are covered by nodes.'
+{ echo '>>> Performing Cluster Check (using node 10.1.0.1:6379)'; primary a 1 0-5460; } >first.txt
+{ cat first.txt; primary b 2 5461-10922; primary c 3 10923-16383; } >check.txt
+with check.txt healthy "$covered"
+with check.txt 'unknown reported-error' "[ERR] Nodes don't agree about configuration!" "$covered"
+with check.txt 'unknown reported-error' "$covered" "$(refused 6)"
+says "done' sh .* 10.1.0.6:6379"
+with check.txt 'none open-slot' '[WARNING] Node 10.1.0.2:6379 has slots in importing state (44,310).' "$covered"
+says 'Slot 44' 'Slot 310'
+with check.txt 'unknown reported-error'
+with first.txt 'unknown reported-error'
+with first.txt 'unknown reported-error' "$covered"
+with first.txt 'down too-few-voters unreachable' "$(replica e 5 b)" "$(replica f 6 c)" "$uncovered"
+lacks 5461-
+with first.txt 'down unreachable reported-error' "$uncovered" "$(refused 2)" "$(refused 3)"
+sed '1s/Cluster Check.*/hash slots allocation on 3 nodes.../' check.txt >plan.txt
+with plan.txt 'unknown reported-error'
+with plan.txt 'unknown reported-error' 'Waiting for the cluster to join' ......
+says 'bus ports' "done' sh 10.1.0.1:6379 10.1.0.2:6379 10.1.0.3:6379"
+with plan.txt healthy '[WARNING] Some slaves are in the same host as their master' 'Waiting for the cluster to join' "$(cat check.txt)" "$covered"
+
+# No node list.
+alone 'down not-met uncovered-slots reported-error' cluster_state:fail cluster_slots_assigned:0 cluster_known_nodes:1
+alone 'unknown unknown' cluster_state:ok cluster_slots_assigned:16384 cluster_known_nodes:6
+alone 'degraded memory-full' '# Memory' used_memory:2000000 maxmemory:1000000 maxmemory_policy:noeviction
+alone 'unknown disk-full' '# Persistence' rdb_last_bgsave_status:err
+alone 'unknown unknown' '# Stats' total_connections_received:5
+alone 'unknown unknown' 'requirepass "SECRET"' 'port 7001'
+says 127.0.0.1:7001
+alone 'unknown no-cluster-mode' 'masterauth SECRET' 'cluster-enabled no'
+alone 'unknown reported-error' '10.1.0.1:6379 (aaaaaaaa...) -> 5 keys | 5461 slots | 1 slaves.' '[OK] 5 keys in 1 masters.'
+alone 'unknown reported-error' '$ redis-cli -a SECRET --cluster create' '[ERR] Node cache-0:7000 is not empty. Either the node already knows'
+says "done' sh cache-0:7000"
+alone 'unknown reported-error' 'Traceback (most recent call last):' 'redis.exceptions.ClusterDownError: The cluster is down'
+alone 'unknown reported-error' 'time="10:00" level=error msg="CLUSTERDOWN The cluster is down"'
+alone 'unknown memory-full' "OOM command not allowed when used memory > 'maxmemory'."
+alone 'unknown unknown' '$ redis-cli -a SECRET ping' PONG
+
+# Logs. A fault ends only for its own node, and in its own log.
+at='1:M 05 Jan 2026 10:00:00.123'
+alone 'unknown unreachable' "$at * FAIL message received from $(id a) about $(id b)" "$at * Clear FAIL state for node $(id c): replica is reachable again."
+says 'node bbbbbbbb'
+alone 'unknown reported-error' "one | $at # Cluster state changed: fail" "two | $at * Cluster state changed: ok"
+alone 'unknown wrong-masterauth' 'pid=1 role=replica timestamp="1" level=warning message="Unable to AUTH to PRIMARY: -WRONGPASS"'
+alone 'unknown reported-error' '{"pid":1,"role":"primary","timestamp":"1","level":"warning","message":"Cluster state changed: fail"}'
+with nodes.txt healthy "$at # Cluster state changed: fail" "$at * Cluster state changed: ok"
+says 'ended at line 6'
+awk -v at="$at" 'BEGIN { for (i = 0; i < 30000; i++) print at " * Running mode=cluster, port=7002." }' | "$program" explain - >out
+says 127.0.0.1:7002
+
+# A scenario needs no .lua name, whatever its strings contain.
+printf -- '-- CLUSTERDOWN\nlocal c = cluster { primaries = 3, formed = true }\nwait "3s"\n' >scenario
+wants 0 explain scenario
+echo 'error("CLUSTERDOWN")' >scenario
+wants 2 explain scenario
+
+# The printed commands, with a client that refuses one node and never returns for another.
+sed '3,4s/master - 0\(.*\) connected/master,fail? - 1700000000000\1 disconnected/' nodes.txt >minority.txt
+wants 1 explain minority.txt --json out.json
+sed -n '/^    sh -fc/,/^    slotscope/s/^    //p' out >collect.sh
+holds "the manual has another loop" test "$(sed -n '/^sh -fc/,/>cluster-state/p' "$manual")" = "$(sed '$d;s/10\.1\./10.0./g' collect.sh)"
+wants 1 explain plan.txt --json unknown.json
+holds "the JSON is incomplete" python3 -c "
+import json
+known, unknown = json.load(open('out.json')), json.load(open('unknown.json'))
+assert known['verdict'] == 'unhealthy' and known['clusters'][0]['collect']['commands'] == open('collect.sh').read()
+assert unknown['verdict'] == unknown['clusters'][0]['impact'] == 'unknown' and not unknown['healthy']
+assert set(known['clusters'][0]) - set(unknown['clusters'][0]) == {'quorum'}"
+mkdir bin
+ln -s "$program" bin/slotscope
+cat >bin/redis-cli <<END
+#!/bin/sh
+case "\$2 \$5" in
+'10.1.0.1 cluster') sed 1d minority.txt ;;
+10.1.0.2*) echo '$(refused 2)' >&2; exit 1 ;;
+10.1.0.3*) exec sleep 600 ;;
+esac
+END
+chmod +x bin/redis-cli
+PATH=$PWD/bin:$PATH sh collect.sh >out
+says 'is down'
+lacks 'What to collect\|reported-error'
+# A node that replies with an error is not down.
+with cluster-state.txt 'down too-few-voters no-replica unreachable reported-error' '10.1.0.2:6379> cluster nodes' 'NOAUTH Authentication required.'
+says withheld
+
+verdict "explain"
