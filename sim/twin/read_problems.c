@@ -66,6 +66,7 @@ static bool resembles_node(Slice line)
 {
     uint32_t digits = scan_over(line, 0, SCAN_HEX);
     return scan_starts(line, "M: ") || scan_starts(line, "S: ") ||
+           scan_starts(line, "replicates ") || scan_starts(line, "slots:") ||
            (digits >= 20 && digits < line.size && digits <= NODE_ID_SIZE);
 }
 

@@ -106,6 +106,8 @@ alone 'unknown reported-error' '$ redis-cli -a SECRET --cluster create' '[ERR] N
 says "done' sh cache-0:7000"
 alone 'unknown reported-error' 'Traceback (most recent call last):' 'redis.exceptions.ClusterDownError: The cluster is down'
 alone 'unknown reported-error' 'time="10:00" level=error msg="CLUSTERDOWN The cluster is down"'
+alone 'unknown reported-error' 'Master[1] -> Slots 5461 - 10922'
+alone 'unknown reported-error' "   replicates $(id a)"
 alone 'unknown memory-full' "OOM command not allowed when used memory > 'maxmemory'."
 alone 'unknown unknown' '$ redis-cli -a SECRET ping' PONG
 

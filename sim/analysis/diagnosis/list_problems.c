@@ -162,7 +162,7 @@ static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind
 /* Returns whether it has added any. They are added last, so that none of them explains another problem. */
 static bool add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
 {
-    Cause causes[PROBLEM_KIND_COUNT];
+    Cause causes[PROBLEM_KIND_COUNT] = {0};
     uint32_t count = 0;
     for (TwinProblemKind kind = 0; kind < PROBLEM_KIND_COUNT; kind++) {
         Cause cause = describe_kind(twin, lists, kind);
