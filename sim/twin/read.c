@@ -155,6 +155,14 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
     return read_text(twin, file, text, err, &is_damaged);
 }
 
+/* The JSON outputs of this program and the record of an exam can mention errors too. */
+static bool is_own_output(Slice text)
+{
+    if (text.size > 100) text.size = 100;
+    return scan_starts(text, "seed ") || (scan_starts(text, "{") && scan_has(text, "\"format\":") &&
+                                          scan_has(text, "\"slotscope"));
+}
+
 bool twin_text_describes_cluster(Slice text)
 {
     if (lua_text_embeds_nodes(text)) return false;
@@ -162,5 +170,5 @@ bool twin_text_describes_cluster(Slice text)
     bool is_damaged, is_read = read_text(twin, "", text, NULL, &is_damaged);
     bool has_nodes = twin->nodes.count > 0 || is_damaged;
     twin_destroy(twin);
-    return has_nodes || (is_read && !lua_text_resembles_scenario(text));
+    return has_nodes || (is_read && !is_own_output(text) && !lua_text_resembles_scenario(text));
 }
