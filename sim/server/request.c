@@ -582,7 +582,13 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     if (is_script) monitor_show(request);
     uint64_t dirty = server->persist.dirty;
     bool is_audited = request->client != server->primary && receipts_begin_command(request);
+    DataOrigin *origin = keyspace_origin(server->parts.keys);
+    origin->is_client_write = request->row->flags & CF_WRITE &&
+                              request->client != server->primary && !request->client->imports;
+    origin->is_restore = command_is(request->row, COMMAND_RESTORE_ASKING) ||
+                         command_is(request->row, COMMAND_RESTORE);
     run(request, stream, commands);
+    origin->is_client_write = false;
     if (is_audited) receipts_end_command(request, server->persist.dirty != dirty);
     commit_changes(request);
     if (!is_script) monitor_show(request);

@@ -463,11 +463,23 @@ static bool is_in_order(const Keyspace *keyspace, const Key *key)
            (keyspace->order_slot == ALL_SLOTS || keyspace->order_slot == key->slot);
 }
 
+static uint64_t id_of(const Keyspace *keyspace, uint64_t name_hash)
+{
+    return name_hash ^ keyspace->number * UINT64_C(0x9e3779b97f4a7c15);
+}
+
+uint64_t keyspace_key_id(const Keyspace *keyspace, const Key *key)
+{
+    return id_of(keyspace, key_hash(key));
+}
+
 Key *keyspace_add(Keyspace *keyspace, Slice name)
 {
     need_slots(keyspace);
     need_slots(keyspace->shared->first);
-    uint32_t hash = (uint32_t)hash_of(name);
+    const DataOrigin *origin = &keyspace->shared->origin;
+    uint64_t name_hash = hash_of(name);
+    uint32_t hash = (uint32_t)name_hash;
     SIM_ASSERT(!find(keyspace, name, hash));
     if (keyspace->count >= keyspace->places) grow_table(keyspace);
     Key *key = mem_alloc(keyspace->mem, key_block_size(name.size));
@@ -488,7 +500,10 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     keyspace->count++;
     keyspace->hidden_count += keyspace_is_hidden(keyspace, key->slot);
     touch_name(keyspace, name);
-    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_ADDED);
+    if (origin->is_recording) provenance_open(keyspace, key, OPEN_ADDED);
+    if (origin->is_client_write && origin->tombstones)
+        tombstones_on_create(origin->tombstones, id_of(keyspace, name_hash),
+                             origin->is_restore ? HOST_NONE : origin->host);
     return key;
 }
 
@@ -514,13 +529,21 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     keyspace_set_expiry(keyspace, key, 0);
 }
 
-void keyspace_remove(Keyspace *keyspace, Key *key)
+static void remove_key(Keyspace *keyspace, Key *key, bool leaves_tombstone)
 {
+    Tombstones *tombstones = keyspace->shared->origin.tombstones;
+    if (leaves_tombstone && tombstones)
+        tombstones_on_delete(tombstones, keyspace_key_id(keyspace, key));
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
     if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_REMOVED);
     unlink_key(keyspace, key);
     free_key(keyspace, key);
+}
+
+void keyspace_remove(Keyspace *keyspace, Key *key)
+{
+    remove_key(keyspace, key, keyspace->shared->origin.is_client_write);
 }
 
 void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change)
@@ -532,7 +555,8 @@ void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change)
         provenance_remove(keyspace, key, change);
         origin->is_recording = false;
     }
-    keyspace_remove(keyspace, key); /* finds the same entry, so that it does not move */
+    /* This finds the same entry, so that it does not move. */
+    remove_key(keyspace, key, change == KEY_EXPIRED);
     origin->is_recording = was_recording;
     if (entry) *entry = (JournalEntry){.key = entry->key, .change = change};
 }

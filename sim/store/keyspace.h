@@ -22,6 +22,7 @@
 #include "sim/base/rng.h"
 #include "sim/store/events.h"
 #include "sim/store/hash_order.h"
+#include "sim/store/tombstones.h"
 #include "sim/store/value.h"
 #include "sim/store/work.h"
 #include "sim/trace/enums.h"
@@ -60,6 +61,8 @@ uint32_t keyspace_total_count(const Keyspace *keyspace);   /* keys in all databa
 uint32_t keyspace_total_expires(const Keyspace *keyspace); /* those with an expiry */
 void keyspace_clear_all(Keyspace *keyspace);
 
+/* A hash of the name and the database. */
+uint64_t keyspace_key_id(const Keyspace *keyspace, const Key *key);
 uint32_t keyspace_number(const Keyspace *keyspace);
 /* The used database with the next higher number; NULL after the last. */
 Keyspace *keyspace_next_database(const Keyspace *keyspace);
@@ -92,7 +95,10 @@ typedef struct DataOrigin { /* of all databases */
     HostId host;
     bool is_alone;     /* without cluster mode: its keys are not those of the same name elsewhere */
     bool is_recording; /* a command of a client is running */
-    bool drops_on_request; /* keys that it drops count as deleted by that client */
+    bool drops_on_request;  /* keys that it drops count as deleted by that client */
+    Tombstones *tombstones; /* of the run; may be NULL */
+    bool is_client_write;   /* such a command runs, whether or not writes are recorded */
+    bool is_restore;        /* it moves a key here, and so does not create one */
 } DataOrigin;
 DataOrigin *keyspace_origin(Keyspace *keyspace);
 /* Tells watchers and statistics that the key's value or expiry has changed. */

@@ -42,7 +42,6 @@ void audit_attach(Sim *sim, HostId host)
 {
     DataOrigin *origin = keyspace_origin(world_host(sim, host)->keys);
     origin->provenance = sim->audit->provenance;
-    origin->host = host;
     origin->is_alone = !sim_host_config(sim, host)->cluster_enabled;
 }
 

@@ -1,23 +1,25 @@
 /* branch.c -- see branch.h. */
 #include "sim/world/branch.h"
 
+#include "sim/rdb/image.h"
+#include "sim/repl/disk.h"
 #include "sim/world/world.h"
 
 void sim_mark_branch(Sim *sim)
 {
     sim->is_branch = true;
+    sim->tombstones.lists_creations = true;
 }
 
-/* Keys of the same name in different databases get different marks. */
 static void mark_database(const Keyspace *keys, Mem *mem, KeyMarks *out)
 {
     if (keyspace_count(keys) == 0) return;
     array_reserve(mem, out, out->count + keyspace_count(keys));
-    uint64_t salt = keyspace_number(keys) * UINT64_C(0x9e3779b97f4a7c15);
     for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
         uint64_t expire_s = key->expire_ms / 1000;
         if (expire_s == 0 || expire_s > UINT32_MAX) expire_s = UINT32_MAX;
-        array_push(mem, out, ((KeyMark){key_hash(key) ^ salt, (uint32_t)expire_s, key->slot}));
+        array_push(mem, out,
+                   ((KeyMark){keyspace_key_id(keys, key), (uint32_t)expire_s, key->slot}));
     }
 }
 
@@ -32,6 +34,28 @@ void sim_mark_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
     }
     for (const Keyspace *keys = host->keys; keys; keys = keyspace_next_database(keys))
         mark_database(keys, mem, out);
+}
+
+void sim_mark_saved_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
+{
+    SIM_ASSERT(number < sim->hosts.count);
+    const Host *host = &sim->hosts.items[number];
+    if (!host->data) return;
+    if (host->config.appendonly) {
+        if (host->data->aof.exists) sim_mark_keys(sim, number, mem, out);
+    } else if (host->data->rdb.exists) {
+        Keyspace *saved = keyspace_create(NULL);
+        bool is_loaded = image_load(saved, blob_slice(host->data->rdb.image), NULL);
+        SIM_ASSERT(is_loaded);
+        for (const Keyspace *keys = saved; keys; keys = keyspace_next_database(keys))
+            mark_database(keys, mem, out);
+        keyspace_destroy(saved);
+    }
+}
+
+const Tombstones *sim_tombstones(const Sim *sim)
+{
+    return &sim->tombstones;
 }
 
 HostId sim_workload_host(const Sim *sim, uint32_t workload)

@@ -2,6 +2,7 @@
 #ifndef WORLD_BRANCH_H
 #define WORLD_BRANCH_H
 
+#include "sim/store/tombstones.h"
 #include "sim/world/sim.h"
 
 /* Until an earlier image is loaded, the trace gets no keyframes, which could displace older ones, and a
@@ -10,7 +11,7 @@ void sim_mark_branch(Sim *sim);
 
 /* A key without its name and value, to compare what two branches hold. */
 typedef struct KeyMark {
-    uint64_t hash;     /* of the name */
+    uint64_t hash;     /* keyspace_key_id */
     uint32_t expire_s; /* Unix time; UINT32_MAX: never */
     uint16_t slot;
 } KeyMark;
@@ -18,6 +19,11 @@ typedef ARRAY_OF(KeyMark) KeyMarks;
 
 /* Appends the keys of a node's process, or those that its last process held when it ended. */
 void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
+/* Appends the keys that a node without a process would load. Simplified: an append-only file has
+ * the keys that the last process held. */
+void sim_mark_saved_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
+/* Their creations are listed from the start of the branch. */
+const Tombstones *sim_tombstones(const Sim *sim);
 
 /* The machine of a workload. */
 HostId sim_workload_host(const Sim *sim, uint32_t workload);

@@ -1,0 +1,31 @@
+/* tombstones.h -- the keys of a run that clients have deleted, or that have expired or been evicted.
+ *
+ * An outdated copy of the data still has such keys. Tombstones distinguish them from keys that the
+ * cluster has lost. No server reads them. The table has a fixed size, and forgets the oldest ones. */
+#ifndef STORE_TOMBSTONES_H
+#define STORE_TOMBSTONES_H
+
+#include "sim/base/array.h"
+#include "sim/base/ids.h"
+
+#include <stdbool.h>
+
+/* A client has created a key that had no tombstone. */
+typedef struct KeyCreation {
+    uint64_t key;
+    HostId host; /* HOST_NONE: by RESTORE */
+} KeyCreation;
+
+/* Keys are given by their keyspace_key_id. */
+typedef struct Tombstones {
+    Mem *mem;
+    uint64_t *table; /* NULL before the first deletion */
+    bool lists_creations;
+    ARRAY_OF(KeyCreation) creations;
+} Tombstones;
+
+void tombstones_on_delete(Tombstones *tombstones, uint64_t key);
+void tombstones_on_create(Tombstones *tombstones, uint64_t key, HostId host);
+bool tombstones_have(const Tombstones *tombstones, uint64_t key);
+
+#endif
