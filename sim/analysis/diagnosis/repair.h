@@ -11,7 +11,8 @@
  *   repair_steps.c     an action as Lua, and on a branch; repair_commands.c as a command
  *   repair_script.c    a plan as a shell script (repair_shell.c), with the checks of repair_checks.c
  *   repair_trial.c     runs a branch within a budget, and sends requests to it
- *   repair_loss.c      the keys and acknowledged writes that a branch has lost */
+ *   repair_loss.c      the keys and acknowledged writes that a branch has lost
+ *   repair_risks.c     the data that a plan risks, whatever keys the run has */
 #ifndef DIAGNOSIS_REPAIR_H
 #define DIAGNOSIS_REPAIR_H
 
@@ -110,6 +111,7 @@ typedef struct Trial {
     uint64_t budget;      /* events that all trials together may still take */
     uint64_t stop_event;  /* the clients of the run stop at this event; 0: they have stopped */
     bool is_used;
+    uint64_t restarted_owners[BITSET_WORDS_HOSTS]; /* as in Outcome */
 } Trial;
 
 /* False, and nothing is opened, if the run is too large to be copied and simulated quickly. */
@@ -148,9 +150,38 @@ bool action_needs_tls(const Action *action, const Facts *facts);
 /* As an operator types it, without any check. */
 void action_append_command(Text *out, const Action *action, const Facts *facts);
 
+/* repair_risks.c */
+typedef struct Outcome {      /* of a plan: measured on a branch, or predicted */
+    HostId owner[SLOT_COUNT]; /* HOST_NONE: not known */
+    uint64_t restarted_owners[BITSET_WORDS_HOSTS]; /* started before any node had replaced them */
+    uint64_t had_keys[SLOT_WORDS], keeps_keys[SLOT_WORDS]; /* empty without a branch */
+} Outcome;
+
+typedef enum RiskKind {
+    /* All keys of a shard: */
+    RISK_EMPTY_RESTART,
+    RISK_ERASED_REPLICA, /* it copies a primary with RISK_EMPTY_RESTART */
+    RISK_EMPTY_REPLICA,  /* it is promoted, and has never synchronized */
+    RISK_ABANDONED,      /* its slots go to a node without a copy */
+    /* Its latest writes: */
+    RISK_SNAPSHOT,
+    RISK_BEHIND,    /* it gets the slots with an outdated copy */
+    RISK_OVERRULED, /* its claim loses to a newer one */
+    RISK_KIND_COUNT
+} RiskKind;
+
+typedef struct Risks {
+    uint64_t erased[BITSET_WORDS_HOSTS]; /* a host for each shard that keeps no key */
+    uint64_t hosts[RISK_KIND_COUNT][BITSET_WORDS_HOSTS]; /* what no count of lost keys shows */
+} Risks;
+
+Risks risks_judge(const Survey *survey, const Outcome *outcome);
+void risks_describe(const Risks *risks, const Survey *survey, Repair *repair); /* appends */
+
 /* repair_loss.c */
 typedef struct Holdings {
-    KeyMarks keys; /* that the owners of slots hold, or held when they crashed; sorted */
+    const Survey *survey; /* of the run */
+    KeyMarks keys;        /* that any node holds, or would load from its disk; sorted */
     uint64_t stale[BITSET_WORDS_HOSTS]; /* primaries whose claim has lost to another one */
     uint64_t down[BITSET_WORDS_HOSTS];  /* primaries without a process */
 } Holdings;
@@ -161,12 +192,15 @@ typedef struct Loss {
     /* The primary whose restart explains all lost keys, and a replica of it; HOST_NONE. */
     HostId restarted, replica;
     bool is_empty; /* it has none of its keys */
+    Risks risks;
 } Loss;
 
 void holdings_read(Holdings *holdings, const Survey *survey);
 Loss loss_measure(const Trial *trial, const Holdings *before);
-uint64_t loss_owners(const Trial *trial); /* a hash of the owner of each slot */
-void loss_text(Loss loss, const TraceState *state, Text *out);
+uint64_t loss_owners(const Trial *trial);       /* a hash of the owner of each slot */
+int loss_compare(const Loss *a, const Loss *b); /* negative: `a` is the smaller one */
+bool loss_is_none(const Loss *loss);
+void loss_describe(const Loss *loss, const Survey *survey, Repair *repair);
 
 /* repair_plans.c */
 typedef struct Plan {

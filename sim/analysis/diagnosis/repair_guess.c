@@ -41,6 +41,58 @@ static void guess_times(Plan *plan)
     }
 }
 
+/* The host that a remedy gives the slots of `owner` to; HOST_NONE. */
+static HostId heir_by(const Diagnosis *diagnosis, const Survey *survey, const Remedy *remedy,
+                      NodeId owner)
+{
+    const Cause *cause = &diagnosis->causes.items[remedy->cause];
+    HostId host = remedy->actions.items[0].host;
+    if (remedy->harm == HARM_ABANDON_DATA)
+        return cause->kind == CAUSE_NO_REPLICA && cause->hosts.items[0] == survey->nodes[owner].host
+                   ? host
+                   : HOST_NONE;
+    if (remedy->harm < HARM_FORCE) return HOST_NONE;
+    return survey->nodes[facts_host(survey->facts, host)->node].primary == owner ? host : HOST_NONE;
+}
+
+/* The first remedy that restarts or replaces an owner decides who has its slots. */
+static HostId guess_heir(const Diagnosis *diagnosis, const Survey *survey, const Plan *plan,
+                         NodeId owner)
+{
+    const Member *member = &survey->nodes[owner];
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        const Remedy *remedy = &plan->remedies.items[i];
+        HostId heir = heir_by(diagnosis, survey, remedy, owner);
+        if (heir != HOST_NONE) return heir;
+        for (uint32_t k = 0; k < remedy->actions.count; k++) {
+            const Action *action = &remedy->actions.items[k];
+            if (action->host != member->host) continue;
+            if (action->kind == ACTION_START) return member->host;
+            if (action->kind == ACTION_POWER_OFF) return HOST_NONE;
+        }
+    }
+    return member->has_process ? member->host : HOST_NONE;
+}
+
+static void guess_risks(const Diagnosis *diagnosis, const Survey *survey, Plan *plan)
+{
+    Outcome *outcome = mem_alloc(NULL, sizeof(*outcome));
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        NodeId owner = survey->newest[slot];
+        if (owner == NODE_NONE) outcome->owner[slot] = HOST_NONE;
+        else if (slot > 0 && owner == survey->newest[slot - 1])
+            outcome->owner[slot] = outcome->owner[slot - 1];
+        else outcome->owner[slot] = guess_heir(diagnosis, survey, plan, owner);
+    }
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->has_process && guess_heir(diagnosis, survey, plan, node) == member->host)
+            bitset_add(outcome->restarted_owners, member->host);
+    }
+    plan->loss.risks = risks_judge(survey, outcome);
+    mem_free(NULL, outcome, sizeof(*outcome));
+}
+
 /* A plan begins with a remedy of the first cause that has any, or with a restart. */
 void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *hosts)
 {
@@ -56,6 +108,7 @@ void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *h
         remedies_push_copy(&plan.remedies, first);
         cover_causes(diagnosis, &plan, &offered);
         guess_times(&plan);
+        guess_risks(diagnosis, survey, &plan);
         plans_keep(&plans, &plan);
     }
     plans_offer(diagnosis, &plans, survey, false);

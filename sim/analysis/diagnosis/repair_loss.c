@@ -1,4 +1,4 @@
-/* repair_loss.c -- what a repair loses: keys that an owner of slots had before and none has after, and
+/* repair_loss.c -- what a repair loses: keys that any node had before and no client finds after, and
  * acknowledged writes by the ledger (protocol.md §10.5). Earlier losses do not count. */
 #include "sim/analysis/diagnosis/repair.h"
 
@@ -40,41 +40,111 @@ static bool has_outdated_claim(const Survey *survey, NodeId node)
     return slot < SLOT_COUNT;
 }
 
-/* A primary that has crashed counts until its slots have another owner. */
+static bool is_migration_target(const Survey *survey, NodeId target)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        const OpenSlotStates *marks = survey_marks(survey, node);
+        for (uint32_t i = 0; i < marks->count; i++) {
+            if (!marks->items[i].importing && marks->items[i].peer == target) return true;
+        }
+    }
+    return false;
+}
+
+/* Removes the keys from `first` on that have a tombstone. */
+static void remove_deleted(KeyMarks *keys, uint32_t first, const Sim *sim)
+{
+    uint32_t kept = first;
+    for (uint32_t i = first; i < keys->count; i++) {
+        if (!tombstones_have(sim_tombstones(sim), keys->items[i].hash))
+            keys->items[kept++] = keys->items[i];
+    }
+    keys->count = kept;
+}
+
+/* The memory of a node that has crashed counts as long as clients are sent there. */
+static void read_node(Holdings *holdings, NodeId node)
+{
+    const Survey *survey = holdings->survey;
+    const Member *member = &survey->nodes[node];
+    const Sim *sim = survey->facts->sim;
+    uint32_t first = holdings->keys.count;
+    bool is_stale = has_outdated_claim(survey, node);
+    bool is_needed = member->owned > 0 || survey->witness == NODE_NONE ||
+                     (!member->has_process && is_migration_target(survey, node));
+    if (member->has_process || is_needed) sim_mark_keys(sim, member->host, NULL, &holdings->keys);
+    /* An owner can have a key that a client has deleted at an outdated primary. */
+    if (member->owned > 0 && !is_stale) first = holdings->keys.count;
+    if (!member->has_process) sim_mark_saved_keys(sim, member->host, NULL, &holdings->keys);
+    remove_deleted(&holdings->keys, first, sim);
+    if (!member->has_process && is_needed) bitset_add(holdings->down, member->host);
+    if (is_stale && (member->has_process || is_needed)) bitset_add(holdings->stale, member->host);
+}
+
 void holdings_read(Holdings *holdings, const Survey *survey)
 {
-    *holdings = (Holdings){0};
+    *holdings = (Holdings){.survey = survey};
     for (EACH_NODE(node, &survey->members)) {
-        const Member *member = &survey->nodes[node];
-        bool is_unheard_of = survey->witness == NODE_NONE && !member->has_process;
-        bool holds_data = member->has_process ? member->is_primary : member->owned > 0;
-        if (member->is_replaced || !(holds_data || is_unheard_of)) continue;
-        sim_mark_keys(survey->facts->sim, member->host, NULL, &holdings->keys);
-        if (!member->has_process) bitset_add(holdings->down, member->host);
-        if (has_outdated_claim(survey, node)) bitset_add(holdings->stale, member->host);
+        if (!survey->nodes[node].is_replaced) read_node(holdings, node);
     }
     sort_keys(&holdings->keys);
 }
 
-/* The keys that clients find: at the owner of their slot, or by ASK. */
+static bool has_mark(const KeyMarks *keys, uint64_t hash)
+{
+    KeyMark mark = {.hash = hash};
+    return keys->count > 0 && bsearch(&mark, keys->items, keys->count, sizeof(mark), by_hash);
+}
+
+static void read_created(const Trial *trial, HostId host, KeyMarks *created)
+{
+    const Tombstones *tombstones = sim_tombstones(trial->sim);
+    array_clear(created);
+    for (uint32_t i = 0; i < tombstones->creations.count; i++) {
+        const KeyCreation *creation = &tombstones->creations.items[i];
+        if (creation->host == host) array_push(NULL, created, (KeyMark){.hash = creation->key});
+    }
+    sort_keys(created);
+}
+
+/* The keys that clients find: at the owner of their slot, or by ASK. A request that was pending can
+ * create a lost key again, so keys that were created on the branch are left out. */
 static void read_served(const Trial *trial, const Service *service, KeyMarks *served)
 {
-    KeyMarks keys = {0};
+    KeyMarks keys = {0}, created = {0};
     for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
         array_clear(&keys);
         sim_mark_keys(trial->sim, (HostId)i, NULL, &keys);
+        read_created(trial, (HostId)i, &created);
         for (uint32_t k = 0; k < keys.count; k++) {
             uint16_t slot = keys.items[k].slot;
-            if (service->owner[slot] == i || service->target[slot] == i)
+            if ((service->owner[slot] == i || service->target[slot] == i) &&
+                !has_mark(&created, keys.items[k].hash))
                 array_push(NULL, served, keys.items[k]);
         }
     }
     sort_keys(served);
+    array_deinit(NULL, &created);
     array_deinit(NULL, &keys);
 }
 
+/* The node whose data the slot has now. An owner that restarts can be copied, and then replaced. */
+static HostId source_of(const Trial *trial, const Holdings *holdings, const Service *service,
+                        uint16_t slot)
+{
+    NodeId former = holdings->survey->newest[slot];
+    HostId host = former == NODE_NONE ? HOST_NONE : holdings->survey->nodes[former].host;
+    return host != HOST_NONE && bitset_has(trial->restarted_owners, host) ? host
+                                                                          : service->owner[slot];
+}
+
+/* A replica of the node, or the one that has replaced it. */
 static HostId find_replica(const Trial *trial, HostId primary)
 {
+    Belief own;
+    if (sim_belief(trial->sim, primary, sim_host_node(trial->sim, primary), &own) &&
+        own.primary != NODE_NONE)
+        return sim_node_host(trial->sim, own.primary);
     for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
         Belief self;
         if (bitset_has(trial->hosts, i) &&
@@ -85,29 +155,36 @@ static HostId find_replica(const Trial *trial, HostId primary)
     return HOST_NONE;
 }
 
-/* Sets `keys`, and what a restart has to do with them. */
-static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss)
+/* Sets `keys`, and what a restart has to do with them; and the slots of the outcome. */
+static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss, Outcome *outcome)
 {
     const KeyMarks *before = &holdings->keys;
     uint64_t losing[BITSET_WORDS_HOSTS] = {0}, keeping[BITSET_WORDS_HOSTS] = {0};
     KeyMarks after = {0};
     uint32_t at = 0;
+    bool is_replaced = false;
     Service *service = mem_alloc(NULL, sizeof(*service));
     sim_service(trial->sim, trial->hosts, service);
     uint64_t base_ms = trace_header(sim_trace(trial->sim))->unix_base_ms;
     uint64_t now_s = (base_ms + sim_now(trial->sim) / SIM_MS) / 1000;
     read_served(trial, service, &after);
+    memcpy(outcome->owner, service->owner, sizeof(outcome->owner));
     for (uint32_t i = 0; i < before->count; i++) {
         const KeyMark *key = &before->items[i];
         if (key->expire_s <= now_s || (i > 0 && key->hash == before->items[i - 1].hash)) continue;
         while (at < after.count && after.items[at].hash < key->hash) at++;
         bool is_lost = at == after.count || after.items[at].hash != key->hash;
-        HostId owner = service->owner[key->slot];
+        HostId owner = source_of(trial, holdings, service, key->slot);
         loss->keys += is_lost;
+        is_replaced |= is_lost && owner != service->owner[key->slot];
+        bitset_add(outcome->had_keys, key->slot);
+        if (!is_lost) bitset_add(outcome->keeps_keys, key->slot);
         if (owner != HOST_NONE) bitset_add(is_lost ? losing : keeping, owner);
     }
     HostId owner = (HostId)bitset_next(losing, HOSTS_MAX, 0);
-    if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner)) {
+    /* If its successor has some of the keys, that node may just have been behind. */
+    if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner) &&
+        !(is_replaced && bitset_has(keeping, owner))) {
         loss->restarted = owner;
         loss->replica = find_replica(trial, owner);
         loss->is_empty = !bitset_has(keeping, owner);
@@ -118,8 +195,7 @@ static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss)
 
 static bool has_key(const KeyMarks *keys, const char *name)
 {
-    KeyMark mark = {.hash = hash_bytes(HASH_START, name, strlen(name))};
-    return keys->count > 0 && bsearch(&mark, keys->items, keys->count, sizeof(mark), by_hash);
+    return has_mark(keys, hash_bytes(HASH_START, name, strlen(name)));
 }
 
 static uint32_t count_writes(const Trial *trial, const Holdings *before)
@@ -157,25 +233,61 @@ uint64_t loss_owners(const Trial *trial)
 Loss loss_measure(const Trial *trial, const Holdings *before)
 {
     Loss loss = {.restarted = HOST_NONE, .replica = HOST_NONE};
-    count_keys(trial, before, &loss);
+    Outcome *outcome = mem_alloc(NULL, sizeof(*outcome));
+    memcpy(outcome->restarted_owners, trial->restarted_owners, sizeof(trial->restarted_owners));
+    count_keys(trial, before, &loss, outcome);
+    loss.risks = risks_judge(before->survey, outcome);
+    mem_free(NULL, outcome, sizeof(*outcome));
     loss.writes = count_writes(trial, before);
     loss.owners = loss_owners(trial);
     return loss;
 }
 
-void loss_text(Loss loss, const TraceState *state, Text *out)
+/* Erased shards count first, then lost keys and writes, then outdated copies that are kept. A claim
+ * that is overruled has lost before the repair. */
+int loss_compare(const Loss *a, const Loss *b)
 {
-    if (loss.keys + loss.writes == 0) return;
-    text_append(out, "This loses ");
-    if (loss.keys > 0) text_append(out, "%u key%s", loss.keys, loss.keys == 1 ? "" : "s");
-    if (loss.keys > 0 && loss.writes > 0) text_append(out, " and ");
-    if (loss.writes > 0)
-        text_append(out, "%u acknowledged write%s", loss.writes, loss.writes == 1 ? "" : "s");
-    if (loss.restarted != HOST_NONE) {
-        text_append(out, ": *%s* restarts %s", state->hosts.items[loss.restarted].name,
-                    loss.is_empty ? "empty" : "without the keys");
+    uint64_t sizes[2][3];
+    for (int i = 0; i < 2; i++) {
+        const Loss *loss = i == 0 ? a : b;
+        sizes[i][0] = bitset_count(loss->risks.erased, BITSET_WORDS_HOSTS);
+        sizes[i][1] = (uint64_t)loss->keys + loss->writes;
+        sizes[i][2] = bitset_count(loss->risks.hosts[RISK_SNAPSHOT], BITSET_WORDS_HOSTS) +
+                      bitset_count(loss->risks.hosts[RISK_BEHIND], BITSET_WORDS_HOSTS);
     }
-    if (loss.replica != HOST_NONE)
-        text_append(out, ", and *%s* copies it", state->hosts.items[loss.replica].name);
+    for (size_t i = 0; i < ARRAY_LENGTH(sizes[0]); i++) {
+        if (sizes[0][i] != sizes[1][i]) return sizes[0][i] < sizes[1][i] ? -1 : 1;
+    }
+    return 0;
+}
+
+bool loss_is_none(const Loss *loss)
+{
+    return loss_compare(loss, &(Loss){0}) == 0;
+}
+
+static void append_counts(const Loss *loss, const TraceState *state, Text *out)
+{
+    if (loss->keys + loss->writes == 0) return;
+    text_append(out, "This loses ");
+    if (loss->keys > 0) text_append(out, "%u key%s", loss->keys, loss->keys == 1 ? "" : "s");
+    if (loss->keys > 0 && loss->writes > 0) text_append(out, " and ");
+    if (loss->writes > 0)
+        text_append(out, "%u acknowledged write%s", loss->writes, loss->writes == 1 ? "" : "s");
+    if (loss->restarted != HOST_NONE) {
+        text_append(out, ": *%s* restarts %s", state->hosts.items[loss->restarted].name,
+                    loss->is_empty ? "empty" : "without the keys");
+    }
+    if (loss->replica != HOST_NONE)
+        text_append(out, ", and *%s* copies it", state->hosts.items[loss->replica].name);
     text_append(out, ".");
+}
+
+void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
+{
+    Risks risks = loss->risks;
+    append_counts(loss, &survey->facts->state, &repair->loss);
+    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the counts have named it */
+        bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
+    risks_describe(&risks, survey, repair);
 }

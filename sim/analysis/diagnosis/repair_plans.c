@@ -23,11 +23,6 @@ static bool includes(const Plan *plan, const Plan *part)
     return true;
 }
 
-static bool loses_less(const Plan *a, const Plan *b)
-{
-    return (uint64_t)a->loss.keys + a->loss.writes < (uint64_t)b->loss.keys + b->loss.writes;
-}
-
 static Harm harm_of(const Plan *plan)
 {
     Harm harm = HARM_NONE;
@@ -47,7 +42,8 @@ static uint32_t action_count(const Plan *plan)
 
 static bool is_better(const Plan *a, const Plan *b)
 {
-    if (loses_less(a, b) || loses_less(b, a)) return loses_less(a, b);
+    int order = loss_compare(&a->loss, &b->loss);
+    if (order != 0) return order < 0;
     if (harm_of(a) != harm_of(b)) return harm_of(a) < harm_of(b);
     if (action_count(a) != action_count(b)) return action_count(a) < action_count(b);
     return a->remedies.count < b->remedies.count;
@@ -140,8 +136,8 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
     plan_append_title(plan, &repair.title);
     plan_write_steps(plan, survey, &repair);
-    loss_text(plan->loss, &survey->facts->state, &repair.loss);
     if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
+    loss_describe(&plan->loss, survey, &repair);
     if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
         text_append(&repair.warning,
                     "%sThis repair abandons data. A real cluster that has keys there loses them.",

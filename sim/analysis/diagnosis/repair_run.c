@@ -4,6 +4,8 @@
  * applies the next one. The clients of the run are stopped meanwhile, so that no new write hides a loss. */
 #include "sim/analysis/diagnosis/repair.h"
 
+#include "sim/world/service.h"
+
 #define RELAPSES_MOST 3
 /* A node that restarts too early keeps its slots, and an election can come later than in a trial. */
 #define FAILOVER_MARGIN (2 * SIM_SEC)
@@ -27,15 +29,41 @@ static bool await_service(Trial *trial, const Action *action)
     return true;
 }
 
-/* Performs the actions one after the other, and notes their times. */
-static bool apply(Trial *trial, Remedy *remedy)
+/* A node with a newer epoch runs with the slots that the host had in the run. */
+static bool is_replaced(const Search *search, HostId host)
 {
+    const Survey *survey = search->holdings.survey;
+    NodeId node = facts_host(survey->facts, host)->node;
+    uint16_t slot = 0;
+    while (slot < SLOT_COUNT && survey->newest[slot] != node) slot++;
+    if (node == NODE_NONE || slot == SLOT_COUNT) return false;
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(search->trial.sim, search->trial.hosts, service);
+    HostId owner = service->owner[slot];
+    mem_free(NULL, service, sizeof(*service));
+    Belief self;
+    return owner != HOST_NONE &&
+           sim_belief(search->trial.sim, owner, sim_host_node(search->trial.sim, owner), &self) &&
+           self.epoch > survey->nodes[node].epoch;
+}
+
+static bool perform(Search *search, const Action *action)
+{
+    if (action->kind == ACTION_START && !is_replaced(search, action->host))
+        bitset_add(search->trial.restarted_owners, action->host);
+    return action_perform(&search->trial, action);
+}
+
+/* Performs the actions one after the other, and notes their times. */
+static bool apply(Search *search, Remedy *remedy)
+{
+    Trial *trial = &search->trial;
     for (uint32_t i = 0; i < remedy->actions.count; i++) {
         Action *action = &remedy->actions.items[i];
         if (!trial_run_until(trial, next_step_time(trial))) return false;
         if (action->kind == ACTION_MIGRATE_KEYS && !await_service(trial, action)) return false;
         action->after = sim_now(trial->sim) - trial->start;
-        if (!action_perform(trial, action)) return false;
+        if (!perform(search, action)) return false;
     }
     return true;
 }
@@ -158,7 +186,7 @@ bool plan_complete(Search *search, Plan *plan)
     trial_rewind(trial, CLIENTS_STOP);
     for (;;) {
         Remedy *last = &plan->remedies.items[plan->remedies.count - 1];
-        if (!apply(trial, last)) return false;
+        if (!apply(search, last)) return false;
         if (plan->remedies.count == 1 && last->harm == HARM_FORCE &&
             !is_promoted(trial, last->actions.items[0].host))
             return false;
@@ -182,7 +210,7 @@ bool plan_replay(Search *search, Plan *plan, TrialClients clients)
             const Action *action = &remedy->actions.items[k];
             SimTime time = trial->start + action->after;
             if (sim_now(trial->sim) > time || !trial_run_until(trial, time)) return false;
-            if (!action_perform(trial, action)) return false;
+            if (!perform(search, action)) return false;
         }
     }
     return run_on(search, &plan->takes) == PROGRESS_REPAIRED;

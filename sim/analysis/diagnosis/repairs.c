@@ -31,7 +31,7 @@ static void reduce(Search *search, Plan *plan)
         Plan rest = plan_without(plan, i);
         bool works = plan_replay(search, &rest, CLIENTS_STOP);
         if (works) rest.loss = loss_measure(&search->trial, &search->holdings);
-        works = works && rest.loss.keys <= plan->loss.keys && rest.loss.writes <= plan->loss.writes;
+        works = works && loss_compare(&rest.loss, &plan->loss) <= 0;
         remedies_deinit(works ? &plan->remedies : &rest.remedies);
         if (works) *plan = rest;
     }
@@ -49,15 +49,21 @@ static bool is_worth_keeping(Search *search, const Plans *plans, Plan *plan)
     /* The clients change the timing, and so perhaps which node ends up with the slots. */
     if (loss_owners(&search->trial) == plan->loss.owners) return true;
     Loss loss = loss_measure(&search->trial, &search->holdings);
-    if (loss.keys + loss.writes > plan->loss.keys + plan->loss.writes) plan->loss = loss;
+    if (loss_compare(&loss, &plan->loss) > 0) plan->loss = loss;
     return true;
 }
 
+static bool best_loses_data(const Plans *plans)
+{
+    return plans->count > 0 && !loss_is_none(&plans->items[0].loss);
+}
+
 /* A remedy begins no trial if a plan has it already, or begins with FORCE in its place. Nor does it in an outage
- * that its cause has no part in. */
+ * that its cause has no part in. But while the best plan loses data, any other beginning may keep it. */
 static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
                          const Remedy *first)
 {
+    if (best_loses_data(plans)) return true;
     if (!search->must_be_healthy && !diagnosis->causes.items[first->cause].is_decisive)
         return false;
     for (uint32_t i = 0; i < plans->count; i++) {
@@ -72,33 +78,41 @@ static bool has_enough(const Plans *plans)
 {
     uint32_t lossless = 0, independent = 0;
     for (uint32_t i = 0; i < plans->count; i++) {
-        if (plans->items[i].loss.keys + plans->items[i].loss.writes > 0) continue;
+        if (!loss_is_none(&plans->items[i].loss)) continue;
         lossless++;
         independent += !plan_starts_node(&plans->items[i]);
     }
     return lossless >= REPAIRS_MOST && independent > 0;
 }
 
-static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedies *offered,
-                       Plans *plans)
+static void try_remedies(Search *search, const Diagnosis *diagnosis, const Remedies *offered,
+                         Remedies *tried, Plans *plans)
 {
-    Remedies tried = {0};
     for (Harm harm = HARM_NONE; harm <= HARM_ABANDON_DATA; harm++) {
         uint32_t trials = 0;
         for (uint32_t i = 0; i < offered->count && trials < TRIALS_MOST; i++) {
             const Remedy *first = &offered->items[i];
-            if (first->harm != harm || remedies_have(&tried, first) || search->trial.budget == 0 ||
+            if (first->harm != harm || remedies_have(tried, first) || search->trial.budget == 0 ||
                 has_enough(plans) || !begins_trial(search, diagnosis, plans, first))
                 continue;
             Plan plan = {0};
             trials++;
             search->has_fenced = first->actions.items[0].kind == ACTION_POWER_OFF;
-            remedies_push_copy(&tried, first);
+            remedies_push_copy(tried, first);
             remedies_push_copy(&plan.remedies, first);
             if (is_worth_keeping(search, plans, &plan)) plans_keep(plans, &plan);
             else remedies_deinit(&plan.remedies);
         }
     }
+}
+
+static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedies *offered,
+                       Plans *plans)
+{
+    Remedies tried = {0};
+    try_remedies(search, diagnosis, offered, &tried, plans);
+    /* Remedies were skipped before the loss was known. */
+    if (best_loses_data(plans)) try_remedies(search, diagnosis, offered, &tried, plans);
     remedies_deinit(&tried);
 }
 
@@ -139,7 +153,7 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
     facts_deinit(&facts);
 }
 
-/* The facts borrow from the run, so they are not read while it is on a branch. */
+/* While the run is on a branch, only the copied facts and the slot sets, which never change, are read. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts)
 {
     Search search = {.must_be_healthy = !is_lasting_outage(diagnosis)};

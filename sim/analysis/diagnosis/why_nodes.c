@@ -159,10 +159,13 @@ static void find_sync(Findings *findings, NodeId replica)
     }
 }
 
+/* A node with epoch 0 is most likely new, and has never had slots. */
 static bool may_have_replaced_any(const Survey *survey, NodeId primary)
 {
     for (EACH_NODE(node, &survey->members)) {
-        if (survey_may_have_replaced(survey, primary, node)) return true;
+        bool is_new =
+            survey->nodes[node].epoch == 0 && survey_state(survey, primary)->auth_epoch == 0;
+        if (!is_new && survey_may_have_replaced(survey, primary, node)) return true;
     }
     return false;
 }

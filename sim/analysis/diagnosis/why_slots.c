@@ -104,6 +104,14 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
         NODES(marked_by(survey, source), open->peer), "Slot %u is open: %s migrates it to %s. %s",
         open->slot, NAME(survey, marked_by(survey, source)), NAME(survey, open->peer), result);
     cause->slot = open->slot;
+    const Member *target = &survey->nodes[open->peer];
+    if (!is_split || !lasts || target->runs || survey->facts->lists) return;
+    bitset_add(findings->involved, open->peer);
+    /* A target that has lost its slots was replaced by a replica, which has the keys. */
+    if (target->is_primary && target->first_replica == NODE_NONE &&
+        (target->owned > 0 || target->epoch == 0))
+        text_append(&cause->text, " The keys that have moved %s only on %s.",
+                    target->has_process ? "are" : "were", NAME(survey, open->peer));
 }
 
 static bool is_migrating(const Survey *survey, NodeId source, uint16_t slot)

@@ -94,5 +94,10 @@ void expected_compare(const Broken *broken, const Diagnosis *diagnosis, Text *mi
 SimTime requests_served_since(Broken *broken, SimTime end, bool obeys_partitions);
 /* How many of the keys that the shard began with the owner of their slot lacks. */
 uint32_t requests_missing_keys(const Broken *broken, uint32_t shard);
+/* The first keys of all shards, a bit each, that some node lists in reply to KEYS. Nodes that are down
+ * are started in isolation, so that they show what their disks hold. The run ends as it was. */
+uint32_t requests_held_keys(Broken *broken);
+/* Those that a client gets, after requests_served_since. */
+uint32_t requests_readable_keys(Broken *broken);
 
 #endif

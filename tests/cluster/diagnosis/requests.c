@@ -126,3 +126,75 @@ uint32_t requests_missing_keys(const Broken *broken, uint32_t shard)
     text_deinit(&value);
     return missing;
 }
+
+static void isolate_and_start(Broken *broken, HostId node)
+{
+    Command cut = {
+        .kind = CMD_RULE_ADD, .host = HOST_NONE, .u.rule = {.id = 900u + node, .cut = true}};
+    bitset_add(cut.u.rule.from, node);
+    for (HostId other = 0; other < broken->node_count; other++) {
+        if (other != node) bitset_add(cut.u.rule.to, other);
+    }
+    submit(broken, &cut);
+    if (broken_runs(broken, node)) return;
+    bool is_frozen = sim_host_status(broken->sim, node) == PROCESS_IS_FROZEN;
+    Error err; /* it may be starting already */
+    sim_submit(broken->sim, &(Command){.kind = is_frozen ? CMD_THAW : CMD_START, .host = node},
+               NULL, &err);
+}
+
+/* As text; empty if there is none in time. */
+static Text reply_to(Broken *broken, const Command *command)
+{
+    Text reply = {0};
+    uint32_t call = submit(broken, command);
+    sim_run_until(broken->sim, sim_now(broken->sim) + ROUND);
+    if (sim_call_status(broken->sim, call, NULL) != CALL_DONE) return reply;
+    Slice resp = sim_call_resp(broken->sim, call);
+    text_append_bytes(&reply, resp.chars, resp.size);
+    return reply;
+}
+
+uint32_t requests_held_keys(Broken *broken)
+{
+    uint32_t held = 0;
+    SimImage *image = sim_save(broken->sim);
+    sim_mark_branch(broken->sim);
+    for (HostId node = 0; node < broken->node_count; node++) isolate_and_start(broken, node);
+    sim_run_until(broken->sim, sim_now(broken->sim) + SIM_SEC);
+    for (HostId node = 0; node < broken->node_count; node++) {
+        Command call = {.kind = CMD_CALL,
+                        .host = node,
+                        .text = slice_of("KEYS *"),
+                        .text2 = slice_of(CALL_TRUSTED)};
+        Text reply = reply_to(broken, &call);
+        for (uint32_t i = 0; i < broken->primaries * BROKEN_KEYS; i++) {
+            char key[32];
+            snprintf(key, sizeof(key), "{%s}%u\r", broken->shards[i / BROKEN_KEYS].tag,
+                     i % BROKEN_KEYS);
+            if (strstr(text_chars(&reply), key)) held |= 1u << i;
+        }
+        text_deinit(&reply);
+    }
+    sim_load(broken->sim, image);
+    sim_image_destroy(image);
+    return held;
+}
+
+uint32_t requests_readable_keys(Broken *broken)
+{
+    uint32_t readable = 0;
+    uint32_t library =
+        add_library(broken, sim_find_host(broken->sim, broken->has_client ? "shop" : "late"));
+    for (uint32_t i = 0; i < broken->primaries * BROKEN_KEYS; i++) {
+        char line[32];
+        snprintf(line, sizeof(line), "EXISTS {%s}%u", broken->shards[i / BROKEN_KEYS].tag,
+                 i % BROKEN_KEYS);
+        Command call = {.kind = CMD_CLIENT_CALL, .host = HOST_NONE, .text = slice_of(line)};
+        call.u.number = library;
+        Text reply = reply_to(broken, &call);
+        if (strcmp(text_chars(&reply), ":1\r\n") == 0) readable |= 1u << i;
+        text_deinit(&reply);
+    }
+    return readable;
+}

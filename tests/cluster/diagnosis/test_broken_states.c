@@ -6,6 +6,7 @@
 #include "tests/cluster/diagnosis/broken.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/bitset.h"
 #include "tests/support/depth.h"
 
 #include <CUnit/CUnit.h>
@@ -20,7 +21,7 @@ void test_broken_states_suite(void);
 typedef struct Figures {
     uint32_t states, mismatches, unknown;
     uint32_t recovering, staying, without_repair;
-    uint32_t repairs, lossy;
+    uint32_t repairs, lossy, with_keys;
     uint32_t estimates, close_estimates; /* close: within a node timeout and a second */
     ARRAY_OF(SimSpan) errors;            /* of the estimates */
     uint32_t named[CAUSE_KIND_COUNT];
@@ -30,6 +31,7 @@ typedef struct Check {
     Broken broken;
     Diagnosis diagnosis;
     Text mismatches;
+    uint32_t held_keys; /* requests_held_keys, before any repair */
     Figures *figures;
     bool is_verbose;
 } Check;
@@ -94,6 +96,11 @@ static void check_loss(Check *check, const Repair *repair)
         missing += requests_missing_keys(&check->broken, i);
         missed_before += check->broken.shards[i].missing_keys;
     }
+    uint64_t lost = check->held_keys & ~requests_readable_keys(&check->broken);
+    if (bitset_count(&lost, 1) > said)
+        text_append(&check->mismatches,
+                    "      loss: \"%s\" says %u keys; %u that a node or disk held are gone\n",
+                    text_chars(&repair->title), said, bitset_count(&lost, 1));
     if (said + missed_before >= missing && (check->broken.has_client || said <= missing)) return;
     text_append(&check->mismatches, "      loss: \"%s\" says %u keys; %u are missing, %u were\n",
                 text_chars(&repair->title), said, missing, missed_before);
@@ -162,6 +169,8 @@ static void check_state(uint64_t number, Figures *figures, bool is_verbose)
     if (trace_hash(sim_trace(sim)) != hash)
         text_append(&check.mismatches, "      the trace has changed\n");
     expected_compare(&check.broken, diagnosis, &check.mismatches);
+    check.held_keys = requests_held_keys(&check.broken);
+    figures->with_keys += check.held_keys != 0;
     check_outlook(&check);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         check_repair(&check, &diagnosis->repairs.items[i]);
@@ -236,6 +245,7 @@ static void the_diagnosis_agrees_with_the_simulator(void)
     print_figures(&figures);
     CU_ASSERT_EQUAL(figures.mismatches, 0);
     if (count >= USUAL_STATES) {
+        CU_ASSERT(figures.with_keys * 4 >= figures.states * 3);
         CU_ASSERT(figures.unknown * 50 < figures.states);
         CU_ASSERT(figures.without_repair * 50 <= figures.staying);
         CU_ASSERT(figures.close_estimates * 10 >= figures.estimates * 9);

@@ -19,6 +19,15 @@ void test_repairs_suite(void);
     "true } wait "                                                                                 \
     "\"2s\"\n"
 
+#define LOST_TARGET(options, fault)                                                                \
+    "local t = c:add_node(node { name = 't', node_timeout = '2s', " options " }) wait '10s' "      \
+    "t:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', t) c.n1:migrate(t, '{06S}1') "   \
+    "wait '3s' " fault " wait '8s'"
+#define EMPTY_RESTART(primary, replica)                                                            \
+    "Restart *" primary "*. Without an AOF, *" primary                                             \
+    "* restarts empty or from its last snapshot. That erases the data on *" replica "* too."
+#define REMOVALS "c.n5:admin 'DEL {06S}1' c.n5:admin 'PEXPIRE {06S}2 1' wait '1s' "
+
 static void run_for(Script *script, SimSpan span)
 {
     Error err;
@@ -63,7 +72,7 @@ static void each_state_gets_its_repairs(void)
         {"two primaries", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n2:kill() wait \"6s\"",
          "Restart *n1* | Restart *n2* | Promote *n5* without a vote"},
         {"two primaries without files", CLUSTER("") KEYS "c.n1:kill() c.n2:kill() wait \"6s\"",
-         "Restart *n2* | Promote *n5* without a vote | Promote *n6* without a vote"},
+         "Promote *n5* without a vote | Promote *n6* without a vote | " EMPTY_RESTART("n2", "n6")},
         {"a failover is coming", CLUSTER("") KEYS "c.n1:kill() wait \"100ms\"",
          "Wait for the recovery, then restart *n1* | Force a failover to *n5*, then restart *n1* | "
          "Restart *n1*. This loses 5 keys: *n1* restarts empty, and *n5* copies it."},
@@ -72,7 +81,7 @@ static void each_state_gets_its_repairs(void)
          "Restart *n1* | Give the slots of *n1* to *n3*. This loses 5 keys."},
         {"a closed port",
          CLUSTER("") "firewall(c.n5, { port = \"bus\" }) c.n1:power_off() wait \"2min\"",
-         "Restart *n1* | Open the bus port of *n5*, then force a failover to *n5*"},
+         "Open the bus port of *n5*, then force a failover to *n5* | " EMPTY_RESTART("n1", "n5")},
         {"too few replicas after a failover",
          CLUSTER("min_replicas_to_write = 1") "wait \"1s\" c.n1:kill() wait \"10s\"",
          "Restart *n1* | Lift `min-replicas-to-write` on *n5*"},
@@ -85,6 +94,35 @@ static void each_state_gets_its_repairs(void)
          "c.n2:setslot(0, \"importing\", c.n1) c.n1:setslot(0, \"migrating\", c.n2) "
          "c.n1:migrate(c.n2, \"{06S}1\", \"{06S}2\")",
          "Finish migrating slot 0 | Cancel migrating slot 0. This loses 2 keys."},
+        {"a crashed target", CLUSTER("") KEYS LOST_TARGET("appendonly = true", "t:kill()"),
+         "Restart *t*, then finish migrating slot 0 | Cancel migrating slot 0. This loses 1 key."},
+        {"a crashed target without files", CLUSTER("") KEYS LOST_TARGET("", "t:kill()"),
+         "Restart *t*, then finish migrating slot 0. This loses 1 key: *t* restarts without the "
+         "keys. | Cancel migrating slot 0. This loses 1 key."},
+        {"an isolated target", CLUSTER("") KEYS LOST_TARGET("", "isolate(t)"),
+         "Heal the partition, then finish migrating slot 0 | Cancel migrating slot 0. This loses 1 "
+         "key."},
+        {"keys that only a replica has",
+         CLUSTER("") KEYS "isolate(c.n5) c.n1:kill() c.n1:restart() wait '8s'",
+         "Heal the partition. This loses 5 keys."},
+        {"keys that only a snapshot has",
+         CLUSTER("") KEYS "c.n5:admin 'SAVE' c.n5:kill() c.n1:kill() c.n1:restart() wait '8s'",
+         "Restart *n5*. This loses 5 keys."},
+        {"removed keys on an old primary", CLUSTER("") KEYS "isolate(c.n1) wait '10s' " REMOVALS,
+         "Heal the partition"},
+        {"removed keys on a disk",
+         CLUSTER("appendonly = true") KEYS "c.n1:kill() wait '10s' " REMOVALS, "Restart *n1*"},
+        {"flushed keys on a replica",
+         CLUSTER("") KEYS "isolate(c.n5) c.n1:admin 'FLUSHALL' wait '8s'", "Heal the partition"},
+        {"a deleted key that is written again",
+         CLUSTER("") KEYS "isolate(c.n1) c.n1:admin 'SET {06S}9 1' c.n1:admin 'DEL {06S}9' "
+                          "c.n1:admin 'SET {06S}9 1' wait '10s'",
+         "Heal the partition. This loses 1 key."},
+        {"the successor crashes", CLUSTER("") KEYS "isolate(c.n1) wait '10s' c.n5:kill() wait '6s'",
+         "Heal the partition, then force a failover to *n1* | Restart *n5*. This loses 5 keys: "
+         "*n5* restarts empty."},
+        {"two primaries without keys", CLUSTER("") "wait '1s' c.n1:kill() c.n2:kill() wait '6s'",
+         "Promote *n5* without a vote | Promote *n6* without a vote | " EMPTY_RESTART("n1", "n5")},
         {"a slot that its owner has given up", CLUSTER("") KEYS "c.n1:delslots(0) wait \"3s\"",
          "Assign the uncovered slot to *n1*"},
         {"a claim behind a partition",
@@ -93,7 +131,7 @@ static void each_state_gets_its_repairs(void)
          "Power off *n2* | Heal the partition. This loses 5 keys."},
         {"a wrong clock",
          CLUSTER("") "wait \"3s\" c.n2:set_clock { behind = \"4h\" } c.n1:power_off() wait \"10s\"",
-         "Set the clock of *n2* | Restart *n1* | Force a failover to *n5*"},
+         "Set the clock of *n2* | Force a failover to *n5* | " EMPTY_RESTART("n1", "n5")},
         {"a lost nodes.conf", CLUSTER("") "c.n5:restart { wipe = true } wait \"10s\"",
          "Add *n5* again"},
         {"a forgotten node",
@@ -120,7 +158,9 @@ static void each_state_gets_its_repairs(void)
          "Stop the script on *n1*"},
         {"too large for a branch",
          "local c = cluster { primaries = 130, node_timeout = \"2s\", formed = true } c.n1:kill()",
-         "Restart *n1* (untested) | Give the slots of *n1* to *n2* (untested)"},
+         "Restart *n1*. Without an AOF, *n1* restarts empty or from its last snapshot. (untested) "
+         "| Give the slots of *n1* to *n2*. This abandons any keys in the slots of *n1*. "
+         "(untested)"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Text text = {0};
@@ -180,10 +220,10 @@ static void abandoning_a_shard_without_keys_has_a_warning(void)
     CU_ASSERT_FATAL(diagnosis.repairs.count >= 2);
     for (uint32_t i = 0; i < diagnosis.repairs.count; i++) {
         const Repair *repair = &diagnosis.repairs.items[i];
-        CU_ASSERT_EQUAL(strstr(text_chars(&repair->warning), "abandons data") != NULL,
+        CU_ASSERT_EQUAL(strstr(text_chars(&repair->loss), "abandons any keys") != NULL,
                         strstr(text_chars(&repair->title), "Give the slots") != NULL);
     }
-    CU_ASSERT(diagnosis.repairs.items[diagnosis.repairs.count - 1].warning.size > 0);
+    CU_ASSERT(diagnosis.repairs.items[diagnosis.repairs.count - 1].loss.size > 0);
     diagnosis_deinit(&diagnosis);
     script_run_close(&run);
 }
@@ -385,9 +425,12 @@ static void a_trace_gets_untested_repairs_with_real_commands(void)
                         k + 1 < repair->steps.count ? "; " : "\n");
     }
     EXPECT_TEXT_IN("commands", text_chars(&text),
-                   "ssh 10.0.0.1 systemctl start redis-server\n"
                    "redis-cli -h 10.0.0.5 CONFIG SET cluster-replica-no-failover no\n"
-                   "redis-cli -h 10.0.0.5 CLUSTER FAILOVER FORCE\n");
+                   "redis-cli -h 10.0.0.5 CLUSTER FAILOVER FORCE\n"
+                   "ssh 10.0.0.1 systemctl start redis-server\n");
+    CU_ASSERT_FATAL(diagnosis.repairs.count == 3);
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(text_chars(&diagnosis.repairs.items[2].loss), "erases the data on *n5*"));
     text_deinit(&text);
     diagnosis_deinit(&diagnosis);
     script_run_close(&run);

@@ -7,7 +7,7 @@ import { PHONE, type Setup, Tab } from "./tab";
 
 const says = (page: Page | Frame, text: RegExp) => page.locator(".content", { hasText: text }).waitFor();
 const isAt = (page: Page, beat: number) => page.waitForFunction((it) => window.slotscope._page_beat() === it, beat);
-const buttonNamed = (page: Page | Frame, name: string) => page.getByRole("button", { name });
+const buttonNamed = (page: Page | Frame, name: string | RegExp) => page.getByRole("button", { name });
 
 /** Presses Tab until the control with this name has the focus. */
 async function tabTo(page: Page, name: RegExp): Promise<void> {
@@ -49,7 +49,7 @@ export async function testKeyboard(setup: Setup): Promise<void> {
   await tab.checkAccessibility("the menu of a node");
   await page.keyboard.press("Enter");
   await says(page, /You crashed n2.*What happens/s);
-  await buttonNamed(page, "Restart n2").waitFor();
+  await buttonNamed(page, /Restart n2/).waitFor();
   await tab.checkAccessibility("a paused lesson");
   await page.keyboard.press("Escape");
   await says(page, /Three primaries share/);
