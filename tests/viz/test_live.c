@@ -6,6 +6,7 @@
 
 #include <CUnit/CUnit.h>
 
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -180,6 +181,68 @@ static void the_pages_of_the_card_show_each_repair_once(void)
 
     CU_ASSERT(pages > 1 && find(&bench, LIVE_REPAIR, 0));
     bench_close(&bench);
+}
+
+static void other_sections_give_way_to_long_warnings(void)
+{
+    Bench bench;
+    open_beat(&bench, 0);
+    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N2, LIVE_CRASH, HOST_NONE);
+    pass(&bench, 4000);
+    CU_ASSERT_FATAL(draws(&bench, "What happens") && draws(&bench, "TAKEOVER"));
+
+    for (int i = 0; i < 10; i++)
+        text_append(&bench.app.live.screen.tested.repairs.items[0].warning,
+                    " Writes that only *n1* has are lost.");
+
+    CU_ASSERT(!draws(&bench, "What happens") && !draws(&bench, "Why"));
+    CU_ASSERT(draws(&bench, "TAKEOVER") && find(&bench, LIVE_REPAIR, 0));
+    bench_close(&bench);
+}
+
+static void crash_n4_in(Bench *bench, const char *lesson, uint32_t beat)
+{
+    Error err = {{0}};
+    *bench = (Bench){0};
+    CU_ASSERT_TRUE_FATAL(app_open(&bench->app, lesson, &(AppOptions){.source.seed = 1}, &err));
+    app_resize(&bench->app, 1280, 720, 1);
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat - 1));
+    lesson_finish_beat(&bench->app);
+    choose(bench, sim_find_host(script_sim(bench->app.source.script), "n4"), LIVE_CRASH, HOST_NONE);
+    pass(bench, 12000);
+}
+
+/* A pending DECR creates the key again, which must not hide its loss. */
+static void the_card_warns_of_a_restart_that_empties_a_shard(void)
+{
+    Bench bench;
+    crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 8);
+
+    CU_ASSERT(says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
+    CU_ASSERT(says(&bench, "Writes that n1 has not received are lost."));
+    CU_ASSERT(draws(&bench, "received"));
+
+    click_on(&bench, LIVE_REPAIR, 0);
+    pass(&bench, 30000);
+
+    Text stock = {0};
+    uint16_t slot;
+    CU_ASSERT(sim_value(script_sim(bench.app.source.script), "stock:mug", NULL, &slot, &stock));
+    CU_ASSERT(strtol(text_chars(&stock), NULL, 10) > 0);
+    text_deinit(&stock);
+    app_close(&bench.app);
+}
+
+static void the_card_names_the_keys_of_a_crashed_target(void)
+{
+    Bench bench;
+    crash_n4_in(&bench, "scenarios/lessons/13-a-slot-moves.lua", 9);
+
+    CU_ASSERT(says(&bench, "The keys that have moved were only on n4."));
+    CU_ASSERT(says(&bench, "This loses 2 keys"));
+    CU_ASSERT_EQUAL(diagnosis_of(&bench)->causes.count, 2);
+    app_close(&bench.app);
 }
 
 static void going_back_restores_a_frame_in_motion(void)
@@ -481,6 +544,9 @@ void test_live_suite(void)
     CU_pSuite suite = CU_add_suite("the live screen", NULL, NULL);
     CU_ADD_TEST(suite, two_crashes_are_explained_and_repaired);
     CU_ADD_TEST(suite, the_pages_of_the_card_show_each_repair_once);
+    CU_ADD_TEST(suite, other_sections_give_way_to_long_warnings);
+    CU_ADD_TEST(suite, the_card_warns_of_a_restart_that_empties_a_shard);
+    CU_ADD_TEST(suite, the_card_names_the_keys_of_a_crashed_target);
     CU_ADD_TEST(suite, going_back_restores_a_frame_in_motion);
     CU_ADD_TEST(suite, a_menu_alone_changes_nothing);
     CU_ADD_TEST(suite, the_keys_work_as_the_menu_does);

@@ -1,7 +1,7 @@
 /* card.c -- the diagnosis: what happens, why, and what would help; see parts.h.
  *
  * The card takes the first layout that fits. Causes and repairs that have no room are reached with
- * a button in their heading. */
+ * a button in their heading. A repair is never shown without its loss and its warning. */
 #include "viz/screens/live/parts.h"
 
 #include "viz/figures/election/meters.h"
@@ -27,11 +27,15 @@ typedef struct Page {
     uint32_t first, shown, count;
 } Page;
 
+/* What gives way to long warnings. Each includes the previous one. */
+typedef enum Omission { OMIT_NOTHING, OMIT_IMPACT, OMIT_METER, OMIT_CAUSES } Omission;
+
 typedef struct Card {
     const LiveScreen *live;
     LessonScreen *lesson;
     float size; /* of the sentences */
     Page causes, repairs;
+    Omission omission;
     bool is_drawn; /* else it is only measured */
     Rect rest;
 } Card;
@@ -179,14 +183,16 @@ static void add_causes(Card *card)
 {
     const Diagnosis *diagnosis = &card->live->diagnosis;
     const Theme *colors = &card->lesson->page.colors;
-    add_more(card, add_heading(card, CAUSES_HEADING, true), card->causes, LIVE_NEXT_CAUSE);
+    add_more(card, add_heading(card, CAUSES_HEADING, card->omission < OMIT_IMPACT), card->causes,
+             LIVE_NEXT_CAUSE);
     if (card->causes.count == 0)
         add_text(card, card->size, colors->text2, trace_text(without_causes(card->live)));
     for (uint32_t i = 0; i < card->causes.shown; i++) {
         uint32_t index = card->causes.first + i;
         if (i > 0) take(card, ITEM_GAP);
         add_text(card, card->size, colors->text, live_text(&diagnosis->causes.items[index].text));
-        if (i == 0 && diagnosis->quorum.needed > 0) add_meter(card, &diagnosis->quorum);
+        if (i == 0 && diagnosis->quorum.needed > 0 && card->omission < OMIT_METER)
+            add_meter(card, &diagnosis->quorum);
     }
 }
 
@@ -195,26 +201,33 @@ static uint32_t repair_at(const Card *card, uint32_t place)
     return card->repairs.first + place;
 }
 
-/* Two short repairs that lose nothing share a row. */
+/* Two short repairs without a loss or a warning share a row. */
 static bool is_half(const Card *card, uint32_t place, float width)
 {
     if (place >= card->repairs.shown) return false;
     const Repair *repair = &card->live->tested.repairs.items[repair_at(card, place)];
-    return repair->loss.size == 0 &&
+    return repair->loss.size == 0 && repair->warning.size == 0 &&
            prose_lines(card->lesson, title_prose(card, width), live_text(&repair->title)) == 1;
+}
+
+static void add_warning(Card *card, const Text *text)
+{
+    if (text->size == 0) return;
+    take(card, 4);
+    add_text(card, TEXT_SIZE_SMALL, card->lesson->page.colors.danger_text, live_text(text));
 }
 
 static void add_repairs(Card *card)
 {
     const Theme *colors = &card->lesson->page.colors;
     float half = (card->rest.w - 12) / 2;
-    add_more(card, add_heading(card, repairs_heading(card->live), true), card->repairs,
-             LIVE_NEXT_REPAIR);
+    add_more(card, add_heading(card, repairs_heading(card->live), card->omission < OMIT_CAUSES),
+             card->repairs, LIVE_NEXT_REPAIR);
     if (card->repairs.count == 0)
         add_text(card, card->size, colors->text2, trace_text(without_repairs(card->live)));
     for (uint32_t place = 0; place < card->repairs.shown; place++) {
         uint32_t index = repair_at(card, place);
-        const Text *loss = &card->live->tested.repairs.items[index].loss;
+        const Repair *repair = &card->live->tested.repairs.items[index];
         bool is_pair = is_half(card, place, half) && is_half(card, place + 1, half);
         take(card, place > 0 ? ITEM_GAP : 4);
         Rect row = take(card, repair_height(card, index, card->rest.w));
@@ -223,9 +236,8 @@ static void add_repairs(Card *card)
             row.w = half;
         }
         draw_repair(card, index, row);
-        if (loss->size == 0) continue;
-        take(card, 4);
-        add_text(card, TEXT_SIZE_SMALL, colors->danger_text, live_text(loss));
+        add_warning(card, &repair->loss);
+        add_warning(card, &repair->warning);
     }
     if (card->repairs.shown < 2 || card->rest.h < 34) return;
     take(card, ITEM_GAP);
@@ -236,8 +248,8 @@ static void add_repairs(Card *card)
 static bool lay_out(Card *card)
 {
     card->rest = rect_inset(LIVE_CARD, PADDING, 12);
-    add_impact(card);
-    add_causes(card);
+    if (card->omission < OMIT_IMPACT) add_impact(card);
+    if (card->omission < OMIT_CAUSES) add_causes(card);
     add_repairs(card);
     return card->rest.h >= 0;
 }
@@ -283,9 +295,9 @@ static void choose_layout(Card *card)
     card->causes = page_of(live->first_cause, live->diagnosis.causes.count, UINT32_MAX);
     card->repairs = page_of(0, repairs, REPAIRS_MAX);
     shrink_to_fit(card);
-    if (live->first_repair == 0) return;
-    card->repairs = page_of(live->first_repair, repairs, REPAIRS_MAX);
+    if (live->first_repair > 0) card->repairs = page_of(live->first_repair, repairs, REPAIRS_MAX);
     while (!lay_out(card) && card->repairs.shown > 1) card->repairs.shown--;
+    while (!lay_out(card) && card->omission < OMIT_CAUSES) card->omission++;
 }
 
 void live_card_draw(const LiveScreen *live, LessonScreen *lesson)
@@ -324,7 +336,7 @@ void live_card_content(const LiveScreen *live, Content *content)
         item->number = i + 1;
         if (repair->loss.size > 0) content_add(content, CONTENT_WARNING, live_text(&repair->loss));
         if (repair->warning.size > 0)
-            content_add(content, CONTENT_NOTE, live_text(&repair->warning));
+            content_add(content, CONTENT_WARNING, live_text(&repair->warning));
     }
     if (repairs > 1) content_add(content, CONTENT_NOTE, trace_text(ALTERNATIVES));
 }
