@@ -188,6 +188,33 @@ static void add_failure(Content *content, const App *app)
         markup_escape(check, text);
 }
 
+static bool has_user_action_since(const App *app, SimTime since)
+{
+    for (uint32_t i = 0; i < app->source.by_hand.count; i++) {
+        SimTime time = app->source.by_hand.items[i].time;
+        if (since <= time && time <= app->model.time) return true;
+    }
+    return false;
+}
+
+/* A later fault can make the sentence false. The user's own fault removes it. After a fault of the script, which the
+ * sentence may announce, it states its time. */
+static void write_sentence(const App *app, Text *out)
+{
+    const FaultList *faults = &app->index.faults;
+    const TraceState *state = &app->model.state;
+    if (state->say_seq > 0 &&
+        array_until(&faults->all, state->seq) > array_until(&faults->all, state->say_seq)) {
+        TraceRecord said;
+        trace_get(app->source.trace, state->say_seq, &said);
+        if (has_user_action_since(app, said.time)) return;
+        text_append(out, "At %.1f s: ", (double)said.time / 1e9);
+    }
+    uint32_t prefix_size = out->size;
+    card_sentence(&app->model, &app->ui, out);
+    if (out->size == prefix_size) text_clear(out);
+}
+
 static void fill_content(Content *content, const App *app)
 {
     CardQuestion question;
@@ -195,7 +222,7 @@ static void fill_content(Content *content, const App *app)
                 (question.is_open || app->model.state.say_seq < question.since);
     Text *sentence =
         &content_add(content, asks ? CONTENT_PREMISE : CONTENT_SENTENCE, trace_text(""))->text;
-    card_sentence(&app->model, &app->ui, sentence);
+    write_sentence(app, sentence);
     if (asks) add_question(content, app, &question);
     if (!app->ui.question_open) add_latest_event(content, app);
     add_failure(content, app);

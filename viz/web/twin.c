@@ -1,41 +1,14 @@
-/* twin.c -- `slotscope twin` and `slotscope explain` in a page, for viz/web/player/twin.ts. */
+/* twin.c -- `slotscope twin` and `slotscope explain` in a page, for viz/web/player/twin.ts and diagnosis.ts. */
 #include "viz/web/web.h"
 
 #include "lua/syntax/source_text.h"
 #include "sim/analysis/diagnosis/outline.h"
 #include "sim/twin/twin.h"
 #include "viz/text/explanation.h"
+#include "viz/text/list_explanation.h"
 
 #define INPUT_NAME "pasted text"
 #define RUN_MAX    ((SimSpan)3600 * SIM_SEC)
-
-static bool read_twin(Twin *twin, const char *pasted, Error *err)
-{
-    Text text = {0};
-    SourceProblem problem = {0};
-    bool ok = source_text_read_pasted(slice_of(pasted), &text, &problem) ||
-              error_set(err, "%s: %s", INPUT_NAME, problem.what.text);
-    ok = ok && twin_read(twin, INPUT_NAME, (Slice){text_chars(&text), text.size}, err) &&
-         twin_finish(twin, err);
-    text_deinit(&text);
-    return ok;
-}
-
-/* The `script` of the twin of a pasted text, or its `problem`. */
-EXPORT const char *page_twin(const char *pasted)
-{
-    Twin *twin = mem_alloc(NULL, sizeof(*twin));
-    Text script = {0};
-    Error err = {{0}};
-    cJSON *json = cJSON_CreateObject();
-    if (read_twin(twin, pasted, &err)) twin_script(twin, &script);
-    cJSON_AddStringToObject(json, "script", text_chars(&script));
-    cJSON_AddStringToObject(json, "problem", err.text);
-    text_deinit(&script);
-    twin_deinit(twin);
-    mem_free(NULL, twin, sizeof(*twin));
-    return web_json(json);
-}
 
 static void add_line(cJSON *lines, const char *kind, const char *margin, const Text *text)
 {
@@ -49,22 +22,71 @@ static void add_line(cJSON *lines, const char *kind, const char *margin, const T
     cJSON_AddItemToArray(lines, line);
 }
 
-static void add_cluster(cJSON *lines, const Explanation *explanation,
-                        const ExplainedCluster *cluster)
+/* The first line of the outline is the verdict. */
+static void add_outline(cJSON *lines, const Outline *outline, bool is_healthy)
 {
     static const char *const kinds[] = {
         [OUTLINE_HEADING] = "heading", [OUTLINE_PROSE] = "prose", [OUTLINE_COMMAND] = "command"};
-    Text verdict = {0};
+    add_line(lines, is_healthy ? "healthy" : "unhealthy", "", &outline->items[0].text);
+    for (uint32_t i = 1; i < outline->count; i++)
+        add_line(lines, kinds[outline->items[i].kind], outline->items[i].margin,
+                 &outline->items[i].text);
+}
+
+/* --- a pasted text --- */
+
+static bool add_diagnosis(cJSON *lines, Slice text, Error *err)
+{
+    ListDiagnosis lists;
     Outline outline = {0};
-    explanation_verdict(explanation, cluster, &verdict);
-    add_line(lines, diagnosis_is_healthy(&cluster->diagnosis) ? "healthy" : "unhealthy", "",
-             &verdict);
-    outline_write(&outline, &cluster->diagnosis, explanation->names.items);
-    for (uint32_t i = 0; i < outline.count; i++)
-        add_line(lines, kinds[outline.items[i].kind], outline.items[i].margin,
-                 &outline.items[i].text);
+    if (!list_explanation_read(&lists, INPUT_NAME, text, err)) return false;
+    list_explanation_outline(&lists, &outline);
+    add_outline(lines, &outline, diagnosis_is_healthy(&lists.diagnosis));
     outline_deinit(&outline);
-    text_deinit(&verdict);
+    list_diagnosis_deinit(&lists);
+    return true;
+}
+
+static void write_twin(Slice text, Text *script)
+{
+    Twin *twin = twin_create();
+    Error err = {{0}};
+    if (twin_read(twin, INPUT_NAME, text, &err) && twin_finish(twin, &err))
+        twin_script(twin, script);
+    twin_destroy(twin);
+}
+
+/* The `lines` of the diagnosis of a pasted text and the `script` of its twin, if it has one; or its `problem`. */
+EXPORT const char *page_twin(const char *pasted)
+{
+    Text text = {0}, script = {0};
+    SourceProblem problem = {0};
+    Error err = {{0}};
+    cJSON *json = cJSON_CreateObject(), *lines = cJSON_AddArrayToObject(json, "lines");
+    bool is_text = source_text_read_pasted(slice_of(pasted), &text, &problem) ||
+                   error_set(&err, "%s: %s", INPUT_NAME, problem.what.text);
+    Slice decoded = {text_chars(&text), text.size};
+    if (is_text && add_diagnosis(lines, decoded, &err)) write_twin(decoded, &script);
+    cJSON_AddStringToObject(json, "script", text_chars(&script));
+    cJSON_AddStringToObject(json, "problem", err.text);
+    text_deinit(&text);
+    text_deinit(&script);
+    web_restart_clock();
+    return web_json(json);
+}
+
+/* --- the open script --- */
+
+static void add_cluster(cJSON *lines, const Explanation *explanation,
+                        const ExplainedCluster *cluster)
+{
+    OutlineLine verdict = {.kind = OUTLINE_PROSE};
+    Outline outline = {0};
+    explanation_verdict(explanation, cluster, &verdict.text);
+    array_push(NULL, &outline, verdict);
+    outline_write(&outline, &cluster->diagnosis, explanation->names.items);
+    add_outline(lines, &outline, diagnosis_is_healthy(&cluster->diagnosis));
+    outline_deinit(&outline);
 }
 
 /* The `lines` of the diagnosis at the end of the open script, or its `problem`. It runs a copy. */

@@ -4,6 +4,7 @@
 import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDashboard } from "./dashboard_test";
+import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
 import { testPlayback, testPlayground } from "./playground_test";
@@ -14,6 +15,7 @@ import type { Setup } from "./tab";
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
   dashboard: testDashboard,
   playground: testPlayground,
+  diagnosis: testDiagnosis,
   playback: testPlayback,
   keyboard: testKeyboard,
   turns: testTurns,

@@ -1,7 +1,7 @@
 // playground_test.ts -- the playground: errors, kept edits, links and twins; and runs without beats on a phone.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { basename, join } from "node:path";
@@ -18,8 +18,9 @@ wait "1s"`;
 
 const linkTo = (script: string): string => `#script=${deflateRawSync(script).toString("base64url")}`;
 const time = (page: Page): Promise<number> => page.evaluate(() => window.slotscope._page_time());
-const press = (page: Page, name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
-const shows = (page: Page, selector: string, text: string | RegExp): Promise<void> =>
+export const press = (page: Page, name: string): Promise<void> =>
+  page.getByRole("button", { name, exact: true }).click();
+export const shows = (page: Page, selector: string, text: string | RegExp): Promise<void> =>
   page.locator(selector, { hasText: text }).first().waitFor({ state: "attached" });
 
 async function write(page: Page, script: string): Promise<void> {
@@ -29,7 +30,15 @@ async function write(page: Page, script: string): Promise<void> {
   await page.keyboard.press("Control+Enter");
 }
 
-async function seek(page: Page, seconds: number): Promise<void> {
+export async function paste(page: Page, pasted: string): Promise<void> {
+  await page.locator(".cm-content").evaluate((editor, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, pasted);
+}
+
+export async function seek(page: Page, seconds: number): Promise<void> {
   await page.waitForFunction(
     (at) => Number(document.querySelector<HTMLInputElement>(".track input")?.max) >= at,
     seconds,
@@ -126,17 +135,16 @@ async function checkLimits(page: Page, address: string): Promise<void> {
 /** The page says what the command line says. */
 async function checkTwin(setup: Setup, tab: Tab): Promise<void> {
   const { page } = tab,
-    program = join(setup.build, "slotscope"),
-    script = join(setup.pages, "twin.lua");
-  const nodes = readFileSync(join(setup.pages, "nodes.txt"), "utf8").replace(/master( .* 10923-)/, "master,fail$1");
-  writeFileSync(script, execFileSync(program, ["twin", "-"], { input: nodes }));
-  const explained = spawnSync(program, ["explain", script], { encoding: "utf8" }).stdout;
+    program = join(setup.build, "slotscope");
+  const nodes = readFileSync(join(setup.pages, "nodes.txt"), "utf8").replace(
+    /master( .*) connected 10923-/,
+    "master,fail$1 disconnected 10923-",
+  );
   const refusal = spawnSync(program, ["twin", "-"], { input: "hello", encoding: "utf8" }).stderr;
-  const wordsOf = (text: string): string => text.replace(/^ +\d\. /gm, "").replace(/[\s`]+/g, "");
 
   await press(page, "Paste CLUSTER NODES");
   await page.locator("dialog textarea").fill("hello");
-  await press(page, "Create the twin");
+  await press(page, "Diagnose");
   assert.equal(
     `slotscope: ${await page.getByRole("alert").innerText()}\n`,
     refusal.replaceAll("standard input", "pasted text"),
@@ -144,13 +152,8 @@ async function checkTwin(setup: Setup, tab: Tab): Promise<void> {
   await tab.checkAccessibility("the dialog of a twin");
   await page.keyboard.press("Escape");
 
-  await page.locator(".cm-content").evaluate((editor, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-  }, nodes);
+  await paste(page, nodes);
   await shows(page, ".diagnosis", "the cluster is down");
-  assert.equal(wordsOf(await page.locator(".diagnosis").innerText()), wordsOf(explained));
   assert.equal(new URL(page.url()).hash, "#edit");
   await tab.checkAccessibility("the diagnosis of a twin");
   await press(page, "Copy link");

@@ -29,3 +29,13 @@ export function setText(target: Element, text: string): void {
   if (lastTexts.get(target) !== text) target.textContent = text;
   lastTexts.set(target, text);
 }
+
+/** False if the browser does not allow it. */
+export async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,7 +1,7 @@
 // player.ts -- chooses the view of a page, lets time pass, and keeps the address and the run in step.
 import { type Address, packScript, readAddress, setAddress, withBeat, writeAddress } from "./address";
 import { Dashboard } from "./dashboard";
-import { button, element, link } from "./dom";
+import { button, copyText, element, link } from "./dom";
 import { LessonView } from "./lesson";
 import { isModuleFailure, readJson, readScriptFacts, restartModule } from "./module";
 import { showNotices } from "./notices";
@@ -192,10 +192,7 @@ export class Player {
     const hasScript = isEditing || text !== (original.text ?? "");
     const script = hasScript ? { script: await packScript(text), name: name === original.name ? null : name } : {};
     setAddress(writeAddress({ ...moment, ...script, seed, settings }), false);
-    const isCopied = await navigator.clipboard?.writeText(location.href).then(
-      () => true,
-      () => false,
-    );
+    const isCopied = await copyText(location.href);
     const sentences = [
       isCopied ? "The link is copied." : "The link is in the address bar; copy it from there.",
       hasScript && "It contains the script, the seed, the settings and this moment.",

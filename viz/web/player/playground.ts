@@ -1,5 +1,6 @@
 // playground.ts -- the editor beside a view of its run. The player puts that view into `pane`.
 import { type Address, readSeed, setAddress, unpackScript } from "./address";
+import { DiagnosisTab } from "./diagnosis";
 import { button, element, setText } from "./dom";
 import { type Draft, Drafts, newDraft } from "./drafts";
 import { Editor, type ScriptError } from "./editor";
@@ -7,7 +8,7 @@ import { type Run, readScriptFacts } from "./module";
 import { PlaygroundBar } from "./playground_bar";
 import { savePage } from "./save";
 import type { Session } from "./session";
-import { askForTwin, diagnosisElements, hasNodeLine, isNodeTable } from "./twin";
+import { askForOutput, hasNodeLine, isClusterOutput } from "./twin";
 
 export interface PlaygroundOwner {
   /** A new run is open, and should play from this beat, or from its beginning. */
@@ -46,7 +47,7 @@ export class Playground {
   private readonly bar: PlaygroundBar;
   private readonly editor: Editor;
   private readonly tabs = new Map<Tab, HTMLButtonElement>();
-  private readonly diagnosis = element("section", "diagnosis own-keys");
+  private readonly diagnosis: DiagnosisTab;
   private readonly status = element("p", "status");
   private readonly storage = element("p", "");
   private draft: Draft;
@@ -63,7 +64,7 @@ export class Playground {
       tabs = element("nav", "tabs own-keys"),
       footer = element("footer", "");
     const tools = [
-      button("Paste CLUSTER NODES", () => this.makeTwin("")),
+      button("Paste CLUSTER NODES", () => this.diagnose("")),
       button("Save as a file", () => void this.save()),
       button("Copy link", () => owner.copyLink()),
     ];
@@ -72,17 +73,16 @@ export class Playground {
     this.editor = new Editor({
       run,
       edited: () => this.keep({ ...this.draft, text: this.editor.text, isEdited: true }),
-      pasted: (text, before) => isNodeTable(text, before) && this.makeTwin(text),
+      pasted: (text, before) => isClusterOutput(text, before) && this.diagnose(text),
     });
     this.editor.root.classList.add("own-keys");
     this.root.dataset.tab = "script";
     for (const [tab, label] of Object.entries(TAB_LABELS) as [Tab, string][])
       this.tabs.set(tab, Object.assign(tabs.appendChild(button(label, () => this.showTab(tab))), { name: tab }));
-    this.diagnosis.tabIndex = 0;
-    this.diagnosis.setAttribute("aria-label", "Diagnosis");
+    this.diagnosis = new DiagnosisTab(session.slotscope);
     this.status.setAttribute("role", "status");
     footer.append(this.status, this.storage);
-    this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis, footer, this.pane);
+    this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis.root, footer, this.pane);
     document.addEventListener("keydown", (event) => {
       if (!this.root.isConnected || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
       if (!(event.target as Element).closest("dialog")) run();
@@ -141,6 +141,7 @@ export class Playground {
     this.draft = draft;
     this.hasDraft = true;
     this.editor.load(draft.text);
+    this.diagnosis.show(null);
     this.bar.seed.value = draft.seed;
     this.error = null;
     this.failure = "";
@@ -176,10 +177,14 @@ export class Playground {
     ];
   }
 
-  private makeTwin(pasted: string): true {
-    askForTwin(this.session.slotscope, pasted, (text) => {
-      this.choose({ ...newDraft({ name: "twin.lua", text, seed: "1", settings: {} }), isEdited: true });
-      if (this.isRunning) this.showTab("diagnosis");
+  private diagnose(output: string): true {
+    askForOutput(this.session.slotscope, output, (pasted) => {
+      const text = pasted.script;
+      if (text !== "")
+        this.choose({ ...newDraft({ name: "twin.lua", text, seed: "1", settings: {} }), isEdited: true });
+      this.diagnosis.show(pasted);
+      this.refresh();
+      this.showTab("diagnosis");
     });
     return true;
   }
@@ -209,7 +214,7 @@ export class Playground {
   private start(): boolean {
     const problem = this.session.open(this.edited);
     this.failure = "";
-    if (problem === "") this.diagnosis.replaceChildren();
+    if (problem === "") this.diagnosis.forgetRun();
     this.showProblem(problem, this.session.run.text === "" ? "" : "The figure shows the previous run.");
     return problem === "";
   }
@@ -224,13 +229,14 @@ export class Playground {
 
   /** After each frame. */
   refresh(): void {
-    const { line, failure, failedAt } = readScriptFacts(this.session.slotscope),
+    const { line, changes, failure, failedAt } = readScriptFacts(this.session.slotscope),
       { draft, session } = this;
     const isCurrent = draft.text === session.run.text;
     if (isCurrent && failure !== "" && failure !== this.failure) {
       this.failure = failure;
       this.showProblem(failure, `The run stops here, at ${failedAt.toFixed(1)} s.`, true);
     }
+    this.diagnosis.refresh(draft.text, !isCurrent || changes > 0);
     this.editor.markLine(isCurrent ? line : 0);
     const { error } = this,
       settings = Object.entries(draft.settings).map(([name, value]) => `${name}=${value}`);
@@ -245,10 +251,10 @@ export class Playground {
 
   /** A large screen always shows the figure, and the script in place of its tab. */
   private showTab(tab: Tab): void {
-    const { slotscope, run } = this.session;
+    const { pasted } = this.diagnosis;
     this.root.dataset.tab = tab;
-    this.root.classList.toggle("has-twin", hasNodeLine(run.text ?? ""));
+    this.root.classList.toggle("has-diagnosis", pasted !== null || hasNodeLine(this.session.run.text ?? ""));
+    this.root.classList.toggle("diagnosis-only", tab === "diagnosis" && pasted?.script === "");
     for (const [each, control] of this.tabs) control.setAttribute("aria-pressed", String(each === tab));
-    if (tab === "diagnosis" && !this.diagnosis.hasChildNodes()) this.diagnosis.append(...diagnosisElements(slotscope));
   }
 }
