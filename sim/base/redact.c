@@ -151,7 +151,7 @@ static uint32_t value_end(const Scanner *scanner, const char *stops)
     for (uint32_t at = scanner->at; at < text.size; at++) {
         char c = text.chars[at];
         if (c == '\\' && open != '\'') at++;
-        else if (open) open = c == open ? '\0' : open;
+        else if (open) open = (char)(c == open ? '\0' : open);
         else if (c == scanner->quote ? !is_at(text, at + 1, NAME) : is_at(text, at, stops))
             return at;
         else if (is_at(text, at, QUOTES)) open = c;
