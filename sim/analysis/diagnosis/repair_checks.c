@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/lists.h"
 #include "sim/analysis/diagnosis/repair_script.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -146,26 +147,36 @@ static bool has_own_keys(const RepairScript *script, NodeId node)
     return answers(script, node) && (primary == NODE_NONE || !answers(script, primary));
 }
 
-/* No node but these two has keys in the slots; either may be NODE_NONE. */
-static void check_stranded(RepairScript *script, uint32_t first, uint32_t last, NodeId owner,
-                           NodeId other)
+/* Calls the function for the slots, and all nodes with keys of their own but two; either may be NODE_NONE. */
+static void call_for_holders(RepairScript *script, ShellFunction function, uint32_t first,
+                             uint32_t last, NodeId owner, NodeId other)
 {
     uint32_t count = 0;
     for (EACH_NODE(node, &script->survey->members)) {
         if (node == owner || node == other || !has_own_keys(script, node)) continue;
-        if (count == 0)
-            text_append(shell_call(&script->shell, SHELL_CHECK_STRANDED), "%u %u", first, last);
+        if (count == 0) text_append(shell_call(&script->shell, function), "%u %u", first, last);
         else if (count % NODES_PER_LINE == 0) text_append(&script->shell.body, " \\\n   ");
         text_append(&script->shell.body, " %s", AT(script, node));
         count++;
     }
 }
 
-/* Asks the operator if the count that the node replies is 0. The caller appends the sentence. */
-static Text *ask_if_none(RepairScript *script, HostId host, const char *command)
+static void call_for_ranges(RepairScript *script, ShellFunction function, const uint64_t *slots,
+                            NodeId owner)
+{
+    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
+        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
+        call_for_holders(script, function, first, end - 1, owner, NODE_NONE);
+        first = bitset_next(slots, SLOT_COUNT, end);
+    }
+}
+
+/* Asks the operator if the function prints 0 for the node. The caller appends the sentence. */
+static Text *ask_if_none(RepairScript *script, ShellFunction function, HostId host,
+                         const char *arguments)
 {
     text_append(shell_line(&script->shell), "keys=$(%s %s %s) || abort_repair",
-                shell_use(&script->shell, SHELL_QUERY_NODE), HOST(script, host), command);
+                shell_use(&script->shell, function), HOST(script, host), arguments);
     text_append(shell_line(&script->shell), "[ \"$keys\" -gt 0 ] || %s ",
                 shell_use(&script->shell, SHELL_ASK_OPERATOR));
     return &script->shell.body;
@@ -183,7 +194,7 @@ static void check_shard(RepairScript *script, HostId host, NodeId primary)
         check_down(script, other, host);
         if (other != replica && answers(script, other)) check_copy(script, replica, other);
     }
-    text_append(ask_if_none(script, host, "DBSIZE"),
+    text_append(ask_if_none(script, SHELL_QUERY_NODE, host, "DBSIZE"),
                 "'%s is empty, so its shard will lose all keys'", HOST(script, host));
 }
 
@@ -282,11 +293,7 @@ static void check_assignment(RepairScript *script, const Remedy *remedy, const A
     }
     read_assigned(remedy, action->host, slots);
     check_owners_down(script, action, slots);
-    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
-        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
-        check_stranded(script, first, end - 1, node_at(script, action->host), NODE_NONE);
-        first = bitset_next(slots, SLOT_COUNT, end);
-    }
+    call_for_ranges(script, SHELL_CHECK_STRANDED, slots, node_at(script, action->host));
 }
 
 /* The node that is down, and to which the owner has been migrating the slot; NODE_NONE. */
@@ -298,25 +305,38 @@ static NodeId find_lost_target(const RepairScript *script, NodeId owner, uint32_
     return is_lost ? mark->peer : NODE_NONE;
 }
 
-/* Before the first SETSLOT of a migration that `move` finishes. */
+static void check_mark(RepairScript *script, const Action *move)
+{
+    text_append(shell_call(&script->shell, SHELL_CHECK_NODE), "%s 'myself,master.*\\[%u->-%.8s'",
+                HOST(script, move->host), move->number,
+                id_of(script, node_at(script, move->other)));
+}
+
+/* Before the first SETSLOT of a migration that `move` finishes. Unless the source is known to name the target, the
+ * keys that have moved may be on a third node. */
 static void check_finish(RepairScript *script, const Action *move)
 {
-    NodeId source = node_at(script, move->host);
+    const Lists *lists = script->survey->facts->lists;
+    NodeId source = node_at(script, move->host), target = node_at(script, move->other);
     NodeId lost = find_lost_target(script, source, move->number);
-    check_stranded(script, move->number, move->number, source, node_at(script, move->other));
+    const OpenSlotState *mark =
+        survey_open_slot(script->survey, source, (uint16_t)move->number, false);
+    const NodeList *own = lists ? lists->nodes[source].own : NULL;
+    if (mark && mark->peer == target && (!lists || (own && !own->is_anonymous)))
+        check_mark(script, move);
+    else call_for_holders(script, SHELL_CHECK_STRANDED, move->number, move->number, source, target);
     if (lost == NODE_NONE) return;
-    Text count = {0};
-    text_append(&count, "CLUSTER COUNTKEYSINSLOT %u", move->number);
-    text_append(ask_if_none(script, move->other, count.chars),
+    char range[24];
+    snprintf(range, sizeof(range), "%u %u", move->number, move->number);
+    text_append(ask_if_none(script, SHELL_COUNT_KEYS, move->other, range),
                 "'%s has no key of slot %u, so clients will lose any that moved to node %.8s'",
                 HOST(script, move->other), move->number, id_of(script, lost));
-    text_deinit(&count);
 }
 
 static void check_cancel(RepairScript *script, uint32_t slot)
 {
     NodeId owner = script->survey->owner[slot], lost = find_lost_target(script, owner, slot);
-    check_stranded(script, slot, slot, owner, NODE_NONE);
+    call_for_holders(script, SHELL_CHECK_STRANDED, slot, slot, owner, NODE_NONE);
     if (lost != NODE_NONE)
         text_append(shell_call(&script->shell, SHELL_ASK_OPERATOR),
                     "'Clients will lose the keys of slot %u that have moved to node %.8s'", slot,
@@ -345,9 +365,23 @@ static void write_move(RepairScript *script, const Action *action)
     wait_for_service(script, action->other);
     text_append(shell_call(&script->shell, SHELL_MOVE_KEYS), "%u %s %s", action->number,
                 HOST(script, action->host), HOST(script, action->other));
-    text_append(shell_call(&script->shell, SHELL_CHECK_NODE), "%s 'myself,master.*\\[%u->-%.8s'",
-                HOST(script, action->host), action->number,
-                id_of(script, node_at(script, action->other)));
+    check_mark(script, action);
+}
+
+/* fix does not see the keys that Redis 8.6 hides, and would give their slots to a random primary. */
+static void claim_hidden_keys(RepairScript *script)
+{
+    const Survey *survey = script->survey;
+    uint64_t slots[SLOT_WORDS] = {0};
+    bool may_hide = false;
+    Slice version;
+    for (EACH_NODE(node, &survey->voters))
+        may_hide |= !lists_field(survey->facts->lists, node, "redis_version", &version) ||
+                    rules_version(&survey_details(survey, node)->rules) == PROFILE_REDIS_8_6;
+    for (uint32_t slot = 0; may_hide && slot < SLOT_COUNT; slot++) {
+        if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
+    }
+    call_for_ranges(script, SHELL_CLAIM_HIDDEN, slots, NODE_NONE);
 }
 
 /* fix would also close open slots, and it does not look at the keys of replicas (protocol.md §9.14). */
@@ -363,6 +397,7 @@ static void write_fix(RepairScript *script, const Action *action)
     text_append(shell_line(shell),
                 "  *) abort_repair '--cluster check reports no uncovered slot' ;;");
     text_append(shell_line(shell), "esac");
+    claim_hidden_keys(script);
     text_append(shell_line(shell), "printf 'yes\\nyes\\nyes\\n' |");
     shell->depth++;
     write_command(script, action);

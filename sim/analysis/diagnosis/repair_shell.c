@@ -48,14 +48,42 @@ static const struct {
         "  kept=$(query_node \"$1\" DBSIZE) && erased=$(query_node \"$2\" DBSIZE) || abort_repair\n"
         "  [ \"$kept\" -ge \"$erased\" ] || ask_operator \"$2 will lose its $erased keys, and copy the $kept of $1\"\n"
         "}"},
-    [SHELL_CHECK_STRANDED] = {"check_stranded", NEEDS(QUERY_NODE) | NEEDS(ASK_OPERATOR),
+    /* Redis 8.6 hides the keys of a slot that the node neither owns nor imports: only INFO counts them. So this
+     * subtracts the other slots from the total, in one script, during which no client writes. */
+    [SHELL_COUNT_KEYS] = {"count_keys", NEEDS(QUERY_NODE),
+        "{\n"
+        "  query_node \"$1\" EVAL \"local n = redis.call('INFO', 'keyspace'):match('db0:keys=(%d+)') or 0\n"
+        "    for s = 0, 16383 do\n"
+        "      if s < $2 or s > $3 then n = n - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end\n"
+        "    end\n"
+        "    return n\" 0\n"
+        "}"},
+    [SHELL_CHECK_STRANDED] = {"check_stranded", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  first=$1 last=$2; shift 2\n"
         "  for node in \"$@\"; do\n"
-        "    keys=$(seq \"$first\" \"$last\" | sed 's/^/CLUSTER COUNTKEYSINSLOT /' | query_node \"$node\" |\n"
-        "      awk -v n=$((last - first + 1)) '/^[0-9]+$/ { sum += $1; n-- } END { if (n) exit 1; print sum }') ||\n"
-        "      abort_repair \"cannot count the keys of $node\"\n"
-        "    [ \"$keys\" = 0 ] || ask_operator \"Clients will lose the $keys keys that $node has in slots $first-$last\"\n"
+        "    keys=$(count_keys \"$node\" \"$first\" \"$last\") || abort_repair\n"
+        "    [ \"$keys\" = 0 ] || ask_operator \"Clients will lose up to $keys keys that $node has in slots $first-$last\"\n"
+        "  done\n"
+        "}"},
+    /* In an empty range, count_keys finds only hidden keys. An import reveals their slots, and ends within the script. */
+    [SHELL_CLAIM_HIDDEN] = {"claim_hidden", NEEDS(COUNT_KEYS),
+        "{\n"
+        "  first=$1 last=$2; shift 2\n"
+        "  held=$(for node in \"$@\"; do\n"
+        "    keys=$(count_keys \"$node\" 1 0) || exit\n"
+        "    [ \"$keys\" = 0 ] || query_node \"$node\" EVAL \"local held = {}\n"
+        "      for s = $first, $last do\n"
+        "        redis.call('CLUSTER', 'SETSLOT', s, 'IMPORTING', redis.call('CLUSTER', 'MYID'))\n"
+        "        if redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) > 0 then table.insert(held, s .. ' $node') end\n"
+        "        redis.call('CLUSTER', 'SETSLOT', s, 'STABLE')\n"
+        "      end\n"
+        "      return held\" 0 || exit\n"
+        "  done) || abort_repair\n"
+        "  echo \"$held\" | awk 'NF && seen[$1]++ { exit 1 }' || abort_repair \"two primaries have keys of one slot\"\n"
+        "  for node in \"$@\"; do\n"
+        "    slots=$(echo \"$held\" | awk -v node=\"$node\" '$2 == node { print $1 }')\n"
+        "    [ -z \"$slots\" ] || query_node \"$node\" CLUSTER ADDSLOTS $(echo \"$slots\") || abort_repair\n"
         "  done\n"
         "}"},
     /* redis-cli reads on standard input the quoting that --no-raw writes, so any key survives, and

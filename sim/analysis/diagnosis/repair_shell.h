@@ -20,7 +20,9 @@ typedef enum ShellFunction {
     SHELL_CHECK_NODE,     /* NODE REGEX: aborts unless it lists that */
     SHELL_CHECK_DOWN,     /* NODE: aborts if anything answers there */
     SHELL_CHECK_COPY,     /* KEPT ERASED: asks if the second node has more keys */
+    SHELL_COUNT_KEYS,     /* NODE FIRST LAST: prints how many it has at most in these slots */
     SHELL_CHECK_STRANDED, /* FIRST LAST NODE...: asks if one has keys in these slots */
+    SHELL_CLAIM_HIDDEN,   /* FIRST LAST NODE...: each takes the slots in which it hides keys */
     SHELL_MOVE_KEYS,      /* SLOT SOURCE TARGET: aborts unless the source ends without keys in it */
     SHELL_FUNCTION_COUNT
 } ShellFunction;

@@ -53,7 +53,7 @@ def list_cases(options: argparse.Namespace) -> list[Case]:
         possible = [each for each in versions if each[0].startswith(fault.lasts_on)]
         for k, (version, program) in enumerate(possible):
             has_turn = k == i % len(possible)
-            modes = set(fault.modes or EVIDENCE_MODES) if has_turn or options.all_versions else set()
+            modes = set(fault.modes or EVIDENCE_MODES) if has_turn or options.all_versions or (fault.sends and fault.modes) else set()
             if fault.sends and not fault.modes:
                 modes |= {mode for mode in MODES if MODES[mode].evidence == "all"}
             if fault.has_twin:

@@ -101,7 +101,13 @@ class Node:
         return "\n".join(self.pipeline([words])[0])
 
     def held_keys(self) -> set[str]:
-        return set(self.pipeline([["KEYS", "*"]])[0]) & set(self.cluster.data) if self.answers else self.kept
+        """KEYS and COUNTKEYSINSLOT of Redis 8.6 omit the slots that the node does not own."""
+        if not self.answers:
+            return self.kept
+        digests = self.pipeline([["DEBUG", "DIGEST-VALUE", *self.cluster.data]])[0]
+        if digests and digests[0].startswith("-"):
+            raise RuntimeError(f"{self.address}: {digests[0]}")
+        return {key for key, digest in zip(self.cluster.data, digests, strict=True) if int(digest, 16)}
 
     def must(self, *words: object) -> None:
         reply = self.call(*words)
@@ -236,7 +242,7 @@ class Cluster:
         self.setup = setup
         self.data: dict[str, str] = {}  # what clients have written
         self.database = 0
-        self.directives = [f"port {port}", "user denied on nopass -@all"]
+        self.directives = [f"port {port}", "user denied on nopass -@all", "enable-debug-command yes"]
         self.cli_options: list[str] = []
         self.tls: ssl.SSLContext | None = None
         if setup.password:
@@ -266,6 +272,7 @@ class Cluster:
         self.tls.load_cert_chain(pem)
 
     def close(self) -> None:
+        self.directives = []  # so that `kill` reads no keys
         for node in self.nodes:
             node.kill()
         for relay in self.relays:
@@ -302,7 +309,7 @@ class Cluster:
         self.await_all(
             "the roles spread",
             nodes,
-            lambda text: text.count("slave") == replicas and "fail" not in text,
+            lambda text: text.count("slave") == replicas and ",fail" not in text,
         )
         wait_until("the cluster serves", self.serves)
         wait_until(

@@ -129,7 +129,7 @@ def full_target(c: Cluster) -> None:
 # --- owners and copies ---
 
 
-@fault()
+@fault(sends="--cluster fix", modes=("plain", "one", "check"))
 def slots_of_two_primaries_deleted(c: Cluster) -> None:
     for node in c.form():
         node.call("CLUSTER", "DELSLOTSRANGE", 10700, 11200)

@@ -12,9 +12,10 @@ if [ "${0##*/}" = sleep ]; then
 fi
 echo "$count" >"$calls/count"
 if [ "$count" -ge "$FAILING_CALL" ]; then
-    printf '%s\n' "$*" >>"$calls/failed"
+    call=$(printf %s "$*" | tr '\n' ' ')
+    printf '%s\n' "$call" >>"$calls/failed"
     read -r failed <"$calls/failed"
-    [ "$failed" != "$*" ] || set -- --user denied --pass none --no-auth-warning "$@"
+    [ "$failed" != "$call" ] || set -- --user denied --pass none --no-auth-warning "$@"
     exec "$calls/real-cli" "$@"
 fi
 if [ ! -e "$calls/$count.status" ]; then
