@@ -4,7 +4,6 @@
  * The plans are ranked by the keys that they risk. */
 #include "sim/analysis/diagnosis/repair_proposal.h"
 
-#define SETSLOTS_MOST  8    /* more slots are corrected by ranges */
 #define GOSSIP_WAIT_MS 3000 /* until a node that was met has completed its handshakes */
 
 /* --- by cause --- */
@@ -20,24 +19,6 @@ static void restore_network(Proposal *proposal)
         remedy_add(
             &proposal->planner,
             (Action){.kind = ACTION_HEAL, .host = HOST_NONE, .number = state->rules.items[i].rule});
-}
-
-/* A slot without an owner is given to the next node that claims it. */
-static void correct_owners(Proposal *proposal, NodeId node)
-{
-    const Survey *survey = proposal->survey;
-    uint64_t slots[SLOT_WORDS] = {0};
-    lists_find_wrong_owners(survey, node, slots);
-    remedy_begin(&proposal->planner, HARM_SETTING, "correct the slot table of %s",
-                 NAME(survey, node));
-    if (bitset_count(slots, SLOT_WORDS) > SETSLOTS_MOST || !survey->nodes[node].is_primary) {
-        remedies_add_ranges(&proposal->planner, node, "DELSLOTSRANGE", slots);
-        return;
-    }
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1))
-        remedy_call(&proposal->planner, node, "CLUSTER SETSLOT %u NODE %.40s", slot,
-                    id_of(&proposal->planner, survey->newest[slot]));
 }
 
 /* The first working primary without a replica; NODE_NONE. */
@@ -116,10 +97,8 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     const Survey *survey = proposal->survey;
     if (cause->kind == CAUSE_UNCOVERED_SLOTS) return fix_coverage(proposal);
     if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
-    if (cause->hosts.count == 0) return false;
+    if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
-    if (cause->kind == CAUSE_WRONG_OWNER) correct_owners(proposal, subject);
-    if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return cause->kind == CAUSE_WRONG_OWNER;
     /* A link that is down is repaired with the network, or for a reason that only its log has. */
     if (primary == NODE_NONE && (!proposal->sees_all || survey->assigned < SLOT_COUNT)) return true;
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);

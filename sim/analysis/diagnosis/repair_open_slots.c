@@ -124,6 +124,17 @@ static void finish(Planner *planner, uint16_t slot)
     }
 }
 
+/* A target that returns has its mark in its nodes.conf. */
+static void cancel(Planner *planner, uint16_t slot)
+{
+    HostId source = claimant_of(planner, slot);
+    HostId target = source == HOST_NONE ? HOST_NONE : find_target(planner, slot, source);
+    if (source == HOST_NONE && planner->brings_back) return; /* its own mark is not known yet */
+    clear_marks(planner, slot, HOST_NONE, HOST_NONE);
+    if (target != HOST_NONE && !runs(planner, target))
+        set_slot(planner, target, slot, "STABLE", HOST_NONE);
+}
+
 void remedies_finish(Planner *planner, const uint64_t *slots)
 {
     remedy_begin(planner, HARM_SETTING, "finish migrating %s", words_slots(slots).chars);
@@ -137,7 +148,7 @@ void remedies_cancel(Planner *planner, const uint64_t *slots)
     remedy_begin(planner, HARM_ABANDON_DATA, "cancel migrating %s", words_slots(slots).chars);
     for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
          slot = bitset_next(slots, SLOT_COUNT, slot + 1))
-        clear_marks(planner, (uint16_t)slot, HOST_NONE, HOST_NONE);
+        cancel(planner, (uint16_t)slot);
 }
 
 /* Either finishes each migration of the node, or cancels it, which strands the keys that have moved. */

@@ -31,8 +31,6 @@ void remedies_replace_identity(Planner *planner, HostId host);
 void remedies_forget_absent(Planner *planner, HostId host);
 void remedies_cover(Planner *planner, const Hosts *former_owners);
 void remedies_abandon(Planner *planner, HostId primary);
-/* Adds the command to the remedy that was begun last, with these slots as ranges. */
-void remedies_add_ranges(Planner *planner, HostId host, const char *command, const uint64_t *slots);
 
 /* repair_open_slots.c */
 void remedies_close_slots(Planner *planner, HostId host);

@@ -145,7 +145,8 @@ void remedies_replace_identity(Planner *planner, HostId host)
 
 /* --- owners of slots --- */
 
-void remedies_add_ranges(Planner *planner, HostId host, const char *command, const uint64_t *slots)
+/* Adds the command with these slots as ranges. */
+static void add_ranges(Planner *planner, HostId host, const char *command, const uint64_t *slots)
 {
     Text ranges = {0};
     for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
@@ -167,8 +168,8 @@ static void assign(Planner *planner, HostId host, const uint64_t *slots)
         const uint64_t *owned = slots_of(planner, state_belief(planner->state, host, (NodeId)node));
         for (uint32_t i = 0; i < SLOT_WORDS; i++) bound[i] |= owned[i] & slots[i];
     }
-    remedies_add_ranges(planner, host, "DELSLOTSRANGE", bound);
-    remedies_add_ranges(planner, host, "ADDSLOTSRANGE", slots);
+    add_ranges(planner, host, "DELSLOTSRANGE", bound);
+    add_ranges(planner, host, "ADDSLOTSRANGE", slots);
     if (bitset_count(bound, SLOT_WORDS) > 0) remedy_call(planner, host, "CLUSTER BUMPEPOCH");
 }
 
@@ -292,5 +293,5 @@ void remedies_forget_absent(Planner *planner, HostId host)
     for (uint32_t node = 0; node < state->nodes.count; node++) {
         if (state->nodes.items[node].origin == NODE_ABSENT) forget(planner, (NodeId)node);
     }
-    if (has_slots) remedies_add_ranges(planner, host, "ADDSLOTSRANGE", slots);
+    if (has_slots) add_ranges(planner, host, "ADDSLOTSRANGE", slots);
 }

@@ -10,6 +10,7 @@ versions. Redis 7.0 is that of Debian. --record writes the lists to recorded/, w
 
 import argparse
 import queue
+import random
 import socket
 import subprocess
 import sys
@@ -61,6 +62,7 @@ def list_cases(options: argparse.Namespace) -> list[Case]:
             if fault.name in (options.faults or [fault.name]):
                 chosen = sorted(modes & set(options.mode or MODES))
                 cases += [Case(fault, version, mode, program, options.slotscope, options.record and has_turn) for mode in chosen]
+    random.Random(1).shuffle(cases)  # so that the costly ones do not run together
     return cases
 
 

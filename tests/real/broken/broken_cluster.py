@@ -23,6 +23,7 @@ KEYS = [
 BUS_OFFSET = 10000
 HIDDEN_BUS_OFFSET = 10500  # behind a relay
 CROWDED_SLOT = 5061  # of {bar}; it has more keys than one MIGRATE moves
+RELAYED_CLUSTERS = threading.Semaphore(2)  # more would delay the heartbeats beyond the node timeout
 PASSWORD = "s3 \"c'r\\et$(x)!"
 # Keys are Latin-1, so that each character is one byte.
 BINARY_PARTS = ["\0", "\n", "\r\n", " ", '"', "'", "\\", '","', "\xff\xfe", "\xc3\xa9", "1) ", "%s", "$(x)", "*"]
@@ -277,6 +278,8 @@ class Cluster:
             node.kill()
         for relay in self.relays:
             relay.close()
+        if self.has_relays:
+            RELAYED_CLUSTERS.release()
 
     def add(self) -> Node:
         node = Node(self, len(self.nodes) + 1)
@@ -288,7 +291,7 @@ class Cluster:
 
     def form(self, replicas: int = 3, relays: bool = False) -> list[Node]:
         """Three primaries, then the replicas, which are dealt to them in turn."""
-        self.has_relays = relays
+        self.has_relays = relays and RELAYED_CLUSTERS.acquire()
         nodes = [self.add() for _ in range(3 + replicas)]
         for i, node in enumerate(nodes):
             node.must("CLUSTER", "SET-CONFIG-EPOCH", i + 1)

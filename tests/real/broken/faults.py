@@ -107,7 +107,7 @@ def open_slot(c: Cluster) -> None:
     n[0].must("CLUSTER", "SETSLOT", 5061, "MIGRATING", n[1].id())
 
 
-@fault("none wrong-owner", from_first="healthy", sends="SETSLOT")
+@fault("none wrong-owner", from_first="healthy", modes=("plain",))
 def wrong_owner(c: Cluster) -> None:
     n = c.form()
     n[0].must("CLUSTER", "SETSLOT", 7365, "NODE", n[2].id())
