@@ -21,6 +21,7 @@ OWN_TARGET = {"compilers.sh", "machines.sh"}  # make test-compilers, make test-m
 RELEASE_ONLY = {"install.sh", "packages.sh", "manual.py"}
 GATEWAY = ("verbs.sh", "clients.sh", "codegen.sh", "data.sh", "view.sh")
 NEED_REDIS_PY = ("tests/real/gateway/applications.py", "tests/real/gateway/oracle.py")
+REPAIRS = "tests/real/broken/break_clusters.py"
 SUMMARY_ROW = re.compile(r"^ +(suites|tests|asserts) +(\d+) +(\d+) +\S+ +(\d+) ", re.MULTILINE)
 
 
@@ -57,6 +58,7 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     for path in [*sorted(Path("tests/e2e").iterdir()), *real]:
         if path.is_file() and os.access(path, os.X_OK) and path.name not in skipped:
             jobs[str(path)] = [str(path), build]
+    jobs[REPAIRS] = [REPAIRS, "--quick", f"{build}/slotscope"]
     for name in NEED_REDIS_PY:
         jobs[name].insert(0, python_with_redis())
     return jobs

@@ -21,7 +21,7 @@ END
 wants 1 explain down.lua --json down.json
 cp out down.txt
 for line in '^At 6.000 s, the cluster is down' 'Every request fails' 'too-few-voters (n1, n2)' 'protocol §5.9' \
-    'will not recover by itself' '^ *redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER$' 'Tested: it takes' 'This loses .* keys'; do
+    'will not recover by itself' '^ *with_options redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER || abort_repair$' 'Tested: it takes' 'This loses .* keys'; do
     holds "the text lacks $line" grep -q "$line" out
 done
 json_holds down.json "d['format'] == 'slotscope-diagnosis' and d['time_s'] == 6 and not d['healthy'] and len(c['nodes']) == 6"

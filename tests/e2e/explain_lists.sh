@@ -17,6 +17,7 @@ for file in "$recorded"/*.txt; do
     diagnoses "$(sed -n 's/^# all lists: //p' "$file")" "$name.txt"
     lacks '\bn[0-9]\b'
     diagnoses "$(sed -n 's/^# first list: //p' "$file")" "$name.first.txt"
+    lacks '-cli .*\(ADDSLOTS\|FORGET\|RESET\|cluster fix\)'
 done
 holds "fewer than ten recordings" test "$(find "$recorded" -name '*.txt' | wc -l)" -ge 10
 
@@ -69,6 +70,27 @@ edit "6s/$(id c)/$(id e)/"
 diagnoses 'none replica-disconnected' edited.txt
 says "-h 10.1.0.6 -p 7000 CLUSTER REPLICATE $(id b)"
 
+# Repairs are ranked by the keys that they risk, and the counts and offsets choose the replica.
+replica_info() { printf '%s> info\n# Replication\nrole:slave\nslave_repl_offset:%s\n# Keyspace\ndb0:keys=%s,expires=0\n' "$@"; }
+replica_info 10.1.0.6:7000 900 70 >info.txt
+wants 1 explain failed.txt info.txt
+says '1\. Force a failover to 10.1.0.6:7000 Untested. Writes' '2\. Bring back 10.1.0.3:6379 .* copies it and loses its 70 keys'
+replica_info 10.1.0.6:7000 1 0 >info.txt
+wants 1 explain failed.txt info.txt
+says '1\. Bring back' '2\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. 10.1.0.6:7000 is empty'
+{ cat failed.txt; echo "$(id 1) 10.1.0.7:6379@16379 slave $(id c) 0 1700000100000 3 connected"; } >two.txt
+while read -r first_offset first_keys second_offset second_keys chosen; do
+    { replica_info 10.1.0.6:7000 "$first_offset" "$first_keys"; replica_info 10.1.0.7:6379 "$second_offset" "$second_keys"; } >info.txt
+    wants 1 explain two.txt info.txt
+    says "1\\. Force a failover to $chosen"
+done <<END
+0 0 0 50 10.1.0.7
+900 0 1 50 10.1.0.7
+1 40 1 50 10.1.0.7
+900 50 800 50 10.1.0.6
+800 50 900 49 10.1.0.7:6379 .* loses its 50 keys, and copies the 49
+END
+
 # Risks do not change the exit status.
 edit -e '4s/10.1.0.4:6379@16379/10.1.0.1:6380@16380/' -e '5s/slave/slave,nofailover/' -e 6d
 diagnoses healthy edited.txt
@@ -99,7 +121,8 @@ diagnoses 'none open-slot' check.txt
 says '-h 10.1.0.2 CLUSTER SETSLOT 77 STABLE'
 echo "$(id a) :6379@16379 myself,master - 0 0 0 connected" >lone.txt
 diagnoses 'down not-met uncovered-slots' lone.txt
-says 'ADDSLOTSRANGE 0 16383'
+says 'cluster create'
+lacks ADDSLOTS
 
 # A failure in a list that is set aside is not lost, and the name of its file is not markup.
 { cat failed.txt; echo 'vars currentEpoch 3 lastVoteEpoch 0'; } >'*old*.conf'

@@ -83,12 +83,7 @@ static void add_collection(const Collection *collection, Outline *outline)
     add_line(outline, (OutlineLine){.kind = OUTLINE_HEADING}, "What to collect next");
     add_line(outline, (OutlineLine){.kind = OUTLINE_PROSE, .margin = "  "},
              text_chars(&collection->text));
-    for (const char *at = text_chars(&collection->commands); *at != '\0';) {
-        int size = (int)strcspn(at, "\n");
-        text_append(add_line(outline, (OutlineLine){.kind = OUTLINE_COMMAND, .margin = "    "}, ""),
-                    "%.*s", size, at);
-        at += size + 1;
-    }
+    outline_add_commands(outline, "    ", &collection->commands);
 }
 
 void list_explanation_outline(const ListDiagnosis *lists, Outline *outline)
@@ -97,7 +92,7 @@ void list_explanation_outline(const ListDiagnosis *lists, Outline *outline)
     add_verdict(lists, outline);
     outline_write_state(outline, &lists->diagnosis, names.items);
     add_collection(&lists->collection, outline);
-    outline_write_repairs(outline, &lists->diagnosis);
+    outline_write_repairs(outline, &lists->diagnosis, REPAIRS_AS_SCRIPTS);
     add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, outline);
     add_section("Risks", &lists->risks, UINT32_MAX, outline);
     add_section("What was assumed", &lists->limits, UINT32_MAX, outline);

@@ -45,6 +45,7 @@ static void repair_deinit(Repair *repair)
     }
     array_deinit(NULL, &repair->steps);
     text_deinit(&repair->title);
+    text_deinit(&repair->commands);
     text_deinit(&repair->script);
     text_deinit(&repair->loss);
     text_deinit(&repair->warning);

@@ -65,7 +65,8 @@ typedef struct RepairStep {
 typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
-    Text script; /* for a shell: the steps with their checks, which stops at the first failure */
+    Text commands; /* of the steps, with the pauses between them */
+    Text script;   /* for a shell: the steps with their checks, which stops at the first failure */
     bool calls_redis; /* so the script needs the operator's credentials */
     bool is_tested;   /* it has worked on a branch of the run */
     SimSpan takes;    /* on that branch */

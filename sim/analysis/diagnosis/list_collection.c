@@ -14,7 +14,8 @@
  * macOS has no `timeout`, and redis-cli waits for a frozen server without a limit. */
 #define LOOP                                                                                       \
     "sh -fc 'for node do\n"                                                                        \
-    "  for command in \"cluster nodes\" info \"config get cluster-*\"; do\n"                       \
+    "  for command in \"cluster nodes\" info \"config get cluster-*\" \"config get "               \
+    "min-replicas-*\"; do\n"                                                                       \
     "    echo \"$node> $command\"\n"                                                               \
     "    set -- -h \"${node%%:*}\" -p \"${node##*:}\" $command\n"                                  \
     "    eval \"exec %s $CLI_OPTIONS \\$*\" 2>&1 & cli=$!\n"                                       \

@@ -62,6 +62,7 @@ static void insert_all_names(ListDiagnosis *out)
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         Repair *repair = &diagnosis->repairs.items[i];
         insert_names(out, &repair->title);
+        insert_names(out, &repair->commands);
         insert_names(out, &repair->script);
         insert_names(out, &repair->loss);
         insert_names(out, &repair->warning);

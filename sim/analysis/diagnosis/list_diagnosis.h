@@ -29,8 +29,7 @@ typedef struct Collection {
 } Collection;
 
 typedef struct ListDiagnosis {
-    bool
-        is_unknown; /* the input cannot decide: the diagnosis is not healthy, and its impact means nothing */
+    bool is_unknown; /* the input cannot decide, so the impact means nothing */
     Collection collection;
     Diagnosis diagnosis;       /* its repairs are untested and have no Lua */
     ARRAY_OF(NamedNode) nodes; /* by HostId; none if the input has no usable node list */

@@ -117,8 +117,6 @@ void lists_append_source(const Survey *survey, const NodeList *list, Text *out);
 void lists_append_line(const Twin *twin, uint32_t file, uint32_t line, Text *out);
 void lists_append_place(const Lists *lists, const TwinView *view, Text *out);
 
-/* Adds the slots that `node` attributes to a wrong owner for good; false if there are none. */
-bool lists_find_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots);
 void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey);
 
 static inline const AddrState *lists_addr(const Lists *lists, AddrId addr)

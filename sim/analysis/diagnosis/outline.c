@@ -57,7 +57,7 @@ static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
 }
 
 /* The risks stand before the script, so that they are read first. */
-static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
+static void add_repair(Outline *outline, uint32_t index, const Repair *repair, RepairForm form)
 {
     add_item(outline, index, &repair->title);
     Text *result = add_line(outline, OUTLINE_PROSE, IN_ITEM,
@@ -69,22 +69,30 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair)
                                       : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
-    for (const char *at = text_chars(&repair->script); *at != '\0';) {
+    outline_add_commands(outline, IN_ITEM MARGIN,
+                         form == REPAIRS_AS_SCRIPTS ? &repair->script : &repair->commands);
+}
+
+void outline_add_commands(Outline *outline, const char *margin, const Text *lines)
+{
+    for (const char *at = text_chars(lines); *at != '\0';) {
         uint32_t size = (uint32_t)strcspn(at, "\n");
-        text_append_bytes(add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, ""), at, size);
+        text_append_bytes(add_line(outline, OUTLINE_COMMAND, margin, ""), at, size);
         at += size + (at[size] == '\n');
     }
 }
 
-static void add_usage(Outline *outline, const Diagnosis *diagnosis)
+static void add_usage(Outline *outline, const Diagnosis *diagnosis, RepairForm form)
 {
+    static const char *const usage[] = {
+        [REPAIRS_AS_SCRIPTS] =
+            "Paste a whole block, from `(` to `)`. It checks the live cluster, and stops at the "
+            "first failure. Before that, export `REDISCLI_AUTH` for a password, and `CLI_OPTIONS` "
+            "for options such as `--user` or `--cacert`.",
+        [REPAIRS_AS_COMMANDS] = "For real servers, use the scripts of `slotscope explain`."};
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         if (!diagnosis->repairs.items[i].calls_redis) continue;
-        add_line(outline, OUTLINE_PROSE, MARGIN,
-                 "Paste a whole block, from `(` to `)`. It checks the live cluster, and stops at "
-                 "the first failure. "
-                 "Before that, export `REDISCLI_AUTH` for a password, and `CLI_OPTIONS` for "
-                 "options such as `--user` or `--cacert`.");
+        add_line(outline, OUTLINE_PROSE, MARGIN, usage[form]);
         return;
     }
 }
@@ -103,22 +111,22 @@ void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const cha
     add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->forecast));
 }
 
-void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis)
+void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis, RepairForm form)
 {
     if (diagnosis->repairs.count == 0) return;
 
     add_line(outline, OUTLINE_HEADING, "",
              diagnosis->repairs.count == 1 ? "What would help"
                                            : "What would help (any one of these)");
-    add_usage(outline, diagnosis);
+    add_usage(outline, diagnosis, form);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
-        add_repair(outline, i, &diagnosis->repairs.items[i]);
+        add_repair(outline, i, &diagnosis->repairs.items[i], form);
 }
 
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
 {
     outline_write_state(outline, diagnosis, names);
-    outline_write_repairs(outline, diagnosis);
+    outline_write_repairs(outline, diagnosis, REPAIRS_AS_SCRIPTS);
 }
 
 void outline_deinit(Outline *outline)

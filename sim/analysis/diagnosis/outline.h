@@ -17,11 +17,17 @@ typedef struct OutlineLine {
 } OutlineLine;
 typedef ARRAY_OF(OutlineLine) Outline;
 
+typedef enum RepairForm {
+    REPAIRS_AS_SCRIPTS,
+    REPAIRS_AS_COMMANDS /* short enough for a message of a scenario */
+} RepairForm;
+
 /* Appends the lines of the diagnosis. `names` has the name of each host. */
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
 /* Its two parts. */
 void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
-void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis);
+void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis, RepairForm form);
+void outline_add_commands(Outline *outline, const char *margin, const Text *lines);
 void outline_deinit(Outline *outline);
 
 /* The words for scripts and JSON: "degraded", "recovers". */

@@ -2,11 +2,17 @@
 #include "sim/analysis/diagnosis/repair_script.h"
 
 /* In tenths of a second, rounded up. */
-static void write_sleep(Shell *shell, SimSpan span)
+static void append_sleep(Text *out, SimSpan span)
 {
     unsigned tenths = (unsigned)((span + 100 * SIM_MS - 1) / (100 * SIM_MS));
-    text_append(shell_line(shell), "sleep %u", tenths / 10);
-    if (tenths % 10 != 0) text_append(&shell->body, ".%u", tenths % 10);
+    text_append(out, "sleep %u", tenths / 10);
+    if (tenths % 10 != 0) text_append(out, ".%u", tenths % 10);
+}
+
+static Text *next_line(Text *lines)
+{
+    if (lines->size > 0) text_append(lines, "\n");
+    return lines;
 }
 
 static bool is_manual(const RepairStep *step)
@@ -78,7 +84,11 @@ void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair)
             const Action *action = &remedy->actions.items[k];
             if (action->kind == ACTION_WAIT) continue;
             RepairStep step = action_step(action, survey->facts);
-            if (step.after > elapsed) write_sleep(&script.shell, step.after - elapsed);
+            if (step.after > elapsed) {
+                append_sleep(shell_line(&script.shell), step.after - elapsed);
+                append_sleep(next_line(&repair->commands), step.after - elapsed);
+            }
+            text_append(next_line(&repair->commands), "%s", text_chars(&step.command));
             elapsed = step.after;
             write_step(&script, remedy, action, &step);
             array_push(NULL, &repair->steps, step);
@@ -89,7 +99,5 @@ void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair)
     shell_finish(&script.shell, &repair->script);
     if (needs_script(repair)) return;
     text_clear(&repair->script);
-    for (uint32_t i = 0; i < repair->steps.count; i++)
-        text_append(&repair->script, "%s%s", i > 0 ? "\n" : "",
-                    text_chars(&repair->steps.items[i].command));
+    text_append(&repair->script, "%s", text_chars(&repair->commands));
 }

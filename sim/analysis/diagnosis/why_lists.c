@@ -204,8 +204,9 @@ static void find_broken_replica(Findings *findings, NodeId node)
     }
 }
 
-/* A claim replaces only an owner with a lower epoch (protocol.md §6.10). */
-bool lists_find_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots)
+/* The slots that `node` attributes to a node which does not claim them, and whose epoch is not lower than that of their
+ * owner (protocol.md §6.10); false if there are none. */
+static bool list_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots)
 {
     bool has_any = false;
     for (EACH_NODE(listed, &survey->members)) {
@@ -228,10 +229,12 @@ static void find_wrong_owners(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
     uint64_t slots[SLOT_WORDS] = {0};
-    if (!lists_find_wrong_owners(survey, node, slots)) return;
-    findings_add(findings, CAUSE_WRONG_OWNER, LASTS, NODES(node),
-                 "%s redirects %s to a node that does not claim %s. The claim of the owner does "
-                 "not correct that, because its epoch is not higher.",
+    if (!list_wrong_owners(survey, node, slots)) return;
+    findings->is_uncertain |= !findings->has_obstacle;
+    findings_add(findings, CAUSE_WRONG_OWNER, PASSES, NODES(node),
+                 "%s redirects %s to a node that does not claim %s. The next heartbeats of that "
+                 "node and of the owner should correct that. If new lists still show it, name the "
+                 "owner there with `CLUSTER SETSLOT ... NODE`.",
                  NAME(survey, node), words_slots(slots).chars,
                  bitset_count(slots, SLOT_WORDS) == 1 ? "it" : "them");
 }

@@ -45,9 +45,9 @@ def read_lists(cluster: Cluster, with_info: bool) -> list[str]:
 
 def read_all(cluster: Cluster) -> str:
     """The collection loop of the manual, at every node."""
-    text = f"cluster-node-timeout {TIMEOUT_S * 1000:.0f}\n"
+    text = ""
     for node in cluster.nodes:
-        for command in ("cluster nodes", "info"):
+        for command in ("cluster nodes", "info", "config get cluster-*", "config get min-replicas-*"):
             text += f"{node.address}> {command}\n"
             if node.answers:
                 text += node.call(*command.split()) + "\n"

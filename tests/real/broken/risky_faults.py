@@ -168,6 +168,21 @@ def one_of_two_replicas_empty(c: Cluster) -> None:
     settle()
 
 
+@fault(sends="BGSAVE")
+def failed_snapshot(c: Cluster) -> None:
+    node = c.form()[0]
+    (node.folder / "dump.rdb").mkdir()
+    node.must("CONFIG", "SET", "save", "3600 1")
+    node.must("BGSAVE")
+    wait_until("the snapshot fails", lambda: "MISCONF" in node.call("SET", "bar", 1))
+    (node.folder / "dump.rdb").rmdir()
+
+
+@fault(sends="min-replicas-to-write")
+def too_few_replicas(c: Cluster) -> None:
+    c.form(replicas=2)[2].must("CONFIG", "SET", "min-replicas-to-write", 1)
+
+
 # --- membership and addresses ---
 
 
