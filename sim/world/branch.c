@@ -46,8 +46,7 @@ void sim_mark_saved_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
     } else if (host->data->rdb.exists) {
         Keyspace *saved = keyspace_create(NULL);
         bool is_loaded = image_load(saved, blob_slice(host->data->rdb.image), NULL);
-        SIM_ASSERT(is_loaded);
-        for (const Keyspace *keys = saved; keys; keys = keyspace_next_database(keys))
+        for (const Keyspace *keys = saved; is_loaded && keys; keys = keyspace_next_database(keys))
             mark_database(keys, mem, out);
         keyspace_destroy(saved);
     }

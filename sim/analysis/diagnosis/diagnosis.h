@@ -69,6 +69,7 @@ typedef struct Repair {
     Text script;   /* for a shell: the steps with their checks, which stops at the first failure */
     bool calls_redis; /* so the script needs the operator's credentials */
     bool is_tested;   /* it has worked on a branch of the run */
+    bool had_keys;    /* without keys, that branch proves nothing about loss */
     SimSpan takes;    /* on that branch */
     Text loss;        /* a sentence about what it would lose; empty: nothing */
     Text warning;     /* what to check before it is applied; may be empty */

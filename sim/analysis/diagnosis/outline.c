@@ -65,7 +65,8 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair, R
     if (repair->is_tested) text_append_span(result, repair->takes);
     text_append(result, ". %s",
                 repair->loss.size > 0 ? text_chars(&repair->loss)
-                : repair->is_tested   ? "It loses no key of this run."
+                : repair->had_keys    ? "It loses no key of this run."
+                : repair->is_tested   ? "This run has no keys, so it proves nothing about loss."
                                       : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));

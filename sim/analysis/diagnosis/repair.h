@@ -192,6 +192,7 @@ typedef struct Loss {
     /* The primary whose restart explains all lost keys, and a replica of it; HOST_NONE. */
     HostId restarted, replica;
     bool is_empty; /* it has none of its keys */
+    bool had_keys; /* the cluster had any */
     Risks risks;
 } Loss;
 

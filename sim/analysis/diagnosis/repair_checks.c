@@ -247,7 +247,12 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
     if (node == NODE_NONE || node == script->forgotten) return;
     script->forgotten = node;
     check_down(script, node, action->host);
-    if (remedy->harm != HARM_ABANDON_DATA) wait_until_slotless(script, action->host, node);
+    /* An outdated table can keep slots at a node that owns none. */
+    bool is_outdated =
+        script->survey->nodes[node].owned == 0 &&
+        state_belief(&script->survey->facts->state, action->host, node)->slots != SLOTS_EMPTY;
+    if (remedy->harm != HARM_ABANDON_DATA && !is_outdated)
+        wait_until_slotless(script, action->host, node);
 }
 
 /* --- slots --- */

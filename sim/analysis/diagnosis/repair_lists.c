@@ -53,10 +53,12 @@ static bool has_stray_replica(const Survey *survey)
     return false;
 }
 
+/* While an owner is lost, its shard may hold the keys of the uncovered slots. */
 static bool may_assign_slots(const Proposal *proposal)
 {
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
-    return proposal->sees_all && !has_stray_replica(proposal->survey) &&
+    return proposal->sees_all && !survey_has_lost_owner(proposal->survey) &&
+           !has_stray_replica(proposal->survey) &&
            !diagnosis_has(diagnosis, CAUSE_SEPARATE_CLUSTERS);
 }
 
@@ -66,7 +68,7 @@ static bool fix_coverage(Proposal *proposal)
 {
     const Survey *survey = proposal->survey;
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
-    if (!may_assign_slots(proposal) || survey->assigned == 0 || survey_has_lost_owner(survey) ||
+    if (!may_assign_slots(proposal) || survey->assigned == 0 ||
         diagnosis_has(diagnosis, CAUSE_OPEN_SLOT) || diagnosis_has(diagnosis, CAUSE_NOT_MET))
         return false;
     remedy_begin(&proposal->planner, HARM_SETTING, "assign the uncovered slot%s",
@@ -177,7 +179,7 @@ static void write_plan(Proposal *proposal, const Remedies *offered)
         attach_newcomer(proposal, &diagnosis->causes.items[i]);
     }
     proposal->is_partial = proposal->survey->assigned < SLOT_COUNT && !may_assign_slots(proposal);
-    close_open_slots(proposal);
+    if (!proposal->is_partial) close_open_slots(proposal);
     for (uint32_t i = remedies->count; i-- > 0;) {
         if (remedies->items[i].actions.count == 0) array_remove(remedies, i);
     }

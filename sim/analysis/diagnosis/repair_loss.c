@@ -239,6 +239,7 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     loss.risks = risks_judge(before->survey, outcome);
     mem_free(NULL, outcome, sizeof(*outcome));
     loss.writes = count_writes(trial, before);
+    loss.had_keys = before->keys.count > 0;
     loss.owners = loss_owners(trial);
     return loss;
 }
@@ -286,6 +287,7 @@ static void append_counts(const Loss *loss, const TraceState *state, Text *out)
 void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
 {
     Risks risks = loss->risks;
+    repair->had_keys = loss->had_keys;
     append_counts(loss, &survey->facts->state, &repair->loss);
     if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the counts have named it */
         bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);

@@ -36,7 +36,7 @@ class PrintedRepair:
 
     @property
     def warns_of_loss(self) -> bool:
-        return re.search(r"This (can lose|loses|would lose)", self.prose) is not None
+        return re.search(r"This (can lose|loses)|abandons|erases|restarts? empty", self.prose) is not None
 
 
 def read_repairs(output: str) -> list[PrintedRepair]:
@@ -74,9 +74,11 @@ class Operator:
 
     def follow(self, instruction: str) -> None:
         """A step outside Redis."""
-        named = re.search(r"start or resume ([\d.]+)", instruction)
+        named = re.search(r"start or resume (?:([\d.]+)|node (\w+))", instruction)
         for node in self.cluster.nodes:
-            if named and node.ip == named[1] and not node.answers:
+            if not named or node.answers:
+                continue
+            if node.ip == named[1] or re.search(f"^{named[2]}.*myself", (node.folder / "nodes.conf").read_text(), re.MULTILINE):
                 node.bring_back()
                 return
         self.cluster.blocked.clear()

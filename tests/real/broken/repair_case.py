@@ -128,9 +128,11 @@ class Case:
         held, is_warned = cluster.held_keys(), repair.warns_of_loss
         result = self.perform(operator, repair, self.mode)
         may_need_more = self.mode.evidence != "all" or "only a first step" in repair.prose
+        tried: set[str] = set()  # a node that no longer exists cannot be brought back
         for _ in range(FOLLOW_UPS if may_need_more else 0):
-            if self.is_repaired(cluster) or not (more := self.explain(read_all(cluster))):
+            if self.is_repaired(cluster) or not (more := [each for each in self.explain(read_all(cluster)) if each.title not in tried]):
                 break
+            tried.add(more[0].title)
             self.perform(operator, more[0], Mode())
             is_warned |= more[0].warns_of_loss
         wait_until("writes succeed, and explain finds the cluster repaired", lambda: self.is_repaired(cluster))
