@@ -1,4 +1,4 @@
-/* redact.h -- decides what is a password, and keeps it out of reports and messages (docs/reference/cli.md, "Passwords").
+/* redact.h -- decides what is a password, and keeps it out of outputs (docs/reference/cli.md, "Passwords").
  *
  * A password is recognised by its place: after a name, in a URL, or as an argument of a Redis command. */
 #ifndef BASE_REDACT_H

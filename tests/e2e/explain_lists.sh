@@ -74,7 +74,8 @@ says "-h 10.1.0.6 -p 7000 CLUSTER REPLICATE $(id b)"
 replica_info() { printf '%s> info\n# Replication\nrole:slave\nslave_repl_offset:%s\n# Keyspace\ndb0:keys=%s,expires=0\n' "$@"; }
 replica_info 10.1.0.6:7000 900 70 >info.txt
 wants 1 explain failed.txt info.txt
-says '1\. Force a failover to 10.1.0.6:7000 Untested. Writes' '2\. Bring back 10.1.0.3:6379 .* copies it and loses its 70 keys'
+says '1\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. The copy of 10.1.0.6:7000 may be old'
+says '2\. Bring back 10.1.0.3:6379 .* copies it and loses its 70 keys'
 replica_info 10.1.0.6:7000 1 0 >info.txt
 wants 1 explain failed.txt info.txt
 says '1\. Bring back' '2\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. 10.1.0.6:7000 is empty'

@@ -37,7 +37,8 @@ static const struct {
      * process never replies, and macOS has no `timeout`. */
     [SHELL_CHECK_DOWN] = {"check_down", 0,
         "{\n"
-        "  reply=$(env -i PATH=\"$PATH\" " PROGRAM " -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 & sleep 2; kill $! 2>&-)\n"
+        "  reply=$(env -i PATH=\"$PATH\" " PROGRAM " -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 &"
+        " sleep 2; kill $! 2>&-)\n"
         "  case $reply in\n"
         "    \"\" | *refused* | *\"No route\"* | *\"is down\"* | *\"not known\"*) ;;\n"
         "    *) abort_repair \"$1 may be running, so add its CLUSTER NODES to the input ($reply)\" ;;\n"
@@ -63,10 +64,11 @@ static const struct {
         "  first=$1 last=$2; shift 2\n"
         "  for node in \"$@\"; do\n"
         "    keys=$(count_keys \"$node\" \"$first\" \"$last\") || abort_repair\n"
-        "    [ \"$keys\" = 0 ] || ask_operator \"Clients will lose up to $keys keys that $node has in slots $first-$last\"\n"
+        "    [ \"$keys\" = 0 ] ||\n"
+        "      ask_operator \"Clients will lose up to $keys keys that $node has in slots $first-$last\"\n"
         "  done\n"
         "}"},
-    /* In an empty range, count_keys finds only hidden keys. An import reveals their slots, and ends within the script. */
+    /* In an empty range, count_keys finds only hidden keys. A brief import reveals their slots. */
     [SHELL_CLAIM_HIDDEN] = {"claim_hidden", NEEDS(COUNT_KEYS),
         "{\n"
         "  first=$1 last=$2; shift 2\n"
@@ -103,7 +105,8 @@ static const struct {
         "        query_node \"$2\" -n \"$db\" 2>&1)\n"
         "      case $reply in *OK | *NOKEY) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac\n"
         "    done\n"
-        "    [ \"$(query_node \"$2\" -n \"$db\" CLUSTER COUNTKEYSINSLOT \"$1\")\" = 0 ] || abort_repair \"$2 still has keys\"\n"
+        "    [ \"$(query_node \"$2\" -n \"$db\" CLUSTER COUNTKEYSINSLOT \"$1\")\" = 0 ] ||\n"
+        "      abort_repair \"$2 still has keys\"\n"
         "  done\n"
         "}"},
 };

@@ -1,4 +1,4 @@
-/* test_partial_evidence.c -- `explain` on one node list, or on the output of `--cluster check`, of random broken states.
+/* test_partial_evidence.c -- `explain` on one node list or the check output of random broken states.
  * tests/real/broken runs the repairs for such input on real servers. */
 #include "sim/trace/record.h"
 #include "tests/cluster/diagnosis/broken.h"

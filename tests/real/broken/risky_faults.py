@@ -18,7 +18,7 @@ def migrate(source: Node, target: Node, count: int, *options: str) -> list[str]:
     return keys
 
 
-def open_slot(source: Node, target: Node, moved: int = 10) -> None:
+def open_slot(source: Node, target: Node, *, moved: int = 10) -> None:
     target.must("CLUSTER", "SETSLOT", CROWDED_SLOT, "IMPORTING", source.id())
     source.must("CLUSTER", "SETSLOT", CROWDED_SLOT, "MIGRATING", target.id())
     migrate(source, target, moved)
@@ -296,7 +296,7 @@ def random_fault(seed: int) -> Fault:
         replicas = rng.choice([0, 2, 3, 4])
         n = form_with_files(c, replicas) if rng.random() < 0.5 else c.form(replicas)
         if rng.random() < 0.5:
-            open_slot(n[0], rng.choice(n[1:3]), rng.randint(1, 120))
+            open_slot(n[0], rng.choice(n[1:3]), moved=rng.randint(1, 120))
         if rng.random() < 0.25:
             first = rng.randrange(6000, 16000)
             for node in n:
