@@ -143,7 +143,8 @@ static void attach_newcomer(Proposal *proposal, const Cause *cause)
 {
     const Survey *survey = proposal->survey;
     if (cause->kind != CAUSE_NOT_MET || cause->hosts.count != 1 || survey->assigned < SLOT_COUNT ||
-        !survey->nodes[cause->hosts.items[0]].is_primary)
+        !survey->nodes[cause->hosts.items[0]].is_primary ||
+        survey->nodes[cause->hosts.items[0]].slots != SLOTS_EMPTY)
         return;
     NodeId primary = proposal->promoted != NODE_NONE ? proposal->promoted : find_orphan(survey);
     attach(proposal, cause->hosts.items[0], primary, GOSSIP_WAIT_MS);

@@ -179,6 +179,26 @@ static void find_reset(Findings *findings, NodeId node)
                  NAME(survey, node));
 }
 
+/* The same for an owner of slots. A MEET is safe only if the others attribute exactly these slots to it. */
+static void find_old_table(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    SlotsId slots = survey->nodes[node].slots;
+    bool is_listed = false;
+    for (EACH_NODE(other, &survey->members)) {
+        if (other == node || !survey->nodes[other].runs) continue;
+        if (survey_belief(survey, node, other)->known ||
+            survey_belief(survey, other, node)->slots != slots)
+            return;
+        is_listed = true;
+    }
+    if (!is_listed || slots == SLOTS_EMPTY) return;
+    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, NODES(node),
+                 "%s knows none of the running nodes, as after a start with an old `nodes.conf`. "
+                 "They still list it.",
+                 NAME(survey, node));
+}
+
 /* --- replication and owners --- */
 
 static void find_broken_replica(Findings *findings, NodeId node)
@@ -311,6 +331,7 @@ void find_list_causes(Findings *findings)
         find_broken_replica(findings, node);
         if (!survey->facts->lists->nodes[node].own) continue;
         find_reset(findings, node);
+        find_old_table(findings, node);
         find_wrong_owners(findings, node);
     }
     find_lone_marks(findings);

@@ -3,7 +3,7 @@
 import re
 import tempfile
 import time
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -130,7 +130,10 @@ class Case:
         may_need_more = self.mode.evidence != "all" or "only a first step" in repair.prose
         tried: set[str] = set()  # a node that no longer exists cannot be brought back
         for _ in range(FOLLOW_UPS if may_need_more else 0):
-            if self.is_repaired(cluster) or not (more := [each for each in self.explain(read_all(cluster)) if each.title not in tried]):
+            with suppress(TimeoutError):  # an election may still be running
+                wait_until("the cluster recovers", lambda: self.is_repaired(cluster), 8)
+                break
+            if not (more := [each for each in self.explain(read_all(cluster)) if each.title not in tried]):
                 break
             tried.add(more[0].title)
             self.perform(operator, more[0], Mode())
