@@ -92,6 +92,22 @@ done <<END
 800 50 900 49 10.1.0.7:6379 .* loses its 50 keys, and copies the 49
 END
 
+# A primary that may be frozen has the writes which a disconnected replica lacks.
+edit '3s/master - 0/master,fail - 1700000090000/'
+{ replica_info 10.1.0.6:7000 900 70; echo master_link_down_since_seconds:40; } >info.txt
+wants 1 explain edited.txt info.txt
+says '1\. Bring back .* resume it' '2\. Force a failover .* no link for 40 s'
+
+# A later failed connection outdates the list of its node.
+{
+    echo '10.1.0.3:6379> cluster nodes'
+    sed -e 's/myself,//' -e '3s/master/myself,master/' nodes.txt
+    echo '10.1.0.1:6379> cluster nodes'
+    cat failed.txt
+    printf '10.1.0.3:6379> cluster nodes\nError: no answer in 5 s\n'
+} >twice.txt
+diagnoses 'down not-promoted unreachable' twice.txt
+
 # Risks do not change the exit status.
 edit -e '4s/10.1.0.4:6379@16379/10.1.0.1:6380@16380/' -e '5s/slave/slave,nofailover/' -e 6d
 diagnoses healthy edited.txt

@@ -1,5 +1,5 @@
 /* lists.c -- chooses one list for each reporting node, and reads its rows as beliefs (lists.h). */
-#include "sim/analysis/diagnosis/lists.h"
+#include "sim/analysis/diagnosis/list_problems.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -70,6 +70,27 @@ static void merge_views(Lists *lists)
     text_deinit(&line);
 }
 
+/* Further down in the same text, its node no longer answers. */
+static bool is_outdated(const Twin *twin, const TwinView *view)
+{
+    TwinEndpoint address = twin_endpoint(slice_of(view->address));
+    for (EACH_PROBLEM(problem, twin)) {
+        if (problem->kind == PROBLEM_NO_CONNECTION && problem->place.file == view->file &&
+            problem->place.first > view->line && address.chars[0] &&
+            strcmp(problem->address.chars, address.chars) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* The lists of such nodes count only if there is no other one. */
+static void drop_outdated_lists(Lists *lists)
+{
+    for (uint32_t i = lists->items.count; i-- > 0 && lists->items.count > 1;) {
+        if (is_outdated(lists->twin, lists->items.items[i].view)) array_remove(&lists->items, i);
+    }
+}
+
 /* A nodes.conf does not show that its node runs, so it gives way to CLUSTER NODES. */
 static void choose_lists(Lists *lists)
 {
@@ -80,6 +101,7 @@ static void choose_lists(Lists *lists)
             if (view->list == kinds[k] && view->rows.count > 0) add_list(lists, view);
         }
     }
+    drop_outdated_lists(lists);
     if (lists->items.count == 0) merge_views(lists);
 }
 

@@ -62,6 +62,20 @@ static bool may_assign_slots(const Proposal *proposal)
            !diagnosis_has(diagnosis, CAUSE_SEPARATE_CLUSTERS);
 }
 
+/* One running primary has given up all uncovered slots, as the list of another node still shows. */
+static bool has_former_owner(const Survey *survey, const Cause *cause)
+{
+    if (cause->hosts.count != 1) return false;
+    NodeId former = cause->hosts.items[0];
+    uint64_t listed[SLOT_WORDS] = {0};
+    for (EACH_NODE(node, &survey->members))
+        slots_add(listed, facts_slots(survey->facts, survey_belief(survey, node, former)->slots));
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (survey->owner[slot] == NODE_NONE && !bitset_has(listed, slot)) return false;
+    }
+    return survey->nodes[former].runs && survey->nodes[former].is_primary;
+}
+
 /* `--cluster fix` gives each slot to the primary that has its keys, which no list shows. It must reach all
  * primaries, and must find no open slot (protocol.md §9.14). */
 static bool fix_coverage(Proposal *proposal)
@@ -97,7 +111,8 @@ static bool add_replica(Proposal *proposal)
 static bool treat_for_lists(Proposal *proposal, const Cause *cause)
 {
     const Survey *survey = proposal->survey;
-    if (cause->kind == CAUSE_UNCOVERED_SLOTS) return fix_coverage(proposal);
+    if (cause->kind == CAUSE_UNCOVERED_SLOTS)
+        return !has_former_owner(survey, cause) && fix_coverage(proposal);
     if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
     if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
@@ -174,12 +189,12 @@ static void write_plan(Proposal *proposal, const Remedies *offered)
     Remedies *remedies = proposal->planner.out = &proposal->plan.remedies;
     restore_network(proposal);
     proposal_treat_silent_nodes(proposal);
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+    for (uint32_t i = 0; i < diagnosis->causes.count && !proposal->is_partial; i++) {
         if (treat_for_lists(proposal, &diagnosis->causes.items[i])) continue;
         adopt(proposal, offered, i);
         attach_newcomer(proposal, &diagnosis->causes.items[i]);
     }
-    proposal->is_partial = proposal->survey->assigned < SLOT_COUNT && !may_assign_slots(proposal);
+    proposal->is_partial |= proposal->survey->assigned < SLOT_COUNT && !may_assign_slots(proposal);
     if (!proposal->is_partial) close_open_slots(proposal);
     for (uint32_t i = remedies->count; i-- > 0;) {
         if (remedies->items[i].actions.count == 0) array_remove(remedies, i);

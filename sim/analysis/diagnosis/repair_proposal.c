@@ -6,8 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define REASONS_SHOWN 3
-#define PROMOTION_GAP (2 * SIM_SEC) /* two at once would compete for one epoch */
+#define REASONS_SHOWN    3
+#define LINK_TOLERANCE_S 2             /* the times are rounded, and were not read at one moment */
+#define PROMOTION_GAP    (2 * SIM_SEC) /* two at once would compete for one epoch */
 
 /* The keys that a plan can lose, and why. */
 typedef struct Risk {
@@ -70,29 +71,35 @@ static Words words_keys(const Risk *risk, NodeId node)
 /* --- by action --- */
 
 /* A replica copies whatever its primary has (protocol.md §10.2). */
-static void weigh_restart(Risk *risk, NodeId primary)
+static void weigh_restart(Risk *risk, NodeId node)
 {
     const Survey *survey = risk->survey;
-    const Member *member = &survey->nodes[primary];
+    const Member *member = &survey->nodes[node];
     NodeId fullest = NODE_NONE;
-    for (EACH_REPLICA(replica, survey, primary)) {
+    for (EACH_REPLICA(replica, survey, node)) {
         if (keys_of(risk, replica) > (fullest == NODE_NONE ? 0 : keys_of(risk, fullest)))
             fullest = replica;
     }
     if (fullest != NODE_NONE) {
-        bool persists = survey_details(survey, primary)->config.appendonly;
+        bool persists = survey_details(survey, node)->config.appendonly;
         add_reason(
             risk, persists ? 0 : keys_of(risk, fullest),
             "If %s restarts without its data on disk, its replica %s copies it and loses %s.",
-            NAME(survey, primary), NAME(survey, fullest), words_keys(risk, fullest).chars);
+            NAME(survey, node), NAME(survey, fullest), words_keys(risk, fullest).chars);
     } else if (member->owned > 0) {
         add_reason(risk, 0, "If %s restarts, it has only the keys on its disk.",
-                   NAME(survey, primary));
+                   NAME(survey, node));
+    } else if (member->primary != NODE_NONE &&
+               risk->proposal->lists->nodes[member->primary].is_replaced) {
+        add_reason(
+            risk, 0,
+            "%s can copy the new node at the address of its primary, so back up its files first.",
+            NAME(survey, node));
     } else if (member->is_primary) {
         add_reason(
             risk, 0,
             "If %s was replaced, it discards any writes that its successor had not received.",
-            NAME(survey, primary));
+            NAME(survey, node));
     }
 }
 
@@ -111,13 +118,42 @@ static void weigh_copy(Risk *risk, NodeId kept, NodeId erased)
     }
 }
 
+/* It may still have its keys in memory. Links change their state with each attempt, so most lists decide. */
+static bool may_be_frozen(const Lists *lists, NodeId node)
+{
+    uint32_t open = 0;
+    for (EACH_LIST(list, lists)) open += list->entries[node].contact == CONTACT_SILENT;
+    return !lists_runs(lists, node) && 2 * open >= lists->items.count;
+}
+
+/* The seconds since the replica lost its link; 0 if the failure of its primary explains that. The link to a frozen
+ * primary lasts for most of repl-timeout. */
+static int64_t find_early_disconnection(const Lists *lists, NodeId replica, NodeId primary)
+{
+    Slice value;
+    int64_t down_s;
+    if (!lists_field(lists, replica, "master_link_down_since_seconds", &value) ||
+        !slice_integer(value, &down_s))
+        return 0;
+    int64_t explained_s = (int64_t)(lists->nodes[primary].silent_ms / 1000) + LINK_TOLERANCE_S;
+    if (may_be_frozen(lists, primary))
+        explained_s -= lists->facts.details[replica].config.repl_timeout_s / 2;
+    return down_s > explained_s ? down_s : 0;
+}
+
 static void weigh_promotion(Risk *risk, NodeId replica)
 {
     const Survey *survey = risk->survey;
     NodeId primary = survey->nodes[replica].primary;
+    const Lists *lists = risk->proposal->lists;
+    int64_t down_s = find_early_disconnection(lists, replica, primary);
     if (keys_of(risk, replica) == 0) {
         add_reason(risk, keys_of(risk, primary), "%s is empty, and %s loses %s when it returns.",
                    NAME(survey, replica), NAME(survey, primary), words_keys(risk, primary).chars);
+    } else if (down_s > 0) {
+        add_reason(risk, may_be_frozen(lists, primary) ? keys_of(risk, primary) : 0,
+                   "%s has had no link for %" PRId64 " s, so only %s has the writes since then.",
+                   NAME(survey, replica), down_s, NAME(survey, primary));
     } else if (survey->nodes[replica].bars & (BAR_NEVER_SYNCED | BAR_STALE | BAR_UNSEEN)) {
         add_reason(risk, 0, "The copy of %s may be old, and %s discards its own when it returns.",
                    NAME(survey, replica), NAME(survey, primary));
@@ -207,7 +243,7 @@ static void weigh_plan(Risk *risk)
     for (EACH_NODE(node, &survey->voters)) {
         if (bitset_has(risk->proposal->abandoned, node))
             add_reason(risk, keys_of(risk, node),
-                       "All keys of %s are lost, also those on its disk.", NAME(survey, node));
+                       "Clients lose all keys of %s, also those on any disk.", NAME(survey, node));
     }
     if (diagnosis_has(risk->proposal->planner.diagnosis, CAUSE_TWO_OWNERS))
         add_reason(
@@ -267,6 +303,15 @@ static void describe_warnings(const Proposal *proposal, Text *warning)
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
     add_sentence(warning, proposal->is_partial,
                  "This is only a first step: explain new node lists afterwards.");
+    bool may_resume = false;
+    for (EACH_NODE(node, &proposal->survey->voters))
+        may_resume |= may_be_frozen(proposal->lists, node);
+    add_sentence(warning, may_resume && has_action(plan, ACTION_START, ""),
+                 "A primary that is only frozen or cut off still has all its keys: resume it, and "
+                 "do not restart it.");
+    add_sentence(warning, has_action(plan, ACTION_CALL, "CONFIG SET min-replicas-to-write"),
+                 "The primary then acknowledges writes that no replica has; raise the setting "
+                 "again when it has replicas.");
     add_sentence(warning, plan_has_harm(plan, HARM_TAKEOVER), TAKEOVER_WARNING);
     add_sentence(warning, has_action(plan, ACTION_MIGRATE_KEYS, ""),
                  "A target with an eviction policy evicts keys if it reaches `maxmemory`.");
@@ -279,7 +324,7 @@ static void describe_warnings(const Proposal *proposal, Text *warning)
                      has_action(plan, ACTION_CALL, "CLUSTER MEET"),
                  "Wait until 60 s after the `FORGET`, or the nodes can drop it again.");
     add_sentence(warning, has_action(plan, ACTION_CALL, "CONFIG SET"),
-                 "Change the setting in the configuration file too.");
+                 "`CONFIG SET` lasts only until a restart.");
 }
 
 static void set_times(Plan *plan)

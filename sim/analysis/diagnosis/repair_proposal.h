@@ -21,7 +21,7 @@ typedef struct Proposal {
     Plan plan;
     bool sees_all;      /* lists_are_complete; otherwise no slot is assigned and no node removed */
     bool is_incomplete; /* this approach cannot end the outage */
-    bool is_partial;    /* it leaves slots open or uncovered */
+    bool is_partial;    /* the rest of the repair needs new lists */
     NodeId promoted;    /* the last replica that it promotes; NODE_NONE */
     uint64_t abandoned[BITSET_WORDS(NODES_MAX)]; /* the owners whose slots it gives away */
 } Proposal;

@@ -9,8 +9,19 @@ static bool can_return(const Proposal *proposal, NodeId node)
 static void bring_back(Proposal *proposal, const Nodes *nodes)
 {
     remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(proposal->survey, nodes));
-    for (EACH_NODE(node, nodes))
+    for (EACH_NODE(node, nodes)) {
         remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
+        /* No later step could check it. */
+        proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
+    }
+}
+
+static bool has_returning_replica(const Proposal *proposal, NodeId primary)
+{
+    for (EACH_REPLICA(replica, proposal->survey, primary)) {
+        if (proposal->planner.brings_back && can_return(proposal, replica)) return true;
+    }
+    return false;
 }
 
 /* --- the choice of a replica --- */
@@ -143,7 +154,7 @@ static bool is_in_migration(const Survey *survey, NodeId node)
 static void forget(Proposal *proposal, NodeId node)
 {
     const Survey *survey = proposal->survey;
-    if (!proposal->sees_all || is_in_migration(survey, node)) return;
+    if (!proposal->sees_all || proposal->is_partial || is_in_migration(survey, node)) return;
     remedy_begin(&proposal->planner, HARM_SETTING, "forget %s", NAME(survey, node));
     for (EACH_NODE(other, &survey->members)) {
         bool still_follows = survey->nodes[other].primary == node && survey->nodes[node].owned == 0;
@@ -185,6 +196,7 @@ void proposal_treat_silent_nodes(Proposal *proposal)
             continue;
         if (approach == APPROACH_PROMOTE && can_return(proposal, primary))
             array_push(NULL, &returning, primary);
+        else if (has_returning_replica(proposal, primary)) proposal->is_partial = true;
         else abandon(proposal, primary);
     }
     bring_back(proposal, &returning);

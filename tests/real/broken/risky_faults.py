@@ -168,6 +168,28 @@ def one_of_two_replicas_empty(c: Cluster) -> None:
     settle()
 
 
+@fault(modes=PLAIN)
+def identity_lost_and_replica_down(c: Cluster) -> None:
+    n = form_with_files(c)
+    stop(n[2], n[5])
+    (n[2].folder / "nodes.conf").unlink()
+    n[2].start()
+    settle()
+
+
+@fault(modes=PLAIN)
+def frozen_primary_is_ahead(c: Cluster) -> None:
+    n = c.form()
+    n[3].must("CONFIG", "SET", "masterauth", "wrong", "cluster-replica-no-failover", "yes")
+    n[0].must("CLIENT", "KILL", "TYPE", "replica")
+    settle()
+    c.data["{bar}late"] = "value"
+    n[0].must("SET", "{bar}late", "value")
+    n[0].freeze()
+    n[3].must("CONFIG", "SET", "masterauth", "")
+    settle()
+
+
 @fault(sends="BGSAVE")
 def failed_snapshot(c: Cluster) -> None:
     node = c.form()[0]
