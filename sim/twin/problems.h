@@ -26,7 +26,8 @@ struct TwinProblem {
     TwinEndpoint address;
     char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED */
     uint64_t log;              /* distinguishes the server logs of one file; 0: not from a log */
-    uint32_t end_line;         /* the line that reports its end; 0: none */
+    bool is_unanswered; /* of PROBLEM_NO_CONNECTION: there was no reply, and no error either */
+    uint32_t end_line;  /* the line that reports its end; 0: none */
 };
 
 void twin_add_problem(Twin *twin, const TwinProblem *problem);

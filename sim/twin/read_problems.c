@@ -167,6 +167,7 @@ bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, u
     if (log != 0) problem.address.chars[0] = '\0';
     if (kind == PROBLEM_NODE_FAILED) copy_last_id(line, problem.id);
     problem.log = log;
+    problem.is_unanswered = scan_has(line, "Error: no answer");
     twin_add_problem(reading->twin, &problem);
     return true;
 }

@@ -187,6 +187,7 @@ bool reading_prompt(Reading *reading)
     if (!read_cli_prompt(reading) && !read_command_line(reading)) return false;
     reading->is_understood |= reading_view(reading)->address[0] || scan_has(line, "-cli ");
     TwinProblem no_reply = reading_problem(reading, PROBLEM_NO_CONNECTION);
+    no_reply.is_unanswered = true;
     bool is_repeated = reading->asked == ASKED_NODES &&
                        strcmp(no_reply.address.chars, reading->no_reply.address.chars) == 0;
     if (!is_repeated) reading_end_reply(reading);

@@ -97,6 +97,12 @@ edit '3s/master - 0/master,fail - 1700000090000/'
 { replica_info 10.1.0.6:7000 900 70; echo master_link_down_since_seconds:40; } >info.txt
 wants 1 explain edited.txt info.txt
 says '1\. Bring back .* resume it' '2\. Force a failover .* no link for 40 s'
+printf '10.1.0.3:6379> cluster nodes\nError: no answer in 5 s\n' >silent.txt
+sed 's/seconds:40/seconds:95/' info.txt >longer.txt
+wants 1 explain failed.txt longer.txt
+says '1\. Force a failover .* no link for 95 s'
+wants 1 explain failed.txt longer.txt silent.txt
+says '1\. Bring back'
 
 # A later failed connection outdates the list of its node.
 {

@@ -1,6 +1,8 @@
 /* repair_proposal.c -- see repair_proposal.h. */
 #include "sim/analysis/diagnosis/repair_proposal.h"
 
+#include "sim/analysis/diagnosis/list_problems.h"
+
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -118,12 +120,19 @@ static void weigh_copy(Risk *risk, NodeId kept, NodeId erased)
     }
 }
 
-/* It may still have its keys in memory. Links change their state with each attempt, so most lists decide. */
+/* It may still have its keys in memory. A request without a reply shows that better than the links, whose state
+ * changes with each attempt. */
 static bool may_be_frozen(const Lists *lists, NodeId node)
 {
     uint32_t open = 0;
+    if (lists_runs(lists, node)) return false;
+    for (EACH_PROBLEM(problem, lists->twin)) {
+        if (problem->is_unanswered &&
+            twin_node_is_at(&lists->twin->nodes.items[node], problem->address.chars))
+            return true;
+    }
     for (EACH_LIST(list, lists)) open += list->entries[node].contact == CONTACT_SILENT;
-    return !lists_runs(lists, node) && 2 * open >= lists->items.count;
+    return 2 * open >= lists->items.count;
 }
 
 /* The seconds since the replica lost its link; 0 if the failure of its primary explains that. The link to a frozen
