@@ -92,6 +92,12 @@ done <<END
 800 50 900 49 10.1.0.7:6379 .* loses its 50 keys, and copies the 49
 END
 
+# A replica that is down can have the only copy.
+edit '4s/slave \(.*\) connected/slave,fail \1 disconnected/'
+printf '10.1.0.1:6379> info\nrole:master\n# Keyspace\n' >info.txt
+wants 1 explain edited.txt info.txt
+says 'This can lose keys. 10.1.0.4:6379 will copy 10.1.0.1:6379, which is empty'
+
 # A primary that may be frozen has the writes which a disconnected replica lacks.
 edit '3s/master - 0/master,fail - 1700000090000/'
 { replica_info 10.1.0.6:7000 900 70; echo master_link_down_since_seconds:40; } >info.txt

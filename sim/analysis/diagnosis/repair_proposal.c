@@ -97,6 +97,10 @@ static void weigh_restart(Risk *risk, NodeId node)
             risk, 0,
             "%s can copy the new node at the address of its primary, so back up its files first.",
             NAME(survey, node));
+    } else if (member->primary != NODE_NONE && keys_of(risk, member->primary) == 0) {
+        add_reason(risk, keys_of(risk, node),
+                   "%s will copy %s, which is empty, so back up its files first.",
+                   NAME(survey, node), NAME(survey, member->primary));
     } else if (member->is_primary) {
         add_reason(
             risk, 0,
