@@ -53,7 +53,7 @@ class Source:
     """What the code of the simulator says."""
 
     def __init__(self) -> None:
-        files = [path for path in sorted((ROOT / "sim").rglob("*.[ch]")) if path.parent.name != "config"]
+        files = [path for path in sorted((ROOT / "sim").rglob("*.[ch]")) if path.parent.name not in ("config", "twin")]
         code = re.sub(r'"\s+"', "", "".join(path.read_text() for path in files))
         fields = set(re.findall(r'^(?:DIRECTIVE|ADDED)\([^"]*"([^"]+)"', (ROOT / "sim/config/config.def").read_text(), re.M))
         self.obeyed = fields | {"save", "client-output-buffer-limit"} | set(re.findall(r'configure_\w+\([^"()]*"([^"]+)"', code))
