@@ -11,6 +11,7 @@
  *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
  *   read_prompts.c     prompts and headings; read_errors.c has errors in place of replies
  *   read_problems.c    errors in any line, also of a server log (read_log.c); problems.h keeps them
+ *   problems_info.c    those that the fields of INFO show
  *   lines.c, tokens.c  the fields of a node line, and the elements of a nested reply
  *   address.c          IP addresses, names and ports
  *   sections.c         which node the lines are about; each section becomes a view (view.c)
