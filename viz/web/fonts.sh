@@ -14,7 +14,10 @@ face() {
         echo "slotscope: fontconfig knows no font $3, so pages will not embed it" >&2
         return
     fi
-    pyftsubset "$file" --unicodes="$letters" --layout-features='kern,liga,calt,ccmp,mark,mkmk,locl' --no-hinting --desubroutinize \
+    # Code needs no ligatures, which are 40% of its font.
+    features=kern,ccmp,mark,mkmk,locl
+    [ "$1" = "JetBrains Mono" ] || features=$features,liga,calt
+    pyftsubset "$file" --unicodes="$letters" --layout-features="$features" --no-hinting --desubroutinize \
         --flavor=woff2 --output-file="$work/font"
     printf '@font-face{font-family:"%s";font-weight:%s;src:url(data:font/woff2;base64,%s) format("woff2")}\n' "$1" "$2" \
         "$(base64 <"$work/font" | tr -d '\n')"

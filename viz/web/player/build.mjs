@@ -1,8 +1,8 @@
 // build.mjs -- bundles the player: node build.mjs FOLDER NOTICE...
 // FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css, site.js, site.css and notices.txt.
+import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 const folder = process.argv[2];
@@ -23,7 +23,8 @@ const notices = [
   }),
 ].join("\n\n");
 writeFileSync(join(folder, "notices.txt"), notices);
-const wasm = gzipSync(readFileSync(join(folder, "module.wasm")), { level: 9 }).toString("base64");
+// Zopfli writes the format of gzip, 4% smaller than zlib does.
+const wasm = execFileSync("zopfli", ["-c", join(folder, "module.wasm")], { maxBuffer: 2 ** 26 }).toString("base64");
 // The text stands inside <script> when a page has its own player.
 const player = [
   `const slotscopeNotices=${JSON.stringify(notices)};`,
