@@ -165,6 +165,25 @@ static void attach_newcomer(Proposal *proposal, const Cause *cause)
     attach(proposal, cause->hosts.items[0], primary, GOSSIP_WAIT_MS);
 }
 
+/* Valkey fails a SETSLOT that a connected replica does not acknowledge, and a frozen one stays connected until
+ * repl-timeout. */
+static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
+{
+    const Survey *survey = proposal->survey;
+    const HostDetails *details = survey_details(survey, primary);
+    Slice version;
+    bool is_redis = lists_field(proposal->lists, primary, "redis_version", &version) &&
+                    rules_version(&details->rules) != PROFILE_VALKEY_9_1;
+    if (is_redis || proposal->planner.brings_back) return false;
+    for (EACH_REPLICA(replica, survey, primary)) {
+        uint64_t silent_s = proposal->lists->nodes[replica].silent_ms / 1000;
+        if (!survey->nodes[replica].runs && silent_s > 0 &&
+            silent_s < details->config.repl_timeout_s)
+            return true;
+    }
+    return false;
+}
+
 /* Last, because keys move only while the cluster is up. */
 static void close_open_slots(Proposal *proposal)
 {
@@ -177,7 +196,11 @@ static void close_open_slots(Proposal *proposal)
     }
     if (proposal->approach == APPROACH_DISCARD) remedies_cancel(&proposal->planner, slots);
     else remedies_finish(&proposal->planner, slots);
-    const Remedy *remedy = &proposal->plan.remedies.items[proposal->plan.remedies.count - 1];
+    Remedy *remedy = &proposal->plan.remedies.items[proposal->plan.remedies.count - 1];
+    bool may_fail = false;
+    for (uint32_t i = 0; i < remedy->actions.count; i++)
+        may_fail |= may_refuse_setslot(proposal, remedy->actions.items[i].host);
+    if (may_fail) array_deinit(NULL, &remedy->actions);
     for (uint32_t i = 0; i < remedy->actions.count; i++)
         bitset_remove(slots, remedy->actions.items[i].number);
     proposal->is_partial |= bitset_count(slots, SLOT_WORDS) > 0;

@@ -76,11 +76,14 @@ static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
     return successor == HOST_NONE ? named : HOST_NONE;
 }
 
+/* An outdated owner is left out: it loses the slot when it hears of the newer claim. */
 static void clear_marks(Planner *planner, uint16_t slot, HostId except, HostId other)
 {
     for (uint32_t i = 0; i < planner->members.count; i++) {
         HostId host = planner->members.items[i];
-        if (host != except && host != other && find_mark(planner, host, slot))
+        if (host == except || host == other || !find_mark(planner, host, slot)) continue;
+        if (host == claimant_of(planner, slot) ||
+            !bitset_has(slots_of(planner, self_of(planner, host)), slot))
             set_slot(planner, host, slot, "STABLE", HOST_NONE);
     }
 }

@@ -93,15 +93,18 @@ static inline const uint64_t *slots_of(const Planner *planner, const Belief *bel
     return facts_slots(planner->facts, belief->slots);
 }
 
+/* The running primary with the newest claim; HOST_NONE. */
 static inline HostId claimant_of(const Planner *planner, uint32_t slot)
 {
+    HostId best = HOST_NONE;
     for (uint32_t i = 0; i < planner->members.count && slot < SLOT_COUNT; i++) {
         HostId host = planner->members.items[i];
         if (is_primary(planner, host) &&
-            bitset_has(slots_of(planner, self_of(planner, host)), slot))
-            return host;
+            bitset_has(slots_of(planner, self_of(planner, host)), slot) &&
+            (best == HOST_NONE || self_of(planner, host)->epoch > self_of(planner, best)->epoch))
+            best = host;
     }
-    return HOST_NONE;
+    return best;
 }
 
 #endif

@@ -262,6 +262,7 @@ static void states_with_rare_outcomes_agree_too(void)
         5399, /* late pings cause the failover of a primary with a wrong address */
         6413, /* the same, after 47 s */
         6466, /* a failover follows the repair, and interrupts the service again */
+        8387, /* an open slot has two owners */
     };
     Figures figures = {0};
     if (getenv("BROKEN_FIRST")) return; /* only the chosen states */
