@@ -25,6 +25,6 @@ mode=${mode#/}
 # What was said to the make that called us (BASE itself, a job server) is not meant for the older Makefile.
 # shellcheck disable=SC2086
 env -u MAKEFLAGS -u MFLAGS -u MAKEOVERRIDES -u MAKELEVEL -u BASE \
-    make -C "$tree" --no-print-directory -j"$(.ci/cores.sh)" MODE="${mode:-release}" CC="${CC:-gcc}" $programs >build/base/log 2>&1 ||
+    make -C "$tree" --no-print-directory -j"$(.packaging/cores.sh)" MODE="${mode:-release}" CC="${CC:-gcc}" $programs >build/base/log 2>&1 ||
     refuse "BASE=$base: its programs cannot be built: $(grep -m 1 -i error build/base/log || tail -n 1 build/base/log) (build/base/log)"
 echo "$tree/$out"

@@ -5,8 +5,8 @@
 # another folder for it.
 set -eu
 cd "$(dirname "$0")/.."
-table=.ci/dependencies.txt
-. .ci/dependencies.sh
+table=.packaging/dependencies.txt
+. .packaging/dependencies.sh
 prefix=${SLOTSCOPE_CONDA:-${XDG_DATA_HOME:-$HOME/.local/share}/slotscope-conda}
 case $prefix in /*) ;; *) prefix=$PWD/$prefix ;; esac
 list=$prefix/slotscope-packages

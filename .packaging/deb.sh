@@ -29,7 +29,7 @@ printf 'slotscope (%s) unstable; urgency=medium\n\n  * Built from the sources.\n
 printf 'Source: slotscope\n\nPackage: slotscope\nArchitecture: any\n' >"$folder/debian/control"
 libraries=$(cd "$folder" && dpkg-shlibdeps -O debian/slotscope/usr/bin/slotscope debian/slotscope/usr/bin/slotscope-view |
     sed -n 's/^shlibs:Depends=//p')
-fonts=$(.ci/packages.sh --fonts | sed 's/ /, /g')
+fonts=$(.packaging/packages.sh --fonts | sed 's/ /, /g')
 cat >"$root/DEBIAN/control" <<END
 Package: slotscope
 Version: $version

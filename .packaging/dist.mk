@@ -5,9 +5,9 @@ CONDA_ZIG := build/zig/bin/zig
 ZIG ?= $(CONDA_ZIG)
 .PHONY: zig-packages
 zig-packages: packages $(filter $(CONDA_ZIG),$(ZIG))
-	@.ci/packages.sh zig
+	@.packaging/packages.sh zig
 $(CONDA_ZIG):
-	@.ci/servers.sh zig=0.15.2 $(CURDIR)/build/zig ZIG
+	@.packaging/servers.sh zig=0.15.2 $(CURDIR)/build/zig ZIG
 
 # $(call zig_cc,TARGET); without optimisation, zig would turn its sanitizer on.
 zig_cc = $(ZIG) cc -target $(1) -fno-sanitize=undefined
@@ -23,7 +23,7 @@ STATIC := build/static
 STATIC_TARGET = $(shell uname -m)-linux-musl
 .PHONY: static
 static: zig-packages
-	@.ci/sources.sh uv
+	@.packaging/sources.sh uv
 	@mkdir -p $(STATIC)
 	@.packaging/static_notices.sh "$(ZIG)" $(STATIC)/notices.txt
 	@$(MAKE) $(call cross,$(STATIC_TARGET),Linux,$(STATIC)) RUNTIME_NOTICES=$(STATIC)/notices.txt $(STATIC)/slotscope
@@ -44,12 +44,12 @@ test-dist: dist
 
 .PHONY: test-install
 test-install: deb
-	@.ci/packages.sh lintian
+	@.packaging/packages.sh lintian
 	@tests/dist/installed.sh $(OUT)/slotscope_$$(.packaging/version.sh)_$$(dpkg --print-architecture).deb "$(ROOT)"
 
 .PHONY: test-desktop
 test-desktop:
-	@.ci/packages.sh screens
+	@.packaging/packages.sh screens
 	@$(MAKE) $(SUB) programs
 	@tests/dist/windows.sh $(OUT)
 

@@ -4,7 +4,7 @@
 #   1. Both versions of Lua define the same names, so those of 5.1 get the prefix lua51_.
 #   2. Some calls go to other functions (HOOKS_*, and lua/eval/hooks.h).
 # Where the system has both as static libraries, objcopy renames their symbols. Elsewhere, and for the web, their sources
-# are compiled with a macro for each name (.ci/libraries.mk).
+# are compiled with a macro for each name (.packaging/libraries.mk).
 LUA51_FILES := lapi lauxlib lbaselib lcode ldebug ldo ldump lfunc lgc llex lmathlib lmem lobject lopcodes lparser lstate \
   lstring lstrlib ltable ltablib ltm lundump lvm lzio
 LUA51_JSON_FILES := lua_cjson fpconv strbuf

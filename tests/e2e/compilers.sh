@@ -23,7 +23,7 @@ trace() {
 compare() {
     name=$1 program=$2
     shift 2
-    if ! make -j"$(.ci/cores.sh)" --no-print-directory "$@" "$program" >"$folder/$name.log" 2>&1; then
+    if ! make -j"$(.packaging/cores.sh)" --no-print-directory "$@" "$program" >"$folder/$name.log" 2>&1; then
         say "$name does not build: $(grep -m 1 -E 'error:|undefined' "$folder/$name.log")"
         status=1
         return

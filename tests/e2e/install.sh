@@ -40,7 +40,7 @@ make_() { make --no-print-directory OUT="$out" "$@"; }
 
 # All cores build, unless the user or a make above says how many jobs there are.
 jobs() { make --no-print-directory -n "$@" all | grep -E '^make .*programs$'; }
-case $(jobs) in *" -j$(.ci/cores.sh) "*) ;; *) fail "plain make does not use all cores: $(jobs)" ;; esac
+case $(jobs) in *" -j$(.packaging/cores.sh) "*) ;; *) fail "plain make does not use all cores: $(jobs)" ;; esac
 for option in -j1 -j3; do case $(jobs $option) in *" -j"*) fail "make $option is overruled: $(jobs $option)" ;; esac done
 
 mkdir -m 777 "$work/elsewhere"

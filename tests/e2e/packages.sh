@@ -1,5 +1,5 @@
 #!/bin/sh
-# .ci/packages.sh on simulated systems: what counts as missing, how it is named for each package manager, and when
+# .packaging/packages.sh on simulated systems: what counts as missing, how it is named for each package manager, and when
 # apt-get and sudo are called. PATH has only mocks and text tools, so nothing is installed.
 #   tests/e2e/packages.sh
 # shellcheck disable=SC2016,SC2086,SC2317 # scripts for another shell; words of a command; functions as arguments
@@ -48,8 +48,8 @@ ends() {
     [ $status = "$wanted" ] || fail "$*: status $status, not $wanted: $(cat out)"
 }
 isolated="env SBIN_PATH=$work/bin PATH=$work/bin:$work/tools"
-packages() { $isolated "$top/.ci/packages.sh" "$@"; }
-answering() { echo "$1" | on_terminal "$isolated '$top/.ci/packages.sh'"; }
+packages() { $isolated "$top/.packaging/packages.sh" "$@"; }
+answering() { echo "$1" | on_terminal "$isolated '$top/.packaging/packages.sh'"; }
 asked() { grep -qE -- "$1" asked || fail "\"$1\" is not run, but: $(cat asked)"; }
 runs_nothing() { [ ! -s asked ] || fail "$1: runs $(cat asked)"; }
 says() { grep -qF -- "$1" out || fail "\"$1\" is not in: $(cat out)"; }
@@ -62,9 +62,9 @@ lacks libuv libuv1-dev
 ends 1 packages
 says "no package is known on this system for: libuv"
 says .packaging/conda.sh
-ends 0 $isolated FROM_SOURCE=all "$top/.ci/packages.sh"
-ends 0 $isolated FROM_SOURCE="lua uv" "$top/.ci/packages.sh"
-ends 1 $isolated FROM_SOURCE=zstd "$top/.ci/packages.sh"
+ends 0 $isolated FROM_SOURCE=all "$top/.packaging/packages.sh"
+ends 0 $isolated FROM_SOURCE="lua uv" "$top/.packaging/packages.sh"
+ends 1 $isolated FROM_SOURCE=zstd "$top/.packaging/packages.sh"
 
 # As root, apt installs at once.
 system 0 apt-get
@@ -135,10 +135,10 @@ for case in "dnf:dnf install libzstd-devel SDL2_ttf-devel" "pacman:pacman -S --n
 done
 system 0 apt-get micromamba
 lacks libzstd libzstd-dev
-ends 1 $isolated CONDA_PREFIX="$work" "$top/.ci/packages.sh"
+ends 1 $isolated CONDA_PREFIX="$work" "$top/.packaging/packages.sh"
 says "micromamba install -c conda-forge zstd"
 runs_nothing "in a conda environment"
-ends 0 $isolated CONDA_PREFIX="$work/prefix" "$top/.ci/packages.sh" # an environment without build tools
+ends 0 $isolated CONDA_PREFIX="$work/prefix" "$top/.packaging/packages.sh" # an environment without build tools
 asked '^install .* libzstd-dev$'
 
 # conda.sh creates its environment once, and adds to it only what a target needs.
@@ -155,7 +155,7 @@ ends 1 in_conda
 says "there is no micromamba"
 
 # Objects are kept, except when the build moves into or out of a conda environment.
-toolchain() { $isolated "$@" "$top/.ci/toolchain.sh" build; }
+toolchain() { $isolated "$@" "$top/.packaging/toolchain.sh" build; }
 for case in kept:"$work/prefix" removed:"$work" kept:"$work" removed:; do
     mkdir -p build/obj
     ends 0 toolchain CONDA_PREFIX="${case#*:}"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# .ci/sources.sh with a table of its own and a curl that reads a folder: what it accepts, and what it says when it cannot
+# .packaging/sources.sh with a table of its own and a curl that reads a folder: what it accepts, and what it says when it cannot
 # get a file. Nothing is downloaded.
 #   tests/e2e/sources.sh
 set -u
@@ -8,7 +8,7 @@ trap 'rm -rf "$work"' EXIT
 suite=sources
 . tests/e2e/count.sh
 
-cp .ci/sources.sh "$work/"
+cp .packaging/sources.sh "$work/"
 cd "$work" || exit 2
 mkdir -p bin demo-1.0 mirror/pool/main/d
 cat >bin/curl <<'END'

@@ -3,7 +3,7 @@
 # All of it goes to build/web: the module (our C, Lua, cJSON and utf8proc as WebAssembly), fonts as subsets, and
 # player.js and player.css, which `slotscope page` puts into a page and `make site` beside many.
 WEB := build/web
-WEB_LIBRARIES := lua lua51 cjson lzf xxhash utf8proc# compiled from their sources (.ci/libraries.mk)
+WEB_LIBRARIES := lua lua51 cjson lzf xxhash utf8proc# compiled from their sources (.packaging/libraries.mk)
 WEB_STAMP := $(call source_stamp,$(WEB_LIBRARIES),$(WEB))
 WEB_CC := clang
 WEB_AR := emar
@@ -32,7 +32,7 @@ PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json 
 
 .PHONY: web
 web: packages
-	@.ci/packages.sh web
+	@.packaging/packages.sh web
 	@$(MAKE) $(SUB) $(WEB)/player.js
 
 $(WEB)/obj/%.o: %.c $(WEB_STAMP)
@@ -64,7 +64,7 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 # Beside the native programs: the content of every trace in Node.js, and a page in Chromium.
 .PHONY: test-web
 test-web: site
-	@.ci/packages.sh browser
+	@.packaging/packages.sh browser
 	@cd $(WEB)/player && npx biome ci --colors=off --max-diagnostics=10
 	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3) $(or $(SHARE),1)
 	@SHARE=$(or $(SHARE),1) tests/e2e/web/browser.sh $(OUT)
@@ -77,7 +77,7 @@ site: web
 # What a first visit of the site costs, and how fast pages open and draw, beside the window's frames.
 .PHONY: bench-web
 bench-web: site
-	@.ci/packages.sh browser
+	@.packaging/packages.sh browser
 	@$(MAKE) $(SUB) $(OUT)/bench_frame
 	@node $(WEB)/player/opening.mjs build/site
 	@$(OUT)/slotscope page 9 -o $(WEB)/nine.html >/dev/null

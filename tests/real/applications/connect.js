@@ -6,7 +6,7 @@
 const path = require("path");
 const modules = path.resolve("build/npm/node_modules");
 
-/** @typedef {any} Client a client of ioredis or node-redis: .ci/packages.sh installs them later than this file is checked */
+/** @typedef {any} Client a client of ioredis or node-redis: .packaging/packages.sh installs them later than this file is checked */
 
 /**
  * @param {string} host

@@ -18,7 +18,7 @@ BUILD = Path(sys.argv[1]).resolve()
 PAGE = Path("docs/howto/test-an-application.md").read_text()
 ORDERS = str(Path("tests/real/gateway/orders.py").resolve())
 NODE_MODULES = Path("build/npm/node_modules").resolve()
-PYTHON = Path(sys.executable).parent  # comes first, since it has redis-py and pytest (.ci/test.py)
+PYTHON = Path(sys.executable).parent  # comes first, since it has redis-py and pytest (tests/run.py)
 ENVIRONMENT = {**os.environ, "PATH": f"{BUILD}:{PYTHON}:{os.environ['PATH']}", "NODE_PATH": str(NODE_MODULES)}
 
 
@@ -50,7 +50,7 @@ class Applications(unittest.TestCase):
         self.assertIn("1 passed", done.stdout)
         self.assertIn("is killed", done.stderr)
 
-    @unittest.skipUnless((NODE_MODULES / "ioredis").is_dir(), "needs npm; `.ci/packages.sh clients` installs ioredis")
+    @unittest.skipUnless((NODE_MODULES / "ioredis").is_dir(), "needs npm; `.packaging/packages.sh clients` installs ioredis")
     def test_the_example_for_node(self) -> None:
         done = self.run_example("js")
         self.assertRegex(done.stdout, r"\bpass 2\n")

@@ -69,7 +69,7 @@ says OK redis-cli -p $((port + 1)) SLOTSCOPE THAW n2
 sleep 0.5
 holds "a node that goes on does not answer" grep -q PONG late
 
-# Real jobs are under way while their primary dies (n1 has the slot of their keys). BullMQ is there when .ci/packages.sh has found npm.
+# Real jobs are under way while their primary dies (n1 has the slot of their keys). BullMQ is there when .packaging/packages.sh has found npm.
 queue=""
 if [ -d "$top/build/npm/node_modules/bullmq" ]; then
     (cd "$top" && exec node tests/real/applications/jobs.js 127.0.0.1 $((port + 5)) 100 50) >jobs 2>&1 &
@@ -110,7 +110,7 @@ if [ -n "$queue" ]; then
     # A job that ioredis gives up is none that was added. What the dead primary had confirmed and not yet sent to its replica may be lost.
     holds "BullMQ loses jobs in a failover: $(tail -1 jobs)" grep -qE '"completed":(100|[2-9][0-9]),"failed":0,.*"never":[0-2],' jobs
 else
-    echo "gateway: BullMQ is not installed, so no jobs were tried (.ci/packages.sh clients installs it)"
+    echo "gateway: BullMQ is not installed, so no jobs were tried (.packaging/packages.sh clients installs it)"
 fi
 
 # a whole service: many clients, without an error

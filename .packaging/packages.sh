@@ -1,14 +1,14 @@
 #!/bin/sh
-# Finds what is missing for a build, and names its packages for this system (.ci/dependencies.txt). With apt it installs
+# Finds what is missing for a build, and names its packages for this system (.packaging/dependencies.txt). With apt it installs
 # them: as root at once, through sudo after asking on a terminal. Prints nothing when all is there.
-#   .ci/packages.sh            what `make` needs. It succeeds without the window's libraries and without fonts.
-#   .ci/packages.sh TASK...    also these groups of the table, and the window's libraries. Some tasks do more:
+#   .packaging/packages.sh            what `make` needs. It succeeds without the window's libraries and without fonts.
+#   .packaging/packages.sh TASK...    also these groups of the table, and the window's libraries. Some tasks do more:
 #       test, clients          ioredis, node-redis and BullMQ from npm into build/npm (test: only where there is npm)
 #       tools                  the linters that Debian lacks, from conda-forge into build/tools
-#   .ci/packages.sh --fonts    only prints Debian's packages of the fonts, for the .deb
+#   .packaging/packages.sh --fonts    only prints Debian's packages of the fonts, for the .deb
 set -eu
 table=$(dirname "$0")/dependencies.txt
-# shellcheck source=.ci/dependencies.sh
+# shellcheck source=.packaging/dependencies.sh
 . "$(dirname "$0")/dependencies.sh"
 if [ "${1:-}" = --fonts ]; then
     rows apt font | grep '^font:' | package_names

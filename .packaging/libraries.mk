@@ -1,6 +1,6 @@
 # libraries.mk -- libraries that are compiled from their sources; included by the Makefile.
 #
-# FROM_SOURCE names them. By default they are those that few systems package, if this one lacks them. .ci/sources.sh
+# FROM_SOURCE names them. By default they are those that few systems package, if this one lacks them. .packaging/sources.sh
 # fetches the sources. The web build and the static builds use the same rules.
 SOURCE := build/source
 LIBRARIES := lua lua51 cjson lzf xxhash zstd uv utf8proc# lua is Lua 5.4; lua51 is Lua 5.1 with lua-cjson
@@ -54,8 +54,8 @@ source_stamp = $(2)/libraries/$(subst $() ,+,$(strip $(1))).stamp
 # The stamp says that the sources are there; it is renewed if they were deleted.
 .PHONY: missing-sources
 define source_rules
-$(call source_stamp,$(1),$(2)): .ci/sources.txt $(if $(call lacks_files,$(1:%=$(SOURCE)/%)),missing-sources)
-	@.ci/sources.sh $(1) $(if $(filter lua51,$(1)),lua-cjson)
+$(call source_stamp,$(1),$(2)): .packaging/sources.txt $(if $(call lacks_files,$(1:%=$(SOURCE)/%)),missing-sources)
+	@.packaging/sources.sh $(1) $(if $(filter lua51,$(1)),lua-cjson)
 	@mkdir -p $$(@D)
 	@rm -f $$(@D)/*.stamp
 	@touch $$@

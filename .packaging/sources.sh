@@ -1,6 +1,6 @@
 #!/bin/sh
-# Puts the sources of libraries (.ci/sources.txt) into build/source/NAME. It needs neither root nor apt.
-#   .ci/sources.sh NAME...
+# Puts the sources of libraries (.packaging/sources.txt) into build/source/NAME. It needs neither root nor apt.
+#   .packaging/sources.sh NAME...
 # An archive comes from build/source/archives, else from the mirror of Debian in DEBIAN_MIRROR. It is unpacked only if it
 # has the SHA-256 in the table.
 set -eu

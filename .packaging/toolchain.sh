@@ -1,8 +1,8 @@
 #!/bin/sh
 # Removes the objects of a build that moves into or out of a conda environment: they belong to another C library.
-#   .ci/toolchain.sh BUILD
+#   .packaging/toolchain.sh BUILD
 set -eu
-# shellcheck source=.ci/dependencies.sh
+# shellcheck source=.packaging/dependencies.sh
 . "$(dirname "$0")/dependencies.sh"
 out=${1:?}
 environment=

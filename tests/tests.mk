@@ -11,7 +11,7 @@ endif
 # What `packages` finds, and CUnit.
 .PHONY: unit-packages
 unit-packages: packages
-	@.ci/packages.sh unit
+	@.packaging/packages.sh unit
 
 LIBSUPPORT := $(OUT)/libsupport.a
 $(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support)))
@@ -45,28 +45,28 @@ $(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $
 .PHONY: test test-programs
 test-programs: programs $(addprefix $(OUT)/,tests fuzz-corpus e2e-helper beats)
 test: packages
-	@.ci/packages.sh test
+	@.packaging/packages.sh test
 	@$(MAKE) $(SUB) test-programs
-	@LESSON_SHARE=$$(seq 0 2 | .ci/share.sh 3) .ci/test.py $(OUT)
+	@LESSON_SHARE=$$(seq 0 2 | .ci/share.sh 3) tests/run.py $(OUT)
 
 .PHONY: asan
 asan: unit-packages
 	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper build/asan/beats
-	@ASAN_OPTIONS=detect_leaks=1 .ci/test.py build/asan
+	@ASAN_OPTIONS=detect_leaks=1 tests/run.py build/asan
 
 # For .ci/run: the monkey and a share of the quick suites, with a share of the files under the sanitizers (asan_share.mk),
 # and the comparison of traces with that build. The two shares have no common divisor, so every suite meets every file.
-SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf .ci/slow.txt | .ci/share.sh 5)
+SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf tests/slow.txt | .ci/share.sh 5)
 .PHONY: asan-share
 asan-share: unit-packages
 	@$(MAKE) $(SUB) programs build/tests
 	@$(MAKE) $(SUB) MODE=asan-share build/asan-share/tests build/asan-share/slotscope
-	@.ci/test.py build/asan-share test_monkey $(SHARED_SUITES)
+	@tests/run.py build/asan-share test_monkey $(SHARED_SUITES)
 	@tests/e2e/compilers.sh build asan-share
 
 .PHONY: test-compilers
 test-compilers: packages
-	@.ci/packages.sh lint
+	@.packaging/packages.sh lint
 	@$(MAKE) $(SUB) build/slotscope
 	@tests/e2e/compilers.sh build asan-O0 asan clang-O2
 
@@ -91,7 +91,7 @@ TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(L
   $(patsubst --sysroot=%,-idirafter %/include,$(filter --sysroot=%,$(WEB_TARGET)))
 .PHONY: lint tidy
 lint:
-	@.ci/packages.sh lint tools
+	@.packaging/packages.sh lint tools
 	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
 	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
 	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests .ci -name '*.py'))
@@ -100,20 +100,20 @@ lint:
 	  { cat build/luals.log; exit 1; }
 	@build/tools/bin/actionlint .github/workflows/*.yml
 	@SHARE=$(or $(SHARE),1) .ci/new_files.sh "$(TIDY_FLAGS)"
-	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(.ci/cores.sh)" --quiet \
+	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(.packaging/cores.sh)" --quiet \
 	  --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability --suppress=missingIncludeSystem \
 	  --suppress=unknownMacro --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
 tidy:
-	@.ci/packages.sh lint tools
+	@.packaging/packages.sh lint tools
 	@.ci/new_files.sh "$(TIDY_FLAGS)" $(FILES)
 
 FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))
 .PHONY: format format-check
 format:
-	@.ci/packages.sh lint
+	@.packaging/packages.sh lint
 	@clang-format -i $(FORMAT_SRC)
 format-check:
-	@.ci/packages.sh lint
+	@.packaging/packages.sh lint
 	@clang-format --dry-run --Werror $(FORMAT_SRC)
 
 .PHONY: golden
@@ -157,9 +157,9 @@ VALKEY ?= $(SERVERS)/valkey/bin/valkey-server
 .PHONY: servers
 servers: $(REDIS) $(VALKEY)
 $(SERVERS)/redis/bin/redis-server:
-	@.ci/servers.sh redis-server=8.6.2 $(SERVERS)/redis REDIS
+	@.packaging/servers.sh redis-server=8.6.2 $(SERVERS)/redis REDIS
 $(SERVERS)/valkey/bin/valkey-server:
-	@.ci/servers.sh valkey-server=9.1.0 $(SERVERS)/valkey VALKEY
+	@.packaging/servers.sh valkey-server=9.1.0 $(SERVERS)/valkey VALKEY
 # What a comparison with the version in PROFILE needs, and its environment.
 REAL_PROFILE := $(or $(PROFILE),redis-7.0)
 REAL_SERVER := $(if $(filter redis-8.6,$(PROFILE)),$(REDIS)) $(if $(filter valkey-9.1,$(PROFILE)),$(VALKEY))
@@ -170,7 +170,7 @@ $(OUT)/compare: $(call obj,$(call find,tests/real/replies) $(LUA_SRC)) $(LIBSUPP
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: compare
 compare: unit-packages $(REAL_SERVER)
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/slotscope $(OUT)/compare $(OUT)/operators
 	$(REAL_ENV) $(OUT)/compare --profile $(REAL_PROFILE) --count $(or $(N),20000) --seed $(or $(SEED),1) \
 	  $(sort $(wildcard tests/real/replies/*.grammar))
@@ -188,7 +188,7 @@ $(OUT)/calibrate: $(call obj,$(CALIBRATE_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: calibrate
 calibrate: unit-packages
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/calibrate
 	$(OUT)/calibrate tests/real/calibrate/ratios.txt
 
@@ -199,7 +199,7 @@ $(OUT)/stories: $(call obj,$(STORY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 	$(call link,$(LUA_PKG) $(CJSON_PKG))
 .PHONY: stories
 stories: unit-packages $(REAL_SERVER)
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/stories
 	$(REAL_ENV) $(OUT)/stories --profile $(REAL_PROFILE) --count $(or $(N),500) --seed $(or $(SEED),1)
 
@@ -209,48 +209,48 @@ $(OUT)/habits: $(call obj,$(HABIT_SRC)) $(LIBSIM)
 	$(call link,$(CJSON_PKG))
 .PHONY: compare-clients
 compare-clients: packages
-	@.ci/packages.sh clients
+	@.packaging/packages.sh clients
 	@$(MAKE) $(SUB) $(OUT)/habits
 	$(OUT)/habits
 
 # Addresses that change or are wrong, and closed ports: real servers in network namespaces, and virtual nodes. For root.
 .PHONY: compare-addresses
 compare-addresses: packages
-	@.ci/packages.sh addresses
+	@.packaging/packages.sh addresses
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/addresses/compare.sh $(OUT)
 
 # IPv6, names and TLS ports on real servers of three versions, on loopback.
 .PHONY: compare-transports
 compare-transports: servers
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	REDIS="$(REDIS)" VALKEY="$(VALKEY)" tests/real/addresses/transports.py $(OUT)
 
 # `twin --connect` and `drill` on a real Valkey cluster, which then suffers the worst failure.
 .PHONY: compare-drill
 compare-drill: $(VALKEY)
-	@.ci/packages.sh test
+	@.packaging/packages.sh test
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/twin/rehearse.py $(OUT) "$(VALKEY)" "$(dir $(VALKEY))valkey-cli"
 
 # Upgrades and the way back on real servers of three versions: do they still do what the stories have recorded?
 .PHONY: compare-versions
 compare-versions: servers
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	tests/real/versions/real.py --redis-8.6 "$(REDIS)" --valkey-9.1 "$(VALKEY)" tests/real/versions/cases/*.txt
 
 # Breaks real clusters, checks the diagnosis of their node lists, and carries out its repairs. RECORD=1 keeps the lists for `make test`.
 .PHONY: broken-clusters
 broken-clusters: servers
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/broken/break_clusters.py $(if $(RECORD),--record) $(if $(THOROUGH),--all-versions) $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
 
 # Which commands, directives and INFO fields of the real servers are simulated. `make test` checks that the tables are current.
 .PHONY: record-coverage coverage-tables
 record-coverage: servers
-	@.ci/packages.sh compare
+	@.packaging/packages.sh compare
 	tests/real/coverage/coverage_tables.py record $(if $(PORT),--port $(PORT)) tests/real/bin/redis-server "$(REDIS)" "$(VALKEY)"
 coverage-tables: packages
 	@$(MAKE) $(SUB) $(OUT)/slotscope
@@ -259,14 +259,14 @@ coverage-tables: packages
 # An application on virtual nodes and on redis-servers, in trouble.
 .PHONY: compare-applications
 compare-applications: packages
-	@.ci/packages.sh clients
+	@.packaging/packages.sh clients
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/applications/compare.sh $(OUT) $(or $(N),3)
 
 # A sweep on two hosts, both of them here.
 .PHONY: test-machines
 test-machines: packages
-	@.ci/packages.sh machines
+	@.packaging/packages.sh machines
 	@$(MAKE) $(SUB) programs
 	tests/e2e/machines.sh $(OUT)
 
@@ -287,7 +287,7 @@ OLDER = CC="$(CC)" .ci/base.sh $(OUT) "$(BASE)"
 BENCH_PROGRAMS := $(if $(BASE)$(ONLY),,$(addprefix $(OUT)/,$(BENCH)))
 .PHONY: bench
 bench: unit-packages
-	@.ci/packages.sh bench
+	@.packaging/packages.sh bench
 	@$(if $(BASE),$(OLDER) slotscope slotscope-view >/dev/null)
 	@$(MAKE) $(SUB) programs $(BENCH_PROGRAMS)
 	@tests/bench/workloads.py $(OUT)/slotscope $(if $(BASE),--base "$(BASE)" "$$($(OLDER) slotscope)/slotscope") \
@@ -297,7 +297,7 @@ bench: unit-packages
 # redis-benchmark on virtual nodes and on redis-servers; docs/internals/performance.md has the last figures.
 .PHONY: bench-gateway
 bench-gateway: packages
-	@.ci/packages.sh test
+	@.packaging/packages.sh test
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	@tests/real/gateway/startup.py $(OUT)
 	@tests/real/gateway/bench.sh $(OUT) $(or $(N),100000)
@@ -353,7 +353,7 @@ $(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: build/fuzz/obj/tests/fuzz/%.o $(
 FUZZ_CHOSEN := $(if $(ONLY),$(addprefix fuzz_,$(ONLY)),$(FUZZ))
 .PHONY: fuzz
 fuzz: packages
-	@.ci/packages.sh lint
+	@.packaging/packages.sh lint
 	@$(MAKE) $(SUB) MODE=fuzz $(addprefix build/fuzz/,$(FUZZ_CHOSEN))
 	@for target in $(FUZZ_CHOSEN); do mkdir -p build/fuzz/work-$$target; build/fuzz/$$target -max_total_time=$(or $(N),300) \
 	  -max_len=65536 build/fuzz/work-$$target tests/fuzz/corpus/$${target#fuzz_} || exit 1; done

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs a real server from conda-forge into a folder. VARIABLE is the one by which make accepts another program.
-#   .ci/servers.sh PACKAGE=VERSION FOLDER VARIABLE
+#   .packaging/servers.sh PACKAGE=VERSION FOLDER VARIABLE
 set -eu
 command -v micromamba >/dev/null 2>&1 || {
     echo "slotscope: $1 comes from conda-forge; install micromamba, or name your own program with $3=/path/to/${1%=*}" >&2

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Runs the tests on all cores, and ends with the sum of CUnit's summaries. Run it from the project's root.
 
-    .ci/test.py BUILD            the unit suites, the executable files of tests/e2e, and the tests with real clients
-    .ci/test.py BUILD SUITE...   only these unit suites
+    tests/run.py BUILD            the unit suites, the executable files of tests/e2e, and the tests with real clients
+    tests/run.py BUILD SUITE...   only these unit suites
 """
 
 import os
@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from importlib.util import find_spec
 from pathlib import Path
 
-SLOW = Path(".ci/slow.txt")
+SLOW = Path("tests/slow.txt")
 OWN_TARGET = {"compilers.sh", "machines.sh"}  # make test-compilers, make test-machines
 RELEASE_ONLY = {"install.sh", "packages.sh", "manual.py"}
 GATEWAY = ("verbs.sh", "clients.sh", "codegen.sh", "data.sh", "view.sh")
@@ -81,7 +81,7 @@ def main(build: str, suites: list[str]) -> int:
     jobs = {suite: [f"{build}/tests", suite] for suite in suites} or all_jobs(build)
     gateway = [f"tests/real/gateway/{name}" for name in GATEWAY] if build == "build" and not suites else []
     results: list[Result] = []
-    workers = int(subprocess.check_output([".ci/cores.sh"])) + 1  # some tests wait for files and processes
+    workers = int(subprocess.check_output([".packaging/cores.sh"])) + 1  # some tests wait for files and processes
     # The gateway's tests use fixed ports and mostly wait, so they run one after the other, beside the rest.
     with ThreadPoolExecutor(workers) as cores, ThreadPoolExecutor(1) as ports:
         futures = [cores.submit(run, name, jobs[name]) for name in slowest_first(list(jobs))]
