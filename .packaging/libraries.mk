@@ -7,7 +7,9 @@ LIBRARIES := lua lua51 cjson lzf xxhash zstd uv utf8proc# lua is Lua 5.4; lua51 
 
 lacks_package = $(shell pkg-config --exists $(1) 2>/dev/null || echo yes)
 lacks_files = $(filter-out $(wildcard $(1)),$(1))
-# These have a use only in the form that Debian packages: static libraries (lua/eval/eval.mk), and sources (sim/rdb/lzf.c).
+# These have a use only in the form that Debian packages: static libraries, whose symbols objcopy renames (below, and
+# lua/eval/eval.mk), and sources (sim/rdb/lzf.c).
+SYSTEM_LUA := $(shell pkg-config --variable=libdir $(LUA_PKG) 2>/dev/null)/lib$(LUA_PKG).a
 SYSTEM_LUA51 := $(shell pkg-config --variable=libdir lua5.1 2>/dev/null)/liblua5.1
 SYSTEM_LZF := /usr/src/liblzf
 ifeq ($(origin FROM_SOURCE),undefined)
@@ -15,8 +17,7 @@ FROM_SOURCE := $(if $(call lacks_files,$(SYSTEM_LUA51).a $(SYSTEM_LUA51)-cjson.a
   $(if $(call lacks_files,$(SYSTEM_LZF)/lzf_c.c),lzf) \
   $(if $(call lacks_package,libcjson),cjson) $(if $(call lacks_package,libxxhash),xxhash)
 LACKS_LUAC := $(shell command -v $(or $(LUAC),luac5.4) >/dev/null || echo yes)
-# lua/host defines `pow` for Lua, but on macOS a shared library keeps calling that of the system.
-FROM_SOURCE += $(if $(filter Darwin,$(SYSTEM))$(call lacks_package,$(LUA_PKG))$(LACKS_LUAC),lua)
+FROM_SOURCE += $(if $(call lacks_files,$(SYSTEM_LUA))$(filter Darwin,$(SYSTEM))$(LACKS_LUAC),lua)
 endif
 ifneq ($(filter-out all $(LIBRARIES),$(FROM_SOURCE)),)
 $(error FROM_SOURCE=$(FROM_SOURCE) is unknown; allowed: all, or some of $(LIBRARIES))
@@ -29,6 +30,7 @@ compiled = $(filter $(1),$(COMPILED))
 INCLUDE_lua := lua/src
 FILES_lua := lua/src/l[!u]*.c lua/src/lundump.c lua/src/lutf8lib.c
 FLAGS_lua := -DLUA_COMPAT_5_3# as in Lua's own Makefile
+FLAGS_lua += -I. -include lua/host/lua_pow.h
 INCLUDE_cjson := .
 FILES_cjson := cjson/cJSON.c
 INCLUDE_lzf := lzf
@@ -59,6 +61,7 @@ $(call source_stamp,$(1),$(2)): .packaging/sources.txt $(if $(call lacks_files,$
 	@mkdir -p $$(@D)
 	@rm -f $$(@D)/*.stamp
 	@touch $$@
+$(2)/libraries/lua.a: lua/host/lua_pow.h
 $(2)/libraries/%.a: $(call source_stamp,$(1),$(2))
 	@echo "compile the library $$* into $$@"
 	@rm -rf $$@ $$(@D)/$$* && mkdir $$(@D)/$$*
@@ -104,4 +107,10 @@ $(OUT)/gen/api.inc: $(LUAC)
 $(LUAC): $(SOURCE_STAMP)
 	@echo "compile $@"
 	$(Q)$(HOST_CC) -w -DLUA_USE_POSIX -o $@ $(SOURCE)/lua/src/luac.c $(addprefix $(SOURCE)/,$(FILES_lua)) -lm
+else
+# The same redirection as in lua/host/lua_pow.h.
+SOURCE_LIBS += $(OUT)/lua54.a
+$(OUT)/lua54.a: $(SYSTEM_LUA)
+	@mkdir -p $(@D)
+	$(Q)objcopy --redefine-sym pow=elementary_pow $< $@
 endif

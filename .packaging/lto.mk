@@ -1,8 +1,8 @@
 # lto.mk -- link-time optimisation of the simulator in release builds; included by the Makefile.
 #
 # The objects of libsim are optimised together once, into one ordinary object. So every program gets the optimised
-# code without a slow link of its own, `make lint` sees the library's real symbols, and the `pow` of lua/host stays an
-# ordinary definition. `make LTO=` turns this off, which makes a rebuild after a small change much faster.
+# code without a slow link of its own, and `make lint` sees the library's real symbols.
+# `make LTO=` turns this off, which makes a rebuild after a small change much faster.
 LTO ?= yes
 
 # The flags for compiling and for merging. Fat objects keep the warnings that gcc finds only while it optimises.

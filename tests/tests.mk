@@ -32,7 +32,7 @@ $(OUT)/gen/suites.inc: always
 $(OUT)/obj/tests/support/runner.o: $(OUT)/gen/suites.inc
 $(OUT)/obj/tests/support/runner.o: EXTRA = $(CUNIT_CFLAGS) -I$(OUT)/gen $(POSIX)
 $(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
+	$(call link,$(CJSON_PKG) $(UV_PKG) cunit)
 
 # What tests/e2e/cli.sh needs beside the programs: a parser of JSON lines, and a breaker of traces.
 $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
@@ -40,7 +40,7 @@ $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
 
 # The mechanical tests of lessons, which measure text with the real fonts; tests/e2e/beats.sh runs them.
 $(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
-	$(call link,$(VIEW_PKG) $(UV_PKG) $(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(VIEW_PKG) $(UV_PKG) $(CJSON_PKG))
 
 .PHONY: test test-programs
 test-programs: programs $(addprefix $(OUT)/,tests fuzz-corpus e2e-helper beats)
@@ -79,7 +79,7 @@ $(OUT)/obj/tests/monkey_runner.o: tests/support/runner.c $(OUT)/gen/monkey/suite
 	$(Q)$(CC) $(CFLAGS_ALL) -I$(OUT)/gen/monkey $(POSIX) -c -o $@ $<
 $(OUT)/monkey-test: $(call obj,tests/monkey_runner.c $(addprefix tests/viz/,test_monkey.c monkey.c app_bench.c) $(APP_LOGIC_SRC)) \
   $(LIBVIZ) $(patsubst %.c,build/obj/%.o,$(LUA_SRC)) build/libos.a build/libsim.a
-	$(call link,$(LUA_PKG) $(CJSON_PKG) $(UV_PKG) cunit)
+	$(call link,$(CJSON_PKG) $(UV_PKG) cunit)
 .PHONY: monkey
 monkey: unit-packages
 	@$(MAKE) $(SUB) programs
@@ -140,7 +140,7 @@ pictures: packages
 
 FIDELITY_SRC := $(call find,tests/real/fidelity tests/real/replay)
 $(OUT)/fidelity: $(call obj,$(FIDELITY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 .PHONY: fidelity
 fidelity: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
@@ -167,7 +167,7 @@ REAL_ENV := REDIS="$(abspath $(REDIS))" VALKEY="$(abspath $(VALKEY))"
 
 # The same requests to a real redis-server (a package of Debian) and to a virtual node.
 $(OUT)/compare: $(call obj,$(call find,tests/real/replies) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 .PHONY: compare
 compare: unit-packages $(REAL_SERVER)
 	@.packaging/packages.sh compare
@@ -180,12 +180,12 @@ compare: unit-packages $(REAL_SERVER)
 # redis-cli --cluster on real servers, beside what is recorded of it; `make test` has ours beside that.
 OPERATOR_SRC := $(call find,tests/real/operators/real) tests/real/operators/cases.c tests/real/replies/real.c tests/real/replies/wire.c
 $(OUT)/operators: $(call obj,$(OPERATOR_SRC)) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 
 # What commands cost beside a GET, on a real redis-server and on a virtual node.
 CALIBRATE_SRC := $(call find,tests/real/calibrate) tests/real/replies/real.c tests/real/replies/wire.c tests/real/replies/ours.c
 $(OUT)/calibrate: $(call obj,$(CALIBRATE_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 .PHONY: calibrate
 calibrate: unit-packages
 	@.packaging/packages.sh compare
@@ -196,7 +196,7 @@ calibrate: unit-packages
 STORY_SRC := $(call find,tests/real/histories/real) $(filter-out tests/real/histories/test_%,$(call find,tests/real/histories)) \
   $(filter-out tests/real/replies/main.c,$(call find,tests/real/replies))
 $(OUT)/stories: $(call obj,$(STORY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 .PHONY: stories
 stories: unit-packages $(REAL_SERVER)
 	@.packaging/packages.sh compare
@@ -274,9 +274,9 @@ BENCH := $(patsubst tests/bench/%.c,%,$(call find,tests/bench))
 BENCH_VIEW := bench_frame bench_lesson bench_play
 $(addprefix $(OUT)/,$(BENCH_VIEW)): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(APP_LOGIC_SRC) \
   $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
-	$(call link,$(VIEW_PKG) $(UV_PKG) $(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(VIEW_PKG) $(UV_PKG) $(CJSON_PKG))
 $(addprefix $(OUT)/,$(filter-out $(BENCH_VIEW),$(BENCH))): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(LUA_SRC)) $(LIBSUPPORT) $(LIBVIZ) $(LIBSIM)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 # What no other target of every day builds: it shall not rot.
 .PHONY: side-programs
 side-programs: $(addprefix $(OUT)/,$(BENCH)) $(OUT)/fidelity $(OUT)/compare $(OUT)/calibrate $(OUT)/stories $(OUT)/operators $(OUT)/habits
@@ -346,9 +346,9 @@ $(OUT)/gen/targets.inc: $(addprefix tests/fuzz/,$(addsuffix .c,$(FUZZ)))
 	@printf 'TARGET(%s)\n' $(FUZZ:fuzz_%=%) > $@
 $(call obj,$(call under,tests/fuzz tests/unit)): | $(OUT)/gen/targets.inc
 $(OUT)/fuzz-corpus: $(call obj,$(call find,tests/fuzz)) $(FUZZ_LINKED)
-	$(call link,$(LUA_PKG) $(CJSON_PKG))
+	$(call link,$(CJSON_PKG))
 $(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: build/fuzz/obj/tests/fuzz/%.o $(FUZZ_LINKED)
-	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(SOURCE_LIBS) $(call libs,$(LUA_PKG) $(CJSON_PKG) $(ZSTD_PKG)) \
+	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(SOURCE_LIBS) $(call libs,$(CJSON_PKG) $(ZSTD_PKG)) \
 	  $(ICONV_LIBS) -lm $(LDLIBS)
 FUZZ_CHOSEN := $(if $(ONLY),$(addprefix fuzz_,$(ONLY)),$(FUZZ))
 .PHONY: fuzz

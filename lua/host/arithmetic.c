@@ -8,15 +8,6 @@
 
 #define FUNCTION_STEPS 10 /* one of these functions takes as long as so many instructions */
 
-/* Lua's interpreter and its constant folding compute `^` with pow, and have no hook for it. This
- * definition takes the place of the C library's, for scenarios (lua/eval/eval.mk does it for EVAL). It does so
- * when Lua is linked statically, and for a shared Lua with ELF; on macOS Lua must be linked statically.
- * tests/scenarios/scripts/good/arithmetic.lua fails if it does not. */
-double pow(double x, double y)
-{
-    return elementary_pow(x, y);
-}
-
 static const struct {
     const char *name;
     double (*compute)(double);

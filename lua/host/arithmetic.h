@@ -1,4 +1,4 @@
-/* arithmetic.h -- Lua's inexact functions and `^` with the same bits everywhere (docs/internals/determinism.md). */
+/* arithmetic.h -- Lua's inexact functions with the same bits everywhere (docs/internals/determinism.md). */
 #ifndef HOST_ARITHMETIC_H
 #define HOST_ARITHMETIC_H
 

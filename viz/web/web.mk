@@ -39,6 +39,8 @@ $(WEB)/obj/%.o: %.c $(WEB_STAMP)
 	@mkdir -p $(@D)
 	@echo "compile $< for the web"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
+# The page has Lua's pow already, so the view does without that of the C library and its tables.
+$(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 $(WEB)/obj/lua/host/api.o: build/gen/api.inc
 $(WEB)/obj/lua/exam/exam.o: build/gen/night.inc
 $(WEB)/obj/viz/scene/course.o: build/gen/lessons.inc

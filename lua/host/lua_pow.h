@@ -1,0 +1,14 @@
+/* lua_pow.h -- redirects the calls of pow in Lua 5.4, where it is compiled from its sources.
+ *
+ * Lua's interpreter and its constant folding compute `^` with pow. .packaging/libraries.mk includes
+ * this before each of Lua's files. tests/scenarios/scripts/good/arithmetic.lua checks the result. */
+#ifndef HOST_LUA_POW_H
+#define HOST_LUA_POW_H
+
+#include "lua/stdlib/elementary.h"
+
+#include <math.h>
+
+#define pow elementary_pow
+
+#endif
