@@ -317,6 +317,14 @@ same-traces: packages
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	@CC="$(CC)" .ci/same-traces.sh $(OUT) "$(BASE)"
 
+# What the commands print and draw. BASE is a commit, or a folder with both programs.
+OLDER_FOLDER = $(if $(and $(BASE),$(wildcard $(BASE)/slotscope)),echo "$(BASE)",$(OLDER) slotscope slotscope-view)
+.PHONY: same-outputs
+same-outputs: packages
+	@$(OLDER_FOLDER) >/dev/null
+	@$(MAKE) $(SUB) programs
+	@.ci/same_outputs.py "$$($(OLDER_FOLDER))" $(OUT) $(FILES) $(if $(ONLY),--only "$(ONLY)")
+
 # Slots that move under load while something goes wrong, for many seeds.
 .PHONY: reshards
 reshards: unit-packages
