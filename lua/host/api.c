@@ -2,6 +2,7 @@
 #include "lua/host/host.h"
 
 #include "lua/host/try.h"
+#include "sim/trace/steps.h"
 #include "sim/trace/turn.h"
 
 #include <string.h>
@@ -61,6 +62,9 @@ static void push_core(lua_State *L)
     host_set_integer(L, "turn_moves_max", TURN_MOVES_MAX);
     host_set_integer(L, "turn_cards_max", TURN_CARDS_MAX);
     host_set_integer(L, "try_text_max", TRY_TEXT_MAX);
+    host_set_text(L, "operation_killed", OPERATION_KILLED);
+    host_set_text(L, "operation_paused", OPERATION_PAUSED);
+    host_set_text(L, "operation_stops", OPERATION_STOPS);
 }
 
 bool api_open(lua_State *L, Error *err)

@@ -16,6 +16,11 @@
 
 #include "sim/trace/trace.h"
 
+/* Texts that lua/api/admin writes and readers recognize. They are part of the trace format. */
+#define OPERATION_KILLED "the operator was killed" /* OPERATION_ENDED.why */
+#define OPERATION_PAUSED "it is resumed"           /* OPERATION_STEP.waits */
+#define OPERATION_STOPS  "; then it stops"         /* ends `waits` after a request to stop */
+
 typedef enum StepKind {
     STEP_OTHER,
     STEP_RESTART,

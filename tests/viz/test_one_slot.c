@@ -143,11 +143,10 @@ static void answer_of_an_open_question_is_hidden(void)
         const char *question;
         uint32_t marks, hidden; /* rows of "?", and "hidden until you predict" */
     } rows[] = {
-        {"A new key is written to n1. What does n1 answer?", 2, 0},
-        {"A client asks for two keys. What does n1 answer?", 2, 0},
-        {"What does n1 answer?", 9, 0},
-        {"Whom does n3 name?", 0, 1},
-        {"How many keys will go?", 0, 0},
+        {"What does n1 answer?", 9, 1},
+        {"What does n1 reply?", 9, 1},
+        {"Wem gehört der Slot?", 9, 1},
+        {NULL, 0, 0},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = story_open(3, 5000);
@@ -156,9 +155,9 @@ static void answer_of_an_open_question_is_hidden(void)
         story_states(&story, STATE_OK);
         story_at(&story, 1000);
         story_moves_slot(&story);
-        story_asks(&story, rows[i].question, "one\nanother", 1);
+        if (rows[i].question) story_asks(&story, rows[i].question, "one\nanother", 1);
         story_view_open(&view, story.trace, 1920, 1080);
-        view.ui.question_open = true;
+        view.ui.question_open = rows[i].question != NULL;
         story_view_draw(&view, scene_slots, SIM_SEC);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"?\""), rows[i].marks);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"hidden until you predict\""), rows[i].hidden);

@@ -73,7 +73,6 @@ static bool open_run(const Options *options, const char *path, Opened *opened, P
 static void set_words(const Options *options, const Opened *opened, Plot *plot)
 {
     const Trace *trace = opened[0].source.trace;
-    Text missing = {0};
     TraceState state;
     TraceRecord record;
     state_init(&state, NULL);
@@ -95,13 +94,10 @@ static void set_words(const Options *options, const Opened *opened, Plot *plot)
              : options->plots.node ? "node "
                                    : "",
              who ? who : "all clients", trace_header(trace)->seed);
-    for (uint32_t i = 0; i < plot->run_count && missing.size == 0; i++)
-        metrics_missing(opened[i].measure, &missing);
-    /* What replicas and the bus do is not in the picture anyway. */
-    if (strstr(text_chars(&missing), "only writes"))
-        snprintf(plot->missing, sizeof(plot->missing), "%.*s",
-                 (int)strcspn(text_chars(&missing), "\n"), text_chars(&missing));
-    text_deinit(&missing);
+    for (uint32_t i = 0; i < plot->run_count; i++) {
+        if (metrics_lacks_reads(opened[i].measure))
+            snprintf(plot->missing, sizeof(plot->missing), METRICS_NO_READS);
+    }
 }
 
 static bool paint(const Options *options, const Opened *opened, Plot *plot, Error *err)

@@ -158,7 +158,7 @@ void drill_print(const Drill *drill, const SweepPlan *plan, const DrillSubject *
 {
     if (drill->broken > 0)
         report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
-                     strncmp(drill->broken_why, "no end", 6) == 0 ? "; increase --timeout" : "");
+                     drill->has_timed_out ? "; increase --timeout" : "");
     if (drill->total.tried > 0) {
         tell_rows(drill);
         printf("\n");

@@ -21,6 +21,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define TOGETHER 16u /* runs between two decisions */
 #define SEEDS    12u /* other random numbers with which a smaller text may fail */
@@ -241,7 +242,7 @@ static bool is_failover(const TraceRecord *record)
 {
     static const char word[] = "CLUSTER FAILOVER";
     const TraceText *text = &record->u.CALL_SENT.command;
-    return text->size >= sizeof(word) - 1 && memcmp(text->chars, word, sizeof(word) - 1) == 0;
+    return text->size >= sizeof(word) - 1 && strncasecmp(text->chars, word, sizeof(word) - 1) == 0;
 }
 
 static Weight weigh(const Trace *trace)

@@ -12,6 +12,7 @@
 #include "sim/trace/fault.h"
 #include "sim/trace/steps.h"
 #include "viz/model/model.h"
+#include "sim/trace/names.h"
 
 /* The node clock of virtual time 0, in ms (sim/trace/state.h: auth_ms, ping_ms). */
 #define MODEL_CLOCK_BASE_MS UINT64_C(100000000)
@@ -316,9 +317,9 @@ typedef struct RuleList {
  * client (a bit set in `clients`) is on the island of the first node that it reaches: it passes on
  * nothing from one node to another. */
 uint32_t islands_find(RuleList rules, const uint64_t *clients, uint32_t hosts, uint16_t *island_of);
-/* What people call island `island` of these. */
+/* What people call island `island` of these: "zone a + zone b", or as a label "zone a + b". */
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
-                  char out[ISLAND_NAME_SIZE]);
+                  NameStyle style, char out[ISLAND_NAME_SIZE]);
 
 /* The steps of deriving, in this order (model.c). */
 void model_derive_rows(Model *model);

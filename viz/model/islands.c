@@ -205,7 +205,7 @@ static bool is_first(const TraceState *state, const uint16_t *island_of, uint32_
 }
 
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
-                  char out[ISLAND_NAME_SIZE])
+                  NameStyle style, char out[ISLAND_NAME_SIZE])
 {
     char zone[ZONE_NAME_SIZE];
     size_t used = 0;
@@ -217,8 +217,8 @@ void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t i
         if (!is_first(state, island_of, i)) continue;
         if (!is_whole(state, island_of, i)) parted = host;
         model_zone_name(host->zone, zone);
-        used +=
-            (size_t)snprintf(out + used, ISLAND_NAME_SIZE - used, "%s%s", used ? " + " : "", zone);
+        used += (size_t)snprintf(out + used, ISLAND_NAME_SIZE - used, "%s%s", used ? " + " : "",
+                                 used && style == NAMES_LABEL ? host->zone : zone);
     }
     if (used > 0 && !parted && used < ISLAND_NAME_SIZE) return;
     if (first && first->zone[0] != '\0') snprintf(out, ISLAND_NAME_SIZE, "%s's side", first->name);
@@ -230,7 +230,7 @@ void model_island_name(const Model *model, uint16_t island, char out[ISLAND_NAME
     uint32_t hosts = model->hosts.count;
     uint16_t *island_of = mem_alloc(NULL, (hosts + 1) * sizeof(*island_of));
     for (uint32_t i = 0; i < hosts; i++) island_of[i] = model->hosts.items[i].island;
-    islands_name(&model->state, island_of, island, out);
+    islands_name(&model->state, island_of, island, NAMES_SENTENCE, out);
     mem_free(NULL, island_of, (hosts + 1) * sizeof(*island_of));
 }
 

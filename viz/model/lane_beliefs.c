@@ -88,6 +88,7 @@ void lanes_beliefs(LaneWork *work, uint32_t most)
     for (uint32_t i = 0; i < most && troubles.count > 0; i++) {
         Trouble trouble = take_worst(&troubles);
         Lane *lane = lane_add(work, "Flags for %s", lane_node(work, trouble.node));
+        lane_set_short_label(lane, lane_node(work, trouble.node));
         fill_lane(work, lane, trouble.node);
     }
     array_deinit(NULL, &troubles);

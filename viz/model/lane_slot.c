@@ -131,6 +131,7 @@ static void add_beliefs(LaneWork *work, uint32_t first, uint32_t end)
     const char *target = lane_host(work, moving->target);
     Spread spread = read_spread(work, first, end);
     Lane *lane = lane_add(work, "Believed owner");
+    lane_set_short_label(lane, "Owner");
     char clients[32] = "";
     SimTime since = add_earlier_owners(work, lane, first, end);
     LaneSpan *span =
@@ -163,6 +164,7 @@ static void add_keys(LaneWork *work)
     const char *source = lane_host(work, moving->source), *target = lane_host(work, moving->target);
     Lane *lane = lane_add(work, "Keys at %.*s | %.*s", name_part(source, 5), source,
                           name_part(target, 5), target);
+    lane_set_short_label(lane, "Keys");
     lane->curve = CURVE_KEYS;
     lane->curve_shard = model_shard_of(work->model, moving->target);
     lane->under_shard = model_shard_of(work->model, moving->source);
@@ -197,6 +199,7 @@ static void add_redirects(LaneWork *work, uint32_t first, uint32_t end)
     const char *name = client == HOST_NONE ? "" : lane_host(work, client);
     Lane *lane = client == HOST_NONE ? lane_add(work, "Client redirects")
                                      : lane_add(work, "%.*s redirects", name_part(name, 11), name);
+    lane_set_short_label(lane, "Redirects");
     lane->curve = CURVE_REDIRECTS_SLOT;
     for (uint32_t i = first; i < end; i++) {
         const SlotNews *news = &work->history->slot_news.items[i];

@@ -213,8 +213,10 @@ void lanes_states(LaneWork *work, const Split *split)
     for (uint32_t i = 0; i < split->count && i < ISLANDS_SHOWN; i++) {
         Group group = {.history = work->history, .split = split, .island = i};
         char name[ISLAND_NAME_SIZE];
-        islands_name(&work->model->state, split->island_of, (uint16_t)i, name);
+        islands_name(&work->model->state, split->island_of, (uint16_t)i, NAMES_SENTENCE, name);
         Lane *lane = lane_add(work, "%.*s state", name_part(name, 17), name);
+        islands_name(&work->model->state, split->island_of, (uint16_t)i, NAMES_LABEL, name);
+        lane_set_short_label(lane, name);
         fill_states(work, lane, &group);
         add_minority(work, lane, &group);
         add_suspicions(work, lane, &group);

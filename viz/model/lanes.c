@@ -36,7 +36,14 @@ Lane *lane_add(LaneWork *work, const char *format, ...)
     va_start(args, format);
     vsnprintf(lane->label, sizeof(lane->label), format, args);
     va_end(args);
+    memcpy(lane->short_label, lane->label, sizeof(lane->short_label));
     return lane;
+}
+
+void lane_set_short_label(Lane *lane, const char *label)
+{
+    snprintf(lane->short_label, sizeof(lane->short_label), "%.*s",
+             name_part(label, sizeof(lane->short_label) - 1), label);
 }
 
 __attribute__((format(printf, 3, 0))) static LaneSpan *push_span(Lane *lane, LaneSpan span,

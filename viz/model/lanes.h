@@ -26,6 +26,7 @@ static inline int name_part(const char *name, uint32_t most)
 
 /* A new lane; the pointer is good until the next one. */
 Lane *lane_add(LaneWork *work, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void lane_set_short_label(Lane *lane, const char *label);
 /* Appends a span; text as of printf, cut when too long. Bars outside of the window are left out and
  * NULL is returned. `to` SIM_TIME_NEVER: open. */
 LaneSpan *lane_bar(LaneWork *work, Lane *lane, SimTime from, SimTime to, const char *format, ...)

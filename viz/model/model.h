@@ -356,6 +356,7 @@ typedef enum LaneCurve { /* what a lane counts, beside its spans */
 
 typedef struct Lane {
     char label[24];           /* "" continues the lane above */
+    char short_label[24];     /* used where `label` does not fit */
     ARRAY_OF(LaneSpan) spans; /* by time of `from` */
     LaneCurve curve;
     HostId curve_host;         /* the target; HOST_NONE: all */

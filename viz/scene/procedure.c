@@ -317,13 +317,13 @@ static bool ends_with(TraceText text, const char *end)
     return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
 }
 
-/* Matches what lua/api/admin/operation.lua waits for; older traces have the second text. */
+/* Older traces have the second text. */
 bool procedure_stands(const Model *model)
 {
     TraceRecord record;
     if (model->procedure.waits_seq == 0) return false;
     trace_get(model->trace, model->procedure.waits_seq, &record);
     TraceText waits = record.u.OPERATION_STEP.waits;
-    return ends_with(waits, "it is resumed") || ends_with(waits, "somebody lets it go on") ||
-           ends_with(waits, PROCEDURE_STOPS);
+    return ends_with(waits, OPERATION_PAUSED) || ends_with(waits, "somebody lets it go on") ||
+           ends_with(waits, OPERATION_STOPS);
 }

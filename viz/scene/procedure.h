@@ -38,9 +38,6 @@ typedef struct ProcedureCount {
 } ProcedureCount;
 ProcedureCount procedure_count(const ProcedureModel *procedure);
 
-/* Follows what an operation waits for once the user has asked it to stop. */
-#define PROCEDURE_STOPS "; then it stops"
-
 /* What the buttons do (viz/app/procedure.c). Each says what it does now. */
 typedef enum ProcedureAct {
     PROCEDURE_STOP,  /* after this step */

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/trace/record.h"
+#include "viz/scene/request.h"
 #include <string.h>
 
 #define ORDERS_BACK 64u /* commands of operators that wait for their replies at once */
@@ -105,12 +106,6 @@ static void add_traffic(RunIndex *index, const TraceRecord *record)
 
 /* --- clients --- */
 
-static bool begins(TraceText text, const char *with)
-{
-    size_t size = strlen(with);
-    return text.size >= size && memcmp(text.chars, with, size) == 0;
-}
-
 static void add_call(RunIndex *index, const TraceRecord *record)
 {
     add_entry(&index->calls, record);
@@ -140,8 +135,8 @@ static void add_order(RunIndex *index, const TraceRecord *record)
     const IndexEntry *entry = &index->calls.items[index->calls.count - 1];
     bool is_order = false;
     if (record->type == TRACE_CALL_SENT) {
-        TraceText command = record->u.CALL_SENT.command;
-        is_order = begins(command, "CLUSTER ") || begins(command, "MIGRATE ");
+        TraceText name = request_word(record->u.CALL_SENT.command, 0);
+        is_order = request_is_word(name, "cluster") || request_is_word(name, "migrate");
     }
     for (uint32_t i = index->orders.count, n = 0; entry->is_end && i-- > 0 && n < ORDERS_BACK; n++)
         is_order = is_order || index->orders.items[i].call == entry->call;

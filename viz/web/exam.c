@@ -114,7 +114,7 @@ static void add_node(cJSON *node, uint32_t host)
     char flags[EXAM_HOSTS + 1] = "";
     for (uint32_t other = 0; other < EXAM_HOSTS && exam_has_flags(&desk, host); other++)
         flags[other] = exam_flag(&desk, host, other);
-    cJSON_AddStringToObject(node, "role", exam_role(&desk, host));
+    cJSON_AddStringToObject(node, "role", exam_role_text(exam_role(&desk, host)));
     cJSON_AddStringToObject(node, "flags", flags);
     if (last) cJSON_AddNumberToObject(node, "minutesAgo", exam_minutes_since(&desk, last));
     cJSON *looks = cJSON_AddArrayToObject(node, "looks");

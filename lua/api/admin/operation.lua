@@ -28,7 +28,7 @@ end
 ---@param state table
 function operation.kill(state)
   if state.over then return end
-  state.over, state.err, state.waits_for = true, "the operator was killed", ""
+  state.over, state.err, state.waits_for = true, core.operation_killed, ""
   operation.disconnect(state)
 end
 local function state_of(self, method)
@@ -76,12 +76,12 @@ function operation_methods.again(self)
   return state.again()
 end
 
----Records what a step-wise operation is waiting for. The view recognizes the texts for a paused operation.
+---Records what a step-wise operation is waiting for.
 ---@param state table
 function operation.record_step(state)
   if state.over or not state.at then return end
-  local words = state.waits_for == PAUSED and "it is resumed" or state.waits_for
-  if state.stops then words = words == "" and "the end of this step; then it stops" or words .. "; then it stops" end
+  local words = state.waits_for == PAUSED and core.operation_paused or state.waits_for
+  if state.stops then words = (words == "" and "the end of this step" or words) .. core.operation_stops end
   core.operation(5, state.number, words, state.at)
 end
 

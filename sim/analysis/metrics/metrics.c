@@ -517,6 +517,11 @@ bool metrics_has_lag(const Metrics *measure)
     return measure->level >= 2 || measure->has_lag;
 }
 
+bool metrics_lacks_reads(const Metrics *measure)
+{
+    return measure->level >= 1 && measure->expects_reads && !measure->has_reads;
+}
+
 void metrics_missing(const Metrics *measure, Text *lines)
 {
     if (measure->level < 1) {
@@ -533,8 +538,5 @@ void metrics_missing(const Metrics *measure, Text *lines)
         text_append(lines, "This old trace does not list pending operations: only one is counted "
                            "for each blocked client. Run the scenario again to count them all.\n");
     }
-    if (measure->level >= 1 && measure->expects_reads && !measure->has_reads) {
-        text_append(lines, "This old trace has no reads: only writes are counted. Run the scenario "
-                           "again to see both.\n");
-    }
+    if (metrics_lacks_reads(measure)) text_append(lines, METRICS_NO_READS "\n");
 }

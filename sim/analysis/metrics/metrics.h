@@ -111,6 +111,10 @@ bool metrics_active(const Metrics *measure, SimTime *from, SimTime *to);
 /* Whoever reads a trace from a file says whether its workloads read (sim_recorded_reads): old traces do
  * not tell that. */
 void metrics_expect_reads(Metrics *measure, bool reads);
+/* Whether the workloads read, but the trace is too old to record it; and the sentence for that. */
+bool metrics_lacks_reads(const Metrics *measure);
+#define METRICS_NO_READS                                                                           \
+    "This old trace has no reads: only writes are counted. Run the scenario again to see both."
 /* What the trace does not tell, and what to do about it: a sentence a line; nothing when all is there. */
 void metrics_missing(const Metrics *measure, Text *lines);
 /* Is this part of a row in the trace? Otherwise it is 0. */

@@ -204,9 +204,11 @@ void drill_add_run(Drill *drill, const SweepLine *line)
         add_result(drill, line, root, has_failed);
     } else {
         fault->broken++;
-        if (!fault->is_inferred && drill->broken++ == 0)
+        if (!fault->is_inferred && drill->broken++ == 0) {
+            drill->has_timed_out = strcmp(end, "endless") == 0;
             snprintf(drill->broken_why, sizeof(drill->broken_why), "%s",
                      why[0] != '\0' ? why : "the failure was not injected");
+        }
     }
     cJSON_Delete(root);
 }

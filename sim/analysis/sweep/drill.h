@@ -191,6 +191,7 @@ typedef struct Drill {
     DrillVerdict verdict;
     uint32_t broken;      /* runs without a result: endless, crashed, a mistake of the script */
     char broken_why[200]; /* of the first */
+    bool has_timed_out;   /* the first reached its time limit */
     uint32_t pending; /* runs that were survived, with client requests still pending at the end */
     uint32_t last_writes; /* runs that lost writes of the last moment before a primary died */
 } Drill;

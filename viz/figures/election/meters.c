@@ -18,7 +18,7 @@
 static void draw_mark(Diagram *diagram, const Voters *meter, VoterState state, Point at)
 {
     const Theme *colors = &diagram->colors;
-    if (state == VOTER_COUNTED && strcmp(meter->name, "votes") == 0)
+    if (state == VOTER_COUNTED && meter->counts_votes)
         symbol_diamond(diagram, at, 10, colors->ink, STROKE_NONE);
     else if (state == VOTER_COUNTED) symbol_tick(diagram, at, 8, colors->ink, 3);
     else if (state == VOTER_SILENT) symbol_cross(diagram, at, 7, colors->danger_text, 3);

@@ -330,7 +330,7 @@ static void explain_delay(Voters *meter, const FigureInput *input, const Failove
 
 Voters voters_of_votes(const FigureInput *input, const Failover *failover)
 {
-    Voters meter = {.name = "votes"};
+    Voters meter = {.name = "votes", .counts_votes = true};
     const char *candidate = name_of(input, failover->candidate);
     if (failover->candidate == HOST_NONE) {
         SET_TEXT(meter.question, "Who can replace %s?", name_of(input, failover->subject));

@@ -163,25 +163,32 @@ static bool is_outdated(const Lists *self, uint32_t list, uint32_t row)
            listed->ip != addrs[self->state->hosts.items[self->hosts[row]].addr].ip;
 }
 
+typedef struct EntryNote {
+    char chars[OBJECT_TEXT_SIZE];
+    bool is_harm;
+} EntryNote;
+
 /* What stands at the right of an entry; may be "". */
-static FigureText note_of(const Lists *self, uint32_t list, uint32_t row)
+static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row)
 {
     const Entry *entry = &self->entries[list][row];
     Belief belief = belief_at(self, list, row);
-    FigureText note = {{0}};
+    EntryNote note = {0};
     size_t size = sizeof(note.chars);
     if (entry->state == ENTRY_FORGOTTEN) {
         if (entry->left > 0)
             snprintf(note.chars, size, "%u s", (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
     } else if (figure_lists(self->input, "show", "addresses")) {
-        snprintf(note.chars, size, "%s%.45s", is_outdated(self, list, row) ? "outdated: " : "",
+        note.is_harm = is_outdated(self, list, row);
+        snprintf(note.chars, size, "%s%.45s", note.is_harm ? "outdated: " : "",
                  addr_ip(&self->state->addrs.items[belief.addr]).chars);
     } else if (self->hosts[row] == self->subject && entry->state == ENTRY_NEW &&
                entry->from != HOST_NONE && entry->from != self->subject) {
         snprintf(note.chars, size, "from %s", self->state->hosts.items[entry->from].name);
     } else if (belief.flags & (FLAG_FAIL | FLAG_PFAIL) &&
                !figure_lists(self->input, "hide", "flags")) {
-        snprintf(note.chars, size, "%s", belief.flags & FLAG_FAIL ? "FAIL" : "PFAIL");
+        note.is_harm = (belief.flags & FLAG_FAIL) != 0;
+        snprintf(note.chars, size, "%s", note.is_harm ? "FAIL" : "PFAIL");
     } else if (figure_lists(self->input, "show", "slots")) {
         if (belief.flags & FLAG_REPLICA) snprintf(note.chars, size, "replica");
         else write_slots(self, belief.slots, note.chars, size);
@@ -208,13 +215,12 @@ static void draw_entry_back(Diagram *diagram, const Entry *entry, Rect rect)
 static Paragraph wrap_note(const Lists *self, uint32_t list, uint32_t row, TextStyle style,
                            float width)
 {
-    FigureText note = note_of(self, list, row);
-    bool is_harm = strcmp(note.chars, "FAIL") == 0 || strncmp(note.chars, "outdated", 8) == 0;
+    EntryNote note = note_of(self, list, row);
     style.size = TEXT_SIZE_SMALL;
     style.align = ALIGN_RIGHT;
-    style.weight = is_harm || self->entries[list][row].left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
+    style.weight = note.is_harm || self->entries[list][row].left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
     style.width = width;
-    if (is_harm) style.color = self->diagram->colors.danger_text;
+    if (note.is_harm) style.color = self->diagram->colors.danger_text;
     return paragraph_wrap(self->diagram, style, note.chars);
 }
 

@@ -3,12 +3,12 @@
 
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
+#include "sim/trace/steps.h"
 
 #include <string.h>
 
 #define OTHER_MARKS_MAX 64u   /* of other slots, between two marks of one migration */
 #define CLAIMS_MAX      1024u /* records that are examined for the change of owner */
-#define KILLED          "the operator was killed"
 
 Side migration_side(const Migration *migration, HostId host)
 {
@@ -191,7 +191,7 @@ static bool is_operator_down(const FigureInput *input, const Migration *migratio
     Records ends = figure_records(input, TRACE_OPERATION_ENDED, migration->began);
     TraceRecord end, record;
     if (migration->began == 0 || !records_take_last(&ends, &end)) return false;
-    if (strcmp(figure_text(end.u.OPERATION_ENDED.why).chars, KILLED) != 0) return false;
+    if (strcmp(figure_text(end.u.OPERATION_ENDED.why).chars, OPERATION_KILLED) != 0) return false;
     if (last_record(input, TRACE_OPERATION_BEGUN) > end.seq) return false;
     const IndexEntries *orders = &input->index->orders;
     uint32_t first = array_until(orders, end.seq);

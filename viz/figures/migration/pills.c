@@ -7,6 +7,7 @@
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #define PREFIX "CLUSTER " /* says the least about a command */
 
@@ -84,7 +85,7 @@ float migration_fit_request(const MigrationScene *scene, Exchange *exchange, uin
 {
     if (width_of(scene, exchange->request, number) > width) count_keys(exchange);
     char *text = exchange->request;
-    if (width_of(scene, text, number) > width && strncmp(text, PREFIX, strlen(PREFIX)) == 0)
+    if (width_of(scene, text, number) > width && strncasecmp(text, PREFIX, strlen(PREFIX)) == 0)
         memmove(text, text + strlen(PREFIX), strlen(text + strlen(PREFIX)) + 1);
     shorten(scene, exchange->request, number, width);
     return fminf(width_of(scene, exchange->request, number), width);

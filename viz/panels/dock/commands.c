@@ -96,6 +96,11 @@ static void emit_command(const Model *model, TraceText command, char line[LINE_S
     text_deinit(&text);
 }
 
+static bool has_subcommand(const CommandRow *row, const char *name)
+{
+    return request_is_word(request_word(trace_text(row->line), 1), name);
+}
+
 /* "OK", "12 keys", "ERR ...", or why none came; true: it is an error. */
 static bool tell_reply(const Model *model, const CommandRow *row, char *out, size_t size)
 {
@@ -111,7 +116,7 @@ static bool tell_reply(const Model *model, const CommandRow *row, char *out, siz
     if (is_list) {
         int count = 0;
         sscanf(reply.chars + 1, "%5d", &count);
-        snprintf(out, size, strstr(row->line, "GETKEYSINSLOT") ? "%d key%s" : "%d row%s", count,
+        snprintf(out, size, has_subcommand(row, "getkeysinslot") ? "%d key%s" : "%d row%s", count,
                  count == 1 ? "" : "s");
     } else if (is_text) {
         snprintf(out, size, "%d bytes", length);
@@ -127,7 +132,7 @@ static bool tell_reply(const Model *model, const CommandRow *row, char *out, siz
 /* False: there is no room for it. */
 static bool add_row(CommandRows *rows, uint32_t most, const CommandRow *row)
 {
-    if (rows->count > 0 && strncmp(row->line, "CLUSTER NODES", 13) == 0) {
+    if (rows->count > 0 && has_subcommand(row, "nodes")) {
         CommandRow *later = &rows->items[rows->count - 1];
         if (strcmp(later->line, row->line) == 0) {
             later->count++;

@@ -188,9 +188,9 @@ static bool follow_last(Walk *walk, const RunIndex *index)
             snprintf(walk->at_once, sizeof(walk->at_once), "%.7s", word);
             if (has_migrated) walk->turn = TURN_LIST;
             else after_list(walk, index, at);
-        } else if (strcmp(word, "IMPORTING") == 0) {
+        } else if (request_is_word(last, "importing")) {
             walk->turn = TURN_MIGRATING;
-        } else if (strcmp(word, "MIGRATING") == 0) {
+        } else if (request_is_word(last, "migrating")) {
             walk->turn = TURN_LIST;
         } else {
             after_node(walk, record.host);

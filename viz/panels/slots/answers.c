@@ -8,6 +8,7 @@
 
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
+#include "viz/scene/slot_answers.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -57,7 +58,7 @@ static float draw_table(const SlotView *view, Rect rect, const MovingSlot *movin
     const Ui *ui = &view->ui;
     const Theme *theme = view->palette.theme;
     HostId hosts[2] = {moving->source, moving->target};
-    uint32_t hidden = secret_answers(view->model, view->state);
+    bool is_hidden = secret_is_kept(view->model, view->state);
     float y = rect.y;
     float first = rect.x + rect.w - 2 * COLUMN;
     label_in(ui, (Rect){rect.x, y, rect.w, HEAD}, ALIGN_LEFT, 0, TYPE_LABEL, theme->text3,
@@ -75,8 +76,7 @@ static float draw_table(const SlotView *view, Rect rect, const MovingSlot *movin
             Rect cell = {first + COLUMN * (float)k, y, COLUMN, ROW};
             if (hosts[k] >= view->model->state.hosts.count) continue;
             if (i == ASKED_ASKING && k == 0) continue; /* nobody is sent there with ASKING */
-            if (hidden >> i & 1)
-                label_in(ui, cell, ALIGN_CENTER, 0, TYPE_BODY_STRONG, theme->text, "?");
+            if (is_hidden) label_in(ui, cell, ALIGN_CENTER, 0, TYPE_BODY_STRONG, theme->text, "?");
             else
                 draw_answer(view, cell, slot_answer(view->model, moving, hosts[k], (AskedFor)i),
                             is_faint);
@@ -160,7 +160,7 @@ static float draw_holders(const SlotView *view, Rect rect, const MovingSlot *mov
     label_in(&view->ui, (Rect){rect.x, rect.y + 8, rect.w, HOLDERS - 8}, ALIGN_LEFT, 0, TYPE_TITLE,
              view->palette.theme->text, words);
     rect.y += HOLDERS;
-    if (secret_owners(view->model, view->state)) {
+    if (secret_is_kept(view->model, view->state)) {
         label_in(&view->ui, (Rect){rect.x, rect.y, rect.w, TILE_HEIGHT}, ALIGN_LEFT, 0, TYPE_BODY,
                  view->palette.theme->text2, "hidden until you predict");
         return rect.y + TILE_HEIGHT + TILE_GAP;

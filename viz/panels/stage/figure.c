@@ -30,9 +30,22 @@ static bool card_says(const Model *model, const char *word)
     return false;
 }
 
-static TraceText options_of(const Model *model, FigureKind kind)
+/* The options of the script's figure decide. The sentence counts only if they do not list epochs. */
+static bool shows_epochs(const Model *model, const RunIndex *index)
 {
-    bool has_epochs = card_says(model, "epoch") || card_says(model, "Epoch");
+    Records figures = records_between(&index->records, TRACE_FIGURE, 0, model->state.seq);
+    TraceRecord record;
+    if (records_take_last(&figures, &record)) {
+        FigureInput chosen = {.rows = record.u.FIGURE.rows};
+        if (figure_lists(&chosen, "show", "epochs")) return true;
+        if (figure_lists(&chosen, "hide", "epochs")) return false;
+    }
+    return card_says(model, "epoch") || card_says(model, "Epoch");
+}
+
+static TraceText options_of(const Model *model, const RunIndex *index, FigureKind kind)
+{
+    bool has_epochs = shows_epochs(model, index);
     if (kind == FIGURE_GOSSIP)
         return trace_text(has_epochs ? "show\tmesh\nshow\tepochs\n" : "show\tmesh\n");
     return trace_text(has_epochs && kind == FIGURE_CLUSTER ? "show\tepochs\n" : "");
@@ -57,12 +70,13 @@ static void draw_still(Diagram *still, FigureKind kind, const Model *model, cons
                        Rect area, const TextMetrics *metrics)
 {
     static const RunIndex empty_index;
+    const RunIndex *index = ui->index ? ui->index : &empty_index;
     HostId observer = stage_observer(model, ui);
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(model, observer);
     FigureInput input = {.model = seen ? seen : model,
-                         .index = ui->index ? ui->index : &empty_index,
+                         .index = index,
                          .kind = kind,
-                         .rows = options_of(model, kind),
+                         .rows = options_of(model, index, kind),
                          .area = area,
                          .is_question = ui->question_open};
     figure_input_follow(&input, model->state.step_seq);

@@ -236,7 +236,7 @@ static void fill_working(const Stage *stage, Box boxes[3])
         text_append(&boxes[0].sentence, "All steps are done");
     }
     procedure_waits(model, &boxes[1].sentence);
-    const char *stops = strstr(text_chars(&boxes[1].sentence), PROCEDURE_STOPS);
+    const char *stops = strstr(text_chars(&boxes[1].sentence), OPERATION_STOPS);
     if (stops) { /* a low box has one line for the condition */
         text_cut(&boxes[1].sentence, (uint32_t)(stops - boxes[1].sentence.chars));
         boxes[1].label = "Waiting until (then stops)";

@@ -215,31 +215,6 @@ static void draw_passed(const Plot *plot, Rect band, const LaneSpan *span, LaneE
     if (x + TICK_WIDTH > end->words) end->words = x + TICK_WIDTH;
 }
 
-/* Takes `part` out of the words, from `at` on. */
-static void take_out(char *at, const char *part)
-{
-    size_t size = strlen(part);
-    memmove(at, at + size, strlen(at + size) + 1);
-}
-
-/* A lane's name where it has little room: "Beliefs on n1" is "n1" then, "zone a + zone b state" is
- * "zone a + b", "Keys at n1 | n4" is "Keys", and "supermarket is sent on" is "Sent on". */
-static void lane_name(const Plot *plot, const Lane *lane, float width, char *name, size_t size)
-{
-    static const char beliefs[] = "Flags for ", state[] = " state", next[] = " + zone ";
-    static const char keys[] = "Keys at ", sent_on[] = " redirects";
-    snprintf(name, size, "%s", lane->label);
-    if (label_width(&plot->ui, TYPE_LABEL, name) <= width) return;
-    char *end = strstr(name, state);
-    if (strncmp(name, keys, strlen(keys)) == 0) name[strlen("Keys")] = '\0';
-    if (strstr(name, sent_on)) snprintf(name, size, "Redirects");
-    if (strcmp(name, "Believed owner") == 0) snprintf(name, size, "Owner");
-    if (strncmp(name, beliefs, strlen(beliefs)) == 0) take_out(name, beliefs);
-    if (end && end[strlen(state)] == '\0') *end = '\0';
-    while (label_width(&plot->ui, TYPE_LABEL, name) > width && (end = strstr(name, next)) != NULL)
-        take_out(end + strlen(" + "), "zone ");
-}
-
 /* The last value of what only grows, or all errors that are seen; of keys both sides. */
 static bool count_words(const Lane *lane, char *out, size_t size)
 {
@@ -326,12 +301,12 @@ static void draw_counts(const Plot *plot, const ShardPalette *palette, const Lan
 
 void plot_lane(const Plot *plot, const Lane *lane, uint32_t row_number)
 {
-    char name[sizeof(lane->label)];
     ShardPalette palette = shard_palette(plot->model, plot->state);
     Rect band = band_of(plot, row_number);
     Rect words = {plot->label_left, band.y, plot->left - plot->label_left - 8, band.h};
-    lane_name(plot, lane, words.w, name, sizeof(name));
-    label_in(&plot->ui, words, ALIGN_LEFT, 0, TYPE_LABEL, plot->ui.theme->text2, name);
+    bool fits = label_width(&plot->ui, TYPE_LABEL, lane->label) <= words.w;
+    label_in(&plot->ui, words, ALIGN_LEFT, 0, TYPE_LABEL, plot->ui.theme->text2,
+             fits ? lane->label : lane->short_label);
     draw_counts(plot, &palette, lane, band, plot->bins);
     LaneEnd end = {plot->left - WORD_GAP, plot->left - WORD_GAP};
     for (uint32_t i = 0; i < lane->spans.count; i++) {

@@ -69,11 +69,12 @@ static void add_steps(Curve *curve)
 
 /* --- the run below the curve --- */
 
-static Lane *add_lane(Curve *curve, const char *label)
+static Lane *add_lane(Curve *curve, const char *label, const char *short_label)
 {
     Lane *lane = &curve->lanes[curve->lane_count++];
     *lane = spans_lane();
     snprintf(lane->label, sizeof(lane->label), "%s", label);
+    snprintf(lane->short_label, sizeof(lane->short_label), "%s", short_label);
     return lane;
 }
 
@@ -94,7 +95,7 @@ static void add_faults(Curve *curve)
     uint32_t count = 0;
     const Annotation *marks =
         curve->index.measure ? metrics_annotations(curve->index.measure, &count) : NULL;
-    Lane *lane = add_lane(curve, "Faults");
+    Lane *lane = add_lane(curve, "Faults", "Faults");
     for (uint32_t i = 0; i < count; i++)
         if (marks[i].kind == ANNOTATION_FAULT)
             add_span(curve, lane, marks[i].from, marks[i].to, marks[i].text);
@@ -129,7 +130,7 @@ static void add_owners(Curve *curve)
     uint16_t shard = curve->model.owner_shard[slot];
     if (curve->model.shards.count > 26) snprintf(words, sizeof(words), "Owner of %u", shard + 1);
     else snprintf(words, sizeof(words), "Owner of %c", 'A' + shard);
-    Lane *lane = add_lane(curve, words);
+    Lane *lane = add_lane(curve, words, "Owner");
     model_service(&curve->model, slot, curve->end, &spans);
     for (uint32_t i = 0; i < spans.count; i++) {
         const ServiceSpan *span = &spans.items[i];
@@ -147,7 +148,7 @@ static void add_errors(Curve *curve)
     MetricsRows rows = {0};
     SimTime first, last;
     if (!measure || !metrics_active(measure, &first, &last)) return;
-    Lane *lane = add_lane(curve, "Client errors");
+    Lane *lane = add_lane(curve, "Client errors", "Client errors");
     metrics_series(measure, METRIC_ALL, 0, 0, curve->end, SIM_SEC, &rows);
     for (uint32_t i = 0, end; i < rows.count; i = end) {
         uint64_t failed = 0;

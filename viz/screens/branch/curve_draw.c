@@ -450,9 +450,7 @@ static void draw_run(CurvePage *sheet)
         Rect row = plot_row(plot, i);
         Rect label = {plot->label_left, row.y, plot->left - plot->label_left - 6, row.h};
         label_in(&sheet->ui, label, ALIGN_LEFT, 0, TYPE_LABEL, sheet->ui.theme->text2,
-                 curve->projector && strncmp(curve->lanes[i].label, "Owner", 5) == 0
-                     ? "Owner"
-                     : curve->lanes[i].label);
+                 curve->projector ? curve->lanes[i].short_label : curve->lanes[i].label);
         Lane lane = spans_lane();
         for (uint32_t k = 0; k < curve->lanes[i].spans.count; k++)
             spans_add(plot, &lane, &curve->lanes[i].spans.items[k], step ? step->time : 0);

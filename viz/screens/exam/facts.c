@@ -55,18 +55,29 @@ bool exam_is_stale(const ExamScreen *desk, const SessionLook *look)
 
 /* --- replies --- */
 
+const char *exam_role_text(ExamRole role)
+{
+    static const char *const texts[] = {[EXAM_ROLE_UNSEEN] = "not inspected",
+                                        [EXAM_ROLE_LOG_ONLY] = "log read",
+                                        [EXAM_ROLE_NO_REPLY] = "no reply",
+                                        [EXAM_ROLE_PRIMARY] = "says: primary",
+                                        [EXAM_ROLE_REPLICA] = "says: replica"};
+    return texts[role];
+}
+
 /* A log file says nothing about now. */
-const char *exam_role(const ExamScreen *desk, uint32_t host)
+ExamRole exam_role(const ExamScreen *desk, uint32_t host)
 {
     for (uint32_t i = desk->session.looks.count; i-- > 0;) {
         const SessionLook *look = &desk->session.looks.items[i];
         const char *reply = text_chars(&look->reply);
         if (look->host != host || look->look == EXAM_LOG) continue;
-        if (strstr(reply, "role:master") || strstr(reply, "myself,master")) return "says: primary";
-        if (strstr(reply, "role:slave") || strstr(reply, "myself,slave")) return "says: replica";
-        return "no reply";
+        if (strstr(reply, "role:master") || strstr(reply, "myself,master"))
+            return EXAM_ROLE_PRIMARY;
+        if (strstr(reply, "role:slave") || strstr(reply, "myself,slave")) return EXAM_ROLE_REPLICA;
+        return EXAM_ROLE_NO_REPLY;
     }
-    return exam_screen_last_look(desk, host, EXAM_LOG) ? "log read" : "not inspected";
+    return exam_screen_last_look(desk, host, EXAM_LOG) ? EXAM_ROLE_LOG_ONLY : EXAM_ROLE_UNSEEN;
 }
 
 bool exam_has_flags(const ExamScreen *desk, uint32_t host)

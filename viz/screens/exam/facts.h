@@ -16,8 +16,17 @@ SimTime exam_errors_end(const ExamScreen *desk); /* now, while the exam lasts */
 uint32_t exam_minutes_since(const ExamScreen *desk, const SessionLook *look);
 bool exam_is_stale(const ExamScreen *desk, const SessionLook *look);
 
-/* What a node last said of itself: "says: primary", "no reply", "not inspected". */
-const char *exam_role(const ExamScreen *desk, uint32_t host);
+typedef enum ExamRole {
+    EXAM_ROLE_UNSEEN,
+    EXAM_ROLE_LOG_ONLY,
+    EXAM_ROLE_NO_REPLY,
+    EXAM_ROLE_PRIMARY,
+    EXAM_ROLE_REPLICA
+} ExamRole;
+
+const char *exam_role_text(ExamRole role); /* "says: primary", "no reply", "not inspected" */
+/* What a node last said of itself. */
+ExamRole exam_role(const ExamScreen *desk, uint32_t host);
 bool exam_has_flags(const ExamScreen *desk, uint32_t host); /* it has replied to CLUSTER NODES */
 /* What such a node has reported of another: '.' ok, '?' PFAIL, '!' FAIL, ' ' nothing. */
 char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other);

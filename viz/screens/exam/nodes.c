@@ -15,13 +15,13 @@ static void draw_sign(const ExamScreen *desk, const Ui *ui, uint32_t host, Point
                       float radius)
 {
     const Theme *theme = ui->theme;
-    const char *role = exam_role(desk, host);
+    ExamRole role = exam_role(desk, host);
     char name[8];
-    bool is_known = strncmp(role, "says", 4) == 0;
+    bool is_known = role == EXAM_ROLE_PRIMARY || role == EXAM_ROLE_REPLICA;
     snprintf(name, sizeof(name), is_known ? "n%u" : "?", host + 1);
     if (!is_known)
         draw_disc(ui->list, center, radius, COLOR_NONE, stroke_dashed(theme->text3, 1.5f, 4, 4));
-    else if (strstr(role, "primary"))
+    else if (role == EXAM_ROLE_PRIMARY)
         draw_rect(ui->list, (Rect){center.x - radius, center.y - radius, 2 * radius, 2 * radius}, 5,
                   theme->line2, STROKE_NONE);
     else draw_disc(ui->list, center, radius, COLOR_NONE, stroke_solid(theme->text2, 2));
@@ -65,15 +65,18 @@ static void draw_card(const ExamScreen *desk, const Ui *ui, uint32_t host, Rect 
     char when[40];
     uint32_t minutes = last ? exam_minutes_since(desk, last) : 0;
     snprintf(when, sizeof(when), minutes > 0 ? "%u min ago" : "just now", minutes);
-    const char *role = exam_role(desk, host);
-    bool is_known = strncmp(role, "says", 4) == 0;
+    ExamRole role = exam_role(desk, host);
+    bool is_known = role == EXAM_ROLE_PRIMARY || role == EXAM_ROLE_REPLICA;
     char name[8];
     snprintf(name, sizeof(name), "n%u", host + 1);
     label_cut(ui, (Point){x, head.y + (desk->small ? 18 : 13)}, room, TYPE_BODY_STRONG,
-              is_known ? theme->text : theme->text2, is_known ? role + 6 : name);
+              is_known ? theme->text : theme->text2,
+              !is_known                   ? name
+              : role == EXAM_ROLE_PRIMARY ? "primary"
+                                          : "replica");
     if (!desk->small)
         label_cut(ui, (Point){x, head.y + 29}, room, TYPE_LABEL, theme->text3,
-                  is_known ? when : role);
+                  is_known ? when : exam_role_text(role));
     for (ExamLook look = 0; look < EXAM_LOOKS; look++) {
         Rect button = rect_take_top(&rest, (rest.h - 4 * (float)(EXAM_LOOKS - 1 - look)) /
                                                (float)(EXAM_LOOKS - look));

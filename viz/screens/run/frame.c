@@ -37,7 +37,7 @@ static void build_lanes(Lanes *lanes, const Model *model, const UiState *ui, con
     truth.lens = LENS_TRUTH;
     if (moving_slot_find(model, &truth, &moving))
         options.moving = (LaneMoving){.is_shown = true,
-                                      .hides_owner = secret_owners(model, ui),
+                                      .hides_owner = secret_is_kept(model, ui),
                                       .slot = moving.slot,
                                       .source = moving.source,
                                       .target = moving.target,
