@@ -3,8 +3,8 @@
 # them: as root at once, through sudo after asking on a terminal. Prints nothing when all is there.
 #   .packaging/packages.sh            what `make` needs. It succeeds without the window's libraries and without fonts.
 #   .packaging/packages.sh TASK...    also these groups of the table, and the window's libraries. Some tasks do more:
-#       test, clients          ioredis, node-redis and BullMQ from npm into build/npm (test: only where there is npm)
-#       tools                  the linters that Debian lacks, from conda-forge into build/tools
+#       test, clients, no-skips  ioredis, node-redis and BullMQ from npm into build/npm (test: only where there is npm)
+#       tools                    the linters that Debian lacks, from conda-forge into build/tools
 #   .packaging/packages.sh --fonts    only prints Debian's packages of the fonts, for the .deb
 set -eu
 table=$(dirname "$0")/dependencies.txt
@@ -137,7 +137,7 @@ linters() {
 }
 for task; do
     case $task in
-    clients) npm_libraries ;;
+    clients | no-skips) npm_libraries ;;
     test) # a real job queue is one of the tests, where there is npm and its registry answers
         if command -v npm >/dev/null 2>&1; then npm_libraries --fetch-retries=0 --fetch-timeout=10000 || true; fi
         ;;

@@ -44,14 +44,16 @@ $(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $
 
 .PHONY: test test-programs
 test-programs: programs $(addprefix $(OUT)/,tests fuzz-corpus e2e-helper beats)
+TEST_PACKAGES := test $(if $(NO_SKIPS),no-skips)
 test: packages
-	@.packaging/packages.sh test
+	@.packaging/packages.sh $(TEST_PACKAGES)
 	@$(MAKE) $(SUB) test-programs
 	@LESSON_SHARE=$$(seq 0 2 | .ci/share.sh 3) tests/run.py $(OUT)
 
 .PHONY: asan
-asan: unit-packages
-	@$(MAKE) $(SUB) MODE=asan build/asan/tests build/asan/slotscope build/asan/fuzz-corpus build/asan/e2e-helper build/asan/beats
+asan: packages
+	@.packaging/packages.sh $(TEST_PACKAGES)
+	@$(MAKE) $(SUB) MODE=asan test-programs
 	@ASAN_OPTIONS=detect_leaks=1 tests/run.py build/asan
 
 # For .ci/run: the monkey and a share of the quick suites, with a share of the files under the sanitizers (asan_share.mk),

@@ -36,7 +36,7 @@ if [ -n "$bare" ]; then
     check "apt-get install" in_root 'apt-get update && apt-get install -y --no-install-recommends /tmp/package.deb'
     check "lesson 13 from the package" in_root "cd /var/tmp && $lesson"
 else
-    echo "$suite: without ROOT, the package is not installed"
+    skip "installing the package" "ROOT is not set"
 fi
 
 verdict "the installed programs"

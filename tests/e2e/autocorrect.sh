@@ -10,5 +10,5 @@ for file in "$work/typed.lua" "$work/typed-16.lua"; do
     prints "1 of 1 expectations passed" "$work/out"
     "$program" run - <"$file" >"$work/read" 2>&1 || fail "run - refuses $file: $(cat "$work/read")"
     cmp -s "$work/out" "$work/read" || fail "$file is told differently when it comes by standard input"
-    if [ -x "$out/slotscope-view" ]; then wants 0 render "$file" --at 0 -o "$work/typed.png" --size 640x360; fi
+    if available "$out/slotscope-view" "the picture of $file"; then wants 0 render "$file" --at 0 -o "$work/typed.png" --size 640x360; fi
 done

@@ -16,8 +16,9 @@ ASAN_OPTIONS="${ASAN_OPTIONS:+$ASAN_OPTIONS:}exitcode=99"
 export ASAN_OPTIONS
 
 # Runs the program; its output goes to $work/out and $work/err.
+launcher=
 call() {
-    "$program" "$@" >"$work/out" 2>"$work/err" </dev/null
+    $launcher "$program" "$@" >"$work/out" 2>"$work/err" </dev/null
     status=$?
 }
 # status WANTED ARGUMENTS...
@@ -37,6 +38,13 @@ refused() {
     [ "$(wc -l <"$work/err")" -eq 1 ] || fail "slotscope $*: not one line: $(head -c 300 "$work/err")"
     grep -q '^slotscope: ' "$work/err" || fail "slotscope $*: no name before the sentence"
     grep -qF -- "$part" "$work/err" || fail "slotscope $*: \"$part\" is not in: $(cat "$work/err")"
+}
+# denied PART-OF-THE-SENTENCE ARGUMENTS...: like `refused`, but the permissions of files also apply to root
+denied() {
+    capabilities=-dac_override,-dac_read_search
+    [ "$(id -u)" != 0 ] || launcher="setpriv --bounding-set=$capabilities --inh-caps=$capabilities"
+    if $launcher true; then refused "$@"; else skip "permissions of files" "root cannot drop its capabilities"; fi
+    launcher=
 }
 prints() { # TEXT FILE
     checks=$((checks + 1))
@@ -121,16 +129,16 @@ head -c 1100000 /dev/zero | tr '\0' '-' >"$work/large.lua"
 refused "exceeds the size limit of 1 MiB" run "$work/large.lua"
 refused "cannot be written" run "$work/fine.lua" --trace "$work/nosuch/x"
 refused "is a folder" run "$work/fine.lua" --trace "$work"
-if [ "$(id -u)" != 0 ]; then
-    cp "$work/fine.lua" "$work/closed.lua"
-    chmod 000 "$work/closed.lua"
-    refused "Permission denied" run "$work/closed.lua"
-fi
+cp "$work/fine.lua" "$work/closed.lua"
+chmod 000 "$work/closed.lua"
+denied "Permission denied" run "$work/closed.lua"
 checks=$((checks + 1))
 if [ -w /dev/full ]; then
     "$program" --help >/dev/full 2>"$work/err"
     [ $? = 2 ] || fail "a full disk is not noticed"
     refused "No space left" run "$work/fine.lua" --quiet --trace /dev/full
+else
+    skip "a full disk" "/dev/full is missing"
 fi
 printf 'local c = cluster {}\nexpect(c.n1 ~= nil)\n' | "$program" run - --quiet >"$work/out" 2>&1 || fail "run - failed"
 
@@ -245,7 +253,7 @@ checks=$((checks + 1))
 "$work/alone/slotscope" view "$story" >"$work/out" 2>"$work/err"
 [ $? = 2 ] || fail "a missing slotscope-view: wrong status"
 prints "slotscope-view, which is missing" "$work/err"
-if [ -x "$out/slotscope-view" ]; then
+if available "$out/slotscope-view" "render"; then
     wants 0 render "$work/a" --at=14s -o "$work/picture.png" --size 640x360
     [ "$(head -c 4 "$work/picture.png" | tail -c 3)" = PNG ] || fail "render wrote no PNG"
     wants 2 render "$story" -o "$work/none.png"

@@ -3,10 +3,22 @@
 # set `suite`, and adds to `checks`.
 failures=0
 checks=0
+skips=0
 
 fail() {
     failures=$((failures + 1))
     echo "${suite:?}: $*"
+}
+# skip CHECK REASON: prints the line that tests/run.py counts as a skip.
+skip() {
+    skips=$((skips + 1))
+    echo "SKIP: $1: $2"
+}
+# available PROGRAM CHECK: succeeds if the program is there, and otherwise reports the check as skipped.
+available() {
+    command -v "$1" >/dev/null 2>&1 && return
+    skip "$2" "$1 is missing"
+    return 1
 }
 # on_terminal LINE: runs a line of shell on a pseudo-terminal. util-linux and the BSDs differ in the arguments.
 on_terminal() {
@@ -21,7 +33,7 @@ command -v timeout >/dev/null 2>&1 || timeout() { perl -e 'alarm shift; exec { $
 # verdict OF_WHAT
 verdict() {
     if [ "$failures" = 0 ]; then
-        echo "$suite: $checks checks of $1 passed"
+        echo "$suite: $checks checks of $1 passed, $skips skipped"
         exit 0
     fi
     echo "$suite: $failures of $checks checks failed"

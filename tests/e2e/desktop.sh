@@ -21,7 +21,7 @@ holds "a trace names more than the version" grep -qF "\"program\":\"slotscope $v
 wants 0 run "$sources/tests/traces/version-0.1-failover.trace"
 holds "the trace of version 0.1 is not reproduced" grep -q "the same run" out
 
-if command -v git >/dev/null; then
+if available git "the commit in --version"; then
     repository() {
         git -C "$1" init --quiet && git -C "$1" add . &&
             git -C "$1" -c user.name=test -c user.email=test@slotscope.invalid -c commit.gpgsign=false commit --quiet -m "$1"
@@ -58,7 +58,7 @@ for fonts in one none; do
 done
 holds "not exactly one warning without fonts: $(cat err)" test "$(grep -c 'knows no font' err) $(grep -c '' err)" = "1 1"
 holds "the machine's only font is not used" sh -c '! cmp one.png none.png'
-if command -v pdftotext >/dev/null; then
+if available pdftotext "a PDF without fonts"; then
     holds "a PDF without fonts has no text" sh -c 'pdftotext none.pdf - | tr -d " " | grep -qF "First->?"'
 fi
 
@@ -67,8 +67,8 @@ fi
 without_proc() {
     unshare --map-root-user --mount sh -c 'mount -t tmpfs none /proc && exec "$@"' sh "$@"
 }
-# The sanitizers need /proc, and an installed layout is assumed so that any build folder will do.
-if without_proc true 2>/dev/null && ! grep -q __asan_init "$program"; then
+# An installed layout is assumed so that any build folder will do.
+if without_proc true 2>/dev/null; then
     mkdir -p prefix/bin prefix/share/slotscope links
     cp "$program" "$program-view" prefix/bin
     ln -s "$sources/scenarios" prefix/share/slotscope
@@ -77,7 +77,7 @@ if without_proc true 2>/dev/null && ! grep -q __asan_init "$program"; then
     holds "lessons are not found through PATH" without_proc env PATH="$work/links" sl run 4 --until 1s
     holds "the view or its lessons are not found" without_proc links/sl render 4 --at 1ms --size 640x360 -o four.png
 else
-    echo "$suite: /proc cannot be hidden here, so those checks are skipped"
+    skip "paths without /proc" "unshare cannot create a mount namespace here"
 fi
 
 verdict "versions, fonts and paths"

@@ -8,7 +8,7 @@ set -u
 suite="export"
 root=$PWD
 . tests/e2e/wants.sh
-[ -x "$program-view" ] || verdict "nothing, since this build has no view,"
+available "$program-view" "slides and films" || verdict "slides and films"
 
 says() { holds "$1 lacks \"$2\"" grep -qF -- "$2" "$1"; }
 lacks() { holds "$1 has \"$2\"" test -s "$1" -a "$(grep -cE -- "$2" "$1")" = 0; }
@@ -164,7 +164,7 @@ is_tidy "a failed film"
 PATH=$real_path
 
 holds "the README's GIF is too large" test "$(wc -c <"$root/docs/pictures/migration.gif")" -lt 1500000
-command -v ffprobe >/dev/null || verdict "slides and films (ffmpeg is not installed, so with a stand-in only)"
+available ffprobe "films encoded by ffmpeg" || verdict "slides and films"
 
 # --- films, encoded ---
 for film in mp4:h264,320,240,yuv420p webm:vp9,320,240,yuv420p gif:gif,321,241; do

@@ -28,11 +28,11 @@ for command in sweep drill odds shrink; do
     holds "$command: $(cat err)" grep -q 'option --patience is given twice' err
 done
 
-if [ -x "$program-view" ]; then
+if available "$program-view" "the generated reference"; then
     (cd "$root" && .ci/cli_docs.py "$1" --check) >stale 2>&1
     holds "$(cat stale)" test ! -s stale
 fi
-if command -v groff >/dev/null 2>&1; then
+if available groff "the syntax of the man pages"; then
     groff -man -Tutf8 -ww -z "$root"/docs/man/*.1 >warnings 2>&1
     holds "groff: $(cat warnings)" test ! -s warnings
 fi

@@ -62,7 +62,7 @@ check "render by number" as_user slotscope render 4 --at 1 -o four.png --size 64
 prints '"scenario":"04-hash-slots.lua"' as_user slotscope run 4 --until 1s --json -
 for program in slotscope slotscope-view; do
     check "$program knows the folder of its sources" sh -c '! grep -qF "$1" "$2"' sh "$PWD" "$prefix/bin/$program"
-    if command -v man >/dev/null 2>&1; then
+    if available man "the man page of $program"; then
         prints "$program" as_user env MANPATH="$prefix/share/man" man $program
     fi
 done
@@ -86,7 +86,7 @@ check "pages are missing: $(cat "$work/links")" test ! -s "$work/links"
 check "the guide speaks of the sources" sh -c '! grep -rE "build/|make run" "$1"' sh "$share/doc/slotscope/guide"
 
 # completes WORD... "=" COMPLETION...: what bash offers for the last word
-if command -v bash >/dev/null 2>&1; then
+if available bash "completion"; then
     cat >"$work/completes" <<'END'
 source "$1/share/bash-completion/completions/slotscope"
 shift
@@ -105,8 +105,8 @@ END
     completes slotscope check nine.t = nine.trace
     completes slotscope-view --lens n = node
 fi
-if command -v xmllint >/dev/null 2>&1; then check "the XML is broken" xmllint --noout .packaging/slotscope.xml .packaging/slotscope.svg; fi
-if command -v desktop-file-validate >/dev/null 2>&1; then check "the desktop file" desktop-file-validate .packaging/slotscope.desktop; fi
+if available xmllint "the XML files"; then check "the XML is broken" xmllint --noout .packaging/slotscope.xml .packaging/slotscope.svg; fi
+if available desktop-file-validate "the desktop file"; then check "the desktop file" desktop-file-validate .packaging/slotscope.desktop; fi
 
 # A second time over the first; what a user has put there stays when all is removed.
 export XDG_DATA_DIRS="$share" # as a folder where desktops look, so that their summaries are made, too

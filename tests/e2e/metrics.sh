@@ -41,7 +41,7 @@ refused "half.trace: trace file" run "$work/half.trace" --measures "$work/x.json
 group "measures as a picture"
 refused "missing file" plot -o "$work/plot.png"
 refused "option -o FILE is required" plot "$work/busy.trace"
-if [ -x "$out/slotscope-view" ]; then
+if available "$out/slotscope-view" "plot"; then
     wants 0 plot "$work/busy.trace" "$work/busy.lua" -o "$work/plot.png" --size 640x360 --theme light
     [ "$(head -c 4 "$work/plot.png" | tail -c 3)" = PNG ] || fail "plot wrote no PNG"
     wants 0 plot "$work/busy.trace" -o "$work/plot.png" --size 640x360 --client shop

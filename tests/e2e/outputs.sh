@@ -56,15 +56,13 @@ chmod 600 "$work/own/new"
 wants 0 run "$own" --quiet --trace "$work/own/new"
 case $(ls -l "$work/own/new") in -rw-------*) ;; *) fail "a private file is one that others can read" ;; esac
 refused "$work/nosuch/x cannot be written: No such file" run "$own" --json "$work/nosuch/x"
-if [ "$(id -u)" != 0 ]; then
-    chmod 400 "$work/own/new"
-    refused "$work/own/new cannot be written: Permission denied" run "$own" --trace "$work/own/new"
-fi
+chmod 400 "$work/own/new"
+denied "$work/own/new cannot be written: Permission denied" run "$own" --trace "$work/own/new"
 long=$(printf '%0250d' 0)
 wants 0 run "$own" --quiet --trace "$work/own/$long"
 [ -z "$(find "$work/own" -name '*.part*')" ] || fail "a temporary file was left"
 
-if [ -x "$out/slotscope-view" ]; then
+if available "$out/slotscope-view" "pictures as outputs"; then
     group "a picture never takes the place of what is read"
     wants 0 run "$story" --until 1s --quiet --trace "$work/own/x-2.trace"
     cp "$work/own/x-2.trace" "$work/own/trace"

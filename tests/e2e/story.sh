@@ -19,7 +19,7 @@ prints "passed: the old primary is a replica now" "$work/out"
 prints "report  unserved" "$work/out"
 while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says what a run does not say: $line"; done <"$work/out"
 refused "cannot be combined" run "$story" --story --log
-if command -v script >/dev/null 2>&1; then
+if available script "output on a terminal"; then
     on_a_terminal run "$story"
     grep -q "learn that 5461 slots belong" "$work/out" && fail "a terminal gets the log of events"
     prints "--log also prints the events of the nodes" "$work/out"
@@ -36,7 +36,7 @@ LUA
 wants 0 run "$work/lesson.lua" --story
 prints "A term." "$work/out"
 grep -qE "passed|Your prediction" "$work/out" && fail "the prose of a lesson has more than its text: $(cat "$work/out")"
-if command -v script >/dev/null 2>&1; then
+if available script "output on a terminal"; then
     printf '7\n1\n 2\n\n' | on_terminal "NO_COLOR=1 $program run $work/lesson.lua" >"$work/out" 2>&1 ||
         fail "a lesson does not go on at the end of the input"
     prints "That is not the number of a choice." "$work/out"

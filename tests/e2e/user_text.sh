@@ -108,7 +108,7 @@ mkdir used && cp one.lua used/scenario.lua && echo mine >used/notes.txt
 wants 0 sweep used/scenario.lua --seeds 1..1 -o used
 
 # --- a file is replaced only by a complete one ---
-if [ -x "$program-view" ]; then
+if available "$program-view" "user text in pictures"; then
     echo old >picture.png
     (ulimit -f 2 && "$program" render one.lua --at 1 --size 640x480 -o picture.png) >out 2>err
     holds "a picture that does not fit replaces the old one" test "$(cat picture.png)" = old

@@ -5,7 +5,9 @@
  * The program that paints is slotscope-view, beside this one. Two pictures are compared byte for
  * byte: U+202D makes letters stand in the order in which they are written, so that a text whose
  * order is known can be written in another way. Where the program or a font is missing, the test
- * says so and is passed over. */
+ * reports a skip. */
+#include "tests/support/skip.h"
+
 #include <CUnit/CUnit.h>
 
 #include <stdbool.h>
@@ -38,16 +40,19 @@ static void link_own_fonts(const Studio *studio)
 static bool studio_open(Studio *studio)
 {
     ssize_t size = readlink("/proc/self/exe", studio->program, sizeof(studio->program) - 32);
-    if (size <= 0) return false;
+    if (size <= 0) {
+        test_skip("pictures of text", "/proc is missing");
+        return false;
+    }
     studio->program[size] = '\0';
     char *name = strrchr(studio->program, '/');
     snprintf(name, 32, "/slotscope-view");
     if (access(studio->program, X_OK) != 0) {
-        printf("\n  no %s: pictures are not compared ", studio->program);
+        test_skip("pictures of text", "slotscope-view is missing");
         return false;
     }
     snprintf(studio->folder, sizeof(studio->folder), "/tmp/slotscope-test-XXXXXX");
-    if (mkdtemp(studio->folder) == NULL) return false;
+    CU_ASSERT_PTR_NOT_NULL_FATAL(mkdtemp(studio->folder));
     link_own_fonts(studio);
     return true;
 }
@@ -118,7 +123,7 @@ static bool has_font(const Studio *studio, const char *letters)
     paint_title(studio, "font.png", letters, FONTS_OF_MACHINE);
     paint_title(studio, "own.png", letters, FONTS_OWN);
     bool has = !is_same(studio, "font.png", "own.png");
-    if (!has) printf("\n  no font has %s: it is passed over ", letters);
+    if (!has) test_skip(letters, "no font has these letters");
     return has;
 }
 

@@ -110,7 +110,7 @@ if [ -n "$queue" ]; then
     # A job that ioredis gives up is none that was added. What the dead primary had confirmed and not yet sent to its replica may be lost.
     holds "BullMQ loses jobs in a failover: $(tail -1 jobs)" grep -qE '"completed":(100|[2-9][0-9]),"failed":0,.*"never":[0-2],' jobs
 else
-    echo "gateway: BullMQ is not installed, so no jobs were tried (.packaging/packages.sh clients installs it)"
+    skip "jobs during a failover" "BullMQ is missing; it needs npm"
 fi
 
 # a whole service: many clients, without an error

@@ -3,6 +3,7 @@
 #include "sim/base/array.h"
 #include "sim/base/rng.h"
 #include "sim/store/number.h"
+#include "tests/support/skip.h"
 
 #include <CUnit/CUnit.h>
 
@@ -91,5 +92,7 @@ void test_extended_suite(void)
 #if LDBL_MANT_DIG == 64
     CU_add_test(suite, "random sums are those of this machine's long double",
                 random_sums_are_those_of_this_machine);
+#else
+    test_skip("random sums", "long double is not that of x86");
 #endif
 }
