@@ -38,6 +38,7 @@ static bool comes_before(const char *name, Slice word, char last)
     for (uint32_t i = 0; i < word.size; i++) {
         char c = word.chars[i];
         if (c >= 'A' && c <= 'Z') c = (char)(c + ('a' - 'A'));
+        if (name[i] == '\0') return true; /* the word may contain this byte too */
         if (name[i] != c) return (unsigned char)name[i] < (unsigned char)c;
     }
     return name[word.size] < last;
