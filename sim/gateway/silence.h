@@ -4,8 +4,8 @@
 
 #include <stdbool.h>
 
-/* On Linux a socket filter drops the SYNs, so the client's connect() waits. It needs no privileges. Elsewhere, or if
- * the kernel refuses the filter, connections are accepted, and the simulated network keeps them silent. */
+/* On Linux a socket filter drops the SYNs, so the client's connect() waits. Elsewhere, or if the kernel requires
+ * privileges for the filter, connections are accepted, and the simulated network keeps them silent. */
 void silence_set(int listener, bool is_silent);
 
 #endif

@@ -4,9 +4,11 @@
 Usage: tests/real/gateway/network.py BUILD
 """
 
+import ctypes
 import re
 import select
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
@@ -57,13 +59,25 @@ def is_silent(connection: Connection) -> bool:
     return not select.select([connection.socket], [], [], 0.1)[0]
 
 
+def can_drop_syn() -> bool:
+    """Only Linux has socket filters, and some kernels allow them on TCP sockets only with privileges."""
+    if sys.platform != "linux":
+        return False
+    attach_filter, drop = 26, ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0))
+    with socket.socket() as probe:
+        try:
+            probe.setsockopt(socket.SOL_SOCKET, attach_filter, struct.pack("HP", 1, ctypes.addressof(drop)))
+        except PermissionError:
+            return False
+    return True
+
+
 def connect_is_silent(port: int) -> bool:
-    """Only Linux can drop the SYN."""
     try:
         connection = Connection(port, 0.1)
     except TimeoutError:
         return True
-    return sys.platform != "linux" and is_silent(connection)
+    return not can_drop_syn() and is_silent(connection)
 
 
 def is_reset(connection: Connection) -> bool:
