@@ -344,7 +344,7 @@ static void files_of_several_nodes_make_one_cluster(void)
     expect_part(&script, "node_timeout = \"5000ms\"");
     expect_part(&script, "cluster_require_full_coverage = \"no\"");
     expect_part(&script, "keys = { n1 = 18, n2 = 20 }");
-    CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "a guess"));
+    CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "only the other side"));
     text_deinit(&script);
 }
 
