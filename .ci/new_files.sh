@@ -1,7 +1,6 @@
 #!/bin/sh
 # The linter of each language on every file that .ci/exempt.txt does not list, or on the given files.
 #   .ci/new_files.sh "COMPILER FLAGS" [FILE...]
-# With SHARE=N, the two slow path analysers, cppcheck and that of clang-tidy, run on one C file in N (.ci/share.sh).
 set -eu
 cd "$(dirname "$0")/.."
 flags=$1
@@ -15,17 +14,11 @@ fi
 # with ENDING: those of the files that have it, one a line
 with() { printf '%s\n' "$files" | grep -E "$1\$" || true; }
 
-analysed=$(with '\.c' | .ci/share.sh "${SHARE:-1}")
-
 status=0
-printf '%s' "$analysed" | xargs -r cppcheck -j "$(.packaging/cores.sh)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
+with '\.c' | xargs -r cppcheck -j "$(.packaging/cores.sh)" --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability \
     --suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck || status=1
 # shellcheck disable=SC2086 # the flags are several words
-printf '%s' "$analysed" | xargs -r -P "$(.packaging/cores.sh)" -I FILE clang-tidy --quiet FILE -- $flags -fno-caret-diagnostics || status=1
-# Without the analyser, starting clang-tidy is more than a third of the time for a file, so a call takes several.
-# shellcheck disable=SC2016 # expanded by the inner shell
-with '\.c' | grep -vxF "$analysed" | FLAGS=$flags xargs -r -P "$(.packaging/cores.sh)" -n 16 \
-    sh -c 'clang-tidy --quiet "--checks=-clang-analyzer-*" "$@" -- $FLAGS -fno-caret-diagnostics' sh || status=1
+with '\.c' | xargs -r -P "$(.packaging/cores.sh)" -I FILE clang-tidy --quiet FILE -- $flags -fno-caret-diagnostics || status=1
 with '(\.sh|\.ci/run)' | xargs -r shellcheck --external-sources || status=1
 with '\.py' | xargs -r build/tools/bin/ruff check --quiet --no-cache --config .ci/ruff.toml || status=1
 with '\.lua' | xargs -r luacheck --quiet --no-color || status=1

@@ -48,7 +48,7 @@ TEST_PACKAGES := test $(if $(NO_SKIPS),no-skips)
 test: packages
 	@.packaging/packages.sh $(TEST_PACKAGES)
 	@$(MAKE) $(SUB) test-programs
-	@LESSON_SHARE=$$(seq 0 2 | .ci/share.sh 3) tests/run.py $(OUT)
+	@tests/run.py $(OUT)
 
 .PHONY: asan
 asan: packages
@@ -56,15 +56,15 @@ asan: packages
 	@$(MAKE) $(SUB) MODE=asan test-programs
 	@ASAN_OPTIONS=detect_leaks=1 tests/run.py build/asan
 
-# For .ci/run: the monkey and a share of the quick suites, with a share of the files under the sanitizers (asan_share.mk),
-# and the comparison of traces with that build. The two shares have no common divisor, so every suite meets every file.
-SHARED_SUITES = $(shell printf '%s\n' $(SUITES) | grep -vxFf tests/slow.txt | .ci/share.sh 5)
-.PHONY: asan-share
-asan-share: unit-packages
-	@$(MAKE) $(SUB) programs build/tests
-	@$(MAKE) $(SUB) MODE=asan-share build/asan-share/tests build/asan-share/slotscope
-	@tests/run.py build/asan-share test_monkey $(SHARED_SUITES)
-	@tests/e2e/compilers.sh build asan-share
+# For .ci/run. All files are instrumented, but not optimised, which compiles much faster.
+SANITIZED_SUITES = $(sort test_monkey $(filter test_facts%,$(SUITES)) $(filter-out $(shell cat tests/slow.txt),$(SUITES)))
+.PHONY: asan-quick asan-share
+asan-share: asan-quick # its older name
+asan-quick: unit-packages
+	@$(MAKE) $(SUB) build/slotscope
+	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/tests build/asan-O0/slotscope
+	@tests/run.py build/asan-O0 $(SANITIZED_SUITES)
+	@tests/e2e/compilers.sh build asan-O0
 
 .PHONY: test-compilers
 test-compilers: packages
@@ -88,11 +88,11 @@ monkey: unit-packages
 	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/monkey-test
 	$(if $(N),MONKEY_SEEDS=$(N) )build/asan-O0/monkey-test
 
-# SHARE=N: the path analysers look at only every N-th file. new_files.sh runs cppcheck on the newer files of the library.
+# lint-quick omits only cppcheck on the older files of the library (.ci/exempt.txt).
 TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(LZF_CFLAGS) \
   $(patsubst --sysroot=%,-idirafter %/include,$(filter --sysroot=%,$(WEB_TARGET)))
-.PHONY: lint tidy
-lint:
+.PHONY: lint lint-quick tidy
+lint-quick:
 	@.packaging/packages.sh lint tools
 	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
 	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
@@ -101,8 +101,9 @@ lint:
 	@build/tools/bin/lua-language-server --check="$(CURDIR)/lua/api" --check_format=pretty --logpath=build/luals >build/luals.log || \
 	  { cat build/luals.log; exit 1; }
 	@build/tools/bin/actionlint .github/workflows/*.yml
-	@SHARE=$(or $(SHARE),1) .ci/new_files.sh "$(TIDY_FLAGS)"
-	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | .ci/share.sh $(or $(SHARE),1) | xargs cppcheck -j "$$(.packaging/cores.sh)" --quiet \
+	@.ci/new_files.sh "$(TIDY_FLAGS)"
+lint: lint-quick
+	@printf '%s\n' $(SIM_SRC) | grep -xFf .ci/exempt.txt | xargs cppcheck -j "$$(.packaging/cores.sh)" --quiet \
 	  --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability --suppress=missingIncludeSystem \
 	  --suppress=unknownMacro --suppress=nullPointerRedundantCheck --suppressions-list=.ci/cppcheck.txt
 tidy:
@@ -147,10 +148,14 @@ $(OUT)/fidelity: $(call obj,$(FIDELITY_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBSIM)
 fidelity: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
 	$(OUT)/fidelity --seeds $(or $(N),200)
-.PHONY: fidelity-share
-fidelity-share: unit-packages
+# For .ci/run: the replies, and some failovers and migrations of each version.
+QUICK_RECORDINGS := keyslot create errors replies failover_stop_3x1_nt2000 partition_master_nt2000_redis862 \
+  manual_failover bus_messages_redis862 move_s1_k0 move_atomic_s100_k0 move_classic_s100_k1000
+.PHONY: fidelity-quick fidelity-share
+fidelity-share: fidelity-quick # its older name
+fidelity-quick: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/fidelity
-	$(OUT)/fidelity $$($(OUT)/fidelity --list | .ci/share.sh 12)
+	$(OUT)/fidelity $(QUICK_RECORDINGS)
 
 # The real servers of the newer profiles. REDIS= and VALKEY= name others.
 SERVERS := $(CURDIR)/build/servers
@@ -371,6 +376,9 @@ fuzz: packages
 .PHONY: check check-all
 check:
 	@.ci/run
+# Includes all that .ci/run checks. The targets build in the same folders, so they run one after the other.
+check-all: export NO_SKIPS := 1
 check-all:
-	@$(MAKE) --no-print-directory -k format-check lint fidelity monkey test-compilers asan
-	@THOROUGH=1 $(MAKE) --no-print-directory -k test test-web
+	@failed=; for part in format-check 'test THOROUGH=1' lint 'test-web THOROUGH=1' fidelity test-compilers asan; do \
+	  echo "== make $$part"; $(MAKE) --no-print-directory $$part || failed="$$failed make $$part;"; done; \
+	  echo "check-all: $${failed:+failed:}$${failed:-all parts passed}"; [ -z "$$failed" ]

@@ -14,7 +14,9 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-latest
-    container: debian:12 # the compilers, linters and redis-server that the checks are pinned to
+    container:
+      image: debian:12 # the compilers, linters and redis-server that the checks are pinned to
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined # a test needs a mount namespace
     timeout-minutes: 300
     steps:
       - name: Install what the scripts need to start
@@ -26,7 +28,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Check
         if: github.event_name == 'push' || github.event_name == 'pull_request'
-        timeout-minutes: 30
+        timeout-minutes: 45
         run: .ci/run
       - name: Check everything
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

@@ -1,19 +1,16 @@
 #!/bin/sh
 # The mechanical tests of tests/beats on every lesson and incident, and on every figure with 1, 6, 12 and 60 nodes.
-# The commit chooses a sixth of these files. THOROUGH=1 checks all, and gives each lesson five seeds.
+# THOROUGH=1 gives each lesson five seeds.
 #   tests/e2e/beats.sh BUILD
 set -u
 suite=beats
 beats=$PWD/$1/beats
 root=$PWD
-seeds=1 parts=6
-[ -z "${THOROUGH:-}" ] || seeds=5 parts=1
-file=$(seq "$parts" | .ci/share.sh "$parts")
+seeds=1
+[ -z "${THOROUGH:-}" ] || seeds=5
 . tests/e2e/wants.sh
 
 passes() {
-    file=$((file + 1))
-    [ $((file % parts)) = 0 ] || return 0
     for area in "" "--area narrow" "--area portrait"; do
         checks=$((checks + 1))
         # shellcheck disable=SC2086 # two arguments, or none

@@ -1,18 +1,16 @@
 #!/bin/sh
-# Faults by hand at the beats of the lessons (tests/beats/faults.c). The commit chooses a share of the cases; THOROUGH=1 runs all.
+# Faults by hand at the beats of every lesson (tests/beats/faults.c): a fixed sample, or with THOROUGH=1 all cases.
 #   tests/e2e/faults.sh BUILD
 set -u
 suite=faults
 beats=$PWD/$1/beats
 root=$PWD
-parts=19 groups=5 # coprime, so that every pair of shares has its commits
-[ -z "${THOROUGH:-}" ] || parts=1 groups=1
-lessons=$(printf '%s\n' scenarios/lessons/*.lua | .ci/share.sh "$groups")
-share=$(seq 0 $((parts - 1)) | .ci/share.sh "$parts")
+one_in=19
+[ -z "${THOROUGH:-}" ] || one_in=1
 . tests/e2e/wants.sh
 
-for lesson in $lessons; do
+for lesson in "$root"/scenarios/lessons/*.lua; do
     checks=$((checks + 1))
-    "$beats" "$root/$lesson" --faults "$parts" --share "$share" >out 2>&1 || fail "--faults $parts --share $share: $(cat out)"
+    "$beats" "$lesson" --faults "$one_in" >out 2>&1 || fail "--faults $one_in: $(cat out)"
 done
 verdict "faults by hand"

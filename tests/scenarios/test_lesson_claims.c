@@ -87,7 +87,7 @@ static void compare_lesson(const char *path, void *state)
     char lesson[512];
     Text source = {0};
     Claims claims = {.count = 0};
-    if (strcmp(name, "claims.lua") == 0 || test_skips_scenario(name)) return;
+    if (strcmp(name, "claims.lua") == 0) return;
     snprintf(lesson, sizeof(lesson), "scenarios/lessons/%s", name);
     add_file(&source, FOLDER "/claims.lua");
     add_file(&source, path);

@@ -4,7 +4,6 @@
 
 #include "sim/base/array.h"
 #include "sim/trace/record.h"
-#include "tests/support/depth.h"
 
 #include <CUnit/CUnit.h>
 
@@ -103,7 +102,6 @@ static void lessons_hold_with_other_settings(void)
         char path[100];
         size_t size = 0;
         snprintf(path, sizeof(path), "scenarios/lessons/%s.lua", rows[i].lesson);
-        if (test_skips_scenario(path)) continue;
         char *source = script_read_file(path, &size);
         CU_ASSERT_PTR_NOT_NULL_FATAL(source);
 

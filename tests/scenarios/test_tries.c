@@ -114,7 +114,7 @@ static uint32_t seed_count(const char *name)
 {
     uint32_t lesson = (uint32_t)strtoul(name, NULL, 10);
     if (number_from("TRIES_ONLY", lesson) != lesson) return 0;
-    return test_is_in_share(lesson) ? number_from("TRIES_SEEDS", test_depth(1, 2)) : 0;
+    return number_from("TRIES_SEEDS", test_depth(1, 2));
 }
 
 static void play_lesson(const char *path, void *state)

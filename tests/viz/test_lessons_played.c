@@ -146,8 +146,7 @@ static void play_all(const char *pattern, bool wrongly)
     CU_ASSERT_EQUAL_FATAL(glob(pattern, 0, NULL, &lessons), 0);
     for (size_t i = 0; i < lessons.gl_pathc; i++) {
         /* Right and wrong answers alternate between scenarios; THOROUGH=1 gives each both. */
-        bool is_due = (test_is_in_share(i) && test_depth(i % 2 == wrongly, true)) ||
-                      strstr(pattern, "/drills/");
+        bool is_due = test_depth(i % 2 == wrongly, true) || strstr(pattern, "/drills/");
         if (is_due && !test_skips_scenario(lessons.gl_pathv[i])) play(lessons.gl_pathv[i], wrongly);
     }
     globfree(&lessons);

@@ -82,8 +82,7 @@ static void look_through_all(const char *pattern, size_t screen_count)
     glob_t files;
     CU_ASSERT_EQUAL_FATAL(glob(pattern, 0, NULL, &files), 0);
     for (size_t i = 0; i < files.gl_pathc; i++) {
-        bool is_due = files.gl_pathc == 1 || test_is_in_share(i);
-        if (is_due && !test_skips_scenario(files.gl_pathv[i]))
+        if (!test_skips_scenario(files.gl_pathv[i]))
             look_through(files.gl_pathv[i], screen_count, LENS_TRUTH);
     }
     globfree(&files);

@@ -68,8 +68,8 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 test-web: site
 	@.packaging/packages.sh browser
 	@cd $(WEB)/player && npx biome ci --colors=off --max-diagnostics=10
-	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3) $(or $(SHARE),1)
-	@SHARE=$(or $(SHARE),1) tests/e2e/web/browser.sh $(OUT)
+	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3)
+	@tests/e2e/web/browser.sh $(OUT)
 
 .PHONY: site
 site: web

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Pages in a real browser, as users make them:
 #   tests/e2e/web/browser.sh BUILD [FOLDER]      FOLDER gets pictures
-# The commit chooses which lessons are checked beat by beat; THOROUGH=1 checks all, and LESSONS=13-a-slot-moves that one.
+# Lessons 9 and 13 are checked beat by beat; THOROUGH=1 checks the whole course, and LESSONS=17-zones that lesson.
 set -eu
 out=$(realpath "$1")
 pictures=${2:-}
@@ -63,9 +63,8 @@ END
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 "$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
 cp scenarios/examples/nodes.txt "$work"
-parts=28
-[ -z "${THOROUGH:-}" ] || parts=1
-LESSONS=${LESSONS:-$(basename -s .lua scenarios/lessons/*.lua scenarios/incidents/*.lua | .ci/share.sh "$parts")}
-export LESSONS
+lessons="09-anatomy-of-a-failover 13-a-slot-moves"
+[ -z "${THOROUGH:-}" ] || lessons=$(basename -s .lua scenarios/lessons/*.lua scenarios/incidents/*.lua)
+export LESSONS="${LESSONS:-$lessons}"
 cd "$out/web/player"
 node browser.mjs "$out" "$work" $pictures

@@ -1,6 +1,6 @@
 // browser.ts -- runs the tests of pages in Chromium.
 //   node browser.mjs BUILD PAGES [PICTURES]      PAGES has the pages that browser.sh writes.
-// ONLY=touch runs one test, and SHARE=3 a third of them.
+// ONLY=touch runs one test.
 import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDashboard } from "./dashboard_test";
@@ -8,7 +8,6 @@ import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
 import { testPlayback, testPlayground } from "./playground_test";
-import { shareOf } from "./share";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 
@@ -28,7 +27,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
 };
 
 const [, , build = "", pages = "", pictures] = process.argv;
-const only = process.env.ONLY?.split(",") ?? shareOf(Object.keys(tests), process.env.SHARE ?? "1", build);
+const only = process.env.ONLY?.split(",") ?? Object.keys(tests);
 const browser = await launch();
 try {
   for (const name of only) {

@@ -1,5 +1,5 @@
 // same_traces.ts -- every lesson and incident gives the same trace in a browser's engine as in the native program.
-//   node same_traces.mjs BUILD [SEEDS] [SHARE]      BUILD has slotscope and web/module.js
+//   node same_traces.mjs BUILD [SEEDS]      BUILD has slotscope and web/module.js
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -7,7 +7,6 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { Host, Slotscope } from "./module";
-import { shareOf } from "./share";
 
 const out = resolve(process.argv[2] ?? "build");
 const seeds = Number(process.argv[3] ?? 3);
@@ -56,7 +55,7 @@ function contentOf(file: Buffer): Buffer {
 
 let differ = 0,
   same = 0;
-for (const path of shareOf(paths, process.argv[4] ?? "1", out)) {
+for (const path of paths) {
   const slotscope = await create({ textWidth: () => 0, wasmBinary });
   for (let seed = 1; seed <= seeds; seed++) {
     const file = join(work, "native.trace");
