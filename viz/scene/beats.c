@@ -1,6 +1,7 @@
 /* beats.c -- see beats.h. */
 #include "viz/scene/beats.h"
 
+#include "sim/trace/beat_scan.h"
 #include "sim/trace/record.h"
 
 /* The records at which a motion ends. */
@@ -47,17 +48,12 @@ static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end
     array_push(NULL, beats, beat);
 }
 
-static bool is_question(const RecordLists *lists, uint64_t seq)
-{
-    return seq > 0 && records_between(lists, TRACE_PREDICT, seq - 1, seq).count > 0;
-}
-
 typedef struct Reader {
     Beats *beats;
     const RecordLists *lists;
     Beat open;       /* begin.seq is 0 backstage */
     uint64_t figure; /* the last FIGURE record */
-    bool is_in_try;
+    BeatScan scan;
 } Reader;
 
 static Moment just_before(const TraceRecord *record)
@@ -73,25 +69,26 @@ static void close_beat(Reader *reader, Moment end)
     reader->open = (Beat){0};
 }
 
+static bool concludes(const Beat *beat, const TraceRecord *record)
+{
+    if (record->type == TRACE_VERDICT) return beat->kind == BEAT_TURN;
+    return record->type == TRACE_OUTCOME && record->u.OUTCOME.known &&
+           beat->kind == BEAT_QUESTION && beat->question == record->u.OUTCOME.question;
+}
+
 /* The scenes of a try are passed over. */
 static void read_boundary(Reader *reader, const TraceRecord *record)
 {
     Beat next = {.begin = {record->seq, record->time}, .figure = reader->figure};
     if (record->type == TRACE_FIGURE) reader->figure = record->seq;
-    if (record->type == TRACE_SCENE || record->type == TRACE_VERDICT) {
-        reader->is_in_try = record->type == TRACE_SCENE;
-        if (!reader->is_in_try && reader->open.kind == BEAT_TURN)
+    if (!beat_scan_take(&reader->scan, reader->lists->trace, record)) {
+        if (!reader->scan.is_in_try && concludes(&reader->open, record))
             reader->open.outcome = record->seq;
         return;
     }
-    if (reader->is_in_try) return;
+    next.begin.seq = reader->scan.open;
     if (record->type == TRACE_OUTCOME) {
         next.question = record->u.OUTCOME.question;
-        if (!record->u.OUTCOME.known || !is_question(reader->lists, next.question)) return;
-        if (reader->open.begin.seq == next.question) {
-            reader->open.outcome = record->seq;
-            return;
-        }
         next.kind = BEAT_VERDICT;
         next.outcome = record->seq;
     } else if (record->type == TRACE_PREDICT) {
@@ -99,8 +96,6 @@ static void read_boundary(Reader *reader, const TraceRecord *record)
         next.question = record->seq;
     } else if (record->type == TRACE_TURN) {
         next.kind = BEAT_TURN;
-    } else if (record->type != TRACE_SAY) {
-        next.begin.seq = 0;
     }
     close_beat(reader, just_before(record));
     reader->open = next;
@@ -133,9 +128,9 @@ uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
     uint32_t index = beats->count - 1;
     while (next_boundary(records, record.seq, UINT64_MAX, &record)) {
         bool is_last = record.type == TRACE_VERDICT;
-        if (!reader.is_in_try && record.type != TRACE_SCENE) break;
+        if (!reader.scan.is_in_try && record.type != TRACE_SCENE) break;
         if (record.type == TRACE_SAY) continue;
-        reader.is_in_try = true;
+        reader.scan.is_in_try = true;
         bool ends_caption = record.type == TRACE_SCENE && !record.u.SCENE.continues;
         if (reader.open.begin.seq > 0 &&
             (is_last || record.time > reader.open.begin.time || (is_caption_due && ends_caption))) {
