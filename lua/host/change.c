@@ -152,6 +152,12 @@ bool script_is_changed(const Script *script)
     return script->change.has_happened || script->change.is_paused;
 }
 
+bool script_is_interrupted(const Script *script)
+{
+    return script_stopped_at(script) != SIM_TIME_NEVER ||
+           (script_has_beats(script) && script_is_changed(script));
+}
+
 SimTime script_stopped_at(const Script *script)
 {
     return script->change.has_stopped ? script->change.stopped_at : SIM_TIME_NEVER;

@@ -313,6 +313,7 @@ static int l_setting(lua_State *L)
     for (uint32_t i = 0; i < script->options.setting_count; i++) {
         if (strcmp(script->options.settings[i].name, name) == 0) {
             if (i < 64) script->settings_used |= UINT64_C(1) << i;
+            if (script->given_profile == &script->options.settings[i]) script->given_profile = NULL;
             lua_pushstring(L, script->options.settings[i].value);
             return 1;
         }
@@ -368,6 +369,8 @@ static int l_rules(lua_State *L)
         }
     }
     if (ok) ok = set_rules(script, host, profile, &rules, &err);
+    if (ok && host == HOST_NONE && sim_now(script->sim) == 0) script->has_given_profile = false;
+    if (ok && script->has_hosts) host_note_profile(script, profile);
     if (ok && host == HOST_NONE && profile != script->profile)
         snprintf(script->profile, sizeof(script->profile), "%s", profile);
     if (ok) return 0;

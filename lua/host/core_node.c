@@ -172,6 +172,7 @@ static int l_host_add(lua_State *L)
     choose_ports(L, &command);
     choose_level(script, luaL_optinteger(L, 6, 1));
     script->has_hosts = true;
+    host_note_profile(script, luaL_optstring(L, 8, script->profile));
     uint32_t number;
     if (!read_config(L, &command, &err) || !host_try(L, &command, &number, &err)) {
         lua_pushnil(L);

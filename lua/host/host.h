@@ -141,6 +141,9 @@ struct Script {
     ScriptOptions options;
     char profile[PROFILE_NAME_SIZE]; /* that `profile {}` means: the one chosen last */
     uint64_t settings_used;          /* bit i: options.settings[i] was asked for */
+    /* The setting of --profile until the script reads it, or NULL; and whether a node has got that version. */
+    const ScriptSetting *given_profile;
+    bool has_given_profile;
     size_t memory;
     Pool pool;
     bool is_inside; /* Lua runs the script: its limits hold */
@@ -218,6 +221,7 @@ void host_observe_calls(lua_State *L);
 void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* Lets the running task wait; to be returned from a C function. */
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
+void host_note_profile(Script *script, const char *profile); /* a node gets this version */
 /* An empty text that may be left behind by a Lua error. */
 Text *host_scratch(lua_State *L);
 /* A text argument, byte by byte; empty when it is nil. It lives as long as the argument. */

@@ -309,10 +309,22 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
             strncmp(setting->value, "redis", 5) == 0 || strncmp(setting->value, "valkey", 6) == 0;
         if (!rules_profile(setting->value, &config->rules, is_meant ? err : NULL)) return !is_meant;
         script->settings_used |= UINT64_C(1) << i;
+        script->given_profile = setting;
         snprintf(script->profile, sizeof(script->profile), "%s", setting->value);
         snprintf(config->profile, sizeof(config->profile), "%s", setting->value);
     }
     return true;
+}
+
+void host_note_profile(Script *script, const char *profile)
+{
+    if (script->given_profile && strcmp(script->given_profile->value, profile) == 0)
+        script->has_given_profile = true;
+}
+
+const ScriptSetting *script_overridden_profile(const Script *script)
+{
+    return script->has_hosts && !script->has_given_profile ? script->given_profile : NULL;
 }
 
 /* Test harnesses send signals to the process ID in INFO. No system gives out one that is this high. */
@@ -412,11 +424,17 @@ bool script_uses_setting(const Script *script, uint32_t index)
     return index >= 64 || (script->settings_used >> index & 1);
 }
 
+const ScriptSetting *script_setting(const Script *script, uint32_t index)
+{
+    return index < script->options.setting_count ? &script->options.settings[index] : NULL;
+}
+
 const char *script_unused_setting(const Script *script)
 {
     uint32_t count = script->options.setting_count;
     for (uint32_t i = 0; i < count; i++) {
-        if (!script_uses_setting(script, i)) return script->options.settings[i].name;
+        const ScriptSetting *setting = &script->options.settings[i];
+        if (setting->value && !script_uses_setting(script, i)) return setting->name;
     }
     return NULL;
 }

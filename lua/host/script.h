@@ -111,6 +111,8 @@ bool script_is_change(const Command *command);
 bool script_is_changed(const Script *script);         /* by hand, or paused */
 SimTime script_stopped_at(const Script *script);      /* by such a failure; or SIM_TIME_NEVER */
 bool script_has_failed_by_hand(const Script *script); /* the mistake is in the user's own lines */
+/* Has a change by hand stopped the script, or ended its narration? */
+bool script_is_interrupted(const Script *script);
 /* An expression for the cluster of a node: the script's own name for it, if there is one. */
 void script_cluster_lua(const Script *script, HostId host, Text *out);
 /* Slots that a person gives to a node. */
@@ -156,6 +158,9 @@ SimTime script_failed_at(const Script *script); /* SIM_TIME_NEVER: it has not fa
 /* The first setting that the script has not asked for so far: probably misspelt. NULL: none. */
 const char *script_unused_setting(const Script *script);
 bool script_uses_setting(const Script *script, uint32_t index); /* of ScriptOptions.settings */
+const ScriptSetting *script_setting(const Script *script, uint32_t index); /* NULL after the last */
+/* The setting of --profile, if the script has given every node another version without reading it; else NULL. */
+const ScriptSetting *script_overridden_profile(const Script *script);
 /* How many expects held and failed, and what the script reported, are in the trace (EXPECT,
  * REPORT). */
 

@@ -101,6 +101,7 @@ void app_start(App *app, const AppOptions *options)
     app->lesson.screen.course.number = course_number(trace_header(app->source.trace)->scenario);
     app->want_select = options->select;
     app->want_as = options->as;
+    app->want_dock = options->has_tab;
     app->metrics = draw_metrics_plain();
     play_jump(app, 0);
 }
@@ -180,6 +181,8 @@ void app_frame(App *app, const TextMetrics *metrics)
     }
     ui->ask = app->what_if.is_open ? &app->what_if.ask : NULL;
     obey_names(app);
+    if (app->want_dock && !app_layout(app).full) ui->dock_over = true; /* it has no other place */
+    app->want_dock = false;
     model_look_at(&app->model, ui->selected);
     mouse_look(app);
     if (ui->lens == LENS_NODE && !panel_is_belief(&app->model, ui)) ui->lens = LENS_TRUTH;

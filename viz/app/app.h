@@ -42,6 +42,7 @@ typedef struct App {
     uint64_t move_seq;     /* records up to here tell nothing new of slots moved by hand; 0: none */
     uint32_t source_steps; /* steps the script's text names */
     const char *want_select; /* nodes named on the command line, until they exist */
+    bool want_dock;          /* --tab is given, and no frame of the dashboard was drawn yet */
     const char *want_as;
     Console console;
     Tabs tabs;

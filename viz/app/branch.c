@@ -13,8 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LONGEST      ((SimTime)3600 * SIM_SEC) /* of a script that does not end */
-#define LEAST        ((SimSpan)30 * SIM_SEC)   /* from the fork on there is so much to see */
+#define LEAST        ((SimSpan)30 * SIM_SEC) /* from the fork on there is so much to see */
 #define STRIDE_FIRST ((SimSpan)100 * SIM_MS)
 #define STRIDE_LEAST ((SimSpan)SIM_MS)
 #define STRIDE_MOST  ((SimSpan)30 * SIM_SEC)
@@ -184,7 +183,8 @@ static SimTime goal_of(const Branches *branches)
     const BranchRun *runs = branches->runs;
     bool is_exact = branches->change.ends_with_scripts;
     SimTime goal = branches->change.at + (is_exact ? 0 : LEAST);
-    SimTime limit = branches->until < SIM_TIME_MAX ? branches->until : LONGEST;
+    SimTime limit =
+        branches->until < SIM_TIME_MAX ? branches->until : runner_limit_time(RUN_LIMIT_ANALYSIS);
     if (branches->until < SIM_TIME_MAX && !is_exact) return limit;
     for (int i = 0; i < 2; i++) {
         if (goes_on(&runs[i])) return limit;
@@ -231,7 +231,7 @@ static void tell_progress(Branches *branches, SimTime goal)
 {
     BranchScreen *picture = &branches->picture;
     double at = (double)branch_screen_known_to(picture) / 1e9;
-    if (goal < LONGEST)
+    if (goal < runner_limit_time(RUN_LIMIT_ANALYSIS))
         snprintf(picture->progress, sizeof(picture->progress), "Simulated %.0f of %.0f s.", at,
                  (double)goal / 1e9);
     else snprintf(picture->progress, sizeof(picture->progress), "Simulated %.0f s.", at);
@@ -242,19 +242,24 @@ static void report_divergence(App *app)
 {
     Branches *branches = app->branches;
     const Trace *recorded = app->source.file;
-    TraceDifference found;
-    TraceRecord record;
     char time[40];
-    if (!recorded || !trace_difference(recorded, branches->runs[0].source.trace, 1, &found)) return;
-    if (found.first > trace_count(recorded)) return; /* future 1 only goes on for longer */
-    trace_get(recorded, found.first, &record);
-    if (record.time > branches->picture.end) return;
-    panel_time(record.time, 3, time, sizeof(time));
+    if (!recorded) return;
+    SimTime diverged = replay_divergence(recorded, script_sim(branches->runs[0].source.script), 1);
+    if (diverged > branches->picture.end) return;
+    panel_time(diverged, 3, time, sizeof(time));
     snprintf(branches->picture.sides[0].under, sizeof(branches->picture.sides[0].under),
              "simulated again; differs from the recording from %s s on", time);
     branch_screen_say(
         &branches->picture,
         "The recorded run was simulated again, and diverges from the recording at %s s.", time);
+}
+
+static void report_limit(Branches *branches)
+{
+    BranchRun *run = &branches->runs[goes_on(&branches->runs[0]) ? 0 : 1];
+    if (branches->until < SIM_TIME_MAX || !goes_on(run)) return;
+    runner_describe_limit(end_of(run), RUN_REMEDY_UNTIL, &run->source.limit);
+    branch_screen_say(&branches->picture, "%s.", source_limit_label(&run->source).text);
 }
 
 /* Of a large cluster each part takes a good part of a second, so the window looks up between them. */
@@ -272,6 +277,7 @@ static bool read_part(App *app)
         diff_compare(parting);
         branch_screen_compare(&branches->picture, parting);
         report_divergence(app);
+        report_limit(branches);
     }
     return part < 4;
 }

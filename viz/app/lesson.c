@@ -8,8 +8,7 @@
 #define RECORDS_A_TURN  20000u                 /* of running ahead, so that input is not delayed */
 #define PREPARED_A_TURN 1000u                  /* records */
 #define SLICES_A_TURN   200u
-#define RUN_MAX         ((SimSpan)4 * 3600 * SIM_SEC) /* a longer script counts as ended there */
-#define EPILOGUE_MAX    ((SimSpan)60 * SIM_SEC)       /* for spawned tasks, after the last line */
+#define EPILOGUE_MAX    ((SimSpan)60 * SIM_SEC) /* for spawned tasks, after the last line */
 #define FRAME_MS_MAX    100u /* a busy machine does not skip a part of the motion */
 #define SLOW_FACTOR     4u
 
@@ -24,12 +23,14 @@ bool lesson_is_available(const App *app)
 
 static bool has_ended(App *app)
 {
-    const Source *source = &app->source;
+    Source *source = &app->source;
     if (source->status != SCRIPT_RUNNING) return true;
     if (!source->has_begun || script_line(source->script) > 0)
         app->lesson.last.time = source_end(source);
-    return source_end(source) >= RUN_MAX ||
-           source_end(source) >= app->lesson.last.time + EPILOGUE_MAX;
+    if (source_end(source) >= app->lesson.last.time + EPILOGUE_MAX) return true;
+    if (source_end(source) < runner_limit_time(RUN_LIMIT_LESSON)) return false;
+    runner_describe_limit(source_end(source), "the lesson ends there", &source->limit);
+    return true;
 }
 
 /* `known` is the last record that the beats have been read up to. */

@@ -85,8 +85,9 @@ bool live_open_free_play(App *app, bool is_shown)
         strcmp(text_file_name(source->name), FREE_PLAY_FILE) != 0)
         return false;
     SimTime shown = app->time;
-    source_reach(source, SIM_TIME_MAX);
+    SimTime end = source_reach(source, SIM_TIME_MAX);
     if (source->status != SCRIPT_FINISHED) return false;
+    source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC); /* it starts on a whole second */
     lesson_bind_screen(app);
     open_screen(app, true);
     Records figures = records_between(&app->index.records, TRACE_FIGURE, 0, UINT64_MAX);

@@ -4,6 +4,7 @@
 #include "viz/app/loop.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
+#include "viz/app/warnings.h"
 #include "viz/os/program.h"
 #include "viz/os/report.h"
 
@@ -44,6 +45,7 @@ static int view_exam(const Options *options)
     Error err = {{0}};
     Loop loop;
     if (!exam_open(&desk, options, &err)) return loop_refuse(err.text);
+    warnings_print_exam(options, exam_seed(desk.session.exam));
     int status = loop_open(&loop, options) ? 0 : STATUS_REFUSED;
     if (status == 0) {
         loop_exam(&loop, &desk, options, NULL);
@@ -61,7 +63,10 @@ static int view_run(App *app, const Options *options)
     Loop loop;
     int status = 0;
     if (!loop_open(&loop, options)) return STATUS_REFUSED;
-    if (options->has_from) play_jump(app, source_reach(&app->source, options->from));
+    if (options->has_from) {
+        play_jump(app, source_reach(&app->source, options->from));
+        warnings_show_time(app, "--from", options->from);
+    }
     if (!options->wants_dashboard && !options->has_beat) lesson_show(app, 0);
     if (options->port == 0 && !options->has_fork)
         live_open_free_play(app, !options->wants_dashboard);
@@ -84,8 +89,8 @@ static bool show_beat(App *app, const Options *options, Error *err)
         (options->last_beat <= screen->beats.count && screen->beats.count > 0))
         return true;
     if (screen->failure) return error_set(err, "%s", screen->failure);
-    return error_set(err, "--beat %u: %s has %u beat%s", options->last_beat, options->file,
-                     screen->beats.count, screen->beats.count == 1 ? "" : "s");
+    cli_describe_missing_beat(options->file, options->last_beat, screen->beats.count, err);
+    return false;
 }
 
 /* Without a choice of beats or times, a lesson is exported in lesson mode. */
@@ -106,6 +111,7 @@ static int run(Options *options)
                      "slotscope-view: -o %s: the ending is none of " RENDER_ENDINGS
                      ", so the format is PNG\n",
                      options->pictures.output);
+    warnings_print_options(options);
     if (options->plot) return plot_pictures(options);
     if (options->exam) return options->render ? render_exam(options) : view_exam(options);
     if (!options->file) return view_start(options);
@@ -114,9 +120,11 @@ static int run(Options *options)
     if (options->port > 0) serve_options(options);
     if (!app_open(&app, options->file, &options->app, &err)) return loop_refuse(err.text);
     app.log = stdout;
+    if (app.source.file) warnings_print_trace(options, options->file);
     int status = options->has_beat && !show_beat(&app, options, &err) ? loop_refuse(err.text)
                  : options->render                                    ? render_run(&app, options)
                                                                       : view_run(&app, options);
+    if (status == 0) warnings_print_app(options, &app);
     app_close(&app);
     return status;
 }

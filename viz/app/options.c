@@ -253,7 +253,8 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
         return false;
     if (line->wants_help) return true;
     const OptionValue *v = line->values;
-    *o = (Options){.app = {.source = {.seed = v[OPTION_SEED].number,
+    *o = (Options){.line = line,
+                   .app = {.source = {.seed = v[OPTION_SEED].number,
                                       .has_level = v[OPTION_LEVEL].given,
                                       .level = (uint8_t)v[OPTION_LEVEL].number,
                                       .setting_count = line->settings.count},

@@ -31,6 +31,7 @@ typedef struct PlotOptions {
 } PlotOptions;
 #define RDB_FILES_MAX 64
 typedef struct Options {
+    const CommandLine *line;
     AppOptions app;
     const char *file; /* NULL: the start screen, unless `exam` is set */
     bool render, plot;

@@ -215,14 +215,16 @@ static void tell_end(App *app, SimTime target)
         app->ui.paused = true;
         app_message(app, "This is the end of the trace.");
     } else if (app->source.status != SCRIPT_RUNNING && !app->ended) {
-        const Script *script = app->source.script;
-        bool was_interrupted = script_stopped_at(script) != SIM_TIME_NEVER ||
-                               (script_has_beats(script) && script_is_changed(script));
+        bool was_interrupted = script_is_interrupted(app->source.script);
+        Error warning;
         app->ended = true;
         if (was_interrupted && app->source.status != SCRIPT_FAILED) return; /* the card says so */
         app->ui.paused = true;
         if (app->source.status == SCRIPT_FAILED) app_message(app, "%s", app->source.failure.text);
         else app_message(app, "The script has ended. Space continues the simulation.");
+        for (uint32_t i = 0; i < app->source.options.setting_count; i++)
+            if (source_ignores_setting(&app->source, i, &warning))
+                app_message(app, "The script has ended; %s.", warning.text);
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/render.h"
+#include "viz/app/warnings.h"
 #include "viz/os/report.h"
 #include "viz/screens/plot/plot.h"
 #include "viz/sdl/painter.h"
@@ -57,6 +58,11 @@ static bool open_run(const Options *options, const char *path, Opened *opened, P
     opened->measure = metrics_create();
     if (opened->source.file) metrics_expect_reads(opened->measure, sim_recorded_reads(trace));
     metrics_read(opened->measure, trace);
+    /* A workload that begins in the last line of a scenario gets the rest of that second. */
+    if (opened->source.script && !metrics_active(opened->measure, &from, &to)) {
+        end = source_reach(&opened->source, end - end % SIM_SEC + SIM_SEC);
+        metrics_read(opened->measure, trace);
+    }
     *run = (PlotRun){.measure = opened->measure, .end = end};
     name_of(path, run->name, sizeof(run->name));
     if (!metrics_has_operations(opened->measure))
@@ -100,6 +106,32 @@ static void set_words(const Options *options, const Opened *opened, Plot *plot)
     }
 }
 
+static void mark_limit(const Opened *opened, Plot *plot)
+{
+    Text subtitle = {0};
+    for (uint32_t i = 0; i < plot->run_count; i++) {
+        Error label = source_limit_label(&opened[i].source);
+        if (label.text[0] == '\0') continue;
+        if (plot->run_count == 1) text_append(&subtitle, "%s; ", label.text);
+        else text_append(&subtitle, "%s (%s); ", label.text, plot->runs[i].name);
+    }
+    text_append(&subtitle, "%s", plot->subtitle);
+    snprintf(plot->subtitle, sizeof(plot->subtitle), "%s", text_chars(&subtitle));
+    text_deinit(&subtitle);
+}
+
+static void print_warnings(const Options *options, const Opened *opened, uint32_t count)
+{
+    const Source *sources[PLOT_RUNS_MAX] = {0};
+    bool has_scenario = false;
+    for (uint32_t i = 0; i < count; i++) {
+        sources[i] = &opened[i].source;
+        has_scenario |= sources[i]->script != NULL;
+    }
+    if (has_scenario) warnings_print_runs(sources, count);
+    else warnings_print_trace(options, options->file);
+}
+
 static bool paint(const Options *options, const Opened *opened, Plot *plot, Error *err)
 {
     DrawList list = {0};
@@ -112,6 +144,7 @@ static bool paint(const Options *options, const Opened *opened, Plot *plot, Erro
     plot->projector = plot->width < 1600 || plot->height < 900;
     plot->theme = options->app.theme;
     set_words(options, opened, plot);
+    mark_limit(opened, plot);
     plot_draw(plot, &metrics, &list);
     painter_paint(painter, &list, theme_get(plot->theme)->stage);
     bool ok = painter_save_png(painter, options->pictures.output, err);
@@ -131,6 +164,7 @@ int plot_pictures(const Options *options)
         plot.run_count++;
     }
     ok = ok && paint(options, opened, &plot, &err);
+    if (ok) print_warnings(options, opened, plot.run_count);
     for (uint32_t i = 0; i < plot.run_count; i++) {
         metrics_destroy(opened[i].measure);
         source_close(&opened[i].source);

@@ -4,6 +4,7 @@
 #include "viz/app/exam.h"
 #include "viz/app/overview.h"
 #include "viz/app/render.h"
+#include "viz/app/warnings.h"
 #include "viz/os/report.h"
 #include "viz/sdl/painter.h"
 
@@ -104,6 +105,7 @@ int render_exam(const Options *options)
     static ExamScreen desk;
     float scale = options->scale > 0 ? options->scale : 1;
     if (!exam_open(&desk, options, &err)) return render_fail(&err);
+    warnings_print_exam(options, exam_seed(desk.session.exam));
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (painter) {
         TextMetrics metrics = painter_metrics(painter);

@@ -2,6 +2,7 @@
 #include "viz/app/render.h"
 
 #include "viz/app/render_shots.h"
+#include "viz/app/warnings.h"
 #include "viz/os/progress.h"
 #include "viz/os/report.h"
 
@@ -73,10 +74,12 @@ static bool add_beats(Slides *slides)
 
 /* --- the dashboard --- */
 
-static bool add_time(Slides *slides, SimTime time, uint32_t index, uint32_t count)
+static bool add_time(Slides *slides, SimTime wanted, uint32_t index, uint32_t count)
 {
+    SimTime time = source_reach(&slides->app->source, wanted);
     if (!render_check_script(slides->app, time, &slides->err)) return false;
     play_jump(slides->app, time);
+    warnings_show_time(slides->app, "--at", wanted);
     render_frame(slides->app, slides->painter);
     return render_check_names(slides->app, &slides->err) && add(slides, index, count);
 }
@@ -95,21 +98,21 @@ static bool add_times(Slides *slides)
         text_append_bytes(&word, times, (uint32_t)strcspn(times, ","));
         times += word.size;
         ok = text_parse_time(text_chars(&word), &time, &slides->err) &&
-             add_time(slides, source_reach(&slides->app->source, time), i, count);
+             add_time(slides, time, i, count);
     }
     text_deinit(&word);
     return ok;
 }
 
 /* The message line names an event, since the card has no sentence for it. */
-static bool add_moment(Slides *slides, const Moments *moments, uint32_t index)
+static bool add_moment(Slides *slides, const Moments *moments, uint32_t index, uint32_t count)
 {
     Text text = {0};
     moments_show(moments, slides->app, index);
     if (!moments->is_narrated) moments_describe(moments, slides->app, &text);
     app_message(slides->app, "%s", text_chars(&text));
     text_deinit(&text);
-    return add(slides, index, moments->records.count);
+    return add(slides, index, count);
 }
 
 static bool add_moments(Slides *slides)
@@ -124,8 +127,11 @@ static bool add_moments(Slides *slides)
                        "%s would need %u slides, and the limit is %u; choose times with --at, or a "
                        "part with --from and --until",
                        slides->options->file, count, MOMENTS_MAX);
-    if (ok && count == 0) ok = add_time(slides, moments.until, 0, 1);
-    for (uint32_t i = 0; ok && i < count; i++) ok = add_moment(slides, &moments, i);
+    bool is_limited = app->source.limit.text[0] != '\0'; /* a last slide says so */
+    if (ok && count == 0 && !is_limited) ok = add_time(slides, moments.until, 0, 1);
+    for (uint32_t i = 0; ok && i < count; i++)
+        ok = add_moment(slides, &moments, i, count + is_limited);
+    if (ok && is_limited) ok = add_time(slides, SIM_TIME_MAX, count, count + 1);
     moments_deinit(&moments);
     return ok && render_check_names(app, &slides->err);
 }

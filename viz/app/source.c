@@ -1,10 +1,11 @@
 /* source.c -- a script that is run as far as needed, or a trace file that is complete. */
 #include "viz/app/app.h"
 
-#include "lua/codegen/codegen.h"
-#include "lua/eval/redis_script.h"
+#include "lua/run/unused_settings.h"
 #include "lua/syntax/source_text.h"
+#include "sim/base/duration.h"
 #include "sim/trace/file.h"
+#include "viz/os/child.h"
 #include "viz/os/files.h"
 #include "viz/os/progress.h"
 #include "viz/os/report.h"
@@ -13,9 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-
-#define SCRIPT_STEP SIM_SEC          /* how far a script runs at a time when its end is wanted */
-#define SCRIPT_END  (3600 * SIM_SEC) /* and how far at most */
 
 char *source_read_file(const char *path, size_t *size, Error *err)
 {
@@ -57,22 +55,23 @@ static bool start_script(Source *source, Error *err)
     ScriptOptions options = {.seed = source->options.seed,
                              .has_level = source->options.has_level,
                              .level = source->options.level,
-                             .settings = source->options.settings,
+                             .settings = source->settings,
                              .setting_count = source->options.setting_count,
                              .real_ip = source->options.real_ip,
                              .real_port = source->options.real_port,
                              .unix_ms = source->options.unix_ms,
                              .spared = source->options.spared,
                              .pause = source->options.pause,
-                             .watchdog = source->options.watchdog,
-                             .reproduce = source->name};
-    Script *script = script_create(source->name, source->text, source->text_size, &options, err);
+                             .watchdog = source->options.watchdog};
+    Slice text = {source->text, (uint32_t)source->text_size};
+    Script *script = runner_open(source->name, text, RUN_RECORDED, options, err);
     if (!script) return false;
     script_destroy(source->script);
     source->script = script;
     source->trace = sim_trace(script_sim(script));
     source->status = SCRIPT_RUNNING;
     source->has_begun = false;
+    source->limit = (Error){{0}};
     return true;
 }
 
@@ -83,6 +82,8 @@ static bool take_script(Source *source, const char *name, char *text, size_t siz
     source->text = text;
     source->text_size = size;
     source->options = *options;
+    source->settings = mem_alloc(NULL, sizeof(options->settings));
+    memcpy(source->settings, options->settings, sizeof(options->settings));
     snprintf(source->name, sizeof(source->name), "%s", name);
     mend_text(source);
     return start_script(source, err);
@@ -149,7 +150,9 @@ bool source_open(Source *source, const char *path, const SourceOptions *options,
     if (!bytes) return false;
     if (is_script(path, bytes, size)) return take_script(source, path, bytes, size, options, err);
     ByteWriter file = {.bytes = (uint8_t *)bytes, .size = size, .capacity = size};
-    return open_trace_file(source, path, &file, err);
+    if (!open_trace_file(source, path, &file, err)) return false;
+    source->guard = child_try;
+    return true;
 }
 
 static void forget_last(Source *source)
@@ -161,6 +164,7 @@ void source_close(Source *source)
 {
     script_destroy(source->script);
     trace_destroy(source->file);
+    mem_free(NULL, source->settings, sizeof(source->options.settings));
     free(source->text);
     while (source->by_hand.count > 0) forget_last(source);
     array_deinit(NULL, &source->by_hand);
@@ -190,16 +194,41 @@ void source_run(Source *source, SimTime time)
     if (source->status != SCRIPT_RUNNING && sim_now(sim) < time) sim_run_until(sim, time);
 }
 
+typedef struct Reach {
+    const Source *source;
+    Progress progress;
+} Reach;
+
+static bool show_progress(void *state)
+{
+    Reach *reach = state;
+    progress_show(&reach->progress, "%.0f s simulated", (double)source_end(reach->source) / 1e9);
+    return true;
+}
+
+static void advance(Source *source, SimTime time)
+{
+    Error why;
+    Reach reach = {source, progress_begin()};
+    RunGoal goal = {.until = time,
+                    .limit = time < SIM_TIME_MAX ? RUN_LIMIT_NONE : RUN_LIMIT_PICTURE,
+                    .remedy = "only that part is shown. For more, record it with `slotscope run "
+                              "--until T --trace FILE`",
+                    .observe = show_progress,
+                    .state = &reach};
+    RunStatus status = runner_advance(source->script, &goal, &why);
+    progress_clear(&reach.progress);
+    source->has_begun = true;
+    if (status == RUN_LIMITED) source->limit = why;
+    if (status == RUN_FINISHED) source->status = SCRIPT_FINISHED;
+    if (status != RUN_FAILED) return;
+    source->status = SCRIPT_FAILED;
+    source->failure = why;
+}
+
 SimTime source_reach(Source *source, SimTime time)
 {
-    Progress progress = progress_begin();
-    SimTime limit = time < SIM_TIME_MAX ? time : SCRIPT_END;
-    while (source->status == SCRIPT_RUNNING && source_end(source) < limit) {
-        SimTime next = source_end(source) + SCRIPT_STEP;
-        source_run(source, next < time ? next : time);
-        progress_show(&progress, "%.0f s simulated", (double)source_end(source) / 1e9);
-    }
-    progress_clear(&progress);
+    if (source->status == SCRIPT_RUNNING && source_end(source) < time) advance(source, time);
     if (time == SIM_TIME_MAX) return source_end(source);
     source_run(source, time);
     return time;
@@ -208,6 +237,23 @@ SimTime source_reach(Source *source, SimTime time)
 SimTime source_end(const Source *source)
 {
     return source->script ? sim_now(script_sim(source->script)) : trace_end(source->trace);
+}
+
+Error source_limit_label(const Source *source)
+{
+    Error label = {{0}};
+    if (source->limit.text[0] != '\0')
+        error_set(&label, "Incomplete: stopped at the limit of %s",
+                  duration_text(source_end(source), DURATION_ELAPSED).chars);
+    return label;
+}
+
+bool source_ignores_setting(const Source *source, uint32_t index, Error *warning)
+{
+    static const RunStatus statuses[] = {[SCRIPT_RUNNING] = RUN_STOPPED,
+                                         [SCRIPT_FINISHED] = RUN_FINISHED,
+                                         [SCRIPT_FAILED] = RUN_FAILED};
+    return unused_settings_has(source->script, statuses[source->status], index, warning);
 }
 
 /* Its text is copied: the run may be done again long after. */
@@ -304,8 +350,7 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err)
         options.has_level = true;
         options.level = trace_header(source->file)->level;
         bool fine =
-            codegen_scenario(source->file, text_file_name(source->name), redis_script_engine(),
-                             &text, err) &&
+            replay_write_scenario(source->file, source->name, &text, err) &&
             source_open_script(copy, source->name, text_chars(&text), text.size, &options, err);
         text_deinit(&text);
         return fine;

@@ -2,7 +2,8 @@
 #ifndef APP_SOURCE_H
 #define APP_SOURCE_H
 
-#include "lua/host/script.h"
+#include "lua/run/replay.h"
+#include "lua/run/runner.h"
 
 typedef struct SourceOptions {
     uint64_t seed;
@@ -32,13 +33,16 @@ typedef struct Source {
     Script *script;     /* NULL: a trace file */
     Trace *file;        /* NULL: live */
     const Trace *trace; /* of either; another one after source_again */
+    ReplayGuard *guard; /* for replays of a trace from a file; else NULL */
     ScriptStatus status;
     bool has_begun; /* the script has done what it does at time 0 */
     Error failure;  /* of the script, once status is SCRIPT_FAILED; the run goes on without it */
+    Error limit;    /* why its end was wanted but not reached; else "" */
     char name[256];
     char *text; /* the script's source, kept for the Source tab and for source_again */
     size_t text_size;
     SourceOptions options;
+    ScriptSetting *settings;       /* the copy that the script borrows: a Source may be moved */
     ARRAY_OF(HandCommand) by_hand; /* in the order given */
 } Source;
 
@@ -58,9 +62,13 @@ void source_run(Source *source, SimTime time);
 /* The same, but no further than the end of the script. */
 void source_run_script(Source *source, SimTime time);
 /* The same for a time from the command line, where SIM_TIME_MAX is the end of the run. Returns the
- * moment meant. */
+ * moment meant, or that of the limit. */
 SimTime source_reach(Source *source, SimTime time);
 SimTime source_end(const Source *source); /* how far it can be shown now */
+/* For pictures: "Incomplete: stopped at the limit of 24 h", or "". */
+Error source_limit_label(const Source *source);
+/* As unused_settings_has, for a live run. */
+bool source_ignores_setting(const Source *source, uint32_t index, Error *warning);
 /* Submits a command now and remembers it; *number (may be NULL) as sim_submit gives it. */
 bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err);
 /* Runs a line of Lua as a process of the script (lua/host/user_action.c) and remembers it. */

@@ -4,73 +4,37 @@
  * of events in each frame. A run with real clients cannot be replayed; it keeps logs itself. */
 #include "viz/app/app.h"
 
-#include "lua/eval/redis_script.h"
 #include "sim/world/logs.h"
 
 #define FRAME_EVENTS 20000u
-#define REPLAY_STEP  (20 * SIM_MS)
 
 struct LogReplay {
-    Sim *sim;         /* NULL: this version does not reproduce the trace */
-    uint32_t command; /* the next one of the trace */
+    Replay replay;
     uint32_t commands_at_start;
-    uint64_t compared; /* so many records are known to be those of the trace */
 };
 
-static void begin_replay(LogReplay *replay, const Trace *recorded)
+static void begin_replay(LogReplay *log, const Source *source)
 {
-    Error err;
-    SimConfig config = sim_config_of(recorded);
-    config.scripts = redis_script_engine();
-    sim_destroy(replay->sim);
-    *replay = (LogReplay){.sim = sim_create(&config, &err),
-                          .commands_at_start = trace_command_count(recorded)};
-    if (replay->sim) sim_keep_logs(replay->sim, &err);
-}
-
-/* A comparison reads both traces from their start, so it is repeated only when they have grown by a quarter. */
-static bool is_faithful(LogReplay *replay, const Trace *recorded)
-{
-    TraceDifference difference;
-    const Trace *again = sim_trace(replay->sim);
-    if (trace_count(again) <= replay->compared + replay->compared / 4) return true;
-    replay->compared = trace_count(again);
-    return !trace_difference(recorded, again, 1, &difference) ||
-           difference.first > trace_count(recorded) || difference.second > trace_count(again);
-}
-
-static bool advance(LogReplay *replay, const Trace *recorded, SimTime until)
-{
-    Error err;
-    Sim *sim = replay->sim;
-    uint64_t limit = sim_event_count(sim) + FRAME_EVENTS;
-    do {
-        SimTime next = until > sim_now(sim) + REPLAY_STEP ? sim_now(sim) + REPLAY_STEP : until;
-        if (!sim_replay_commands(sim, recorded, &replay->command, next, &err)) return false;
-        if (next > sim_now(sim)) sim_run_until(sim, next);
-    } while (sim_now(sim) < until && sim_event_count(sim) < limit);
-    return is_faithful(replay, recorded);
+    log->replay = replay_create(source->trace, source->guard);
+    log->commands_at_start = trace_command_count(source->trace);
+    if (log->replay.sim) sim_keep_logs(log->replay.sim, NULL);
 }
 
 /* NULL if the run cannot be replayed. */
 static const Sim *replayed_sim(App *app)
 {
     const Trace *recorded = app->source.trace;
-    LogReplay *replay = app->tabs.log;
-    if (!replay) {
-        replay = app->tabs.log = mem_alloc(NULL, sizeof(*replay));
-        begin_replay(replay, recorded);
+    LogReplay *log = app->tabs.log;
+    if (!log) {
+        log = app->tabs.log = mem_alloc(NULL, sizeof(*log));
+        begin_replay(log, &app->source);
     }
-    if (!replay->sim) return NULL;
-    if (advance(replay, recorded, app->time)) return replay->sim;
+    if (!log->replay.sim) return NULL;
+    replay_advance(&log->replay, recorded, app->time, FRAME_EVENTS);
     /* A live run may have got a command at a moment that the replay had completed: then a new replay succeeds. */
-    if (replay->commands_at_start < trace_command_count(recorded)) {
-        begin_replay(replay, recorded);
-    } else {
-        sim_destroy(replay->sim);
-        replay->sim = NULL;
-    }
-    return replay->sim;
+    if (!log->replay.sim && log->commands_at_start < trace_command_count(recorded))
+        begin_replay(log, &app->source);
+    return log->replay.sim;
 }
 
 void tab_log_frame(App *app)
@@ -88,7 +52,7 @@ void tab_log_frame(App *app)
 void tab_log_forget(App *app)
 {
     Tabs *tabs = &app->tabs;
-    if (tabs->log) sim_destroy(tabs->log->sim);
+    if (tabs->log) sim_destroy(tabs->log->replay.sim);
     mem_free(NULL, tabs->log, sizeof(*tabs->log));
     tabs->log = NULL;
     tabs->ui.log = (LogUi){0};

@@ -4,7 +4,6 @@
  * happen between frames, and only a cheap diagnosis is repeated while the run plays. */
 #include "viz/app/app.h"
 
-#include "lua/eval/redis_script.h"
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "viz/scene/beats.h"
 #include "viz/scene/panel.h"
@@ -99,28 +98,13 @@ static void diagnose(App *app)
     }
 }
 
-/* The run up to the cursor; NULL if this version does not reproduce the trace. */
-static Sim *replay(const App *app)
-{
-    const Trace *recorded = app->source.trace;
-    SimConfig config = sim_config_of(recorded);
-    TraceDifference difference;
-    Error err;
-    config.scripts = redis_script_engine();
-    Sim *sim = sim_replay(&config, recorded, app->time, &err);
-    if (!sim || !trace_difference(recorded, sim_trace(sim), 2, &difference) ||
-        difference.first > app->model.state.seq)
-        return sim;
-    sim_destroy(sim);
-    return NULL;
-}
-
 static void test_repairs(App *app)
 {
     Why *why = app->tabs.why;
     uint64_t hosts[BITSET_WORDS_HOSTS];
     const uint64_t *scope = scope_of(app, hosts);
-    Sim *sim = present_sim(app), *replayed = sim ? NULL : replay(app);
+    Sim *sim = present_sim(app);
+    Sim *replayed = sim ? NULL : replay_until(app->source.trace, app->time, app->source.guard);
     if (replayed) diagnose_sim(&why->diagnosis, sim = replayed, scope);
     if (sim) diagnosis_test_repairs(&why->diagnosis, sim, scope);
     else diagnosis_suggest_repairs(&why->diagnosis, app->source.trace, why->moment.seq, scope);

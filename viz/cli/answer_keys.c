@@ -63,7 +63,7 @@ static bool run_play(KeyRun *run, Error *err)
     run->script = origin_begin_search(&run->origin, err);
     if (!run->script) return false;
     script_begin_grading(run->script);
-    if (!origin_end(&run->origin, run->script, err)) return false;
+    if (!runner_is_ok(runner_advance(run->script, &run->origin.goal, err))) return false;
     for (uint32_t i = 0; i < script_exercise_count(run->script); i++) {
         ScriptExercise exercise = script_exercise(run->script, i);
         AnswerKey key = {.key = {0}};
@@ -170,8 +170,7 @@ bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err)
 {
     *keys = (AnswerKeys){.run = run_create(origin)};
     if (!run_play(keys->run, err)) return false;
-    const char *unused = script_unused_setting(keys->run->script);
-    if (unused) return error_set(err, "--set %s: the scenario has no such setting", unused);
+    if (!cli_check_settings(keys->run->script, RUN_FINISHED, err)) return false;
     if (!script_reads_answers(keys->run->script) &&
         !may_use_result((const char *)origin->source.bytes))
         return true;

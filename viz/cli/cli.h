@@ -3,7 +3,8 @@
 #ifndef CLI_CLI_H
 #define CLI_CLI_H
 
-#include "lua/host/script.h"
+#include "lua/run/runner.h"
+#include "sim/base/bytes.h"
 #include "viz/os/commands.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/progress.h"
@@ -20,8 +21,16 @@ enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 
 int cli_start_view(const CommandLine *line);
 /* Prints "slotscope: ..." to standard error; returns EXIT_BAD_INPUT. */
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* Warns that a finished scenario has not read this setting. NULL: no warning. */
-void cli_warn_unread(const char *setting);
+/* The seed, the level and the settings of the command line. */
+ScriptOptions cli_run_options(const CommandLine *line);
+/* runner_open and replay_is_same, with a temporary file for the old parts of the trace. */
+Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,
+                     Error *err);
+bool cli_reproduces(const Trace *recorded);
+/* Warns of each --set and --profile that has had no effect. */
+void cli_warn_of_settings(Script *script, RunStatus status);
+/* The same, but false and *err if a scenario that has ended has not read a setting. */
+bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* --rdb: the files' keys are there when the script waits for the first time. False and *err. */
 bool cli_import(const CommandLine *line, Script *script, Error *err);
 /* Resolves the only operand into `path` (viz/os/scenarios.h). On failure it prints the error;

@@ -1,7 +1,11 @@
 /* common.c -- what all commands share: refusing, the terminal, the program's own place. */
 #include "viz/cli/cli.h"
 
+#include "lua/run/replay.h"
+#include "lua/run/unused_settings.h"
 #include "sim/gateway/import.h"
+#include "viz/os/child.h"
+#include "viz/os/spill_file.h"
 #include "viz/os/wrong_file.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
@@ -28,16 +32,46 @@ int cli_refuse(const char *format, ...)
     return EXIT_BAD_INPUT;
 }
 
-void cli_warn_unread(const char *setting)
+ScriptOptions cli_run_options(const CommandLine *line)
 {
-    if (setting)
-        report_print(stderr, "slotscope: --set %s: the scenario has no such setting\n", setting);
+    return (ScriptOptions){.seed = line->values[OPTION_SEED].number,
+                           .has_level = line->values[OPTION_LEVEL].given,
+                           .level = (uint8_t)line->values[OPTION_LEVEL].number,
+                           .settings = line->settings.items,
+                           .setting_count = line->settings.count};
+}
+
+Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,
+                     Error *err)
+{
+    options.spill = spill_file_device();
+    return runner_open(path, (Slice){(const char *)source->bytes, (uint32_t)source->size}, use,
+                       options, err);
+}
+
+bool cli_reproduces(const Trace *recorded)
+{
+    return replay_is_same(recorded, spill_file_device(), child_try);
+}
+
+void cli_warn_of_settings(Script *script, RunStatus status)
+{
+    Error warning;
+    for (uint32_t i = 0; script_setting(script, i); i++)
+        if (unused_settings_has(script, status, i, &warning)) report_warning(warning.text);
+}
+
+bool cli_check_settings(Script *script, RunStatus status, Error *err)
+{
+    if (status == RUN_FINISHED && !unused_settings_check(script, err)) return false;
+    cli_warn_of_settings(script, status);
+    return true;
 }
 
 bool cli_import(const CommandLine *line, Script *script, Error *err)
 {
     if (line->files.count == 0) return true;
-    if (script_run(script, 1, err) == SCRIPT_FAILED) return false; /* its first nodes exist then */
+    if (runner_advance_to(script, 1, err) == RUN_FAILED) return false; /* its first nodes exist */
     bool ok = true;
     for (uint32_t i = 0; ok && i < line->files.count; i++) {
         ByteWriter rdb = {.mem = mem_create()}; /* for its huge pages */

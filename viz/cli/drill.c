@@ -13,9 +13,6 @@
 #include "viz/cli/runs.h"
 #include "viz/cli/sweep_folder.h"
 #include "viz/os/child.h"
-#include "viz/os/spill_file.h"
-
-#include "lua/host/script.h"
 
 #include <string.h>
 
@@ -63,18 +60,13 @@ static void prepare(Drilling *drilling, uint64_t seed)
                              .has_level = true,
                              .level = 1,
                              .settings = drilling->settings,
-                             .setting_count = drilling->setting_count,
-                             .reproduce = drilling->runs.path,
-                             .skips_keyframes = true,
-                             .spill = spill_file_device()};
-    const ByteWriter *source = &drilling->runs.source;
-    drilling->script = script_create(drilling->runs.path, (const char *)source->bytes, source->size,
-                                     &options, &drilling->mistake);
+                             .setting_count = drilling->setting_count};
+    RunGoal goal = {
+        .until = SIM_TIME_MAX, .limit = RUN_LIMIT_ANALYSIS, .remedy = "a drill begins at its end"};
+    drilling->script = cli_open_run(drilling->runs.path, &drilling->runs.source, RUN_STREAMED,
+                                    options, &drilling->mistake);
     if (!drilling->script) return;
-    if (script_run(drilling->script, RUNS_LONGEST, &drilling->mistake) == SCRIPT_RUNNING)
-        error_set(
-            &drilling->mistake,
-            "the scenario did not end within an hour of virtual time; a drill begins at its end");
+    runner_advance(drilling->script, &goal, &drilling->mistake);
     drilling->has_other_layout = drilling->scope.is_grouped && drilling->mistake.text[0] == '\0' &&
                                  has_other_layout(drilling);
 }
@@ -93,8 +85,9 @@ static void play(void *state, Text *line)
     Drilling *drilling = failure->drilling;
     Error err = {{0}};
     drilling->settings[drilling->setting_count - 1].value = failure->group->items[0].value;
-    ScriptStatus status = script_run(drilling->script, 2 * RUNS_LONGEST, &err);
-    if (status == SCRIPT_RUNNING) error_set(&err, "the failure is not over after an hour");
+    SimTime until = 2 * runner_limit_time(RUN_LIMIT_ANALYSIS); /* the scenario, and the failure */
+    if (runner_advance_to(drilling->script, until, &err) == RUN_STOPPED)
+        error_set(&err, "the failure is not over after an hour");
     line_write_drill(failure->group, failure->seed, sim_trace(script_sim(drilling->script)),
                      err.text, line);
 }
@@ -185,11 +178,7 @@ static bool check_settings(const Drilling *drilling, Error *err)
         script_uses_setting(drilling->script, fault)) /* later ones always count as used */
         return error_set(err, "%s has its own setting \"fault\", which the drill needs; rename it",
                          drilling->runs.path);
-    for (uint32_t i = 0; i < fault; i++)
-        if (!script_uses_setting(drilling->script, i))
-            return error_set(err, "--set %s: the scenario has no such setting",
-                             drilling->settings[i].name);
-    return true;
+    return cli_check_settings(drilling->script, RUN_FINISHED, err);
 }
 
 /* Runs the scenario once to learn which failures its cluster can have, and its state before them. */

@@ -2,11 +2,11 @@
  *
  * A scenario is run up to that moment, and a trace is replayed, so that repairs can be tested on
  * branches. A trace that this version does not reproduce is diagnosed from its records. */
-#include "lua/eval/redis_script.h"
+#include "lua/run/replay.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/origin.h"
-#include "viz/cli/replay.h"
 #include "viz/cli/twin_input.h"
+#include "viz/os/unused_options.h"
 #include "viz/os/wrong_file.h"
 #include "viz/text/explanation.h"
 #include "viz/text/list_explanation.h"
@@ -37,44 +37,32 @@ static void subject_deinit(Subject *subject)
 static bool settle_time(Subject *subject, SimTime end, Error *err)
 {
     if (subject->time == SIM_TIME_MAX) subject->time = end;
-    if (subject->time <= end) return true;
-    Text text = {0};
-    text_append_time(&text, end);
-    error_set(err, "--at is after the end: this run ends at %s s", text_chars(&text));
-    text_deinit(&text);
-    return false;
+    return runner_check_time("--at", subject->time, end, err);
 }
 
 static bool run_scenario(Subject *subject, Error *err)
 {
-    Origin *origin = &subject->origin;
-    origin->until_option = "--at";
-    origin->has_until = subject->time != SIM_TIME_MAX;
-    if (origin->has_until) origin->until = subject->time;
-    subject->script = origin_begin(origin, ORIGIN_ALL, err);
-    /* origin_end alone would not start a script that is explained at time 0. */
-    if (!subject->script || script_run(subject->script, 0, err) == SCRIPT_FAILED) return false;
-    if (!origin_end(origin, subject->script, err)) return false;
+    bool has_time = subject->time != SIM_TIME_MAX;
+    RunGoal goal = {.until = subject->time,
+                    .limit = has_time ? RUN_LIMIT_NONE : RUN_LIMIT_ANALYSIS,
+                    .remedy = "limit it with --at"};
+    subject->script = origin_begin(&subject->origin, ORIGIN_ALL, err);
+    if (!subject->script) return false;
+    RunStatus status = runner_advance(subject->script, &goal, err);
+    if (!runner_is_ok(status)) return false;
+    if (has_time) cli_warn_of_settings(subject->script, status);
+    else if (!cli_check_settings(subject->script, status, err)) return false;
     subject->sim = script_sim(subject->script);
-    const char *unused = origin->has_until ? NULL : script_unused_setting(subject->script);
-    if (unused) return error_set(err, "--set %s: the scenario has no such setting", unused);
     return settle_time(subject, sim_now(subject->sim), err);
 }
 
 static bool replay_trace(Subject *subject, const CommandLine *line, const char *path, Error *err)
 {
-    for (const Option *option = line->command->options; option->name; option++) {
-        if (line->values[option->id].given && option->id != OPTION_AT && option->id != OPTION_JSON)
-            return error_set(err, "%s is a trace of a finished run, so %s has no effect; remove it",
-                             path, option->name);
-    }
+    if (!unused_options_check(line, UNUSED_TRACE, path, err)) return false;
     const Trace *recorded = subject->recorded = file_read_trace(path, err);
     if (!recorded || !settle_time(subject, trace_end(recorded), err)) return false;
-    if (!replay_is_same(recorded)) return true;
-    SimConfig config = sim_config_of(recorded);
-    config.scripts = redis_script_engine();
-    if (config.trace_level == 0) config.trace_level = 1; /* the level does not change the run */
-    subject->sim = subject->replayed = sim_replay(&config, recorded, subject->time, err);
+    if (!cli_reproduces(recorded)) return true;
+    subject->sim = subject->replayed = replay_with_decisions(recorded, subject->time, err);
     return subject->sim != NULL;
 }
 
@@ -126,11 +114,8 @@ static int explain_lists(const CommandLine *line, const TwinInput *input)
     const OptionValue *output = &line->values[OPTION_JSON];
     OutFile json = {0};
     Error err = {{0}};
-    for (const Option *option = line->command->options; option->name; option++) {
-        if (line->values[option->id].given && option->id != OPTION_JSON)
-            return cli_refuse("%s has no effect on the node lists of a real cluster; remove it",
-                              option->name);
-    }
+    if (!unused_options_check(line, UNUSED_NODE_LISTS, NULL, &err))
+        return cli_refuse("%s", err.text);
     Twin *twin = twin_input_read_texts(input, &err);
     bool ok = twin && output_check_stdout(&err) &&
               (!output->given || outfile_open(&json, output->text, &err));

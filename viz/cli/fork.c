@@ -2,12 +2,14 @@
  *
  * Both are whole runs of the scenario with the same seed; one of them gets a line of Lua at the moment of the fork. So
  * each can be played again by itself. */
+#include "lua/run/unused_settings.h"
 #include "sim/analysis/branch/diff.h"
 #include "sim/trace/record.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/fork_rules.h"
 #include "viz/cli/origin.h"
 #include "viz/os/output.h"
+#include "viz/os/unused_options.h"
 #include "viz/text/printer.h"
 #include "viz/text/record.h"
 
@@ -23,6 +25,7 @@ typedef struct Fork {
     Rules rules[2];     /* just after the fork: a script may change them later */
     SimTime stopped[2]; /* when the script of each stopped early; or SIM_TIME_NEVER */
     Error why[2];
+    RunStatus ends[2];
 } Fork;
 
 /* --- the two runs --- */
@@ -30,15 +33,8 @@ typedef struct Fork {
 /* Up to the fork; a run that ends before it has no future there. */
 static bool reach(const Fork *fork, Script *script, Error *err)
 {
-    ScriptStatus status = script_run(script, fork->at, err);
-    SimTime end = sim_now(script_sim(script));
-    if (status == SCRIPT_FAILED) return false;
-    if (end >= fork->at) return true;
-    Text text = {0};
-    text_append_time(&text, end);
-    error_set(err, "--at is after the end: this run ends at %s s", text_chars(&text));
-    text_deinit(&text);
-    return false;
+    return runner_advance_to(script, fork->at, err) != RUN_FAILED &&
+           runner_check_time("--at", fork->at, sim_now(script_sim(script)), err);
 }
 
 /* A mistake in the line itself is told without the place in the scenario, which is another text. */
@@ -58,13 +54,22 @@ static bool play(Fork *fork, int future, Error *err)
     if (future == 1 && !script_diverge(script, text_chars(&fork->change), why))
         return refuse_change(fork, why, err);
     fork->rules[future] = sim_rules(script_sim(script));
-    bool has_ended = origin_end(&fork->origin, script, why);
+    fork->ends[future] = runner_advance(script, &fork->origin.goal, why);
+    bool has_ended = runner_is_ok(fork->ends[future]);
     if (script_has_failed_by_hand(script)) return refuse_change(fork, why, err);
-    if (future == 0 && has_ended && !fork->origin.has_until)
-        cli_warn_unread(script_unused_setting(script));
     fork->stopped[future] = has_ended ? script_stopped_at(script) : sim_now(script_sim(script));
     if (has_ended) error_set(why, "it does not expect the change. Nodes and clients keep running.");
     return true;
+}
+
+/* The change may read a setting too. */
+static void warn_of_settings(const Fork *fork)
+{
+    Error warning;
+    for (uint32_t i = 0; i < fork->origin.setting_count; i++)
+        if (unused_settings_has(fork->futures[1], RUN_STOPPED, i, &warning) &&
+            unused_settings_has(fork->futures[0], fork->ends[0], i, &warning))
+            report_warning(warning.text);
 }
 
 /* Numbers are those of the same time in both. */
@@ -228,6 +233,7 @@ int cmd_fork(const CommandLine *line)
     const OptionValue *trace = &line->values[OPTION_TRACE];
     if (!origin_read(&fork.origin, line)) return EXIT_BAD_INPUT;
     bool is_shown = line->values[OPTION_VIEW].given || line->values[OPTION_OUTPUT].given;
+    if (!is_shown) unused_options_warn(line, UNUSED_NO_PICTURE, NULL);
     uint64_t seed = 1;
     bool fine = cli_branch_change(line, &fork.change, &seed, &err);
     if (!fork.origin.is_retold) origin_set_seed(&fork.origin, seed); /* a trace has its own */
@@ -236,6 +242,7 @@ int cmd_fork(const CommandLine *line)
         fine = output_check(line->values[OPTION_OUTPUT].text, &err);
     if (fine && (!is_shown || trace->given || line->values[OPTION_BY_RULE].given)) {
         fine = play(&fork, 0, &err) && play(&fork, 1, &err);
+        if (fine && !is_shown) warn_of_settings(&fork);
         if (fine) level_out(&fork);
         fine = fine && tell(&fork, line, &err);
         fine = fine && (!trace->given || write_traces(&fork, trace->text, &err));

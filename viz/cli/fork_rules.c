@@ -82,7 +82,7 @@ static void play(void *state, Text *result)
         text_append(result, "!%s", err.text);
         return;
     }
-    origin_end(search->question->origin, search->script, &err); /* a script may fail there */
+    runner_advance(search->script, &search->question->origin->goal, &err); /* it may fail there */
     Sim *sim = script_sim(search->script);
     if (sim_now(sim) < search->question->end) sim_run_until(sim, search->question->end);
     ending_numbers(sim, &numbers);
@@ -140,7 +140,8 @@ static bool play_all(Search *search, Error *err)
                  .tick = show_progress,
                  .stop = &interrupt_signal};
     search->script = origin_begin_search(question->origin, err);
-    bool fine = search->script && script_run(search->script, question->at, err) != SCRIPT_FAILED;
+    bool fine =
+        search->script && runner_advance_to(search->script, question->at, err) != RUN_FAILED;
     fine = fine && pool_run(&pool, err);
     script_destroy(search->script);
     progress_clear(&search->progress);

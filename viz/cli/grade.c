@@ -7,6 +7,7 @@
 #include "viz/cli/grade.h"
 
 #include "lua/syntax/source_text.h"
+#include "viz/os/unused_options.h"
 
 #include <string.h>
 
@@ -70,12 +71,14 @@ static int grade_scenario(const CommandLine *line)
 int cmd_grade(const CommandLine *line)
 {
     const OptionValue *values = line->values;
+    bool takes_scenario = values[OPTION_ZIP].given || values[OPTION_SUBMISSION].given;
+    bool has_scenario =
+        values[OPTION_ANSWERS].given || (takes_scenario && line->operands.count > 0);
+    /* Settings of an exam are refused. */
+    if (!has_scenario && line->settings.count == 0) unused_options_warn(line, UNUSED_EXAM, NULL);
     if (values[OPTION_ZIP].given) return grade_make_zip(line);
     if (values[OPTION_ANSWERS].given && values[OPTION_SUBMISSION].given)
         return cli_refuse(
             "--answers grades a class and --hand-in one student; specify only one of them");
-    if (values[OPTION_ANSWERS].given ||
-        (values[OPTION_SUBMISSION].given && line->operands.count > 0))
-        return grade_scenario(line);
-    return grade_exams(line);
+    return has_scenario ? grade_scenario(line) : grade_exams(line);
 }

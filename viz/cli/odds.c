@@ -25,11 +25,12 @@ typedef struct Search {
     uint32_t jobs;
     double timeout;
     Odds odds;
-    Script *run;     /* at its end */
-    Script *script;  /* stands at a moment */
-    uint32_t hits;   /* of that moment */
-    uint32_t played; /* futures so far */
-    Error mistake;   /* a future that could not be played */
+    Script *run;      /* at its end */
+    Script *script;   /* stands at a moment */
+    uint32_t hits;    /* of that moment */
+    uint32_t played;  /* futures so far */
+    uint32_t limited; /* those of them that did not end */
+    Error mistake;    /* a future that could not be played */
     Progress progress;
 } Search;
 
@@ -40,7 +41,8 @@ typedef struct Branch {
     uint32_t number;
 } Branch;
 
-/* A script that fails in its future has an end like any other: what it had reported by then counts. */
+/* A script that fails in its future has an end like any other: what it had reported by then counts.
+ * The result has two digits: whether the condition holds, and whether the limit was reached. */
 static void play(void *state, Text *result)
 {
     const Branch *future = state;
@@ -49,10 +51,10 @@ static void play(void *state, Text *result)
     Error err = {{0}};
     Text line = {0};
     text_append(&line, "reseed(%u)", future->number);
-    if (script_do(search->script, text_chars(&line), &err))
-        origin_end(&search->origin, search->script, &err);
+    bool is_limited = script_do(search->script, text_chars(&line), &err) &&
+                      runner_advance(search->script, &search->origin.goal, &err) == RUN_LIMITED;
     ending_numbers(script_sim(search->script), &numbers);
-    text_append(result, "%d", condition_holds(search->condition, &numbers));
+    text_append(result, "%d%d", condition_holds(search->condition, &numbers), is_limited);
 }
 
 static void work(void *state, uint32_t task, Text *result)
@@ -73,11 +75,12 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
     Search *search = state;
     (void)task, (void)signal_number;
     search->played++;
+    search->limited += end == POOL_DONE && strlen(result) == 2 && result[1] == '1';
     if (end == POOL_TOO_SLOW)
         error_set(&search->mistake, "a branch did not finish within %.0f s; increase --timeout",
                   search->timeout);
     else if (end == POOL_CRASHED) error_set(&search->mistake, "a branch crashed");
-    else if (strlen(result) != 1) error_set(&search->mistake, "%s", result);
+    else if (strlen(result) != 2) error_set(&search->mistake, "%s", result);
     else search->hits += result[0] == '1';
 }
 
@@ -100,7 +103,7 @@ static bool play_moment(Search *search, OddsMoment *moment, Error *err)
                  .tick = show_progress,
                  .stop = &interrupt_signal};
     search->hits = 0;
-    if (script_run(search->script, moment->time, err) == SCRIPT_FAILED) return false;
+    if (runner_advance_to(search->script, moment->time, err) == RUN_FAILED) return false;
     if (!pool_run(&pool, err)) return false;
     if (search->mistake.text[0] != '\0') return error_set(err, "%s", search->mistake.text);
     moment->hits = search->hits;
@@ -125,8 +128,10 @@ static bool play_run(Search *search, uint32_t runs, bool *holds, Error *err)
 {
     RunNumbers numbers = {0};
     search->run = origin_begin(&search->origin, ORIGIN_ALL, err);
-    if (!search->run || !origin_end(&search->origin, search->run, err)) return false;
-    if (!search->origin.has_until) cli_warn_unread(script_unused_setting(search->run));
+    if (!search->run) return false;
+    RunStatus status = runner_advance(search->run, &search->origin.goal, err);
+    if (!runner_is_ok(status)) return false;
+    cli_warn_of_settings(search->run, status);
     ending_numbers(script_sim(search->run), &numbers);
     bool fine = condition_check(search->condition, &numbers, err);
     *holds = fine && condition_holds(search->condition, &numbers);
@@ -281,6 +286,15 @@ static void tell(const Search *search, bool holds)
     text_deinit(&text);
 }
 
+static void warn_of_limit(const Search *search)
+{
+    Error limit, warning;
+    const RunGoal *goal = &search->origin.goal;
+    runner_describe_limit(runner_limit_time(goal->limit), goal->remedy, &limit);
+    error_set(&warning, "in %u of %u branches, %s", search->limited, search->played, limit.text);
+    report_warning(warning.text);
+}
+
 int cmd_odds(const CommandLine *line)
 {
     Error err = {{0}};
@@ -297,6 +311,7 @@ int cmd_odds(const CommandLine *line)
     bool fine = !folder || open_folder(folder, &err);
     fine = fine && play_run(&search, runs, &holds, &err) && find_moment(&search, &err);
     if (fine) tell(&search, holds);
+    if (fine && search.limited > 0) warn_of_limit(&search);
     fine = fine && (!folder || write_folder(&search, folder, holds, &err));
     script_destroy(search.run);
     odds_deinit(&search.odds);

@@ -1,26 +1,19 @@
 /* origin.c -- see origin.h. */
 #include "viz/cli/origin.h"
 
-#include "lua/codegen/codegen.h"
-#include "lua/eval/redis_script.h"
-#include "viz/cli/replay.h"
-#include "viz/os/spill_file.h"
+#include "lua/run/replay.h"
+#include "viz/os/unused_options.h"
 
 #include <string.h>
-
-#define LONGEST ((SimTime)3600 * SIM_SEC) /* of virtual time, when nothing is said */
-#define SLICE                                                                                      \
-    SIM_SEC /* a line given by hand may go on for ever; whether the script has ended is asked so often */
 
 /* What came into a recorded run, as a scenario. */
 static bool retell_trace(Origin *origin, Error *err)
 {
     Text text = {0};
     Trace *recorded = trace_read(origin->source.bytes, origin->source.size, err);
-    bool fine = recorded && codegen_scenario(recorded, text_file_name(text_chars(&origin->path)),
-                                             redis_script_engine(), &text, err);
+    bool fine = recorded && replay_write_scenario(recorded, text_chars(&origin->path), &text, err);
     if (fine) origin->seed = trace_header(recorded)->seed;
-    if (fine && !replay_is_same(recorded))
+    if (fine && !cli_reproduces(recorded))
         report_print(stderr,
                      "slotscope: this version does not reproduce the run in %s exactly, so the "
                      "results are those of a new run with the same commands\n",
@@ -57,9 +50,9 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
     Error err = {{0}};
     const OptionValue *seed = &line->values[OPTION_SEED], *until = &line->values[OPTION_UNTIL];
     *origin = (Origin){.seed = seed->given ? seed->number : 1,
-                       .until = until->given ? until->number : LONGEST,
-                       .has_until = until->given,
-                       .until_option = "--until"};
+                       .goal = {.until = until->given ? until->number : SIM_TIME_MAX,
+                                .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_ANALYSIS,
+                                .remedy = RUN_REMEDY_UNTIL}};
     for (uint32_t i = 0; i < line->settings.count; i++)
         origin->settings[origin->setting_count++] = line->settings.items[i];
     if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
@@ -67,6 +60,8 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
         cli_refuse("%s", err.text);
         return false;
     }
+    if (origin->is_retold && !cli_seed_is_change(line))
+        unused_options_warn(line, UNUSED_BRANCHED_TRACE, text_chars(&origin->path));
     origin_set_seed(origin, origin->seed);
     return true;
 }
@@ -86,49 +81,23 @@ void origin_deinit(Origin *origin)
     bytes_deinit(&origin->source);
 }
 
-static ScriptOptions options_of(const Origin *origin, uint8_t level)
+static Script *begin(const Origin *origin, RunUse use, uint8_t level, Error *err)
 {
-    return (ScriptOptions){.seed = origin->seed,
-                           .has_level = level != ORIGIN_ALL,
-                           .level = level,
-                           .tells_lag = true,
-                           .settings = origin->settings,
-                           .setting_count = origin->setting_count,
-                           .reproduce = text_chars(&origin->reproduce),
-                           .spill = spill_file_device()};
-}
-
-static Script *begin(const Origin *origin, const ScriptOptions *options, Error *err)
-{
-    return script_create(text_chars(&origin->path), (const char *)origin->source.bytes,
-                         origin->source.size, options, err);
+    ScriptOptions options = {.seed = origin->seed,
+                             .has_level = level != ORIGIN_ALL,
+                             .level = level,
+                             .settings = origin->settings,
+                             .setting_count = origin->setting_count,
+                             .reproduce = text_chars(&origin->reproduce)};
+    return cli_open_run(text_chars(&origin->path), &origin->source, use, options, err);
 }
 
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err)
 {
-    ScriptOptions options = options_of(origin, level);
-    return begin(origin, &options, err);
+    return begin(origin, RUN_COMPARED, level, err);
 }
 
 Script *origin_begin_search(const Origin *origin, Error *err)
 {
-    ScriptOptions options = options_of(origin, 1);
-    options.skips_keyframes = true;
-    return begin(origin, &options, err);
-}
-
-bool origin_end(const Origin *origin, Script *script, Error *err)
-{
-    const Sim *sim = script_sim(script);
-    for (;;) {
-        SimTime now = sim_now(sim);
-        if (now >= origin->until) break;
-        ScriptStatus status =
-            script_run(script, origin->until - now > SLICE ? now + SLICE : origin->until, err);
-        if (status == SCRIPT_FAILED) return false;
-        if (status == SCRIPT_FINISHED) return true;
-    }
-    return origin->has_until ||
-           error_set(err, "the run did not end within an hour of virtual time; limit it with %s",
-                     origin->until_option);
+    return begin(origin, RUN_MEASURED, 1, err);
 }

@@ -13,9 +13,7 @@ typedef struct Origin {
     ScriptSetting settings[RUN_SETTINGS_MAX];
     uint32_t setting_count;
     uint64_t seed;
-    SimTime until; /* no run goes on after that */
-    bool has_until;
-    const char *until_option; /* the option that sets it, for messages */
+    RunGoal goal; /* --until, or else the end within a limit */
     bool
         is_retold; /* from a trace, which has no conditions: its expects hold or fail as they did */
 } Origin;
@@ -31,7 +29,5 @@ void origin_deinit(Origin *origin);
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
 /* The same for a run whose trace is neither written nor shown: level 1, without keyframes. */
 Script *origin_begin_search(const Origin *origin, Error *err);
-/* Runs it until it has ended. False and *err when it fails, or does not end within an hour. */
-bool origin_end(const Origin *origin, Script *script, Error *err);
 
 #endif

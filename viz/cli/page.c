@@ -7,10 +7,11 @@
 #include "viz/os/files.h"
 #include "viz/os/program.h"
 
-#include "lua/host/script.h"
+#include "sim/trace/beat_scan.h"
 #include "sim/trace/file.h"
 #include "sim/trace/record.h"
 #include "sim/world/recorded_credentials.h"
+#include "viz/os/unused_options.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -26,6 +27,10 @@ typedef struct Page {
     bool is_trace, has_beats, has_credentials;
     Text title;
     cJSON *run;
+    Script *script; /* while it is checked */
+    uint32_t beat;  /* of --beat, or 0 */
+    BeatScan beats;
+    uint64_t scanned; /* the last record that `beats` has taken */
 } Page;
 
 /* --- the player --- */
@@ -81,6 +86,25 @@ static bool records_beats(const Trace *trace)
     return false;
 }
 
+static bool lacks_beat(Page *page, const Trace *trace)
+{
+    if (!page->has_beats) return false; /* add_beat refuses the option */
+    while (page->beats.count < page->beat && page->scanned < trace_count(trace)) {
+        TraceRecord record;
+        trace_get(trace, ++page->scanned, &record);
+        beat_scan_take(&page->beats, trace, &record);
+    }
+    return page->beats.count < page->beat;
+}
+
+static void warn_of_beat(Page *page, const Trace *trace)
+{
+    Error warning;
+    if (!lacks_beat(page, trace)) return;
+    cli_describe_missing_beat(page->path, page->beat, page->beats.count, &warning);
+    report_warning(warning.text);
+}
+
 static void append_base64(Text *out, const uint8_t *bytes, size_t size)
 {
     static const char letters[] =
@@ -97,13 +121,19 @@ static void append_base64(Text *out, const uint8_t *bytes, size_t size)
 }
 
 /* The player has no decompressor, so the page gets the trace with stored blocks. */
-static bool add_trace(Page *page, Error *err)
+static bool add_trace(Page *page, const CommandLine *line, Error *err)
 {
     Trace *trace = trace_read(page->file.bytes, page->file.size, err);
     if (!trace) return false;
     take_title(trace, &page->title);
     page->has_beats = records_beats(trace);
     page->has_credentials |= recorded_credentials_exist(trace);
+    unused_options_warn(line, UNUSED_TRACE, page->path);
+    warn_of_beat(page, trace);
+    Error warning;
+    SimTime from = line->values[OPTION_FROM].number;
+    if (from != SIM_TIME_MAX && !runner_check_time("--from", from, trace_end(trace), &warning))
+        report_warning(warning.text);
     page->file.size = 0;
     trace_write_as(trace, TRACE_STORED, &page->file);
     trace_destroy(trace);
@@ -119,20 +149,42 @@ static bool add_trace(Page *page, Error *err)
     return true;
 }
 
-/* Runs its first moment: a mistake is told now, and not by the page. */
-static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error *err)
+static bool has_unchecked_options(void *state)
 {
-    ScriptOptions options = {.seed = seed,
-                             .settings = line->settings.items,
-                             .setting_count = line->settings.count,
-                             .reproduce = page->path};
-    Script *script =
-        script_create(page->path, (const char *)page->file.bytes, page->file.size, &options, err);
+    Page *page = state;
+    const Sim *sim = script_sim(page->script);
+    return lacks_beat(page, sim_trace(sim)) || script_unused_setting(page->script) ||
+           script_overridden_profile(page->script) ||
+           (script_setting(page->script, 0) && sim_host_count(sim) == 0);
+}
+
+/* Runs the scenario only as far as --set, --profile and --beat require. */
+static void check_options(Page *page)
+{
+    Error problem;
+    RunGoal goal = {.until = SIM_TIME_MAX,
+                    .limit = RUN_LIMIT_ANALYSIS,
+                    .remedy = "the options were checked only that far",
+                    .observe = has_unchecked_options,
+                    .state = page};
+    if (!has_unchecked_options(page)) return;
+    RunStatus status = runner_advance(page->script, &goal, &problem);
+    if (!runner_is_ok(status)) report_warning(problem.text);
+    if (status == RUN_FINISHED) warn_of_beat(page, sim_trace(script_sim(page->script)));
+    cli_warn_of_settings(page->script, status);
+}
+
+/* Runs its first moment: a mistake is told now, and not by the page. */
+static bool add_script(Page *page, const CommandLine *line, Error *err)
+{
+    Script *script = page->script =
+        cli_open_run(page->path, &page->file, RUN_STREAMED, cli_run_options(line), err);
     if (!script) return false;
-    bool fine = script_run(script, 0, err) != SCRIPT_FAILED;
+    bool fine = runner_advance_to(script, 0, err) != RUN_FAILED;
     if (fine) take_title(sim_trace(script_sim(script)), &page->title);
     page->has_beats = script_has_beats(script);
     page->has_credentials |= recorded_credentials_exist(sim_trace(script_sim(script)));
+    if (fine) check_options(page);
     script_destroy(script);
     cJSON_AddStringToObject(page->run, "text", (const char *)page->file.bytes);
     return fine;
@@ -141,9 +193,8 @@ static bool add_script(Page *page, const CommandLine *line, uint64_t seed, Error
 /* Without "beat", the page opens in the dashboard. */
 static bool add_beat(Page *page, const CommandLine *line, Error *err)
 {
-    uint32_t beat;
+    uint32_t beat = page->beat;
     bool has_from = line->values[OPTION_FROM].given;
-    if (!cli_beat(line, false, &beat, err)) return false;
     if (beat > 0 && has_from)
         return error_set(err, "--beat cannot be combined with --from, which shows the dashboard");
     if (beat > 0 && !page->has_beats)
@@ -159,6 +210,7 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     uint64_t seed = values[OPTION_SEED].number;
     const char *name = text_file_name(page->path);
     char number[24];
+    if (!cli_beat(line, false, &page->beat, err)) return false;
     page->run = cJSON_CreateObject();
     snprintf(number, sizeof(number), "%" PRIu64, seed);
     cJSON_AddStringToObject(page->run, "name", name);
@@ -174,7 +226,7 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
         page->has_credentials |= run_setting_redact(&shown, setting);
         text_deinit(&shown);
     }
-    bool fine = page->is_trace ? add_trace(page, err) : add_script(page, line, seed, err);
+    bool fine = page->is_trace ? add_trace(page, line, err) : add_script(page, line, err);
     if (page->title.size == 0) text_append(&page->title, "%s", name);
     cJSON_AddStringToObject(page->run, "title", text_chars(&page->title));
     return fine && add_beat(page, line, err);

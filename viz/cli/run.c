@@ -3,17 +3,16 @@
  * The run goes in slices of virtual time, so that text and progress appear while it lasts; a slice
  * is invisible in the trace. Standard output depends on file, settings and seed alone; what depends
  * on the clock on the wall goes to standard error, and only to a terminal. */
+#include "lua/run/replay.h"
 #include "sim/analysis/export/jsonl.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/prompt.h"
-#include "viz/cli/replay.h"
 #include "viz/os/files.h"
-#include "viz/os/spill_file.h"
+#include "viz/os/unused_options.h"
 #include "viz/text/metrics.h"
 #include "viz/text/narrate.h"
 #include "viz/text/summary.h"
 
-#include "lua/host/script.h"
 #include "sim/base/quote.h"
 #include "sim/trace/record.h"
 #include "viz/os/report.h"
@@ -104,14 +103,7 @@ static bool wants_summary(const Run *run, const Summary *summary)
 static bool start(Run *run, const CommandLine *line, Error *err)
 {
     ByteWriter source = {0};
-    const OptionValue *values = line->values;
-    ScriptOptions options = {.seed = values[OPTION_SEED].number,
-                             .has_level = values[OPTION_LEVEL].given,
-                             .level = (uint8_t)values[OPTION_LEVEL].number,
-                             .settings = line->settings.items,
-                             .setting_count = line->settings.count,
-                             .skips_keyframes = !run->trace.stream,
-                             .spill = spill_file_device()};
+    ScriptOptions options = cli_run_options(line);
     run_command_line(&run->reproduce, "run", run->path, options.seed, options.settings,
                      options.setting_count);
     for (uint32_t i = 0; i < line->files.count; i++) {
@@ -119,9 +111,9 @@ static bool start(Run *run, const CommandLine *line, Error *err)
         quote_shell_path(&run->reproduce, line->files.items[i]);
     }
     options.reproduce = text_chars(&run->reproduce);
-    const char *name = strcmp(run->path, "-") == 0 ? "stdin" : run->path;
+    RunUse use = run->trace.stream ? RUN_RECORDED : RUN_STREAMED;
     if (file_read_scenario(run->path, &source, err))
-        run->script = script_create(name, (const char *)source.bytes, source.size, &options, err);
+        run->script = cli_open_run(run->path, &source, use, options, err);
     bytes_deinit(&source);
     return run->script != NULL;
 }
@@ -160,23 +152,17 @@ static void read_records(Run *run)
     }
 }
 
-static ScriptStatus run_script(Run *run, Error *err)
+static bool print_step(void *state)
 {
-    Sim *sim = script_sim(run->script);
-    for (;;) {
-        SimTime now = sim_now(sim);
-        SimTime target = run->until - now > SLICE ? now + SLICE : run->until;
-        ScriptStatus status = script_run(run->script, target, err);
-        read_records(run);
-        write_text(run);
-        print_warnings(run);
-        /* Nobody reads the text any more: go on only if a file is wanted. */
-        if (ferror(stdout) && !run->trace.stream && !run->json.stream && !run->measures.stream)
-            interrupt_signal = SIGPIPE;
-        if (status != SCRIPT_RUNNING || interrupt_signal || sim_now(sim) >= run->until)
-            return status;
-        draw_progress(run);
-    }
+    Run *run = state;
+    read_records(run);
+    write_text(run);
+    print_warnings(run);
+    /* Nobody reads the text any more: go on only if a file is wanted. */
+    if (ferror(stdout) && !run->trace.stream && !run->json.stream && !run->measures.stream)
+        interrupt_signal = SIGPIPE;
+    draw_progress(run);
+    return !interrupt_signal;
 }
 
 typedef struct FileSink {
@@ -217,8 +203,7 @@ static void complete_summary(Run *run)
     summary->chose_level = !run->has_level && trace_header(sim_trace(sim))->level < 2;
 }
 
-/* `ended`: the script has come to its end. */
-static int finish(Run *run, bool ended, Error *err)
+static int finish(Run *run, RunStatus end, Error *err)
 {
     Summary *summary = &run->summary;
     Text idle = {0};
@@ -243,8 +228,9 @@ static int finish(Run *run, bool ended, Error *err)
     text_deinit(&idle);
     bool written = write_files(run, sim_trace(sim), run->metrics, err);
     if (!written) return cli_refuse("%s", err->text);
-    const char *unused = script_unused_setting(run->script);
-    if (unused && ended) return cli_refuse("--set %s: the scenario has no such setting", unused);
+    bool is_interrupted = end == RUN_STOPPED && interrupt_signal;
+    if (!is_interrupted && !cli_check_settings(run->script, end, err))
+        return cli_refuse("%s", err->text);
     if (run->tells_story && !run->chose_story && !run->quiet)
         puts(has_summary ? "  --log also prints the events of the nodes"
                          : "\n--log also prints the events of the nodes and a summary.");
@@ -271,12 +257,14 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
 {
     if (!start(run, line, err) || !cli_import(line, run->script, err))
         return cli_refuse("%s", err->text);
+    if (run->quiet) unused_options_warn(line, UNUSED_NO_NARRATION, NULL);
     run->narrator = create_narrator(run, sim_trace(script_sim(run->script)));
     run->metrics = create_metrics(run);
     interrupt_catch();
-    ScriptStatus status = run_script(run, err);
+    RunGoal goal = {.until = run->until, .observe = print_step, .state = run, .step = SLICE};
+    RunStatus status = runner_advance(run->script, &goal, err);
     progress_clear(&run->progress);
-    if (status != SCRIPT_FAILED) return finish(run, status == SCRIPT_FINISHED, err);
+    if (status != RUN_FAILED) return finish(run, status, err);
     if (!run->quiet) narrator_finish(run->narrator);
     write_text(run);
     return cli_refuse("%s", err->text);
@@ -287,14 +275,10 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
 /* A recorded run cannot be changed, and --lua prints nothing but the scenario. */
 static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
 {
+    if (!unused_options_check(line, UNUSED_PRINTED_TRACE, run->path, err)) return false;
     for (const Option *option = line->command->options; option->name; option++) {
-        OptionId id = option->id;
-        if (!line->values[id].given || id == OPTION_LUA) continue;
-        if (id != OPTION_JSON && id != OPTION_MEASURES && id != OPTION_QUIET &&
-            id != OPTION_STORY && id != OPTION_LOG)
-            return error_set(err, "%s is a trace of a finished run, so %s has no effect; remove it",
-                             run->path, option->name);
-        if (line->values[OPTION_LUA].given)
+        if (line->values[OPTION_LUA].given && line->values[option->id].given &&
+            option->id != OPTION_LUA)
             return error_set(err, "--lua cannot be combined with %s", option->name);
     }
     return true;
@@ -324,7 +308,7 @@ static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
     summary_deinit(&summary);
     write_text(run);
     if (run->quiet || fflush(stdout) != 0) return;
-    if (replay_is_same(trace))
+    if (cli_reproduces(trace))
         printf("  simulated again from %u commands: the same run, %016" PRIx64 "\n",
                trace_command_count(trace), trace_hash(trace));
     else puts("  printed from the stored records: this version does not reproduce the run");
@@ -336,6 +320,8 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
     bool ok = allow_trace(run, line, err) && open_files(run, line, err);
     Trace *trace = ok ? file_read_trace(run->path, err) : NULL;
     if (!trace) return cli_refuse("%s", err->text);
+    if (run->quiet || run->json.stream || run->measures.stream)
+        unused_options_warn(line, UNUSED_NO_NARRATION, NULL);
     Metrics *measure = create_metrics(run);
     if (run->measures.stream || (!run->quiet && !run->json.stream)) {
         metrics_expect_reads(measure, sim_recorded_reads(trace));
@@ -348,6 +334,23 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
     metrics_destroy(measure);
     trace_destroy(trace);
     return ok ? EXIT_FINE : cli_refuse("%s", err->text);
+}
+
+static int print_as_scenario(const char *path)
+{
+    Error err = {{0}};
+    Text text = {0};
+    Trace *recorded = file_read_trace(path, &err);
+    bool ok = recorded && replay_write_scenario(recorded, path, &text, &err);
+    if (ok) fwrite(text_chars(&text), 1, text.size, stdout);
+    if (text.size > SCRIPT_SIZE_MAX)
+        fprintf(stderr,
+                "slotscope: this scenario has %u MiB, but the limit is 1 MiB; shorten it before "
+                "you run it\n",
+                (text.size >> 20) + 1);
+    text_deinit(&text);
+    trace_destroy(recorded);
+    return ok ? EXIT_FINE : cli_refuse("%s", err.text);
 }
 
 /* Why it is none: it cannot be read, or is something else. */
@@ -386,7 +389,7 @@ int cmd_run(const CommandLine *line)
     bool prints_lua = line->values[OPTION_LUA].given;
     if (prints_lua && !(is_over ? allow_trace(&run, line, &err) : refuse_no_trace(run.path, &err)))
         cli_refuse("%s", err.text);
-    else if (prints_lua) status = replay_print_lua(run.path);
+    else if (prints_lua) status = print_as_scenario(run.path);
     else if (is_over) status = read_trace(&run, line, &err);
     else if (!open_files(&run, line, &err)) cli_refuse("%s", err.text);
     else status = run_opened(&run, line, &err);

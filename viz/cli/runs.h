@@ -12,8 +12,6 @@
 #include "viz/os/options.h"
 #include "viz/os/progress.h"
 
-#define RUNS_LONGEST PLAN_LONGEST
-
 typedef struct Runs {
     const char *path, *folder; /* folder NULL: nothing is kept */
     SweepPlan plan;

@@ -1,7 +1,6 @@
 /* serve_scenario.c -- the scenario of `slotscope serve`: its run in real time, and its part in the exit status. */
 #include "viz/cli/serve.h"
 #include "viz/os/files.h"
-#include "viz/os/spill_file.h"
 #include "viz/text/summary.h"
 
 #include <inttypes.h>
@@ -34,11 +33,13 @@ static Script *create_script(const Serving *serving, const ScriptOptions *option
     Script *script = NULL;
     ByteWriter file = {0};
     Text source = {0};
+    RunUse use = serving->record.stream ? RUN_RECORDED : RUN_STREAMED;
     if (serving->plan.is_generated) {
         describe_cluster(serving->line->values, &source);
-        script = script_create("serve", source.chars, source.size, options, err);
+        bytes_put_raw(&file, source.chars, source.size);
+        script = cli_open_run("serve", &file, use, *options, err);
     } else if (file_read_scenario(path, &file, err)) {
-        script = script_create(path, (const char *)file.bytes, file.size, options, err);
+        script = cli_open_run(path, &file, use, *options, err);
     }
     bytes_deinit(&file);
     text_deinit(&source);
@@ -56,8 +57,6 @@ bool serve_scenario_start(Serving *serving, Error *err)
                              .settings = line->settings.items,
                              .setting_count = line->settings.count,
                              .reproduce = text_chars(&serving->reproduce),
-                             .skips_keyframes = !serving->record.stream,
-                             .spill = spill_file_device(),
                              .real_ip = serving->plan.node_ip,
                              .real_port = (uint16_t)line->values[OPTION_PORT].number,
                              .real_name = serving->plan.node_name,
@@ -190,7 +189,9 @@ void serve_scenario_judge(Serving *serving)
     else if (!serving->scenario.is_over && outcome->has_command)
         print_unfinished(serving, "the rest was not run");
     serve_scenario_print_idle(serving);
-    if (serving->scenario.is_over) cli_warn_unread(script_unused_setting(serving->script));
+    if (serving->scenario.error.text[0] == '\0')
+        cli_warn_of_settings(serving->script,
+                             serving->scenario.is_over ? RUN_FINISHED : RUN_STOPPED);
     int status = verdict(serving, must_end, &outcome->problem);
     if (outcome->status == EXIT_FINE) outcome->status = status;
 }

@@ -304,7 +304,9 @@ static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Err
     const Sim *sim = script_sim(script);
     *weight = weigh(sim_trace(sim));
     bool fails = trial->wanted.is_there;
-    if (!fails && trial->wanted.is_mistake) {
+    if (trial->wanted.end == RUN_LIMITED) report_warning(err->text);
+    cli_warn_of_settings(script, trial->wanted.end);
+    if (!fails && trial->wanted.end == RUN_FAILED) {
         script_destroy(script);
         return false; /* *err says what is wrong */
     }
@@ -312,7 +314,7 @@ static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Err
     else if (!fails)
         error_set(err, "this run passes every expectation and invariant; select a failing run with "
                        "--seed, or specify the failure with --when");
-    trial->limit = sim_now(sim) + SIM_SEC;
+    trial->goal = (RunGoal){.until = sim_now(sim) + SIM_SEC};
     script_destroy(script);
     return fails;
 }
@@ -531,7 +533,7 @@ int cmd_shrink(const CommandLine *line)
     shrink.seed = shrink.origin.seed;
     shrink.trial = (Trial){.origin = &shrink.origin,
                            .condition = values[OPTION_WHEN].text,
-                           .limit = shrink.origin.until};
+                           .goal = shrink.origin.goal};
     bool fine = !shrink.trial.condition || condition_check(shrink.trial.condition, NULL, &err);
     fine = fine && shrink_run(&shrink, values[OPTION_OUTPUT].text, &err);
     text_deinit(&shrink.text);

@@ -1,17 +1,17 @@
 /* sweep.c -- `slotscope sweep`: one scenario with many seeds and settings; `slotscope merge` puts parts of a
  * sweep together. */
+#include "lua/run/unused_settings.h"
 #include "sim/analysis/branch/ending.h"
 #include "sim/analysis/sweep/line.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/runs.h"
 #include "viz/cli/sweep_folder.h"
 #include "viz/cli/sweep_print.h"
-#include "viz/os/spill_file.h"
-
-#include "lua/host/script.h"
 
 #include <inttypes.h>
 #include <string.h>
+
+#define UNREAD_PROFILE "--profile" /* in a result, for a profile that the scenario overrides */
 
 /* --- one run, in a process of its own --- */
 
@@ -29,33 +29,29 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
     RunSetting settings[RUN_SETTINGS_MAX];
     uint32_t count = plan_settings(&runs->plan, group, settings);
     ScriptOptions options = {.seed = seed,
-                             .has_level = true,
-                             .level = wants_traffic(runs) ? 2 : 1,
-                             .tells_lag = true,
+                             .has_level = wants_traffic(runs),
+                             .level = 2,
                              .settings = settings,
-                             .setting_count = count,
-                             .reproduce = runs->path,
-                             .skips_keyframes = true,
-                             .spill = spill_file_device()};
-    const char *text = (const char *)runs->source.bytes;
-    Script *script = script_create(runs->path, text, runs->source.size, &options, &err);
+                             .setting_count = count};
+    Script *script = cli_open_run(runs->path, &runs->source, RUN_MEASURED, options, &err);
     if (!script) {
         line_write_end(group, seed, "mistake", err.text, result);
         return;
     }
-    ScriptStatus status = script_run(script, runs->plan.until, &err);
+    RunGoal goal = {.until = runs->plan.until};
+    if (goal.until == PLAN_LONGEST)
+        goal = (RunGoal){
+            .until = SIM_TIME_MAX, .limit = RUN_LIMIT_ANALYSIS, .remedy = RUN_REMEDY_UNTIL};
+    RunStatus status = runner_advance(script, &goal, &err);
     const Sim *sim = script_sim(script);
-    bool endless = status == SCRIPT_RUNNING && runs->plan.until == RUNS_LONGEST;
-    if (endless)
-        line_write_end(group, seed, "endless", "still running after one hour of virtual time",
-                       result);
+    if (status == RUN_LIMITED) line_write_end(group, seed, "endless", err.text, result);
     else {
         RunEnd end = ending_read(sim);
-        line_write(group, seed, sim_trace(sim), &end, status == SCRIPT_FAILED ? err.text : "",
-                   result);
+        line_write(group, seed, sim_trace(sim), &end, status == RUN_FAILED ? err.text : "", result);
     }
     const char *unread = script_unused_setting(script);
-    if (unread && status == SCRIPT_FINISHED) line_add_unread(result, unread);
+    if (!unread && script_overridden_profile(script)) unread = UNREAD_PROFILE;
+    if (unread && runner_is_ok(status)) line_add_unread(result, unread);
     script_destroy(script);
 }
 
@@ -65,11 +61,35 @@ static void warn_of_unread(const Runs *runs)
     RunSetting settings[RUN_SETTINGS_MAX];
     uint32_t count = plan_settings(&runs->plan, &runs->plan.groups.items[0], settings);
     const SweepLine *lines = runs->results.lines.items;
+    SimTime until = runs->plan.until;
+    bool have_ended = until == PLAN_LONGEST || until == SIM_TIME_MAX;
+    Error warning;
     for (uint32_t i = 0; i < count; i++) {
         bool is_unread = runs->results.lines.count > 0;
         for (uint32_t k = 0; is_unread && k < runs->results.lines.count; k++)
             is_unread = line_has_unread(lines[k].chars, settings[i].name);
-        if (is_unread) cli_warn_unread(settings[i].name);
+        if (!is_unread) continue;
+        unused_settings_describe(settings[i].name, have_ended ? SIM_TIME_NEVER : until, &warning);
+        report_warning(warning.text);
+    }
+}
+
+/* One such run is enough: its row has the name of a version that it did not simulate. */
+static void warn_of_profile(const Runs *runs)
+{
+    RunSetting settings[RUN_SETTINGS_MAX];
+    const SweepLine *lines = runs->results.lines.items;
+    Error warning;
+    uint32_t at = 0;
+    while (at < runs->results.lines.count && !line_has_unread(lines[at].chars, UNREAD_PROFILE))
+        at++;
+    if (at == runs->results.lines.count) return;
+    uint32_t count =
+        plan_settings(&runs->plan, &runs->plan.groups.items[lines[at].group], settings);
+    for (uint32_t i = 0; i < count; i++) {
+        if (strcmp(settings[i].name, "profile") != 0) continue;
+        unused_settings_describe_profile(settings[i].value, &warning);
+        report_warning(warning.text);
     }
 }
 
@@ -113,6 +133,7 @@ int cmd_sweep(const CommandLine *line)
         const char *measure = values[OPTION_MEASURE].text;
         uint32_t bad = sweep_print(&runs.plan, runs.path, &runs.results, measure);
         warn_of_unread(&runs);
+        warn_of_profile(&runs);
         status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     } else cli_refuse("%s", err.text);
     runs_deinit(&runs);

@@ -9,8 +9,6 @@
 
 #include <string.h>
 
-#define SLICE SIM_SEC
-
 void trial_forget(Failure *failure)
 {
     text_deinit(&failure->what);
@@ -91,12 +89,23 @@ static void judge_end(const Trial *trial, const Sim *sim, Failure *failure)
 
 /* --- runs --- */
 
+typedef struct Watch {
+    const Sim *sim;
+    uint64_t seq;
+    const Failure *wanted;
+    Failure *failure;
+} Watch;
+
+static bool has_not_failed(void *state)
+{
+    Watch *watch = state;
+    return !find_expect(sim_trace(watch->sim), &watch->seq, watch->wanted, watch->failure);
+}
+
 Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
                    Failure *failure, Error *err)
 {
     Origin origin = *trial->origin;
-    uint64_t seq = 1;
-    ScriptStatus status = SCRIPT_RUNNING;
     origin.seed = seed;
     origin.source = (ByteWriter){0};
     bytes_put_raw(&origin.source, text_chars(text), text->size + 1);
@@ -105,13 +114,12 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
     bytes_deinit(&origin.source);
     if (!script) return NULL;
     const Sim *sim = script_sim(script);
-    while (status == SCRIPT_RUNNING && !failure->is_there && sim_now(sim) < trial->limit) {
-        SimTime next = sim_now(sim) + SLICE;
-        status = script_run(script, next < trial->limit ? next : trial->limit, err);
-        if (!trial->condition) find_expect(sim_trace(sim), &seq, wanted, failure);
-    }
-    failure->is_mistake = status == SCRIPT_FAILED;
-    if (trial->condition && !failure->is_mistake) judge_end(trial, sim, failure);
+    Watch watch = {sim, 1, wanted, failure};
+    RunGoal goal = trial->goal;
+    goal.observe = trial->condition ? NULL : has_not_failed;
+    goal.state = &watch;
+    failure->end = runner_advance(script, &goal, err);
+    if (trial->condition && failure->end != RUN_FAILED) judge_end(trial, sim, failure);
     return script;
 }
 
@@ -156,7 +164,7 @@ static bool holds(const Trial *trial, const Text *text, uint64_t seed)
     bool needs_expect = !trial->condition && !trial->wanted.is_rule;
     bool is_good = script && !failure.is_there;
     if (is_good && needs_expect) is_good = has_held(sim_trace(script_sim(script)), &trial->wanted);
-    else if (is_good) is_good = !failure.is_mistake;
+    else if (is_good) is_good = failure.end != RUN_FAILED;
     script_destroy(script);
     trial_forget(&failure);
     return is_good;

@@ -7,8 +7,8 @@
 /* How a run has failed. */
 typedef struct Failure {
     bool is_there;
-    bool is_mistake; /* of the script: it ended there, and *err says why */
-    Text what;       /* the sentence of the expect; or the condition */
+    RunStatus end; /* after an error or a limit, *err says so */
+    Text what;     /* the sentence of the expect; or the condition */
     Text kind; /* the same without its numbers: two runs that fail in the same way have the same */
     bool is_rule; /* an invariant: it needs no cluster in order to be true */
     SimTime at;
@@ -26,7 +26,7 @@ typedef struct Trial {
     const Origin *origin;  /* settings, path */
     const char *condition; /* --when; NULL: an expect or an invariant */
     Failure wanted;
-    SimTime limit; /* no run goes on for longer */
+    RunGoal goal; /* no run goes further */
     Proof proof;
 } Trial;
 

@@ -5,6 +5,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#define TRY_TIMEOUT_S 3600
+
 static void send(int pipe, const Text *text)
 {
     for (uint32_t sent = 0; sent < text->size;) {
@@ -45,4 +47,26 @@ ChildEnd run_in_child(void (*work)(void *state, Text *result), void *state, unsi
     }
     *signal_number = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     return WIFEXITED(status) ? CHILD_DONE : CHILD_CRASHED;
+}
+
+typedef struct Attempt {
+    bool (*step)(void *state);
+    void *state;
+} Attempt;
+
+static void attempt_silently(void *state, Text *result)
+{
+    const Attempt *attempt = state;
+    close(STDERR_FILENO);
+    if (attempt->step(attempt->state)) text_append(result, "ok");
+}
+
+bool child_try(bool (*step)(void *state), void *state)
+{
+    Text result = {0};
+    int signal_number;
+    run_in_child(attempt_silently, &(Attempt){step, state}, TRY_TIMEOUT_S, &result, &signal_number);
+    bool ok = result.size > 0;
+    text_deinit(&result);
+    return ok;
 }

@@ -145,6 +145,11 @@ bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *e
                                   allows_all ? ", all, or end" : "");
 }
 
+void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err)
+{
+    error_set(err, "--beat %u: %s has %u beat%s", beat, path, count, count == 1 ? "" : "s");
+}
+
 const char *cli_served_scenario(const CommandLine *line)
 {
     if (line->operands.count > 0) return line->operands.items[0];
@@ -186,12 +191,20 @@ static bool append_profile(const CommandLine *line, Text *lua, Error *err)
     return true;
 }
 
+bool cli_seed_is_change(const CommandLine *line)
+{
+    const OptionValue *values = line->values;
+    return strcmp(line->command->name, "fork") == 0 && !values[OPTION_RESEED].given &&
+           !values[OPTION_DO].given && !values[OPTION_RULE].given &&
+           !values[OPTION_BRANCH_PROFILE].given;
+}
+
 bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err)
 {
     const OptionValue *reseed = &line->values[OPTION_RESEED];
     const char *code = line->values[OPTION_DO].text;
     if (!append_profile(line, lua, err)) return false;
-    bool is_seed_alone = !reseed->given && lua->size == 0 && !code;
+    bool is_seed_alone = cli_seed_is_change(line);
     *seed = is_seed_alone ? 1 : line->values[OPTION_SEED].number;
     if (is_seed_alone) reseed = &line->values[OPTION_SEED];
     if (reseed->given)

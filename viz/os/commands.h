@@ -21,8 +21,10 @@ void cli_print_help(const CliCommand *command);
 const char *cli_served_scenario(const CommandLine *line);
 /* For `fork`: the line of Lua that changes the second branch, and the seed of both branches. */
 bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err);
+bool cli_seed_is_change(const CommandLine *line); /* --seed means --reseed */
 /* The value of --beat, from 1. It is 0 without the option, and for "all". */
 #define CLI_END_CARD UINT32_MAX /* for "end", which is accepted together with "all" */
 bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err);
+void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err);
 
 #endif

@@ -15,6 +15,11 @@ void report_error(const char *program, const char *message)
     text_deinit(&shown);
 }
 
+void report_warning(const char *message)
+{
+    report_error("slotscope", message);
+}
+
 void report_credentials(const char *path)
 {
     report_print(stderr,

@@ -224,7 +224,7 @@ EXPORT const uint8_t *page_trace(uint32_t *size)
 {
     static ByteWriter trace;
     Error failure;
-    if (app.source.script) script_run(app.source.script, SIM_TIME_MAX, &failure);
+    if (app.source.script) runner_advance_to(app.source.script, SIM_TIME_MAX, &failure);
     trace.size = 0;
     trace_write(app.source.trace, &trace);
     *size = (uint32_t)trace.size;

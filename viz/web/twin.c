@@ -8,7 +8,6 @@
 #include "viz/text/list_explanation.h"
 
 #define INPUT_NAME "pasted text"
-#define RUN_MAX    ((SimSpan)3600 * SIM_SEC)
 
 static void add_line(cJSON *lines, const char *kind, const char *margin, const Text *text)
 {
@@ -93,10 +92,13 @@ static void add_cluster(cJSON *lines, const Explanation *explanation,
 EXPORT const char *page_explain(void)
 {
     Source copy;
+    RunGoal goal = {.until = SIM_TIME_MAX,
+                    .limit = RUN_LIMIT_ANALYSIS,
+                    .remedy = "shorten it for a diagnosis of its end"};
     Error err = {{0}};
     cJSON *json = cJSON_CreateObject(), *lines = cJSON_AddArrayToObject(json, "lines");
     if (source_copy(&copy, &web_app()->source, 0, &err) &&
-        script_run(copy.script, RUN_MAX, &err) != SCRIPT_FAILED) {
+        runner_is_ok(runner_advance(copy.script, &goal, &err))) {
         Explanation explanation;
         explanation_init(&explanation, script_sim(copy.script), NULL, source_end(&copy));
         for (uint32_t i = 0; i < explanation.clusters.count; i++)

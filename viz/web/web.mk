@@ -19,9 +19,9 @@ WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
 WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
   -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
-WEB_OS := files.c interrupt.c output.c place.c progress.c report.c
+WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders or start screen.
-WEB_APP_OMITTED := options overview sweep drill curve start start_files start_input navigation progress_file
+WEB_APP_OMITTED := options warnings overview sweep drill curve start start_files start_input navigation progress_file
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/%,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) $(call under,viz/web) \
   $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))

@@ -116,6 +116,7 @@ void line_add_unread(Text *line, const char *setting)
 
 bool line_has_unread(const char *line, const char *setting)
 {
+    if (!strstr(line, "\"unread\"")) return false; /* saves parsing most lines */
     cJSON *root = json_parse(line);
     const char *name = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "unread"));
     bool has = name && strcmp(name, setting) == 0;

@@ -1,0 +1,45 @@
+/* unused_settings.c -- see unused_settings.h. */
+#include "lua/run/unused_settings.h"
+
+#include "sim/base/duration.h"
+
+bool unused_settings_check(const Script *script, Error *err)
+{
+    const char *name = script_unused_setting(script);
+    if (name) unused_settings_describe(name, SIM_TIME_NEVER, err);
+    return !name;
+}
+
+bool unused_settings_has(Script *script, RunStatus status, uint32_t index, Error *warning)
+{
+    const ScriptSetting *setting = script_setting(script, index);
+    if (status == RUN_FAILED || !setting->value) return false;
+    if (setting == script_overridden_profile(script)) {
+        unused_settings_describe_profile(setting->value, warning);
+        return true;
+    }
+    if (script_uses_setting(script, index)) return false;
+    bool has_ended = status == RUN_FINISHED && !script_is_interrupted(script);
+    unused_settings_describe(setting->name,
+                             has_ended ? SIM_TIME_NEVER : sim_now(script_sim(script)), warning);
+    return true;
+}
+
+void unused_settings_describe(const char *name, SimTime stopped, Error *warning)
+{
+    if (stopped == SIM_TIME_NEVER)
+        error_set(warning, "--set %s: the scenario has no such setting", name);
+    else
+        error_set(warning,
+                  "--set %s: the scenario did not read this setting in the %s that it ran; check "
+                  "the name",
+                  name, duration_text(stopped, DURATION_EXACT).chars);
+}
+
+void unused_settings_describe_profile(const char *profile, Error *warning)
+{
+    error_set(warning,
+              "the profile %s has no effect, because the scenario selects another; write "
+              "setting(\"profile\", ...) around the name in the scenario",
+              profile);
+}

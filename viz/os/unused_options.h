@@ -1,0 +1,20 @@
+/* unused_options.h -- options that a command accepts, but that have no effect with some inputs or other options. */
+#ifndef OS_UNUSED_OPTIONS_H
+#define OS_UNUSED_OPTIONS_H
+
+#include "viz/os/options.h"
+
+typedef enum UnusedReason {
+#define UNUSED(name, ...) UNUSED_##name,
+#include "viz/os/unused_options.def"
+#undef UNUSED
+} UnusedReason;
+
+/* Prints a warning for each given option that has no effect for this reason. `path` is the subject of a
+ * reason that is about a file, and otherwise NULL. */
+void unused_options_warn(const CommandLine *line, UnusedReason reason, const char *path);
+/* False and the same sentence in *err if there is such an option. */
+bool unused_options_check(const CommandLine *line, UnusedReason reason, const char *path,
+                          Error *err);
+
+#endif
