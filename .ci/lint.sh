@@ -26,7 +26,9 @@ inexact='^(a?sinh?|a?cosh?|a?tanh?|atan2|sincos|pow|exp|exp2|expm1|log|log2|log1
 for archive in "$viz" "$lib"; do
     [ -f "$archive" ] || continue
     [ "$archive" = "$viz" ] || forbidden="$forbidden|$inexact"
-    for symbol in $(nm -u "$archive" 2>/dev/null | awk '{print $2}' | grep -E "$forbidden" | sort -u); do
+    # Without link-time optimisation, the calls between the library's own files are listed too.
+    own=$(nm -g --defined-only "$archive" 2>/dev/null | awk '{print $3}' | grep -E "$forbidden")
+    for symbol in $(nm -u "$archive" 2>/dev/null | awk '{print $2}' | grep -E "$forbidden" | grep -vxF "$own" | sort -u); do
         say "$archive calls $symbol, which a run must not depend on"
     done
 done
