@@ -24,6 +24,7 @@ from importlib.util import find_spec
 from pathlib import Path
 
 SLOW = Path("tests/slow.txt")
+LEAKS = Path("tests/support/leaks.txt")
 OWN_TARGET = {"compilers.sh", "machines.sh"}  # make test-compilers, make test-machines
 RELEASE_ONLY = {"install.sh", "packages.sh", "manual.py", "desktop.sh"}  # the last hides /proc from the program
 GATEWAY = ("verbs.sh", "clients.sh", "codegen.sh", "data.sh", "view.sh")
@@ -139,6 +140,7 @@ def main(build: str, suites: list[str]) -> int:
     jobs = {suite: [f"{build}/tests", suite] for suite in suites} or all_jobs(build)
     gateway = [f"tests/real/gateway/{name}" for name in GATEWAY] if build == "build" and not suites else []
     results: list[Result] = []
+    os.environ.setdefault("LSAN_OPTIONS", f'suppressions="{LEAKS.resolve()}":print_suppressions=0')
     timeout, interrupted = timeout_of(build), threading.Event()
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # they do not reach the sessions of the tests
         signal.signal(number, signal.default_int_handler)

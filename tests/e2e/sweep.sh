@@ -71,7 +71,7 @@ cat >spin.lua <<'END'
 wait "1s"
 if seed == 2 then while true do wait "5us" end end
 END
-"$program" sweep spin.lua --seeds 1..4 --jobs 1 -o crash >out 2>err &
+ASAN_OPTIONS=handle_segv=0 "$program" sweep spin.lua --seeds 1..4 --jobs 1 -o crash >out 2>err &
 sweep=$!
 sleep 1
 kill -SEGV "$(pgrep -P "$sweep")"
