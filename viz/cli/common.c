@@ -92,8 +92,10 @@ bool cli_find_file(const CommandLine *line, const char *what, Text *path)
         bool found = scenario_find(line->operands.items[0], path, &err);
         if (found) output_protect(text_chars(path));
         found = found && output_check_stdout(&err) && wrong_file_check(text_chars(path), &err);
-        if (!found) cli_refuse("%s", err.text);
-        return found;
+        if (found) return true;
+        cli_refuse("%s", err.text);
+        text_deinit(path);
+        return false;
     }
     if (line->operands.count == 0) cli_refuse("missing file; expected %s", what);
     else cli_refuse("unexpected argument \"%s\"; expected one file", line->operands.items[1]);

@@ -58,6 +58,7 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
     if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
     if (!read_source(origin, text_size_max, &err)) {
         cli_refuse("%s", err.text);
+        origin_deinit(origin);
         return false;
     }
     if (origin->is_retold && !cli_seed_is_change(line))
