@@ -1042,6 +1042,7 @@ function Cluster:drain(node, options) end
 ---@class ScaleOptions: PacedOptions
 ---@field primaries? integer
 ---@field replicas? integer
+---@field together? boolean false: new nodes join and synchronize one after another
 
 ---@class ScaleResult: MoveResult
 ---@field nodes integer

@@ -9,6 +9,7 @@ local fail, format, put = errors.fail, string.format, operation.put
 local executor = {}
 
 -- A step is { kind, node, other = node, slots = {...} }, as in sim/trace/steps.h. With `again`, a replica is reset and rejoins.
+-- Consecutive steps of one kind with `together` are all started before the first is awaited.
 
 local labels = {
   restart = function(step) return format("%s restarts", step[2]) end,
@@ -42,13 +43,32 @@ local function record_steps(state, rest)
 end
 
 executor.actions = {} -- kind -> function(state, step, view); restart.lua and replace.lua define them
+executor.starts = {} -- the same for the commands that precede an action, if it has such a part
 
-local function do_step(state, step, view)
-  state.at = #state.done + 1
-  operation.record_step(state)
-  put(state, "%s\n", executor.step_text(step))
-  executor.actions[step[1]](state, step, view)
-  state.done[#state.done + 1] = step
+local function start_step(state, step, view)
+  local start = executor.starts[step[1]]
+  if start then start(state, step, view) end
+end
+
+-- The first step, and those that run together with it.
+local function first_batch(steps)
+  local count = 1
+  while steps[count].together and steps[count + 1] and steps[count + 1].together do
+    if steps[count + 1][1] ~= steps[1][1] then break end
+    count = count + 1
+  end
+  return table.move(steps, 1, count, 1, {})
+end
+
+local function do_batch(state, batch, view)
+  for i, step in ipairs(batch) do
+    state.at = #state.done + 1
+    operation.record_step(state)
+    put(state, "%s\n", executor.step_text(step))
+    for _, each in ipairs(i == 1 and batch or {}) do start_step(state, each, view) end
+    executor.actions[step[1]](state, step, view)
+    state.done[#state.done + 1] = step
+  end
 end
 
 -- A node that was reset by an operation that was then killed must rejoin first.
@@ -85,7 +105,7 @@ function executor.execute(state, plan, once)
       operation.abort(state, "The operation does not converge: after %d steps, this step remains: %s. Check for a concurrent change that reverts it.",
         #state.done, executor.step_text(rest[1]))
     end
-    do_step(state, rest[1], view)
+    do_batch(state, first_batch(rest), view)
     if once then break end
   end
   state.at = #state.done + 1

@@ -71,10 +71,10 @@ end
 ---@param state table
 ---@param step table
 ---@param view table
-function executor.actions.add(state, step, view)
+function executor.starts.add(state, step, view)
   local node = step[2]
   if core.status(registry.node_hosts[node]) == "dead" then processes.control("start", registry.node_hosts[node]) end
-  local id = session.await(state, format("%s has started", node), START_TIMEOUT, format("%s failed to start.", node), function()
+  step.id = session.await(state, format("%s has started", node), START_TIMEOUT, format("%s failed to start.", node), function()
     return session.request(state, node, "CLUSTER MYID")
   end)
   local row = view.of[node]
@@ -87,17 +87,24 @@ function executor.actions.add(state, step, view)
   copy_functions(state, view.speaker.node, node)
   local _, err = session.command(state, node, format("CLUSTER MEET %s %d", view.speaker.node.ip, view.speaker.node.port))
   if err then operation.abort(state, "%s replied \"%s\" to CLUSTER MEET", node, err) end
+end
+
+---@param state table
+---@param step table
+---@param view table
+function executor.actions.add(state, step, view)
+  local node, id = step[2], step.id
   session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT,
     format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)), function() return all_know(state, node, id) end)
   -- The other nodes remember it with the epoch of its old primary, which is higher than its own.
-  if row then session.command(state, node, "CLUSTER BUMPEPOCH") end
+  if view.of[node] then session.command(state, node, "CLUSTER BUMPEPOCH") end
   join_list(state, node)
   executor.notes(state.cluster).joining = nil
 end
 
 ---@param state table
 ---@param step table
-function executor.actions.follow(state, step)
+function executor.starts.follow(state, step)
   local node, primary = step[2], step.other
   local id, answer = session.request(state, primary, "CLUSTER MYID"), "nothing"
   session.await(state, format("%s knows %s", node, primary), JOIN_TIMEOUT, function()
@@ -107,8 +114,11 @@ function executor.actions.follow(state, step)
     answer = err or answer
     return reply
   end)
-  topology.await_sync(state, node, primary)
 end
+
+---@param state table
+---@param step table
+function executor.actions.follow(state, step) topology.await_sync(state, step[2], step.other) end
 
 -- The owner is down and had no replica: the new owner claims the slots without their keys, and bumps its epoch.
 local function adopt(state, step)

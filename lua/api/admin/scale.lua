@@ -115,6 +115,24 @@ local function must_answer(state, view)
   end
 end
 
+-- An emptied primary and its replicas follow the node that took its last slot. Later plans must still know them.
+local function note_retiring(notes, view, keep, leaving)
+  notes.retiring = notes.retiring or {}
+  for _, row in ipairs(keep) do notes.retiring[row.node] = nil end
+  for _, row in ipairs(leaving) do
+    notes.retiring[row.node] = true
+    for _, each in ipairs(topology.replicas(view, row)) do notes.retiring[each.node] = true end
+  end
+end
+
+-- Nodes of a dissolved shard that are still needed as replicas have begun a full synchronization.
+local function await_reused(state, notes, view)
+  for _, row in ipairs(view.rows) do
+    if notes.retiring[row.node] and row.primary then topology.await_sync(state, row.node, row.primary.node) end
+  end
+  notes.retiring = {}
+end
+
 ---@param state table
 ---@param view table
 ---@param primaries integer
@@ -128,8 +146,9 @@ function scale.plan(state, view, primaries, replicas)
   local keep, free = sort_rows(view, notes)
   local sharing = notes.sharing or #keep ~= primaries
   local leaving = choose_leaving(keep, math.max(#keep - primaries, 0))
+  note_retiring(notes, view, keep, leaving)
   local function use(row)
-    if row.is_new then steps[#steps + 1] = { "add", row.node } end
+    if row.is_new then steps[#steps + 1] = { "add", row.node, together = state.together } end
     return row
   end
   local function new_row(taken)
@@ -138,13 +157,14 @@ function scale.plan(state, view, primaries, replicas)
     return { node = node, slots = 0, is_new = true, answers = true }
   end
 
-  -- Surplus replicas: prefer those in a zone where their shard has another node.
+  -- Surplus replicas: first those of a dissolved shard, then those in a zone where their shard has another node.
   local followers, surplus = {}, {}
   local function dismiss(row, list)
     while #list > replicas do
       local worst, most = nil, -1
       for _, each in ipairs(list) do
         local count = count_zone(list, each.node.zone) + (row.node.zone == each.node.zone and 1 or 0)
+        if notes.retiring[each.node] then count = count + #view.rows end
         if count >= most then worst, most = each, count end
       end
       surplus[#surplus + 1] = tables.remove(list, worst)
@@ -168,6 +188,10 @@ function scale.plan(state, view, primaries, replicas)
     row = row and use(row) or use(new_row(keep))
     keep[#keep + 1], followers[row] = row, row.is_new and {} or topology.replicas(view, row)
   end
+  -- Replicas that still follow an emptied primary leave before it, because a node cannot forget its primary.
+  for _, row in ipairs(view.rows) do
+    if row.primary and row.primary.slots == 0 and not followers[row.primary] then table.insert(surplus, 1, row) end
+  end
   local after = {} -- steps of nodes that must give up their slots first
   for _, row in ipairs(keep) do
     local list = followers[row]
@@ -177,7 +201,7 @@ function scale.plan(state, view, primaries, replicas)
       local each = pick(from, taken) or new_row(taken)
       if from ~= late or each.is_new then use(each) end
       local where = from == late and not each.is_new and after or follows
-      where[#where + 1] = { "follow", each.node, other = row.node }
+      where[#where + 1] = { "follow", each.node, other = row.node, together = state.together }
       list[#list + 1] = each
     end
   end
@@ -190,7 +214,11 @@ function scale.plan(state, view, primaries, replicas)
   for _, step in ipairs(after) do steps[#steps + 1] = step end
   for _, list in ipairs { surplus, late, free } do
     for _, row in ipairs(list) do
-      if not row.is_new then steps[#steps + 1] = { "remove", row.node } end
+      -- An operation that was killed may have introduced a new node that is no longer needed.
+      if not row.is_new or topology.line_at(view.speaker.text, row.node) then
+        use(row)
+        steps[#steps + 1] = { "remove", row.node }
+      end
     end
   end
   return steps
@@ -204,12 +232,15 @@ end
 function cluster_methods.scale(self, options)
   local nodes = registry.nodes_of(self, "scale")
   check.table(options, "scale", "c:scale { primaries = 6, replicas = 1 }")
-  operation.check_options(options, { primaries = "number", replicas = "number", pace = "any" }, "scale")
+  operation.check_options(options, { primaries = "number", replicas = "number", together = "boolean", pace = "any" }, "scale")
   if not options.primaries and not options.replicas then fail "scale expects primaries or replicas, as in c:scale { primaries = 6, replicas = 1 }" end
   local primaries = options.primaries and check.integer(options.primaries, 1, 1000, "scale: primaries")
   local replicas = options.replicas and check.integer(options.replicas, 0, 20, "scale: replicas")
   return executor.run(self, "scale", options, function(state)
+    local last_view
+    state.together = options.together ~= false
     executor.execute(state, function(view)
+      last_view = view
       if not primaries or not replicas then
         local shards, others = 0, 0
         for _, row in ipairs(view.rows) do
@@ -219,6 +250,7 @@ function cluster_methods.scale(self, options)
       end
       return scale.plan(state, view, primaries, replicas)
     end)
+    await_reused(state, executor.notes(self), last_view)
     local joined, left = 0, 0
     for _, step in ipairs(state.done) do
       if step[1] == "add" then joined = joined + 1 elseif step[1] == "remove" then left = left + 1 end
