@@ -3,6 +3,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
+#include "sim/trace/steps.h"
 
 /* The kind of fault that records of this type start or end. */
 static FaultKind kind_of(const TraceRecord *record)
@@ -55,8 +56,58 @@ static bool ends(const TraceRecord *record, const Fault *fault)
            (kind == fault->kind || (kind == FAULT_EXIT && fault->kind == FAULT_FREEZE));
 }
 
+/* The index of a running operation, which is added if it is new. */
+static uint32_t need_operation(FaultList *faults, uint32_t operation)
+{
+    for (uint32_t i = 0; i < faults->operations.count; i++) {
+        if (faults->operations.items[i].operation == operation) return i;
+    }
+    array_push(NULL, &faults->operations, (FaultOperation){.operation = operation});
+    return faults->operations.count - 1;
+}
+
+static void read_operation(FaultList *faults, const TraceRecord *record)
+{
+    if (record->type == TRACE_OPERATION_STEPS) {
+        uint32_t at = need_operation(faults, record->u.OPERATION_STEPS.operation);
+        TraceText steps = record->u.OPERATION_STEPS.steps;
+        text_clear(&faults->operations.items[at].steps);
+        text_append_bytes(&faults->operations.items[at].steps, steps.chars, steps.size);
+    } else if (record->type == TRACE_OPERATION_STEP) {
+        uint32_t at = need_operation(faults, record->u.OPERATION_STEP.operation);
+        faults->operations.items[at].step = record->u.OPERATION_STEP.step;
+    } else if (record->type == TRACE_OPERATION_ENDED) {
+        uint32_t at = need_operation(faults, record->u.OPERATION_ENDED.operation);
+        text_deinit(&faults->operations.items[at].steps);
+        array_remove(&faults->operations, at);
+    }
+}
+
+/* A crash during the step of its node is still a fault, so the reason must match too. */
+static PlannedStop find_plan(const FaultList *faults, const TraceRecord *record)
+{
+    ExitReason reason = record->u.PROCESS_EXITED.reason;
+    for (uint32_t i = 0; i < faults->operations.count; i++) {
+        const FaultOperation *operation = &faults->operations.items[i];
+        TraceText steps = {text_chars(&operation->steps), operation->steps.size};
+        OperationStep step;
+        if (!steps_at(steps, operation->step, &step) || step.host != record->host) continue;
+        if (step.kind == STEP_RESTART && reason == EXIT_SHUTDOWN) return PLANNED_RESTART;
+        if (step.kind == STEP_REMOVE && reason == EXIT_POWER) return PLANNED_REMOVAL;
+    }
+    return PLANNED_NONE;
+}
+
+PlannedStop faults_planned(const FaultList *faults, uint64_t seq)
+{
+    uint32_t count = array_until(&faults->all, seq);
+    const Fault *fault = count > 0 ? &faults->all.items[count - 1] : NULL;
+    return fault && fault->seq == seq ? fault->planned : PLANNED_NONE;
+}
+
 void faults_read(FaultList *faults, const TraceRecord *record)
 {
+    read_operation(faults, record);
     if (record->type == TRACE_NODE_DEFINED) {
         while (faults->nodes.count <= record->u.NODE_DEFINED.node)
             array_push(NULL, &faults->nodes, (FaultNode){record->seq, record->host});
@@ -79,6 +130,7 @@ void faults_read(FaultList *faults, const TraceRecord *record)
                    .kind = fault_started_by(record),
                    .host = record->host};
     if (fault.kind == FAULT_NONE) return;
+    if (fault.kind == FAULT_EXIT) fault.planned = find_plan(faults, record);
     if (fault.kind == FAULT_NETWORK) {
         fault.host = HOST_NONE;
         fault.rule = mem_alloc(NULL, sizeof(*fault.rule));
@@ -97,6 +149,9 @@ void faults_deinit(FaultList *faults)
 {
     for (uint32_t i = 0; i < faults->all.count; i++)
         mem_free(NULL, faults->all.items[i].rule, sizeof(NetRuleState));
+    for (uint32_t i = 0; i < faults->operations.count; i++)
+        text_deinit(&faults->operations.items[i].steps);
+    array_deinit(NULL, &faults->operations);
     array_deinit(NULL, &faults->all);
     array_deinit(NULL, &faults->active);
     array_deinit(NULL, &faults->nodes);

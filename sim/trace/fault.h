@@ -27,10 +27,15 @@ FaultKind fault_started_by(const TraceRecord *record);
 /* Does the record start or end a fault? Every start of a process counts. */
 bool fault_changes(const TraceRecord *record);
 
+/* An exit that is a step of an operation. It is listed because it silences the node like any other,
+ * but users do not see it as a fault. */
+typedef enum PlannedStop { PLANNED_NONE, PLANNED_RESTART, PLANNED_REMOVAL } PlannedStop;
+
 typedef struct Fault {
     uint64_t seq, end_seq; /* its first and last record; end_seq is UINT64_MAX while it lasts */
     SimTime from, to;      /* `to` is SIM_TIME_NEVER while it lasts */
     FaultKind kind;
+    PlannedStop planned;
     HostId host;        /* HOST_NONE for FAULT_NETWORK */
     bool is_final;      /* FAULT_EXIT: the host came back as another node */
     NetRuleState *rule; /* FAULT_NETWORK, otherwise NULL; owned by the list */
@@ -41,16 +46,28 @@ typedef struct FaultNode {
     HostId host;
 } FaultNode;
 
+typedef struct FaultOperation {
+    uint32_t operation, step; /* as in its last OPERATION_STEP */
+    Text steps;
+} FaultOperation;
+
 /* The faults of a run, in the order of their starts. All zero is empty. */
 typedef struct FaultList {
     ARRAY_OF(Fault) all;
-    ARRAY_OF(uint32_t) active; /* indices of those that last */
-    ARRAY_OF(FaultNode) nodes; /* by NodeId */
+    ARRAY_OF(uint32_t) active;           /* indices of those that last */
+    ARRAY_OF(FaultNode) nodes;           /* by NodeId */
+    ARRAY_OF(FaultOperation) operations; /* those with steps that are running */
 } FaultList;
 
 /* Reads the next record of a trace; it may be of any type. */
 void faults_read(FaultList *faults, const TraceRecord *record);
 void faults_deinit(FaultList *faults); /* leaves the list empty */
+
+/* Whether record `seq`, which has been read, is a planned stop. */
+PlannedStop faults_planned(const FaultList *faults, uint64_t seq);
+/* Its texts, without their subject: "removed", "is switched off after its removal". */
+const char *planned_stop_label(PlannedStop stop);
+const char *planned_stop_sentence(PlannedStop stop, uint32_t host_count);
 
 /* The fault that explains a SUSPECTED record, or NULL. A node that gets no reply cannot know why, so the trace names
  * no cause. The result is the first fault that blocked all replies during the silence; if there is none, the last one

@@ -128,6 +128,19 @@ bool fault_network_sentence(const TraceRecord *record, const TraceState *state, 
 
 /* --- hosts --- */
 
+const char *planned_stop_label(PlannedStop stop)
+{
+    return stop == PLANNED_RESTART ? "restarts" : "removed";
+}
+
+const char *planned_stop_sentence(PlannedStop stop, uint32_t host_count)
+{
+    if (stop == PLANNED_RESTART)
+        return host_count == 1 ? "shuts down for its restart" : "shut down for their restart";
+    return host_count == 1 ? "is switched off after its removal"
+                           : "are switched off after their removal";
+}
+
 bool fault_host_sentence(const TraceRecord *record, uint32_t host_count, Text *out)
 {
     bool one = host_count == 1, starts = fault_started_by(record) != FAULT_NONE;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #define PIECES_MAX 5  /* names and ranges of names in one list; more are counted */
+#define EXAMPLES   3  /* names that follow such a count in a sentence */
 #define LABEL_MAX  31 /* bytes */
 
 /* A name is a stem and a number: "n12". */
@@ -42,8 +43,8 @@ static uint32_t run_end(const Names *names, uint32_t from)
     return end - from >= 3 ? end : from + 1;
 }
 
-/* Appends the names, which are freed. */
-static void append_names(Names *names, NameStyle style, Text *out)
+/* Appends the names, which are freed. False: they are too many, and were counted as `noun`. */
+static bool append_names(Names *names, NameStyle style, const char *noun, Text *out)
 {
     uint32_t pieces = 0, piece = 0, start = out->size;
     for (uint32_t i = 0; i < names->count; i++) split(&names->items[i]);
@@ -56,15 +57,20 @@ static void append_names(Names *names, NameStyle style, Text *out)
         text_append(out, "%s", text_chars(&names->items[i].text));
         if (end > i + 1) text_append(out, "-%s", text_chars(&names->items[end - 1].text));
     }
-    if (pieces > PIECES_MAX || (style == NAMES_LABEL && out->size - start > LABEL_MAX)) {
+    bool fits = pieces <= PIECES_MAX && (style != NAMES_LABEL || out->size - start <= LABEL_MAX);
+    if (!fits) {
         text_cut(out, start);
-        text_append(out, "%" PRIu32 " nodes", names->count);
+        text_append(out, "%" PRIu32 " %s", names->count, noun);
+        for (uint32_t i = 0; style == NAMES_SENTENCE && i < EXAMPLES; i++)
+            text_append(out, "%s%s, ", i == 0 ? " (" : "", text_chars(&names->items[i].text));
+        if (style == NAMES_SENTENCE) text_append(out, "...)");
     }
     for (uint32_t i = 0; i < names->count; i++) text_deinit(&names->items[i].text);
     array_deinit(NULL, names);
+    return fits;
 }
 
-/* The zone that these hosts are, no more and no fewer; NULL when they are none. */
+/* The zone whose nodes these are, no more and no fewer; NULL if there is none. */
 static const char *whole_zone(const TraceState *state, const uint64_t *hosts)
 {
     const char *zone = NULL;
@@ -72,6 +78,7 @@ static const char *whole_zone(const TraceState *state, const uint64_t *hosts)
         if (bitset_has(hosts, i)) zone = state->hosts.items[i].zone;
     }
     for (uint32_t i = 0; i < state->hosts.count && zone; i++) {
+        if (state->hosts.items[i].status == PROCESS_NEVER) continue;
         bool is_there = strcmp(state->hosts.items[i].zone, zone) == 0;
         if (is_there != bitset_has(hosts, i) || *zone == '\0') zone = NULL;
     }
@@ -115,24 +122,47 @@ static bool append_zones(const TraceState *state, const uint64_t *hosts, Text *o
     return out->size > start;
 }
 
-void names_of_hosts(const TraceState *state, const uint64_t *hosts, NameStyle style, Text *out)
+static bool append_hosts(const TraceState *state, const uint64_t *hosts, NameStyle style,
+                         const char *noun, Text *out)
 {
-    if (style == NAMES_LABEL && append_zones(state, hosts, out)) return;
     Names names = {0};
-    uint32_t count = bitset_count(hosts, BITSET_WORDS_HOSTS);
-    const char *zone =
-        style == NAMES_SENTENCE && count > PIECES_MAX ? whole_zone(state, hosts) : NULL;
-    if (zone) {
-        text_append(out, "the %" PRIu32 " nodes of %s", count, zone);
-        return;
-    }
     for (uint32_t i = bitset_next(hosts, HOSTS_MAX, 0); i < HOSTS_MAX;
          i = bitset_next(hosts, HOSTS_MAX, i + 1)) {
         Name name = {0};
         text_append(&name.text, "%s", i < state->hosts.count ? state->hosts.items[i].name : "?");
         array_push(NULL, &names, name);
     }
-    append_names(&names, style, out);
+    return append_names(&names, style, noun, out);
+}
+
+/* Follows the nodes of a list that began at `start`. */
+static void append_clients(const TraceState *state, const uint64_t *clients, NameStyle style,
+                           uint32_t start, Text *out)
+{
+    uint32_t end = out->size;
+    if (bitset_count(clients, BITSET_WORDS_HOSTS) == 0) return;
+    if (end > start) text_append(out, style == NAMES_LABEL ? " + " : " and ");
+    append_hosts(state, clients, style, "clients", out);
+    if (style == NAMES_LABEL && out->size - start > LABEL_MAX) text_cut(out, end);
+}
+
+void names_of_hosts(const TraceState *state, const uint64_t *hosts, NameStyle style, Text *out)
+{
+    if (style == NAMES_LABEL && append_zones(state, hosts, out)) return;
+    uint64_t nodes[BITSET_WORDS_HOSTS] = {0}, clients[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = bitset_next(hosts, HOSTS_MAX, 0); i < HOSTS_MAX;
+         i = bitset_next(hosts, HOSTS_MAX, i + 1)) {
+        bool is_client = i < state->hosts.count && state->hosts.items[i].status == PROCESS_NEVER;
+        bitset_add(is_client ? clients : nodes, i);
+    }
+    uint32_t count = bitset_count(nodes, BITSET_WORDS_HOSTS), start = out->size;
+    const char *zone =
+        style == NAMES_SENTENCE && count > PIECES_MAX ? whole_zone(state, nodes) : NULL;
+    if (!zone && append_hosts(state, hosts, style, "hosts", out)) return;
+    text_cut(out, start);
+    if (zone) text_append(out, "the %" PRIu32 " nodes of %s", count, zone);
+    else if (count > 0) append_hosts(state, nodes, style, "nodes", out);
+    append_clients(state, clients, style, start, out);
 }
 
 void names_of_nodes(const TraceState *state, const uint64_t *nodes, Text *out)
@@ -153,5 +183,5 @@ void names_of_nodes(const TraceState *state, const uint64_t *nodes, Text *out)
         name_of_node(state, (NodeId)i, &name.text);
         array_push(NULL, &names, name);
     }
-    append_names(&names, NAMES_SENTENCE, out);
+    append_names(&names, NAMES_SENTENCE, "nodes", out);
 }

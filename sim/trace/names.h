@@ -5,10 +5,11 @@
 #include "sim/trace/state.h"
 
 typedef enum NameStyle {
-    NAMES_SENTENCE, /* "n2, n3 and n5", "n2-n6", "the 20 nodes of rome", "57 nodes" */
+    NAMES_SENTENCE, /* "n2, n3 and n5", "n2-n6", "the 20 nodes of rome", "57 nodes (n1, n3, n7, ...)" */
     NAMES_LABEL     /* "n2 n3 n5", "n2-n6", "zone c", "rome + oslo", "57 nodes"; at most 31 bytes */
 } NameStyle;
 
+/* A count of nodes does not include clients: they follow it. */
 void names_of_hosts(const TraceState *state, const uint64_t *hosts, NameStyle style, Text *out);
 void names_of_nodes(const TraceState *state, const uint64_t *nodes, Text *out); /* NAMES_SENTENCE */
 /* The name of its host; "the former n1" for a node that has been replaced there. */

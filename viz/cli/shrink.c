@@ -248,16 +248,21 @@ static bool is_failover(const TraceRecord *record)
 static Weight weigh(const Trace *trace)
 {
     Weight weight = {.time = trace_end(trace)};
+    FaultList faults = {0};
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
+        faults_read(&faults, &record);
         switch ((int)record.type) {
         case TRACE_HOST_ADDED: weight.nodes++; break;
         case TRACE_CLIENT_ADDED: weight.clients++; break;
         case TRACE_CALL_SENT: weight.faults += is_failover(&record); break;
-        default: weight.faults += fault_started_by(&record) != FAULT_NONE; break;
+        default: break;
         }
     }
+    for (uint32_t i = 0; i < faults.all.count; i++)
+        weight.faults += faults.all.items[i].planned == PLANNED_NONE;
+    faults_deinit(&faults);
     return weight;
 }
 

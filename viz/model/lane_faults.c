@@ -59,7 +59,7 @@ void lanes_faults(LaneWork *work)
     for (uint32_t i = 0; i < count; i++) {
         const Fault *fault = &faults->all.items[i];
         SimTime to = fault_is_active(fault, work->seq) ? SIM_TIME_NEVER : fault->to;
-        if (to < work->from || fault->from > work->now) continue;
+        if (fault->planned != PLANNED_NONE || to < work->from || fault->from > work->now) continue;
         uint32_t row = 0;
         while (row < ROWS_MAX - 1 && until[row] > fault->from) row++;
         if (first + row == work->used) lane_add(work, "%s", "");

@@ -4,7 +4,7 @@
  * A line is open from its first event for the moment that its row says (phrase.c). An event of the
  * same kind and key within that moment joins it. When CROWD lines of one kind are open and their
  * row has a sentence for many, they become one. Lines are written in the order of their first
- * events. */
+ * events, and no event joins a line that precedes one of its causes (narrate_order.c). */
 #include "viz/text/narrate_inside.h"
 
 #include "sim/base/assert.h"
@@ -13,8 +13,7 @@
 
 #include <string.h>
 
-#define CROWD    4  /* so many lines of one kind are too many to be told one by one */
-#define TOO_MANY 12 /* so many may become one even if somebody then is among its own peers */
+#define CROWD 4 /* so many lines of one kind are too many to be told one by one */
 
 Narrator *narrator_create(const Trace *trace, Printer *printer)
 {
@@ -30,6 +29,7 @@ static void free_line(Line *line)
     text_deinit(&line->word);
     text_deinit(&line->fault[0]);
     text_deinit(&line->fault[1]);
+    array_deinit(NULL, &line->parts);
     mem_free(NULL, line, sizeof(*line));
 }
 
@@ -54,6 +54,7 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->votes);
     array_deinit(NULL, &narrator->lesson.choices);
     array_deinit(NULL, &narrator->lesson.takeaways);
+    faults_deinit(&narrator->faults);
     state_deinit(&narrator->state);
     mem_free(NULL, narrator, sizeof(*narrator));
 }
@@ -94,6 +95,8 @@ static uint64_t sum_of_key(const Line *line)
 /* Takes `other` into `line` and frees it. */
 static void join(Line *line, Line *other)
 {
+    /* The plain sentence has the values of the first event, such as its sender. */
+    line->crowd |= other->crowd || line->other != other->other;
     for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) line->who[i] |= other->who[i];
     for (uint32_t i = 0; i < NODES_MAX / 64; i++) line->peers[i] |= other->peers[i];
     if (!(phrase_row(line->kind)->key & KEY_WORD)) text_clear(&line->word); /* it was about one */
@@ -104,6 +107,7 @@ static void join(Line *line, Line *other)
 static bool is_sibling(const Line *line, const Line *other)
 {
     return line->kind == other->kind && line->topic == other->topic &&
+           (!(phrase_row(line->kind)->key & KEY_PAIRS) || same_word(line, other)) &&
            other->time <= line->time + phrase_row(line->kind)->moment_ms * SIM_MS &&
            memcmp(text_chars(&line->word), text_chars(&other->word), line->topic) == 0;
 }
@@ -124,9 +128,10 @@ static const Line *find_open(const Narrator *narrator, SimTime now)
 {
     const Line *line = narrator->lines.items[0];
     if (is_open(line, now)) return line;
-    for (uint32_t i = 1; phrase_row(line->kind)->many && i < narrator->lines.count; i++) {
+    for (uint32_t i = 1; i < narrator->lines.count; i++) {
         const Line *other = narrator->lines.items[i];
-        if (is_open(other, now) && is_sibling(line, other)) return other;
+        bool may_merge = phrase_row(line->kind)->many || other->is_split;
+        if (may_merge && is_open(other, now) && is_sibling(line, other)) return other;
     }
     return NULL;
 }
@@ -144,9 +149,9 @@ static bool would_mix(const Narrator *narrator, const Line *line, const Line *ot
 
 /* How lines of one kind may become one. */
 typedef enum Gathering {
+    GATHER_SPLIT, /* those that would have joined, but for a cause that has been written since */
     GATHER_SAME,  /* those of the same hosts */
-    GATHER_APART, /* all, unless somebody would then do it to itself */
-    GATHER_ALL
+    GATHER_APART  /* all, unless somebody would then do it to itself */
 } Gathering;
 
 static bool belongs(const Narrator *narrator, const Line *other, Gathering gathering)
@@ -154,9 +159,10 @@ static bool belongs(const Narrator *narrator, const Line *other, Gathering gathe
     const Line *line = narrator->lines.items[0];
     uint8_t key = phrase_row(line->kind)->key;
     if (!is_sibling(line, other)) return false;
+    if (gathering == GATHER_SPLIT) return other->is_split && may_join(line, other);
     if (gathering == GATHER_SAME)
         return key & KEY_PEER && memcmp(line->who, other->who, sizeof(line->who)) == 0;
-    return gathering == GATHER_ALL || !(key & KEY_APART) || !would_mix(narrator, line, other);
+    return !(key & KEY_APART) || (lines_share_host(line, other) && !would_mix(narrator, line, other));
 }
 
 static uint32_t count_siblings(const Narrator *narrator)
@@ -167,22 +173,38 @@ static uint32_t count_siblings(const Narrator *narrator)
     return count;
 }
 
+static void add_part(Line *crowd, const Line *line)
+{
+    uint32_t at = 0;
+    if (line->peer == NODE_NONE) return;
+    while (at < crowd->parts.count && crowd->parts.items[at].peer != line->peer) at++;
+    if (at == crowd->parts.count) array_push(NULL, &crowd->parts, (LinePart){.peer = line->peer});
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) crowd->parts.items[at].who[i] |= line->who[i];
+}
+
+static void add_to_crowd(Line *line, const Line *other)
+{
+    if (line->topic > 0) text_cut(&line->word, line->topic); /* what all commands share */
+    if (line->parts.count == 0) add_part(line, line);
+    add_part(line, other);
+    line->crowd = true;
+}
+
 static void gather(Narrator *narrator, Gathering gathering)
 {
     Line *line = narrator->lines.items[0];
     uint32_t kept = 1;
+    bool is_barred = false;
     for (uint32_t i = 1; i < narrator->lines.count; i++) {
         Line *other = narrator->lines.items[i];
-        if (!belongs(narrator, other, gathering)) {
+        is_barred = is_barred || narrator_is_barrier(other, line->kind);
+        if (is_barred || !belongs(narrator, other, gathering) ||
+            narrator_has_cause(narrator, other, 1, kept)) {
             narrator->sums.items[kept] = narrator->sums.items[i];
             narrator->lines.items[kept++] = other;
             continue;
         }
-        if (!line->crowd && line->topic > 0) { /* of commands, only what all of them share */
-            line->word.size = line->topic;
-            line->word.chars[line->topic] = '\0';
-        }
-        line->crowd = true;
+        if (gathering != GATHER_SPLIT) add_to_crowd(line, other);
         join(line, other);
     }
     narrator->lines.count = kept;
@@ -192,10 +214,9 @@ static void gather(Narrator *narrator, Gathering gathering)
 /* Takes into the first line those that are told together with it. */
 static void gather_crowd(Narrator *narrator)
 {
-    uint32_t siblings = count_siblings(narrator);
-    gather(narrator, siblings + 1 < CROWD ? GATHER_SAME : GATHER_APART);
-    uint32_t left = count_siblings(narrator);
-    if (left >= TOO_MANY && left > siblings * 9 / 10) gather(narrator, GATHER_ALL);
+    gather(narrator, GATHER_SPLIT);
+    if (!phrase_row(narrator->lines.items[0]->kind)->many) return;
+    gather(narrator, count_siblings(narrator) + 1 < CROWD ? GATHER_SAME : GATHER_APART);
 }
 
 /* --- writing --- */
@@ -240,7 +261,7 @@ static void write_complete(Narrator *narrator, SimTime now)
             narrator->quiet_until = moment_end(open); /* unless it is closed before */
             return;
         }
-        if (phrase_row(line->kind)->many) gather_crowd(narrator);
+        gather_crowd(narrator);
         write_line(narrator, line);
         free_line(line);
         array_remove(&narrator->lines, 0);
@@ -282,6 +303,15 @@ static bool is_part_of_forming(const Narrator *narrator, const TraceRecord *reco
     return kind == LINE_STARTED || kind == LINE_ALL_KNOWN || kind == LINE_STATE_OK;
 }
 
+/* May the new line pass all lines after the one with this index? */
+static bool may_move_to(const Narrator *narrator, const Line *line, uint32_t index)
+{
+    for (uint32_t i = index + 1; i < narrator->lines.count; i++) {
+        if (narrator_is_barrier(narrator->lines.items[i], line->kind)) return false;
+    }
+    return !narrator_has_cause(narrator, line, index + 1, narrator->lines.count);
+}
+
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line)
 {
     if (is_part_of_forming(narrator, record, line->kind)) {
@@ -292,10 +322,12 @@ void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line)
     if (record->host != HOST_NONE) bitset_add(line->who, record->host);
     if (line->peer != NODE_NONE) bitset_add(line->peers, line->peer);
     uint64_t sum = sum_of_key(line);
-    for (uint32_t i = 0; i < narrator->lines.count; i++) {
+    for (uint32_t i = narrator->lines.count; i-- > 0;) {
         if (narrator->sums.items[i] != sum) continue;
         Line *open = narrator->lines.items[i];
         if (!is_open(open, record->time) || !may_join(open, line)) continue;
+        line->is_split = !may_move_to(narrator, line, i);
+        if (line->is_split) break;
         join(open, line);
         return;
     }

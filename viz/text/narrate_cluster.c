@@ -31,13 +31,11 @@ static void tell_state(Narrator *narrator, const TraceRecord *record)
 {
     ClusterState now = record->u.SELF_STATE.state;
     if (narrator_host(narrator, record)->state == now) return;
+    /* A node without peers or slots has left the cluster, as after a reset; that is no outage. */
+    if (now != STATE_OK && narrator->known.items[record->host] == 1 &&
+        record->u.SELF_STATE.size == 0)
+        return;
     Line *line = narrator_line(now == STATE_OK ? LINE_STATE_OK : LINE_STATE_FAIL);
-    LineKind opposite = now == STATE_OK ? LINE_STATE_FAIL : LINE_STATE_OK;
-    for (uint32_t i = 0; i < narrator->lines.count; i++) {
-        Line *other = narrator->lines.items[i];
-        if (other->kind == opposite && bitset_has(other->who, record->host))
-            narrator_close_line(narrator, other);
-    }
     narrator_add(narrator, record, line);
 }
 
@@ -180,11 +178,16 @@ static void tell_role(Narrator *narrator, const TraceRecord *record)
 {
     RoleReason reason = record->u.ROLE_CHANGED.reason;
     if (reason == ROLE_COMMAND) return; /* the command has been told */
-    if (reason == ROLE_PROMOTED || record->u.ROLE_CHANGED.primary == NODE_NONE)
-        narrator_add_peer(narrator, record, LINE_PROMOTED, NODE_NONE, "");
-    else
-        narrator_add_peer(narrator, record, LINE_DEMOTED, record->u.ROLE_CHANGED.primary,
-                          role_word(reason));
+    NodeId primary = record->u.ROLE_CHANGED.primary, node = narrator_host(narrator, record)->node;
+    bool was_replica = node != NODE_NONE &&
+                       state_belief(&narrator->state, record->host, node)->flags & FLAG_REPLICA;
+    if (primary == NODE_NONE)
+        narrator_add_peer(narrator, record, reason == ROLE_RESET ? LINE_RESET : LINE_PROMOTED,
+                          NODE_NONE, "");
+    else if (reason == ROLE_LOST_SLOTS && was_replica)
+        narrator_add_peer(narrator, record, LINE_DEMOTED, primary,
+                          "the old primary has no slots left");
+    else narrator_add_peer(narrator, record, LINE_DEMOTED, primary, role_word(reason));
 }
 
 static void tell_slots(Narrator *narrator, const TraceRecord *record)

@@ -95,8 +95,12 @@ static void add_fault(Narrator *narrator, const TraceRecord *record)
         narrator_add(narrator, record, line);
         return;
     }
-    fault_host_sentence(record, 1, &line->fault[0]);
-    fault_host_sentence(record, 2, &line->fault[1]);
+    PlannedStop stop = faults_planned(&narrator->faults, record->seq);
+    if (stop != PLANNED_NONE) line->kind = LINE_STOPPED;
+    for (uint32_t i = 0; i < ARRAY_LENGTH(line->fault); i++) {
+        if (stop == PLANNED_NONE) fault_host_sentence(record, i + 1, &line->fault[i]);
+        else text_append(&line->fault[i], "%s", planned_stop_sentence(stop, i + 1));
+    }
     /* Lines with the same sentence join. */
     line->number = hash_bytes(HASH_START, text_chars(&line->fault[0]), line->fault[0].size);
     if (started == FAULT_EXIT || started == FAULT_FREEZE)
@@ -305,6 +309,7 @@ static void tell_reply(Narrator *narrator, const TraceRecord *record)
 
 void narrator_event(Narrator *narrator, const TraceRecord *record)
 {
+    faults_read(&narrator->faults, record);
     if (tell_process(narrator, record) || tell_operator(narrator, record)) return;
     if (record->type == TRACE_CALL_SENT) emit_call(narrator, record);
     else if (record->type == TRACE_CALL_REPLIED) tell_reply(narrator, record);

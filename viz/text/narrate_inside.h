@@ -6,6 +6,7 @@
 #include "sim/base/bitset.h"
 #include "viz/text/narrate.h"
 #include "viz/text/phrase.h"
+#include "sim/trace/fault.h"
 
 /* Between two different kinds of block stands an empty line. */
 typedef enum BlockKind {
@@ -34,7 +35,8 @@ typedef struct LessonNarration {
 struct Narrator {
     const Trace *trace;
     Printer *printer;
-    TraceState state;         /* before the record that is being read */
+    TraceState state; /* before the record that is being read */
+    FaultList faults;
     ARRAY_OF(Line *) lines;   /* held back, in the order of their times */
     ARRAY_OF(uint64_t) sums;  /* of the same lines: what lines that join have in common */
     ARRAY_OF(uint16_t) known; /* by host: how many nodes its process knows */
@@ -63,6 +65,12 @@ void narrator_close_line(Narrator *narrator, Line *line);
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer);
 /* Writes everything that is held back. */
 void narrator_flush(Narrator *narrator);
+
+/* narrate_order.c: whether one of the held lines from index `first` to before `end` can be a cause of
+ * `line`, which must then stay behind it. */
+bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end);
+/* Whether `line` can be a cause of every event of this kind. */
+bool narrator_is_barrier(const Line *line, LineKind kind);
 
 /* narrate_events.c: what the record says of processes, operators, network and cluster, as lines. */
 void narrator_event(Narrator *narrator, const TraceRecord *record);

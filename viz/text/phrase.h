@@ -22,7 +22,8 @@ typedef enum LineKind {
 #define KEY_NUMBER 4
 #define KEY_WORD   8
 #define KEY_WHO    16
-#define KEY_APART  32 /* in a crowd, nobody may be both a host and a peer */
+#define KEY_APART  32 /* the lines of a crowd share hosts, and no host is among its peers */
+#define KEY_PAIRS  64 /* a crowd has one word, and lists each peer with its own hosts */
 
 typedef struct PhraseRow {
     const char *one;    /* the sentence */
@@ -32,6 +33,11 @@ typedef struct PhraseRow {
     uint16_t moment_ms; /* how long after its first event a line takes in others */
 } PhraseRow;
 
+typedef struct LinePart {
+    NodeId peer;
+    uint64_t who[BITSET_WORDS_HOSTS];
+} LinePart;
+
 typedef struct Line {
     LineKind kind;
     SimTime time;
@@ -40,12 +46,27 @@ typedef struct Line {
     NodeId peer, other; /* the first of `peers`; NODE_NONE */
     uint64_t number, total;
     SimSpan span;
-    Text word;      /* a reason, a command, a whole sentence */
-    Text fault[2];  /* fault_host_sentence() for one host, and for several */
-    uint32_t topic; /* so much of `word` must be equal for lines to become a crowd */
-    bool crowd;     /* made of several lines */
-    bool closed;    /* takes in nothing more */
+    Text word;                /* a reason, a command, a whole sentence */
+    Text fault[2];            /* fault_host_sentence() for one host, and for several */
+    uint32_t topic;           /* so much of `word` must be equal for lines to become a crowd */
+    bool crowd;               /* made of several lines */
+    bool closed;              /* takes in nothing more */
+    bool is_split;            /* a cause has kept it from joining an earlier line */
+    ARRAY_OF(LinePart) parts; /* of a crowd: the hosts of each peer */
 } Line;
+
+static inline HostId phrase_host_of(const TraceState *state, NodeId node)
+{
+    return node < state->nodes.count ? state->nodes.items[node].host : HOST_NONE;
+}
+
+static inline bool lines_share_host(const Line *a, const Line *b)
+{
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) {
+        if (a->who[i] & b->who[i]) return true;
+    }
+    return false;
+}
 
 const PhraseRow *phrase_row(LineKind kind);
 /* The sentence of the line; names come from the state. */

@@ -279,6 +279,7 @@ static void add_marks(cJSON *marks, const App *app)
     TraceRecord record;
     Text label = {0};
     for (uint32_t i = 0; i < array_until(&faults->all, last) && i < MARKS_MAX; i++) {
+        if (faults->all.items[i].planned != PLANNED_NONE) continue;
         trace_get(app->source.trace, faults->all.items[i].seq, &record);
         text_clear(&label);
         if (fault_is_cut(&faults->all.items[i])) text_append(&label, "cut");

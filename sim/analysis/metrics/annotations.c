@@ -16,7 +16,8 @@ static void begin(Metrics *measure, const TraceRecord *record, AnnotationKind ki
     Annotation mark = {.from = record->time,
                        .to = lasts ? SIM_TIME_NEVER : record->time,
                        .kind = kind,
-                       .host = record->host};
+                       .host = record->host,
+                       .is_planned = faults_planned(&measure->faults, record->seq) != PLANNED_NONE};
     if (measure->marks.count >= MARKS_MAX) return;
     memcpy(mark.text, text, utf8_prefix(slice_of(text), sizeof(mark.text) - 1));
     bool lost_power =
@@ -61,12 +62,14 @@ static void begin_operation(Metrics *measure, const TraceRecord *record)
 void marks_take(Metrics *measure, const TraceRecord *record)
 {
     Text text = {0};
-    if (fault_changes(record) || record->type == TRACE_OPERATION_ENDED) {
-        faults_read(&measure->faults, record);
-        end(measure, record);
-    }
+    faults_read(&measure->faults, record);
+    if (fault_changes(record) || record->type == TRACE_OPERATION_ENDED) end(measure, record);
     if (fault_started_by(record) != FAULT_NONE) {
-        fault_label(record, &measure->names, &text);
+        PlannedStop stop = faults_planned(&measure->faults, record->seq);
+        if (stop == PLANNED_NONE) fault_label(record, &measure->names, &text);
+        else
+            text_append(&text, "%s %s", measure->names.hosts.items[record->host].name,
+                        planned_stop_label(stop));
         begin(measure, record, ANNOTATION_FAULT, measure->faults.all.count - 1, text_chars(&text));
     } else if (record->type == TRACE_ROLE_CHANGED &&
                record->u.ROLE_CHANGED.reason == ROLE_PROMOTED) {

@@ -74,8 +74,9 @@ typedef enum AnnotationKind {
 typedef struct Annotation {
     SimTime from, to; /* SIM_TIME_NEVER: it has not ended; a takeover has no length */
     AnnotationKind kind;
-    HostId host;   /* FAULT of a process, TAKEOVER; else HOST_NONE */
-    char text[64]; /* "n1 killed" */
+    HostId host;     /* FAULT of a process, TAKEOVER; else HOST_NONE */
+    char text[64];   /* "n1 killed" */
+    bool is_planned; /* FAULT: a planned stop, which does not count as a fault */
 } Annotation;
 
 typedef struct Metrics Metrics; /* opaque; sim/analysis/metrics/metrics.c */

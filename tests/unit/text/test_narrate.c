@@ -112,7 +112,8 @@ static void many_are_counted(void)
         for (NodeId peer = 0; peer < 60; peer += 2) suspect(trace, 10 * SIM_SEC, who, peer);
     }
 
-    expect_told(trace, "    10.000  30 nodes suspect 30 nodes (PFAIL)\n");
+    expect_told(trace, "    10.000  30 nodes (n2, n4, n6, ...) suspect 30 nodes (n1, n3, n5, ...)\n"
+                       "            (PFAIL)\n");
 }
 
 static void what_the_script_says_stands_in_its_place(void)

@@ -23,6 +23,12 @@ void dock_event_text(const TraceRecord *record, const TraceState *names, const R
         state.rules.count = 1;
     }
     text_clear(out);
+    PlannedStop stop = faults_planned(&index->faults, record->seq);
+    if (stop != PLANNED_NONE && record->host < state.hosts.count) {
+        text_append(out, "%s %s", state.hosts.items[record->host].name,
+                    planned_stop_sentence(stop, 1));
+        return;
+    }
     trace_record_text(record, &state, out);
     uint32_t time = (uint32_t)strcspn(out->chars, " ") + 1;
     out->size -= time;
@@ -73,7 +79,9 @@ static void draw_rows(const Scene *scene, Rect rect)
         trace_get(scene->model->trace, events->search.found.items[first + i], &record);
         panel_time(record.time, 6, times[i], sizeof(times[i]));
         dock_event_text(&record, events->names, scene->ui->index, &words[i]);
-        TableTone tone = fault_started_by(&record) != FAULT_NONE ? TABLE_DANGER : TABLE_PLAIN;
+        bool is_fault = fault_started_by(&record) != FAULT_NONE &&
+                        faults_planned(&scene->ui->index->faults, record.seq) == PLANNED_NONE;
+        TableTone tone = is_fault ? TABLE_DANGER : TABLE_PLAIN;
         cells[(size_t)2 * i] = (TableCell){times[i], record.seq > now ? TABLE_FAINT : TABLE_PLAIN};
         cells[(size_t)2 * i + 1] =
             (TableCell){text_chars(&words[i]), record.seq > now ? TABLE_FAINT : tone};

@@ -114,7 +114,7 @@ static void draw_words(const Page *page, const Lane *lane, const Annotation *mar
 /* Marks that would lie on each other are one bar that counts them. */
 typedef struct Crowd {
     uint32_t first, count; /* those shown, in the order of the run */
-    uint32_t faults, takeovers;
+    uint32_t faults, planned, takeovers;
     bool restarts; /* all faults are short */
     float x, end;
 } Crowd;
@@ -126,8 +126,10 @@ static void add_to_crowd(Crowd *crowd, const Annotation *mark, float x, float w)
 {
     crowd->count++;
     crowd->takeovers += mark->kind == ANNOTATION_FAILOVER;
-    crowd->faults += mark->kind == ANNOTATION_FAULT;
-    if (mark->kind == ANNOTATION_FAULT && mark->to - mark->from >= SIM_SEC) crowd->restarts = false;
+    bool is_fault = mark->kind == ANNOTATION_FAULT && !mark->is_planned;
+    crowd->faults += is_fault;
+    crowd->planned += mark->is_planned;
+    if (is_fault && mark->to - mark->from >= SIM_SEC) crowd->restarts = false;
     if (x + w > crowd->end) crowd->end = x + w;
 }
 
@@ -170,13 +172,17 @@ static void draw_mark(const Page *page, const Annotation *mark, float x, float w
 static void draw_crowd(const Page *page, const Crowd *crowd, float end, Rect rect)
 {
     const Ui *ui = page->ui;
-    char words[64];
+    char words[96];
     int size = 0;
     draw_bar(page, (Rect){crowd->x, rect.y, crowd->end - crowd->x, rect.h}, ANNOTATION_FAULT);
     if (crowd->faults > 0)
         size = snprintf(words, sizeof(words), "%u %s%s%s", crowd->faults,
                         crowd->restarts ? "restart" : "fault", crowd->faults == 1 ? "" : "s",
-                        crowd->takeovers > 0 ? ", " : "");
+                        crowd->planned + crowd->takeovers > 0 ? ", " : "");
+    if (crowd->planned > 0)
+        size += snprintf(words + size, sizeof(words) - (size_t)size, "%u planned stop%s%s",
+                         crowd->planned, crowd->planned == 1 ? "" : "s",
+                         crowd->takeovers > 0 ? ", " : "");
     if (crowd->takeovers > 0)
         snprintf(words + size, sizeof(words) - (size_t)size, "%u failover%s", crowd->takeovers,
                  crowd->takeovers == 1 ? "" : "s");

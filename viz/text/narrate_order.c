@@ -1,0 +1,86 @@
+/* narrate_order.c -- which lines of the narration can be causes of others.
+ *
+ * A merged line stands at the place of its first event, so merging moves the other events forward.
+ * None may pass one of its causes. */
+#include "viz/text/narrate_inside.h"
+
+_Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
+
+#define KIND(NAME) ((uint64_t)1 << LINE_##NAME)
+#define MARKS      (KIND(FAILED) | KIND(REPLACED) | KIND(FAIL_HEARD))
+#define FLAGS      (KIND(SUSPECTED) | MARKS)
+#define ROLES      (KIND(PROMOTED) | KIND(DEMOTED) | KIND(RESET))
+#define PROCESS    (KIND(FAULT) | KIND(STOPPED) | KIND(RECOVERY) | KIND(RESTARTED) | KIND(REBORN))
+
+/* The kinds of the causes of an event, by their relation to it. */
+typedef struct LineCauses {
+    uint64_t at_host;    /* they happen at its host */
+    uint64_t at_peer;    /* at its peer */
+    uint64_t about_host; /* their peer is its host */
+    uint64_t about_peer; /* they have the same peer */
+} LineCauses;
+
+static const LineCauses causes[LINE_KIND_COUNT] = {
+    [LINE_FAULT] = {.at_host = PROCESS | KIND(ASKED) | KIND(LOGGED)},
+    [LINE_STOPPED] = {.at_host = PROCESS | KIND(ASKED)},
+    [LINE_RECOVERY] = {.at_host = PROCESS},
+    [LINE_RESTARTED] = {.at_host = PROCESS},
+    [LINE_REBORN] = {.at_host = PROCESS},
+    [LINE_REPLIED] = {.at_host = KIND(ASKED)},
+    [LINE_STATE_FAIL] = {.at_host = FLAGS | KIND(STATE_OK) | KIND(RESET)},
+    [LINE_STATE_OK] = {.at_host = KIND(STATE_FAIL) | KIND(CLEARED) | KIND(SLOTS) | KIND(PROMOTED)},
+    [LINE_SUSPECTED] = {.about_peer = KIND(CLEARED)},
+    [LINE_FAILED] = {.about_peer = KIND(SUSPECTED) | KIND(CLEARED)},
+    [LINE_FAIL_HEARD] = {.about_peer = KIND(FAILED) | KIND(REPLACED) | KIND(CLEARED)},
+    [LINE_CLEARED] = {.about_peer = FLAGS},
+    [LINE_DELAYED] = {.at_host = MARKS | KIND(EXPIRED) | KIND(ASKED)},
+    [LINE_BARRED] = {.at_host = MARKS},
+    [LINE_ELECTION] = {.at_host = KIND(DELAYED) | KIND(EXPIRED)},
+    [LINE_VOTED] = {.at_peer = KIND(ELECTION)},
+    [LINE_DENIED] = {.at_host = KIND(VOTED), .at_peer = KIND(ELECTION)},
+    [LINE_EXPIRED] = {.at_host = KIND(ELECTION)},
+    [LINE_WON] = {.at_host = KIND(ELECTION), .about_host = KIND(VOTED)},
+    [LINE_PROMOTED] = {.at_host = KIND(WON) | KIND(BUMPED) | KIND(ASKED) | ROLES},
+    [LINE_RESET] = {.at_host = KIND(ASKED) | ROLES},
+    [LINE_DEMOTED] = {.at_host = KIND(SLOTS) | KIND(PROMOTED),
+                      .at_peer = KIND(PROMOTED),
+                      .about_host = KIND(CORRECTED)},
+    [LINE_SLOTS] = {.at_peer = KIND(PROMOTED) | KIND(BUMPED)},
+    [LINE_BUMPED] = {.at_host = KIND(ASKED)},
+    [LINE_SYNCED] = {.at_host = KIND(DEMOTED) | KIND(ASKED)},
+    [LINE_DROPPED] = {.at_host = KIND(SLOTS)},
+    [LINE_PAUSES_WRITES] = {.at_host = KIND(COPIES_SLOTS)},
+};
+
+static bool has_kind(uint64_t kinds, LineKind kind)
+{
+    return (kinds >> kind & 1) != 0;
+}
+
+static bool happens_at(const Narrator *narrator, const Line *line, NodeId node)
+{
+    HostId host = phrase_host_of(&narrator->state, node);
+    return host != HOST_NONE && bitset_has(line->who, host);
+}
+
+bool narrator_is_barrier(const Line *line, LineKind kind)
+{
+    /* Hosts are often stopped, reconfigured and started in a loop; these lines still merge. */
+    uint64_t exempt = PROCESS | KIND(MOVED) | KIND(NODE_RULES);
+    return has_kind(PROCESS | KIND(OPERATOR), line->kind) && !has_kind(exempt, kind);
+}
+
+bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end)
+{
+    const LineCauses *row = &causes[line->kind];
+    if ((row->at_host | row->at_peer | row->about_host | row->about_peer) == 0) return false;
+    for (uint32_t i = first; i < end; i++) {
+        const Line *other = narrator->lines.items[i];
+        if ((has_kind(row->at_host, other->kind) && lines_share_host(line, other)) ||
+            (has_kind(row->at_peer, other->kind) && happens_at(narrator, other, line->peer)) ||
+            (has_kind(row->about_host, other->kind) && happens_at(narrator, line, other->peer)) ||
+            (has_kind(row->about_peer, other->kind) && other->peer == line->peer))
+            return true;
+    }
+    return false;
+}
