@@ -10,6 +10,7 @@
  *                      owners of slots, repair_open_slots.c for migrations
  *   repair_steps.c     an action as Lua, and on a branch; repair_commands.c as a command
  *   repair_script.c    a plan as a shell script (repair_shell.c), with the checks of repair_checks.c
+ *                      and repair_slot_checks.c
  *   repair_trial.c     runs a branch within a budget, and sends requests to it
  *   repair_loss.c      the keys and acknowledged writes that a branch has lost
  *   repair_risks.c     the data that a plan risks, whatever keys the run has */

@@ -42,8 +42,8 @@ static void guess_times(Plan *plan)
 }
 
 /* The host that a remedy gives the slots of `owner` to; HOST_NONE. */
-static HostId heir_by(const Diagnosis *diagnosis, const Survey *survey, const Remedy *remedy,
-                      NodeId owner)
+static HostId successor_by(const Diagnosis *diagnosis, const Survey *survey, const Remedy *remedy,
+                           NodeId owner)
 {
     const Cause *cause = &diagnosis->causes.items[remedy->cause];
     HostId host = remedy->actions.items[0].host;
@@ -56,14 +56,14 @@ static HostId heir_by(const Diagnosis *diagnosis, const Survey *survey, const Re
 }
 
 /* The first remedy that restarts or replaces an owner decides who has its slots. */
-static HostId guess_heir(const Diagnosis *diagnosis, const Survey *survey, const Plan *plan,
-                         NodeId owner)
+static HostId guess_successor(const Diagnosis *diagnosis, const Survey *survey, const Plan *plan,
+                              NodeId owner)
 {
     const Member *member = &survey->nodes[owner];
     for (uint32_t i = 0; i < plan->remedies.count; i++) {
         const Remedy *remedy = &plan->remedies.items[i];
-        HostId heir = heir_by(diagnosis, survey, remedy, owner);
-        if (heir != HOST_NONE) return heir;
+        HostId successor = successor_by(diagnosis, survey, remedy, owner);
+        if (successor != HOST_NONE) return successor;
         for (uint32_t k = 0; k < remedy->actions.count; k++) {
             const Action *action = &remedy->actions.items[k];
             if (action->host != member->host) continue;
@@ -82,11 +82,11 @@ static void guess_risks(const Diagnosis *diagnosis, const Survey *survey, Plan *
         if (owner == NODE_NONE) outcome->owner[slot] = HOST_NONE;
         else if (slot > 0 && owner == survey->newest[slot - 1])
             outcome->owner[slot] = outcome->owner[slot - 1];
-        else outcome->owner[slot] = guess_heir(diagnosis, survey, plan, owner);
+        else outcome->owner[slot] = guess_successor(diagnosis, survey, plan, owner);
     }
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        if (!member->has_process && guess_heir(diagnosis, survey, plan, node) == member->host)
+        if (!member->has_process && guess_successor(diagnosis, survey, plan, node) == member->host)
             bitset_add(outcome->restarted_owners, member->host);
     }
     plan->loss.risks = risks_judge(survey, outcome);

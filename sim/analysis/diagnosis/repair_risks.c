@@ -44,30 +44,32 @@ static void add_erasure(Risks *risks, const SlotGroup *group, RiskKind kind, Hos
     if (!group->had_keys) bitset_add(risks->hosts[kind], host);
 }
 
-/* `heir` takes the slots over from another node. */
-static void judge_heir(Risks *risks, const Survey *survey, const SlotGroup *group, HostId heir)
+/* `successor` takes the slots over from another node. */
+static void judge_successor(Risks *risks, const Survey *survey, const SlotGroup *group,
+                            HostId successor)
 {
-    NodeId owner = survey->newest[group->first], node = facts_host(survey->facts, heir)->node;
+    NodeId owner = survey->newest[group->first], node = facts_host(survey->facts, successor)->node;
     if (node != NODE_NONE && survey->nodes[node].primary == owner) {
         const NodeFacts *link = &survey_details(survey, node)->replication;
         if (survey->nodes[node].has_process && !link->repl_link_up && link->repl_down_since_s == 0)
-            add_erasure(risks, group, RISK_EMPTY_REPLICA, heir);
+            add_erasure(risks, group, RISK_EMPTY_REPLICA, successor);
         else if (survey->nodes[node].bars & BAR_STALE || !survey->nodes[node].has_process)
-            bitset_add(risks->hosts[RISK_BEHIND], heir);
+            bitset_add(risks->hosts[RISK_BEHIND], successor);
     } else if (node != NODE_NONE &&
                (claims(survey, node, group->first) || !survey->nodes[node].has_process)) {
-        bitset_add(risks->hosts[RISK_BEHIND], heir);
+        bitset_add(risks->hosts[RISK_BEHIND], successor);
     } else {
         add_erasure(risks, group, RISK_ABANDONED, survey->nodes[owner].host);
     }
 }
 
 /* The other primaries that claim the slots delete their keys in them (§6.10). */
-static void judge_rivals(Risks *risks, const Survey *survey, const SlotGroup *group, HostId heir)
+static void judge_rivals(Risks *risks, const Survey *survey, const SlotGroup *group,
+                         HostId successor)
 {
     for (EACH_NODE(node, &survey->members)) {
         HostId host = survey->nodes[node].host;
-        if (host == heir || node == survey->newest[group->first] ||
+        if (host == successor || node == survey->newest[group->first] ||
             !claims(survey, node, group->first))
             continue;
         bitset_add(risks->hosts[RISK_OVERRULED], host);
@@ -80,9 +82,9 @@ static void judge_group(Risks *risks, const Survey *survey, const Outcome *outco
                         const SlotGroup *group)
 {
     NodeId owner = survey->newest[group->first];
-    HostId heir = outcome->owner[group->first], restarted = heir;
+    HostId successor = outcome->owner[group->first], restarted = successor;
     HostId former = owner == NODE_NONE ? HOST_NONE : survey->nodes[owner].host;
-    if (heir == HOST_NONE) return;
+    if (successor == HOST_NONE) return;
     /* A replica can copy an empty primary first, and replace it afterwards. */
     if (former != HOST_NONE && bitset_has(outcome->restarted_owners, former) && !group->keeps_keys)
         restarted = former;
@@ -91,9 +93,9 @@ static void judge_group(Risks *risks, const Survey *survey, const Outcome *outco
         if (!group->had_keys && owner != NODE_NONE)
             add_replicas(risks, survey, owner, group->first);
     } else if (owner != NODE_NONE) {
-        if (heir != former || survey->nodes[owner].is_replaced)
-            judge_heir(risks, survey, group, heir);
-        judge_rivals(risks, survey, group, heir);
+        if (successor != former || survey->nodes[owner].is_replaced)
+            judge_successor(risks, survey, group, successor);
+        judge_rivals(risks, survey, group, successor);
     }
 }
 
