@@ -2,7 +2,7 @@
 #include "lua/eval/redis_script.h"
 #include "lua/host/host.h"
 #include "lua/syntax/autocorrect.h"
-#include "sim/twin/scan.h"
+#include "sim/base/scan.h"
 #include "sim/twin/settings.h"
 
 #include <stdarg.h>

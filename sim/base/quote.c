@@ -98,6 +98,11 @@ static bool is_plain_word(Slice text)
  * as it is, because command substitution would remove it. */
 void quote_shell(Text *out, Slice text)
 {
+    quote_shell_keeping(out, text, '\n');
+}
+
+void quote_shell_keeping(Text *out, Slice text, char kept)
+{
     if (is_plain_word(text)) {
         text_append_bytes(out, text.chars, text.size);
         return;
@@ -105,7 +110,7 @@ void quote_shell(Text *out, Slice text)
     text_append(out, "'");
     for (uint32_t at = 0; at < text.size;) {
         unsigned char c = (unsigned char)text.chars[at];
-        uint32_t size = c == '\n' ? 1 : printable_size(text, at);
+        uint32_t size = c == '\n' || text.chars[at] == kept ? 1 : printable_size(text, at);
         if (c == '\'') text_append(out, "'\\''");
         else if (size == 0) text_append(out, "'\"$(printf '\\%03o')\"'", c);
         else text_append_bytes(out, text.chars + at, size);

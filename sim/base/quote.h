@@ -18,6 +18,8 @@ void quote_lua_key(Text *out, Slice text);
 
 /* One word of a POSIX shell command; a plain word gets no quotation marks. The text has no NUL. */
 void quote_shell(Text *out, Slice text);
+/* The same, but this control character is not escaped: the caller replaces it later. */
+void quote_shell_keeping(Text *out, Slice text, char kept);
 /* The same for a file name as an operand: a leading "-" cannot be taken for an option. */
 void quote_shell_path(Text *out, const char *path);
 /* " --set name=value", for a command that repeats a run. */

@@ -2,37 +2,20 @@
 #include "sim/base/redact.h"
 
 #include "sim/base/resp.h"
+#include "sim/base/scan.h"
 
-#define LOWER      "abcdefghijklmnopqrstuvwxyz"
-#define UPPER      "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-#define NAME       LOWER UPPER "0123456789_.-"
+#define NAME       SCAN_ALNUM "_.-"
 #define BLANKS     " \t\r"
 #define QUOTES     "'\""
 #define SEPARATORS ";|&\n" /* of shell commands */
 #define LOOKBACK   32u     /* words before an argument in which its Redis command may begin */
-
-static bool is_at(Slice text, uint32_t at, const char *set)
-{
-    return at < text.size && text.chars[at] != '\0' && strchr(set, text.chars[at]);
-}
-
-static uint32_t skip(Slice text, uint32_t at, const char *set)
-{
-    while (is_at(text, at, set)) at++;
-    return at;
-}
-
-static uint32_t find(Slice text, uint32_t at, const char *set)
-{
-    while (at < text.size && !is_at(text, at, set)) at++;
-    return at;
-}
 
 static Slice part(Slice text, uint32_t from, uint32_t to)
 {
     return from < to ? (Slice){text.chars + from, to - from} : slice_of("");
 }
 
+/* In either case, unlike scan_ends. */
 static bool ends_with(Slice text, const char *lower)
 {
     uint32_t size = (uint32_t)strlen(lower);
@@ -45,7 +28,7 @@ bool redact_is_secret_name(Slice name)
                                            "masterauth", "primaryauth", "secret",     "token"};
     static const char *const last_words[] = {"pass", "pwd", "pw", "auth", "authenticate"};
     uint32_t last = name.size;
-    while (last > 0 && is_at(name, last - 1, LOWER UPPER)) last--;
+    while (last > 0 && scan_at(name, last - 1, SCAN_LOWER SCAN_UPPER)) last--;
     for (size_t i = 0; i < ARRAY_LENGTH(suffixes); i++)
         if (ends_with(name, suffixes[i])) return true;
     for (size_t i = 0; i < ARRAY_LENGTH(last_words); i++)
@@ -73,8 +56,8 @@ bool redact_is_sensitive(const Slice *argv, uint32_t at)
 /* Anything but a permission or a keyword, so also a password that lacks its ">". */
 static bool is_secret_rule(Slice rule)
 {
-    return !is_at(rule, 0, "+-~&%(") && skip(rule, 0, LOWER "-") < rule.size &&
-           skip(rule, 0, UPPER "-") < rule.size;
+    return !scan_at(rule, 0, "+-~&%(") && scan_over(rule, 0, SCAN_LOWER "-") < rule.size &&
+           scan_over(rule, 0, SCAN_UPPER "-") < rule.size;
 }
 
 bool redact_is_credential(const Slice *argv, uint32_t at)
@@ -96,7 +79,7 @@ bool redact_request(Text *out, Slice line)
         Slice word = words.items[i];
         if (i > 0) text_append(out, " ");
         if (redact_is_credential(words.items, i)) text_append(out, REDACTED);
-        else if (word.size == 0 || skip(word, 0, NAME "+~&%*@:|{}") < word.size)
+        else if (word.size == 0 || scan_over(word, 0, NAME "+~&%*@:|{}") < word.size)
             resp_append_quoted(out, word);
         else text_append_bytes(out, word.chars, word.size);
     }
@@ -109,11 +92,11 @@ bool redact_request(Text *out, Slice line)
 
 static bool takes_secret(Slice word)
 {
-    if (skip(word, 0, NAME) < word.size) return false;
-    if (is_at(word, 0, "-"))
+    if (scan_over(word, 0, NAME) < word.size) return false;
+    if (scan_at(word, 0, "-"))
         return slice_equal(word, slice_of("-a")) || redact_is_secret_name(word);
     /* A directive. The bare words are more often the name of a test or a target. */
-    return redact_is_secret_name(word) && skip(word, 0, LOWER) == word.size &&
+    return redact_is_secret_name(word) && scan_over(word, 0, SCAN_LOWER) == word.size &&
            !slice_is(word, "auth") && !slice_is(word, "pass");
 }
 
@@ -124,10 +107,11 @@ static bool is_secret_word(const Slice *words, uint32_t at)
     if (at == 0 || words[at].size == 0 || slice_is(words[at], "--")) return false;
     if (takes_secret(words[at - 1])) return true;
     for (uint32_t i = at > LOOKBACK ? at - LOOKBACK : 0; i < at; i++) {
-        if ((follows_cli || is_at(words[i], 0, UPPER)) && redact_is_credential(words + i, at - i))
+        if ((follows_cli || scan_at(words[i], 0, SCAN_UPPER)) &&
+            redact_is_credential(words + i, at - i))
             return true;
         bool is_acl_line = slice_is(words[i], "user") || slice_is(words[i], "--user");
-        if (is_acl_line && words[at].size > 1 && is_at(words[at], 0, "<>#")) return true;
+        if (is_acl_line && words[at].size > 1 && scan_at(words[at], 0, "<>#")) return true;
         follows_cli = follows_cli || ends_with(words[i], "-cli");
     }
     return false;
@@ -152,9 +136,9 @@ static uint32_t value_end(const Scanner *scanner, const char *stops)
         char c = text.chars[at];
         if (c == '\\' && open != '\'') at++;
         else if (open) open = (char)(c == open ? '\0' : open);
-        else if (c == scanner->quote ? !is_at(text, at + 1, NAME) : is_at(text, at, stops))
+        else if (c == scanner->quote ? !scan_at(text, at + 1, NAME) : scan_at(text, at, stops))
             return at;
-        else if (is_at(text, at, QUOTES)) open = c;
+        else if (scan_at(text, at, QUOTES)) open = c;
     }
     return text.size;
 }
@@ -163,11 +147,11 @@ static uint32_t value_end(const Scanner *scanner, const char *stops)
 static bool follows_secret_name(const Scanner *scanner)
 {
     Slice text = scanner->text;
-    bool is_literal = scanner->is_script && is_at(text, scanner->at, QUOTES);
+    bool is_literal = scanner->is_script && scan_at(text, scanner->at, QUOTES);
     uint32_t end = scanner->at;
-    while (is_literal && end > 0 && is_at(text, end - 1, BLANKS)) end--;
-    if (end == 0 || !is_at(text, --end, is_literal ? "=:" : "=")) return false;
-    while (is_literal && end > 0 && is_at(text, end - 1, BLANKS QUOTES)) end--;
+    while (is_literal && end > 0 && scan_at(text, end - 1, BLANKS)) end--;
+    if (end == 0 || !scan_at(text, --end, is_literal ? "=:" : "=")) return false;
+    while (is_literal && end > 0 && scan_at(text, end - 1, BLANKS QUOTES)) end--;
     return redact_is_secret_name(part(text, 0, end));
 }
 
@@ -175,7 +159,7 @@ static bool follows_secret_name(const Scanner *scanner)
 static uint32_t userinfo_end(Slice text, uint32_t from)
 {
     uint32_t end = from;
-    for (uint32_t at = from; at < text.size && !is_at(text, at, BLANKS "\n"); at++) {
+    for (uint32_t at = from; at < text.size && !scan_at(text, at, BLANKS "\n"); at++) {
         if (ends_with(part(text, from, at), "://")) break;
         if (text.chars[at] == '@') end = at;
     }
@@ -188,13 +172,13 @@ static uint32_t take_word(Scanner *scanner)
     Slice text = scanner->text;
     uint32_t at = scanner->at;
     if (at > 0 && ends_with(part(text, 0, at + 1), "\\\n")) return at;
-    if (is_at(text, at, SEPARATORS) && !scanner->quote) scanner->words.count = 0;
-    bool begins = at == 0 || is_at(text, at - 1, BLANKS "\n=,[") ||
-                  (!scanner->quote && is_at(text, at - 1, SEPARATORS));
-    if (!begins || is_at(text, skip(text, at, "\\"), BLANKS SEPARATORS)) return at;
-    uint32_t first = skip(text, at, QUOTES "\\");
+    if (scan_at(text, at, SEPARATORS) && !scanner->quote) scanner->words.count = 0;
+    bool begins = at == 0 || scan_at(text, at - 1, BLANKS "\n=,[") ||
+                  (!scanner->quote && scan_at(text, at - 1, SEPARATORS));
+    if (!begins || scan_at(text, scan_over(text, at, "\\"), BLANKS SEPARATORS)) return at;
+    uint32_t first = scan_over(text, at, QUOTES "\\");
     bool is_empty = first == at + 2 && text.chars[at] == text.chars[at + 1];
-    uint32_t last = is_empty ? first : find(text, first + (first < text.size), BLANKS QUOTES);
+    uint32_t last = is_empty ? first : scan_until(text, first + (first < text.size), BLANKS QUOTES);
     array_push(NULL, &scanner->words, part(text, first, last));
     bool is_secret = is_secret_word(scanner->words.items, scanner->words.count - 1);
     return is_secret ? value_end(scanner, BLANKS SEPARATORS) : at;
@@ -221,8 +205,8 @@ static uint32_t secret_end(Scanner *scanner)
 /* "$PASSWORD" reveals nothing, and the command still works with it. */
 static bool is_variable(Slice value)
 {
-    uint32_t at = skip(value, 0, "\"");
-    return is_at(value, at, "$") && skip(value, at + 1, UPPER "_{}\"") == value.size;
+    uint32_t at = scan_over(value, 0, "\"");
+    return scan_at(value, at, "$") && scan_over(value, at + 1, SCAN_UPPER "_{}\"") == value.size;
 }
 
 static void redact_text(Text *out, Scanner scanner)
@@ -237,7 +221,7 @@ static void redact_text(Text *out, Scanner scanner)
         }
         char c = text.chars[scanner.at];
         if (c == scanner.quote) scanner.quote = '\0';
-        else if (!scanner.quote && is_at(text, scanner.at, QUOTES)) scanner.quote = c;
+        else if (!scanner.quote && scan_at(text, scanner.at, QUOTES)) scanner.quote = c;
         text_append_bytes(out, &c, 1);
         scanner.at++;
     }
@@ -257,9 +241,9 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
         return;
     }
     /* Except after `sh -c`, the value of NAME= or --set=NAME= is the whole rest, with any blanks. */
-    bool is_script = at > 0 && skip(argv[at - 1], 0, "-") == 1 && ends_with(argv[at - 1], "c");
-    for (uint32_t end = skip(word, 0, NAME); !is_script && is_at(word, end, "=");
-         end = skip(word, end + 1, NAME)) {
+    bool is_script = at > 0 && scan_over(argv[at - 1], 0, "-") == 1 && ends_with(argv[at - 1], "c");
+    for (uint32_t end = scan_over(word, 0, NAME); !is_script && scan_at(word, end, "=");
+         end = scan_over(word, end + 1, NAME)) {
         if (end + 1 == word.size || !redact_is_secret_name(part(word, 0, end))) continue;
         text_append(out, "%.*s=" REDACTED, (int)end, word.chars);
         return;

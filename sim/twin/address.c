@@ -1,7 +1,7 @@
 /* address.c -- see address.h. */
 #include "sim/twin/address.h"
 
-#include "sim/twin/scan.h"
+#include "sim/base/scan.h"
 
 #include "sim/trace/state.h"
 

@@ -1,8 +1,8 @@
 /* layer.c -- see layer.h. */
 #include "sim/twin/layer.h"
 
+#include "sim/base/scan.h"
 #include "sim/config/conffile.h"
-#include "sim/twin/scan.h"
 #include "sim/twin/zones.h"
 
 #define INCLUDES_MAX 64 /* for one layer; ends a cycle */

@@ -1,7 +1,7 @@
 /* lua_text.c -- see lua_text.h. */
 #include "sim/twin/lua_text.h"
 
-#include "sim/twin/scan.h"
+#include "sim/base/scan.h"
 #include "sim/twin/settings.h"
 
 /* Whether `name` occurs as a whole identifier, followed by one of `signs`. */

@@ -2,7 +2,7 @@
 #include "sim/twin/markup.h"
 
 #include "sim/base/array.h"
-#include "sim/twin/scan.h"
+#include "sim/base/scan.h"
 
 #define MARKUP_SIZE_MAX 600 /* of a tag or link; bounds the search for its end */
 #define SOFT_BREAK_MIN  60  /* encoders break lines at up to 76 characters */

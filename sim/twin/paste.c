@@ -2,9 +2,9 @@
 #include "sim/twin/paste.h"
 
 #include "sim/base/ids.h"
+#include "sim/base/scan.h"
 #include "sim/twin/markup.h"
 #include "sim/twin/prefix.h"
-#include "sim/twin/scan.h"
 
 #define BLANKS        " \t"
 #define CUT_WIDTH_MIN 60

@@ -2,7 +2,7 @@
 #include "sim/twin/prefix.h"
 
 #include "sim/base/ids.h"
-#include "sim/twin/scan.h"
+#include "sim/base/scan.h"
 
 #define NAME_CHARACTERS SCAN_ALNUM "._-"
 

@@ -1,6 +1,6 @@
 /* problems_info.c -- the problems that the fields of INFO and CLUSTER INFO show (problems.h). */
+#include "sim/base/scan.h"
 #include "sim/twin/problems.h"
-#include "sim/twin/scan.h"
 #include "sim/twin/view.h"
 
 static Slice field(const TwinView *view, const char *name)

@@ -1,7 +1,7 @@
 /* read.c -- twin_read: offers each line of a text to the readers (reading.h). */
+#include "sim/base/scan.h"
 #include "sim/twin/lua_text.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
 /* read_check.c -- the output of `redis-cli --cluster check` (reading.h). */
+#include "sim/base/scan.h"
 #include "sim/trace/state.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #define TOPIC "redis-cli --cluster check"
 

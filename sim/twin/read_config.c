@@ -1,7 +1,7 @@
 /* read_config.c -- finds directives: lines of a redis.conf, replies to CONFIG GET, and options of redis-server
  * (reading.h). What they mean is decided in settings.c. */
+#include "sim/base/scan.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/tokens.h"
 

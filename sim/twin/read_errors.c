@@ -1,6 +1,6 @@
 /* read_errors.c -- errors in place of replies (reading.h). */
+#include "sim/base/scan.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #include <string.h>
 

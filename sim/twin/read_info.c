@@ -1,7 +1,7 @@
 /* read_info.c -- the replies to INFO, CLUSTER INFO and DBSIZE, and the output of `redis-server --version`
  * (reading.h). */
+#include "sim/base/scan.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 #include "sim/twin/settings.h"
 
 #define FIELD_CHARACTERS SCAN_ALNUM "_.|-"

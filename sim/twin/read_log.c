@@ -1,7 +1,7 @@
 /* read_log.c -- lines of the log of a Redis or Valkey server (reading.h). */
 #include "sim/base/hash.h"
+#include "sim/base/scan.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #define TIMESTAMP_SIZE_MAX 40
 

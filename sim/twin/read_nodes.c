@@ -1,7 +1,7 @@
 /* read_nodes.c -- lines of CLUSTER NODES and nodes.conf that may be wrapped or carry a remark (reading.h). */
+#include "sim/base/scan.h"
 #include "sim/trace/state.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #define WRAP_WIDTH_MIN 60
 

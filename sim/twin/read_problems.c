@@ -1,7 +1,7 @@
 /* read_problems.c -- finds the problems of problems.def in lines of text (reading.h). A line that looks like an error
  * is a problem unless it is known to be harmless. */
+#include "sim/base/scan.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* read_prompts.c -- the prefixes, prompts, command lines and headings that name a node (reading.h). */
+#include "sim/base/scan.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #include <string.h>
 

@@ -2,9 +2,9 @@
  * (reading.h, tokens.h).
  *
  * Neither reply has epochs, bus ports or open slots. */
+#include "sim/base/scan.h"
 #include "sim/trace/state.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 #include "sim/twin/tokens.h"
 
 typedef enum Field {

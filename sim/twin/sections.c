@@ -2,9 +2,9 @@
  *
  * A text can hold the replies of many nodes. A section ends at a prompt, command line, heading or prefix that names
  * another node, and where something is said a second time. */
+#include "sim/base/scan.h"
 #include "sim/trace/state.h"
 #include "sim/twin/reading.h"
-#include "sim/twin/scan.h"
 
 #include <string.h>
 

@@ -1,16 +1,16 @@
 /* settings_read.c -- sorts the directives of the input by name (settings.h). */
+#include "sim/base/redact.h"
 #include "sim/base/resp.h"
+#include "sim/base/scan.h"
 #include "sim/config/settings.h"
-#include "sim/twin/scan.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/view.h"
 
 /* Directives of files that settings.def does not list. */
 static const char file_only[] = "include user rename-command loadmodule";
 
-static const char secrets[] = "requirepass masterauth primaryauth masteruser primaryuser user "
-                              "aclfile rename-command hash-seed tls-key-file-pass "
-                              "tls-client-key-file-pass";
+/* They are withheld like passwords. */
+static const char confidential[] = "masteruser primaryuser user aclfile rename-command hash-seed";
 
 /* They show which node a configuration belongs to. Its address comes from the node list. */
 static const char identities[] = "port tls-port cluster-port bind cluster-announce-ip "
@@ -26,7 +26,8 @@ bool settings_knows(Slice name)
 
 bool settings_is_secret(Slice name)
 {
-    return scan_is_one_of(name, secrets);
+    return scan_is_one_of(name, confidential) ||
+           (redact_is_secret_name(name) && settings_knows(name));
 }
 
 bool settings_has(const Twin *twin, uint32_t view, SettingSource source, Slice name)

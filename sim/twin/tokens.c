@@ -1,8 +1,8 @@
 /* tokens.c -- see tokens.h. */
 #include "sim/twin/tokens.h"
 
+#include "sim/base/scan.h"
 #include "sim/twin/lines.h"
-#include "sim/twin/scan.h"
 
 #define SEPARATORS       " \t,[]{}"
 #define QUOTES           "\"'"

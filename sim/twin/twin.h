@@ -7,7 +7,7 @@
  *     twin_deinit(&twin);
  *
  * Reading a text:
- *   paste.c            lines, without markup (markup.c) and prefixes (prefix.c); scan.h has tests on them
+ *   paste.c            lines, without markup (markup.c) and prefixes (prefix.c)
  *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
  *   read_prompts.c     prompts and headings; read_errors.c has errors in place of replies
  *   read_problems.c    errors in any line, also of a server log (read_log.c); problems.h keeps them

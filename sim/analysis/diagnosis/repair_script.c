@@ -1,6 +1,9 @@
 /* repair_script.c -- the steps of a plan, and the script that runs them in order (repair_script.h). */
 #include "sim/analysis/diagnosis/repair_script.h"
 
+#include "sim/analysis/diagnosis/lists.h"
+#include "sim/base/quote.h"
+
 /* In tenths of a second, rounded up. */
 static void append_sleep(Text *out, SimSpan span)
 {
@@ -20,16 +23,12 @@ static bool is_manual(const RepairStep *step)
     return text_chars(&step->command)[0] == '#';
 }
 
-/* quote_shell would escape the marks that stand for names in a diagnosis of node lists. */
 static void write_manual(Shell *shell, const RepairStep *step)
 {
-    Text *out = shell_call(shell, SHELL_ASK_OPERATOR);
-    text_append(out, "'Now");
-    for (const char *at = step->command.chars + 1; *at != '\0'; at++) {
-        if (*at == '\'') text_append(out, "'\\''");
-        else text_append_bytes(out, at, 1);
-    }
-    text_append(out, "'");
+    Text sentence = {0};
+    text_append(&sentence, "Now%s", step->command.chars + 1);
+    quote_shell_keeping(shell_call(shell, SHELL_ASK_OPERATOR), slice_of(sentence.chars), NAME_MARK);
+    text_deinit(&sentence);
 }
 
 static void write_step(RepairScript *script, const Remedy *remedy, const Action *action,

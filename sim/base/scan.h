@@ -1,6 +1,6 @@
-/* scan.h -- tests on slices that the readers of this folder share. */
-#ifndef TWIN_SCAN_H
-#define TWIN_SCAN_H
+/* scan.h -- tests on slices, for readers of free-form text. */
+#ifndef BASE_SCAN_H
+#define BASE_SCAN_H
 
 #include "sim/base/slice.h"
 
