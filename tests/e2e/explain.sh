@@ -43,6 +43,27 @@ wants 1 explain down.lua --set crashes=1 --at 2 --json -
 json_holds out "c['outlook'] == 'recovers' and 1 < c['recovers_in_s'] < 4"
 wants 0 explain 4
 
+# After a promotion, the keys of the new owner (10.0.0.5) are not stranded.
+cat >promoted.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true, conf = "cluster-replica-no-failover yes" }
+c.n2:admin("CLUSTER SETSLOT 0 IMPORTING " .. c.n1:admin "CLUSTER MYID")
+wait "1s"
+c.n1:kill()
+wait "5s"
+END
+wants 1 explain promoted.lua --json -
+json_holds out "any('n5, then cancel' in r['title'] and 'check_stranded 0 0 10.0.0.2:6379 10.0.0.3:6379\n' in r['script'] for r in c['repairs'])"
+
+# Keys are compared before the network is repaired.
+cat >cut.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true }
+isolate(c.n5)
+c.n2:admin("CLUSTER SETSLOT 0 IMPORTING " .. c.n1:admin "CLUSTER MYID")
+wait "5s"
+END
+wants 1 explain cut.lua --json -
+json_holds out "any('\n\n  check_cut_copy 10.0.0.1:6379 10.0.0.5:6379\n' in r['script'] for r in c['repairs'])"
+
 # A trace that is reproduced gives the same result, at any level. An old one has untested repairs.
 for level in 0 2; do
     wants 0 run down.lua --quiet --level $level --trace down.trace

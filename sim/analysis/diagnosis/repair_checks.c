@@ -228,21 +228,30 @@ static bool has_peer(const Action *action)
            action_sends(action, "CLUSTER MEET");
 }
 
-void checks_write_start(RepairScript *script)
+/* Returns false at a step that repairs the network: later nodes may be unreachable until then. */
+static bool check_all_unchanged(RepairScript *script)
 {
-    const Survey *survey = script->survey;
     const Remedies *remedies = &script->plan->remedies;
     for (uint32_t i = 0; i < remedies->count; i++) {
         for (uint32_t k = 0; k < remedies->items[i].actions.count; k++) {
             const Action *action = &remedies->items[i].actions.items[k];
-            if (action->kind == ACTION_HEAL) return; /* later nodes may be unreachable until then */
+            if (action->kind == ACTION_HEAL) return false;
             if (needs_identity(action)) check_unchanged(script, action->host);
             if (has_peer(action)) check_unchanged(script, action->other);
         }
     }
+    return true;
+}
+
+/* Keys are compared before any step, because a replica copies its primary as soon as it reaches it. */
+void checks_write_start(RepairScript *script)
+{
+    const Survey *survey = script->survey;
+    ShellFunction compare = check_all_unchanged(script) ? SHELL_CHECK_COPY : SHELL_CHECK_CUT_COPY;
     for (EACH_NODE(node, &survey->members)) {
         if (plan_reconnects(script->plan, survey, node))
-            check_copy(script, survey->nodes[node].primary, node);
+            text_append(shell_call(&script->shell, compare), "%s %s",
+                        AT(script, survey->nodes[node].primary), AT(script, node));
     }
 }
 

@@ -35,10 +35,11 @@ static const struct {
         "{ node_lists \"$@\" || abort_repair \"cannot confirm that $1 is still as diagnosed\"; }"},
     /* NOAUTH or a failed TLS handshake is an answer too, so it sends no credentials. A frozen
      * process never replies, and macOS has no `timeout`. */
-    [SHELL_CHECK_DOWN] = {"check_down", 0,
+    [SHELL_PING_NODE] = {"ping_node", 0,
+        "{ env -i PATH=\"$PATH\" " PROGRAM " -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 & sleep 2; kill $! 2>&-; }"},
+    [SHELL_CHECK_DOWN] = {"check_down", NEEDS(PING_NODE),
         "{\n"
-        "  reply=$(env -i PATH=\"$PATH\" " PROGRAM " -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 &"
-        " sleep 2; kill $! 2>&-)\n"
+        "  reply=$(ping_node \"$1\")\n"
         "  case $reply in\n"
         "    \"\" | *refused* | *\"No route\"* | *\"is down\"* | *\"not known\"*) ;;\n"
         "    *) abort_repair \"$1 may be running, so add its CLUSTER NODES to the input ($reply)\" ;;\n"
@@ -48,6 +49,16 @@ static const struct {
         "{\n"
         "  kept=$(query_node \"$1\" DBSIZE) && erased=$(query_node \"$2\" DBSIZE) || abort_repair\n"
         "  [ \"$kept\" -ge \"$erased\" ] || ask_operator \"$2 will lose its $erased keys, and copy the $kept of $1\"\n"
+        "}"},
+    [SHELL_CHECK_CUT_COPY] = {"check_cut_copy", NEEDS(PING_NODE) | NEEDS(CHECK_COPY),
+        "{\n"
+        "  for node in \"$@\"; do\n"
+        "    case $(ping_node \"$node\") in \"\" | *\"not connect\"*)\n"
+        "      ask_operator \"$node does not answer, and $2 will lose any keys that $1 lacks\"\n"
+        "      return ;;\n"
+        "    esac\n"
+        "  done\n"
+        "  check_copy \"$@\"\n"
         "}"},
     /* Redis 8.6 hides the keys of a slot that the node neither owns nor imports: only INFO counts them. So this
      * subtracts the other slots from the total, in one script, during which no client writes. */

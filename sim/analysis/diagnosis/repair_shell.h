@@ -18,8 +18,10 @@ typedef enum ShellFunction {
     SHELL_WAIT_FOR,       /* CONDITION...: aborts after a minute */
     SHELL_ASK_OPERATOR,   /* SENTENCE: aborts unless the answer is yes */
     SHELL_CHECK_NODE,     /* NODE REGEX: aborts unless it lists that */
+    SHELL_PING_NODE,      /* NODE: prints the reply or the error, or nothing after two seconds */
     SHELL_CHECK_DOWN,     /* NODE: aborts if anything answers there */
     SHELL_CHECK_COPY,     /* KEPT ERASED: asks if the second node has more keys */
+    SHELL_CHECK_CUT_COPY, /* the same, but it also asks if one of them cannot be reached */
     SHELL_COUNT_KEYS,     /* NODE FIRST LAST: prints how many it has at most in these slots */
     SHELL_CHECK_STRANDED, /* FIRST LAST NODE...: asks if one has keys in these slots */
     SHELL_CLAIM_HIDDEN,   /* FIRST LAST NODE...: each takes the slots in which it hides keys */

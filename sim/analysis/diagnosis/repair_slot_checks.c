@@ -22,13 +22,25 @@ static bool has_own_keys(const RepairScript *script, NodeId node)
            (primary == NODE_NONE || !checks_answers(script, primary));
 }
 
-/* Calls the function for the slots, and all nodes with keys of their own but two; either may be NODE_NONE. */
+/* The nodes whose keys stay in use; each may be NODE_NONE. */
+typedef struct Keepers {
+    NodeId owner, target;
+    NodeId primary; /* all its replicas: an earlier step may have promoted any of them */
+} Keepers;
+
+static bool is_keeper(const RepairScript *script, Keepers keepers, NodeId node)
+{
+    return node == keepers.owner || node == keepers.target ||
+           (keepers.primary != NODE_NONE && script->survey->nodes[node].primary == keepers.primary);
+}
+
+/* Calls the function for the slots, and all other nodes with keys of their own. */
 static void call_for_holders(RepairScript *script, ShellFunction function, uint32_t first,
-                             uint32_t last, NodeId owner, NodeId other)
+                             uint32_t last, Keepers keepers)
 {
     uint32_t count = 0;
     for (EACH_NODE(node, &script->survey->members)) {
-        if (node == owner || node == other || !has_own_keys(script, node)) continue;
+        if (is_keeper(script, keepers, node) || !has_own_keys(script, node)) continue;
         if (count == 0) text_append(shell_call(&script->shell, function), "%u %u", first, last);
         else if (count % NODES_PER_LINE == 0) text_append(&script->shell.body, " \\\n   ");
         text_append(&script->shell.body, " %s", AT(script, node));
@@ -41,7 +53,7 @@ static void call_for_ranges(RepairScript *script, ShellFunction function, const 
 {
     for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
         uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
-        call_for_holders(script, function, first, end - 1, owner, NODE_NONE);
+        call_for_holders(script, function, first, end - 1, (Keepers){owner, NODE_NONE, NODE_NONE});
         first = bitset_next(slots, SLOT_COUNT, end);
     }
 }
@@ -121,7 +133,9 @@ static void check_finish(RepairScript *script, const Action *move)
     const NodeList *own = lists ? lists->nodes[source].own : NULL;
     if (mark && mark->peer == target && (!lists || (own && !own->is_anonymous)))
         check_mark(script, move);
-    else call_for_holders(script, SHELL_CHECK_STRANDED, move->number, move->number, source, target);
+    else
+        call_for_holders(script, SHELL_CHECK_STRANDED, move->number, move->number,
+                         (Keepers){source, target, script->survey->nodes[source].primary});
     if (lost == NODE_NONE) return;
     char range[24];
     snprintf(range, sizeof(range), "%u %u", move->number, move->number);
@@ -133,7 +147,7 @@ static void check_finish(RepairScript *script, const Action *move)
 static void check_cancel(RepairScript *script, uint32_t slot)
 {
     NodeId owner = script->survey->owner[slot], lost = find_lost_target(script, owner, slot);
-    call_for_holders(script, SHELL_CHECK_STRANDED, slot, slot, owner, NODE_NONE);
+    call_for_holders(script, SHELL_CHECK_STRANDED, slot, slot, (Keepers){owner, NODE_NONE, owner});
     if (lost != NODE_NONE)
         text_append(shell_call(&script->shell, SHELL_ASK_OPERATOR),
                     "'Clients will lose the keys of slot %u that have moved to node %.8s'", slot,
