@@ -138,7 +138,6 @@ static Trace *start(const uint8_t *bytes, size_t size, FileCheckDepth depth, Err
     if (!file_read_start(&reader, &version) || !file_read_header(&reader, &header)) return NULL;
 
     Trace *trace = trace_create(NULL, &header);
-    trace->format = version;
     if (version > 1) {
         trace->file = mem_alloc(NULL, sizeof(*trace->file));
         trace->file->reader = reader;
@@ -160,11 +159,6 @@ Trace *trace_read(const uint8_t *bytes, size_t size, Error *err)
     if (read) return trace;
     trace_destroy(trace);
     return NULL;
-}
-
-uint32_t trace_format(const Trace *trace)
-{
-    return trace->format;
 }
 
 /* --- an opened file --- */

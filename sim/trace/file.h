@@ -17,9 +17,6 @@ void trace_write_to(const Trace *trace, TracePacking packing, TraceSink *sink, v
 /* Appends the whole file to *out. */
 void trace_write_as(const Trace *trace, TracePacking packing, ByteWriter *out);
 
-/* The format of the file that the trace was read from; 0 if it was not. */
-uint32_t trace_format(const Trace *trace);
-
 /* Reports that the file `name` is damaged, and ends the program: it must not return. */
 typedef void TraceRefusal(const char *name, const Error *err);
 
