@@ -5,6 +5,7 @@
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/scene/message.h"
+#include "viz/scene/actions.h"
 
 #define LIMP 50000u /* permille: everything takes 50 times as long */
 
@@ -24,7 +25,7 @@ void fault_process(App *app, CommandKind kind, HostId host)
 void fault_slow(App *app, HostId host)
 {
     if (!has_host(app, host) || !hand_stand_here(app)) return;
-    bool is_slow = app->model.state.hosts.items[host].slow_permille != 1000;
+    bool is_slow = user_action_is_in_force(USER_SLOW, &app->model, host);
     Command command = {.kind = CMD_SLOW, .host = host};
     command.u.permille = is_slow ? 1000 : LIMP;
     hand_act(app, &command, NULL);
@@ -34,7 +35,7 @@ void fault_disk(App *app, HostId host)
 {
     if (!has_host(app, host) || !hand_stand_here(app)) return;
     Command command = {.kind = CMD_DISK_FULL, .host = host};
-    command.u.number = !app->model.state.hosts.items[host].disk_full;
+    command.u.number = !user_action_is_in_force(USER_FILL_DISK, &app->model, host);
     hand_act(app, &command, NULL);
 }
 

@@ -7,6 +7,7 @@
 #include "viz/scene/heat.h"
 #include "viz/scene/panel.h"
 #include "viz/screens/run/screen.h"
+#include "viz/scene/actions.h"
 
 #include <string.h>
 
@@ -61,23 +62,22 @@ void keys_show_heat(App *app, int mode)
 }
 
 /* Keys that break or mend something. */
-static bool fault_key(App *app, uint32_t key, HostId host)
+static void action_key(App *app, uint32_t key, HostId host)
 {
-    bool known = host < app->model.state.hosts.count;
-    bool frozen = known && app->model.state.hosts.items[host].status == PROCESS_IS_FROZEN;
-    switch (key) {
-    case 'k': fault_process(app, CMD_KILL, host); return true;
-    case 'r': fault_process(app, CMD_START, host); return true;
-    case 'p': fault_process(app, frozen ? CMD_THAW : CMD_FREEZE, host); return true;
-    case 'l': fault_slow(app, host); return true;
-    case 'd': fault_disk(app, host); return true;
-    case 'c': fault_isolate(app, host); return true;
-    case 'u': fault_heal(app); return true;
-    case 'g': move_to(app, host); return true;
-    case 'e': fault_add_node(app); return true;
-    case 'f': what_if_ask(app, app->time); return true;
-    case 'y': remark_begin(app); return true;
-    default: return false;
+    bool is_frozen = user_action_is_in_force(USER_FREEZE, &app->model, host);
+    switch ((int)user_action_of_key(ON_DASHBOARD, key)) {
+    case USER_CRASH: fault_process(app, CMD_KILL, host); break;
+    case USER_START: fault_process(app, CMD_START, host); break;
+    case USER_FREEZE: fault_process(app, is_frozen ? CMD_THAW : CMD_FREEZE, host); break;
+    case USER_SLOW: fault_slow(app, host); break;
+    case USER_FILL_DISK: fault_disk(app, host); break;
+    case USER_ISOLATE: fault_isolate(app, host); break;
+    case USER_HEAL: fault_heal(app); break;
+    case USER_MOVE_SLOTS: move_to(app, host); break;
+    case USER_ADD_UNJOINED: fault_add_node(app); break;
+    case USER_ADD_NOTE: remark_begin(app); break;
+    case USER_BRANCH: what_if_ask(app, app->time); break;
+    default: break;
     }
 }
 
@@ -318,7 +318,7 @@ void keys_press(App *app, const Input *input)
         return;
     if (input->key == KEY_DELETE)
         fault_message(app, input->modifiers & MODIFIER_SHIFT ? SIM_SEC : 0);
-    else fault_key(app, input->key, app->ui.selected);
+    else action_key(app, input->key, app->ui.selected);
 }
 
 static bool is_digit(uint32_t key)

@@ -244,7 +244,7 @@ static void repair(App *app, uint32_t index)
 void live_act(App *app, LiveCommand command)
 {
     Text line = {0};
-    bool has_host = command.action < LIVE_HEAL;
+    bool has_host = live_needs_host(command.action);
     if (has_host && command.host >= app->model.hosts.count) return;
     if (has_host && app->model.state.hosts.items[command.host].status != PROCESS_NEVER)
         app->live.screen.figure.subject = command.host;

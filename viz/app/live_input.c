@@ -60,7 +60,9 @@ static bool press_in_menu(App *app, uint32_t key)
         else menu->row = menu->row > 1 ? menu->row - 1 : menu->count;
         return true;
     }
-    if (key < 128 && strchr("krcu", (int)key)) return true; /* not possible for this host */
+    UserAction action = user_action_of_key(ON_LIVE, key);
+    if (action != USER_ACTION_COUNT && user_action_targets(action) & FOR_HOST)
+        return true; /* not possible for this host */
     close_menu(app);
     return key == KEY_ESCAPE;
 }
@@ -93,15 +95,18 @@ static bool press_on_screen(App *app, uint32_t key)
     static const struct {
         uint32_t key;
         LiveAction action;
-    } rows[] = {{' ', LIVE_TOGGLE_CLOCK}, {'w', LIVE_TOGGLE_CARD},    {'u', LIVE_HEAL},
-                {'e', LIVE_ADD_NODE},     {'g', LIVE_REBALANCE},      {KEY_ESCAPE, LIVE_BACK},
+    } rows[] = {{' ', LIVE_TOGGLE_CLOCK}, {'w', LIVE_TOGGLE_CARD},    {KEY_ESCAPE, LIVE_BACK},
                 {KEY_PAGE_UP, LIVE_BACK}, {KEY_PAGE_DOWN, LIVE_BACK}, {KEY_LEFT, LIVE_BACK},
                 {KEY_RIGHT, LIVE_BACK}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (rows[i].key == key) act(app, rows[i].action, 0);
     }
     if (key >= '1' && key <= '9' && app->live.screen.has_card) act(app, LIVE_REPAIR, key - '1');
-    if (key == 'k' || key == 'r' || key == 'c') select_next(app, false);
+    UserAction action = user_action_of_key(ON_LIVE, key);
+    if (action != USER_ACTION_COUNT) {
+        if (user_action_targets(action) & FOR_CLUSTER) act(app, live_action_of(action), 0);
+        else select_next(app, false);
+    }
     /* These keys do not concern the beat, so they work as in the lesson. */
     return key != KEY_F1 && key != KEY_F10 && !(key < 128 && strchr("vb.mlq?", (int)key));
 }
@@ -125,7 +130,7 @@ bool live_activate(App *app, Hit hit)
 {
     LivePlayer *player = &app->live;
     bool had_menu = player->menu.is_open;
-    bool is_row = hit.action >= LIVE_CRASH && hit.action <= LIVE_REPLICATE;
+    bool is_row = live_needs_host(hit.action);
     if (hit.action == LIVE_NOTHING || (is_row && !had_menu)) return true;
     if (!is_row && hit.action != LIVE_HEAL) close_menu(app);
     if (hit.action == LIVE_SELECT && had_menu && hit.argument == player->menu.host) return true;

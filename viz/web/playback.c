@@ -10,6 +10,7 @@
 #include "viz/scene/markup.h"
 #include "viz/screens/run/screen.h"
 #include "viz/text/narrate.h"
+#include "viz/scene/actions.h"
 
 #include <string.h>
 
@@ -17,9 +18,7 @@
 #define AHEAD_RECORDS_MAX 500000u
 #define AHEAD_WALL_MS     6.0 /* of each turn */
 #define SLICE_MIN         ((SimSpan)100 * SIM_US)
-#define MARKS_MAX         100u      /* of each kind */
-#define NODE_KEYS         "krpldcu" /* the rows of the dashboard's menu that are faults */
-#define CLIENT_KEYS       "cu"
+#define MARKS_MAX         100u /* of each kind */
 
 /* ContentItem.action; LIVE_SELECT opens the menu of a host. */
 enum { PLAYBACK_ANSWER = 1, PLAYBACK_KEY, PLAYBACK_UNDO, PLAYBACK_RETURN };
@@ -236,15 +235,15 @@ static void fill_content(Content *content, const App *app)
 
 static void fill_menu(Content *menu, const App *app)
 {
-    UiState ui = app->ui;
-    MenuRow rows[MENU_ROWS_MAX];
-    ui.menu_host = ui.selected;
-    const HostState *host = &app->model.state.hosts.items[ui.selected];
-    const char *keys = host->status == PROCESS_NEVER ? CLIENT_KEYS : NODE_KEYS;
-    markup_escape(host->name, &content_add(menu, CONTENT_HEADING, trace_text(""))->text);
-    for (uint32_t i = 0, count = scene_menu_rows(&app->model, &ui, rows); i < count; i++) {
-        if (rows[i].enabled && strchr(keys, (int)rows[i].key))
-            content_add_button(menu, rows[i].title, PLAYBACK_KEY, rows[i].key);
+    const Model *model = &app->model;
+    HostId host = app->ui.selected;
+    markup_escape(model->state.hosts.items[host].name,
+                  &content_add(menu, CONTENT_HEADING, trace_text(""))->text);
+    for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {
+        if (user_action_is_listed(action, ON_PLAYBACK, model, host) &&
+            user_action_is_enabled(action, model, &app->ui, host))
+            content_add_button(menu, user_action_label(action, model, host), PLAYBACK_KEY,
+                               user_action_key(action));
     }
 }
 

@@ -85,7 +85,7 @@ async function checkChanges(setup: Setup, tab: Tab, nodes: string): Promise<void
   await seek(page, 10);
   await shows(page, ".sentence", /^5 nodes/);
   await page.getByLabel("Actions for n3").click();
-  await page.getByRole("button", { name: "Kill the process" }).click();
+  await page.getByRole("button", { name: "Crash", exact: true }).click();
   await shows(page, SIMULATED, "The run differs");
   await page.locator(".sentence", { hasText: "5 nodes" }).waitFor({ state: "detached" });
   await shows(page, ".subject", "not of your changes");

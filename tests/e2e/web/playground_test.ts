@@ -225,7 +225,7 @@ export async function testPlayback(setup: Setup): Promise<void> {
   await seek(page, 2);
   await page.getByLabel("Actions for n2").tap();
   await tab.checkTouchTargets("the menu of a node");
-  await page.getByRole("button", { name: "Kill the process" }).tap();
+  await page.getByRole("button", { name: "Crash", exact: true }).tap();
   await shows(page, ".note", /At 2\.0\ss, n2 .*is killed/);
   await page.getByRole("button", { name: "Undo" }).tap();
   await shows(page, ".content", "Undone: c.n2:kill()");

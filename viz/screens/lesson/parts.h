@@ -3,6 +3,7 @@
 #define LESSON_PARTS_H
 
 #include "viz/screens/lesson/content.h"
+#include "viz/scene/actions.h"
 
 #define MARGIN        40.0f
 #define CONTENT_WIDTH 1200.0f
@@ -104,7 +105,8 @@ typedef struct KeyHelp {
     const char *keys, *action;
 } KeyHelp;
 
-void key_list_draw(LessonScreen *screen, const KeyHelp *list, size_t count);
+/* A row without keys stands for the user actions of these targets. */
+void key_list_draw(LessonScreen *screen, const KeyHelp *list, size_t count, ActionTargets targets);
 void key_help_draw(LessonScreen *screen);
 
 #endif

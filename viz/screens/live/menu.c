@@ -7,6 +7,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <ctype.h>
 
 #define ROW_HEIGHT    44.0f
 #define PADDING       18.0f
@@ -25,10 +26,13 @@ static const char *name_of(const Model *model, HostId host)
     return host == HOST_NONE ? "" : model->state.hosts.items[host].name;
 }
 
-static void add_row(NodeMenu *menu, const Model *model, NodeMenuRow row, const char *words)
+static void add_row(NodeMenu *menu, const Model *model, UserAction action, HostId argument)
 {
+    NodeMenuRow row = {live_action_of(action), argument, (char)toupper(user_action_key(action)),
+                       ""};
     if (menu->count == NODE_MENU_ROWS) return;
-    snprintf(row.label, sizeof(row.label), "%s%s", words, name_of(model, row.argument));
+    snprintf(row.label, sizeof(row.label), "%s%s%s", user_action_label(action, model, menu->host),
+             argument == HOST_NONE ? "" : " ", name_of(model, argument));
     menu->rows[menu->count++] = row;
 }
 
@@ -42,14 +46,10 @@ static bool runs(const Model *model, uint32_t host)
     return model->state.hosts.items[host].status == PROCESS_RUNNING;
 }
 
-static void add_network_rows(NodeMenu *menu, const Model *model)
+static void add_side_rows(NodeMenu *menu, const Model *model)
 {
     uint16_t island = model->hosts.items[menu->host].island;
     uint64_t offered[BITSET_WORDS_HOSTS] = {0};
-    bool is_alone = true;
-    for (uint32_t host = 0; host < model->hosts.count; host++)
-        is_alone = is_alone && (host == menu->host || model->hosts.items[host].island != island);
-    if (!is_alone) add_row(menu, model, (NodeMenuRow){LIVE_ISOLATE, HOST_NONE, 'C', ""}, "Isolate");
     for (uint32_t host = 0, sides = 0; host < model->hosts.count && sides < SIDES_MAX; host++) {
         uint16_t other = model->hosts.items[host].island;
         if (other == island || other >= HOSTS_MAX || !is_node(model, host) ||
@@ -57,11 +57,8 @@ static void add_network_rows(NodeMenu *menu, const Model *model)
             continue;
         bitset_add(offered, other);
         sides++;
-        add_row(menu, model, (NodeMenuRow){LIVE_JOIN_SIDE, (HostId)host, 0, ""},
-                "Move to the side of ");
+        add_row(menu, model, USER_JOIN_SIDE, (HostId)host);
     }
-    if (model->state.rules.count > 0)
-        add_row(menu, model, (NodeMenuRow){LIVE_HEAL, HOST_NONE, 'U', ""}, "Heal the network");
 }
 
 static HostId primary_of(const Model *model, uint32_t host)
@@ -76,7 +73,7 @@ static void add_failover_row(NodeMenu *menu, const Model *model)
         HostId primary = primary_of(model, host);
         if (primary == HOST_NONE || !runs(model, host)) continue;
         if (host != menu->host && primary != menu->host) continue;
-        add_row(menu, model, (NodeMenuRow){LIVE_FAIL_OVER, (HostId)host, 0, ""}, "Fail over to ");
+        add_row(menu, model, USER_FAIL_OVER, (HostId)host);
         return;
     }
 }
@@ -89,8 +86,7 @@ static void add_replica_rows(NodeMenu *menu, const Model *model)
             host == primary_of(model, menu->host))
             continue;
         count++;
-        add_row(menu, model, (NodeMenuRow){LIVE_REPLICATE, (HostId)host, 0, ""},
-                "Make it a replica of ");
+        add_row(menu, model, USER_REPLICATE, (HostId)host);
     }
 }
 
@@ -99,15 +95,14 @@ void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure)
     HostId host = menu->host;
     menu->count = 0;
     if (host >= model->hosts.count) return;
-    if (is_node(model, host)) {
-        if (!figure_node_look(model, host).is_down)
-            add_row(menu, model, (NodeMenuRow){LIVE_CRASH, HOST_NONE, 'K', ""}, "Crash");
-        add_row(menu, model, (NodeMenuRow){LIVE_RESTART, HOST_NONE, 'R', ""}, "Restart");
-    }
-    add_network_rows(menu, model);
-    if (is_node(model, host) && state_in_cluster(&model->state.hosts.items[host])) {
-        add_failover_row(menu, model);
-        if (can_reconfigure && runs(model, host) && !figure_is_voter(model, host))
+    for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {
+        if (!user_action_is_listed(action, ON_LIVE, model, host) ||
+            !user_action_is_enabled(action, model, NULL, host))
+            continue;
+        if (action == USER_JOIN_SIDE) add_side_rows(menu, model);
+        else if (action == USER_FAIL_OVER) add_failover_row(menu, model);
+        else if (action != USER_REPLICATE) add_row(menu, model, action, HOST_NONE);
+        else if (can_reconfigure && runs(model, host) && !figure_is_voter(model, host))
             add_replica_rows(menu, model);
     }
     if (menu->row > menu->count) menu->row = 0;

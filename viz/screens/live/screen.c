@@ -17,10 +17,8 @@
 
 static const KeyHelp keys[] = {
     {"Click, Tab", "Select a node; Up, Down and Return choose from its menu"},
-    {"K; R", "Crash it; restart it"},
-    {"C; U", "Isolate it; heal the network"},
+    {NULL, NULL},
     {"1 to 9", "Carry out a repair of the card"},
-    {"E; G", "Add a node; rebalance the slots"},
     {"W", "Open or close the card"},
     {"Space", "Stop or continue the clock"},
     {"Esc, Page Down, Page Up", "Back to the lesson"},
@@ -120,10 +118,19 @@ static uint32_t list_buttons(const LiveScreen *live, const Model *model,
     }
     buttons[count++] =
         (Button){live->has_card ? "Close the card" : "Explain", LIVE_TOGGLE_CARD, true};
-    buttons[count++] = (Button){"Add a node", LIVE_ADD_NODE, false};
-    buttons[count++] = (Button){"Rebalance", LIVE_REBALANCE, false};
-    if (model->state.rules.count > 0)
-        buttons[count++] = (Button){"Heal the network", LIVE_HEAL, false};
+    /* Buttons that come and go are last, so that the others keep their places. */
+    static const ActionTargets groups[] = {FOR_CLUSTER, FOR_ANY};
+    for (size_t i = 0; i < ARRAY_LENGTH(groups); i++) {
+        for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {
+            if (user_action_targets(action) != groups[i] ||
+                !user_action_is_listed(action, ON_LIVE, model, HOST_NONE) ||
+                !user_action_is_enabled(action, model, NULL, HOST_NONE))
+                continue;
+            SIM_ASSERT(count < BUTTONS_MAX);
+            buttons[count++] = (Button){user_action_label(action, model, HOST_NONE),
+                                        live_action_of(action), false};
+        }
+    }
     return count;
 }
 
@@ -182,7 +189,7 @@ void live_screen_frame(DrawList *list, LiveScreen *live, LessonScreen *lesson, f
     draw_header(live, lesson);
     draw_rect(list, window, 0, page->colors.stage, STROKE_NONE);
     if (lesson->shows_keys) {
-        key_list_draw(lesson, keys, ARRAY_LENGTH(keys));
+        key_list_draw(lesson, keys, ARRAY_LENGTH(keys), FOR_ANY);
     } else {
         if (live->has_card) live_card_draw(live, lesson);
         draw_narration(live, lesson);

@@ -7,21 +7,15 @@
 
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "viz/screens/lesson/content.h"
+#include "viz/scene/actions.h"
 
 /* These share a list of hits with LessonAction. */
 typedef enum LiveAction {
     LIVE_SELECT = 100, /* argument: a host */
-    /* Rows of the menu, for the selected host. */
-    LIVE_CRASH,
-    LIVE_RESTART,
-    LIVE_ISOLATE,
-    LIVE_JOIN_SIDE, /* argument: a host on that side of a partition */
-    LIVE_FAIL_OVER, /* argument: the replica */
-    LIVE_REPLICATE, /* argument: the primary */
-    /* For the cluster. */
-    LIVE_HEAL,
-    LIVE_ADD_NODE,
-    LIVE_REBALANCE,
+/* One for each UserAction; argument: the node that its label names. */
+#define USER_ACTION(NAME, ...) LIVE_##NAME,
+#include "viz/scene/actions.def"
+#undef USER_ACTION
     LIVE_REPAIR, /* argument: its index */
     /* For the screen. */
     LIVE_OPEN, /* from the end card */
@@ -33,6 +27,18 @@ typedef enum LiveAction {
     LIVE_NEXT_REPAIR,
     LIVE_NOTHING /* the background of the menu */
 } LiveAction;
+
+static inline LiveAction live_action_of(UserAction action)
+{
+    return (LiveAction)(LIVE_SELECT + 1 + (int)action);
+}
+
+/* Whether the action of a hit applies to the selected host. */
+static inline bool live_needs_host(int64_t action)
+{
+    return action > LIVE_SELECT && action < LIVE_REPAIR &&
+           !(user_action_targets((UserAction)(action - LIVE_SELECT - 1)) & FOR_CLUSTER);
+}
 
 /* The cluster figure of a run that has no end. */
 typedef struct LiveFigure {

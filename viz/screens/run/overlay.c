@@ -13,15 +13,18 @@
 #include "viz/screens/run/screen.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
+#include "viz/scene/actions.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <ctype.h>
 
 #define MENU_WIDTH   244.0f
 #define MENU_ROW     28.0f
 #define MENU_TITLE   32.0f
 #define MENU_PADDING 6.0f
 #define KEYS_WIDTH   112.0f /* of the keys, before what they do */
+#define KEYS_LETTERS 42u    /* of what they do */
 #define KEYS_MARGIN  20.0f
 
 /* --- the menu of a node --- */
@@ -35,41 +38,26 @@ static void menu_row(MenuRow *row, uint32_t key, const char *key_name, bool enab
     snprintf(row->title, sizeof(row->title), "%s", title);
 }
 
-/* What concerns no single node. */
-static uint32_t run_rows(const Model *model, const UiState *ui, MenuRow *rows)
-{
-    uint32_t count = 0;
-    bool is_served = ui->is_served;
-    menu_row(&rows[count++], ' ', "Space", true,
-             !ui->paused ? (is_served ? "Pause (clients block)" : "Pause") : "Resume");
-    menu_row(&rows[count++], 'e', "E", ui->live, "Add an empty node");
-    menu_row(&rows[count++], 'y', "Y", ui->live, "Add a note");
-    menu_row(&rows[count++], 'u', "U", ui->live && model->state.rules.count > 0,
-             "Heal all partitions");
-    menu_row(&rows[count++], 'f', "F", !is_served, "What if? Create a branch");
-    return count;
-}
-
 uint32_t scene_menu_rows(const Model *model, const UiState *ui, MenuRow *rows)
 {
-    if (ui->menu_host == HOST_NONE) return run_rows(model, ui, rows);
-    if (ui->menu_host >= model->state.hosts.count) return 0;
-    const HostState *host = &model->state.hosts.items[ui->menu_host];
-    bool runs = panel_is_running(model, ui->menu_host), live = ui->live;
-    bool frozen = host->status == PROCESS_IS_FROZEN, slow = host->slow_permille != 1000;
+    HostId host = ui->menu_host;
     uint32_t count = 0;
-    menu_row(&rows[count++], 's', "S", true, "Select");
-    menu_row(&rows[count++], '2', "2", runs, "Show this node's view");
-    menu_row(&rows[count++], 'k', "K", live && runs, "Kill the process");
-    menu_row(&rows[count++], 'r', "R", live && !runs, "Start the process");
-    menu_row(&rows[count++], 'p', "P", live && runs, frozen ? "Thaw" : "Freeze");
-    menu_row(&rows[count++], 'l', "L", live, slow ? "Restore normal speed" : "Slow down (x50)");
-    menu_row(&rows[count++], 'd', "D", live, host->disk_full ? "Free the disk" : "Fill the disk");
-    menu_row(&rows[count++], 'c', "C", live, "Isolate from the network");
-    menu_row(&rows[count++], 'u', "U", live && model->state.rules.count > 0, "Heal all partitions");
-    menu_row(&rows[count++], 'g', "G", live && (ui->has_choice || ui->slot_by_key),
-             "Move selected slots here");
-    SIM_ASSERT(count <= MENU_ROWS_MAX);
+    if (host != HOST_NONE && host >= model->state.hosts.count) return 0;
+    if (host == HOST_NONE) {
+        menu_row(&rows[count++], ' ', "Space", true,
+                 !ui->paused ? (ui->is_served ? "Pause (clients block)" : "Pause") : "Resume");
+    } else {
+        menu_row(&rows[count++], 's', "S", true, "Select");
+        menu_row(&rows[count++], '2', "2", panel_is_running(model, host), "Show this node's view");
+    }
+    for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {
+        if (!user_action_is_listed(action, ON_DASHBOARD, model, host)) continue;
+        char key = user_action_key(action);
+        SIM_ASSERT(count < MENU_ROWS_MAX);
+        menu_row(&rows[count++], (uint32_t)key, (char[]){(char)toupper(key), '\0'},
+                 user_action_is_enabled(action, model, ui, host),
+                 user_action_label(action, model, host));
+    }
     return count;
 }
 
@@ -370,13 +358,12 @@ static const KeyRow left_keys[] = {
     {"M", "bookmark (Shift+M goes to the next)"},
     {"Wheel", "over the timeline: zoom"},
     {NULL, "Faults, at the selected node"},
-    {"K R", "kill; restart"},
-    {"P L D", "freeze or thaw; slow down; fill the disk"},
-    {"C U", "isolate; heal all partitions"},
-    {"E Y", "add an empty node; add a note"},
+};
+
+/* These follow the keys of actions.def. */
+static const KeyRow gesture_keys[] = {
     {"Drag", "on the stage: partition (Alt: one-way)"},
     {"Drag", "on the slot map: select and move slots"},
-    {"G", "move slots here (Shift Up Down: select)"},
     {"Ctrl Z", "undo the last action"},
     {"Right click", "menu for a node or for the cluster"},
 };
@@ -387,8 +374,8 @@ static const KeyRow right_keys[] = {
     {"1 2 3", "truth, node, client; an operation's buttons"},
     {"1 .. 5 A", "answer a question; A counts hands"},
     {"Tab", "next node (Shift: previous)"},
-    {"Up Down", "move through the slots; Esc ends"},
-    {"F V", "what if? compare a branch; lesson mode"},
+    {"Up Down", "move through the slots (Shift: select)"},
+    {"V", "lesson mode"},
     {"H T", "slot layout (rows, Hilbert); heat map"},
     {"I B W", "Inspector (Shift: Log), Agreement, Why?"},
     {"X /", "Sequence; Events, with its filter"},
@@ -421,9 +408,10 @@ static float draw_key_row(const Ui *draw, Point at, float column, const KeyRow *
     return at.y + line;
 }
 
-static void draw_key_rows(const Ui *draw, Point at, float column, const KeyRow *rows, size_t count)
+static float draw_key_rows(const Ui *draw, Point at, float column, const KeyRow *rows, size_t count)
 {
     for (size_t i = 0; i < count; i++) at.y = draw_key_row(draw, at, column, &rows[i]);
+    return at.y;
 }
 
 static void draw_keys(const Ui *draw, const UiState *ui)
@@ -431,7 +419,10 @@ static void draw_keys(const Ui *draw, const UiState *ui)
     const Theme *theme = draw->theme;
     float line = type_style(TYPE_BODY, draw->projector).line + 2;
     float width = ui->width - 32 < 860 ? ui->width - 32 : 860;
-    float height = line * (float)ARRAY_LENGTH(left_keys) + 46;
+    ActionHelp actions[USER_ACTION_COUNT];
+    uint32_t count = user_action_help(ON_DASHBOARD, FOR_ANY, KEYS_LETTERS, actions);
+    float height =
+        line * (float)(ARRAY_LENGTH(left_keys) + count + ARRAY_LENGTH(gesture_keys)) + 46;
     Rect window = {0, 0, ui->width, ui->height};
     Rect panel = {(ui->width - width) / 2, (ui->height - height) / 2, width, height};
     if (panel.y < 4) panel.y = 4;
@@ -439,7 +430,10 @@ static void draw_keys(const Ui *draw, const UiState *ui)
     draw_rect(draw->list, panel, 10, theme->panel, stroke_solid(theme->line2, 1));
     float column = (width - 3 * KEYS_MARGIN) / 2;
     Point at = {panel.x + KEYS_MARGIN, panel.y + 8};
-    draw_key_rows(draw, at, column, left_keys, ARRAY_LENGTH(left_keys));
+    Point below = {at.x, draw_key_rows(draw, at, column, left_keys, ARRAY_LENGTH(left_keys))};
+    for (uint32_t i = 0; i < count; i++)
+        below.y = draw_key_row(draw, below, column, &(KeyRow){actions[i].keys, actions[i].text});
+    draw_key_rows(draw, below, column, gesture_keys, ARRAY_LENGTH(gesture_keys));
     at.x += column + KEYS_MARGIN;
     draw_key_rows(draw, at, column, right_keys, ARRAY_LENGTH(right_keys));
 }

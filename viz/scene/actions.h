@@ -1,0 +1,56 @@
+/* actions.h -- the table of user actions (actions.def), which menus, keys and key help read.
+ *
+ * viz/app/keys.c performs those of the dashboard, and viz/app/live_actions.c those of the live screen. */
+#ifndef SCENE_ACTIONS_H
+#define SCENE_ACTIONS_H
+
+#include "viz/scene/scene.h"
+
+typedef enum UserAction {
+#define USER_ACTION(NAME, ...) USER_##NAME,
+#include "viz/scene/actions.def"
+#undef USER_ACTION
+    USER_ACTION_COUNT
+} UserAction;
+
+typedef enum ActionScreens {
+    ON_DASHBOARD = 1,
+    ON_PLAYBACK = 2, /* a run without beats in a browser; it sends the keys of the dashboard */
+    ON_LIVE = 4,     /* lessons and free play */
+    ON_RUN = ON_DASHBOARD | ON_PLAYBACK,
+    ON_ALL = ON_RUN | ON_LIVE
+} ActionScreens;
+
+/* Whose menu lists an action. */
+typedef enum ActionTargets {
+    FOR_NODE = 1,
+    FOR_CLIENT = 2,
+    FOR_CLUSTER = 4,
+    FOR_HOST = FOR_NODE | FOR_CLIENT,
+    FOR_ANY = FOR_HOST | FOR_CLUSTER
+} ActionTargets;
+
+/* The action of a key; USER_ACTION_COUNT if it has none on this screen. */
+UserAction user_action_of_key(ActionScreens screen, uint32_t key);
+char user_action_key(UserAction action); /* in lower case; 0: none */
+ActionTargets user_action_targets(UserAction action);
+
+/* In the following, HOST_NONE stands for the cluster. */
+bool user_action_is_listed(UserAction action, ActionScreens screen, const Model *model,
+                           HostId host);
+/* Whether a listed action is possible now. `ui` is NULL on the live screen. */
+bool user_action_is_enabled(UserAction action, const Model *model, const UiState *ui, HostId host);
+/* Whether the host has the fault of this action, which then ends it. */
+bool user_action_is_in_force(UserAction action, const Model *model, HostId host);
+const char *user_action_label(UserAction action, const Model *model, HostId host);
+
+typedef struct ActionHelp {
+    char keys[16]; /* "K R" */
+    char text[64]; /* "crash; restart" */
+} ActionHelp;
+
+/* The key help for these targets, in lines of at most `width` characters. Returns their number. */
+uint32_t user_action_help(ActionScreens screen, ActionTargets targets, uint32_t width,
+                          ActionHelp lines[USER_ACTION_COUNT]);
+
+#endif
