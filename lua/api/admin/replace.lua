@@ -12,6 +12,7 @@ local format, put, cluster_methods = string.format, operation.put, registry.Clus
 local replace = {}
 local START_TIMEOUT, JOIN_TIMEOUT = 600 * duration.SECOND, 120 * duration.SECOND
 local FORGET_TIMEOUT = 50 * duration.SECOND -- gossip brings a forgotten node back after 60 s
+local REDIRECT_TIME = 5 * duration.SECOND
 
 -- "n7" after "n6": one more than the highest number in use.
 local function next_name(like)
@@ -159,13 +160,22 @@ function executor.actions.move(state, step, view)
   end
 end
 
--- Every node must forget the node within 60 s, or gossip brings it back.
+-- The slot maps of clients still lead to the emptied primaries, which must redirect them for a while.
+local function await_clients(state)
+  if state.moved.slots == 0 or state.has_redirected then return end
+  session.poll(state, "clients have been redirected", REDIRECT_TIME, function() return state.over end)
+  state.has_redirected = true
+end
+
+-- Every node must forget the node within 60 s, or gossip brings it back. With `graceful`, its machine stays on, so
+-- that a late client is refused at once instead of waiting for a timeout.
 ---@param state table
 ---@param step table
 ---@param view table
 function executor.actions.remove(state, step, view)
   local node = step[2]
   local row = view.of[node]
+  if step.graceful then await_clients(state) end
   executor.notes(state.cluster).leaving = node
   session.await(state, format("all nodes have forgotten %s", node), FORGET_TIMEOUT, format("CLUSTER FORGET of %s did not succeed on all nodes.", node), function()
     local forgotten = row.id ~= ""
@@ -179,7 +189,10 @@ function executor.actions.remove(state, step, view)
     return true
   end)
   if row.answers then session.command(state, node, "CLUSTER RESET SOFT") end
-  core.process("power_off", registry.node_hosts[node]) -- refused if it is already off
+  if step.graceful and row.answers then session.command(state, node, "SHUTDOWN NOSAVE", true) end
+  if not step.graceful or core.status(registry.node_hosts[node]) ~= "dead" then
+    core.process("power_off", registry.node_hosts[node]) -- refused if it is already off
+  end
   registry.expected_status[registry.node_hosts[node]] = "dead"
   tables.remove(state.nodes, node)
   registry.members[state.cluster].names[node.name] = nil

@@ -141,7 +141,7 @@ end
 function scale.plan(state, view, primaries, replicas)
   local notes, steps, follows, late = executor.notes(state.cluster), {}, {}, {}
   notes.spares = notes.spares or {}
-  if notes.leaving and view.of[notes.leaving] then return { { "remove", notes.leaving } } end
+  if notes.leaving and view.of[notes.leaving] then return { { "remove", notes.leaving, graceful = true } } end
   must_answer(state, view)
   local keep, free = sort_rows(view, notes)
   local sharing = notes.sharing or #keep ~= primaries
@@ -217,7 +217,7 @@ function scale.plan(state, view, primaries, replicas)
       -- An operation that was killed may have introduced a new node that is no longer needed.
       if not row.is_new or topology.line_at(view.speaker.text, row.node) then
         use(row)
-        steps[#steps + 1] = { "remove", row.node }
+        steps[#steps + 1] = { "remove", row.node, graceful = true }
       end
     end
   end

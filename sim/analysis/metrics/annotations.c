@@ -12,12 +12,14 @@
 static void begin(Metrics *measure, const TraceRecord *record, AnnotationKind kind, uint64_t of,
                   const char *text)
 {
-    bool lasts = kind != ANNOTATION_FAILOVER && record->type != TRACE_MSG_FAULT;
+    PlannedStop stop = faults_planned(&measure->faults, record->seq);
+    bool lasts =
+        stop != PLANNED_REMOVAL && kind != ANNOTATION_FAILOVER && record->type != TRACE_MSG_FAULT;
     Annotation mark = {.from = record->time,
                        .to = lasts ? SIM_TIME_NEVER : record->time,
                        .kind = kind,
                        .host = record->host,
-                       .is_planned = faults_planned(&measure->faults, record->seq) != PLANNED_NONE};
+                       .is_planned = stop != PLANNED_NONE};
     if (measure->marks.count >= MARKS_MAX) return;
     memcpy(mark.text, text, utf8_prefix(slice_of(text), sizeof(mark.text) - 1));
     bool lost_power =

@@ -16,11 +16,14 @@ end
 for _, version in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1" } do
   for _, migrates in ipairs { true, false } do
     local c = create(version:gsub("%W", "") .. (migrates and "a" or "b"), version, migrates)
-    local before = {}
+    local before, shop = {}, c:client { rate = 20 }
     for _, replica in ipairs(c:replicas()) do before[replica] = replica:primary() end
     expect(c:scale { primaries = 3 }.left == 4 and #c == 6, "%s: four nodes leave", version)
     for _, replica in ipairs(c:replicas()) do expect(before[replica] == replica:primary(), "%s stays", replica) end
     expect_synchronized(c, 1)
+    wait "5s"
+    expect(shop.failed == 0 and shop:measures().without_service < duration "1s", "%s: no request fails or hangs", version)
+    shop:stop()
     for _, each in ipairs(c.nodes) do each:kill() end
   end
 end
