@@ -40,6 +40,7 @@ ServerCondition server_condition(const Server *server, SimTime now)
         .used_memory = memory_used(server),
         .is_out_of_memory = is_out_of_memory(server),
         .has_disk_error = diskerror_misconf(server) != NULL,
+        .may_skip_nodes = server_may_skip_nodes(server),
         .has_save_error = diskerror_awaits_save(server),
         .is_in_script = server_is_busy(server),
         .pause = pause_now(server, now_ms),

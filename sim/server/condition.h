@@ -12,6 +12,7 @@ typedef struct ServerCondition {
     bool is_out_of_memory; /* as a primary it answers writes with OOM */
     bool has_disk_error;   /* it answers writes with MISCONF */
     bool has_save_error;   /* and does so until a snapshot succeeds, even with room on the disk */
+    bool may_skip_nodes;   /* it survives a failed save of nodes.conf */
     bool is_in_script;     /* for longer than busy-reply-threshold */
     PauseKind pause;
     SimSpan pause_ends_in;

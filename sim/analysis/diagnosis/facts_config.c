@@ -14,6 +14,7 @@
 typedef struct Settings {
     NodeConfig config;
     uint64_t password, masterauth;
+    bool may_skip_nodes;
     bool has_users;                  /* replication may use a password that is not `requirepass` */
     char announced[5][IP_TEXT_SIZE]; /* IP, port, bus port and TLS port; tls-cluster */
 } Settings;
@@ -40,6 +41,8 @@ static void set_directive(Settings *settings, Slice name, Slice value)
     uint32_t index;
     if (setting_find(name, &index)) name = slice_of(setting_at(index)->name);
     if (slice_is(name, "requirepass")) settings->password = password_hash(value);
+    if (slice_is(name, "cluster-config-save-behavior"))
+        settings->may_skip_nodes = slice_is(value, "best-effort");
     if (slice_is(name, "masterauth")) settings->masterauth = password_hash(value);
     if (slice_is(name, "user") || slice_is(name, "masteruser")) settings->has_users = true;
     for (uint32_t i = 0; i < ARRAY_LENGTH(announcing); i++) {
@@ -175,6 +178,7 @@ static void write_details(const Facts *facts, HostId host, const Settings *live)
     if (!facts_has_process(facts, host)) return;
     details->announced = announce_addr(details->announced, &words, &details->rules);
     details->server.password = live->password;
+    details->server.may_skip_nodes = live->may_skip_nodes;
     details->server.masterauth = live->masterauth;
 }
 

@@ -107,6 +107,12 @@ static SimSpan find_reporters(const Survey *survey, NodeId node, uint64_t *repor
     return span;
 }
 
+SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node)
+{
+    uint64_t reporters[BITSET_WORDS(NODES_MAX)] = {0};
+    return find_reporters(survey, node, reporters);
+}
+
 static bool counts_quorum(const Survey *survey, NodeId observer, const uint64_t *reporters)
 {
     const uint64_t *heard = matrix_row(&survey->hears, observer);

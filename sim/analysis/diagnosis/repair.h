@@ -88,7 +88,8 @@ static inline bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind)
 
 static inline bool is_lasting_outage(const Diagnosis *diagnosis)
 {
-    return diagnosis->outlook == OUTLOOK_STAYS || diagnosis->outlook == OUTLOOK_UNKNOWN;
+    return diagnosis->outlook == OUTLOOK_STAYS ||
+           (diagnosis->outlook == OUTLOOK_UNKNOWN && !diagnosis->is_at_risk);
 }
 
 /* repair_remedies.c: appends the remedies for the causes, in their order. In these files,

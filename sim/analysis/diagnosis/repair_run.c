@@ -95,7 +95,8 @@ static bool is_repaired(Search *search)
 static bool needs_next_remedy(const Diagnosis *diagnosis)
 {
     if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
-    return diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) || diagnosis_has(diagnosis, CAUSE_BUSY);
+    return diagnosis->is_at_risk || diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) ||
+           diagnosis_has(diagnosis, CAUSE_BUSY);
 }
 
 typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGET } Progress;

@@ -70,7 +70,9 @@ static void add_future(const Survey *survey, NodeId node, SlotService *service)
 {
     const Member *member = &survey->nodes[node];
     if (!member->will_serve) return;
-    const uint64_t *slots = facts_slots(survey->facts, survey_future_slots(survey, node));
+    uint64_t slots[SLOT_WORDS] = {0};
+    slots_add(slots, facts_slots(survey->facts, survey_future_slots(survey, node)));
+    survey_add_adopted(survey, node, slots);
     slots_add(service->readable, slots);
     if (member->will_refuse != 0) return;
     slots_add(service->writable, slots);

@@ -162,6 +162,13 @@ static NodeId find_primary_at_risk(const Survey *survey)
     return NODE_NONE;
 }
 
+/* A ping is due after half the timeout, and is late only if gossip postpones it for the other half.
+ * That is rare unless the half spans two steps of the times in gossip. */
+static bool has_late_pings(const Survey *survey)
+{
+    return survey_timeout(survey, survey->witness) / 2 >= 2 * GOSSIP_RESOLUTION;
+}
+
 static void forecast_recovery(const Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -177,6 +184,7 @@ static void forecast_recovery(const Findings *findings)
             text_append(&out->forecast, " Then it can fail again: primaries cannot ping %s.",
                         NAME(survey, at_risk));
     } else if (out->is_at_risk) {
+        if (has_late_pings(survey)) out->outlook = OUTLOOK_UNKNOWN;
         text_append(&out->forecast,
                     "Requests can start to fail at any time: primaries cannot ping %s, and will "
                     "suspect it when its own pings are late.",
@@ -226,15 +234,20 @@ static void forecast_outage(const Findings *findings)
     Diagnosis *out = findings->out;
     out->outlook = OUTLOOK_STAYS;
     out->needs_repair = true;
-    if (survey->majority_serves && find_decisive(out, CAUSE_CLIENT_CUT_OFF)) {
+    NodeId exiting =
+        findings->misses_replica ? NODE_NONE : survey_find_ending_exit(survey, &out->recovers_in);
+    if (exiting != NODE_NONE) {
+        out->outlook = OUTLOOK_RECOVERS;
+        text_append(&out->forecast,
+                    "This cluster will recover by itself in about %s: %s exits when it cannot save "
+                    "nodes.conf, and a replica takes over.",
+                    words_about(out->recovers_in).chars, NAME(survey, exiting));
+    } else if (survey->majority_serves && find_decisive(out, CAUSE_CLIENT_CUT_OFF)) {
         text_append(
             &out->forecast, "The %s, but the client stays cut off until the network is repaired.",
             expects_failover(survey) ? "majority side will recover" : "cluster itself works");
     } else if (may_recover_by_chance(findings)) {
-        /* A ping is due after half the timeout. Gossip seldom postpones it if that is no longer than
-         * the resolution of its times. */
-        if (survey_timeout(survey, survey->witness) / 2 > GOSSIP_RESOLUTION)
-            out->outlook = OUTLOOK_UNKNOWN;
+        if (has_late_pings(survey)) out->outlook = OUTLOOK_UNKNOWN;
         text_append(&out->forecast, "This cluster will not recover by itself, unless late "
                                     "heartbeats happen to cause a failover.");
     } else if (out->impact == IMPACT_NONE) {

@@ -8,6 +8,7 @@
  *   members.c   the nodes of the cluster, and the owner of each slot
  *   links.c     bus links and sides
  *   failover.c  failure detection and elections
+ *   side_effects.c  failures and promotions that end another fault
  *   states.c    cluster states
  *   writes.c    replication, and refused writes
  *   serving.c   served slots */
@@ -145,12 +146,23 @@ bool survey_is_on_main_side(const Survey *survey, NodeId node);
 /* Will the observer flag the node PFAIL or FAIL for good, and when? SPAN_NEVER if not. */
 bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node);
 SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node);
+/* Until a quorum of primaries suspects it; SPAN_NEVER. */
+SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node);
 /* It serves, or will, but so many voters lack a link to it that its late pings will end that. */
 bool survey_is_at_risk(const Survey *survey, NodeId node);
 /* The replica cannot be promoted `later` from now, because its data will be too old (§6.2). */
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later);
 /* Until the observer clears the FAIL of a primary that is back (§5.5). */
 SimSpan survey_clears_in(const Survey *survey, NodeId observer, NodeId node);
+
+/* --- side_effects.c --- */
+
+/* It will be promoted, and then claims each slot without an owner in which it has keys. */
+bool survey_may_adopt(const Survey *survey, NodeId node);
+/* Adds those slots. Only a simulator knows the keys. */
+void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots);
+/* A primary that will exit on its full disk, and whose failover ends the outage; NODE_NONE. */
+NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in);
 
 /* --- states.c, writes.c and serving.c --- */
 

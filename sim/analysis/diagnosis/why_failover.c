@@ -282,6 +282,8 @@ void find_failover_causes(Findings *findings)
         const Member *member = &survey->nodes[primary];
         if (member->successor != NODE_NONE) {
             find_wait(findings, primary);
+            findings->is_uncertain |=
+                !survey->facts->sim && survey_may_adopt(survey, member->successor);
             if (member->failed_in > 2 * survey_timeout(survey, survey->witness) + SIM_SEC)
                 find_undetected(findings, primary);
         }

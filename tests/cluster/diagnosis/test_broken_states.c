@@ -263,6 +263,12 @@ static void states_with_rare_outcomes_agree_too(void)
         6413, /* the same, after 47 s */
         6466, /* a failover follows the repair, and interrupts the service again */
         8387, /* an open slot has two owners */
+        900,  /* late pings get a primary behind a closed bus port marked FAIL */
+        7036, /* the same, without a replica */
+        1322, /* a primary with a full disk exits when it must save the FAIL of another primary */
+        7588, /* the same, of an isolated replica */
+        7978, /* the same, of its own frozen replica */
+        1406, /* a promoted replica claims an uncovered slot in which it has keys */
     };
     Figures figures = {0};
     if (getenv("BROKEN_FIRST")) return; /* only the chosen states */
