@@ -39,7 +39,7 @@ static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end
     const Beat *before = beats->count > 0 ? &beats->items[beats->count - 1] : NULL;
     beat.end = end;
     beat.messages = beat.begin.seq;
-    if (before && before->figure == beat.figure) {
+    if (beats->count > 0 && before->figure == beat.figure) {
         if (is_comment(lists, &beat) && beat.kind != BEAT_QUESTION)
             beat.messages = before->messages;
         else if (before->kind == BEAT_QUESTION && beat.kind != BEAT_QUESTION)
