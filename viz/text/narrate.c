@@ -162,7 +162,8 @@ static bool belongs(const Narrator *narrator, const Line *other, Gathering gathe
     if (gathering == GATHER_SPLIT) return other->is_split && may_join(line, other);
     if (gathering == GATHER_SAME)
         return key & KEY_PEER && memcmp(line->who, other->who, sizeof(line->who)) == 0;
-    return !(key & KEY_APART) || (lines_share_host(line, other) && !would_mix(narrator, line, other));
+    return !(key & KEY_APART) ||
+           (lines_share_host(line, other) && !would_mix(narrator, line, other));
 }
 
 static uint32_t count_siblings(const Narrator *narrator)
