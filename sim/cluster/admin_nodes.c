@@ -276,6 +276,8 @@ void admin_failover(AdminCall *call)
     }
     if (!may_fail_over(call, form)) return;
     election_manual_begin(self, env);
+    effect_note(env, TRACE_MANUAL_FAILOVER)->u.MANUAL_FAILOVER =
+        (TraceMANUAL_FAILOVER){.force = form == FORM_FORCE, .takeover = form == FORM_TAKEOVER};
     switch (form) {
     case FORM_PLAIN:
         LOG_EVENT(env, LOG_FAILOVER_ACCEPTED);

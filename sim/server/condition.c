@@ -3,6 +3,7 @@
 
 #include "sim/base/crc64.h"
 #include "sim/server/server_inside.h"
+#include "sim/trace/observed.h"
 
 #define PAUSE_ASSUMED_MS                                                                           \
     10000 /* of a pause without an end: cluster-slot-migration-write-pause-timeout */
@@ -25,6 +26,22 @@ static bool is_out_of_memory(const Server *server)
     bool only_volatile = eviction_is_volatile(cfg);
     if (only_volatile && keyspace_total_expires(server->parts.keys) == 0) return true;
     return memory_used(server) - memory_data(server) > cfg->maxmemory;
+}
+
+uint16_t server_condition_flags(const Server *server, SimTime now)
+{
+    PauseKind pause = pause_now(server, server_unix_ms(server->parts.unix_base_ms, now));
+    uint16_t flags = 0;
+    if (pause == PAUSE_WRITES) flags |= CONDITION_WRITES_PAUSED;
+    if (pause == PAUSE_ALL) flags |= CONDITION_ALL_PAUSED;
+    if (server->persist.is_loading || repl_loading(server->parts.repl) == REPL_LOADS)
+        flags |= CONDITION_LOADING;
+    if (server_is_busy(server)) flags |= CONDITION_BUSY;
+    if (repl_lacks_replicas(server->parts.repl)) flags |= CONDITION_NOREPLICAS;
+    if (is_out_of_memory(server) && !server_is_replica(server)) flags |= CONDITION_OOM;
+    if (diskerror_misconf(server)) flags |= CONDITION_MISCONF;
+    if (server->parts.node->cfg.allow_reads_when_down) flags |= CONDITION_READS_WHEN_DOWN;
+    return flags;
 }
 
 ServerCondition server_condition(const Server *server, SimTime now)

@@ -21,7 +21,8 @@ typedef struct ServerCondition {
 } ServerCondition;
 
 ServerCondition server_condition(const Server *server, SimTime now);
-uint64_t password_hash(Slice password); /* 0 for the empty one */
+uint16_t server_condition_flags(const Server *server, SimTime now); /* sim/trace/observed.h */
+uint64_t password_hash(Slice password);                             /* 0 for the empty one */
 /* Is maxmemory so low that even a server without keys exceeds it? */
 bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version);
 

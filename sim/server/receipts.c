@@ -41,6 +41,14 @@ static CommandEffect effect_of(const CommandRow *row)
     return strcmp(row->name, "cluster|flushslot") == 0 ? REPLACES : CHANGES_PART;
 }
 
+static bool imports(const Request *request)
+{
+    bool restores = command_is(request->row, COMMAND_RESTORE_ASKING) ||
+                    command_is(request->row, COMMAND_RESTORE);
+    return request->client->imports ||
+           (restores && request->server->current->receipt.program == PROGRAM_NONE);
+}
+
 bool receipts_begin_command(const Request *request)
 {
     Server *server = request->server;
@@ -51,6 +59,9 @@ bool receipts_begin_command(const Request *request)
     if (!(request->row->flags & CF_WRITE)) return false;
     if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
     origin->is_recording = true;
+    /* Keys that no client has written, such as those of DEBUG POPULATE, move and are flushed without a record. */
+    origin->skips_new_keys = imports(request) || (effect_of(request->row) == FLUSHES &&
+                                                  server->current->receipt.program == PROGRAM_NONE);
     origin->drops_on_request = effect_of(request->row) != CHANGES_PART;
     return true;
 }
@@ -83,15 +94,13 @@ static void note_deletions(const Request *request, Keyspace *keys, CommandEffect
 static void commit(const Request *request, Keyspace *keys, CommandEffect effect)
 {
     ReceiptState *state = &request->server->current->receipt;
-    bool restores = command_is(request->row, COMMAND_RESTORE_ASKING) ||
-                    command_is(request->row, COMMAND_RESTORE);
     Writer writer = {.program = state->program,
                      .replaces = effect != CHANGES_PART,
-                     .imports =
-                         request->client->imports || (restores && state->program == PROGRAM_NONE),
+                     .imports = imports(request),
                      .exports = slotkeys_leave(request->server),
                      .request = keyspace_origin(keys)->request,
-                     .refs = state->program == PROGRAM_NONE ? NULL : &state->writes};
+                     .refs = state->program == PROGRAM_NONE && imports(request) ? NULL
+                                                                                : &state->writes};
     provenance_commit(keys, &writer);
 }
 
@@ -145,4 +154,13 @@ void receipts_on_flush(Server *server, Client *client, bool is_muted)
         array_push(server->mem, &state->sink->writes, state->writes.items[i]);
     array_clear(&state->writes);
     state->is_open = state->has_blocked = state->is_unconfirmed = false;
+}
+
+Blob receipts_take_writes(Server *server, Client *client)
+{
+    WriteRefs *writes = &client->receipt.writes;
+    if (client->receipt.sink || writes->count == 0 || is_running(server, client)) return (Blob){0};
+    Slice bytes = {(const char *)writes->items, writes->count * (uint32_t)sizeof(WriteRef)};
+    array_clear(writes);
+    return blob_copy(server->mem, bytes);
 }

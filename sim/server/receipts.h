@@ -49,5 +49,7 @@ bool receipts_begin_command(const Request *request);
 void receipts_end_command(const Request *request, bool is_dirty);
 /* The reply buffer of the client is about to be sent, or discarded if `is_muted`. */
 void receipts_on_flush(Server *server, Client *client, bool is_muted);
+/* A simulated client gets no receipts. These WriteRefs accompany its reply instead; the caller frees them. */
+Blob receipts_take_writes(Server *server, Client *client);
 
 #endif

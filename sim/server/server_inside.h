@@ -24,6 +24,7 @@ typedef struct Output { /* bytes for a client, waiting to be taken */
     Blob bytes;
     SimSpan delay; /* they leave so much later */
     bool close;
+    Blob writes; /* as in ServerOutput */
 } Output;
 
 typedef struct ShardSlot { /* a slot with sharded channels, as the node last saw it */

@@ -13,7 +13,7 @@
  *   keyspace.c  keys            value.h    the five types of values
  *   events.h    what is told of keys
  *   journal.h   changes of the keys that a figure shows
- *   provenance.h which writes of real clients the keys contain
+ *   provenance.h which writes the keys contain
  *   keyscan.h   the keys in the order of a real server's tables */
 #ifndef STORE_KEYSPACE_H
 #define STORE_KEYSPACE_H
@@ -95,6 +95,7 @@ typedef struct DataOrigin { /* of all databases */
     HostId host;
     bool is_alone;     /* without cluster mode: its keys are not those of the same name elsewhere */
     bool is_recording; /* a command of a client is running */
+    bool skips_new_keys;    /* it is recorded only for keys with earlier recorded writes */
     bool drops_on_request;  /* keys that it drops count as deleted by that client */
     Tombstones *tombstones; /* of the run; may be NULL */
     bool is_client_write;   /* such a command runs, whether or not writes are recorded */

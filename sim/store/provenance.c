@@ -177,6 +177,7 @@ void provenance_open(Keyspace *keys, const Key *key, OpenStep step)
     uint32_t count = provenance->open.count;
     if (step == OPEN_CHANGED && count > 0 && provenance->open.items[count - 1].key == key) return;
     KeyHistory *history = find_key(keys, key);
+    if (!history && keyspace_origin(keys)->skips_new_keys) return;
     if (!history) history = add_key(keys, key);
     if (history->open == 0) {
         array_push(provenance->mem, &provenance->open,

@@ -1,4 +1,5 @@
-/* provenance.h -- which writes each copy of the data contains, for the ledger of real clients (sim/world/audit.h).
+/* provenance.h -- which writes each copy of the data contains, for the count of discarded writes
+ * (sim/world/observe.h) and the ledger of real clients (sim/world/audit.h).
  *
  * The values of real clients are neither unique nor always strings, so their writes cannot be found by value. Instead
  * all writes of a run are numbered, and form a tree: a server appends to its branch, and starts a new one when it
@@ -10,7 +11,8 @@
  *
  *   provenance.c          records writes
  *   provenance_compact.c  merges them
- *   provenance_judge.c    finds those that some copies lack */
+ *   provenance_judge.c    finds those that some copies lack
+ *   provenance_losses.c   counts them for all keys (provenance_losses.h) */
 #ifndef STORE_PROVENANCE_H
 #define STORE_PROVENANCE_H
 
@@ -37,10 +39,12 @@ typedef struct WriteRun {
         Lineage source;     /* WRITE_IMPORTS: the data that the key was taken from */
     };
     uint64_t acked;       /* writes whose reply has reached the client */
-    uint32_t unacked;     /* the others */
+    uint64_t discarded;   /* of those: counted by provenance_count_losses */
+    uint32_t unacked;     /* writes whose reply has not */
     uint32_t unconfirmed; /* of `acked`: the next WAIT of the client reported too few copies */
     uint32_t digest;      /* of the short string that the last write has set; else 0 */
     uint8_t program, flags;
+    bool is_missing; /* at the last such count */
 } WriteRun;
 
 typedef struct KeyHistory {

@@ -131,6 +131,8 @@ static uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
         run.first = series[at].first;
         run.first_time = series[at].first_time;
         run.acked += series[at].acked;
+        run.discarded += series[at].discarded;
+        run.is_missing |= series[at].is_missing;
         run.unacked += series[at].unacked;
         run.unconfirmed += series[at].unconfirmed;
         run.flags |= series[at].flags & WRITE_REPLACES;

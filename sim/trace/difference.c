@@ -21,7 +21,7 @@ bool trace_is_told(const TraceRecord *record)
         TRACE_REAL_OUTAGE,    TRACE_REAL_RETRIES};
     for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
         if (record->type == types[i]) return true;
-    return trace_type_is_watched(record->type);
+    return trace_type_is_watched(record->type) || trace_type_is_observation(record->type);
 }
 
 bool trace_type_is_watched(uint32_t type)
@@ -40,11 +40,22 @@ static bool next(const Trace *trace, int level, uint64_t *seq, TraceRecord *reco
     return false;
 }
 
+/* An operation has the number of its first record, which depends on the records that do not count. */
+static void clear_operation(TraceRecord *record)
+{
+    if (record->type == TRACE_OPERATION_PLAN) record->u.OPERATION_PLAN.operation = 0;
+    if (record->type == TRACE_OPERATION_MOVED) record->u.OPERATION_MOVED.operation = 0;
+    if (record->type == TRACE_OPERATION_ENDED) record->u.OPERATION_ENDED.operation = 0;
+    if (record->type == TRACE_OPERATION_STEPS) record->u.OPERATION_STEPS.operation = 0;
+    if (record->type == TRACE_OPERATION_STEP) record->u.OPERATION_STEP.operation = 0;
+}
+
 static size_t encode(TraceRecord record, uint8_t **bytes, size_t *room)
 {
     size_t wanted = codec_bound(&record);
     record.seq = 1; /* these two are other numbers behind an announcement */
     record.cause = 0;
+    clear_operation(&record);
     if (wanted > *room) {
         mem_free(NULL, *bytes, *room);
         *bytes = mem_alloc(NULL, wanted);

@@ -129,7 +129,7 @@ static bool begin(TraceFile *file)
            pass_keyframe(file);
 }
 
-/* A trace of format 2 comes back with its TraceFile, which borrows the bytes, and without records. */
+/* A trace with an index comes back with its TraceFile, which borrows the bytes, and without records. */
 static Trace *start(const uint8_t *bytes, size_t size, FileCheckDepth depth, Error *err)
 {
     FileReader reader = {.bytes = bytes, .size = size, .err = err};
@@ -137,6 +137,7 @@ static Trace *start(const uint8_t *bytes, size_t size, FileCheckDepth depth, Err
     uint32_t version = 0;
     if (!file_read_start(&reader, &version) || !file_read_header(&reader, &header)) return NULL;
 
+    header.lacks_observations = version <= FILE_VERSION_UNOBSERVED;
     Trace *trace = trace_create(NULL, &header);
     if (version > 1) {
         trace->file = mem_alloc(NULL, sizeof(*trace->file));

@@ -105,7 +105,7 @@ void trace_write_to(const Trace *trace, TracePacking packing, TraceSink *sink, v
     Writer self = {.trace = trace, .packing = packing, .sink = sink, .context = context};
     self.index.end = trace_end(trace);
     self.index.thinned = trace->thinned;
-    file_put_start(&self.section);
+    file_put_start(&self.section, &trace->header);
     sink(context, self.section.bytes, self.section.size);
 
     section_begin(&self.section, SECTION_HEADER);

@@ -103,6 +103,7 @@ void fold_clear_process(TraceState *state, HostId host)
     HostState *row = &state->hosts.items[host];
     row->state = STATE_FAIL;
     row->size = 0;
+    row->observed.condition = 0;
     row->current_epoch = row->last_vote_epoch = 0;
     row->auth_ms = row->auth_epoch = 0;
     row->votes = row->rank = 0;
@@ -218,6 +219,19 @@ static bool fold_of_process(TraceState *state, const TraceRecord *record, Error 
     return false;
 }
 
+static bool fold_observation(TraceState *state, const TraceRecord *record)
+{
+    Observed *observed = &state->hosts.items[record->host].observed;
+    if (record->type == TRACE_SERVER_CONDITION)
+        observed->condition = record->u.SERVER_CONDITION.flags;
+    else if (record->type == TRACE_REQUESTS_WAITING)
+        observed->waiting = record->u.REQUESTS_WAITING.count;
+    else if (record->type == TRACE_WRITES_AT_RISK)
+        observed->at_risk = record->u.WRITES_AT_RISK.count;
+    else observed->discarded += record->u.WRITES_DISCARDED.count;
+    return true;
+}
+
 /* --- network --- */
 
 static uint32_t find_rule(const TraceState *state, uint32_t rule)
@@ -303,6 +317,8 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_SLOT_OPENED: case TRACE_SLOT_CLOSED: case TRACE_SLOT_KEYS:
         return fold_open_slot(state, record, err);
     case TRACE_CLIENT_MAP: return fold_client_map(state, record, err);
+    case TRACE_SERVER_CONDITION: case TRACE_REQUESTS_WAITING: case TRACE_WRITES_AT_RISK: case TRACE_WRITES_DISCARDED:
+        return fold_observation(state, record);
     /* these explain and change nothing */
     case TRACE_REPORT: case TRACE_COMMAND: case TRACE_CALL_SENT: case TRACE_CALL_REPLIED:
     case TRACE_SUSPECTED: case TRACE_FAILED: case TRACE_FAIL_HEARD: case TRACE_CLEARED:
@@ -324,6 +340,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_SCENE: case TRACE_VERDICT:
     case TRACE_REAL_REPLIES: case TRACE_REAL_ERRORS: case TRACE_REAL_OUTAGE: case TRACE_REAL_RETRIES:
     case TRACE_TAKEAWAY: case TRACE_KEY_CHANGED: case TRACE_HEARTBEAT: case TRACE_LOAD_SAMPLED:
+    case TRACE_MANUAL_FAILOVER:
         return true;
     case TRACE_TYPE_COUNT: break;
     }

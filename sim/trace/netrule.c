@@ -53,6 +53,20 @@ bool rule_is_for_all(const NetRuleState *rule)
     return bitset_count(rule->from, BITSET_WORDS_HOSTS) == HOSTS_MAX;
 }
 
+bool rule_cuts_path(const NetRuleState *rule, HostId from, HostId to)
+{
+    if (!rule_cuts(rule) || from == to) return false;
+    return (bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
+           (!rule->oneway && bitset_has(rule->from, to) && bitset_has(rule->to, from));
+}
+
+bool rules_cut_path(const NetRuleState *rules, uint32_t count, HostId from, HostId to)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (rule_cuts_path(&rules[i], from, to)) return true;
+    return false;
+}
+
 bool rules_close_port(const NetRuleState *rules, uint32_t count, HostId from, HostId to,
                       ServerPort port)
 {

@@ -23,11 +23,23 @@ bool rule_begins(const TraceRecord *record);
 /* The fault that such a record begins; false and *err when its hosts are not ranges. */
 bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err);
 
+#define RULE_LOSS_OF_ALL_PPM 1000000
+
+/* Nothing passes: a cut, or a link that loses every packet. */
+static inline bool rule_cuts(const NetRuleState *rule)
+{
+    return rule->cut || rule->loss_ppm >= RULE_LOSS_OF_ALL_PPM;
+}
+
+/* Does it drop all packets from `from` to `to`? */
+bool rule_cuts_path(const NetRuleState *rule, HostId from, HostId to);
+bool rules_cut_path(const NetRuleState *rules, uint32_t count, HostId from, HostId to);
+
 /* Nothing passes, or nothing to one port. What only hinders new connections does not count: those that
  * stand may carry everything. */
 static inline bool rule_stops(const NetRuleState *rule)
 {
-    return rule->cut || (rule->port != PORT_ANY && !rule->only_new);
+    return rule_cuts(rule) || (rule->port != PORT_ANY && !rule->only_new);
 }
 
 /* A firewall that holds for whoever comes. */

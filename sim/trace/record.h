@@ -71,6 +71,11 @@ struct TraceRecord {
     } u;
 };
 
+static inline bool trace_type_is_observation(uint32_t type)
+{
+    return type >= TRACE_SERVER_CONDITION && type <= TRACE_MANUAL_FAILOVER;
+}
+
 /* The level written for a type when nothing else is said (trace_events.def). */
 int trace_type_level(TraceType type);
 const char *trace_type_name(TraceType type); /* "HOST_ADDED" */

@@ -109,6 +109,11 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
         "{request|}{reply?, reply :}{reply|}",
     [TRACE_REAL_OUTAGE] = "has left {program} without service for {span}{recovered?; it is served again:}",
     [TRACE_REAL_RETRIES] = "requests of {program}: {failed} failed, {repeated} sent again, {succeeded} succeeded then",
+    [TRACE_SERVER_CONDITION] = "has the condition: ",
+    [TRACE_REQUESTS_WAITING] = "has {count} waiting requests",
+    [TRACE_WRITES_AT_RISK] = "has acknowledged {count} writes that are at risk now",
+    [TRACE_WRITES_DISCARDED] = "has acknowledged {count} writes that are discarded now",
+    [TRACE_MANUAL_FAILOVER] = "starts a manual failover{force? with FORCE:}{takeover? with TAKEOVER:}",
     [TRACE_COPY_REFUSED] = "cannot load the RDB file from {primary}, which has RDB version {version}"
         "{emptied?; it has deleted its keys:}",
     [TRACE_ATOMIC_MIGRATION] = "atomic migration {importing?from:to} {peer} of slots {slots}: {step}, {keys} keys",
@@ -477,4 +482,6 @@ void trace_record_text(const TraceRecord *record, const TraceState *state, Text 
     else if (record->type == TRACE_CLIENT_MAP) append_client_map(record, state, out);
     else if (record->type == TRACE_REPORTS_CHANGED) append_reports_changed(record, state, out);
     else if (!append_fault(record, state, out)) append_phrase(record, state, phrase, out);
+    if (record->type == TRACE_SERVER_CONDITION)
+        observed_append_condition(record->u.SERVER_CONDITION.flags, out);
 }

@@ -27,10 +27,10 @@ _Static_assert(ARRAY_LENGTH(sections) == SECTION_COUNT, "one row for each sectio
 
 /* --- writing --- */
 
-void file_put_start(ByteWriter *out)
+void file_put_start(ByteWriter *out, const TraceHeader *header)
 {
     bytes_put_raw(out, magic, sizeof(magic));
-    bytes_put_u32(out, FILE_VERSION);
+    bytes_put_u32(out, header->lacks_observations ? FILE_VERSION_UNOBSERVED : FILE_VERSION);
 }
 
 void section_begin(ByteWriter *out, SectionKind kind)

@@ -8,10 +8,11 @@
 
 #include "sim/trace/trace.h"
 
-#define FILE_VERSION       2
-#define FILE_START_SIZE    12 /* magic and version */
-#define FILE_KEYFRAMES_MAX ((uint32_t)1 << 16)
-#define FILE_THINNED_MAX   24
+#define FILE_VERSION            3
+#define FILE_VERSION_UNOBSERVED 2  /* the same, without the records of observed.h */
+#define FILE_START_SIZE         12 /* magic and version */
+#define FILE_KEYFRAMES_MAX      ((uint32_t)1 << 16)
+#define FILE_THINNED_MAX        24
 
 typedef enum SectionKind {
     SECTION_HEADER,
@@ -39,7 +40,7 @@ typedef struct FileReader {
 
 /* --- writing --- */
 
-void file_put_start(ByteWriter *out);
+void file_put_start(ByteWriter *out, const TraceHeader *header);
 /* The payload is appended between these two; `out` holds nothing else. */
 void section_begin(ByteWriter *out, SectionKind kind);
 void section_end(ByteWriter *out);

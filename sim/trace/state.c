@@ -271,15 +271,9 @@ bool state_reachable(const TraceState *state, HostId a, HostId b)
     SIM_ASSERT(a < state->hosts.count);
     SIM_ASSERT(b < state->hosts.count);
     if (a == b) return true;
-
-    for (uint32_t i = 0; i < state->rules.count; i++) {
-        const NetRuleState *rule = &state->rules.items[i];
-        if (!rule->cut) continue;
-        if (bitset_has(rule->from, a) && bitset_has(rule->to, b)) return false;
-        if (!rule->oneway && bitset_has(rule->from, b) && bitset_has(rule->to, a)) return false;
-    }
     const NetRuleState *rules = state->rules.items;
     uint32_t count = state->rules.count;
+    if (rules_cut_path(rules, count, a, b)) return false;
     if (is_client(state, a)) return !rules_close_port(rules, count, a, b, PORT_CLIENTS);
     if (is_client(state, b)) return !rules_close_port(rules, count, b, a, PORT_CLIENTS);
     return !rules_close_bus(rules, count, a, b);

@@ -1,4 +1,4 @@
-/* audit.c -- the life of the audit: its commands, its tick, and the copies of the data (audit.h). */
+/* audit.c -- the life of the audit: its commands and its tick (audit.h). */
 #include "sim/world/audit_inside.h"
 
 #include "sim/server/persist.h"
@@ -36,44 +36,6 @@ Dealings *audit_dealings(Sim *sim, const char *name, HostId host)
     return dealings;
 }
 
-/* --- copies of the data --- */
-
-void audit_attach(Sim *sim, HostId host)
-{
-    DataOrigin *origin = keyspace_origin(world_host(sim, host)->keys);
-    origin->provenance = sim->audit->provenance;
-    origin->is_alone = !sim_host_config(sim, host)->cluster_enabled;
-}
-
-static void list_copies_of(const Host *host, Lineages *copies)
-{
-    if (host->data) {
-        array_push(NULL, copies, host->data->rdb.lineage);
-        array_push(NULL, copies, host->data->aof.lineage);
-        array_push(NULL, copies, host->data->aof.safe_lineage);
-    }
-    if (!host_has_process(host)) return;
-    array_push(NULL, copies, keyspace_origin(host->keys)->lineage);
-    repl_list_copies(host->repl, copies);
-    persist_list_copies(host->server, copies);
-}
-
-void audit_list_copies(const Sim *sim, Lineages *copies)
-{
-    for (uint32_t i = 0; i < sim->hosts.count; i++) list_copies_of(&sim->hosts.items[i], copies);
-    replpool_list_copies(sim->repl_msgs, copies);
-}
-
-void audit_after_turn(Sim *sim)
-{
-    Lineages copies = {0};
-    audit_take_receipts(sim);
-    if (!provenance_wants_compaction(sim->audit->provenance)) return;
-    audit_list_copies(sim, &copies);
-    provenance_compact(sim->audit->provenance, &copies);
-    array_deinit(NULL, &copies);
-}
-
 /* --- the tick --- */
 
 void audit_want_tick(Sim *sim)
@@ -106,12 +68,12 @@ static void begin(Sim *sim)
 {
     Audit *audit = mem_alloc(sim->mem, sizeof(*audit));
     sim->audit = audit;
-    audit->provenance = provenance_create(sim->mem, &sim->now);
+
     audit->scratch.mem = sim->mem;
     array_push(sim->mem, &audit->programs, (Program){0});
     array_push(sim->mem, &audit->programs, (Program){.name = REAL_UNNAMED});
     for (uint32_t i = 0; i < sim->hosts.count; i++)
-        if (host_has_process(&sim->hosts.items[i])) audit_attach(sim, (HostId)i);
+        if (host_has_process(&sim->hosts.items[i])) observe_attach(sim, (HostId)i);
 }
 
 static void flush(Sim *sim)

@@ -4,7 +4,7 @@
  * The audit only observes. It starts with a command, so a replay repeats it, and older traces replay without it. Counts
  * go into the trace as REAL_* records, by program and node. Writes stay in a Provenance (sim/store/provenance.h).
  *
- *   audit.c          commands, the tick, and the copies of the data
+ *   audit.c          commands and the tick
  *   audit_conns.c    pairs the requests of a connection with the receipts of its server, and with replies
  *   audit_counts.c   counts them, and finds repeated requests
  *   audit_outages.c  time without service

@@ -213,30 +213,24 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     if (is_outage) outage_note_failure(sim, conn->dealings, asked->slot, scope, since);
 }
 
-static void count_acked(WriteRun *run)
-{
-    run->acked++;
-    run->unacked--;
-}
-
 /* A retry that changes nothing, as a second SADD does, acknowledges the first attempt, whose reply was lost. */
 static void acknowledge_first_attempt(Sim *sim, const AuditConn *conn, const Asked *asked)
 {
     const Host *host = world_host(sim, conn->dealings->host);
     if (!host_has_process(host)) return;
     WriteRun *run =
-        provenance_find_unacked(sim->audit->provenance, keyspace_origin(host->keys)->lineage,
+        provenance_find_unacked(sim->observer.provenance, keyspace_origin(host->keys)->lineage,
                                 asked->key, conn->dealings->program);
     if (!run) return;
-    count_acked(run);
+    observe_ack(sim, run, 1);
     conn->dealings->acked++;
 }
 
 static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
 {
     for (uint32_t i = conn->done_writes; i < conn->done_writes + count; i++) {
-        WriteRun *run = provenance_find(sim->audit->provenance, conn->writes.items[i]);
-        if (run) count_acked(run);
+        WriteRun *run = provenance_find(sim->observer.provenance, conn->writes.items[i]);
+        if (run) observe_ack(sim, run, 1);
     }
     conn->dealings->acked += count;
 }
@@ -244,7 +238,7 @@ static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
 static void take_wait(Sim *sim, AuditConn *conn, const Receipt *receipt)
 {
     for (uint32_t i = conn->waited_writes; receipt->is_unconfirmed && i < conn->done_writes; i++) {
-        WriteRun *run = provenance_find(sim->audit->provenance, conn->writes.items[i]);
+        WriteRun *run = provenance_find(sim->observer.provenance, conn->writes.items[i]);
         if (run && run->unconfirmed < run->acked) run->unconfirmed++;
     }
     conn->waited_writes = conn->done_writes;

@@ -66,7 +66,6 @@ typedef struct Program {
 typedef struct AuditConn AuditConn; /* audit_conns.c */
 
 typedef struct Audit {
-    Provenance *provenance;
     ARRAY_OF(Program) programs; /* by number; the first is PROGRAM_NONE */
     ARRAY_OF(Dealings *) dealings;
     ARRAY_OF(AuditConn *) conns;
@@ -93,8 +92,6 @@ static inline bool asked_writes(const Asked *asked)
 /* --- hooks; the callers check sim->audit, or Conn.audit --- */
 
 void audit_on_event(Sim *sim);
-void audit_attach(Sim *sim, HostId host); /* to its new keyspace */
-void audit_after_turn(Sim *sim);
 void audit_on_open(Sim *sim, Conn *conn);
 void audit_on_name(Sim *sim, Conn *conn, const char *program);
 void audit_on_send(Sim *sim, Conn *conn, Slice bytes);
@@ -108,8 +105,6 @@ void audit_on_end(Sim *sim, Conn *conn, ConnNews news); /* by the node, or the n
 
 Dealings *audit_dealings(Sim *sim, const char *program, HostId host);
 void audit_want_tick(Sim *sim);
-/* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
-void audit_list_copies(const Sim *sim, Lineages *copies);
 
 /* --- audit_conns.c --- */
 

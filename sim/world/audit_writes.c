@@ -98,7 +98,7 @@ static const Service *service_of(Judging *judging, HostId host)
 
 static Holder holder_of(Judging *judging, Lineage write)
 {
-    HostId writer = provenance_writer(judging->sim->audit->provenance, write);
+    HostId writer = provenance_writer(judging->sim->observer.provenance, write);
     const Host *host = host_at(judging, writer);
     if (judging->history->server != HOST_NONE)
         return (Holder){host->status == PROCESS_RUNNING && !host->loading ? writer : HOST_NONE,
@@ -170,7 +170,7 @@ static void mark_disputed(Judging *judging)
         Lineage lineage = lineage_of(judging, (HostId)i);
         Lineages copies = {&lineage, 1, 1};
         Holding holding = {&copies, key_at(judging, (HostId)i), judging->holding.now_ms};
-        provenance_judge(judging->sim->audit->provenance, history, &holding,
+        provenance_judge(judging->sim->observer.provenance, history, &holding,
                          judging->other_fates.items);
         for (uint32_t k = 0; k < history->count; k++) {
             bool is_lost = judging->fates.items[k] == FATE_LOST;
@@ -184,8 +184,10 @@ static void add_loss(Judging *judging, const WriteRun *run, AuditVerdict verdict
 {
     const Audit *audit = judging->sim->audit;
     const KeyHistory *history = judging->history;
-    HostId by = provenance_writer(audit->provenance, run->last);
-    if (run->acked == 0 || (judging->hosts && !bitset_has(judging->hosts, by))) return;
+    HostId by = provenance_writer(judging->sim->observer.provenance, run->last);
+    if (run->acked == 0 || run->program == PROGRAM_NONE ||
+        (judging->hosts && !bitset_has(judging->hosts, by)))
+        return;
     AuditLoss loss = {.key = {history->name, history->size},
                       .program = audit->programs.items[run->program].name,
                       .number = lineage_write(run->last),
@@ -206,7 +208,7 @@ static void judge_unavailable(Judging *judging)
     const KeyHistory *history = judging->history;
     const WriteRun *last = &history->runs[history->count - 1];
     Holding holding = {.copies = &judging->all_copies};
-    provenance_judge(judging->sim->audit->provenance, history, &holding, judging->fates.items);
+    provenance_judge(judging->sim->observer.provenance, history, &holding, judging->fates.items);
     for (uint32_t i = 0; i < history->count; i++) {
         WriteFate fate = judging->fates.items[i];
         if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
@@ -221,7 +223,8 @@ static void judge_unavailable(Judging *judging)
 static bool has_lost_run(const Judging *judging)
 {
     for (uint32_t i = 0; i < judging->history->count; i++)
-        if (judging->fates.items[i] == FATE_LOST && judging->history->runs[i].acked > 0)
+        if (judging->fates.items[i] == FATE_LOST && judging->history->runs[i].acked > 0 &&
+            judging->history->runs[i].program != PROGRAM_NONE)
             return true;
     return false;
 }
@@ -234,7 +237,7 @@ static void judge_key(Judging *judging, const KeyHistory *history)
     array_reserve(NULL, &judging->other_fates, history->count);
     bool is_served = find_copies(judging);
     if (is_served)
-        provenance_judge(judging->sim->audit->provenance, history, &judging->holding,
+        provenance_judge(judging->sim->observer.provenance, history, &judging->holding,
                          judging->fates.items);
     if (!is_served || (has_lost_run(judging) && has_left_open_slot(judging))) {
         judge_unavailable(judging);
@@ -260,8 +263,9 @@ static int compare_losses(const void *first, const void *second)
 
 void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses)
 {
-    if (!sim->audit || sim->audit->provenance->key_count == 0) return;
-    const Provenance *provenance = sim->audit->provenance;
+    if (!sim->audit || !sim->observer.provenance || sim->observer.provenance->key_count == 0)
+        return;
+    const Provenance *provenance = sim->observer.provenance;
     size_t facts_size = sim->hosts.count * sizeof(HostFacts);
     Judging judging = {
         .sim = sim, .hosts = hosts, .losses = losses, .facts = mem_alloc(NULL, facts_size)};
@@ -269,7 +273,7 @@ void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses
         judging.facts[i].primary = primary_of(sim, &sim->hosts.items[i]);
         judging.facts[i].is_endangered = is_endangered(sim, (HostId)i);
     }
-    audit_list_copies(sim, &judging.all_copies);
+    observe_list_copies(sim, &judging.all_copies);
     for (uint32_t i = 0; i < provenance->places; i++)
         for (const KeyHistory *history = provenance->table[i]; history; history = history->next)
             judge_key(&judging, history);

@@ -11,6 +11,7 @@ void quiet_begin(Sim *sim, Host *host)
 {
     if (sim->long_way || host->exiting || host->loading || host->open_shown.count > 0) return;
     if (host->disk_trouble || host->clock_jumped) return;
+    if (host->observed.condition & ~CONDITION_READS_WHEN_DOWN) return; /* it may end at any time */
     if (!server_is_quiet(host->server, &host->quiet_until)) return;
     repl_facts(host->repl, &host->facts);
     host->quiet = true;

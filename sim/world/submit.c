@@ -112,5 +112,11 @@ bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
     for (uint32_t i = 0; sim->watch && adds_keys && i < sim->hosts.count; i++)
         watch_keys_record(sim, (HostId)i);
     world_drain_net(sim);
+    if (command->kind == CMD_WIPE || command->kind == CMD_DELETE_DATA ||
+        command->kind == CMD_KILL) {
+        observe_condition(sim, command->host);
+        sim->observer.copies_changed = true;
+    }
+    if (sim->observer.copies_changed) observe_losses(sim);
     return true;
 }

@@ -69,6 +69,7 @@ static void note_write(Sim *sim, uint32_t number, const WorkloadEffect *effect, 
     record.u.WRITE_ENDED.key = (TraceText){key.chars, key.size};
     record.u.WRITE_ENDED.value = effect->value;
     record.u.WRITE_ENDED.took = effect->took;
+    if (effect->node != NODE_UNKNOWN) observe_ack_reply(sim, workload_weight(on->workload));
     world_note(sim, on->host, &record);
 }
 
@@ -154,6 +155,7 @@ static void note_rest(Sim *sim, WorkloadHost *on)
 {
     TraceRecord record = {.type = TRACE_WORKLOAD_RESTS};
     bool rests = workload_rests(on->workload);
+    observe_want_sample(sim);
     if (rests == on->rests) return;
     on->rests = rests;
     record.u.WORKLOAD_RESTS.rests = rests;

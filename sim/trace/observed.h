@@ -1,0 +1,74 @@
+/* observed.h -- what the simulator observes about a host beyond its beliefs, and what follows for a request.
+ *
+ * Observations never influence a run. Traces have them from format 3 and level 1 on (docs/reference/trace.md). */
+#ifndef TRACE_OBSERVED_H
+#define TRACE_OBSERVED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "sim/base/time.h"
+
+/* The condition of a server, a bit each. The numbers are in files. */
+enum {
+    CONDITION_WRITES_PAUSED = 1,
+    CONDITION_ALL_PAUSED = 2,
+    CONDITION_LOADING = 4,
+    CONDITION_BUSY = 8,     /* a script has exceeded busy-reply-threshold */
+    CONDITION_BLOCKED = 16, /* one command blocks the event loop for BLOCKED_MIN or longer */
+    CONDITION_NOREPLICAS = 32,
+    CONDITION_OOM = 64,
+    CONDITION_MISCONF = 128,
+    CONDITION_READS_WHEN_DOWN = 256, /* cluster-allow-reads-when-down */
+    /* Without a process: */
+    CONDITION_NO_POWER = 512,
+    CONDITION_DATA_ON_DISK = 1024 /* a start would load an RDB or append-only file */
+};
+
+#define BLOCKED_MIN (100 * SIM_MS)
+#define WAITING_MIN (250 * SIM_MS) /* a request without a result for so long is waiting */
+
+typedef struct Observed {
+    uint64_t
+        discarded;    /* writes that this host has acknowledged, and that no copy of the data has */
+    uint64_t at_risk; /* those that only an outdated copy has */
+    uint32_t waiting; /* requests of a client */
+    uint16_t condition;
+} Observed;
+
+typedef enum Access { ACCESS_READ, ACCESS_WRITE } Access;
+
+/* What a request gets. */
+typedef enum RequestResult {
+    RESULT_SERVED,
+    RESULT_PAUSED,      /* it is executed when the pause ends */
+    RESULT_NO_REPLY,    /* the server is frozen, blocked or without power */
+    RESULT_UNREACHABLE, /* the network drops the request or its reply */
+    RESULT_REFUSED,     /* no process accepts the connection */
+    RESULT_NO_OWNER,    /* the slot is unassigned, or the redirects do not end */
+    RESULT_CLUSTERDOWN,
+    RESULT_OOM,
+    RESULT_MISCONF,
+    RESULT_NOREPLICAS,
+    RESULT_LOADING,
+    RESULT_BUSY,
+    RESULT_COUNT
+} RequestResult;
+
+static inline bool result_is_wait(RequestResult result)
+{
+    return result == RESULT_PAUSED || result == RESULT_NO_REPLY || result == RESULT_UNREACHABLE;
+}
+
+struct HostState;
+
+/* What a server does with a GET or SET for a slot that it owns, in the order of protocol.md §1.4. Only the status,
+ * cluster state, cluster mode and condition of `host` are read. */
+RequestResult observed_result(const struct HostState *host, Access access);
+/* The part of that which comes before a redirect, and so applies to every slot. */
+RequestResult observed_admission(const struct HostState *host, Access access);
+
+struct Text;
+void observed_append_condition(uint16_t condition, struct Text *out); /* "writes paused, OOM" */
+
+#endif

@@ -1,0 +1,265 @@
+/* observe_writes.c -- acknowledged writes that are at risk or discarded (observe.h; protocol.md §10.5).
+ *
+ * A copy of the data is *current* if clients are served from it, or would be after a failover or a restart. It is
+ * *outdated* if it will be overwritten: that of a primary that has been replaced, or of a replica whose primary runs.
+ * A write that no current copy has is at risk while an outdated one has it, and discarded afterwards. */
+#include "sim/world/observe.h"
+
+#include <string.h>
+
+#include "sim/cluster/peers.h"
+#include "sim/server/persist.h"
+#include "sim/store/provenance_losses.h"
+#include "sim/trace/record.h"
+#include "sim/world/world.h"
+
+/* Replicas drop keys a little later than their primary, and no record says when. */
+#define COUNTS_AFTER_DROP 4
+
+/* --- the record of writes --- */
+
+void observe_attach(Sim *sim, HostId host)
+{
+    DataOrigin *origin = keyspace_origin(world_host(sim, host)->keys);
+    if (!sim->observer.provenance)
+        sim->observer.provenance = provenance_create(sim->mem, &sim->now);
+    origin->provenance = sim->observer.provenance;
+    origin->is_alone = !sim_host_config(sim, host)->cluster_enabled;
+}
+
+static void list_files(const Host *host, Lineages *copies)
+{
+    if (!host->data) return;
+    array_push(NULL, copies, host->data->rdb.lineage);
+    array_push(NULL, copies, host->data->aof.lineage);
+    array_push(NULL, copies, host->data->aof.safe_lineage);
+}
+
+void observe_list_copies(const Sim *sim, Lineages *copies)
+{
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *host = &sim->hosts.items[i];
+        list_files(host, copies);
+        if (!host_has_process(host)) continue;
+        array_push(NULL, copies, keyspace_origin(host->keys)->lineage);
+        repl_list_copies(host->repl, copies);
+        persist_list_copies(host->server, copies);
+    }
+    replpool_list_copies(sim->repl_msgs, copies);
+}
+
+void observe_compact(Sim *sim)
+{
+    Lineages copies = {0};
+    Provenance *provenance = sim->observer.provenance;
+    if (!provenance || !provenance_wants_compaction(provenance)) return;
+    observe_list_copies(sim, &copies);
+    provenance_compact(provenance, &copies);
+    array_deinit(NULL, &copies);
+}
+
+static void force_counts(Sim *sim, uint8_t count)
+{
+    if (sim->observer.forced_counts < count) sim->observer.forced_counts = count;
+    observe_want_sample(sim);
+}
+
+/* A reply can arrive after its write is gone, and a replaced primary can go on acknowledging. */
+void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
+{
+    HostId writer = provenance_writer(sim->observer.provenance, run->last);
+    run->acked += weight;
+    run->unacked--;
+    if (run->is_missing || world_host(sim, writer)->is_replaced) force_counts(sim, 1);
+}
+
+void observe_ack_reply(Sim *sim, uint32_t weight)
+{
+    Slice refs = blob_slice(sim->observer.reply_writes);
+    for (size_t at = 0; at < refs.size; at += sizeof(WriteRef)) {
+        WriteRef ref;
+        memcpy(&ref, refs.chars + at, sizeof(ref));
+        WriteRun *run = provenance_find(sim->observer.provenance, ref);
+        if (run) observe_ack(sim, run, weight);
+    }
+    blob_free(sim->mem, &sim->observer.reply_writes);
+}
+
+/* --- which primaries are replaced --- */
+
+/* As the process knows them, or else its nodes.conf. */
+static SlotsId own_slots(const Host *host)
+{
+    if (host->node) return host->node->peers[host->node->self].slots;
+    const NodeDisk *disk = &host->disk;
+    return disk->self < disk->peers.count ? disk->peers.items[disk->self].slots : SLOTS_EMPTY;
+}
+
+/* NULL unless the host is a replica. */
+static const Host *primary_of(const Sim *sim, const Host *host)
+{
+    NodeId primary = NODE_NONE;
+    if (host->node) primary = host->node->peers[host->node->self].primary;
+    else if (host->disk.self < host->disk.peers.count)
+        primary = host->disk.peers.items[host->disk.self].primary;
+    HostId number = primary == NODE_NONE ? HOST_NONE : sim_node_host(sim, primary);
+    return number == HOST_NONE ? NULL : &sim->hosts.items[number];
+}
+
+/* A primary is replaced once another process has given all its slots to other nodes. */
+static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *change)
+{
+    HostId number = sim_node_host(sim, change->peer);
+    if (change->slots != SLOTS_EMPTY || number == HOST_NONE) return;
+    Host *host = world_host(sim, number);
+    SlotsId slots = own_slots(host);
+    if (host->is_replaced || host->identity != change->peer || slots == SLOTS_EMPTY) return;
+    uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
+    NodeId owner = observer->node->owner[slot];
+    bool is_forgotten = !host_has_process(host) && own_slots(observer) != SLOTS_EMPTY;
+    if (owner == NODE_NONE ? !is_forgotten : owner == change->peer) return;
+    host->is_replaced = sim->observer.copies_changed = true;
+}
+
+/* It is an owner again if it has no rival: the promotion may never have become known. */
+static bool has_rival(const Sim *sim, const Host *host)
+{
+    SlotsId slots = own_slots(host);
+    if (slots == SLOTS_EMPTY) return false;
+    if (!host->node) return true;
+    uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Node *other = sim->hosts.items[i].node;
+        if (other && other != host->node && other->owner[slot] == other->self &&
+            other->peers[other->self].epoch >= host->node->peers[host->node->self].epoch)
+            return true;
+    }
+    return false;
+}
+
+void observe_note_record(Sim *sim, const TraceRecord *record)
+{
+    switch ((unsigned)record->type) {
+    case TRACE_PEER_SLOTS:
+        note_slots(sim, world_host(sim, record->host), &record->u.PEER_SLOTS);
+        return;
+    case TRACE_ATOMIC_MIGRATION:
+        if (record->u.ATOMIC_MIGRATION.step < ATOMIC_DONE) return;
+        force_counts(sim, COUNTS_AFTER_DROP);
+        break;
+    case TRACE_DATA_DROPPED: force_counts(sim, COUNTS_AFTER_DROP); break;
+    case TRACE_ROLE_CHANGED:
+    case TRACE_IDENTIFIED: world_host(sim, record->host)->is_replaced = false; break;
+    case TRACE_PROCESS_EXITED:
+    case TRACE_SELF_REPL:
+    case TRACE_REPL_SYNCED:
+    case TRACE_COPY_REFUSED: break;
+    default: return;
+    }
+    sim->observer.copies_changed = true;
+}
+
+/* --- the copies --- */
+
+static bool has_data_in_memory(const Host *host)
+{
+    return host_has_process(host) && !host->loading;
+}
+
+static bool is_current(const Sim *sim, const Host *host)
+{
+    const Host *primary = primary_of(sim, host);
+    if (!primary) return !host->is_replaced || !has_rival(sim, host);
+    /* A host that came back as another node no longer stands for the primary. */
+    bool is_gone = !has_data_in_memory(primary) || own_slots(primary) == SLOTS_EMPTY;
+    return is_gone && !primary->is_replaced && !primary_of(sim, primary);
+}
+
+/* What a primary sent before it crashed may still reach a replica. */
+static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *copies)
+{
+    Lineages messages = {0};
+    replpool_list_copies(sim->repl_msgs, &messages);
+    for (uint32_t i = 0; i < messages.count; i++) {
+        HostId writer = provenance_writer(sim->observer.provenance, messages.items[i]);
+        if (writer != HOST_NONE && bitset_has(awaited, writer))
+            array_push(NULL, copies, messages.items[i]);
+    }
+    array_deinit(NULL, &messages);
+}
+
+/* The files of a running server do not count: it overwrites them. Nor do those of a server that will not load them
+ * for clients. */
+static void list_copies(const Sim *sim, DataCopies *copies)
+{
+    uint64_t awaited[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *host = &sim->hosts.items[i], *primary = primary_of(sim, host);
+        bool counts = is_current(sim, host);
+        if (!has_data_in_memory(host)) {
+            if (counts) list_files(host, &copies->current);
+            continue;
+        }
+        Lineages *list = counts ? &copies->current : &copies->outdated;
+        array_push(NULL, list, keyspace_origin(host->keys)->lineage);
+        if (counts) array_push(NULL, &copies->keyspaces, host->keys);
+        repl_list_copies(host->repl, &copies->outdated);
+        if (primary && repl_state(host->repl) >= REPL_SYNC)
+            bitset_add(awaited, (uint32_t)(primary - sim->hosts.items));
+    }
+    list_messages(sim, awaited, &copies->outdated);
+}
+
+/* --- the records --- */
+
+static void record_losses(Sim *sim, HostId number, const WriterLosses *losses)
+{
+    Observed *observed = &world_host(sim, number)->observed;
+    if (losses->at_risk != observed->at_risk) {
+        TraceRecord record = {.type = TRACE_WRITES_AT_RISK,
+                              .u.WRITES_AT_RISK.count = losses->at_risk};
+        observed->at_risk = losses->at_risk;
+        world_note(sim, number, &record);
+    }
+    if (losses->discarded == 0) return;
+    TraceRecord record = {.type = TRACE_WRITES_DISCARDED,
+                          .u.WRITES_DISCARDED.count = losses->discarded};
+    observed->discarded += losses->discarded;
+    world_note(sim, number, &record);
+}
+
+static void count_losses(Sim *sim, const DataCopies *copies)
+{
+    size_t size = sim->hosts.count * sizeof(WriterLosses);
+    WriterLosses *losses = mem_alloc(NULL, size);
+    provenance_count_losses(sim->observer.provenance, copies, losses);
+    sim->observer.has_risk = false;
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        record_losses(sim, (HostId)i, &losses[i]);
+        sim->observer.has_risk |= losses[i].at_risk > 0;
+    }
+    mem_free(NULL, losses, size);
+}
+
+/* A count visits every key, so it is skipped while the copies lack the same writes as before. */
+void observe_losses(Sim *sim)
+{
+    Observer *observer = &sim->observer;
+    bool is_due = observer->copies_changed && observer->has_risk;
+    observer->copies_changed = false;
+    if (observer->forced_counts > 0) {
+        observer->forced_counts--;
+        is_due = true;
+    }
+    if (!observer->provenance || observer->provenance->key_count == 0) return;
+    DataCopies copies = {.now_ms =
+                             server_unix_ms(trace_header(sim->trace)->unix_base_ms, sim->now)};
+    list_copies(sim, &copies);
+    uint64_t hash = provenance_hash_gaps(observer->provenance, &copies);
+    if (is_due || hash != observer->gaps_hash) count_losses(sim, &copies);
+    observer->gaps_hash = hash;
+    if (observer->has_risk || observer->forced_counts > 0) observe_want_sample(sim);
+    array_deinit(NULL, &copies.current);
+    array_deinit(NULL, &copies.outdated);
+    array_deinit(NULL, &copies.keyspaces);
+}
