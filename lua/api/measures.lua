@@ -40,7 +40,7 @@ local function measure(cluster, method)
   return measured[cluster], { lag = lag, bus_bytes = level >= 2 }
 end
 
-local times = { "p50", "p99", "without_service" }
+local times = { "p50", "p99", "without_service", "outage" }
 
 -- A row for scenarios. Reading a field that its kind or the trace level lacks raises an error that says so.
 local function measures_of(row, recorded, kind)
@@ -50,6 +50,8 @@ local function measures_of(row, recorded, kind)
   row.lag = has_traffic and recorded.lag and duration.from_ns(row.lag) or nil
   if not has_traffic or not recorded.bus_bytes then row.bus_bytes = nil end
   if kind == "slot" then row.refused, row.closed = nil, nil end
+  if kind == "slot" or kind == "node" then row.outage = nil end
+  if not has_traffic then row.discarded = nil end
   local names = tables.names_of(row)
   return setmetatable(row, { __index = function(_, key)
     if type(key) ~= "string" then return nil end

@@ -1228,6 +1228,8 @@ function Client:ledger() end
 ---@field asked integer
 ---@field p50 Duration
 ---@field p99 Duration
+---@field outage? Duration
+---@field discarded? integer
 ---@field without_service Duration
 ---@field refused? integer
 ---@field closed? integer

@@ -38,6 +38,8 @@ static void push_row(lua_State *L, const MetricsRow *row)
     host_set_integer(L, "p50", row->p50);
     host_set_integer(L, "p99", row->p99);
     host_set_integer(L, "without_service", row->without_service);
+    host_set_integer(L, "outage", row->outage);
+    host_set_integer(L, "discarded", row->discarded);
     host_set_integer(L, "lag", row->lag);
 #define COUNT(name) host_set_integer(L, #name, row->name);
     METRIC_COUNTS(COUNT)

@@ -38,7 +38,9 @@ uint16_t server_condition_flags(const Server *server, SimTime now)
         flags |= CONDITION_LOADING;
     if (server_is_busy(server)) flags |= CONDITION_BUSY;
     if (repl_lacks_replicas(server->parts.repl)) flags |= CONDITION_NOREPLICAS;
-    if (is_out_of_memory(server) && !server_is_replica(server)) flags |= CONDITION_OOM;
+    /* During a pause the server does not check its memory. */
+    if (pause == PAUSE_OFF && is_out_of_memory(server)) flags |= CONDITION_OOM;
+    if (diskerror_awaits_save(server)) flags |= CONDITION_SAVE_FAILS;
     if (diskerror_misconf(server)) flags |= CONDITION_MISCONF;
     if (server->parts.node->cfg.allow_reads_when_down) flags |= CONDITION_READS_WHEN_DOWN;
     return flags;

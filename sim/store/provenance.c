@@ -154,6 +154,7 @@ static WriteRun *add_run(DataOrigin *origin, KeyHistory *history, uint32_t flags
                       .first_time = *provenance->now,
                       .last_time = *provenance->now,
                       .flags = (uint8_t)flags};
+    if (flags & WRITE_DROPS) provenance->branches.items[lineage_branch(last)].dropped = last;
     if (history->count > 1) mark_changed(provenance, history);
     return run;
 }

@@ -65,6 +65,7 @@ typedef struct KeyHistory {
 
 typedef struct Branch {
     Lineage parent, tip;
+    Lineage dropped; /* its last WRITE_DROPS; 0: none */
     HostId host;
 } Branch;
 

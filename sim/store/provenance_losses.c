@@ -44,6 +44,11 @@ uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *co
     BranchCopies *outdated = index_copies(provenance, &copies->outdated);
     for (uint32_t i = 1; i < provenance->branches.count; i++) {
         Lineage tip = provenance->branches.items[i].tip;
+        Lineage dropped = provenance->branches.items[i].dropped;
+        if (dropped != 0) hash = hash_u64(hash, dropped);
+        for (uint32_t k = 0; dropped != 0 && k < outdated[i].copies.count; k++)
+            hash = hash_u64(hash,
+                            provenance_contains(provenance, outdated[i].copies.items[k], dropped));
         if (current[i].reach < tip)
             hash = hash_u64(hash_u64(hash_u64(hash, tip), current[i].reach), outdated[i].reach);
     }

@@ -20,7 +20,7 @@ typedef struct WriterLosses {
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies,
                              WriterLosses *losses);
 
-/* Changes when the copies lack other parts of the tree of writes; 0: none. Dropped keys do not show in it. */
+/* Changes when the copies lack other parts of the tree of writes, or drop keys. */
 uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *copies);
 
 #endif

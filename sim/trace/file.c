@@ -135,9 +135,9 @@ static Trace *start(const uint8_t *bytes, size_t size, FileCheckDepth depth, Err
     FileReader reader = {.bytes = bytes, .size = size, .err = err};
     TraceHeader header = {.level = 0};
     uint32_t version = 0;
-    if (!file_read_start(&reader, &version) || !file_read_header(&reader, &header)) return NULL;
-
+    if (!file_read_start(&reader, &version)) return NULL;
     header.lacks_observations = version <= FILE_VERSION_UNOBSERVED;
+    if (!file_read_header(&reader, &header)) return NULL;
     Trace *trace = trace_create(NULL, &header);
     if (version > 1) {
         trace->file = mem_alloc(NULL, sizeof(*trace->file));

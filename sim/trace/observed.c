@@ -36,19 +36,17 @@ RequestResult observed_result(const HostState *host, Access access)
     return result;
 }
 
+bool observed_rejects(const HostState *host, Access access)
+{
+    return observed_result(host, access) >= RESULT_CLUSTERDOWN;
+}
+
 void observed_append_condition(uint16_t condition, Text *out)
 {
-    static const char *const names[] = {"writes paused",
-                                        "all requests paused",
-                                        "loading",
-                                        "busy with a script",
-                                        "blocked by a command",
-                                        "NOREPLICAS",
-                                        "OOM",
-                                        "MISCONF",
-                                        "allows reads when down",
-                                        "no power",
-                                        "data on disk"};
+    static const char *const names[] = {
+        "writes paused",          "all requests paused", "loading",  "busy with a script",
+        "blocked by a command",   "NOREPLICAS",          "OOM",      "MISCONF",
+        "allows reads when down", "snapshots fail",      "no power", "data on disk"};
     const char *separator = "";
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
         if (!(condition >> i & 1)) continue;

@@ -20,9 +20,10 @@ enum {
     CONDITION_OOM = 64,
     CONDITION_MISCONF = 128,
     CONDITION_READS_WHEN_DOWN = 256, /* cluster-allow-reads-when-down */
+    CONDITION_SAVE_FAILS = 512,      /* snapshots fail, so MISCONF holds or will follow */
     /* Without a process: */
-    CONDITION_NO_POWER = 512,
-    CONDITION_DATA_ON_DISK = 1024 /* a start would load an RDB or append-only file */
+    CONDITION_NO_POWER = 1024,
+    CONDITION_DATA_ON_DISK = 2048 /* a start would load an RDB or append-only file */
 };
 
 #define BLOCKED_MIN (100 * SIM_MS)
@@ -46,7 +47,8 @@ typedef enum RequestResult {
     RESULT_UNREACHABLE, /* the network drops the request or its reply */
     RESULT_REFUSED,     /* no process accepts the connection */
     RESULT_NO_OWNER,    /* the slot is unassigned, or the redirects do not end */
-    RESULT_CLUSTERDOWN,
+    RESULT_CLUSTERDOWN, /* this and the following ones are error replies */
+
     RESULT_OOM,
     RESULT_MISCONF,
     RESULT_NOREPLICAS,
@@ -67,6 +69,9 @@ struct HostState;
 RequestResult observed_result(const struct HostState *host, Access access);
 /* The part of that which comes before a redirect, and so applies to every slot. */
 RequestResult observed_admission(const struct HostState *host, Access access);
+
+/* Does it reply with an error? */
+bool observed_rejects(const struct HostState *host, Access access);
 
 struct Text;
 void observed_append_condition(uint16_t condition, struct Text *out); /* "writes paused, OOM" */

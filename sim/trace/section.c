@@ -61,6 +61,8 @@ void header_encode(const TraceHeader *header, ByteWriter *out)
     put_chars(out, header->profile);
     put_chars(out, header->program);
     put_chars(out, header->scenario);
+    if (!header->lacks_observations)
+        bytes_put_varint(out, FILE_VERSION); /* here a checksum covers it */
 }
 
 /* --- reading sections --- */
@@ -176,6 +178,8 @@ bool file_read_header(FileReader *file, TraceHeader *header)
     read_chars(&reader, header->profile, sizeof(header->profile));
     read_chars(&reader, header->program, sizeof(header->program));
     read_chars(&reader, header->scenario, sizeof(header->scenario));
+    if (!header->lacks_observations && bytes_get_varint(&reader) != FILE_VERSION)
+        reader.failed = true;
     if (level > 2) {
         return file_refuse(file, SECTION_HEADER, reader.at, "level %" PRIu64 " is not 0, 1 or 2",
                            level);

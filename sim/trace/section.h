@@ -54,6 +54,7 @@ bool file_refuse(const FileReader *file, SectionKind kind, size_t offset, const 
 /* Reads the magic and a known version. */
 bool file_read_start(FileReader *file, uint32_t *version);
 /* Reads the section HEAD. */
+/* The caller has set header->lacks_observations from the version. */
 bool file_read_header(FileReader *file, TraceHeader *header);
 /* Reads the section END., which must end the file. */
 bool file_read_end(FileReader *file);

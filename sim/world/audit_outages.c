@@ -35,7 +35,8 @@ static bool is_served(const Sim *sim, const Dealings *dealings)
     if (slot == SLOT_COUNT) return audit_node_answers(sim, dealings->host);
     HostId owner = sim_owner(sim, (uint16_t)slot);
     return owner != HOST_NONE && audit_node_answers(sim, owner) &&
-           sim->hosts.items[owner].node->state == STATE_OK;
+           world_result(sim, owner, dealings->outage->needs_write ? ACCESS_WRITE : ACCESS_READ) ==
+               RESULT_SERVED;
 }
 
 /* The slots of a host as it knows them; if it is down, as another node does. NULL: nobody knows it. */

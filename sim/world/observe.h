@@ -14,7 +14,7 @@ typedef struct Observer {
     Blob reply_writes;      /* WriteRefs of the reply that a simulated client is reading */
     bool copies_changed;    /* a copy of the data may have been replaced or lost in this event */
     bool has_risk;          /* some writes are at risk */
-    uint8_t forced_counts;  /* so many counts of losses follow even if the copies look the same */
+    bool has_late_ack;      /* of a write that is missing, or will be */
     uint64_t gaps_hash;     /* provenance_hash_gaps at the last count */
 } Observer;
 

@@ -13,9 +13,6 @@
 #include "sim/trace/record.h"
 #include "sim/world/world.h"
 
-/* Replicas drop keys a little later than their primary, and no record says when. */
-#define COUNTS_AFTER_DROP 4
-
 /* --- the record of writes --- */
 
 void observe_attach(Sim *sim, HostId host)
@@ -58,19 +55,15 @@ void observe_compact(Sim *sim)
     array_deinit(NULL, &copies);
 }
 
-static void force_counts(Sim *sim, uint8_t count)
-{
-    if (sim->observer.forced_counts < count) sim->observer.forced_counts = count;
-    observe_want_sample(sim);
-}
-
 /* A reply can arrive after its write is gone, and a replaced primary can go on acknowledging. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
 {
     HostId writer = provenance_writer(sim->observer.provenance, run->last);
     run->acked += weight;
     run->unacked--;
-    if (run->is_missing || world_host(sim, writer)->is_replaced) force_counts(sim, 1);
+    if (!run->is_missing && !world_host(sim, writer)->is_replaced) return;
+    sim->observer.has_late_ack = true;
+    observe_want_sample(sim);
 }
 
 void observe_ack_reply(Sim *sim, uint32_t weight)
@@ -145,11 +138,10 @@ void observe_note_record(Sim *sim, const TraceRecord *record)
         return;
     case TRACE_ATOMIC_MIGRATION:
         if (record->u.ATOMIC_MIGRATION.step < ATOMIC_DONE) return;
-        force_counts(sim, COUNTS_AFTER_DROP);
         break;
-    case TRACE_DATA_DROPPED: force_counts(sim, COUNTS_AFTER_DROP); break;
     case TRACE_ROLE_CHANGED:
     case TRACE_IDENTIFIED: world_host(sim, record->host)->is_replaced = false; break;
+    case TRACE_DATA_DROPPED:
     case TRACE_PROCESS_EXITED:
     case TRACE_SELF_REPL:
     case TRACE_REPL_SYNCED:
@@ -245,12 +237,8 @@ static void count_losses(Sim *sim, const DataCopies *copies)
 void observe_losses(Sim *sim)
 {
     Observer *observer = &sim->observer;
-    bool is_due = observer->copies_changed && observer->has_risk;
-    observer->copies_changed = false;
-    if (observer->forced_counts > 0) {
-        observer->forced_counts--;
-        is_due = true;
-    }
+    bool is_due = observer->has_late_ack || (observer->copies_changed && observer->has_risk);
+    observer->copies_changed = observer->has_late_ack = false;
     if (!observer->provenance || observer->provenance->key_count == 0) return;
     DataCopies copies = {.now_ms =
                              server_unix_ms(trace_header(sim->trace)->unix_base_ms, sim->now)};
@@ -258,7 +246,7 @@ void observe_losses(Sim *sim)
     uint64_t hash = provenance_hash_gaps(observer->provenance, &copies);
     if (is_due || hash != observer->gaps_hash) count_losses(sim, &copies);
     observer->gaps_hash = hash;
-    if (observer->has_risk || observer->forced_counts > 0) observe_want_sample(sim);
+    if (observer->has_risk) observe_want_sample(sim);
     array_deinit(NULL, &copies.current);
     array_deinit(NULL, &copies.outdated);
     array_deinit(NULL, &copies.keyspaces);

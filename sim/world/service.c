@@ -15,6 +15,15 @@ static bool is_member(const Sim *sim, const uint64_t *hosts, uint32_t number)
            host->config.cluster_enabled;
 }
 
+/* The replay of a trace without observations must repeat its outages, in which conditions did not count. */
+RequestResult world_result(const Sim *sim, HostId host, Access access)
+{
+    HostState state = {0};
+    keyframe_tell_host(&sim->hosts.items[host], &state);
+    if (sim->config.skips_observations) state.observed.condition = 0;
+    return observed_result(&state, access);
+}
+
 static uint64_t epoch_of(const Sim *sim, HostId number)
 {
     const Node *node = sim->hosts.items[number].node;

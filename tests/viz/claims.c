@@ -721,6 +721,7 @@ const ClaimRow claim_rows[] = {
     {"# slots", slots_of_owner, false},
     {"cluster_state: ok at #, fail at #", states, false},
     {"ok # · fail #", states, false},
+    {"at # · # new", states, false},
     {"# of # nodes", ok_at_all, false},
     {"seen by # of #", fail_at, false},
     {"Network partition: $ islands", cut_into, false},

@@ -61,6 +61,8 @@ bool fact_takes_writes(const Facts *facts, HostId host, uint32_t slot)
     const Belief *self = self_of(facts, host);
     const HostState *process = &facts->state->hosts.items[host];
     if (!self || !fact_runs(facts, host) || process->state != STATE_OK) return false;
+    if (process->observed.condition & ~(CONDITION_READS_WHEN_DOWN | CONDITION_SAVE_FAILS))
+        return false;
     if (!(self->flags & FLAG_PRIMARY)) return false;
     if (!bitset_has(bitpool_words(facts->state->slots, self->slots), slot)) return false;
     for (uint32_t i = 0; i < process->open_slots.count; i++) {

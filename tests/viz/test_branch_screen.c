@@ -98,11 +98,11 @@ static void the_picture_has_the_numbers_of_fork(void)
     const BranchScreen *picture = &bench.app.branches->picture;
     const BranchDiff *parting = &bench.app.branches->parting;
     Text without = {0};
-    number_append(numbers_find(&parting->second, "without_service_s")->value, &without);
+    number_append(numbers_find(&parting->second, "outage_s")->value, &without);
     text_append(&without, " s");
     CU_ASSERT_EQUAL(picture->end / (10 * SIM_MS), 707); /* where the later script ends */
-    CU_ASSERT_STRING_EQUAL(value_of(picture, "Client downtime", 0), "0 s");
-    CU_ASSERT_STRING_EQUAL(value_of(picture, "Client downtime", 1), text_chars(&without));
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Outage", 0), "0 s");
+    CU_ASSERT_STRING_EQUAL(value_of(picture, "Outage", 1), text_chars(&without));
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Time with unserved slots", 0), "0 s");
     CU_ASSERT_EQUAL(strncmp(value_of(picture, "Time with unserved slots", 1), "5.07", 4), 0);
     CU_ASSERT_EQUAL(picture->sides[0].states.count, 1);
@@ -122,6 +122,7 @@ static void a_lost_majority_is_the_reason(void)
     finish(&bench);
     const BranchScreen *picture = &bench.app.branches->picture;
     CU_ASSERT_TRUE(picture->is_reason);
+    puts(picture->reason);
     CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*2 of 3* votes"));
     CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*n1* and *n2* down"));
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Slots served at the end", 1), "0%");

@@ -117,8 +117,9 @@ static void metrics_count_all_operations(void)
     char words[24];
     CU_ASSERT_EQUAL(play.view.index.clients.count, counts->well + counts->failed);
     draw_metrics(&play, 4500 * SIM_MS);
-    snprintf(words, sizeof(words), "%u", count_events(&play, 4 * SIM_SEC, false));
-    CU_ASSERT_TRUE(says(&play, "Requests") && says(&play, "p99 latency"));
+    snprintf(words, sizeof(words), "%u",
+             count_events(&play, 4 * SIM_SEC, false) - count_events(&play, 4 * SIM_SEC, true));
+    CU_ASSERT_TRUE(says(&play, "Served requests") && says(&play, "p99 latency"));
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Cluster bus"), 0);
     CU_ASSERT_TRUE(says(&play, words));
 
@@ -147,16 +148,12 @@ static void metrics_tell_of_a_failover(void)
         "wait '3s' c.n1:kill() wait '9s'\n");
     char words[24];
     uint32_t errors = 0;
-    SimTime worst = 0;
-    for (SimTime time = 4 * SIM_SEC; time <= 12 * SIM_SEC; time += SIM_SEC) {
-        if (count_events(&play, time, true) <= errors) continue;
-        errors = count_events(&play, time, true);
-        worst = time;
-    }
+    for (SimTime time = 4 * SIM_SEC; time <= 12 * SIM_SEC; time += SIM_SEC)
+        errors += count_events(&play, time, true);
     CU_ASSERT_TRUE_FATAL(errors > 1);
-    draw_metrics(&play, worst);
+    draw_metrics(&play, 12 * SIM_SEC);
     snprintf(words, sizeof(words), "\"%u\"", errors);
-    CU_ASSERT_TRUE(says(&play, "Writes") && says(&play, "Client errors"));
+    CU_ASSERT_TRUE(says(&play, "Served writes") && says(&play, "Failed requests"));
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
     script_view_close(&play);
 }

@@ -249,8 +249,8 @@ static void metrics_time_a_failure_from_its_first_moment(void)
 
     view_draw(&view, DOCK_METRICS);
 
-    CU_ASSERT_EQUAL(view.view.index.failures.count, 1);
-    const FailureStory *story = view.view.index.failures.items;
+    CU_ASSERT_EQUAL(view.view.index.facts->failovers.failures.count, 1);
+    const NodeFailure *story = view.view.index.facts->failovers.failures.items;
     CU_ASSERT_EQUAL(story->host, 0);
     CU_ASSERT_TRUE(story->down < story->suspect && story->suspect <= story->failed);
     CU_ASSERT_TRUE(story->failed < story->asked && story->asked < story->replaced);

@@ -80,6 +80,21 @@ static void a_crashed_target_loses_its_keys_and_does_not_reply(void)
     bench_close(&bench);
 }
 
+static void keys_on_disk_are_not_lost(void)
+{
+    Bench bench;
+    const Diagram *still =
+        open_at(&bench,
+                "local c = cluster { primaries = 3, replicas = 0, formed = true, conf = "
+                "'appendonly yes' }\n" HALF_MOVED "c.n2:kill() wait '3s' c.n2:restart() wait '4s'",
+                2000);
+    CU_ASSERT_EQUAL(count_keys(still, N2, KEY_AT_RISK), 6);
+    still = still_at(&bench, FIGURE_MIGRATION, 7 * SIM_SEC);
+    CU_ASSERT_EQUAL(count_keys(still, N2, KEY_SHOWN), 6);
+    CU_ASSERT_FALSE(still_has_text(still, "lost"));
+    bench_close(&bench);
+}
+
 static void keys_with_a_replica_are_only_at_risk(void)
 {
     Bench bench;
@@ -102,7 +117,7 @@ static void a_source_that_is_replaced_has_lost_no_keys(void)
         "c.n1:call('SET', '{cart58}:1', 'x') c.n2:setslot(1179, 'importing', c.n1)\n"
         "c.n1:setslot(1179, 'migrating', c.n2) wait '1s' c.n5:call 'CLUSTER FAILOVER' wait '4s'",
         4000);
-    CU_ASSERT_EQUAL(count_keys(still, N1, KEY_AT_RISK), 1);
+    CU_ASSERT_EQUAL(count_keys(still, N1, KEY_AT_RISK), 0);
     CU_ASSERT_FALSE(still_has_text(still, "lost"));
     bench_close(&bench);
 }
@@ -235,4 +250,5 @@ void test_figure_migration_suite(void)
     CU_ADD_TEST(suite, a_killed_operator_is_down);
     CU_ADD_TEST(suite, a_lesson_needs_only_a_key);
     CU_ADD_TEST(suite, small_areas_shorten_requests_and_steps);
+    CU_add_test(suite, "keys on disk are not lost", keys_on_disk_are_not_lost);
 }

@@ -1,5 +1,6 @@
 /* test_plot.c -- the measures of runs as a picture: all words have room, whatever the size, and the figures
  * are those of the run. */
+#include "sim/analysis/branch/ending.h"
 #include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/screens/plot/plot.h"
@@ -129,9 +130,70 @@ static void figures_are_those_of_the_run(void)
     close_run(&run);
 }
 
+/* tests/e2e/three_numbers.py compares the sweep with the other outputs; it cannot read a PNG. */
+static void the_three_numbers_are_those_of_a_sweep(void)
+{
+    static const char *const names[] = {"crash-in-reshard-6", "fragments-6", "manual-failover-6",
+                                        "one-way-6",          "scale-12-16", "scale-3-4",
+                                        "split-100",          "split-12",    "three-way-18",
+                                        "zone-cut-300",       "zone-loss-30"};
+    TextMetrics metrics = draw_metrics_plain();
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        char text[160], outage[32] = "no outage";
+        RunNumbers numbers = {0};
+        DrawList list = {0};
+        snprintf(text, sizeof(text), "tests/scenarios/plain/%s.lua", names[i]);
+        Run run = {script_run_file(text, 1, NULL, 0), metrics_create()};
+        metrics_read(run.measure, sim_trace(script_sim(run.script.script)));
+        ending_numbers(script_sim(run.script.script), &numbers);
+        Plot plot = {.width = 1920, .height = 1080, .run_count = 1, .runs = {plot_run(&run, "a")}};
+
+        plot_draw(&plot, &metrics, &list);
+
+        double seconds = numbers_find(&numbers, "outage_s")->value,
+               failed = numbers_find(&numbers, "operations_failed")->value;
+        if (seconds > 0) snprintf(outage, sizeof(outage), "outage %.1f s", seconds);
+        snprintf(text, sizeof(text), "%s; %.0f of %.0f requests failed; %.0f writes discarded",
+                 outage, failed, failed + numbers_find(&numbers, "operations")->value,
+                 numbers_find(&numbers, "discarded")->value);
+        CU_ASSERT_EQUAL(draw_occurs(&list, text), 1);
+        draw_deinit(&list);
+        numbers_deinit(&numbers);
+        close_run(&run);
+    }
+}
+
+/* The first thick line is that of the throughput, which is constant here. */
+static void a_partial_last_second_is_no_collapse(void)
+{
+    static const char *const ends[] = {"wait '20ms'", "wait '700ms'"};
+    TextMetrics metrics = draw_metrics_plain();
+    for (size_t i = 0; i < ARRAY_LENGTH(ends); i++) {
+        DrawList list = {0};
+        Run run = make_run(ends[i]);
+        Plot plot = {.width = 1920, .height = 1080, .run_count = 1, .runs = {plot_run(&run, "a")}};
+        plot_draw(&plot, &metrics, &list);
+        uint32_t at = 0;
+        while (at < list.items.count &&
+               (list.items.items[at].kind != DRAW_LINE || list.items.items[at].stroke.width < 2))
+            at++;
+        CU_ASSERT_TRUE_FATAL(at < list.items.count);
+        const Point *points = list.points.items + list.items.items[at].first,
+                    *last = points + list.items.items[at].count - 1;
+        CU_ASSERT_TRUE(last->x - points->x > 1000);
+        CU_ASSERT_DOUBLE_EQUAL((double)last->y, (double)points->y, 5);
+        draw_deinit(&list);
+        close_run(&run);
+    }
+}
+
 void test_plot_suite(void)
 {
     CU_pSuite suite = CU_add_suite("plot", NULL, NULL);
     CU_add_test(suite, "words have room", words_have_room);
     CU_add_test(suite, "figures are those of the run", figures_are_those_of_the_run);
+    CU_add_test(suite, "the three numbers are those of a sweep",
+                the_three_numbers_are_those_of_a_sweep);
+    CU_add_test(suite, "a partial last second is no collapse",
+                a_partial_last_second_is_no_collapse);
 }

@@ -139,7 +139,7 @@ static void join_side(App *app, LiveCommand command)
     }
     for (uint32_t i = old_rules; i-- > 0;) {
         const NetRuleState *rule = &model->state.rules.items[i];
-        if (rule->cut)
+        if (rule_cuts(rule))
             submit(app,
                    (Command){.kind = CMD_RULE_REMOVE, .host = HOST_NONE, .u.rule.id = rule->rule});
     }

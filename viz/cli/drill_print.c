@@ -54,15 +54,20 @@ static void print_row_places(const Drill *drill, uint32_t kind)
 static void tell_rows(const Drill *drill)
 {
     bool has_inferred = drill->total.inferred > 0;
-    printf("%-32s %14s %16s%s   weak places\n", "Failure", "survived", "longest outage",
-           has_inferred ? "  inferred" : "");
+    printf("%-32s %14s %8s %7s %9s%s   weak places\n", "Failure", "survived", "outage", "failed",
+           "discarded", has_inferred ? "  inferred" : "");
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
         const DrillRow *row = &drill->rows[kind];
-        char survived[40], slowest[24] = "-";
+        char survived[40], slowest[24] = "-", failed[24] = "-", discarded[24] = "-";
         if (row->tried == 0) continue;
         snprintf(survived, sizeof(survived), "%u of %u", row->survived, row->tried);
-        if (row->survived > 0) snprintf(slowest, sizeof(slowest), "%.1f s", row->longest);
-        printf("%-32s %14s %16s", drill_kind_title((DrillKind)kind), survived, slowest);
+        if (row->survived > 0) snprintf(slowest, sizeof(slowest), "%.1f s", row->impact.outage);
+        if (row->impact.is_known) {
+            snprintf(failed, sizeof(failed), "%.0f", row->impact.failed);
+            snprintf(discarded, sizeof(discarded), "%.0f", row->impact.discarded);
+        }
+        printf("%-32s %14s %8s %7s %9s", drill_kind_title((DrillKind)kind), survived, slowest,
+               failed, discarded);
         if (has_inferred) printf(" %9u", row->inferred);
         printf("  ");
         print_row_places(drill, kind);

@@ -74,6 +74,11 @@ static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
     cJSON_AddNumberToObject(item, "runs", fault->is_inferred ? 0 : fault->runs);
     cJSON_AddNumberToObject(item, "failed_runs", fault->is_inferred ? 0 : fault->failed);
     cJSON_AddNumberToObject(item, "longest_outage_s", fault->longest);
+    if (fault->impact.is_known) {
+        cJSON_AddNumberToObject(item, "outage_s", fault->impact.outage);
+        cJSON_AddNumberToObject(item, "operations_failed", fault->impact.failed);
+        cJSON_AddNumberToObject(item, "discarded", fault->impact.discarded);
+    }
     cJSON *places = cJSON_AddArrayToObject(item, "places");
     for (uint32_t i = 0; i < fault->places.count; i++)
         cJSON_AddItemToArray(places, cJSON_CreateNumber(fault->places.items[i] + 1));

@@ -218,10 +218,7 @@ static int finish(Run *run, RunStatus end, Error *err)
         narrator_finish(run->narrator);
     }
     bool has_summary = !run->quiet && wants_summary(run, summary);
-    if (has_summary) {
-        summary_print(summary, &run->printer);
-        metrics_print(run->metrics, &run->printer);
-    }
+    if (has_summary) summary_print(summary, run->metrics, &run->printer);
     write_text(run);
     int status = summary->failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     if (interrupt_signal) status = 128 + interrupt_signal;
@@ -296,14 +293,13 @@ static void narrate_trace(Run *run, const Trace *trace)
 static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
 {
     Summary summary = {0};
-    SimTime from, to;
+
     summary_read(&summary, trace);
     if (run->quiet) {
         summary_failures(&summary, &run->printer);
     } else {
         narrate_trace(run, trace);
-        summary_print(&summary, &run->printer);
-        if (metrics_active(measure, &from, &to)) metrics_print(measure, &run->printer);
+        summary_print(&summary, measure, &run->printer);
     }
     summary_deinit(&summary);
     write_text(run);
@@ -328,7 +324,10 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
         metrics_read(measure, trace);
     }
     if (!run->json.stream && !run->measures.stream) print_trace(run, trace, measure);
-    else if (run->measures.stream && !run->quiet) metrics_print(measure, &run->printer);
+    else if (run->measures.stream && !run->quiet) {
+        metrics_print_impact(measure, &run->printer);
+        metrics_print(measure, &run->printer);
+    }
     write_text(run);
     ok = write_files(run, trace, measure, err);
     metrics_destroy(measure);

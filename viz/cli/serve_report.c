@@ -1,6 +1,7 @@
 /* serve_report.c -- the report on the clients at the end of `slotscope serve` (docs/reference/serve-report.md). */
 #include "viz/cli/serve.h"
 
+#include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/report/client_report.h"
 #include "sim/base/redact.h"
 
@@ -107,6 +108,12 @@ static void print_report(const ClientReport *report, Printer *printer)
     Text lines = {0};
     text_append(&printer->out, "\n");
     printer_rule(printer, "report");
+    ClientImpact impact = impact_of(report->metrics, SIM_TIME_NEVER);
+    if (impact_exists(&impact)) {
+        impact_append(&impact, &lines);
+        text_append(&lines, "\n");
+        print_section(printer, "impact", &lines, STYLE_PLAIN);
+    }
     report_describe_events(report, EVENTS_SHOWN, &lines);
     print_section(printer, "faults", &lines, STYLE_PLAIN);
     if (report->clients.count == 0) {

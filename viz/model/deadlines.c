@@ -42,7 +42,8 @@ static bool set_election(Model *model, HostId id)
     HostModel *host = &model->hosts.items[id];
     if (host->is_primary || host->primary == NODE_NONE || process->auth_ms == 0) return false;
     const Belief *primary = state_belief(&model->state, id, host->primary);
-    if (!(primary->flags & FLAG_FAIL)) return false;
+    if (!(primary->flags & FLAG_FAIL) && !model_is_asking(model, id))
+        return false; /* a manual one needs no FAIL */
 
     SimTime asks = model_time_of(process, process->auth_ms);
     uint64_t timeout_ms = (uint64_t)process->node_timeout_ms * 2;
@@ -129,7 +130,7 @@ static void set_write_stop(Model *model, HostId id)
         dues[count++] = (Due){.at = due_of(&model->state.hosts.items[id], belief, timeout),
                               .peer = (NodeId)node};
     }
-    uint32_t quorum = size / 2 + 1;
+    uint32_t quorum = sides_quorum(size);
     if (reachable < quorum) return;
     uint32_t needed = reachable - quorum + 1;
     if (needed > count) return;

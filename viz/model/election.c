@@ -26,8 +26,7 @@ static bool has_given_up(const Model *model, HostId id)
     return false;
 }
 
-/* Has the host asked for votes, and do they still count? */
-static bool is_asking(const Model *model, HostId id)
+bool model_is_asking(const Model *model, HostId id)
 {
     const HostState *host = &model->state.hosts.items[id];
     if (!model_is_live(host) || !host->auth_sent || model->hosts.items[id].is_primary) return false;
@@ -63,14 +62,14 @@ void model_derive_election(Model *model)
     for (uint32_t i = 0; i < model->hosts.count; i++) {
         model->hosts.items[i].voted = false;
         model->hosts.items[i].voted_for = NODE_NONE;
-        if (!is_asking(model, (HostId)i)) continue;
+        if (!model_is_asking(model, (HostId)i)) continue;
         const HostState *host = &model->state.hosts.items[i];
         if (election.active && host->auth_epoch <= election.epoch) continue;
         election.active = true;
         election.candidate = (HostId)i;
         election.epoch = host->auth_epoch;
         election.votes = host->votes;
-        election.needed = (uint16_t)(host->size / 2 + 1);
+        election.needed = (uint16_t)(sides_quorum(host->size));
     }
     if (election.active) election.asked_at = asked_at(model, election.candidate, election.epoch);
     model->election = election;

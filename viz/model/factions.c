@@ -197,8 +197,8 @@ static void derive_host(Model *model, HostId id)
     if (host->is_primary) {
         host->slots = truth->slots;
         host->slot_count = (uint16_t)bitpool_members(state->slots, truth->slots);
-        host->accepts = process->status == PROCESS_RUNNING && process->state == STATE_OK &&
-                        truth->slots != SLOTS_EMPTY;
+        host->accepts =
+            observed_result(process, ACCESS_WRITE) == RESULT_SERVED && truth->slots != SLOTS_EMPTY;
     } else {
         host->primary = truth->primary;
         if (truth->primary != NODE_NONE) {

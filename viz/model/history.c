@@ -122,6 +122,7 @@ static void set_process(History *history, const TraceRecord *record, ProcessStat
     host->flags = 0;
     host->slots = SLOTS_EMPTY;
     host->state = STATE_FAIL;
+    host->condition = 0;
     memset(host->knows, 0, sizeof(host->knows));
     if (host->open) {
         uint32_t marks = bitset_count(host->open->migrating, SLOT_COUNT / 64) +
@@ -353,6 +354,10 @@ static void read_record(History *history, const TraceRecord *record)
     case TRACE_READ_ENDED:
     case TRACE_WRITE_ENDED:
     case TRACE_WRITES_ENDED: read_client(history, record); break;
+    case TRACE_SERVER_CONDITION:
+        history->hosts.items[record->host].condition = record->u.SERVER_CONDITION.flags;
+        history_claim(history, record->host, record);
+        break;
     case TRACE_REAL_CLIENTS: history_real(history, record); break;
     case TRACE_ELECTION_DELAYED:
     case TRACE_ELECTION_STARTED:
@@ -363,11 +368,21 @@ static void read_record(History *history, const TraceRecord *record)
     }
 }
 
+static void read_membership(History *history, const TraceRecord *record)
+{
+    Membership *membership = &history->hosts.items[record->host].membership;
+    bool had_joined = membership->has_joined;
+    membership_take(membership, record);
+    if (membership->has_joined != had_joined)
+        count_mark(history, MARK_JOINED, record, membership->has_joined);
+}
+
 void history_take(History *history, const TraceRecord *record)
 {
     SIM_ASSERT(record->seq == history->seq + 1);
     read_record(history, record);
     read_fault(history, record);
+    if (record->host < history->hosts.count) read_membership(history, record);
     history->seq = record->seq;
 }
 

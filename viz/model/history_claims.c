@@ -45,14 +45,17 @@ static void found_shard(History *history, NodeId node, const TraceRecord *record
     history_mark(history, MARK_FOUNDED, record, node, shard);
 }
 
-/* The slots for which a process takes writes: it runs, is a primary, and its cluster_state is ok. A
+/* The slots for which a process takes writes: it is a primary that serves them. A
  * slot that it migrates and has no key of is none of them: it answers ASK (protocol.md §9.4).
  * Nor is one whose writes it has paused. */
 static uint32_t accepted(History *history, const HostTrack *host)
 {
-    bool accepts = host->status == PROCESS_RUNNING && (host->flags & FLAG_PRIMARY) != 0 &&
-                   host->state == STATE_OK;
-    if (!accepts) return SLOTS_EMPTY;
+    HostState server = {.status = host->status,
+                        .state = host->state,
+                        .node_timeout_ms = 1,
+                        .observed.condition = host->condition};
+    if (!(host->flags & FLAG_PRIMARY) || observed_result(&server, ACCESS_WRITE) != RESULT_SERVED)
+        return SLOTS_EMPTY;
     uint64_t words[SLOT_COUNT / 64];
     memcpy(words, bitpool_words(history->slots, host->slots), sizeof(words));
     for (uint32_t i = 0; host->open && i < SLOT_COUNT / 64; i++)

@@ -7,6 +7,7 @@
 #ifndef MODEL_INSIDE_H
 #define MODEL_INSIDE_H
 
+#include "sim/analysis/facts/membership.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
@@ -39,6 +40,7 @@ typedef enum MarkKind {
     MARK_CONTESTED, /* a contest begins */
     MARK_SETTLED,   /* and ends */
     MARK_PAUSED, /* value: the SlotsId that it hands over with writes paused; SLOTS_EMPTY: the end */
+    MARK_JOINED,       /* value: Membership.has_joined */
     MARK_COPY_REFUSED, /* other: primary */
     MARK_REDIRECTED,   /* a client was sent on, value: slot; no change of the lanes' marks */
     MARK_ERROR,        /* an operation of a client ended badly; the same */
@@ -72,6 +74,8 @@ typedef struct HostTrack { /* what the history itself must remember of a host wh
     SlotsId slots;  /* own belief */
     SlotsId paused; /* as in MARK_PAUSED */
     ClusterState state;
+    uint16_t condition;
+    Membership membership;
     uint64_t knows[BITSET_WORDS(NODES_MAX)];
     OpenTrack *open;  /* NULL: it has never opened a slot */
     uint32_t accepts; /* id in History.accepted */
@@ -308,15 +312,6 @@ struct ModelCache {
     bool fresh; /* nothing derived yet */
 };
 
-/* Does a rule of these cut packets from a to b? */
-typedef struct RuleList {
-    const NetRuleState *items;
-    uint32_t count;
-} RuleList;
-/* Numbers the islands of the first `hosts` hosts in order of their first node; returns how many. A
- * client (a bit set in `clients`) is on the island of the first node that it reaches: it passes on
- * nothing from one node to another. */
-uint32_t islands_find(RuleList rules, const uint64_t *clients, uint32_t hosts, uint16_t *island_of);
 /* What people call island `island` of these: "zone a + zone b", or as a label "zone a + b". */
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
                   NameStyle style, char out[ISLAND_NAME_SIZE]);
@@ -339,6 +334,8 @@ void model_derive_operation(Model *model);
 void model_derive_migration(Model *model);
 void model_derive_procedure(Model *model);
 
+/* Has the host asked for votes, and do they still count? */
+bool model_is_asking(const Model *model, HostId id);
 /* What the process of a host believes of a node was `before`, and has been folded. */
 void model_touch_belief(Model *model, HostId host, NodeId node, const Belief *before);
 

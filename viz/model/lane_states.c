@@ -33,7 +33,7 @@ void lanes_split(const LaneWork *work, Split *split)
                 array_push(NULL, &cuts, *faults[k].rule);
         }
         RuleList list = {.items = cuts.items, .count = cuts.count};
-        split->count = islands_find(list, clients, hosts, split->island_of);
+        split->count = sides_find(list, clients, hosts, split->island_of);
         split->since = faults[i].from;
         split->in_force = !ended;
     }

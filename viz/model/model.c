@@ -131,9 +131,22 @@ bool model_is_prepared(const Model *model)
 
 /* --- deriving --- */
 
+/* Returns whether any node has joined a cluster. */
+static bool find_joined(const Model *model, uint64_t *joined)
+{
+    const Marks *marks = &model->cache->history.marks[MARK_JOINED];
+    for (uint32_t i = 0, count = array_until(marks, model->state.seq); i < count; i++) {
+        if (marks->items[i].value) bitset_add(joined, marks->items[i].host);
+        else bitset_remove(joined, marks->items[i].host);
+    }
+    return bitset_count(joined, BITSET_WORDS_HOSTS) > 0;
+}
+
 static void count_states(Model *model)
 {
-    model->running = model->states_ok = model->states_fail = 0;
+    uint64_t joined[BITSET_WORDS_HOSTS] = {0};
+    bool has_cluster = find_joined(model, joined);
+    model->running = model->states_ok = model->states_fail = model->states_new = 0;
     model->epoch_low = model->epoch_high = 0;
     for (uint32_t i = 0; i < model->state.hosts.count; i++) {
         const HostState *host = &model->state.hosts.items[i];
@@ -143,8 +156,13 @@ static void count_states(Model *model)
         if (model->running == 0 || epoch > model->epoch_high) model->epoch_high = epoch;
         model->running++;
         if (host->state == STATE_OK) model->states_ok++;
-        else model->states_fail++;
+        else if (!has_cluster || bitset_has(joined, i) || model->hosts.items[i].slot_count > 0)
+            model->states_fail++;
+        else model->states_new++;
     }
+    if (model->states_fail == 0 && model->states_ok > 0) return;
+    model->states_fail += model->states_new;
+    model->states_new = 0;
 }
 
 static void derive(Model *model)

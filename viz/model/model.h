@@ -9,6 +9,8 @@
 #ifndef MODEL_MODEL_H
 #define MODEL_MODEL_H
 
+#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/sides.h"
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/clusters.h"
@@ -33,7 +35,7 @@ typedef struct Island { /* hosts that reach each other both ways */
     uint16_t hosts;     /* running */
     uint16_t voters;    /* primaries with slots that run in here, as this island believes */
     uint16_t size;      /* primaries with slots, wherever they are, as this island believes */
-    bool has_majority;  /* voters >= size / 2 + 1 */
+    bool has_majority;  /* the voters are a quorum */
     HostId observer;    /* whose belief that is; HOST_NONE when nobody runs in here */
     SimTime write_stop; /* when the last of its primaries will stop itself; 0: none will, or not
                            known */
@@ -230,8 +232,9 @@ typedef struct Model {
     Contest contest;                 /* count 0: none */
     uint16_t running;                /* processes, frozen ones not counted */
     uint16_t states_ok, states_fail; /* running processes by their cluster_state */
-    uint64_t epoch_low, epoch_high;  /* currentEpoch of the running ones; 0 0 when none runs */
-    uint64_t derived_seq;            /* state.seq the derived parts belong to */
+    uint16_t states_new; /* instead of states_fail, if none of those has joined the cluster */
+    uint64_t epoch_low, epoch_high; /* currentEpoch of the running ones; 0 0 when none runs */
+    uint64_t derived_seq;           /* state.seq the derived parts belong to */
     ModelCache *cache;
 } Model;
 
@@ -264,6 +267,9 @@ Opinion model_opinion(const Model *model, HostId host);
 /* By host: of how many slots that the operation has moved it does not know the new owner yet. A node
  * knows what its table says, a client what its map says. */
 void model_unheard(const Model *model, uint32_t behind[HOSTS_MAX]);
+/* The first slot whose holder does not serve a write, as what happens there. RESULT_SERVED: there is none. */
+SlotResult model_find_unserved(const Model *model);
+
 /* Do running nodes have different versions now? */
 bool model_is_mixed(const Model *model);
 /* This replica cannot read the copies of its primary, which are of a later version. */

@@ -20,6 +20,7 @@ static void copy_without_faults(const Model *truth, HostId observer, Model *seen
         if (i != observer && process.status != PROCESS_NEVER) {
             process.status = PROCESS_RUNNING;
             process.state = STATE_OK;
+            process.observed = (Observed){0};
             process.repl = REPL_CONNECTED;
         }
         array_push(NULL, &seen->state.hosts, process);

@@ -9,6 +9,9 @@ typedef struct Kept {
 
 struct Measured {
     Kept series, lanes, rates, tables[METRIC_SLOT + 1];
+    ClientImpact impact;
+    SimTime impact_time;
+    uint64_t impact_seq; /* of the index then */
 };
 
 void run_index_keep(RunIndex *index)
@@ -58,6 +61,20 @@ const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime fr
         metrics_sort_busiest(&kept->rows);
     }
     return &kept->rows;
+}
+
+ClientImpact measured_impact(const UiState *ui, const Model *model)
+{
+    const RunIndex *index = ui->index;
+    if (!index || !index->measure || !index->measured) return (ClientImpact){0};
+    Measured *kept = index->measured;
+    SimSpan tick = metrics_tick(index->measure);
+    SimTime time = model->time >= trace_end(model->trace) ? model->time : model->time / tick * tick;
+    if (kept->impact_time != time || kept->impact_seq != index->seq)
+        kept->impact = impact_of(index->measure, time);
+    kept->impact_time = time;
+    kept->impact_seq = index->seq;
+    return kept->impact;
 }
 
 bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate)

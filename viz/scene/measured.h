@@ -4,6 +4,7 @@
 #ifndef SCENE_MEASURED_H
 #define SCENE_MEASURED_H
 
+#include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/metrics/metrics.h"
 #include "viz/scene/scene.h"
 
@@ -14,6 +15,8 @@ const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime fr
 
 /* How many operations of a client ended well in the second before `to`; false: nothing is known. */
 bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate);
+/* The three numbers of the run up to the model's moment. */
+ClientImpact measured_impact(const UiState *ui, const Model *model);
 /* Fills in the curves of requests on the timeline, up to what is told. */
 void measured_lanes(Lanes *lanes, const UiState *ui, const LaneOptions *options, SimTime now);
 

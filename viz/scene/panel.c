@@ -143,3 +143,16 @@ bool panel_has_few_nodes(const Model *model)
         nodes += model->state.hosts.items[i].status != PROCESS_NEVER;
     return nodes <= FIGURE_NODES_MAX;
 }
+
+void panel_append_service(const Model *model, Text *out)
+{
+    SlotResult found = model_find_unserved(model);
+    if (found.result == RESULT_SERVED) {
+        text_append(out, trace_has_observations(model->trace) ? "every slot is served"
+                                                              : "every slot has a running owner");
+    } else if (found.host == HOST_NONE) {
+        text_append(out, "some slots have no owner");
+    } else {
+        text_append(out, "%s %s", panel_host(model, found.host), service_predicate(found.result));
+    }
+}

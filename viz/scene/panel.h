@@ -45,7 +45,9 @@ bool panel_has_few_nodes(const Model *model);
 const char *panel_host(const Model *model, HostId host);          /* "n5"; "none" for HOST_NONE */
 void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */
 void panel_address(const Model *model, HostId host,
-                   Text *out);                           /* "10.0.0.5:6379"; "" if it has none */
+                   Text *out); /* "10.0.0.5:6379"; "" if it has none */
+/* "every slot is served", or what prevents that: "n1 has paused its clients". */
+void panel_append_service(const Model *model, Text *out);
 HostId panel_node_host(const Model *model, NodeId node); /* where it was born */
 bool panel_is_running(const Model *model, HostId host);  /* or frozen: has beliefs */
 const Belief *panel_belief(const Model *model, HostId host, NodeId node);

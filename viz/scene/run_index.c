@@ -21,7 +21,6 @@ void run_index_deinit(RunIndex *index)
     array_deinit(NULL, &index->rests);
     array_deinit(NULL, &index->paces);
     array_deinit(NULL, &index->pictures);
-    array_deinit(NULL, &index->heirs);
     array_deinit(NULL, &index->acks);
     array_deinit(NULL, &index->acked_of);
     array_deinit(NULL, &index->moves);
@@ -32,15 +31,12 @@ void run_index_deinit(RunIndex *index)
     array_deinit(NULL, &index->keys);
     metrics_destroy(index->measure);
     index->measure = NULL;
+    index->facts = NULL;
     run_index_cool(index);
     run_index_drop(index);
     array_deinit(NULL, &index->stream);
     array_deinit(NULL, &index->host_offset);
     array_deinit(NULL, &index->traffic);
-    array_deinit(NULL, &index->failures);
-    array_deinit(NULL, &index->node_host);
-    array_deinit(NULL, &index->host_primary);
-    faults_deinit(&index->faults);
     array_deinit(NULL, &index->alone);
     array_deinit(NULL, &index->questions);
     run_index_real_clear(index);
@@ -59,7 +55,6 @@ void run_index_clear(RunIndex *index)
     array_clear(&index->rests);
     array_clear(&index->paces);
     array_clear(&index->pictures);
-    array_clear(&index->heirs);
     array_clear(&index->acks);
     array_clear(&index->acked_of);
     array_clear(&index->moves);
@@ -76,10 +71,6 @@ void run_index_clear(RunIndex *index)
     array_clear(&index->stream);
     array_clear(&index->host_offset);
     array_clear(&index->traffic);
-    array_clear(&index->failures);
-    array_clear(&index->node_host);
-    array_clear(&index->host_primary);
-    faults_deinit(&index->faults);
     array_clear(&index->alone);
     array_clear(&index->questions);
     run_index_real_clear(index);
@@ -219,81 +210,6 @@ uint32_t run_index_stream(const RunIndex *index, uint64_t seq)
     return array_until(&index->stream, seq);
 }
 
-/* --- failures --- */
-
-static void need_host(RunIndex *index, HostId host)
-{
-    while (index->host_primary.count <= host) array_push(NULL, &index->host_primary, NODE_NONE);
-}
-
-static void define_node(RunIndex *index, NodeId node, HostId host)
-{
-    while (index->node_host.count <= node) array_push(NULL, &index->node_host, HOST_NONE);
-    index->node_host.items[node] = host;
-}
-
-/* The story of the node's last failure; NULL when there is none. */
-static FailureStory *story_of(RunIndex *index, NodeId node)
-{
-    for (uint32_t i = index->failures.count; i-- > 0;) {
-        if (index->failures.items[i].node == node) return &index->failures.items[i];
-    }
-    return NULL;
-}
-
-/* A story begins when somebody suspects the node for the first time since it went away. */
-static void suspected(RunIndex *index, const TraceRecord *record)
-{
-    NodeId node = record->u.SUSPECTED.peer;
-    HostId host = node < index->node_host.count ? index->node_host.items[node] : HOST_NONE;
-    if (host == HOST_NONE) return;
-    SimTime since = clock_since(record->time, record->u.SUSPECTED.silence);
-    const FailureStory *open = story_of(index, node);
-    if (open && open->suspect >= since) return; /* others suspect it too */
-    const Fault *fault = faults_behind(&index->faults, record);
-    SimTime down = fault ? fault->from : since;
-    if (open && open->down == down) return;
-    array_push(
-        NULL, &index->failures,
-        (FailureStory){
-            .node = node, .host = host, .down = down, .suspect = record->time, .heir = HOST_NONE});
-}
-
-static void elected(RunIndex *index, const TraceRecord *record, bool won)
-{
-    need_host(index, record->host);
-    FailureStory *story = story_of(index, index->host_primary.items[record->host]);
-    if (!story || story->replaced) return;
-    if (!story->asked) story->asked = record->time;
-    if (won) {
-        story->replaced = record->time;
-        story->heir = record->host;
-    }
-}
-
-static void look_at_failures(RunIndex *index, const TraceRecord *record)
-{
-    FailureStory *story;
-    faults_read(&index->faults, record);
-    switch (record->type) {
-    case TRACE_NODE_DEFINED: define_node(index, record->u.NODE_DEFINED.node, record->host); break;
-    case TRACE_NODE_ADOPTED: define_node(index, record->u.NODE_ADOPTED.node, record->host); break;
-    case TRACE_SELF_REPL:
-        need_host(index, record->host);
-        if (record->u.SELF_REPL.primary != NODE_NONE)
-            index->host_primary.items[record->host] = record->u.SELF_REPL.primary;
-        break;
-    case TRACE_SUSPECTED: suspected(index, record); break;
-    case TRACE_FAILED:
-        story = story_of(index, record->u.FAILED.peer);
-        if (story && !story->failed) story->failed = record->time;
-        break;
-    case TRACE_ELECTION_STARTED: elected(index, record, false); break;
-    case TRACE_ELECTION_WON: elected(index, record, true); break;
-    default: break;
-    }
-}
-
 /* What people ask "why?" about: decisions, and what happens to processes. */
 static bool is_reason(const TraceRecord *record)
 {
@@ -372,9 +288,6 @@ static void look_at(RunIndex *index, const TraceRecord *record)
     case TRACE_STEP: add_entry(&index->steps, record); break;
     case TRACE_PICTURE: add_entry(&index->pictures, record); break;
     case TRACE_PACE: add_entry(&index->paces, record); break;
-    case TRACE_ROLE_CHANGED:
-        if (record->u.ROLE_CHANGED.reason == ROLE_PROMOTED) add_entry(&index->heirs, record);
-        break;
     case TRACE_COMMAND: add_call(index, record); break;
     case TRACE_CALL_REPLIED:
         add_call(index, record);
@@ -416,7 +329,6 @@ static void look_at(RunIndex *index, const TraceRecord *record)
     default: break;
     }
     if (is_reason(record)) add_entry(&index->reasons, record);
-    look_at_failures(index, record);
     look_at_questions(index, record);
 }
 
@@ -425,6 +337,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
     TraceRecord record;
     if (trace_count(trace) < index->seq) run_index_clear(index);
     if (!index->measure) index->measure = metrics_create();
+    index->facts = metrics_facts(index->measure);
     run_index_warm(index);
     run_index_keep(index);
     while (index->seq < trace_count(trace)) {

@@ -6,6 +6,7 @@
 #ifndef SCENE_RUN_INDEX_H
 #define SCENE_RUN_INDEX_H
 
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/base/array.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
@@ -81,18 +82,6 @@ typedef struct TrafficBin { /* bus messages sent in one TRAFFIC_BIN */
     uint64_t bytes;
 } TrafficBin;
 
-/* How one failure was noticed and answered; 0: not (yet). */
-typedef struct FailureStory {
-    NodeId node;
-    HostId host;      /* where the node was born */
-    SimTime down;     /* killed, frozen, or the network changed */
-    SimTime suspect;  /* first PFAIL */
-    SimTime failed;   /* FAIL at a majority */
-    SimTime asked;    /* a replica asks for votes */
-    SimTime replaced; /* it has won */
-    HostId heir;
-} FailureStory;
-
 /* A PREDICT, and the record by which its answer was told: the script's OUTCOME, or else the next
  * STEP at a later time. */
 typedef struct IndexQuestion {
@@ -132,14 +121,15 @@ typedef struct HeatCache HeatCache; /* viz/scene/heat.c */
 typedef struct Measured Measured;   /* viz/scene/measured.c */
 
 typedef struct RunIndex {
-    uint64_t seq;         /* looked at up to here */
-    Metrics *measure;     /* what clients got, in numbers; NULL before the first look */
-    HeatCache *heat;      /* of the last seconds that were asked for */
-    Measured *measured;   /* and other numbers of them */
-    IndexEntries steps;   /* STEP */
-    IndexEntries reasons; /* what Why? explains */
-    IndexEntries calls;   /* COMMAND, CALL_SENT, CALL_REPLIED; REQUEST_SENT and _ENDED of clients */
-    IndexEntries orders;  /* of them those of an operator: CLUSTER ..., MIGRATE ... */
+    uint64_t seq;          /* looked at up to here */
+    Metrics *measure;      /* what clients got, in numbers; NULL before the first look */
+    const RunFacts *facts; /* those of `measure` */
+    HeatCache *heat;       /* of the last seconds that were asked for */
+    Measured *measured;    /* and other numbers of them */
+    IndexEntries steps;    /* STEP */
+    IndexEntries reasons;  /* what Why? explains */
+    IndexEntries calls;  /* COMMAND, CALL_SENT, CALL_REPLIED; REQUEST_SENT and _ENDED of clients */
+    IndexEntries orders; /* of them those of an operator: CLUSTER ..., MIGRATE ... */
     ARRAY_OF(ClientEvent) clients;
     uint64_t
         first_read; /* the first record that tells of reads; 0: writes only, as in old traces */
@@ -148,7 +138,7 @@ typedef struct RunIndex {
     IndexEntries rests;    /* WORKLOAD_RESTS; is_end: it asks nothing more */
     IndexEntries paces;    /* PACE */
     IndexEntries pictures; /* PICTURE */
-    IndexEntries heirs;    /* ROLE_CHANGED: a replica is the primary now */
+
     ARRAY_OF(ClientAck) acks;
     ARRAY_OF(uint32_t) acked_of; /* by HostId: so many of its writes so far */
     ARRAY_OF(KeysMoved) moves;
@@ -160,10 +150,7 @@ typedef struct RunIndex {
     ARRAY_OF(StreamMark) stream;
     ARRAY_OF(uint64_t) host_offset; /* by HostId: the last one */
     ARRAY_OF(TrafficBin) traffic;
-    ARRAY_OF(FailureStory) failures;
-    ARRAY_OF(HostId) node_host;    /* by NodeId: where it was born */
-    ARRAY_OF(NodeId) host_primary; /* by HostId: whom it replicates */
-    FaultList faults;
+
     ARRAY_OF(HostId) alone; /* servers without cluster mode: their keys have no slots */
     ARRAY_OF(IndexQuestion) questions;
     RealIndex real;

@@ -24,8 +24,10 @@ SlotAnswer slot_answer(const Model *model, const MovingSlot *moving, HostId host
 {
     const HostState *state = &model->state.hosts.items[host];
     Keys keys = keys_at(moving, host, asked);
-    if (state->status != PROCESS_RUNNING) return ANSWER_SILENCE;
-    if (state->state == STATE_FAIL) return ANSWER_DOWN; /* 6 */
+    RequestResult admission =
+        observed_admission(state, asked == ASKED_NEW ? ACCESS_WRITE : ACCESS_READ);
+    if (admission == RESULT_CLUSTERDOWN) return ANSWER_DOWN; /* 6 */
+    if (admission != RESULT_SERVED) return ANSWER_SILENCE;
     bool is_owner = moving_slot_owner(model, host, moving->slot) == host;
     bool migrates = is_owner && host == moving->source && moving->migrating;
     bool imports = !migrates && host == moving->target && moving->importing;

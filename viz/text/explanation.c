@@ -62,6 +62,7 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     for (uint32_t i = 0; i < state->hosts.count; i++)
         array_push(NULL, &explanation->names, state->hosts.items[i].name);
     find_clusters(trace, state, explanation);
+    explanation->impact = impact_of_trace(trace, time);
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
         diagnose(explanation, sim, trace, &explanation->clusters.items[i]);
 }
@@ -87,8 +88,7 @@ void explanation_deinit(Explanation *explanation)
 
 const char *explanation_condition(const Diagnosis *diagnosis)
 {
-    static const char *const verdicts[] = {[IMPACT_NONE] =
-                                               "serves all requests, but is not healthy",
+    static const char *const verdicts[] = {[IMPACT_NONE] = "serves all slots, but is not healthy",
                                            [IMPACT_DEGRADED] = "is degraded",
                                            [IMPACT_DOWN] = "is down"};
     return diagnosis_is_healthy(diagnosis) ? "is healthy" : verdicts[diagnosis->impact];
@@ -139,12 +139,24 @@ static void print_diagnosis(const Diagnosis *diagnosis, const char *const *names
     outline_deinit(&outline);
 }
 
+static void print_impact(const ClientImpact *impact, Printer *printer)
+{
+    Text text = {0};
+    text_append(&text, "So far: ");
+    impact_append(impact, &text);
+    text_append(&text, ".");
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+    text_deinit(&text);
+}
+
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         const ExplainedCluster *cluster = &explanation->clusters.items[i];
         if (i > 0) text_append(&printer->out, "\n");
         print_verdict(explanation, cluster, printer);
+        if (i == 0 && impact_exists(&explanation->impact))
+            print_impact(&explanation->impact, printer);
         print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
     }
     if (!explanation->is_stored) return;
@@ -265,6 +277,7 @@ void explanation_write_json(const Explanation *explanation, Text *out)
     cJSON_AddBoolToObject(root, "healthy", explanation_is_healthy(explanation));
     cJSON_AddStringToObject(root, "verdict",
                             explanation_is_healthy(explanation) ? "healthy" : "unhealthy");
+    impact_add_json(&explanation->impact, root);
     cJSON *clusters = cJSON_AddArrayToObject(root, "clusters");
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
         add_cluster(add_element(clusters), &explanation->clusters.items[i],

@@ -3,6 +3,7 @@
 #define TEXT_EXPLANATION_H
 
 #include "sim/analysis/diagnosis/outline.h"
+#include "sim/analysis/metrics/impact.h"
 #include "sim/trace/state.h"
 #include "viz/text/printer.h"
 
@@ -15,6 +16,7 @@ typedef struct Explanation {
     SimTime time;
     bool is_stored; /* read from the records of a trace that this version cannot replay */
     TraceState state;
+    ClientImpact impact;          /* up to that time */
     ARRAY_OF(const char *) names; /* of all hosts, in `state` */
     ARRAY_OF(ExplainedCluster) clusters;
 } Explanation;

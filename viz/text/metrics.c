@@ -2,6 +2,7 @@
 #include "viz/text/metrics.h"
 
 #include "sim/analysis/export/json.h"
+#include "sim/analysis/metrics/impact.h"
 #include "sim/base/array.h"
 #include "sim/base/duration.h"
 
@@ -26,13 +27,22 @@ static void append_kinds(const MetricsRow *all, Text *out)
     } kinds[] = {{all->denied, "refused"},
                  {all->unanswered, "reads without a reply"},
                  {all->unknown, "writes without a reply"}};
-    const char *between = " (";
+    const char *between = "failed: ";
     for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
         if (kinds[i].count == 0) continue;
         text_append(out, "%s%" PRIu64 " %s", between, kinds[i].count, kinds[i].word);
         between = ", ";
     }
-    text_append(out, ")");
+}
+
+void metrics_print_impact(const Metrics *measure, Printer *printer)
+{
+    Text text = {0};
+    ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
+    if (!impact_exists(&impact)) return;
+    impact_append(&impact, &text);
+    say(printer, "  impact  ", &text);
+    text_deinit(&text);
 }
 
 void metrics_print(const Metrics *measure, Printer *printer)
@@ -49,18 +59,10 @@ void metrics_print(const Metrics *measure, Printer *printer)
     }
     say(printer, "  clients ", &text);
     text_clear(&text);
-    if (all.failed == 0) {
-        text_append(&text, "none failed");
-    } else {
-        text_append(&text, "%" PRIu64 " of %" PRIu64 " failed", all.failed,
-                    all.operations + all.failed);
-        append_kinds(&all, &text);
-        if (all.pending > 0)
-            text_append(&text, ", %" PRIu64 " of them still pending at the end", all.pending);
-    }
-    text_append(&text, "; %.1f s without service", (double)all.without_service / 1e9);
-    if (all.denied > 0) text_append(&text, ", not counting the time between refusals");
-    say(printer, "          ", &text);
+    append_kinds(&all, &text);
+    if (all.pending > 0)
+        text_append(&text, "; %" PRIu64 " of them still pending at the end", all.pending);
+    if (all.failed > 0) say(printer, "          ", &text);
     text_deinit(&text);
 }
 
@@ -81,8 +83,12 @@ static void add_count(cJSON *to, const char *name, uint64_t count)
 static void add_row(cJSON *to, const Metrics *measure, MetricKind kind, const MetricsRow *row)
 {
     if (!metrics_has_operations(measure)) return;
-    add_count(to, "operations", row->operations);
+    if (kind == METRIC_ALL || kind == METRIC_CLIENT)
+        add_number(to, "outage_s", (double)row->outage / 1e9, 1e6);
     add_count(to, "failed", row->failed);
+    if ((kind == METRIC_ALL || kind == METRIC_NODE) && metrics_has_discards(measure))
+        add_count(to, "discarded", row->discarded);
+    add_count(to, "operations", row->operations);
     add_count(to, "denied", row->denied);
     add_count(to, "unknown", row->unknown);
     add_count(to, "unanswered", row->unanswered);

@@ -52,6 +52,7 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->sums);
     array_deinit(NULL, &narrator->known);
     array_deinit(NULL, &narrator->votes);
+    array_deinit(NULL, &narrator->requests);
     array_deinit(NULL, &narrator->lesson.choices);
     array_deinit(NULL, &narrator->lesson.takeaways);
     faults_deinit(&narrator->faults);
@@ -358,6 +359,10 @@ void narrator_take(Narrator *narrator, const TraceRecord *record)
 {
     SIM_ASSERT(record->seq == narrator->state.seq + 1);
     write_complete(narrator, record->time);
+    FailoverRequest request;
+    if (failovers_read_request(narrator->trace, record, &request) &&
+        request.host < narrator->requests.count)
+        narrator->requests.items[request.host] = request;
     bool is_told = !narrator->is_story_only || narrator_refuses_conf(record);
     if (!narrator_story(narrator, record) && is_told) narrator_event(narrator, record);
     if (!is_needed(narrator, record)) {

@@ -6,12 +6,6 @@
 
 #include <string.h>
 
-bool narrator_lets_best_ask(const char *text)
-{
-    Rules rules;
-    return rules_of_text(text, &rules, NULL) && rule_on(&rules, RULE_BEST_AT_ONCE);
-}
-
 /* --- knowing each other, cluster state --- */
 
 static void tell_known(Narrator *narrator, const TraceRecord *record)
@@ -114,25 +108,14 @@ static void tell_denied(Narrator *narrator, const TraceRecord *record)
     narrator_add(narrator, record, line);
 }
 
-/* Valkey 9 lets the best replica of a failed primary ask without delay (protocol.md §6.3). Otherwise only one does
- * that an operator has told to take over. */
-static bool is_best(const Narrator *narrator, const TraceRecord *record)
-{
-    NodeId node = narrator_host(narrator, record)->node;
-    bool may_be =
-        narrator->lets_best_ask || narrator_lets_best_ask(trace_header(narrator->trace)->profile);
-    if (!may_be || node == NODE_NONE) return false;
-    NodeId primary = state_belief(&narrator->state, record->host, node)->primary;
-    return primary != NODE_NONE &&
-           state_belief(&narrator->state, record->host, primary)->flags & FLAG_FAIL;
-}
-
 static void tell_delayed(Narrator *narrator, const TraceRecord *record)
 {
     Line *line = narrator_line(LINE_DELAYED);
     narrator_append_role(narrator, record, &line->word);
-    if (record->u.ELECTION_DELAYED.delay == 0 && is_best(narrator, record)) {
-        text_append(&line->word, " requests votes immediately: it is the best replica");
+    if (record->u.ELECTION_DELAYED.delay == 0 &&
+        !failovers_is_pending(&narrator->requests.items[record->host], record->time)) {
+        text_append(&line->word, " requests votes immediately%s",
+                    trace_has_observations(narrator->trace) ? ": it is the best replica" : "");
     } else if (record->u.ELECTION_DELAYED.delay == 0) {
         text_append(&line->word, " requests votes immediately: this is a manual failover");
     } else {

@@ -133,7 +133,7 @@ static void tell_rules(Narrator *narrator, const TraceRecord *record)
     Line *line = narrator_line(record->host == HOST_NONE ? LINE_RULES : LINE_NODE_RULES);
     TraceText rules = record->u.RULES_SET.rules;
     text_append_bytes(&line->word, rules.chars, rules.size);
-    narrator->lets_best_ask |= narrator_lets_best_ask(text_chars(&line->word));
+
     narrator_add(narrator, record, line);
 }
 
@@ -142,6 +142,7 @@ static bool tell_process(Narrator *narrator, const TraceRecord *record)
     if (record->type == TRACE_HOST_ADDED || record->type == TRACE_CLIENT_ADDED) {
         array_push(NULL, &narrator->known, 0);
         array_push(NULL, &narrator->votes, 0);
+        array_push(NULL, &narrator->requests, (FailoverRequest){0});
     } else if (record->type == TRACE_CLUSTER_FORMED) {
         narrator->has_formed = true;
         narrator->formed_at = record->time;

@@ -2,6 +2,7 @@
 #ifndef TEXT_NARRATE_INSIDE_H
 #define TEXT_NARRATE_INSIDE_H
 
+#include "sim/analysis/facts/failovers.h"
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
 #include "viz/text/narrate.h"
@@ -51,7 +52,7 @@ struct Narrator {
     NarratorListener *listener; /* NULL: events are printed */
     void *listener_context;
     bool is_story_only;
-    bool lets_best_ask; /* some nodes have got a rule that lets the best replica ask at once */
+    ARRAY_OF(FailoverRequest) requests; /* by host: its last CLUSTER FAILOVER */
     BlockKind block;
     LessonNarration lesson; /* used if Printer.is_lesson */
 };
@@ -87,8 +88,6 @@ void narrator_add_number(Narrator *narrator, const TraceRecord *record, LineKind
 const HostState *narrator_host(const Narrator *narrator, const TraceRecord *record);
 /* " (primary of 5461 slots)", " (replica of n1)" */
 void narrator_append_role(const Narrator *narrator, const TraceRecord *record, Text *out);
-/* Do rules, as the trace writes them, let the best replica ask for votes at once? */
-bool narrator_lets_best_ask(const char *rules);
 /* Does a server say that it cannot read its redis.conf? A mistake, which the story tells as well. */
 bool narrator_refuses_conf(const TraceRecord *record);
 /* narrate_script.c: what the script says; true when the record was of that sort. */

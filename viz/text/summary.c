@@ -104,12 +104,13 @@ static void append_grouped(Text *out, uint64_t number)
     }
 }
 
-void summary_print(const Summary *summary, Printer *printer)
+void summary_print(const Summary *summary, const Metrics *metrics, Printer *printer)
 {
     Text text = {0};
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
     printer_rule(printer, summary->interrupted ? "stopped" : "summary");
+    metrics_print_impact(metrics, printer);
     text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {
         text_clear(&text);
@@ -140,4 +141,5 @@ void summary_print(const Summary *summary, Printer *printer)
         printer_wrap(printer, "  ", STYLE_PLAIN,
                      "large cluster: the trace omits most messages; --level 2 records them",
                      STYLE_FAINT);
+    metrics_print(metrics, printer);
 }

@@ -4,6 +4,7 @@
 
 #include "sim/base/array.h"
 #include "sim/trace/trace.h"
+#include "viz/text/metrics.h"
 #include "viz/text/printer.h"
 
 #define SUMMARY_IDLE_SETTINGS "these settings have no effect in the simulation: "
@@ -35,7 +36,7 @@ void summary_take(Summary *summary, const TraceRecord *record);
 /* Reads the records that are new, and the end and the seed of the trace. */
 void summary_read(Summary *summary, const Trace *trace);
 void summary_deinit(Summary *summary);
-void summary_print(const Summary *summary, Printer *printer);
+void summary_print(const Summary *summary, const Metrics *metrics, Printer *printer);
 /* Only the expects that failed. */
 void summary_failures(const Summary *summary, Printer *printer);
 

@@ -200,7 +200,7 @@ static bool has_user_action_since(const App *app, SimTime since)
  * sentence may announce, it states its time. */
 static void write_sentence(const App *app, Text *out)
 {
-    const FaultList *faults = &app->index.faults;
+    const FaultList *faults = &app->index.facts->faults;
     const TraceState *state = &app->model.state;
     if (state->say_seq > 0 &&
         array_until(&faults->all, state->seq) > array_until(&faults->all, state->say_seq)) {
@@ -273,7 +273,7 @@ static void add_marks(cJSON *marks, const App *app)
 {
     static const TraceType types[] = {TRACE_ELECTION_WON, TRACE_STEP};
     const TraceState *state = narrator_state(playback.narrator);
-    const FaultList *faults = &app->index.faults;
+    const FaultList *faults = &app->index.facts->faults;
     uint64_t last = last_revealed(app);
     TraceRecord record;
     Text label = {0};

@@ -44,10 +44,22 @@ void diff_read(BranchDiff *parting, const Sim *first, const Sim *second)
     diff_compare(parting);
 }
 
+static void put_first(BranchDiff *parting, uint32_t rank)
+{
+    for (uint32_t i = 0; i < parting->rows.count; i++) {
+        BranchDiffRow row = parting->rows.items[i];
+        if (numbers_rank(row.name, (row.first ? row.first : row.second)->is_report) != rank)
+            continue;
+        memmove(parting->rows.items + 1, parting->rows.items, i * sizeof(row));
+        parting->rows.items[0] = row;
+    }
+}
+
 void diff_compare(BranchDiff *parting)
 {
     add_rows(parting, true);
     add_rows(parting, false);
+    for (uint32_t rank = NUMBERS_RANK_OTHER; rank-- > 0;) put_first(parting, rank);
 }
 
 void diff_deinit(BranchDiff *parting)

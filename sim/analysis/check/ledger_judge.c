@@ -6,6 +6,7 @@
  * somebody else, is none any more. The owner of the slot is whoever claimed it last with a higher
  * epoch. When the owner becomes one who is no holder, the write went that way. */
 #include "sim/analysis/check/ledger_inside.h"
+#include "sim/analysis/facts/failovers.h"
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
@@ -45,6 +46,7 @@ typedef struct Trail {
 
 typedef struct Judge {
     Ledger *ledger;
+    const Trace *trace;
     TraceState state;
     uint32_t hosts; /* in the end */
     ARRAY_OF(Past) pasts;
@@ -389,23 +391,15 @@ static void end_trail(const Judge *judge, Trail *trail)
 
 /* --- the moments --- */
 
-static bool has_word(TraceText text, const char *word)
+static void note_request(Judge *judge, const TraceRecord *record)
 {
-    size_t size = strlen(word);
-    for (uint32_t i = 0; i + size <= text.size; i++) {
-        size_t k = 0;
-        while (k < size && (text.chars[i + k] | 32) == word[k]) k++;
-        if (k == size) return true;
-    }
-    return false;
-}
-
-static void note_command(Judge *judge, HostId to, TraceText line, SimTime now)
-{
-    if (to >= judge->pasts.count || !has_word(line, "failover")) return;
-    Past *past = &judge->pasts.items[to];
-    if (has_word(line, "force") || has_word(line, "takeover")) past->forced_at = now;
-    else past->asked_at = now;
+    FailoverRequest request;
+    if (!failovers_read_request(judge->trace, record, &request) ||
+        request.host >= judge->pasts.count)
+        return;
+    Past *past = &judge->pasts.items[request.host];
+    if (request.kind == FAILOVER_MANUAL) past->asked_at = request.time;
+    else past->forced_at = request.time;
 }
 
 /* A thin or far path ends: for all hosts on its sides. */
@@ -487,10 +481,7 @@ static void note_past(Past *past, const TraceRecord *record)
 static void note_since(Judge *judge, const TraceRecord *record)
 {
     SimTime now = record->time;
-    if (record->type == TRACE_CALL_SENT)
-        note_command(judge, record->host, record->u.CALL_SENT.command, now);
-    if (record->type == TRACE_REQUEST_SENT)
-        note_command(judge, record->u.REQUEST_SENT.to, record->u.REQUEST_SENT.command, now);
+    note_request(judge, record);
     if (record->host < judge->pasts.count) note_past(&judge->pasts.items[record->host], record);
     for (uint32_t i = 0; i < judge->state.hosts.count; i++) watch_stream(judge, (HostId)i, now);
 }
@@ -516,6 +507,7 @@ static bool matters(const Judge *judge, const TraceRecord *record)
     case TRACE_ROLE_CHANGED:
     case TRACE_DATA_DROPPED:
     case TRACE_ATOMIC_MIGRATION:
+    case TRACE_MANUAL_FAILOVER:
     case TRACE_CALL_SENT:
     case TRACE_REQUEST_SENT: return true;
     case TRACE_PEER_SLOTS: about = record->u.PEER_SLOTS.peer; break;
@@ -560,7 +552,7 @@ static uint32_t count_hosts(const Trace *trace)
 
 void ledger_classify(Ledger *ledger, const Trace *trace)
 {
-    Judge judge = {.ledger = ledger, .hosts = count_hosts(trace)};
+    Judge judge = {.ledger = ledger, .trace = trace, .hosts = count_hosts(trace)};
     size_t pairs = (size_t)judge.hosts * judge.hosts * sizeof(SimTime);
     uint32_t next = 0;
     judge.apart_until = mem_alloc(ledger->mem, pairs);

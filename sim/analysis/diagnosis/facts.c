@@ -65,8 +65,11 @@ void facts_read_commands(Facts *facts, const Trace *trace, SimTime until)
 
 void facts_of_sim(Facts *facts, const Sim *sim)
 {
-    *facts =
-        (Facts){.now = sim_now(sim), .slots = sim_slot_sets(sim), .has_beliefs = true, .sim = sim};
+    *facts = (Facts){.now = sim_now(sim),
+                     .slots = sim_slot_sets(sim),
+                     .has_beliefs = true,
+                     .has_conditions = true,
+                     .sim = sim};
     state_init(&facts->state, NULL);
     sim_truth_in_brief(sim, &facts->state);
     facts->details = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->details));
@@ -75,6 +78,7 @@ void facts_of_sim(Facts *facts, const Sim *sim)
     for (uint32_t i = 0; i < facts->state.hosts.count; i++)
         sim_copied_marks(sim, (HostId)i, &facts->copied_marks[i]);
     facts_read_commands(facts, sim_trace(sim), facts->now);
+    facts_read_failures(facts, sim_trace(sim), trace_count(sim_trace(sim)));
 }
 
 void facts_deinit(Facts *facts)

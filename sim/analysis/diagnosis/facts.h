@@ -1,7 +1,8 @@
 /* facts.h -- the state that a diagnosis reads, in one form for a simulator, a trace and node lists.
  *
  * From a simulator all of it is exact. A trace has the TraceState; its details are rebuilt from the
- * commands and the earlier records (facts_trace.c, facts_config.c). For node lists, see lists.h. */
+ * commands and the earlier records (facts_trace.c, facts_config.c, facts_observed.c).
+ * For node lists, see lists.h. */
 #ifndef DIAGNOSIS_FACTS_H
 #define DIAGNOSIS_FACTS_H
 
@@ -26,6 +27,8 @@ typedef struct Facts {
     PublishedHosts published;
     uint64_t replica_readers[BITSET_WORDS_HOSTS]; /* clients that read from replicas */
     uint64_t tls_hosts[BITSET_WORDS_HOSTS];       /* whose main port requires TLS */
+    uint64_t failing_clients[BITSET_WORDS_HOSTS]; /* a request has failed within the last second */
+    bool has_conditions; /* in `state`; false: node lists, or a trace without observations */
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */
     bool has_beliefs;    /* false: a trace of level 0 */
 
@@ -63,7 +66,14 @@ static inline bool facts_has_process(const Facts *facts, HostId host)
 NodeMs facts_clock(const Facts *facts, HostId host, SimSpan later);
 PeerTimes facts_peer_times(const Facts *facts, HostId observer, NodeId node);
 
+/* observed_result, with the condition that the details imply if none was recorded. */
+RequestResult facts_result(const Facts *facts, HostId host, Access access);
+
 /* --- for the files that gather facts --- */
+
+/* facts_observed.c: a recorded condition replaces what was inferred; the failing clients up to record `seq`. */
+void facts_apply_condition(HostDetails *details, uint16_t condition);
+void facts_read_failures(Facts *facts, const Trace *trace, uint64_t seq);
 
 /* Calls `take` for each command up to `until` whose kind has a bit in `kinds`. */
 typedef void CommandTaker(void *context, const Command *command);

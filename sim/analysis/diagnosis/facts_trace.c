@@ -212,7 +212,7 @@ static uint32_t last_io_s(const Facts *facts, HostId replica)
     return last_ms / 1000;
 }
 
-/* A trace does not record the memory in use, so this goes by the replies to writes. */
+/* Without observations, this goes by the replies to writes. */
 static bool seems_out_of_memory(const HostDetails *details, const HostScan *host,
                                 SimTime limit_set_at)
 {
@@ -288,6 +288,12 @@ static void finish_host(Scan *scan, HostId number)
         details->server.pause = PAUSE_WRITES;
         details->server.pause_ends_in = clock_since(pause_end, facts->now);
     }
+    if (!facts->has_conditions) return;
+    const HostState *state = facts_host(facts, number);
+    facts_apply_condition(details, state->observed.condition);
+    /* A replica that loads the copy of its primary is not starting. */
+    details->is_starting =
+        state->observed.condition & CONDITION_LOADING && state->repl != REPL_SYNC;
 }
 
 static HostId *find_limited_owners(const Facts *facts)
@@ -333,7 +339,8 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
 
 void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time)
 {
-    *facts = (Facts){.has_beliefs = trace_header(trace)->level > 0};
+    *facts = (Facts){.has_beliefs = trace_header(trace)->level > 0,
+                     .has_conditions = trace_has_observations(trace)};
     state_init(&facts->state, NULL);
     trace_state_at(trace, seq, &facts->state);
     facts->now = time > facts->state.time ? time : facts->state.time;
@@ -348,4 +355,5 @@ void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time
     facts_read_commands(facts, trace, until);
     facts_read_config(facts, trace, until);
     read_records(facts, trace, seq);
+    facts_read_failures(facts, trace, seq);
 }

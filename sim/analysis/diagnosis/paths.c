@@ -1,13 +1,6 @@
 /* paths.c -- which connections the addresses and the network rules allow (survey.h). */
 #include "sim/analysis/diagnosis/survey.h"
 
-#define LOSS_OF_ALL_PPM 1000000
-
-bool survey_is_cut(const NetRuleState *rule)
-{
-    return rule->port == PORT_ANY && (rule->cut || rule->loss_ppm >= LOSS_OF_ALL_PPM);
-}
-
 static void add_pairs(Matrix *matrix, const uint64_t *from, const uint64_t *to)
 {
     for (uint32_t host = 0; host < matrix->rows; host++) {
@@ -60,7 +53,7 @@ void survey_find_paths(Survey *survey)
     }
     for (uint32_t i = 0; i < state->rules.count; i++) {
         const NetRuleState *rule = &state->rules.items[i];
-        if (survey_is_cut(rule)) {
+        if (rule_cuts(rule)) {
             add_pairs(&survey->cut, rule->from, rule->to);
             add_pairs(&survey->cut, rule->to, rule->from);
         }

@@ -181,7 +181,7 @@ static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, 
     uint32_t count = 0;
     for (uint32_t i = 0; i < planner->state->rules.count; i++) {
         const NetRuleState *rule = &planner->state->rules.items[i];
-        if (rule->port != PORT_ANY || survey_is_cut(rule) == (cause->kind == CAUSE_DEGRADED_LINK))
+        if (rule->port != PORT_ANY || rule_cuts(rule) == (cause->kind == CAUSE_DEGRADED_LINK))
             continue;
         const uint64_t *side = bitset_has(rule->from, subject) ? rule->from : rule->to;
         if (!bitset_has(side, subject) || (is_own && !is_within(planner, side, &cause->hosts)))
@@ -196,7 +196,7 @@ static void heal(Planner *planner, const Cause *cause, HostId subject)
 {
     uint32_t cuts = 0;
     for (uint32_t i = 0; i < planner->state->rules.count; i++)
-        cuts += survey_is_cut(&planner->state->rules.items[i]);
+        cuts += rule_cuts(&planner->state->rules.items[i]);
     remedy_begin(planner, HARM_NONE, "repair the network of *%s*", name_of(planner, subject));
     uint32_t healed = add_heals(planner, cause, subject, true);
     if (healed == 0) healed = add_heals(planner, cause, subject, false);

@@ -54,14 +54,14 @@ bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
 static void add_present(const Survey *survey, NodeId node, SlotService *service)
 {
     const Member *member = &survey->nodes[node];
-    const HostDetails *details = survey_details(survey, node);
-    bool is_ok = survey_state(survey, node)->state == STATE_OK;
-    if (member->slots == SLOTS_EMPTY || !member->has_process || details->is_starting ||
-        survey_is_busy(survey, node) || details->server.pause == PAUSE_ALL)
-        return;
+    if (member->slots == SLOTS_EMPTY || survey_is_busy(survey, node)) return;
     const uint64_t *slots = facts_slots(survey->facts, member->slots);
-    if (is_ok || details->config.allow_reads_when_down) slots_add(service->readable, slots);
-    if (!is_ok || member->refuses != 0 || details->server.pause != PAUSE_OFF) return;
+    if (facts_result(survey->facts, member->host, ACCESS_READ) == RESULT_SERVED)
+        slots_add(service->readable, slots);
+    /* `refuses` also has what begins with the server's next tick. */
+    if (facts_result(survey->facts, member->host, ACCESS_WRITE) != RESULT_SERVED ||
+        member->refuses != 0)
+        return;
     slots_add(service->writable, slots);
     remove_split_slots(survey, node, service->writable);
 }

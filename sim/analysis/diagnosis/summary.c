@@ -1,5 +1,6 @@
 /* summary.c -- what clients experience, and whether the cluster will recover (findings.h). */
 #include "sim/analysis/diagnosis/findings.h"
+#include "sim/analysis/facts/service.h"
 
 #define GOSSIP_RESOLUTION SIM_SEC /* of the times in a gossip entry (protocol.md §3.9) */
 
@@ -83,6 +84,52 @@ static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
     array_deinit(NULL, &refusing);
 }
 
+/* A node in the client's slot map that cannot redirect it; HOST_NONE. */
+static SlotResult find_stale_entry(const TraceState *state, HostId client)
+{
+    const ClientMap *map = &state->hosts.items[client].client_map;
+    for (uint32_t i = 0; i < map->count; i++) {
+        SlotRequest request = {client, map->items[i].first, ACCESS_WRITE};
+        SlotResult found = service_through(state, request, map->items[i].host);
+        if (found.result != RESULT_SERVED && found.host != HOST_NONE) return found;
+    }
+    return (SlotResult){RESULT_SERVED, HOST_NONE};
+}
+
+/* The cluster serves every slot, but a client may not benefit from that. False: all do. */
+static bool describe_affected_client(const Survey *survey, Text *out)
+{
+    const Facts *facts = survey->facts;
+    TraceState state = facts->state;
+    state.slots = (BitPool *)(uintptr_t)facts->slots; /* it is only read */
+    for (uint32_t i = 0; i < state.hosts.count; i++) {
+        bool waits = state.hosts.items[i].observed.waiting > 0;
+        if (!waits && !bitset_has(facts->failing_clients, i)) continue;
+        SlotResult stale = find_stale_entry(&state, (HostId)i);
+        text_append(out, "Every slot is served, but requests of %s ",
+                    words_host(survey, (HostId)i).chars);
+        if (stale.host == HOST_NONE) {
+            text_append(out, waits ? "still wait." : "have failed within the last second.");
+            return true;
+        }
+        text_append(out, "%s: its slot map leads to %s, which %s.", waits ? "wait" : "fail",
+                    words_host(survey, stale.host).chars, service_predicate(stale.result));
+        return true;
+    }
+    return false;
+}
+
+static void describe_service(const Survey *survey, Text *out)
+{
+    if (survey->facts->lists) text_append(out, "Every slot has a primary that answers.");
+    else if (describe_affected_client(survey, out)) return;
+    else if (survey->facts->has_conditions) text_append(out, "Every request succeeds.");
+    else
+        text_append(
+            out,
+            "Every slot has a running primary. This old trace does not record whether it replies.");
+}
+
 static void describe_clients(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -124,9 +171,7 @@ static void describe_clients(Findings *findings)
                     words_host(survey, cut->hosts.items[0]).chars);
     } else {
         out->impact = IMPACT_NONE;
-        text_append(&out->clients, "%s",
-                    survey->facts->lists ? "Every slot has a primary that answers."
-                                         : "Every request succeeds.");
+        describe_service(survey, &out->clients);
     }
 }
 
@@ -277,7 +322,9 @@ void summarize(Findings *findings)
         findings->is_uncertain = true;
 
     if (out->causes.count == 0) {
-        text_append(&out->forecast, "The cluster is healthy.");
+        bool is_known = survey->facts->has_conditions || survey->facts->lists;
+        text_append(&out->forecast,
+                    is_known ? "The cluster is healthy." : "The trace shows no fault.");
     } else if (findings->is_uncertain) {
         out->outlook = OUTLOOK_UNKNOWN;
         text_append(&out->forecast, "The state does not tell whether this cluster will %s.",

@@ -136,7 +136,6 @@ bool survey_finds_announced(const Survey *survey, HostId from, HostId to, Server
 bool survey_can_connect(const Survey *survey, HostId from, HostId to, ServerPort port);
 /* Nor do they break an established one. */
 bool survey_stays_connected(const Survey *survey, HostId from, HostId to, ServerPort port);
-bool survey_is_cut(const NetRuleState *rule); /* nothing passes */
 /* The node that will answer a handshake; NODE_NONE. */
 NodeId survey_handshake_partner(const Survey *survey, NodeId node, const HandshakeState *handshake);
 bool survey_is_on_main_side(const Survey *survey, NodeId node);
@@ -239,7 +238,8 @@ static inline SimSpan survey_timeout(const Survey *survey, NodeId node)
 static inline bool survey_is_busy(const Survey *survey, NodeId node)
 {
     const HostDetails *details = survey_details(survey, node);
-    return details->server.is_in_script || details->busy_for >= SIM_SEC / 2;
+    return survey_state(survey, node)->observed.condition & CONDITION_BLOCKED ||
+           details->server.is_in_script || details->busy_for >= SIM_SEC / 2;
 }
 
 static inline void slots_add(uint64_t *to, const uint64_t *slots)

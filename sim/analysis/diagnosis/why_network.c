@@ -295,7 +295,7 @@ void find_network_causes(Findings *findings)
     for (uint32_t i = 0; i < state->rules.count; i++) {
         const NetRuleState *rule = &state->rules.items[i];
         if (rule->port != PORT_ANY) find_firewall(findings, rule);
-        else if (survey_is_cut(rule)) find_cut(findings, rule);
+        else if (rule_cuts(rule)) find_cut(findings, rule);
         else find_degraded(findings, rule);
     }
     find_minority(findings);

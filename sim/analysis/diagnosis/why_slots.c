@@ -49,11 +49,11 @@ static void find_two_owners(Findings *findings, NodeId loser)
     }
     if (winner == NODE_NONE) return;
     bool is_passing = survey_learns_of(survey, loser, winner, true);
-    bool accepts = survey_state(survey, loser)->state == STATE_OK;
+    bool accepts = facts_result(survey->facts, member->host, ACCESS_WRITE) == RESULT_SERVED;
     if (is_passing && (!accepts || survey->facts->operations > 0)) return;
     if (!accepts) {
         findings_add(findings, CAUSE_TWO_OWNERS, LASTS, NODES(winner, loser),
-                     "%s has taken over %s. %s has not learned that, but it refuses requests.",
+                     "%s has taken over %s. %s has not learned that, but it accepts no writes.",
                      NAME(survey, winner), words_slots(slots).chars, NAME(survey, loser));
         return;
     }

@@ -90,7 +90,8 @@ static void count_replicas(Survey *survey, NodeId node, NodeId old)
         member->good_replicas++;
         synced_in += MIGRATION_DELAY + survey_timeout(survey, node);
     }
-    if (connected < config->min_replicas_to_write) {
+    bool lacks_replicas = survey_state(survey, node)->observed.condition & CONDITION_NOREPLICAS;
+    if (lacks_replicas || connected < config->min_replicas_to_write) {
         member->refuses |= REFUSES_REPLICAS;
         member->serves_in = span_max(member->serves_in, synced_in);
     }

@@ -12,7 +12,7 @@
 static void begin(Metrics *measure, const TraceRecord *record, AnnotationKind kind, uint64_t of,
                   const char *text)
 {
-    PlannedStop stop = faults_planned(&measure->faults, record->seq);
+    PlannedStop stop = faults_planned(&measure->facts.faults, record->seq);
     bool lasts =
         stop != PLANNED_REMOVAL && kind != ANNOTATION_FAILOVER && record->type != TRACE_MSG_FAULT;
     Annotation mark = {.from = record->time,
@@ -36,7 +36,7 @@ static void end(Metrics *measure, const TraceRecord *record)
         MarkPlace place = measure->open_marks.items[i];
         Annotation *mark = &measure->marks.items[place.mark];
         const Fault *fault =
-            mark->kind == ANNOTATION_FAULT ? &measure->faults.all.items[place.of] : NULL;
+            mark->kind == ANNOTATION_FAULT ? &measure->facts.faults.all.items[place.of] : NULL;
         bool ends = fault ? fault->end_seq == record->seq
                           : record->type == TRACE_OPERATION_ENDED &&
                                 record->u.OPERATION_ENDED.operation == place.of;
@@ -46,7 +46,7 @@ static void end(Metrics *measure, const TraceRecord *record)
         if (fault && fault->kind == FAULT_EXIT && !place.lost_power &&
             mark->to - mark->from < SIM_SEC)
             snprintf(mark->text, sizeof(mark->text), "%s restarts",
-                     measure->names.hosts.items[mark->host].name);
+                     measure->facts.outline.hosts.items[mark->host].name);
         array_remove(&measure->open_marks, i);
     }
 }
@@ -64,20 +64,20 @@ static void begin_operation(Metrics *measure, const TraceRecord *record)
 void marks_take(Metrics *measure, const TraceRecord *record)
 {
     Text text = {0};
-    faults_read(&measure->faults, record);
     if (fault_changes(record) || record->type == TRACE_OPERATION_ENDED) end(measure, record);
     if (fault_started_by(record) != FAULT_NONE) {
-        PlannedStop stop = faults_planned(&measure->faults, record->seq);
-        if (stop == PLANNED_NONE) fault_label(record, &measure->names, &text);
+        PlannedStop stop = faults_planned(&measure->facts.faults, record->seq);
+        if (stop == PLANNED_NONE) fault_label(record, &measure->facts.outline, &text);
         else
-            text_append(&text, "%s %s", measure->names.hosts.items[record->host].name,
+            text_append(&text, "%s %s", measure->facts.outline.hosts.items[record->host].name,
                         planned_stop_label(stop));
-        begin(measure, record, ANNOTATION_FAULT, measure->faults.all.count - 1, text_chars(&text));
+        begin(measure, record, ANNOTATION_FAULT, measure->facts.faults.all.count - 1,
+              text_chars(&text));
     } else if (record->type == TRACE_ROLE_CHANGED &&
                record->u.ROLE_CHANGED.reason == ROLE_PROMOTED) {
         text_append(&text, "%s takes over",
-                    record->host < measure->names.hosts.count
-                        ? measure->names.hosts.items[record->host].name
+                    record->host < measure->facts.outline.hosts.count
+                        ? measure->facts.outline.hosts.items[record->host].name
                         : "");
         begin(measure, record, ANNOTATION_FAILOVER, 0, text_chars(&text));
     } else if (record->type == TRACE_OPERATION_BEGUN) {

@@ -1,6 +1,7 @@
 /* metrics.c -- from the records of a trace to counts (metrics.h). */
 #include "sim/analysis/metrics/metrics_inside.h"
 
+#include "sim/analysis/facts/outline.h"
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
@@ -16,7 +17,8 @@ static void init(Metrics *measure)
     *measure =
         (Metrics){.lags = lags_create(NULL), .first = SIM_TIME_NEVER, .down_since = SIM_TIME_NEVER};
     measure->since = measure->workload_since = SIM_TIME_NEVER;
-    state_init(&measure->names, NULL);
+    measure->real_outage_at = SIM_TIME_NEVER;
+    run_facts_init(&measure->facts);
     tally_init(&measure->by_machine, TALLY_SUM);
     tally_init(&measure->by_slot, TALLY_SUM);
     tally_init(&measure->slot_times, TALLY_SUM);
@@ -37,8 +39,7 @@ static void deinit(Metrics *measure)
     array_deinit(NULL, &measure->vain);
     array_deinit(NULL, &measure->down);
     array_deinit(NULL, &measure->calls);
-    state_deinit(&measure->names);
-    faults_deinit(&measure->faults);
+    run_facts_deinit(&measure->facts);
     array_deinit(NULL, &measure->marks);
     array_deinit(NULL, &measure->open_marks);
     tally_deinit(&measure->by_machine);
@@ -125,8 +126,7 @@ static bool is_vain(const TraceRecord *record, const ClientOperation *operation,
 {
     SimSpan took = operation->took < record->time ? operation->took : record->time;
     *since = record->time - took;
-    if (operation->end == CLIENT_REDIRECT) return false;
-    return operation->end != CLIENT_OK || operation->took >= OVERDUE;
+    return operation_is_affected(operation);
 }
 
 static void note_slot(Metrics *measure, const TraceRecord *record, uint32_t slot,
@@ -195,6 +195,7 @@ static void take_operation(Metrics *measure, const TraceRecord *record)
     if (!measure->totals) note_keys(measure, record, &operation, weight);
     if (!is_whole) return;
     count_machine(measure, record->time, record->host, what_of(&operation), weight);
+    outages_take_operation(&measure->facts.outages, &measure->facts.outline, record, &operation);
     bool was_vain = is_vain(record, &operation, &since);
     if (operation.is_workload) {
         Rhythm *rhythm = &machine_at(measure, record->host)->rhythm;
@@ -231,26 +232,21 @@ static void look_at_cluster(Metrics *measure, SimTime time)
         measure->down_since = time;
 }
 
-static void set_process(Machine *node, const TraceRecord *record)
-{
-    if (record->type == TRACE_SELF_STATE) node->is_ok = record->u.SELF_STATE.state == STATE_OK;
-    if (record->type == TRACE_PROCESS_FROZEN) node->is_frozen = true;
-    if (record->type == TRACE_PROCESS_THAWED) node->is_frozen = false;
-    if (record->type != TRACE_PROCESS_STARTED && record->type != TRACE_PROCESS_EXITED) return;
-    node->runs = record->type == TRACE_PROCESS_STARTED;
-    node->is_frozen = node->is_ok = false;
-}
-
 static void take_process(Metrics *measure, const TraceRecord *record)
 {
     Machine *node = machine_at(measure, record->host);
+    if (record->host >= measure->facts.outline.hosts.count) return;
+    const HostState *host = &measure->facts.outline.hosts.items[record->host];
     measure->running -= node->runs;
     measure->running_ok -= node->runs && node->is_ok;
-    set_process(node, record);
+    membership_take(&node->membership, record);
+    node->is_ok = host->state == STATE_OK;
+    node->runs = node->membership.has_joined &&
+                 (host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN);
     measure->running += node->runs;
     measure->running_ok += node->runs && node->is_ok;
     look_at_cluster(measure, record->time);
-    bool serves = node->runs && !node->is_frozen && node->is_ok;
+    bool serves = host->status == PROCESS_RUNNING && node->is_ok;
     node->was_ok = node->was_ok || serves;
     if (serves && node->since != SIM_TIME_NEVER) {
         stretches_add(&node->vain, node->since, record->time);
@@ -316,25 +312,19 @@ static void take_redirection(Metrics *measure, const TraceRecord *record)
     count_slot(measure, record->time, record->u.REDIRECTED.slot, what, 1);
 }
 
-static void set_name(Metrics *measure, HostId host, TraceText name, TraceText zone)
-{
-    machine_at(measure, host);
-    HostState *row = state_need_host(&measure->names, host);
-    snprintf(row->name, sizeof(row->name), "%.*s", (int)name.size, name.chars);
-    snprintf(row->zone, sizeof(row->zone), "%.*s", (int)zone.size, zone.chars);
-}
-
 /* Names are known of all. */
 static bool counts(const Metrics *measure, const TraceRecord *record)
 {
     if (!measure->is_limited || record->host == HOST_NONE) return true;
-    if (record->type == TRACE_HOST_ADDED || record->type == TRACE_CLIENT_ADDED) return true;
+    if (record_is_definition(record)) return true;
     return bitset_has(measure->only, record->host);
 }
 
-static void take(Metrics *measure, const TraceRecord *record)
+static void take(Metrics *measure, const Trace *trace, const TraceRecord *record)
 {
     if (!counts(measure, record)) return;
+    bool is_rare = trace_type_level((TraceType)record->type) < 2;
+    if (is_rare) run_facts_take(&measure->facts, trace, record);
     look_for_lag(measure, record);
     switch (record->type) {
     case TRACE_READ_ENDED:
@@ -350,17 +340,19 @@ static void take(Metrics *measure, const TraceRecord *record)
     case TRACE_REDIRECTED: take_redirection(measure, record); break;
     case TRACE_CONN_ENDED: take_connection(measure, record); break;
     case TRACE_MSG_SENT: take_message(measure, record); break;
-    case TRACE_HOST_ADDED:
-        set_name(measure, record->host, record->u.HOST_ADDED.name, record->u.HOST_ADDED.zone);
-        break;
+    case TRACE_HOST_ADDED: machine_at(measure, record->host); break;
     case TRACE_CLIENT_ADDED:
-        set_name(measure, record->host, record->u.CLIENT_ADDED.name, record->u.CLIENT_ADDED.zone);
+
         machine_at(measure, record->host)->is_client = true;
         measure->has_clients = true;
         break;
     case TRACE_WORKLOAD_WEIGHT:
         if (record->host != HOST_NONE) /* a file may say that */
             machine_at(measure, record->host)->weight = record->u.WORKLOAD_WEIGHT.weight;
+        break;
+    case TRACE_PEER_ADDED:
+    case TRACE_PEER_REMOVED:
+        membership_take(&machine_at(measure, record->host)->membership, record);
         break;
     case TRACE_PROCESS_STARTED:
     case TRACE_PROCESS_FROZEN:
@@ -377,8 +369,7 @@ static void take(Metrics *measure, const TraceRecord *record)
     case TRACE_REPLICA_BEHIND: take_lag(measure, record); break;
     default: break; /* a number of a row, not an enum: the others are about something else */
     }
-    if (!measure->totals && trace_type_level((TraceType)record->type) < 2)
-        marks_take(measure, record);
+    if (!measure->totals && is_rare) marks_take(measure, record);
 }
 
 /* Before the first record: the counts go where the old records go. */
@@ -396,7 +387,7 @@ void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *recor
     if (measure->seq == 0) share_spill(measure, trace);
     measure->seq = record->seq;
     measure->level = trace_header(trace)->level;
-    take(measure, record);
+    take(measure, trace, record);
 }
 
 void metrics_read(Metrics *measure, const Trace *trace)
@@ -405,6 +396,7 @@ void metrics_read(Metrics *measure, const Trace *trace)
     if (count < measure->seq) metrics_clear(measure);
     bool has_grown = count > measure->pending_seq || trace_end(trace) != measure->end;
     measure->level = trace_header(trace)->level;
+    measure->has_discards = trace_has_observations(trace);
     while (measure->seq < count) {
         TraceRecord record;
         trace_get(trace, measure->seq + 1, &record);
@@ -437,7 +429,8 @@ SimSpan metrics_tick(const Metrics *measure)
 const char *metrics_name(const Metrics *measure, HostId host)
 {
     SIM_ASSERT(host < measure->machines.count);
-    return host < measure->names.hosts.count ? measure->names.hosts.items[host].name : "";
+    return host < measure->facts.outline.hosts.count ? measure->facts.outline.hosts.items[host].name
+                                                     : "";
 }
 
 static bool is_of(const Machine *machine, MetricKind kind)
@@ -479,9 +472,14 @@ const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count)
     return measure->marks.items;
 }
 
-const FaultList *metrics_faults(const Metrics *measure)
+const RunFacts *metrics_facts(const Metrics *measure)
 {
-    return &measure->faults;
+    return &measure->facts;
+}
+
+bool metrics_has_discards(const Metrics *measure)
+{
+    return measure->has_discards;
 }
 
 bool metrics_has_clients(const Metrics *measure)
@@ -538,5 +536,8 @@ void metrics_missing(const Metrics *measure, Text *lines)
         text_append(lines, "This old trace does not list pending operations: only one is counted "
                            "for each blocked client. Run the scenario again to count them all.\n");
     }
+    if (measure->level >= 1 && !measure->has_discards && measure->has_clients)
+        text_append(lines, "This old trace does not record discarded writes. Run the scenario "
+                           "again to count them.\n");
     if (metrics_lacks_reads(measure)) text_append(lines, METRICS_NO_READS "\n");
 }

@@ -16,7 +16,7 @@
 #ifndef ANALYSIS_METRICS_METRICS_H
 #define ANALYSIS_METRICS_METRICS_H
 
-#include "sim/analysis/metrics/stretches.h"
+#include "sim/analysis/facts/stretches.h"
 #include "sim/trace/trace.h"
 
 typedef enum MetricKind {
@@ -56,7 +56,9 @@ typedef struct MetricsRow {
     /* CLIENT, SLOT, ALL: somebody waited in vain, for an operation that failed in the end, took a
      * second and more, or is pending. NODE: it did not run, or said cluster_state:fail after it had once said ok. */
     SimSpan without_service;
-    SimSpan lag; /* NODE, ALL: the longest time for which a replica lacked a write */
+    SimSpan outage;     /* CLIENT, ALL: sim/analysis/facts/outages.h; otherwise without_service */
+    uint64_t discarded; /* NODE, ALL: acknowledged writes */
+    SimSpan lag;        /* NODE, ALL: the longest time for which a replica lacked a write */
 } MetricsRow;
 
 typedef struct MetricsRows {
@@ -102,8 +104,8 @@ void metrics_list_names(const Metrics *measure, MetricKind kind, Text *out);
 /* Real clients are programs, not hosts. Each has a number for metrics_row and metrics_gaps of METRIC_CLIENT. */
 uint32_t metrics_program_count(const Metrics *measure);
 const char *metrics_program(const Metrics *measure, uint32_t index, uint32_t *number);
-/* The faults of the annotations of kind ANNOTATION_FAULT, in the same order. */
-const struct FaultList *metrics_faults(const Metrics *measure);
+/* Of the records so far. Its faults are those of the annotations of kind ANNOTATION_FAULT, in the same order. */
+const struct RunFacts *metrics_facts(const Metrics *measure);
 /* In the order in which they began. */
 const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count);
 bool metrics_has_clients(const Metrics *measure); /* there are client machines */
@@ -121,6 +123,7 @@ void metrics_missing(const Metrics *measure, Text *lines);
 /* Is this part of a row in the trace? Otherwise it is 0. */
 bool metrics_has_operations(const Metrics *measure); /* level 1: all but the next */
 bool metrics_has_traffic(const Metrics *measure);    /* level 2: bus_bytes */
+bool metrics_has_discards(const Metrics *measure);   /* trace_has_observations */
 /* Level 2, and large clusters at level 1 while clients work: lag. */
 bool metrics_has_lag(const Metrics *measure);
 
@@ -133,9 +136,9 @@ void metrics_table(const Metrics *measure, MetricKind kind, SimTime from, SimTim
 /* The same for each span of time that begins between the two; *rows is replaced. */
 void metrics_series(const Metrics *measure, MetricKind kind, uint32_t number, SimTime from,
                     SimTime to, SimSpan span, MetricsRows *rows);
-/* How long some running node said cluster_state:fail, after all had once said ok. */
+/* How long some running node that had joined reported cluster_state:fail. */
 SimSpan metrics_down(const Metrics *measure, SimTime from, SimTime to);
-/* When it was without service; *gaps is replaced. */
+/* Its outages; *gaps is replaced. */
 void metrics_gaps(const Metrics *measure, MetricKind kind, uint32_t number, Stretches *gaps);
 /* The most operations first, equal ones by number. */
 void metrics_sort_busiest(MetricsRows *rows);

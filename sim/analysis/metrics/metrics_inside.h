@@ -2,17 +2,19 @@
  *
  *   metrics.c        from records to counts
  *   metrics_table.c  from counts to the answers of metrics.h
+ *   impact.c         outage, failed requests and discarded writes (impact.h)
  *   pending.c        operations that have not completed
  *   programs.c       the records of real clients
  *   tally.c          counts over time
  *   tally_store.c    where they are kept
- *   stretches.c      times without service
  *   annotations.c          what happened meanwhile */
 #ifndef ANALYSIS_METRICS_METRICS_INSIDE_H
 #define ANALYSIS_METRICS_METRICS_INSIDE_H
 
+#include "sim/analysis/facts/membership.h"
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/analysis/metrics/stretches.h"
+#include "sim/analysis/facts/stretches.h"
 #include "sim/analysis/metrics/tally.h"
 #include "sim/base/bins.h"
 #include "sim/base/ids.h"
@@ -37,8 +39,6 @@ _Static_assert(WHAT_END <= 1 << WHAT_BITS, "a key has no place for all that is c
 #define OF_CLIENT (1u << 12) /* a number of a machine, with this bit when it is a client */
 _Static_assert(HOSTS_MAX <= OF_CLIENT, "a key has no place for all machines");
 
-#define OVERDUE SIM_SEC /* an operation that takes so long counts as time without service */
-
 typedef struct Rhythm { /* of a workload, from the operations that have ended */
     bool records_rests, rests, has_begun, has_written;
     SimTime begun, ended; /* the latest */
@@ -52,7 +52,10 @@ typedef struct Machine {
     SimTime since;   /* it is without service now; SIM_TIME_NEVER: it is not */
     Rhythm rhythm;   /* of a client */
     /* of a node */
-    bool runs, is_frozen, is_ok, was_ok;
+    bool was_ok;
+    Membership membership;
+    bool runs, is_ok; /* as counted in Metrics.running and running_ok */
+
 } Machine;
 
 typedef struct
@@ -91,19 +94,21 @@ struct Metrics {
         totals; /* by What: the counts of METRIC_ALL, instead of the tallies; NULL: not only totals */
     SimTime end;
     uint8_t level;
-    bool has_clients, has_reads, expects_reads;
+    bool has_clients, has_discards, has_reads, expects_reads;
     bool lists_pending; /* the trace has the requests that workloads still wait for */
     bool is_limited;
     uint64_t only[BITSET_WORDS_HOSTS]; /* is_limited: whose records count */
     SimTime first, last; /* operations of workloads ended between; first > last: none */
     ARRAY_OF(Machine) machines;
     ARRAY_OF(ProgramMetrics) programs;
-    TraceState names;             /* only the names and zones of its hosts are set */
-    Stretches *slots;             /* SLOT_COUNT: without service; NULL while there is none */
-    Stretches vain;               /* of all clients */
-    uint32_t running, running_ok; /* nodes; and of them those that say cluster_state:ok */
-    bool was_whole;               /* once all did */
-    SimTime down_since;           /* some do not any more; SIM_TIME_NEVER */
+    RunFacts facts;
+    SimTime real_outage_at; /* of the last record of one that had not ended; SIM_TIME_NEVER */
+    Stretches *slots;       /* SLOT_COUNT: without service; NULL while there is none */
+    Stretches vain;         /* of all clients */
+    uint32_t running,
+        running_ok;     /* nodes that have joined; and of them those that say cluster_state:ok */
+    bool was_whole;     /* once all did */
+    SimTime down_since; /* some do not any more; SIM_TIME_NEVER */
     Stretches down;
     Tally by_machine, by_slot, lag;
     Tally slot_times;  /* the bins of slots, apart: in busy runs they take most room */
@@ -117,10 +122,14 @@ struct Metrics {
     ARRAY_OF(Pending) pending;    /* the oldest first */
     /* When the oldest of them began: of all, of workloads, by slot; SIM_TIME_NEVER */
     SimTime since, workload_since, *slot_since; /* the array: NULL until a slot has waited */
-    FaultList faults;
+
     ARRAY_OF(Annotation) marks;
     ARRAY_OF(MarkPlace) open_marks;
 };
+
+/* metrics_table.c: the outages that are over; *since: the one that lasts, or SIM_TIME_NEVER. */
+const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32_t number,
+                                 SimTime *since);
 
 /* pending.c */
 void pending_begin_call(Metrics *measure, const TraceRecord *record);

@@ -142,12 +142,29 @@ static const Stretches *outages_of(const Metrics *measure, MetricKind kind, uint
     return &measure->machines.items[number].vain;
 }
 
-static SimSpan without_service(const Metrics *measure, MetricKind kind, uint32_t number,
-                               Window window)
+const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32_t number,
+                                 SimTime *since)
+{
+    SimTime open_since;
+    const Stretches *over = outages_of(measure, kind, number, since);
+    bool is_machine = kind == METRIC_CLIENT && number < measure->machines.count;
+    if (kind != METRIC_ALL && !is_machine) return over;
+    over = outages_of_client(&measure->facts.outages, is_machine ? (HostId)number : HOST_NONE,
+                             measure->end, &open_since);
+    if (open_since < *since) *since = open_since;
+    return over;
+}
+
+static void add_facts(const Metrics *measure, MetricKind kind, Window window, MetricsRow *row)
 {
     SimTime since;
-    const Stretches *over = outages_of(measure, kind, number, &since);
-    return lasting_within(over, since, window, measure->end);
+    const Stretches *over = outages_of(measure, kind, row->number, &since);
+    row->without_service = lasting_within(over, since, window, measure->end);
+    over = metrics_outages(measure, kind, row->number, &since);
+    row->outage = lasting_within(over, since, window, measure->end);
+    if (kind == METRIC_ALL || kind == METRIC_NODE)
+        row->discarded = discards_within(
+            &measure->facts.discards, kind == METRIC_ALL ? HOST_NONE : (HostId)row->number, window);
 }
 
 /* The longest of each node, by number. */
@@ -197,7 +214,7 @@ MetricsRow metrics_row(const Metrics *measure, MetricKind kind, uint32_t number,
     MetricsRow row =
         row_of(number, (Part){counts.items, counts.count}, (Part){bins->items, bins->count});
     row.from = window.from;
-    row.without_service = without_service(measure, kind, number, window);
+    add_facts(measure, kind, window, &row);
     array_clear(&counts);
     if (kind == METRIC_NODE) take_lags(measure, window, number, number + 1, &counts);
     if (kind == METRIC_ALL) take_lags(measure, window, 0, HOSTS_MAX, &counts);
@@ -250,7 +267,7 @@ void metrics_table(const Metrics *measure, MetricKind kind, SimTime from, SimTim
         Part bins = kind == METRIC_SLOT ? part_of(&times, number, &at_times) : part;
         MetricsRow row = row_of(number, part, bins);
         row.from = window.from;
-        row.without_service = without_service(measure, kind, number, window);
+        add_facts(measure, kind, window, &row);
         while (lag < lags.count && lags.items[lag].key < number) lag++;
         if (lag < lags.count && lags.items[lag].key == number) row.lag = lags.items[lag].count;
         array_push(NULL, rows, row);
@@ -275,7 +292,7 @@ void metrics_series(const Metrics *measure, MetricKind kind, uint32_t number, Si
 void metrics_gaps(const Metrics *measure, MetricKind kind, uint32_t number, Stretches *gaps)
 {
     SimTime since;
-    const Stretches *over = outages_of(measure, kind, number, &since);
+    const Stretches *over = metrics_outages(measure, kind, number, &since);
     array_clear(gaps);
     for (uint32_t i = 0; i < over->count; i++) array_push(NULL, gaps, over->items[i]);
     if (since < measure->end) stretches_add(gaps, since, measure->end);

@@ -56,6 +56,7 @@ static void take_outage(Metrics *measure, const TraceRecord *record)
     uint32_t index = index_of(measure, outage->program);
     stretches_add(&measure->programs.items[index].vain, from, record->time);
     stretches_add(&measure->vain, from, record->time);
+    if (!outage->recovered) measure->real_outage_at = record->time;
 }
 
 void programs_take(Metrics *measure, const TraceRecord *record)

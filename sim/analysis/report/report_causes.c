@@ -1,6 +1,7 @@
 /* report_causes.c -- the fault behind an error or a lost write (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
 
@@ -51,7 +52,7 @@ void report_list_events(ClientReport *report)
 {
     uint32_t count, next = 0, next_reply = 0;
     const Annotation *marks = metrics_annotations(report->metrics, &count);
-    const Fault *fault = metrics_faults(report->metrics)->all.items;
+    const Fault *fault = metrics_facts(report->metrics)->faults.all.items;
     Annotations replies = {0};
     list_lost_replies(report->sim, &replies);
     report->event_count = count + replies.count;

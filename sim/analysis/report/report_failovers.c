@@ -1,27 +1,11 @@
-/* report_failovers.c -- finds the manual ones among the failovers of a report (client_report.h).
- *
- * No record says so, and the command of a real client is not in the trace. But an automatic failover needs votes, and
- * a primary that its replica has marked as FAIL. */
+/* report_failovers.c -- labels the manual ones among the failovers of a report (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/trace/record.h"
 #include "sim/trace/state.h"
 
 #include <stdio.h>
-
-#define MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT */
-
-typedef struct Candidate {
-    SimTime requested, won; /* the last CLUSTER FAILOVER, and the last election; 0: none */
-    bool was_delayed;
-} Candidate;
-
-static bool is_request(TraceText line)
-{
-    static const char words[] = "cluster failover";
-    return line.size >= sizeof(words) - 1 &&
-           slice_is((Slice){line.chars, sizeof(words) - 1}, words);
-}
 
 /* The pause of the clients begins with the request, so the event does. The list stays sorted. */
 static void begin_earlier(ClientReport *report, uint32_t at, SimTime from)
@@ -39,7 +23,7 @@ static void begin_earlier(ClientReport *report, uint32_t at, SimTime from)
     report->replaced[at] = replaced;
 }
 
-static void mark(ClientReport *report, const TraceRecord *promotion, HostId replaced, SimTime from)
+static void mark(ClientReport *report, const Promotion *promotion)
 {
     uint32_t at;
     array_search(at, 0, report->event_count, report->events[at].from < promotion->time);
@@ -47,58 +31,20 @@ static void mark(ClientReport *report, const TraceRecord *promotion, HostId repl
         Annotation *event = &report->events[at];
         if (event->kind != ANNOTATION_FAILOVER || event->host != promotion->host) continue;
         snprintf(event->text, sizeof(event->text), "manual failover from %s to %s",
-                 sim_host_name(report->sim, replaced), sim_host_name(report->sim, event->host));
-        report->replaced[at] = replaced;
-        begin_earlier(report, at, from);
+                 sim_host_name(report->sim, promotion->replaced),
+                 sim_host_name(report->sim, event->host));
+        report->replaced[at] = promotion->replaced;
+        if (promotion->began != SIM_TIME_NEVER) begin_earlier(report, at, promotion->began);
         return;
     }
 }
 
-/* `state` is that before the record. */
-static void take_promotion(ClientReport *report, const TraceState *state, const TraceRecord *record,
-                           const Candidate *candidate)
-{
-    NodeId self = state->hosts.items[record->host].node;
-    NodeId primary = self == NODE_NONE ? self : state_belief(state, record->host, self)->primary;
-    HostId replaced = primary == NODE_NONE ? HOST_NONE : sim_node_host(report->sim, primary);
-    if (replaced == HOST_NONE) return;
-    bool has_failed = state_belief(state, record->host, primary)->flags & FLAG_FAIL;
-    bool was_requested =
-        candidate->requested > 0 && record->time - candidate->requested <= MANUAL_TIMEOUT;
-    bool was_forced = was_requested && !candidate->was_delayed;
-    if (has_failed && candidate->won == record->time && !was_forced) return;
-    mark(report, record, replaced, was_requested ? candidate->requested : record->time);
-}
-
-static void take(ClientReport *report, const TraceState *state, const TraceRecord *record,
-                 Candidate *candidates)
-{
-    if (record->type == TRACE_CALL_SENT && is_request(record->u.CALL_SENT.command))
-        candidates[record->host].requested = record->time;
-    if (record->type == TRACE_REQUEST_SENT && is_request(record->u.REQUEST_SENT.command))
-        candidates[record->u.REQUEST_SENT.to].requested = record->time;
-    if (record->type == TRACE_ELECTION_DELAYED)
-        candidates[record->host].was_delayed = record->u.ELECTION_DELAYED.delay > 0;
-    if (record->type == TRACE_ELECTION_WON) candidates[record->host].won = record->time;
-    if (record->type == TRACE_ROLE_CHANGED && record->u.ROLE_CHANGED.reason == ROLE_PROMOTED)
-        take_promotion(report, state, record, &candidates[record->host]);
-}
-
 void report_find_manual_failovers(ClientReport *report)
 {
-    const Trace *trace = sim_trace(report->sim);
-    size_t size = sim_host_count(report->sim) * sizeof(Candidate);
-    Candidate *candidates = mem_alloc(NULL, size);
-    TraceState state;
-    Error err;
-    state_init(&state, NULL);
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
-        TraceRecord record;
-        trace_get(trace, seq, &record);
-        take(report, &state, &record, candidates);
-        bool is_applied = state_apply(&state, &record, &err);
-        SIM_ASSERT(is_applied); /* this run has written the trace */
+    const Failovers *failovers = &metrics_facts(report->metrics)->failovers;
+    for (uint32_t i = 0; i < failovers->promotions.count; i++) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->kind != FAILOVER_AUTOMATIC && promotion->replaced != HOST_NONE)
+            mark(report, promotion);
     }
-    state_deinit(&state);
-    mem_free(NULL, candidates, size);
 }

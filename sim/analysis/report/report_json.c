@@ -2,6 +2,7 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/export/json.h"
+#include "sim/analysis/metrics/impact.h"
 
 #include <inttypes.h>
 
@@ -172,6 +173,8 @@ static void add_outcome(const ClientReport *report, cJSON *root)
     else cJSON_AddNullToObject(root, "command_status");
     if (outcome->problem[0] != '\0') cJSON_AddStringToObject(root, "problem", outcome->problem);
     else cJSON_AddNullToObject(root, "problem");
+    ClientImpact impact = impact_of(report->metrics, SIM_TIME_NEVER);
+    impact_add_json(&impact, root);
     text_deinit(&seed);
 }
 

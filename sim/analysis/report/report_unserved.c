@@ -1,7 +1,7 @@
 /* report_unserved.c -- the periods in which a client may have failed unobserved (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
-#include "sim/analysis/branch/outages.h"
+#include "sim/analysis/facts/unserved.h"
 #include "sim/base/bitset.h"
 
 static void insert(ClientReport *report, Unserved period)
@@ -29,21 +29,21 @@ static const Annotation *find_exit(const ClientReport *report, SimTime from, Sim
 /* Adjacent outages of the cluster are one period. */
 static void list_slots(ClientReport *report)
 {
-    Outages outages = {0};
-    outages_read(&outages, sim_trace(report->sim));
+    UnservedSlots outages = {0};
+    unserved_read(&outages, sim_trace(report->sim));
     for (uint32_t i = 0; i < outages.list.count;) {
         Unserved period = {.from = outages.list.items[i].from,
                            .to = outages.list.items[i].from,
                            .slots = SLOT_COUNT};
         for (; i < outages.list.count && outages.list.items[i].from == period.to; i++) {
             period.to = outages.list.items[i].to;
-            uint32_t count = bitset_count(outages.list.items[i].slots, OUTAGE_WORDS);
+            uint32_t count = bitset_count(outages.list.items[i].slots, UNSERVED_WORDS);
             if (count < period.slots) period.slots = count;
         }
         period.cause = find_exit(report, period.from, period.to);
         if (period.cause) insert(report, period);
     }
-    outages_deinit(&outages);
+    unserved_deinit(&outages);
 }
 
 static bool has_client(const Sim *sim, const uint64_t *hosts)
@@ -60,7 +60,7 @@ static bool blocks_clients(const Sim *sim, const Fault *fault)
     if (!rule)
         return fault->kind == FAULT_EXIT && !sim_host_config(sim, fault->host)->cluster_enabled;
     if (rule->port == PORT_CLIENTS) return rule_is_for_all(rule) || has_client(sim, rule->from);
-    return rule->cut && (has_client(sim, rule->from) || has_client(sim, rule->to));
+    return rule_cuts(rule) && (has_client(sim, rule->from) || has_client(sim, rule->to));
 }
 
 void report_list_unserved(ClientReport *report)

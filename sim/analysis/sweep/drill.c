@@ -166,6 +166,14 @@ static void add_initial_state(Drill *drill)
 
 /* --- one run --- */
 
+static void raise_impact(DrillImpact *highest, DrillImpact impact)
+{
+    if (impact.outage > highest->outage) highest->outage = impact.outage;
+    if (impact.failed > highest->failed) highest->failed = impact.failed;
+    if (impact.discarded > highest->discarded) highest->discarded = impact.discarded;
+    highest->is_known |= impact.is_known;
+}
+
 static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, bool has_failed)
 {
     DrillFault *fault = &drill->faults.items[line->group];
@@ -184,6 +192,10 @@ static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, b
     fault->runs++;
     fault->failed += has_failed;
     if (longest > fault->longest) fault->longest = longest;
+    bool is_known = cJSON_HasObjectItem(measures, "outage_s");
+    raise_impact(&fault->impact, (DrillImpact){is_known ? number_in(measures, "outage_s") : longest,
+                                               number_in(measures, "operations_failed"),
+                                               number_in(measures, "discarded"), is_known});
     fault->is_back = fault->is_back && strcmp(text_in(reports, "back"), "yes") == 0;
     fault->slots = larger(fault->slots, number_in(reports, "slots lost"));
     drill->last_writes += !fault->is_inferred && number_in(reports, "last writes lost") > 0;
@@ -253,7 +265,7 @@ static void add_to_row(DrillRow *row, const DrillFault *fault)
     row->inferred += fault->is_inferred;
     if (!fault_is_survived(fault)) return;
     row->survived++;
-    if (fault->longest > row->longest) row->longest = fault->longest;
+    raise_impact(&row->impact, fault->impact);
 }
 
 static void sum_up(Drill *drill)

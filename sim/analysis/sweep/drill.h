@@ -98,6 +98,12 @@ void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 
 /* --- what came out --- */
 
+/* The highest of several runs (sim/analysis/metrics/impact.h). */
+typedef struct DrillImpact {
+    double outage, failed, discarded;
+    bool is_known; /* false: an older folder, where `outage` is the longest time without service */
+} DrillImpact;
+
 typedef struct DrillFault { /* by group of the plan */
     DrillKind kind;
     uint32_t nodes[2];     /* who dies; of a zone or a machine its first node; DRILL_NONE */
@@ -106,11 +112,12 @@ typedef struct DrillFault { /* by group of the plan */
     bool is_inferred;
     char model[IP_TEXT_SIZE + 8]; /* the failure that was played in its place */
     double longest;               /* without service of some slot, in seconds */
-    uint32_t slots;               /* the most that had no owner at the end */
-    bool is_back;                 /* all slots were served again, in every run */
-    uint64_t seed;                /* of the first run, or of the first that was not survived */
-    double at;                    /* when the failure happens in it, in seconds */
-    ARRAY_OF(uint32_t) places;    /* that explain it */
+    DrillImpact impact;
+    uint32_t slots;            /* the most that had no owner at the end */
+    bool is_back;              /* all slots were served again, in every run */
+    uint64_t seed;             /* of the first run, or of the first that was not survived */
+    double at;                 /* when the failure happens in it, in seconds */
+    ARRAY_OF(uint32_t) places; /* that explain it */
 } DrillFault;
 
 /* The value of the setting `fault`. */
@@ -171,7 +178,7 @@ static inline bool place_is_usual(const WeakPlace *place)
 
 typedef struct DrillRow { /* failures of one kind */
     uint32_t tried, survived, inferred;
-    double longest; /* of those that were survived */
+    DrillImpact impact; /* of those that were survived */
 } DrillRow;
 
 typedef enum DrillVerdict {

@@ -1,6 +1,7 @@
 /* line.c -- see line.h. Numbers have at most six decimals, so that they are the same everywhere. */
 #include "sim/analysis/sweep/line.h"
 
+#include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/sweep/outcome.h"
 #include "sim/trace/record.h"
 
@@ -69,9 +70,8 @@ static cJSON *begin_run(const SweepGroup *group, uint64_t seed, const Trace *tra
 void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
                 const char *why, Text *out)
 {
-    Outcome outcome = outcome_read(trace);
     RunNumbers numbers = {0};
-    numbers_read(&numbers, trace, end);
+    Outcome outcome = numbers_read(&numbers, trace, end);
     cJSON *root = begin_run(group, seed, trace, why, outcome.failed > 0);
     cJSON_AddNumberToObject(root, "at", round((double)outcome.moment / 1e3) / 1e6);
     add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
@@ -86,16 +86,26 @@ void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace
     SimTime step = 0;
     RunNumbers numbers = {0};
     bool has_failed = false;
+    Metrics *metrics = metrics_create_totals();
+    uint64_t failed_before = 0;
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
-        if (record.type == TRACE_STEP) step = record.time;
+        metrics_take(metrics, trace, &record);
+        if (record.type == TRACE_STEP) {
+            step = record.time;
+            failed_before = metrics_row(metrics, METRIC_ALL, 0, 0, SIM_TIME_NEVER).failed;
+        }
         if (record.type == TRACE_REPORT) numbers_add_report(&numbers, &record);
         has_failed |= record.type == TRACE_EXPECT && !record.u.EXPECT.held;
     }
     cJSON *root = begin_run(group, seed, trace, why, has_failed);
     cJSON_AddNumberToObject(root, "at", round((double)step / 1e3) / 1e6);
     add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
+    metrics_read(metrics, trace);
+    ClientImpact impact = impact_since(metrics, step, failed_before);
+    impact_add_json(&impact, cJSON_AddObjectToObject(root, "measures"));
+    metrics_destroy(metrics);
     numbers_deinit(&numbers);
     finish(root, out);
 }

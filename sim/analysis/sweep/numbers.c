@@ -2,6 +2,9 @@
 #include "sim/analysis/sweep/numbers.h"
 
 #include "sim/analysis/export/json.h"
+#include "sim/analysis/facts/run_facts.h"
+#include "sim/analysis/facts/unserved.h"
+#include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/analysis/sweep/outcome.h"
 #include "sim/base/mem.h"
@@ -107,23 +110,48 @@ void numbers_add_report(RunNumbers *numbers, const TraceRecord *record)
     add_report(numbers, &record->u.REPORT);
 }
 
-static void read_reports(RunNumbers *numbers, const Trace *trace)
+/* Both measures count elections, so a TAKEOVER is in neither. */
+static void add_failovers(RunNumbers *numbers, const Failovers *failovers)
 {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < failovers->promotions.count; i++) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->kind == FAILOVER_TAKEOVER || count++ > 0) continue;
+        if (promotion->began != SIM_TIME_NEVER)
+            add_measure(numbers, "failover", (double)(promotion->time - promotion->began) / 1e9);
+    }
+    add_measure(numbers, "failovers", count);
+}
+
+static void add_impact(RunNumbers *numbers, const Metrics *measure, const Trace *trace)
+{
+    UnservedSlots unserved = {0};
+    ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
+    unserved_read(&unserved, trace);
+    add_measure(numbers, "unserved_s", (double)(unserved_total(&unserved) / SIM_US) / 1e6);
+    unserved_deinit(&unserved);
+    if (impact.has_requests) {
+        add_measure(numbers, "outage_s", (double)impact.outage / 1e9);
+        add_measure(numbers, "outage_open", impact.is_open);
+    }
+    if (!impact.knows_writes) return;
+    add_measure(numbers, "discarded", (double)impact.discarded);
+    add_measure(numbers, "at_risk", (double)impact.at_risk);
+}
+
+Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
+{
+    Outcome outcome = {.moment = trace_end(trace)};
+    Metrics *measure = metrics_create_totals();
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
+        outcome_take(&outcome, &record);
+        metrics_take(measure, trace, &record);
         if (record.type == TRACE_REPORT) add_report(numbers, &record.u.REPORT);
     }
-}
-
-void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
-{
-    Outcome outcome = outcome_read(trace);
-    Metrics *measure = metrics_create_totals();
     metrics_read(measure, trace);
-    read_reports(numbers, trace);
-    if (outcome.has_failover) add_measure(numbers, "failover", (double)outcome.failover / 1e9);
-    add_measure(numbers, "failovers", outcome.failovers);
+    add_failovers(numbers, &metrics_facts(measure)->failovers);
     add_measure(numbers, "down", (double)metrics_down(measure, 0, SIM_TIME_NEVER) / 1e9);
     add_measure(numbers, "simulated", (double)trace_end(trace) / 1e9);
     add_measure(numbers, "events", (double)end->events);
@@ -132,7 +160,9 @@ void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
     add_measure(numbers, "failed", outcome.failed);
     add_measure(numbers, "broken", end->broken);
     add_clients(numbers, measure, end);
+    add_impact(numbers, measure, trace);
     metrics_destroy(measure);
+    return outcome;
 }
 
 void numbers_deinit(RunNumbers *numbers)
@@ -161,10 +191,24 @@ bool numbers_is_measure(const char *name)
                                         "lag_ms",
                                         "moved",
                                         "asked",
-                                        "lost"};
+                                        "lost",
+                                        "unserved_s",
+                                        "outage_s",
+                                        "outage_open",
+                                        "discarded",
+                                        "at_risk"};
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
         if (strcmp(names[i], name) == 0) return true;
     return false;
+}
+
+uint32_t numbers_rank(const char *name, bool is_report)
+{
+    static const char *const names[NUMBERS_RANK_OTHER] = {"outage_s", "operations_failed",
+                                                          "discarded"};
+    for (uint32_t i = 0; !is_report && i < NUMBERS_RANK_OTHER; i++)
+        if (strcmp(names[i], name) == 0) return i;
+    return NUMBERS_RANK_OTHER;
 }
 
 void number_append(double value, Text *out)

@@ -4,6 +4,7 @@
 #ifndef ANALYSIS_SWEEP_NUMBERS_H
 #define ANALYSIS_SWEEP_NUMBERS_H
 
+#include "sim/analysis/sweep/outcome.h"
 #include "sim/base/array.h"
 #include "sim/base/text.h"
 #include "sim/trace/trace.h"
@@ -31,13 +32,17 @@ typedef struct RunEnd {
 /* Each adds to *numbers, all zero at first. */
 void numbers_add_report(RunNumbers *numbers, const TraceRecord *record); /* a REPORT */
 /* Reports and measures. */
-void numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
+Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
 void numbers_deinit(RunNumbers *numbers);
 /* NULL: the run has none of that name. Of a report and a measure with one name it is the report. */
 const RunNumber *numbers_find(const RunNumbers *numbers, const char *name);
 
 /* Is this the name of a measure, which perhaps this run has not, but another one may have? */
 bool numbers_is_measure(const char *name);
+/* Tables list the outage, failed requests and discarded writes first: their ranks are 0 to 2, and that of any other
+ * number is NUMBERS_RANK_OTHER. */
+#define NUMBERS_RANK_OTHER 3u
+uint32_t numbers_rank(const char *name, bool is_report);
 /* "7", "1.620", "113.5": four digits that matter. */
 void number_append(double value, Text *out);
 

@@ -223,12 +223,19 @@ static bool is_constant(const Series *series)
     return series->values.count > 0;
 }
 
+/* The three numbers have a row even if they are constant. */
+static bool has_rows(const Series *series)
+{
+    return !is_constant(series) ||
+           numbers_rank(series->name, series->is_report) < NUMBERS_RANK_OTHER;
+}
+
 static void put_constants(const SeriesList *list, Text *out)
 {
     bool any = false;
     for (uint32_t i = 0; i < list->items.count; i++) {
         const Series *series = &list->items.items[i];
-        if (!is_constant(series)) continue;
+        if (has_rows(series)) continue;
         double value = series->values.items[0];
         text_append(out, any ? ", " : "\nequal in all runs: ");
         quote_terminal(out, slice_of(series->name), TERMINAL_LINE);
@@ -243,7 +250,7 @@ static uint32_t name_width(const Table *table, const SeriesList *list)
     uint32_t width = NAME_WIDTH;
     Text name = {0};
     for (uint32_t i = 0; i < list->items.count; i++) {
-        if (is_constant(&list->items.items[i])) continue;
+        if (!has_rows(&list->items.items[i])) continue;
         for (uint32_t group = 0; group < table->count; group++) {
             text_clear(&name);
             row_name(table, &list->items.items[i], group, &name);
@@ -266,8 +273,12 @@ bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_
     text_append(out, "%*s %7s", (int)table.width, "", "n");
     for (uint32_t i = 0; i < ARRAY_LENGTH(heads); i++) text_append(out, " %9s", heads[i]);
     text_append(out, "\n");
-    for (uint32_t i = 0; i < list.items.count; i++) {
-        if (!is_constant(&list.items.items[i])) put_rows(&table, &list.items.items[i], out);
+    for (uint32_t rank = 0; rank <= NUMBERS_RANK_OTHER; rank++) {
+        for (uint32_t i = 0; i < list.items.count; i++) {
+            const Series *series = &list.items.items[i];
+            if (numbers_rank(series->name, series->is_report) == rank && has_rows(series))
+                put_rows(&table, series, out);
+        }
     }
     put_constants(&list, out);
     const Series *drawn = series_called(&list, measure);

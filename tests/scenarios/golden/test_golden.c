@@ -65,7 +65,10 @@ static bool tell(const char *path, Text *out)
         summary_read(&summary, sim_trace(sim));
         summary.events = sim_event_count(sim);
         summary.bus_bytes = sim_bus_bytes(sim);
-        summary_print(&summary, &printer);
+        Metrics *metrics = metrics_create_totals();
+        metrics_read(metrics, sim_trace(sim));
+        summary_print(&summary, metrics, &printer);
+        metrics_destroy(metrics);
         CU_ASSERT_EQUAL(summary.failed, 0);
         read_again(path, sim_trace(sim));
         summary_deinit(&summary);

@@ -18,8 +18,7 @@ enum {
     REDIS_7 = 1 << PROFILE_REDIS_7_0,
     REDIS = REDIS_7 | 1 << PROFILE_REDIS_8_6,
     VALKEY = 1 << PROFILE_VALKEY_9_1,
-    ALL = REDIS | VALKEY,
-    SIM_ONLY = 1 << PROFILE_COUNT /* a trace does not have the facts */
+    ALL = REDIS | VALKEY
 };
 
 typedef struct State {
@@ -114,10 +113,8 @@ static void check_state(const State *state, Profile profile)
     Sim *sim = script_sim(run.script);
     const Trace *trace = sim_trace(sim);
     Diagnosis diagnosis = {0};
-    if (!(state->profiles & SIM_ONLY)) {
-        diagnose_trace(&diagnosis, trace, trace_count(trace), sim_now(sim), NULL);
-        check(state, profile, "trace", &diagnosis, sim);
-    }
+    diagnose_trace(&diagnosis, trace, trace_count(trace), sim_now(sim), NULL);
+    check(state, profile, "trace", &diagnosis, sim);
     uint64_t hash = trace_hash(trace);
     diagnose_sim(&diagnosis, sim, NULL);
     CU_ASSERT_EQUAL(trace_hash(trace), hash);

@@ -1,6 +1,6 @@
 /* test_metrics.c -- the measures of a run beside counts that are made in another way. */
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/analysis/metrics/stretches.h"
+#include "sim/analysis/facts/stretches.h"
 #include "sim/analysis/metrics/tally.h"
 #include "sim/base/bins.h"
 #include "sim/base/bitset.h"

@@ -51,7 +51,8 @@ static void add_documented(Names *names)
     char *end_of_fields =
         strstr(page, "\n## In a scenario"); /* options of Lua stand in tables, too */
     if (end_of_fields) *end_of_fields = '\0';
-    for (char *row = strstr(page, "\n| `"); row; row = strstr(row + 1, "\n| `")) {
+    for (char *row = strstr(strstr(page, "\n## JSON"), "\n| `"); row;
+         row = strstr(row + 1, "\n| `")) {
         const char *end = strchr(row + 1, '\n');
         for (char *at = strchr(row, '`'); at && at < end;) {
             char *close = strchr(at + 1, '`');

@@ -62,7 +62,7 @@ static void line_tells_reports_and_measures(void)
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"winner\":\"n5\",\"took again\":7}"));
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"failovers\":1,"));
     CU_ASSERT_PTR_NOT_NULL(
-        strstr(chars, "\"events\":5,\"bus_bytes\":6,\"held\":0,\"failed\":1,\"broken\":0}"));
+        strstr(chars, "\"events\":5,\"bus_bytes\":6,\"held\":0,\"failed\":1,\"broken\":0,"));
     cJSON *root = cJSON_Parse(chars);
     const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
     const cJSON *measures = cJSON_GetObjectItemCaseSensitive(root, "measures");

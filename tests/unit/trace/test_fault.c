@@ -2,8 +2,9 @@
  * is measured from. */
 #include "sim/trace/fault.h"
 
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/analysis/sweep/outcome.h"
+#include "sim/analysis/metrics/metrics.h"
 #include "sim/trace/state.h"
 #include "tests/support/script_run.h"
 
@@ -139,9 +140,9 @@ static void a_failover_is_measured_from_its_cause(void)
         {"link(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 }, { loss = '100%' }) wait '1s' "
          "c.n6:fill_disk()",
          5 * SIM_SEC},
-        /* A manual failover counts from the last fault. */
+        /* A manual failover counts from the arrival of its command. */
         {"c.n6:kill() wait '1s' c.n1:kill() c.n4:call('CLUSTER', 'FAILOVER', 'FORCE')",
-         6 * SIM_SEC},
+         6 * SIM_SEC + 150 * SIM_US},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         TraceRecord won;
@@ -149,10 +150,15 @@ static void a_failover_is_measured_from_its_cause(void)
         text_append(&script, "%s wait '5s'", rows[i].script);
         ScriptRun run = run_cluster(text_chars(&script));
 
-        Outcome outcome = outcome_read(trace_of(&run));
+        Metrics *metrics = metrics_create_totals();
+        metrics_read(metrics, trace_of(&run));
+        const Failovers *failovers = &metrics_facts(metrics)->failovers;
 
         bool is_right = script_find_record(&run, TRACE_ELECTION_WON, 1, &won) &&
-                        outcome.has_failover && outcome.failover == won.time - rows[i].cause;
+                        failovers->promotions.count > 0 &&
+                        failovers->promotions.items[0].time == won.time &&
+                        failovers->promotions.items[0].began == rows[i].cause;
+        metrics_destroy(metrics);
         if (!is_right) printf("wrong failover time: %s\n", rows[i].script);
         CU_ASSERT_TRUE(is_right);
         script_run_close(&run);

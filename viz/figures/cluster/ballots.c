@@ -119,7 +119,7 @@ static void draw_zone_ballot(const Cluster *self, uint32_t row)
 static void draw_tally(const Cluster *self)
 {
     Tally tally = tally_of(self, NULL);
-    uint32_t quorum = tally.voters / 2 + 1;
+    uint32_t quorum = sides_quorum(tally.voters);
     TextStyle style = {self->is_portrait ? 24 : 26, WEIGHT_BOLD, .align = ALIGN_CENTER};
     if (tally.voters == 0 || self->input->is_question) return;
     if (tally.running < quorum) style.color = self->diagram->colors.danger_text;

@@ -82,7 +82,24 @@ static bool refuses_requests(const Cluster *self, const NodeBox *node)
 {
     const HostState *process = cluster_process(self, node->look.host);
     return node->look.role == NODE_OWNS_SLOTS && state_runs_node(process) &&
-           process->state != STATE_OK && !self->input->is_question && !cluster_hides(self, "flags");
+           observed_rejects(process, ACCESS_READ) && !self->input->is_question &&
+           !cluster_hides(self, "flags");
+}
+
+/* What else keeps a running owner from serving; an empty note if nothing does. */
+static Note condition_note(const Cluster *self, const NodeBox *node)
+{
+    const HostState *process = cluster_process(self, node->look.host);
+    RequestResult read = observed_result(process, ACCESS_READ),
+                  write = observed_result(process, ACCESS_WRITE);
+    if (node->look.role != NODE_OWNS_SLOTS || !state_runs_node(process) ||
+        self->input->is_question || cluster_hides(self, "flags") || write == RESULT_SERVED ||
+        observed_rejects(process, ACCESS_READ))
+        return (Note){0};
+    if (read == RESULT_NO_REPLY) return (Note){NOTE_HARM, "blocked"};
+    if (read == RESULT_PAUSED) return (Note){NOTE_PLAIN, "paused"};
+    return write == RESULT_PAUSED ? (Note){NOTE_PLAIN, "writes paused"}
+                                  : (Note){NOTE_HARM, "refuses writes"};
 }
 
 /* "port 16379 closed", if a firewall drops what some host sends to that port. */
@@ -179,10 +196,14 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     if (has_refusal && refuses_requests(self, node) &&
         !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
         add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});
+    Note condition = condition_note(self, node);
+    if (condition.text[0] != '\0') add_note(self, &notes, room, condition);
     if (node->writes.count > 0 && !node->writes.is_expected && !self->input->is_question) {
         Note note = {NOTE_HARM, ""};
         snprintf(note.text, sizeof(note.text), "%.15s %s", count_text(node->writes.count).chars,
-                 node->writes.is_lost ? "lost" : "at risk");
+                 node->writes.is_lost                                           ? "lost"
+                 : cluster_process(self, node->look.host)->observed.at_risk > 0 ? "at risk"
+                                                                                : "only here");
         add_note(self, &notes, room, note);
     }
     if (is_scattered(self, node)) {

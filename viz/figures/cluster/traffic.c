@@ -190,6 +190,41 @@ static void draw_copies(const Cluster *self, const Dot *dot, float part)
     }
 }
 
+static bool has_flow(const Traffic *traffic, const Dot *dot)
+{
+    for (uint32_t i = 0; i < traffic->count; i++)
+        if (is_same_flow(&traffic->dots[i], dot)) return true;
+    return false;
+}
+
+/* Requests that wait have no record of their own. They get a clock on the way to each node that does not reply. */
+static void draw_waiting(const Cluster *self, const Traffic *traffic, const ClientBox *client)
+{
+    HostId host = client->look.host;
+    if (host >= self->model->hosts.count || self->sides[client->side].request_count > 0 ||
+        cluster_process(self, host)->observed.waiting == 0)
+        return;
+    const ClientMap *map = &cluster_process(self, host)->client_map;
+    uint64_t drawn[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < map->count; i++) {
+        ClientMapPart part = map->items[i];
+        Dot dot = {.client = client, .node = cluster_node(self, part.host)};
+        if (!dot.node || bitset_has(drawn, part.host) || was_replaced(self, dot.node) ||
+            has_flow(traffic, &dot))
+            continue;
+        bitset_add(drawn, part.host);
+        SlotRequest request = {host, part.first, ACCESS_WRITE};
+        if (!result_is_wait(service_through(&self->model->state, request, part.host).result))
+            continue;
+        Route route = route_of(self, &dot);
+        draw_flow(self, &dot);
+        diagram_object(self->diagram, OBJECT_SHAPE, host, "waiting")->id += part.host;
+        symbol_waiting(self->diagram,
+                       is_blocked(self, &dot) ? route.points[route.count - 1] : along(&route, 1),
+                       14);
+    }
+}
+
 void cluster_draw_traffic(const Cluster *self)
 {
     Diagram *diagram = self->diagram;
@@ -204,6 +239,8 @@ void cluster_draw_traffic(const Cluster *self)
         draw_flow(self, &traffic.dots[i]);
         flows++;
     }
+    for (uint32_t i = 0; i < self->client_count; i++)
+        draw_waiting(self, &traffic, &self->clients[i]);
     uint32_t stride = 1 + flows / FLOWS_WITH_ALL_DOTS;
     for (uint32_t i = 0; i < traffic.count; i++) {
         const Dot *dot = &traffic.dots[i];

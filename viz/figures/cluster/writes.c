@@ -1,8 +1,7 @@
 /* writes.c -- writes that exist on one side of a cut only; see cluster.h.
  *
- * They are the writes that a primary has accepted since a cut separated it from a replica. They are
- * lost if that replica is promoted during the cut, and the old primary then crashes or copies it.
- * A figure with keys counts the writes to these keys, and any other those of the workloads. */
+ * Until a failover, they are the writes that a primary has accepted since a cut separated it from a replica. From then
+ * on the trace says which are at risk or discarded. A figure with keys follows only the writes to those keys. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
@@ -131,7 +130,7 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
         if (!cluster_facts(self, other)->is_primary) return writes;
     } else {
         Moment lost = ended.seq > promoted.seq ? ended : promoted;
-        if (!is_recent(self, lost)) return writes;
+        if (self->key_count == 0 || !is_recent(self, lost)) return writes;
         writes.is_lost = true;
     }
     uint64_t now = self->model->state.seq;
@@ -142,30 +141,49 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
     return writes;
 }
 
-IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
+static IsolatedWrites recorded_writes(const Cluster *self, HostId host)
+{
+    const Discards *discards = &self->input->index->facts->discards;
+    uint64_t at_risk = cluster_process(self, host)->observed.at_risk, discarded = 0;
+    for (uint32_t i = array_until(discards, self->model->state.seq); at_risk == 0 && i-- > 0;) {
+        const Discard *discard = &discards->items[i];
+        if (!is_recent(self, (Moment){discard->seq, discard->time})) break;
+        if (discard->host == host) discarded += discard->count;
+    }
+    return (IsolatedWrites){.count = at_risk + discarded,
+                            .is_expected = at_risk + discarded > 0,
+                            .is_lost = discarded > 0};
+}
+
+static IsolatedWrites writes_of_cuts(const Cluster *self, HostId host)
 {
     uint16_t shard = cluster_facts(self, host)->shard;
     Records records = figure_records(self->input, TRACE_NET_RULE_ADDED, 0);
     TraceRecord record;
-    if (self->is_overview || shard == SHARD_NONE) records.count = 0;
+    if (shard == SHARD_NONE) records.count = 0;
     for (uint32_t i = 0; i < RULES_MAX && records_take_last(&records, &record); i++) {
         NetRuleState rule;
         Error err;
-        if (!record.u.NET_RULE_ADDED.cut || !rule_read(&record, &rule, &err)) continue;
+        if (!rule_read(&record, &rule, &err)) continue;
         for (uint32_t other = 0; other < self->model->hosts.count; other++) {
-            bool is_cut =
-                (bitset_has(rule.from, host) && bitset_has(rule.to, other)) ||
-                (!rule.oneway && bitset_has(rule.to, host) && bitset_has(rule.from, other));
-            if (!is_cut || other == host || cluster_facts(self, (HostId)other)->shard != shard)
+            if (!rule_cuts_path(&rule, host, (HostId)other) ||
+                cluster_facts(self, (HostId)other)->shard != shard)
                 continue;
             IsolatedWrites writes = writes_behind(self, host, (HostId)other,
                                                   (Span){record.seq, removal_of(self, &record)});
-            if (!writes.is_expected) continue;
-            if (cluster_hides(self, "writes")) return (IsolatedWrites){.is_lost = writes.is_lost};
-            return writes;
+            if (writes.is_expected) return writes;
         }
     }
     return (IsolatedWrites){0};
+}
+
+IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
+{
+    IsolatedWrites writes = {0};
+    if (self->is_overview) return writes;
+    if (self->key_count == 0 && self->input->index->facts) writes = recorded_writes(self, host);
+    if (!writes.is_expected) writes = writes_of_cuts(self, host);
+    return cluster_hides(self, "writes") ? (IsolatedWrites){.is_lost = writes.is_lost} : writes;
 }
 
 /* --- drawing --- */

@@ -84,6 +84,15 @@ void symbol_success(Diagram *diagram, Point center, float radius)
     symbol_tick(diagram, center, radius * 0.48f, diagram->colors.ink, radius * 0.22f);
 }
 
+void symbol_waiting(Diagram *diagram, Point center, float radius)
+{
+    Stroke stroke = stroke_solid(diagram->colors.danger_text, radius * 0.2f);
+    draw_disc(&diagram->list, center, radius * 0.9f, diagram->colors.danger_bg, stroke);
+    draw_line(&diagram->list, center, (Point){center.x, center.y - radius * 0.55f}, stroke);
+    draw_line(&diagram->list, center, (Point){center.x + radius * 0.42f, center.y + radius * 0.2f},
+              stroke);
+}
+
 void symbol_error(Diagram *diagram, Point center, float radius)
 {
     draw_disc(&diagram->list, center, radius, diagram->colors.danger, STROKE_NONE);

@@ -162,6 +162,7 @@ void symbol_diamond(Diagram *diagram, Point center, float radius, Color fill, St
 /* One of many requests: answered, or failed. */
 void symbol_success(Diagram *diagram, Point center, float radius);
 void symbol_error(Diagram *diagram, Point center, float radius);
+void symbol_waiting(Diagram *diagram, Point center, float radius); /* a clock */
 Stroke stroke_round(Color color, float width);
 
 #endif

@@ -69,15 +69,15 @@ static int trouble_of(const Model *model, HostId host)
 /* The primary whose replica has last been promoted or has asked for votes; *seq is that record. */
 static HostId last_contested(const FigureInput *input, uint64_t *seq)
 {
-    TraceRecord asked = {0}, role = {0};
+    TraceRecord asked = {0};
     Records elections = figure_records(input, TRACE_ELECTION_STARTED, 0);
     records_take_last(&elections, &asked);
-    const IndexEntry *heir =
-        run_index_last(&input->index->heirs, input->model->state.seq, HOST_NONE);
-    if (heir) role = (TraceRecord){.seq = heir->seq, .host = heir->host};
-    const TraceRecord *last = role.seq > asked.seq ? &role : &asked;
-    *seq = last->seq;
-    return last->seq ? failover_primary_of(input, last->host, last->seq) : HOST_NONE;
+    const Promotion *promotion =
+        failovers_last(&input->index->facts->failovers, input->model->state.seq, HOST_NONE);
+    bool is_later = promotion && promotion->seq > asked.seq;
+    *seq = is_later ? promotion->seq : asked.seq;
+    if (is_later) return promotion->replaced;
+    return asked.seq ? failover_primary_of(input, asked.host, asked.seq) : HOST_NONE;
 }
 
 /* The node of the last suspicion after a record, unless a minority raised it. */
@@ -98,7 +98,7 @@ static HostId last_suspected(const FigureInput *input, uint64_t after)
 /* The node that has last crashed or frozen after a record, and is still silent. */
 static HostId last_stopped(const FigureInput *input, uint64_t after)
 {
-    const FaultList *faults = &input->index->faults;
+    const FaultList *faults = &input->index->facts->faults;
     uint64_t now = input->model->state.seq;
     for (uint32_t i = array_until(&faults->all, now);
          i-- > 0 && faults->all.items[i].seq > after;) {
@@ -148,7 +148,7 @@ static bool separates_from_voter(const Model *model, const Fault *fault, HostId 
 /* The fault that silences the subject at a record: one of its process, or else the oldest cut. */
 static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t seq)
 {
-    const FaultList *faults = &input->index->faults;
+    const FaultList *faults = &input->index->facts->faults;
     const Fault *cut = NULL;
     for (uint32_t i = array_until(&faults->all, seq); i-- > 0;) {
         const Fault *fault = &faults->all.items[i];
@@ -170,7 +170,7 @@ static void find_past_silence(Failover *self, const FigureInput *input, uint64_t
         SimSpan silence = record.u.SUSPECTED.silence;
         SimTime since = record.time > silence ? record.time - silence : 0;
         uint64_t seq = trace_last_at(input->model->trace, since);
-        self->fault = faults_behind(&input->index->faults, &record);
+        self->fault = faults_behind(&input->index->facts->faults, &record);
         self->begin = (Moment){seq > 0 ? seq : 1, since};
         return;
     }
@@ -180,7 +180,7 @@ static void find_silence(Failover *self, const FigureInput *input)
 {
     const Model *model = input->model;
     uint64_t until = self->promoted.seq ? self->promoted.seq : model->state.seq;
-    const IndexEntry *own = run_index_last(&input->index->heirs, until, self->subject);
+    const Promotion *own = failovers_last(&input->index->facts->failovers, until, self->subject);
     self->fault = fault_at(input, self->subject, until);
     if (!self->fault) find_past_silence(self, input, own ? own->seq : 0, until);
     if (self->fault) self->begin = (Moment){self->fault->seq, self->fault->from};
@@ -206,24 +206,24 @@ static void find_recovery(Failover *self, const FigureInput *input)
 
 static void find_promotion(Failover *self, const FigureInput *input)
 {
-    const IndexEntries *heirs = &input->index->heirs;
+    const Failovers *failovers = &input->index->facts->failovers;
     const Model *model = input->model;
     uint16_t shard = model_shard_of(model, self->subject);
     /* It owns its shard: any promotion was in an earlier cluster on the same hosts. */
     if (shard < model->shards.count && model->shards.items[shard].owner == self->subject) return;
-    for (uint32_t i = array_until(heirs, input->model->state.seq); i-- > 0;) {
-        const IndexEntry *heir = &heirs->items[i];
-        if (heir->host == self->subject) return; /* it has been a primary again since */
-        if (failover_primary_of(input, heir->host, heir->seq) != self->subject) continue;
-        self->promoted = (Moment){heir->seq, heir->time};
-        self->candidate = heir->host;
+    for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->host == self->subject) return; /* it has been a primary again since */
+        if (promotion->replaced != self->subject) continue;
+        self->promoted = (Moment){promotion->seq, promotion->time};
+        self->candidate = promotion->host;
         return;
     }
 }
 
 static void find_election(Failover *self, const FigureInput *input, uint64_t until)
 {
-    const IndexEntry *own = run_index_last(&input->index->heirs, until, self->subject);
+    const Promotion *own = failovers_last(&input->index->facts->failovers, until, self->subject);
     uint64_t after = self->recovered.seq > self->begin.seq ? self->recovered.seq : self->begin.seq;
     if (own && own->seq > after) after = own->seq;
     HostId wanted = self->candidate != HOST_NONE ? self->candidate : self->observer;

@@ -289,11 +289,32 @@ static uint32_t weight_of(const FigureInput *input, HostId client)
     return 1;
 }
 
-/* A dot stands for the requests that have ended in its time: it is an error if any has failed. */
+typedef enum DotKind { DOT_NONE, DOT_SUCCESS, DOT_WAITING, DOT_ERROR } DotKind;
+
+static void mark_waiting(const FigureInput *input, HostId client, const TimeAxis *axis,
+                         DotKind *dots)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_REQUESTS_WAITING, 0);
+    SimSpan lead = axis->scale.before * axis->dot_span;
+    SimTime until = input->model->time;
+    while (until + lead > axis->begin && records_take_last(&records, &record)) {
+        if (record.host != client) continue;
+        uint64_t first =
+            clock_since(record.time + lead, axis->begin + WAITING_MIN) / axis->dot_span;
+        uint64_t last = (until + lead - axis->begin) / axis->dot_span;
+        for (uint64_t i = first; record.u.REQUESTS_WAITING.count > 0 && i <= last && i < axis->dots;
+             i++)
+            if (dots[i] != DOT_ERROR) dots[i] = DOT_WAITING;
+        until = record.time;
+    }
+}
+
+/* A dot stands for the requests of its time. It shows an error if any has failed, or else a clock if any has waited. */
 static void draw_requests(Diagram *diagram, const FigureInput *input, HostId client,
                           const TimeAxis *axis, Rect row)
 {
-    enum { DOT_NONE, DOT_SUCCESS, DOT_ERROR } dots[DOTS_MAX] = {DOT_NONE};
+    DotKind dots[DOTS_MAX] = {DOT_NONE};
     SimSpan lead = axis->scale.before * axis->dot_span;
     uint64_t errors = 0;
     uint32_t end, at = run_index_clients(input->index, input->model->state.seq,
@@ -307,12 +328,14 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
         errors += has_failed;
         if (dots[dot] != DOT_ERROR) dots[dot] = has_failed ? DOT_ERROR : DOT_SUCCESS;
     }
+    mark_waiting(input, client, axis, dots);
     float y = rect_center(row).y + 2;
     for (uint32_t i = 0; i < axis->dots; i++) {
         Point center = {axis->x + ((float)i - (float)axis->scale.before + 0.5f) * axis->scale.step,
                         y};
         diagram_object(diagram, OBJECT_SHAPE, client, "request")->id += i;
         if (dots[i] == DOT_SUCCESS) symbol_success(diagram, center, axis->scale.radius);
+        if (dots[i] == DOT_WAITING) symbol_waiting(diagram, center, axis->scale.radius);
         if (dots[i] == DOT_ERROR) symbol_error(diagram, center, axis->scale.radius);
     }
     if (errors == 0) return;

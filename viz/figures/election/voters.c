@@ -29,16 +29,12 @@ static Voter *voter_of(const Voters *meter, HostId host)
 /* Whether a fault keeps the two apart at a record. */
 static bool is_silent(const FigureInput *input, HostId host, HostId listener, uint64_t seq)
 {
-    const FaultList *faults = &input->index->faults;
+    const FaultList *faults = &input->index->facts->faults;
     for (uint32_t i = array_until(&faults->all, seq); i-- > 0;) {
         const Fault *fault = &faults->all.items[i];
         if (!fault_is_active(fault, seq)) continue;
         if (fault->host == host && failover_is_stop(fault)) return true;
-        if (host != listener && listener < HOSTS_MAX && fault_is_cut(fault) &&
-            fault->rule->port == PORT_ANY &&
-            ((bitset_has(fault->rule->from, host) && bitset_has(fault->rule->to, listener)) ||
-             (!fault->rule->oneway && bitset_has(fault->rule->to, host) &&
-              bitset_has(fault->rule->from, listener))))
+        if (listener < HOSTS_MAX && fault->rule && rule_cuts_path(fault->rule, host, listener))
             return true;
     }
     return false;
@@ -57,11 +53,12 @@ static void add_voters(Voters *meter, const FigureInput *input, HostId listener,
         if (is_member && !voter_of(meter, shard->owner))
             array_push(NULL, &meter->boxes, ((Voter){.host = shard->owner, .order = i}));
     }
-    const IndexEntries *heirs = &input->index->heirs;
-    for (uint32_t i = array_until(heirs, model->state.seq); i-- > 0 && heirs->items[i].seq > seq;) {
-        Voter *voter = voter_of(meter, heirs->items[i].host);
-        HostId before = failover_primary_of(input, heirs->items[i].host, heirs->items[i].seq);
-        if (voter && before != HOST_NONE) voter->host = before;
+    const Failovers *failovers = &input->index->facts->failovers;
+    for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->seq <= seq) break;
+        Voter *voter = voter_of(meter, promotion->host);
+        if (voter && promotion->replaced != HOST_NONE) voter->host = promotion->replaced;
     }
     for (uint32_t i = 0; i < meter->boxes.count; i++) {
         Voter *voter = &meter->boxes.items[i];
@@ -287,7 +284,9 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
     if (has_quorum)
         SET_TEXT(meter->answer, "%u of %u is a quorum, so %s wins.", meter->counted,
                  meter->boxes.count, name_of(input, failover->candidate));
-    else if (model->hosts.items[failover->candidate].deadline == DEADLINE_VOTES)
+    else if (model->hosts.items[failover->candidate].deadline == DEADLINE_VOTES ||
+             model->time ==
+                 failover->asked.time /* the deadline is in a later record of this moment */)
         SET_TEXT(meter->answer, "%u of %u so far. A quorum is %u.", meter->counted,
                  meter->boxes.count, voters_quorum(meter));
     else if (granted > meter->counted)

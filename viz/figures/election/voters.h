@@ -28,7 +28,7 @@ typedef struct Voters {
 
 static inline uint32_t voters_quorum(const Voters *meter)
 {
-    return meter->size / 2 + 1;
+    return sides_quorum(meter->size);
 }
 
 /* The caller releases each result with voters_deinit. */

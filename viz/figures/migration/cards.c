@@ -102,17 +102,20 @@ static void find_rule(const MigrationScene *scene, Side side, char rule[RULE_SIZ
     bool is_marked = migration->is_marked[side];
     bool is_plain = figure_lists(scene->input, "hide", "ask");
     const char *text = migration->atomic ? atomic_rule(scene, side) : NULL;
+    RequestResult result = claims || is_marked ? observed_result(host, ACCESS_WRITE)
+                                               : observed_admission(host, ACCESS_WRITE);
     if (host->status == PROCESS_IS_FROZEN) text = "It is frozen.";
     else if (host->status != PROCESS_RUNNING) text = "It is down.";
     else if (migration->began == 0 && !claims) text = "";
-    else if (host->state != STATE_OK) text = "It replies CLUSTERDOWN.";
+    else if (result != RESULT_SERVED && !(text && result == RESULT_PAUSED)) text = NULL;
     else if (!text && claims && is_marked && side == SIDE_SOURCE)
         text = is_plain ? "It serves the keys it still has." : "Key not here? It replies ASK.";
     else if (!text && claims) text = "It serves every request.";
     else if (!text && is_marked && side == SIDE_TARGET)
         text = is_plain ? "It expects redirected clients." : "It serves only after ASKING.";
     else if (!text) text = "It replies MOVED.";
-    snprintf(rule, RULE_SIZE, "%s", text);
+    if (text) snprintf(rule, RULE_SIZE, "%s", text);
+    else snprintf(rule, RULE_SIZE, "It %s.", service_predicate(result));
 }
 
 /* --- cards --- */

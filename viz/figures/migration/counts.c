@@ -120,10 +120,18 @@ static bool has_replica(const Model *model, HostId host)
     return false;
 }
 
+/* A trace without observations does not say whether a crashed node has data on its disk. */
+static bool may_load_keys(const Model *model, HostId host)
+{
+    const HostState *process = &model->state.hosts.items[host];
+    if (!trace_has_observations(model->trace)) return process->status == PROCESS_DEAD;
+    return process->observed.condition & (CONDITION_DATA_ON_DISK | CONDITION_LOADING);
+}
+
 static void add_crashed(const Model *model, HostId host, Side side, uint32_t keys,
                         KeyCounts *counts)
 {
-    if (has_replica(model, host)) counts->at_risk[side] = keys;
+    if (has_replica(model, host) || may_load_keys(model, host)) counts->at_risk[side] = keys;
     else counts->lost[side] = keys;
 }
 
@@ -133,12 +141,28 @@ static bool has_failed_over(const FigureInput *input, const Migration *migration
     const Model *model = input->model;
     HostId holder = model->holder_host[migration->slot];
     if (holder == HOST_NONE || migration_side(migration, holder) != SIDE_COUNT) return false;
-    const IndexEntry *heir = run_index_last(&input->index->heirs, model->state.seq, holder);
-    return heir && heir->seq > migration->began &&
+    const Promotion *promotion =
+        failovers_last(&input->index->facts->failovers, model->state.seq, holder);
+    return promotion && promotion->seq > migration->began &&
            model_shard_of(model, holder) == model_shard_of(model, migration->hosts[SIDE_SOURCE]);
 }
 
 /* --- the two kinds of migration --- */
+
+/* A restarted node restores its mark at record `marked`, before it has loaded its keys. */
+static uint64_t end_of_loading(const FigureInput *input, HostId host, uint64_t marked)
+{
+    TraceRecord record;
+    bool is_loading = false;
+    Records records = figure_records(input, TRACE_SERVER_CONDITION, marked);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_first(&records, &record); i++) {
+        if (record.host != host) continue;
+        if (!(record.u.SERVER_CONDITION.flags & CONDITION_LOADING))
+            return is_loading ? record.seq : marked + 1;
+        is_loading = true;
+    }
+    return marked + 1;
+}
 
 static void count_side(const FigureInput *input, const Migration *migration, Side side,
                        KeyCounts *counts)
@@ -149,13 +173,17 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
     counts->stored[side] = counts_at(input, migration, side, input->model->state.seq);
     if (crash > 0 && (drop == 0 || crash < drop)) {
         uint32_t had = counts_at(input, migration, side, crash);
-        uint32_t loaded = marked > crash ? counts_at(input, migration, side, marked + 1) : 0;
+        uint32_t loaded = marked > crash
+                              ? counts_at(input, migration, side,
+                                          end_of_loading(input, migration->hosts[side], marked))
+                              : 0;
         if (marked < crash) counts->stored[side] = 0;
+
+        if (side == SIDE_SOURCE && has_failed_over(input, migration)) return;
         add_crashed(input->model, migration->hosts[side], side, had - least(had, loaded), counts);
     } else if (drop > 0) {
         uint32_t had = counts_at(input, migration, side, drop);
-        if (has_failed_over(input, migration)) counts->at_risk[side] = had;
-        else counts->lost[side] = had;
+        if (!has_failed_over(input, migration)) counts->lost[side] = had;
         if (!migration->is_marked[side] || counts->stored[side] == had) counts->stored[side] = 0;
     }
 }

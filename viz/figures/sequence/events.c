@@ -35,11 +35,11 @@ static bool applies(const Sequence *self, const Fault *fault, uint32_t from, uin
 
 const Fault *sequence_cut(const Sequence *self, uint32_t from, uint32_t to, Instant instant)
 {
-    const FaultList *faults = &self->input->index->faults;
+    const FaultList *faults = &self->input->index->facts->faults;
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];
         if (fault_is_active(fault, instant.order / 2) && applies(self, fault, from, to) &&
-            fault->rule->cut)
+            rule_cuts(fault->rule))
             return fault;
     }
     return NULL;
@@ -60,7 +60,7 @@ uint32_t sequence_wall_below(const Sequence *self, const Fault *cut)
 
 static SimSpan added_latency(const Sequence *self, uint32_t from, uint32_t to, uint64_t seq)
 {
-    const FaultList *faults = &self->input->index->faults;
+    const FaultList *faults = &self->input->index->facts->faults;
     SimSpan latency = 0;
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];
@@ -85,7 +85,7 @@ static void add_link(Sequence *self, const Fault *fault)
 
 static void read_links(Sequence *self)
 {
-    const FaultList *faults = &self->input->index->faults;
+    const FaultList *faults = &self->input->index->facts->faults;
     array_clear(&self->links);
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];

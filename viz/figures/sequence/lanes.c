@@ -201,10 +201,10 @@ static void draw_actor(const Sequence *self, const Track *track)
 
 static void draw_partitions(const Sequence *self)
 {
-    const FaultList *faults = &self->input->index->faults;
+    const FaultList *faults = &self->input->index->facts->faults;
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];
-        if (!fault->rule || !fault->rule->cut || 2 * fault->seq > self->now.order ||
+        if (!fault->rule || !rule_cuts(fault->rule) || 2 * fault->seq > self->now.order ||
             fault->end_seq <= self->start.seq)
             continue;
         uint32_t above = sequence_wall_below(self, fault);

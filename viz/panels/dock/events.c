@@ -15,15 +15,15 @@ void dock_event_text(const TraceRecord *record, const TraceState *names, const R
 {
     /* The end of a network fault is described by its rule, which the state may no longer have. */
     TraceState state = *names;
-    for (uint32_t i = 0; record->type == TRACE_NET_RULE_REMOVED && i < index->faults.all.count;
-         i++) {
-        const Fault *fault = &index->faults.all.items[i];
+    for (uint32_t i = 0;
+         record->type == TRACE_NET_RULE_REMOVED && i < index->facts->faults.all.count; i++) {
+        const Fault *fault = &index->facts->faults.all.items[i];
         if (fault->end_seq != record->seq || !fault->rule) continue;
         state.rules.items = fault->rule;
         state.rules.count = 1;
     }
     text_clear(out);
-    PlannedStop stop = faults_planned(&index->faults, record->seq);
+    PlannedStop stop = faults_planned(&index->facts->faults, record->seq);
     if (stop != PLANNED_NONE && record->host < state.hosts.count) {
         text_append(out, "%s %s", state.hosts.items[record->host].name,
                     planned_stop_sentence(stop, 1));
@@ -79,8 +79,9 @@ static void draw_rows(const Scene *scene, Rect rect)
         trace_get(scene->model->trace, events->search.found.items[first + i], &record);
         panel_time(record.time, 6, times[i], sizeof(times[i]));
         dock_event_text(&record, events->names, scene->ui->index, &words[i]);
-        bool is_fault = fault_started_by(&record) != FAULT_NONE &&
-                        faults_planned(&scene->ui->index->faults, record.seq) == PLANNED_NONE;
+        bool is_fault =
+            fault_started_by(&record) != FAULT_NONE &&
+            faults_planned(&scene->ui->index->facts->faults, record.seq) == PLANNED_NONE;
         TableTone tone = is_fault ? TABLE_DANGER : TABLE_PLAIN;
         cells[(size_t)2 * i] = (TableCell){times[i], record.seq > now ? TABLE_FAINT : TABLE_PLAIN};
         cells[(size_t)2 * i + 1] =

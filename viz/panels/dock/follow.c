@@ -33,9 +33,10 @@ static HostId find_candidate(const Model *model, const RunIndex *index)
         if (next == HOST_NONE || host->deadline_at < model->hosts.items[next].deadline_at)
             next = (HostId)i;
     }
-    for (uint32_t i = index ? index->failures.count : 0; next == HOST_NONE && i-- > 0;) {
-        const FailureStory *story = &index->failures.items[i];
-        if (is_recent(model->time, story->replaced, LATELY)) next = story->heir;
+    for (uint32_t i = index ? index->facts->failovers.failures.count : 0;
+         next == HOST_NONE && i-- > 0;) {
+        const NodeFailure *story = &index->facts->failovers.failures.items[i];
+        if (is_recent(model->time, story->replaced, LATELY)) next = story->successor;
     }
     return next;
 }

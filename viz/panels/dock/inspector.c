@@ -101,7 +101,7 @@ static float election_pairs(const Scene *scene, const HostState *state, float x,
     char votes[24];
     Text asked = {0};
     x = pair_number(scene, x, y, "auth_epoch", state->auth_epoch);
-    snprintf(votes, sizeof(votes), "%u, needs %u", state->votes, state->size / 2u + 1);
+    snprintf(votes, sizeof(votes), "%u, needs %u", state->votes, sides_quorum(state->size));
     x = pair(scene, x, y, "votes received", TYPE_VALUE_MONO, theme->text, votes);
     asked_text(scene, state, &asked);
     float width = fmaxf(label_width(&scene->draw, TYPE_VALUE_MONO, text_chars(&asked)),

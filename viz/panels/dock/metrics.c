@@ -153,7 +153,7 @@ static TableCell moment(const Scene *scene, char *chars, SimTime down, SimTime a
     return (TableCell){chars, TABLE_PLAIN};
 }
 
-static void add_failure(const Scene *scene, FailureTable *table, const FailureStory *story)
+static void add_failure(const Scene *scene, FailureTable *table, const NodeFailure *story)
 {
     char(*chars)[24] = table->chars[table->rows];
     TableCell *cells = &table->cells[table->rows * FAILURE_COLUMNS];
@@ -166,7 +166,7 @@ static void add_failure(const Scene *scene, FailureTable *table, const FailureSt
     cells[3] = moment(scene, chars[3], story->down, story->failed);
     cells[4] = moment(scene, chars[4], story->down, story->asked);
     cells[5] = moment(scene, chars[5], story->down, story->replaced);
-    snprintf(chars[6], 24, "%s", over ? panel_host(scene->model, story->heir) : "-");
+    snprintf(chars[6], 24, "%s", over ? panel_host(scene->model, story->successor) : "-");
     cells[6] = (TableCell){chars[6], over ? TABLE_PLAIN : TABLE_FAINT};
     table->rows++;
 }
@@ -191,9 +191,9 @@ static void draw_failures(const Scene *scene, Rect rect, uint32_t skip)
     FailureTable *table = mem_alloc(NULL, sizeof(*table));
     /* First those that a majority confirmed, then mere suspicions; the latest on top. */
     for (int confirmed = 1; confirmed >= 0; confirmed--) {
-        uint32_t count = index ? index->failures.count : 0;
+        uint32_t count = index ? index->facts->failovers.failures.count : 0;
         for (uint32_t i = count; i-- > 0 && table->rows < FAILURES_MAX;) {
-            const FailureStory *story = &index->failures.items[i];
+            const NodeFailure *story = &index->facts->failovers.failures.items[i];
             bool is_sure = story->failed != 0 && story->failed <= scene->model->time;
             if (story->suspect <= scene->model->time && is_sure == (confirmed == 1))
                 add_failure(scene, table, story);

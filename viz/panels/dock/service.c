@@ -18,7 +18,7 @@
 
 #define POINTS     60u /* of a line */
 #define SPAN_MOST  10u /* seconds of a point, while a long operation is shown */
-#define COLUMNS    3u
+#define COLUMNS    4u
 #define ROW        84.0f
 #define SPARK      0.46f /* of a column */
 #define SPARK_MIN  16    /* px */
@@ -29,9 +29,8 @@
 
 typedef struct Service { /* by point, the last one at the end */
     float requests[POINTS], slow[POINTS], errors[POINTS], idle[POINTS], moved[POINTS];
-    float lag[POINTS], keys[POINTS], asked[POINTS];
+    float lag[POINTS], keys[POINTS], asked[POINTS], discarded[POINTS];
     MetricsRow last; /* second */
-    MetricsRow all;  /* that is shown */
     bool has_keys;   /* some were moved */
     SimTime from, to;
     SimSpan span; /* of a point */
@@ -60,15 +59,14 @@ static void read_series(const Scene *scene, Service *service)
         const MetricsRow *row = &rows->items[i];
         uint32_t point = point_of(service, row->from);
         if (point == POINTS) continue;
-        service->requests[point] = (float)(row->operations + row->failed) / seconds;
+        service->requests[point] = (float)row->operations / seconds;
         service->slow[point] = (float)row->p99 / 1e6f;
         service->errors[point] = (float)row->failed;
-        service->idle[point] = (float)row->without_service / 1e9f;
+        service->idle[point] = (float)row->outage / 1e9f;
         service->moved[point] = (float)row->moved / seconds;
         service->asked[point] = (float)row->asked / seconds;
         service->lag[point] = (float)row->lag / 1e6f;
-        service->all.failed += row->failed;
-        service->all.without_service += row->without_service;
+        service->discarded[point] = (float)row->discarded;
     }
 }
 
@@ -100,7 +98,7 @@ static Service read_service(const Scene *scene)
     return service;
 }
 
-/* ---- six numbers with their lines ---- */
+/* ---- numbers with their lines ---- */
 
 typedef struct Metric {
     const char *label, *unit;
@@ -111,9 +109,9 @@ typedef struct Metric {
 /* Thin lines where a replica has taken over: that is when clients notice something. */
 static void draw_heirs(const Scene *scene, const Service *service, Rect spark)
 {
-    const IndexEntries *heirs = &scene->ui->index->heirs;
-    for (uint32_t i = array_until(heirs, scene->model->state.seq); i-- > 0;) {
-        SimTime time = heirs->items[i].time;
+    const Failovers *failovers = &scene->ui->index->facts->failovers;
+    for (uint32_t i = array_until(&failovers->promotions, scene->model->state.seq); i-- > 0;) {
+        SimTime time = failovers->promotions.items[i].time;
         if (time < service->from) break;
         if (time >= service->to) continue;
         double first = (double)service->to - (double)(POINTS * service->span);
@@ -128,7 +126,7 @@ static void draw_metric(const Scene *scene, const Service *service, Rect rect, c
 {
     const Ui *draw = &scene->draw;
     float high = 0;
-    for (uint32_t i = 0; i < POINTS; i++) {
+    for (uint32_t i = 0; metric->line && i < POINTS; i++) {
         if (metric->line[i] > high) high = metric->line[i];
     }
     label_metric(draw, (Point){rect.x, rect.y + 16}, metric->label, metric->value, metric->unit);
@@ -136,7 +134,7 @@ static void draw_metric(const Scene *scene, const Service *service, Rect rect, c
                   label_width(draw, TYPE_BODY, metric->unit) + 12;
     float width = rect.w * SPARK, room = rect.w - 24 - words;
     if (width > room) width = room; /* a long number needs a part of the line's place */
-    if (width < SPARK_MIN) return;
+    if (!metric->line || width < SPARK_MIN) return;
     Rect spark = {rect_right(rect) - width - 24, rect.y + 22, width, 26};
     if (scene->ui->index) draw_heirs(scene, service, spark);
     meter_spark(draw, spark, metric->line, POINTS, 0, high > 0 ? high * 1.15f : 1,
@@ -148,7 +146,10 @@ bool dock_has_service(const Scene *scene)
     const RunIndex *index = scene->ui->index;
     const Model *model = scene->model;
     SimTime from = model->time > POINTS * SIM_SEC ? model->time - POINTS * SIM_SEC : 0;
-    if (many_slots(model, scene->ui)) return true;
+    ClientImpact impact = measured_impact(scene->ui, model);
+    if (many_slots(model, scene->ui) || (impact.has_requests && impact.is_open) ||
+        impact.discarded > 0)
+        return true;
     uint32_t end = 0, first = index ? run_index_clients(index, model->state.seq, from, &end) : 0;
     while (first < end && !index->clients.items[end - 1].operation.is_workload) end--;
     return first < end;
@@ -192,32 +193,39 @@ void dock_service(const Scene *scene, Rect rect)
     uint8_t level = trace_header(model->trace)->level;
     bool is_known = index && level >= trace_type_level(TRACE_WRITE_ENDED);
     bool has_reads = index && index->first_read && index->first_read <= model->state.seq;
-    bool works = procedure_shown(model, scene->ui) != NULL;
-    Metric metrics[] = {{has_reads ? "Requests" : "Writes", "/s", "", service.requests},
-                        {"p99 latency", "ms", "", service.slow},
-                        {"Client errors", works ? "total" : "/s", "", service.errors},
-                        {"Downtime", "s", "", service.idle},
-                        {"MOVED redirects", "/s", "", service.moved},
-                        {"Replication lag", "ms", "", service.lag}};
-    bool has_keys = service.has_keys || many_slots(model, scene->ui);
-    write_value(&metrics[0], is_known, service.last.operations + service.last.failed);
-    write_ms(metrics[1].value, sizeof(metrics[1].value), service.last.p99);
-    write_value(&metrics[2], is_known, works ? service.all.failed : service.last.failed);
-    snprintf(metrics[3].value, sizeof(metrics[3].value), "%.1f",
-             (double)service.all.without_service / 1e9);
-    write_value(&metrics[4], is_known, service.last.moved);
-    if (level < 2) snprintf(metrics[5].value, sizeof(metrics[5].value), "–");
+    ClientImpact impact = measured_impact(scene->ui, model);
+    Metric metrics[] = {
+        {impact.is_open ? "Outage, open" : "Outage", "s", "", service.idle},
+        {"Failed requests", "", "", service.errors},
+        {"Discarded writes", "", "", service.discarded},
+        {has_reads ? "Served requests" : "Served writes", "/s", "", service.requests},
+        {"p99 latency", "ms", "", service.slow},
+        {"MOVED redirects", "/s", "", service.moved},
+        {"Replication lag", "ms", "", service.lag},
+        {"Writes at risk", "", "", NULL}};
+    snprintf(metrics[0].value, sizeof(metrics[0].value), "%s",
+             is_known ? impact_seconds(impact.outage).chars : "–");
+    write_value(&metrics[1], is_known, impact.failed);
+    write_value(&metrics[2], impact.knows_writes, impact.discarded);
+    write_value(&metrics[3], is_known, service.last.operations);
+    write_ms(metrics[4].value, sizeof(metrics[4].value), service.last.p99);
+    write_value(&metrics[5], is_known, service.last.moved);
+    if (level < 2) snprintf(metrics[6].value, sizeof(metrics[6].value), "–");
     else
-        snprintf(metrics[5].value, sizeof(metrics[5].value), "%.1f",
+        snprintf(metrics[6].value, sizeof(metrics[6].value), "%.1f",
                  (double)service.last.lag / 1e6);
-    if (has_keys) { /* what a reshard does is of more interest then */
-        metrics[3] = (Metric){"ASK redirects", "total", "", service.asked};
-        metrics[5] = (Metric){"Keys moved", "/s", "", service.keys};
+    write_value(&metrics[7], impact.knows_writes, impact.at_risk);
+    if (service.has_keys ||
+        many_slots(model, scene->ui)) { /* what a reshard does is of more interest then */
         uint64_t asked = 0;
         if (index && index->measure && service.to > 0)
             asked = metrics_row(index->measure, METRIC_ALL, 0, 0, service.to).asked;
-        write_value(&metrics[3], is_known, asked);
-        write_value(&metrics[5], true, (uint64_t)service.keys[POINTS - 1]);
+        metrics[6] = (Metric){"ASK redirects", "total", "", service.asked};
+        write_value(&metrics[6], is_known, asked);
+        if (impact.at_risk == 0) {
+            metrics[7] = (Metric){"Keys moved", "/s", "", service.keys};
+            write_value(&metrics[7], true, (uint64_t)service.keys[POINTS - 1]);
+        }
     }
     for (uint32_t i = 0; i < ARRAY_LENGTH(metrics); i++) {
         float width = (rect.w - 24) / COLUMNS;
@@ -245,7 +253,7 @@ static void fill_row(const Scene *scene, MetricKind kind, const MetricsRow *row,
     write_ms(chars[2], 24, row->p99);
     snprintf(chars[3], 24, "%llu", (unsigned long long)row->failed);
     write_ms(chars[4], 24, row->p50);
-    snprintf(chars[5], 24, "%.1f", (double)row->without_service / 1e9);
+    snprintf(chars[5], 24, "%.1f", (double)row->outage / 1e9);
     if (kind == METRIC_NODE) write_ms(chars[6], 24, row->lag);
     else snprintf(chars[6], 24, "%llu", (unsigned long long)(row->moved + row->asked));
 }
@@ -263,7 +271,7 @@ static void draw_table(const Scene *scene, const Service *service, MetricKind ki
         {.title = "p99 ms", .width = width},
         {.title = "errors", .width = width},
         {.title = "p50 ms", .width = width},
-        {.title = "down s", .width = width},
+        {.title = "outage s", .width = width},
         {.title = kind == METRIC_NODE ? "lag ms" : "redirects", .width = width}};
     if (count > ROWS_SHOWN) count = ROWS_SHOWN;
     Fields *table = mem_alloc(NULL, sizeof(*table));

@@ -287,7 +287,7 @@ bool slots_refused_words(const SlotView *view, char *out, size_t size)
     for (uint32_t i = 0; i < view->owners.count; i++) {
         HostId host = view->owners.items[i].host;
         const HostState *state = &view->model->state.hosts.items[host];
-        if (state->status != PROCESS_RUNNING || state->state != STATE_FAIL) continue;
+        if (!observed_rejects(state, ACCESS_WRITE)) continue;
         if (count++ == 0) first = host;
     }
     if (count == 1) snprintf(out, size, "%s rejects requests", panel_host(view->model, first));

@@ -52,31 +52,6 @@ static uint32_t collect_running(const SlotView *view, uint16_t island, uint64_t 
     return count;
 }
 
-/* Cuts between single nodes make no island, and still a voter may reach too few others to count a
- * majority. Whole sets of hosts are compared, since there may be a thousand. */
-static bool counts_majority(const Model *model, HostId host, const uint64_t *owners,
-                            uint32_t needed)
-{
-    uint64_t reached[BITSET_WORDS_HOSTS], closed[2][BITSET_WORDS_HOSTS] = {{0}};
-    memcpy(reached, owners, sizeof(reached));
-    for (uint32_t i = 0; i < model->state.rules.count; i++) {
-        const NetRuleState *rule = &model->state.rules.items[i];
-        bool is_from = bitset_has(rule->from, host), is_to = bitset_has(rule->to, host);
-        for (uint32_t k = 0; k < BITSET_WORDS_HOSTS && rule->port == PORT_BUS; k++) {
-            if (is_from) closed[0][k] |= rule->to[k];
-            if (is_to) closed[1][k] |= rule->from[k];
-        }
-        for (uint32_t k = 0; k < BITSET_WORDS_HOSTS && rule->cut; k++) {
-            if (is_from) reached[k] &= ~rule->to[k];
-            if (is_to) reached[k] &= ~rule->from[k];
-        }
-    }
-    /* A connection that one of the two can open is enough. */
-    for (uint32_t k = 0; k < BITSET_WORDS_HOSTS; k++) reached[k] &= ~(closed[0][k] & closed[1][k]);
-    bitset_add(reached, host);
-    return bitset_count(reached, BITSET_WORDS_HOSTS) >= needed;
-}
-
 /* One node does not see how an election goes, nor who is within reach: it knows whom it suspects. */
 static bool shows_election(const SlotView *view)
 {
@@ -102,7 +77,7 @@ static void collect_voters(const SlotView *view, VoterList *list)
     const Model *model = view->model;
     uint16_t best = island_of_most(view);
     uint64_t running[BITSET_WORDS_HOSTS] = {0};
-    uint32_t needed = view->owners.count / 2 + 1;
+    uint32_t needed = sides_quorum(view->owners.count);
     /* Where there is no majority at all, those who live are told, and not that they miss it. */
     bool is_count = !view->is_belief && !model->election.active &&
                     collect_running(view, best, running) >= needed;
@@ -110,7 +85,8 @@ static void collect_voters(const SlotView *view, VoterList *list)
     for (uint32_t i = 0; i < view->owners.count && list->count < VOTERS_MAX; i++) {
         HostId host = view->owners.items[i].host;
         VoterState state = voter_state(view, &view->owners.items[i], best);
-        if (is_count && !counts_majority(model, host, running, needed)) state = VOTER_LOST;
+        if (is_count && !sides_reaches_quorum(&model->state, host, running, needed))
+            state = VOTER_LOST;
         list->items[list->count++] = (Voter){panel_host(model, host), state};
         if (state == VOTER_REACHED) list->reached++;
     }
@@ -141,7 +117,7 @@ static void draw_heading(const SlotView *view, Rect line, const VoterList *list,
 static uint32_t needed_votes(const SlotView *view, uint32_t voters)
 {
     bool is_told = shows_election(view) && view->model->election.needed > 0;
-    return is_told ? view->model->election.needed : voters / 2 + 1;
+    return is_told ? view->model->election.needed : sides_quorum(voters);
 }
 
 float slots_draw_votes(const SlotView *view, Rect rect)
@@ -260,7 +236,7 @@ bool slots_draw_reports(const SlotView *view, Rect rect)
     const Theme *theme = view->palette.theme;
     const TraceState *state = &view->model->state;
     uint32_t voters = state->hosts.items[view->state->selected].size, left = 0;
-    uint32_t needed = voters / 2 + 1;
+    uint32_t needed = sides_quorum(voters);
     NodeId node = 0;
     ReportRow row;
     if (!next_report(view, &node, &row)) return false;

@@ -173,7 +173,7 @@ static bool has_cut_links(const Model *model)
 /* The suspicions at its two ends are cleared one after the other. */
 static bool has_healed_link(const Model *model, const UiState *ui)
 {
-    const FaultList *faults = &ui->index->faults;
+    const FaultList *faults = &ui->index->facts->faults;
     uint32_t end = array_until(&faults->all, model->state.seq);
     for (uint32_t i = end; i-- > 0 && end - i <= RECORDS_MAX;) {
         const Fault *fault = &faults->all.items[i];

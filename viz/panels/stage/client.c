@@ -319,6 +319,8 @@ static void draw_lamp(const Stage *stage, Point at, const ClientLuck *luck)
     if (luck->errors > 0) {
         draw_disc(stage->list, at, 7, theme->danger, STROKE_NONE);
         icon_draw(stage->list, ICON_CROSS, at, 7, theme->danger_ink);
+    } else if (luck->waiting > 0) {
+        icon_draw(stage->list, ICON_PAUSE, at, 12, theme->danger_text);
     } else if (luck->redirects > 0) {
         draw_disc(stage->list, at, 6, COLOR_NONE, stroke_dashed(theme->text, 1.75f, 3, 2));
     } else if (luck->ok > 0) {
@@ -348,16 +350,18 @@ static uint32_t steady_rate(const Stage *stage, const Tally *tally)
 bool stage_client_pace(const Stage *stage, HostId client, char out[32])
 {
     Tally tally = tally_of(stage, client);
+    uint32_t waiting = stage->model->state.hosts.items[client].observed.waiting;
     const ClientEvent *last = before_silence(stage, client);
     out[0] = '\0';
     if (tally.errors > 0)
         snprintf(out, 32, "%u error%s", tally.errors, tally.errors == 1 ? "" : "s");
+    else if (waiting > 0 && !last) snprintf(out, 32, "%u waiting", waiting);
     else if (tally.redirects > 0) snprintf(out, 32, "%u redir.", tally.redirects);
     else if (tally.ok > 0) snprintf(out, 32, "%u/s", steady_rate(stage, &tally));
     else if (last)
         snprintf(out, 32, "no reply for %u s",
                  (unsigned)((stage->model->time - last->time) / SIM_SEC));
-    return tally.errors > 0;
+    return tally.errors > 0 || (waiting > 0 && !last);
 }
 
 void client_draw_box(const Stage *stage, HostId client, ClientLuck luck, const ClientPaces *paces)
@@ -378,7 +382,7 @@ void client_draw_box(const Stage *stage, HostId client, ClientLuck luck, const C
     for (uint32_t i = CLIENT_PACES; i-- > 0;)
         if (label_width(ui, TYPE_TABLE, paces->words[i]) <= room) words = paces->words[i];
     label_in(ui, inside, ALIGN_RIGHT, 0, TYPE_TABLE,
-             luck.errors > 0 ? theme->danger_text : theme->text2, words);
+             luck.errors + luck.waiting > 0 ? theme->danger_text : theme->text2, words);
     inside.w -= label_width(ui, TYPE_TABLE, words) + 8;
     label_in(ui, inside, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->text, name);
 }
@@ -387,10 +391,12 @@ static void draw_box(const Stage *stage, HostId client)
 {
     ClientPaces paces = {0};
     Tally tally = tally_of(stage, client);
-    stage_client_pace(stage, client, paces.words[0]);
-    if (tally.rare)
+    if (stage_client_pace(stage, client, paces.words[0]) || tally.rare)
         memcpy(paces.words[1], paces.words[0], strcspn(paces.words[0], " ")); /* the number alone */
-    client_draw_box(stage, client, (ClientLuck){tally.ok, tally.redirects, tally.errors}, &paces);
+    client_draw_box(stage, client,
+                    (ClientLuck){tally.ok, tally.redirects, tally.errors,
+                                 stage->model->state.hosts.items[client].observed.waiting},
+                    &paces);
 }
 
 void stage_clients(Stage *stage)

@@ -7,6 +7,7 @@
 /* What a client got lately. */
 typedef struct ClientLuck {
     uint32_t ok, redirects, errors;
+    uint32_t waiting;
 } ClientLuck;
 
 #define CLIENT_PACES 3u

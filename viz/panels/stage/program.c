@@ -142,7 +142,7 @@ void stage_programs(Stage *stage)
         if (!is_there(stage, program)) continue;
         RealNow sum = real_sum(stage->model, stage->state, program);
         uint32_t bad = sum.errors + sum.lost, rest = sum.errors + sum.redirects;
-        ClientLuck luck = {sum.answers > rest ? sum.answers - rest : 0, sum.redirects, bad};
+        ClientLuck luck = {sum.answers > rest ? sum.answers - rest : 0, sum.redirects, bad, 0};
         for (uint32_t k = 0; k < CLIENT_PACES; k++)
             real_pace(&sum, k, paces.words[k], sizeof(paces.words[k]));
         client_draw_box(stage, program, luck, &paces);

@@ -111,7 +111,7 @@ static void title_cut(const Stage *stage, Title *title)
     snprintf(title->label, sizeof(title->label), "%s reaches", name);
     title->meter = title->label;
     snprintf(title->words, sizeof(title->words), "%u of %u voters, %u needed", best->voters,
-             best->size, best->size / 2 + 1);
+             best->size, sides_quorum(best->size));
 }
 
 /* The firewall that came last, when nothing else parts anybody; NULL. */
@@ -120,7 +120,7 @@ static const NetRuleState *only_firewall(const Model *model)
     const NetRuleState *wall = NULL;
     for (uint32_t i = 0; i < model->state.rules.count; i++) {
         const NetRuleState *rule = &model->state.rules.items[i];
-        if (rule->cut) return NULL;
+        if (rule_cuts(rule)) return NULL;
         if (rule->port != PORT_ANY) wall = rule;
     }
     return wall;
@@ -327,7 +327,9 @@ static void title_agreement(const Stage *stage, Title *title, uint32_t running)
     else text_append(&title->head, "All %s agree on the slots", stage_count_word(running, room));
     text_append(&title->under, "%u primar%s and %u replica%s", primaries,
                 primaries == 1 ? "y" : "ies", replicas, replicas == 1 ? "" : "s");
-    if (stage->model->states_fail == 0) text_append(&title->under, ", every slot is served");
+    if (model->states_fail > 0) return;
+    text_append(&title->under, ", ");
+    panel_append_service(model, &title->under);
 }
 
 static void title_quiet(const Stage *stage, Title *title)
@@ -423,7 +425,7 @@ static void title_belief(const Stage *stage, Title *title)
     if (title->count == 0 || title->count > 60) return;
     title->meter = "Voters not suspected";
     snprintf(title->words, sizeof(title->words), "%u of %u, %u needed", reached, title->count,
-             title->count / 2 + 1);
+             sides_quorum(title->count));
 }
 
 /* ---- drawing ---- */
@@ -483,16 +485,17 @@ static void banner_words(const Stage *stage, float room, char *words, size_t siz
     const Contest *contest = &stage->model->contest;
     const char *a = stage_host_name(stage, contest->a), *b = stage_host_name(stage, contest->b);
     char slots[48] = "";
+    const char *claim = trace_has_observations(stage->model->trace) ? "writable" : "owners";
     if (contest->count > 1) snprintf(slots, sizeof(slots), " and %u more", contest->count - 1);
     for (uint32_t i = 0; i < 3; i++) {
         if (i == 0)
-            snprintf(words, size, "slot %u%s: %s (epoch %llu) and %s (epoch %llu) both writable",
+            snprintf(words, size, "slot %u%s: %s (epoch %llu) and %s (epoch %llu) both %s",
                      contest->first_slot, slots, b, (unsigned long long)contest->epoch_b, a,
-                     (unsigned long long)contest->epoch_a);
+                     (unsigned long long)contest->epoch_a, claim);
         else if (i == 1)
-            snprintf(words, size, "slot %u%s: %s and %s both writable", contest->first_slot, slots,
-                     b, a);
-        else snprintf(words, size, "%s and %s both writable", b, a);
+            snprintf(words, size, "slot %u%s: %s and %s both %s", contest->first_slot, slots, b, a,
+                     claim);
+        else snprintf(words, size, "%s and %s both %s", b, a, claim);
         if (label_width(&stage->ui, TYPE_NARRATION, words) <= room) return;
     }
 }

@@ -2,7 +2,7 @@
  * differ. */
 #include "viz/screens/branch/screen.h"
 
-#include "sim/analysis/branch/outages.h"
+#include "sim/analysis/facts/unserved.h"
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash.h"
@@ -53,13 +53,13 @@ static void add_stretch(BranchStretches *stretches, SimTime from, SimTime to, Si
 }
 
 /* Shards are those of the end of that future. */
-static void outage_words(const BranchScreen *futures, const Branch *side, const Outage *outage,
-                         Text *out)
+static void outage_words(const BranchScreen *futures, const Branch *side,
+                         const UnservedPeriod *outage, Text *out)
 {
     const Model *model = &side->last;
     ShardPalette palette = shard_palette(model, &futures->ui);
     uint64_t shards[SHARD_WORDS] = {0};
-    uint32_t count = bitset_count(outage->slots, OUTAGE_WORDS);
+    uint32_t count = bitset_count(outage->slots, UNSERVED_WORDS);
     bool are_whole = true;
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (!bitset_has(outage->slots, slot)) continue;
@@ -78,7 +78,7 @@ static void outage_words(const BranchScreen *futures, const Branch *side, const 
     else text_append(out, "%u slots", count);
 }
 
-static void tell_states(const BranchScreen *futures, Branch *side, const Outages *outages)
+static void tell_states(const BranchScreen *futures, Branch *side, const UnservedSlots *outages)
 {
     static const char served[] = "all slots are served";
     Text words = {0};
@@ -86,7 +86,7 @@ static void tell_states(const BranchScreen *futures, Branch *side, const Outages
     SimTime at = futures->fork;
     array_clear(&side->states);
     for (uint32_t i = 0; i < outages->list.count; i++) {
-        const Outage *outage = &outages->list.items[i];
+        const UnservedPeriod *outage = &outages->list.items[i];
         if (outage->to <= at) continue;
         if (outage->from > at) add_stretch(&side->states, at, outage->from, brief, served, false);
         text_clear(&words);
@@ -141,7 +141,7 @@ static BranchRow *add_row(BranchScreen *futures, const char *name, const char *f
     return &futures->rows.items[futures->rows.count - 1];
 }
 
-static void add_served(BranchScreen *futures, const Outages outages[2])
+static void add_served(BranchScreen *futures, const UnservedSlots outages[2])
 {
     char values[2][24];
     for (int i = 0; i < 2; i++)
@@ -207,7 +207,7 @@ static BranchRow *add_measure(BranchScreen *futures, const BranchDiff *parting, 
         const BranchDiffRow *row = &parting->rows.items[i];
         if (is_report(row) || strcmp(row->name, name) != 0) continue;
         BranchRow *added = add_number(futures, title, unit, row);
-        if (strcmp(name, "lost") != 0) return added;
+        if (strcmp(name, "discarded") != 0) return added;
         added->is_bad[0] = row->first && row->first->value > 0;
         added->is_bad[1] = row->second && row->second->value > 0;
         return added;
@@ -215,15 +215,18 @@ static BranchRow *add_measure(BranchScreen *futures, const BranchDiff *parting, 
     return NULL;
 }
 
-static void add_service(BranchScreen *futures, const BranchDiff *parting, const Outages outages[2])
+static void add_service(BranchScreen *futures, const BranchDiff *parting,
+                        const UnservedSlots outages[2])
 {
+    add_measure(futures, parting, "outage_s", "Outage", " s");
+    add_measure(futures, parting, "operations_failed", "Failed requests", "");
+    add_measure(futures, parting, "discarded", "Discarded writes", "");
     BranchRow *row = add_measure(futures, parting, "unserved_s", "Time with unserved slots", " s");
     for (int i = 0; row && i < 2; i++) {
         uint32_t count = outages[i].list.count;
         row->is_bad[i] = count > 0 && outages[i].list.items[count - 1].to >= futures->end;
     }
     if (row && row->is_bad[1]) snprintf(row->note, sizeof(row->note), "until the end");
-    add_measure(futures, parting, "without_service_s", "Client downtime", " s");
 }
 
 /* What every run has (docs/howto/sweeps.md), in the words of this screen. */
@@ -231,8 +234,7 @@ static void add_measures(BranchScreen *futures, const BranchDiff *parting)
 {
     static const struct {
         const char *name, *title;
-    } rows[] = {{"operations_failed", "Client errors"},
-                {"lost", "Lost writes"},
+    } rows[] = {{"lost", "Writes missing at the end"},
                 {"operations", "Successful requests"},
                 {"p99_ms", "p99 latency (ms)"},
                 {"failovers", "Failovers"},
@@ -433,17 +435,18 @@ void branch_screen_read_end(BranchScreen *futures, uint32_t side)
 
 void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting)
 {
-    Outages outages[2] = {{.served = 0}, {.served = 0}};
+    UnservedSlots outages[2] = {{.served = 0}, {.served = 0}};
     array_clear(&futures->rows);
     for (uint32_t i = 0; i < 2; i++) branch_screen_read_end(futures, i);
     for (int i = 0; i < 2; i++) {
         Branch *side = &futures->sides[i];
-        outages_read(&outages[i], side->trace);
+        unserved_read(&outages[i], side->trace);
         tell_states(futures, side, &outages[i]);
         tell_errors(futures, side);
     }
     add_service(futures, parting, outages);
     add_served(futures, outages);
+    for (uint32_t i = 0; i < futures->rows.count; i++) futures->rows.items[i].is_impact = true;
     add_votes(futures);
     add_measures(futures, parting);
     add_epochs(futures);
@@ -452,5 +455,5 @@ void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting)
     find_differences(futures);
     branch_screen_find_reason(futures);
     futures->is_whole = true;
-    for (int i = 0; i < 2; i++) outages_deinit(&outages[i]);
+    for (int i = 0; i < 2; i++) unserved_deinit(&outages[i]);
 }

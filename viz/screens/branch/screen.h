@@ -56,6 +56,7 @@ typedef struct BranchRow { /* a number of both */
     char name[64];
     char values[2][24];
     bool differs, is_bad[2];
+    bool is_impact; /* it says what clients get */
     char note[64];
 } BranchRow;
 

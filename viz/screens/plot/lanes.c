@@ -37,7 +37,7 @@ static uint32_t find_lanes(const Page *page, Lane *lanes)
         lanes[count++] = (Lane){.run = run, .has_gaps = true, .has = {faults, faults, !faults}};
     }
     if (several) return count;
-    lanes[count++] = (Lane){.has_gaps = true, .name = "Downtime"};
+    lanes[count++] = (Lane){.has_gaps = true, .name = "Outage"};
     lanes[count++] =
         (Lane){.has = {[ANNOTATION_FAULT] = true, [ANNOTATION_FAILOVER] = true}, .name = "Nodes"};
     if (has_marks(page, 0, ANNOTATION_OPERATION))
@@ -232,7 +232,7 @@ static void draw_name(const Page *page, const Lane *lane, Rect rect)
     const Ui *ui = page->ui;
     char words[32];
     float x = 24, middle = label_middle(ui, rect, TYPE_LABEL);
-    double seconds = (double)page->whole[lane->run].without_service / 1e9;
+    SimSpan outage = page->whole[lane->run].outage;
     if (lane->name)
         label_draw(ui, (Point){x, middle}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, lane->name);
     else {
@@ -241,9 +241,9 @@ static void draw_name(const Page *page, const Lane *lane, Rect rect)
                   page->plot->runs[lane->run].name);
     }
     if (!lane->has_gaps) return;
-    snprintf(words, sizeof(words), "%.1f s", seconds);
+    snprintf(words, sizeof(words), "%s s", impact_seconds(outage).chars);
     label_draw(ui, (Point){page->left - 10, middle}, ALIGN_RIGHT, TYPE_BODY_STRONG,
-               seconds > 0 ? ui->theme->danger_text : ui->theme->text, words);
+               outage > 0 ? ui->theme->danger_text : ui->theme->text, words);
 }
 
 void lanes_draw(const Page *page, Rect rect)
@@ -253,7 +253,7 @@ void lanes_draw(const Page *page, Rect rect)
     float height = lane_height(page);
     if (page->plot->run_count > 1)
         label_draw(page->ui, (Point){24, rect.y + 8}, ALIGN_LEFT, TYPE_LABEL,
-                   page->ui->theme->text3, "Downtime");
+                   page->ui->theme->text3, "Outage");
     rect.y += heading_height(page);
     for (uint32_t i = 0; i < count; i++) {
         const Lane *lane = &lanes[i];

@@ -6,6 +6,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdio.h>
 
 #define POINTS_MAX 400u /* of a line: more cannot be told apart on a screen */
 
@@ -46,6 +47,21 @@ static void find_times(Page *page)
     page->span = SIM_SEC * (1 + (page->to - page->from) / SIM_SEC / POINTS_MAX);
 }
 
+/* A last span that the run covers in part is scaled to a whole one. Less than half of a span is too few requests for a
+ * rate, so the span before it is included. */
+static void complete_last_row(const Page *page, const PlotRun *run, MetricsRows *rows)
+{
+    if (rows->count == 0) return;
+    MetricsRow *last = &rows->items[rows->count - 1];
+    SimTime from = last->from;
+    if (run->end >= from + page->span) return;
+    if (run->end < from + page->span / 2 && rows->count > 1) from -= page->span;
+    *last = metrics_row(run->measure, run->kind, run->number, from, SIM_TIME_NEVER);
+    double factor = (double)page->span / (double)(run->end - from);
+    last->operations = (uint64_t)round((double)last->operations * factor);
+    last->failed = (uint64_t)round((double)last->failed * factor);
+}
+
 static void read_rows(Page *page)
 {
     find_times(page);
@@ -59,10 +75,18 @@ static void read_rows(Page *page)
             metrics_row(run->measure, run->kind, run->number, page->from, SIM_TIME_NEVER);
         metrics_series(run->measure, run->kind, run->number, page->from, page->to, page->span,
                        &page->rows[i]);
+        complete_last_row(page, run, &page->rows[i]);
     }
 }
 
 /* --- header --- */
+
+/* A small picture of many runs has no room for their impact lines. Its charts have the outages and failures, and its
+ * legend the discarded writes. */
+static bool is_crowded(const Plot *plot)
+{
+    return plot->projector && plot->run_count > 2;
+}
 
 static void draw_header(const Page *page, float height)
 {
@@ -80,8 +104,35 @@ static void draw_header(const Page *page, float height)
         x -= label_width(ui, TYPE_VALUE, name);
         label_draw(ui, (Point){x, middle + 6}, ALIGN_LEFT, TYPE_VALUE, ui->theme->text, name);
         page_sample(page, (Point){x - 36, middle + 1}, run);
+        uint64_t discarded = impact_of(plot->runs[run].measure, SIM_TIME_NEVER).discarded;
+        if (is_crowded(plot) && discarded > 0) {
+            char text[40];
+            snprintf(text, sizeof(text), "%llu discarded", (unsigned long long)discarded);
+            label_draw(ui, (Point){x - 36, middle + 20}, ALIGN_LEFT, TYPE_LABEL,
+                       ui->theme->danger_text, text);
+        }
         x -= 36 + 28;
     }
+}
+
+/* A line for each run, from `y` on. Returns their height. */
+static float draw_impacts(const Page *page, float y)
+{
+    const Plot *plot = page->plot;
+    float line = plot->projector ? 20 : 26, height = 0;
+    for (uint32_t run = 0; run < plot->run_count; run++) {
+        ClientImpact impact = impact_of(plot->runs[run].measure, SIM_TIME_NEVER);
+        if (!impact_exists(&impact)) continue;
+        Text text = {0};
+        text_append(&text, "All clients: ");
+        impact_append(&impact, &text);
+        height += line;
+        float x = plot->run_count > 1 ? page_sample(page, (Point){24, y + height - 5}, run) : 24;
+        label_cut(page->ui, (Point){x, y + height}, page->right - x, TYPE_BODY_STRONG,
+                  page->ui->theme->text, text_chars(&text));
+        text_deinit(&text);
+    }
+    return height;
 }
 
 void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
@@ -100,6 +151,7 @@ void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
     read_rows(&page);
     ui_begin_frame(&ui, plot->width, plot->height);
     draw_header(&page, header);
+    if (!is_crowded(plot)) header += draw_impacts(&page, header);
     if (plot->missing[0] != '\0') foot += 18;
     Rect rest = {0, header, plot->width, plot->height - header - foot};
     Rect lanes = rect_take_bottom(&rest, lanes_height(&page) + gap / 2);
@@ -116,7 +168,7 @@ void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
     /* Three and four runs need room for their figures beside each chart. */
     static const float usual[CHART_COUNT] = {0.38f, 0.38f, 0.24f},
                        even[CHART_COUNT] = {0.33f, 0.33f, 0.34f};
-    const float *parts = plot->projector && plot->run_count > 2 ? even : usual;
+    const float *parts = is_crowded(plot) ? even : usual;
     float room = rest.h - gap * (float)CHART_COUNT;
     for (uint32_t i = 0; i < CHART_COUNT; i++) {
         rect_take_top(&rest, gap);

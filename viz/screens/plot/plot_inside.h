@@ -6,6 +6,7 @@
 #ifndef SCREENS_PLOT_PLOT_INSIDE_H
 #define SCREENS_PLOT_PLOT_INSIDE_H
 
+#include "sim/analysis/metrics/impact.h"
 #include "viz/screens/plot/plot.h"
 #include "viz/ui/axis.h"
 #include "viz/ui/ui.h"

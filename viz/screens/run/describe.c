@@ -29,8 +29,11 @@ static void tell_moment(const Model *model, Text *out)
     else if (model->covered < SLOT_COUNT)
         text_append(out, " %u of 16384 slots have no running owner.\n",
                     SLOT_COUNT - model->covered);
-    else if (model->states_fail == 0) text_append(out, " the cluster serves all keys.\n");
-    else
+    else if (model->states_fail == 0) {
+        text_append(out, " ");
+        panel_append_service(model, out);
+        text_append(out, ".\n");
+    } else
         text_append(out, " %u of %u running nodes report cluster_state:fail.\n", model->states_fail,
                     model->running);
 }

@@ -93,14 +93,18 @@ static StateWords state_words(const Model *model, const UiState *ui, bool is_sho
     words.is_bad = bad > 0 || model->contest.count > 0;
     if (model->contest.count > 0) {
         snprintf(words.word, sizeof(words.word), "split");
-        snprintf(words.rest, sizeof(words.rest), "ok %u · fail %u", ok, bad);
+        snprintf(words.rest, sizeof(words.rest), "ok %u · fail %u", ok, bad + model->states_new);
     } else if (bad > 0) {
         snprintf(words.word, sizeof(words.word), "fail");
         snprintf(words.rest, sizeof(words.rest), "%s%u of %u", is_short ? "" : "seen by ", bad,
                  ok + bad);
     } else if (ok > 0) {
         snprintf(words.word, sizeof(words.word), "ok");
-        snprintf(words.rest, sizeof(words.rest), is_short ? "%u of %u" : "%u of %u nodes", ok, ok);
+        if (model->states_new > 0)
+            snprintf(words.rest, sizeof(words.rest), "at %u · %u new", ok, model->states_new);
+        else
+            snprintf(words.rest, sizeof(words.rest), is_short ? "%u of %u" : "%u of %u nodes", ok,
+                     ok);
     } else {
         snprintf(words.word, sizeof(words.word), "none");
         snprintf(words.rest, sizeof(words.rest), "no node is up");

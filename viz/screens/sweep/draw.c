@@ -21,9 +21,24 @@ static const Series *measure_of(const SweepScreen *cloud)
 /* Seconds of durations are what most scripts report. */
 static bool is_seconds(const SweepScreen *cloud)
 {
-    static const char *const others[] = {
-        "failovers", "events", "bus_bytes", "held",   "failed", "operations", "operations_failed",
-        "p50_ms",    "p99_ms", "lag_ms",    "broken", "lost",   "moved",      "asked"};
+    static const char *const others[] = {"failovers",
+                                         "events",
+                                         "bus_bytes",
+                                         "held",
+                                         "failed",
+                                         "operations",
+                                         "operations_failed",
+                                         "p50_ms",
+                                         "p99_ms",
+                                         "lag_ms",
+                                         "broken",
+                                         "lost",
+                                         "moved",
+                                         "asked",
+                                         "outage_open",
+                                         "discarded",
+                                         "at_risk",
+                                         "operations_pending"};
     const Series *measure = measure_of(cloud);
     for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {
         if (!measure->is_report && strcmp(measure->name, others[i]) == 0) return false;

@@ -1,8 +1,8 @@
 /* stretches.h -- the times in which something was so, as stretches that do not touch each other.
  *
  * Whoever adds one adds them in the order of their ends; they may begin long before. */
-#ifndef ANALYSIS_METRICS_STRETCHES_H
-#define ANALYSIS_METRICS_STRETCHES_H
+#ifndef ANALYSIS_FACTS_STRETCHES_H
+#define ANALYSIS_FACTS_STRETCHES_H
 
 #include "sim/base/array.h"
 #include "sim/base/time.h"

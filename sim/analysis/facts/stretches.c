@@ -1,5 +1,5 @@
 /* stretches.c -- see stretches.h. */
-#include "sim/analysis/metrics/stretches.h"
+#include "sim/analysis/facts/stretches.h"
 
 /* Joins neighbours until half of them are left: gaps shorter than a limit disappear, and the limit
  * doubles until that is enough. */

@@ -1,0 +1,177 @@
+/* failovers.c -- see failovers.h. */
+#include "sim/analysis/facts/failovers.h"
+
+#include "sim/base/slice.h"
+#include "sim/trace/record.h"
+
+#define MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT */
+
+/* --- manual failovers --- */
+
+static FailoverKind kind_of_command(TraceText command)
+{
+    Slice line = {command.chars, command.size};
+    if (slice_is(line, "cluster failover force")) return FAILOVER_FORCE;
+    if (slice_is(line, "cluster failover takeover")) return FAILOVER_TAKEOVER;
+    return slice_is(line, "cluster failover") ? FAILOVER_MANUAL : FAILOVER_AUTOMATIC;
+}
+
+bool failovers_read_request(const Trace *trace, const TraceRecord *record, FailoverRequest *request)
+{
+    *request = (FailoverRequest){record->time, record->host, FAILOVER_AUTOMATIC};
+    if (record->type == TRACE_MANUAL_FAILOVER) {
+        const TraceMANUAL_FAILOVER *manual = &record->u.MANUAL_FAILOVER;
+        request->kind = manual->takeover ? FAILOVER_TAKEOVER
+                        : manual->force  ? FAILOVER_FORCE
+                                         : FAILOVER_MANUAL;
+    } else if (record->type == TRACE_CALL_SENT && !trace_has_observations(trace)) {
+        request->kind = kind_of_command(record->u.CALL_SENT.command);
+    } else if (record->type == TRACE_REQUEST_SENT && !trace_has_observations(trace)) {
+        request->kind = kind_of_command(record->u.REQUEST_SENT.command);
+        request->host = record->u.REQUEST_SENT.to;
+    }
+    return request->kind != FAILOVER_AUTOMATIC && request->host != HOST_NONE;
+}
+
+bool failovers_is_pending(const FailoverRequest *request, SimTime now)
+{
+    return request->kind != FAILOVER_AUTOMATIC && now <= request->time + MANUAL_TIMEOUT;
+}
+
+static FailoverRequest *request_of(Failovers *failovers, HostId host)
+{
+    while (failovers->requests.count <= host)
+        array_push(NULL, &failovers->requests, (FailoverRequest){0});
+    return &failovers->requests.items[host];
+}
+
+/* --- failures --- */
+
+static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
+{
+    uint32_t number = node < failovers->failure_of.count ? failovers->failure_of.items[node] : 0;
+    return number > 0 ? &failovers->failures.items[number - 1] : NULL;
+}
+
+/* A failure begins with the first suspicion of a silence. */
+static void take_suspicion(Failovers *failovers, const TraceState *outline, const FaultList *faults,
+                           const TraceRecord *record)
+{
+    NodeId node = record->u.SUSPECTED.peer;
+    SimTime since = clock_since(record->time, record->u.SUSPECTED.silence);
+    NodeFailure *last = failure_of(failovers, node);
+    if (last) last->is_cleared = false;
+    if (node >= outline->nodes.count || (last && last->suspect >= since)) return;
+    const Fault *fault = faults_behind(faults, record);
+    NodeFailure failure = {.node = node,
+                           .host = outline->nodes.items[node].host,
+                           .successor = HOST_NONE,
+                           .down = fault ? fault->from : since,
+                           .suspect = record->time,
+                           .has_fault = fault != NULL};
+    if (last && last->down == failure.down) return;
+    array_push(NULL, &failovers->failures, failure);
+    while (failovers->failure_of.count <= node) array_push(NULL, &failovers->failure_of, 0);
+    failovers->failure_of.items[node] = failovers->failures.count;
+}
+
+static NodeId primary_of(const TraceState *outline, HostId host)
+{
+    NodeId self = host < outline->hosts.count ? outline->hosts.items[host].node : NODE_NONE;
+    return self < outline->nodes.count ? state_belief(outline, host, self)->primary : NODE_NONE;
+}
+
+/* The failure to which the election of a replica responds; NULL. A manual one does not respond to a failure that is over. */
+static NodeFailure *failure_behind(Failovers *failovers, const TraceState *outline, HostId replica)
+{
+    NodeFailure *failure = failure_of(failovers, primary_of(outline, replica));
+    bool is_requested = request_of(failovers, replica)->kind != FAILOVER_AUTOMATIC;
+    return failure && !(is_requested && failure->is_cleared) ? failure : NULL;
+}
+
+static void take_election(Failovers *failovers, const TraceState *outline,
+                          const TraceRecord *record)
+{
+    NodeFailure *failure = failure_behind(failovers, outline, record->host);
+    if (record->type == TRACE_ELECTION_WON) failovers->won_seq = record->seq;
+    if (!failure || failure->replaced) return;
+    if (!failure->asked) failure->asked = record->time;
+    if (record->type != TRACE_ELECTION_WON) return;
+    failure->replaced = record->time;
+    failure->successor = record->host;
+}
+
+/* --- promotions --- */
+
+static void take_promotion(Failovers *failovers, const TraceState *outline, const FaultList *faults,
+                           const TraceRecord *record)
+{
+    NodeId old = primary_of(outline, record->host);
+    const NodeFailure *failure = failure_behind(failovers, outline, record->host);
+    const FailoverRequest *request = request_of(failovers, record->host);
+    Promotion promotion = {.seq = record->seq,
+                           .time = record->time,
+                           .began = SIM_TIME_NEVER,
+                           .host = record->host,
+                           .replaced =
+                               old == NODE_NONE ? HOST_NONE : outline->nodes.items[old].host};
+    /* Valkey's timeout is configurable, so a late promotion without a failure is manual, too. */
+    if (failovers_is_pending(request, record->time) ||
+        (request->kind != FAILOVER_AUTOMATIC && !failure)) {
+        promotion.kind = request->kind;
+        promotion.began = request->time;
+    } else if (failovers->won_seq == 0) {
+        promotion.kind = FAILOVER_TAKEOVER;
+    } else if (failure && failure->has_fault) {
+        promotion.began = failure->down;
+    } else if (faults->all.count > 0) {
+        promotion.began = faults->all.items[faults->all.count - 1].from;
+    }
+    failovers->won_seq = 0;
+    array_push(NULL, &failovers->promotions, promotion);
+}
+
+void failovers_take(Failovers *failovers, const Trace *trace, const TraceState *outline,
+                    const FaultList *faults, const TraceRecord *record)
+{
+    FailoverRequest request;
+    NodeFailure *failure;
+    if (failovers_read_request(trace, record, &request))
+        *request_of(failovers, request.host) = request;
+    switch ((unsigned)record->type) {
+    case TRACE_SUSPECTED: take_suspicion(failovers, outline, faults, record); break;
+    case TRACE_FAILED:
+        failure = failure_of(failovers, record->u.FAILED.peer);
+        if (failure && !failure->failed) failure->failed = record->time;
+        break;
+    case TRACE_CLEARED:
+        failure = failure_of(failovers, record->u.CLEARED.peer);
+        if (failure) failure->is_cleared = true;
+        break;
+    case TRACE_ELECTION_STARTED:
+    case TRACE_ELECTION_WON: take_election(failovers, outline, record); break;
+    case TRACE_ROLE_CHANGED:
+        if (record->u.ROLE_CHANGED.reason == ROLE_PROMOTED)
+            take_promotion(failovers, outline, faults, record);
+        request_of(failovers, record->host)->kind = FAILOVER_AUTOMATIC;
+        break;
+    default: break;
+    }
+}
+
+void failovers_deinit(Failovers *failovers)
+{
+    array_deinit(NULL, &failovers->failures);
+    array_deinit(NULL, &failovers->promotions);
+    array_deinit(NULL, &failovers->requests);
+    array_deinit(NULL, &failovers->failure_of);
+}
+
+const Promotion *failovers_last(const Failovers *failovers, uint64_t seq, HostId host)
+{
+    for (uint32_t i = array_until(&failovers->promotions, seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (host == HOST_NONE || promotion->host == host) return promotion;
+    }
+    return NULL;
+}

@@ -1,0 +1,51 @@
+/* outline.c -- see outline.h. */
+#include "sim/analysis/facts/outline.h"
+
+#include "sim/trace/record.h"
+
+bool record_is_definition(const TraceRecord *record)
+{
+    return record->type <= TRACE_SLOTS_DEFINED || record->type == TRACE_CLIENT_ADDED ||
+           record->type == TRACE_ADDR_EXTENDED || record->type == TRACE_NODE_ABSENT ||
+           record->type == TRACE_NODE_ADOPTED;
+}
+
+static bool is_self(const TraceState *outline, const TraceRecord *record, NodeId peer)
+{
+    return record->host < outline->hosts.count && outline->hosts.items[record->host].node == peer;
+}
+
+static bool affects_requests(const TraceState *outline, const TraceRecord *record)
+{
+    switch ((unsigned)record->type) {
+    case TRACE_PEER_ADDED: return is_self(outline, record, record->u.PEER_ADDED.peer);
+    case TRACE_PEER_FLAGS: return is_self(outline, record, record->u.PEER_FLAGS.peer);
+    case TRACE_PEER_EPOCH: return is_self(outline, record, record->u.PEER_EPOCH.peer);
+    case TRACE_PEER_SLOTS: return is_self(outline, record, record->u.PEER_SLOTS.peer);
+    case TRACE_PEER_PRIMARY: return is_self(outline, record, record->u.PEER_PRIMARY.peer);
+    case TRACE_PROCESS_STARTED:
+    case TRACE_PROCESS_EXITED:
+    case TRACE_PROCESS_FROZEN:
+    case TRACE_PROCESS_THAWED:
+    case TRACE_IDENTIFIED:
+    case TRACE_NODE_TIMEOUT:
+    case TRACE_SELF_STATE:
+    case TRACE_SERVER_CONDITION:
+    case TRACE_SLOT_OPENED:
+    case TRACE_SLOT_CLOSED:
+    case TRACE_NET_RULE_ADDED:
+    case TRACE_FIREWALL_ADDED:
+    case TRACE_NET_RULE_REMOVED: return true;
+    default: return false;
+    }
+}
+
+bool state_apply_outline(TraceState *outline, const TraceRecord *record)
+{
+    bool affects = affects_requests(outline, record);
+    if (!affects && !record_is_definition(record) && !trace_type_is_observation(record->type))
+        return false;
+    outline->seq = record->seq - 1;
+    /* The fold refuses a record of a process whose start was left out, and stays as it is. */
+    return state_apply(outline, record, NULL) && affects;
+}

@@ -1,0 +1,28 @@
+/* run_facts.c -- see run_facts.h. */
+#include "sim/analysis/facts/run_facts.h"
+
+#include "sim/analysis/facts/outline.h"
+
+void run_facts_init(RunFacts *facts)
+{
+    *facts = (RunFacts){0};
+    state_init(&facts->outline, NULL);
+}
+
+void run_facts_deinit(RunFacts *facts)
+{
+    state_deinit(&facts->outline);
+    faults_deinit(&facts->faults);
+    failovers_deinit(&facts->failovers);
+    outages_deinit(&facts->outages);
+    array_deinit(NULL, &facts->discards);
+}
+
+void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *record)
+{
+    discards_take(&facts->discards, &facts->outline, record);
+    bool has_changed = state_apply_outline(&facts->outline, record);
+    faults_read(&facts->faults, record);
+    failovers_take(&facts->failovers, trace, &facts->outline, &facts->faults, record);
+    outages_take(&facts->outages, &facts->outline, record, has_changed);
+}

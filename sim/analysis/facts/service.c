@@ -1,0 +1,114 @@
+/* service.c -- see service.h. */
+#include "sim/analysis/facts/service.h"
+
+#define REDIRECTS_MAX 8
+
+static const Belief *self_of(const TraceState *state, HostId host)
+{
+    static const Belief none = {.primary = NODE_NONE};
+    NodeId node = state->hosts.items[host].node;
+    return node < state->nodes.count ? state_belief(state, host, node) : &none;
+}
+
+SlotsId service_claim(const TraceState *state, HostId host)
+{
+    const Belief *self = self_of(state, host);
+    return self->flags & FLAG_PRIMARY ? self->slots : SLOTS_EMPTY;
+}
+
+static bool has_slot(const TraceState *state, SlotsId slots, uint16_t slot)
+{
+    return slots != SLOTS_EMPTY && bitpool_has(state->slots, slots, slot);
+}
+
+/* TCP needs both directions. */
+static bool connects(const TraceState *state, HostId from, HostId to)
+{
+    const NetRuleState *rules = state->rules.items;
+    uint32_t count = state->rules.count;
+    return from == HOST_NONE ||
+           !(rules_cut_path(rules, count, from, to) || rules_cut_path(rules, count, to, from) ||
+             rules_close_port(rules, count, from, to, PORT_CLIENTS));
+}
+
+static NodeId listed_owner(const TraceState *state, HostId host, uint16_t slot)
+{
+    if (has_slot(state, self_of(state, host)->slots, slot)) return state->hosts.items[host].node;
+    for (uint32_t node = 0; node < state->nodes.count; node++)
+        if (has_slot(state, state_belief(state, host, (NodeId)node)->slots, slot))
+            return (NodeId)node;
+    return NODE_NONE;
+}
+
+static NodeId marked_peer(const HostState *host, uint16_t slot, bool importing)
+{
+    const OpenSlotStates *open = &host->open_slots;
+    uint32_t at;
+    array_search(at, 0, open->count, open->items[at].slot < slot);
+    for (; at < open->count && open->items[at].slot == slot; at++)
+        if (open->items[at].importing == importing) return open->items[at].peer;
+    return NODE_NONE;
+}
+
+SlotResult service_through(const TraceState *state, SlotRequest request, HostId entry)
+{
+    bool is_asking = false;
+    HostId at = entry;
+    for (uint32_t i = 0; i <= REDIRECTS_MAX && at < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[at];
+        if (!connects(state, request.from, at)) return (SlotResult){RESULT_UNREACHABLE, at};
+        RequestResult admission = observed_admission(host, request.access);
+        if (admission == RESULT_NO_REPLY || admission == RESULT_REFUSED)
+            return (SlotResult){admission, at};
+
+        /* A server that is busy or loading rejects ASKING. */
+        bool imports = is_asking &&
+                       !(host->observed.condition & (CONDITION_BUSY | CONDITION_LOADING)) &&
+                       marked_peer(host, request.slot, true) != NODE_NONE;
+        NodeId next =
+            imports || !state_in_cluster(host) ? host->node : listed_owner(state, at, request.slot);
+        if (next == NODE_NONE) break;
+        if (admission != RESULT_SERVED) return (SlotResult){admission, at};
+
+        NodeId target = marked_peer(host, request.slot, false);
+        is_asking = !imports && next == host->node && target != NODE_NONE;
+        if (is_asking) next = target;
+        if (next == host->node) return (SlotResult){observed_result(host, request.access), at};
+        at = state->nodes.items[next].host;
+    }
+    return (SlotResult){RESULT_NO_OWNER, at};
+}
+
+SlotResult service_of_slot(const TraceState *state, SlotRequest request)
+{
+    SlotResult best = {RESULT_NO_OWNER, HOST_NONE};
+    uint64_t best_epoch = 0;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        HostId host = (HostId)i;
+        if (!has_slot(state, service_claim(state, host), request.slot)) continue;
+        SlotResult found = service_through(state, request, host);
+        if (found.result == RESULT_SERVED) return found;
+        if (best.host != HOST_NONE && self_of(state, host)->epoch <= best_epoch) continue;
+        best = found;
+        best_epoch = self_of(state, host)->epoch;
+    }
+    return best;
+}
+
+const char *service_predicate(RequestResult result)
+{
+    static const char *const predicates[RESULT_COUNT] = {
+        [RESULT_SERVED] = "serves requests",
+        [RESULT_PAUSED] = "has paused its clients",
+        [RESULT_NO_REPLY] = "does not reply",
+        [RESULT_UNREACHABLE] = "is unreachable",
+        [RESULT_REFUSED] = "is down",
+        [RESULT_NO_OWNER] = "finds no owner of the slot",
+        [RESULT_CLUSTERDOWN] = "replies CLUSTERDOWN",
+        [RESULT_OOM] = "replies OOM to writes",
+        [RESULT_MISCONF] = "replies MISCONF to writes",
+        [RESULT_NOREPLICAS] = "replies NOREPLICAS to writes",
+        [RESULT_LOADING] = "is loading its data",
+        [RESULT_BUSY] = "is busy with a script"};
+    return predicates[result];
+}

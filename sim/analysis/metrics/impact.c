@@ -1,0 +1,103 @@
+/* impact.c -- see impact.h. */
+#include "sim/analysis/metrics/impact.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "sim/analysis/export/json.h"
+#include "sim/analysis/metrics/metrics_inside.h"
+
+static bool is_open_at(const Metrics *metrics, SimTime time)
+{
+    SimTime since;
+    const Stretches *over = metrics_outages(metrics, METRIC_ALL, 0, &since);
+    if (time < metrics->end) return since <= time || stretches_within(over, time, time + 1) > 0;
+    return since != SIM_TIME_NEVER || metrics->real_outage_at == metrics->end;
+}
+
+ClientImpact impact_of(const Metrics *metrics, SimTime until)
+{
+    SimTime first, last;
+    MetricsRow all = metrics_row(metrics, METRIC_ALL, 0, 0, until);
+    Stretch so_far = {0, until == SIM_TIME_NEVER ? until : until + 1};
+    return (ClientImpact){.outage = all.outage,
+                          .failed = all.failed,
+                          .requests = all.operations + all.failed,
+                          .discarded = discards_within(&metrics->facts.discards, HOST_NONE, so_far),
+                          .at_risk = discards_at_risk(&metrics->facts.discards, until),
+                          .has_requests = metrics_active(metrics, &first, &last) && first <= until,
+                          .is_open = is_open_at(metrics, until),
+                          .knows_writes = metrics_has_discards(metrics)};
+}
+
+ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed_before)
+{
+    Stretches outages = {0};
+    ClientImpact impact = impact_of(metrics, SIM_TIME_NEVER);
+    metrics_gaps(metrics, METRIC_ALL, 0, &outages);
+    impact.outage = stretches_within(&outages, since, SIM_TIME_NEVER);
+    impact.failed -= failed_before;
+    impact.discarded =
+        discards_within(&metrics->facts.discards, HOST_NONE, (Stretch){since, SIM_TIME_NEVER});
+    array_deinit(NULL, &outages);
+    return impact;
+}
+
+ClientImpact impact_of_trace(const Trace *trace, SimTime until)
+{
+    bool is_whole = until >= trace_end(trace);
+    Metrics *metrics = is_whole ? metrics_create_totals() : metrics_create();
+    metrics_read(metrics, trace);
+    ClientImpact impact = impact_of(metrics, is_whole ? SIM_TIME_NEVER : until);
+    metrics_destroy(metrics);
+    return impact;
+}
+
+bool impact_exists(const ClientImpact *impact)
+{
+    return impact->has_requests || impact->discarded > 0 || impact->at_risk > 0;
+}
+
+OutageText impact_seconds(SimSpan outage)
+{
+    OutageText text;
+    bool is_short = outage > 0 && outage < 100 * SIM_MS;
+    if (is_short && outage < SIM_MS) outage = SIM_MS;
+    snprintf(text.chars, sizeof(text.chars), "%.*f", is_short ? 3 : 1, (double)outage / 1e9);
+    return text;
+}
+
+static void append_requests(const ClientImpact *impact, Text *out)
+{
+    bool has_outage = impact->outage > 0 || impact->is_open;
+    if (has_outage) text_append(out, "outage %s s", impact_seconds(impact->outage).chars);
+    else text_append(out, "no outage");
+    if (impact->is_open) text_append(out, ", still open");
+    text_append(out, "; %" PRIu64 " of %" PRIu64 " requests failed; ", impact->failed,
+                impact->requests);
+}
+
+void impact_append(const ClientImpact *impact, Text *out)
+{
+    if (impact->has_requests) append_requests(impact, out);
+    if (!impact->knows_writes) {
+        text_append(out, "discarded writes unknown (not in this trace)");
+        return;
+    }
+    text_append(out, "%" PRIu64 " write%s discarded", impact->discarded,
+                impact->discarded == 1 ? "" : "s");
+    if (impact->at_risk > 0) text_append(out, ", %" PRIu64 " at risk", impact->at_risk);
+}
+
+void impact_add_json(const ClientImpact *impact, cJSON *object)
+{
+    if (impact->has_requests) {
+        SimSpan microseconds = (impact->outage + SIM_US / 2) / SIM_US;
+        cJSON_AddNumberToObject(object, "outage_s", (double)microseconds / 1e6);
+        cJSON_AddBoolToObject(object, "outage_open", impact->is_open);
+        cJSON_AddNumberToObject(object, "operations_failed", (double)impact->failed);
+    }
+    if (!impact->knows_writes) return;
+    cJSON_AddNumberToObject(object, "discarded", (double)impact->discarded);
+    cJSON_AddNumberToObject(object, "at_risk", (double)impact->at_risk);
+}

@@ -1,0 +1,12 @@
+/* probe.h -- sends a real GET or SET in a simulator and follows its redirects, without the facts that it is compared with. */
+#ifndef FACTS_PROBE_H
+#define FACTS_PROBE_H
+
+#include "sim/analysis/facts/service.h"
+#include "sim/world/sim.h"
+
+/* Runs the simulator for up to a few dozen milliseconds. A request without a reply by then is RESULT_NO_REPLY, and an
+ * unexpected reply RESULT_COUNT. `state` only translates addresses. */
+SlotResult probe_send(Sim *sim, const TraceState *state, SlotRequest request, HostId entry);
+
+#endif
