@@ -156,7 +156,7 @@ static uint32_t roles_and_all_served(Reading *r, const Claim *c)
     return roles(r, c);
 }
 
-/* Owners of slots that run, and say themselves that the cluster is down. */
+/* Owners of slots that run, and reply to a write with an error. */
 static uint32_t refusing(const Reading *r, HostId *one)
 {
     bool counted[HOSTS_MAX] = {false};
@@ -166,7 +166,9 @@ static uint32_t refusing(const Reading *r, HostId *one)
         if (holder == HOST_NONE || counted[holder]) continue;
         counted[holder] = true;
         if (!fact_runs(&r->facts, holder)) continue;
-        if (r->facts.state->hosts.items[holder].state == STATE_OK) continue;
+        const HostState *process = &r->facts.state->hosts.items[holder];
+        unsigned errors = CONDITION_NOREPLICAS | CONDITION_OOM | CONDITION_MISCONF | CONDITION_BUSY;
+        if (process->state == STATE_OK && !(process->observed.condition & errors)) continue;
         *one = holder;
         count++;
     }

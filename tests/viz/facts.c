@@ -55,14 +55,19 @@ bool fact_is_primary(const Facts *facts, HostId host)
 
 /* --- slots --- */
 
+/* test_facts checks the recorded conditions against real requests. */
+static bool is_hindered(const HostState *process)
+{
+    return process->observed.condition & ~(CONDITION_READS_WHEN_DOWN | CONDITION_SAVE_FAILS);
+}
+
 /* protocol.md §9.4: CLUSTERDOWN, MOVED and ASK come before a write is done. */
 bool fact_takes_writes(const Facts *facts, HostId host, uint32_t slot)
 {
     const Belief *self = self_of(facts, host);
     const HostState *process = &facts->state->hosts.items[host];
     if (!self || !fact_runs(facts, host) || process->state != STATE_OK) return false;
-    if (process->observed.condition & ~(CONDITION_READS_WHEN_DOWN | CONDITION_SAVE_FAILS))
-        return false;
+    if (is_hindered(process)) return false;
     if (!(self->flags & FLAG_PRIMARY)) return false;
     if (!bitset_has(bitpool_words(facts->state->slots, self->slots), slot)) return false;
     for (uint32_t i = 0; i < process->open_slots.count; i++) {
@@ -121,8 +126,9 @@ static void read_slots(Facts *facts)
         const Belief *claim = is_shown ? claim_of(facts, (HostId)i) : NULL;
         if (!claim || !(claim->flags & FLAG_PRIMARY) || claim->slots == SLOTS_EMPTY) continue;
         const uint64_t *words = bitpool_words(facts->state->slots, claim->slots);
-        bool is_writer =
-            fact_runs(facts, (HostId)i) && facts->state->hosts.items[i].state == STATE_OK;
+        bool is_writer = fact_runs(facts, (HostId)i) &&
+                         facts->state->hosts.items[i].state == STATE_OK &&
+                         !is_hindered(&facts->state->hosts.items[i]);
         writes[i] = is_writer;
         given_up[i] = !is_writer && fact_doubts(facts, (HostId)i, FLAG_FAIL) > 0;
         for (uint32_t slot = bitset_next(words, SLOT_COUNT, 0); slot < SLOT_COUNT;

@@ -122,9 +122,9 @@ static void a_lost_majority_is_the_reason(void)
     finish(&bench);
     const BranchScreen *picture = &bench.app.branches->picture;
     CU_ASSERT_TRUE(picture->is_reason);
-    puts(picture->reason);
-    CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*2 of 3* votes"));
-    CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "*n1* and *n2* down"));
+
+    CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "Two of the three primaries"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(picture->reason, "Only *n3* is left"));
     CU_ASSERT_STRING_EQUAL(value_of(picture, "Slots served at the end", 1), "0%");
     bench_close(&bench);
 }

@@ -79,6 +79,13 @@ static bool is_first(const TraceState *state, const uint16_t *island_of, uint32_
     return true;
 }
 
+/* "room 2" beside "room 1" is "2". */
+static const char *after_shared_word(const char *zone, const char *first)
+{
+    const char *space = strchr(zone, ' ');
+    return space && strncmp(zone, first, (size_t)(space - zone) + 1) == 0 ? space + 1 : zone;
+}
+
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
                   NameStyle style, char out[ISLAND_NAME_SIZE])
 {
@@ -92,8 +99,9 @@ void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t i
         if (!is_first(state, island_of, i)) continue;
         if (!is_whole(state, island_of, i)) parted = host;
         model_zone_name(host->zone, zone);
-        used += (size_t)snprintf(out + used, ISLAND_NAME_SIZE - used, "%s%s", used ? " + " : "",
-                                 used && style == NAMES_LABEL ? host->zone : zone);
+        used += (size_t)snprintf(
+            out + used, ISLAND_NAME_SIZE - used, "%s%s", used ? " + " : "",
+            used && style == NAMES_LABEL ? after_shared_word(host->zone, first->zone) : zone);
     }
     if (used > 0 && !parted && used < ISLAND_NAME_SIZE) return;
     if (first && first->zone[0] != '\0') snprintf(out, ISLAND_NAME_SIZE, "%s's side", first->name);

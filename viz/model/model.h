@@ -408,6 +408,12 @@ void lanes_deinit(Lanes *lanes);
  * by ~; then the density. */
 void lanes_dump(const Lanes *lanes, Text *out);
 
+/* False: the conditions of servers are unknown. A model that is made by hand has no trace. */
+static inline bool model_has_observations(const Model *model)
+{
+    return !model->trace || trace_has_observations(model->trace);
+}
+
 /* SHARD_NONE for HOST_NONE and for clients. */
 static inline uint16_t model_shard_of(const Model *model, uint32_t host)
 {

@@ -148,8 +148,8 @@ void panel_append_service(const Model *model, Text *out)
 {
     SlotResult found = model_find_unserved(model);
     if (found.result == RESULT_SERVED) {
-        text_append(out, trace_has_observations(model->trace) ? "every slot is served"
-                                                              : "every slot has a running owner");
+        text_append(out, model_has_observations(model) ? "every slot is served"
+                                                       : "every slot has a running owner");
     } else if (found.host == HOST_NONE) {
         text_append(out, "some slots have no owner");
     } else {

@@ -81,7 +81,7 @@ static NodeId primary_of(const TraceState *outline, HostId host)
     return self < outline->nodes.count ? state_belief(outline, host, self)->primary : NODE_NONE;
 }
 
-/* The failure to which the election of a replica responds; NULL. A manual one does not respond to a failure that is over. */
+/* The failure to which the election of a replica responds; NULL. A manual one ignores a failure that is over. */
 static NodeFailure *failure_behind(Failovers *failovers, const TraceState *outline, HostId replica)
 {
     NodeFailure *failure = failure_of(failovers, primary_of(outline, replica));

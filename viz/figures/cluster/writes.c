@@ -181,7 +181,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 {
     IsolatedWrites writes = {0};
     if (self->is_overview) return writes;
-    if (self->key_count == 0 && self->input->index->facts) writes = recorded_writes(self, host);
+    if (self->key_count == 0) writes = recorded_writes(self, host);
     if (!writes.is_expected) writes = writes_of_cuts(self, host);
     return cluster_hides(self, "writes") ? (IsolatedWrites){.is_lost = writes.is_lost} : writes;
 }

@@ -124,7 +124,7 @@ static bool has_replica(const Model *model, HostId host)
 static bool may_load_keys(const Model *model, HostId host)
 {
     const HostState *process = &model->state.hosts.items[host];
-    if (!trace_has_observations(model->trace)) return process->status == PROCESS_DEAD;
+    if (!model_has_observations(model)) return process->status == PROCESS_DEAD;
     return process->observed.condition & (CONDITION_DATA_ON_DISK | CONDITION_LOADING);
 }
 

@@ -69,7 +69,8 @@ static void remove_forgotten(FigureInput *input, const UiState *ui)
 static void draw_still(Diagram *still, FigureKind kind, const Model *model, const UiState *ui,
                        Rect area, const TextMetrics *metrics)
 {
-    static const RunIndex empty_index;
+    static const RunFacts empty_facts;
+    static const RunIndex empty_index = {.facts = &empty_facts};
     const RunIndex *index = ui->index ? ui->index : &empty_index;
     HostId observer = stage_observer(model, ui);
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(model, observer);

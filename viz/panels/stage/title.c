@@ -485,7 +485,7 @@ static void banner_words(const Stage *stage, float room, char *words, size_t siz
     const Contest *contest = &stage->model->contest;
     const char *a = stage_host_name(stage, contest->a), *b = stage_host_name(stage, contest->b);
     char slots[48] = "";
-    const char *claim = trace_has_observations(stage->model->trace) ? "writable" : "owners";
+    const char *claim = model_has_observations(stage->model) ? "writable" : "owners";
     if (contest->count > 1) snprintf(slots, sizeof(slots), " and %u more", contest->count - 1);
     for (uint32_t i = 0; i < 3; i++) {
         if (i == 0)
