@@ -88,6 +88,12 @@ static SlotsId own_slots(const Host *host)
     return disk->self < disk->peers.count ? disk->peers.items[disk->self].slots : SLOTS_EMPTY;
 }
 
+static uint64_t own_epoch(const Host *host)
+{
+    return host->node ? host->node->peers[host->node->self].epoch
+                      : host->disk.peers.items[host->disk.self].epoch;
+}
+
 /* NULL unless the host is a replica. */
 static const Host *primary_of(const Sim *sim, const Host *host)
 {
@@ -99,7 +105,7 @@ static const Host *primary_of(const Sim *sim, const Host *host)
     return number == HOST_NONE ? NULL : &sim->hosts.items[number];
 }
 
-/* A primary is replaced once another process has given all its slots to other nodes. */
+/* A primary is replaced once another process has given its slots to a node with a higher epoch, or has forgotten it. */
 static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *change)
 {
     HostId number = sim_node_host(sim, change->peer);
@@ -110,7 +116,8 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
     uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
     NodeId owner = observer->node->owner[slot];
     bool is_forgotten = !host_has_process(host) && own_slots(observer) != SLOTS_EMPTY;
-    if (owner == NODE_NONE ? !is_forgotten : owner == change->peer) return;
+    if (owner == NODE_NONE ? !is_forgotten : observer->node->peers[owner].epoch <= own_epoch(host))
+        return;
     host->is_replaced = sim->observer.copies_changed = true;
 }
 
@@ -124,7 +131,7 @@ static bool has_rival(const Sim *sim, const Host *host)
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Node *other = sim->hosts.items[i].node;
         if (other && other != host->node && other->owner[slot] == other->self &&
-            other->peers[other->self].epoch >= host->node->peers[host->node->self].epoch)
+            other->peers[other->self].epoch >= own_epoch(host))
             return true;
     }
     return false;
@@ -180,19 +187,18 @@ static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *cop
     array_deinit(NULL, &messages);
 }
 
-/* The files of a running server do not count: it overwrites them. Nor do those of a server that will not load them
- * for clients. */
+/* The files of a running server do not count: it overwrites them. */
 static void list_copies(const Sim *sim, DataCopies *copies)
 {
     uint64_t awaited[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *host = &sim->hosts.items[i], *primary = primary_of(sim, host);
         bool counts = is_current(sim, host);
+        Lineages *list = counts ? &copies->current : &copies->outdated;
         if (!has_data_in_memory(host)) {
-            if (counts) list_files(host, &copies->current);
+            list_files(host, list);
             continue;
         }
-        Lineages *list = counts ? &copies->current : &copies->outdated;
         array_push(NULL, list, keyspace_origin(host->keys)->lineage);
         if (counts) array_push(NULL, &copies->keyspaces, host->keys);
         repl_list_copies(host->repl, &copies->outdated);

@@ -100,7 +100,10 @@ void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t i
         if (!is_whole(state, island_of, i)) parted = host;
         model_zone_name(host->zone, zone);
         used += (size_t)snprintf(
-            out + used, ISLAND_NAME_SIZE - used, "%s%s", used ? " + " : "",
+            out + used, ISLAND_NAME_SIZE - used, "%s%s",
+            !used                  ? ""
+            : style == NAMES_LABEL ? "+"
+                                   : " + ",
             used && style == NAMES_LABEL ? after_shared_word(host->zone, first->zone) : zone);
     }
     if (used > 0 && !parted && used < ISLAND_NAME_SIZE) return;

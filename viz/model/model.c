@@ -155,8 +155,11 @@ static void count_states(Model *model)
         if (model->running == 0 || epoch < model->epoch_low) model->epoch_low = epoch;
         if (model->running == 0 || epoch > model->epoch_high) model->epoch_high = epoch;
         model->running++;
+        bool is_starting =
+            host->since == model->state.time || host->observed.condition & CONDITION_LOADING;
         if (host->state == STATE_OK) model->states_ok++;
-        else if (!has_cluster || bitset_has(joined, i) || model->hosts.items[i].slot_count > 0)
+        else if (!has_cluster || (bitset_has(joined, i) && !is_starting) ||
+                 model->hosts.items[i].slot_count > 0)
             model->states_fail++;
         else model->states_new++;
     }

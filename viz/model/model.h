@@ -232,7 +232,8 @@ typedef struct Model {
     Contest contest;                 /* count 0: none */
     uint16_t running;                /* processes, frozen ones not counted */
     uint16_t states_ok, states_fail; /* running processes by their cluster_state */
-    uint16_t states_new; /* instead of states_fail, if none of those has joined the cluster */
+    uint16_t
+        states_new; /* instead of states_fail, if all of those are starting or have not joined */
     uint64_t epoch_low, epoch_high; /* currentEpoch of the running ones; 0 0 when none runs */
     uint64_t derived_seq;           /* state.seq the derived parts belong to */
     ModelCache *cache;
