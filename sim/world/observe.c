@@ -97,5 +97,7 @@ void observe_sample(Sim *sim)
         if (host_has_process(host) && host->held_since != SIM_TIME_NEVER)
             observe_condition(sim, (HostId)i);
     }
-    if (sim->observer.has_risk || sim->observer.has_late_ack) observe_losses(sim);
+    if (!sim->observer.has_risk && !sim->observer.has_late_ack) return;
+    if (sim->now < sim->observer.next_count) observe_want_sample(sim);
+    else observe_losses(sim);
 }

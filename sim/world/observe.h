@@ -13,6 +13,7 @@ typedef struct Observer {
     SimTime sample_due;     /* SIM_TIME_NEVER: nothing has to be sampled */
     Blob reply_writes;      /* WriteRefs of the reply that a simulated client is reading */
     bool copies_changed;    /* a copy of the data may have been replaced or lost in this event */
+    SimTime next_count;     /* a sample before then counts no losses */
     bool has_risk;          /* some writes are at risk */
     bool has_late_ack;      /* of a write that is missing, or will be */
     uint64_t gaps_hash;     /* provenance_hash_gaps at the last count */

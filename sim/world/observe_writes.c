@@ -1,8 +1,9 @@
 /* observe_writes.c -- acknowledged writes that are at risk or discarded (observe.h; protocol.md §10.5).
  *
  * A copy of the data is *current* if clients are served from it, or would be after a failover or a restart. It is
- * *outdated* if it will be overwritten: that of a primary that has been replaced, or of a replica whose primary runs.
- * A write that no current copy has is at risk while an outdated one has it, and discarded afterwards. */
+ * *outdated* if it may be overwritten: that of a primary that has been replaced or is detached from its replicas, or of
+ * a replica of any other primary. A write that no current copy has is at risk while an outdated one has it, and
+ * discarded afterwards. */
 #include "sim/world/observe.h"
 
 #include <string.h>
@@ -12,6 +13,9 @@
 #include "sim/store/provenance_losses.h"
 #include "sim/trace/record.h"
 #include "sim/world/world.h"
+
+/* Between two counts that only follow new writes, so that their cost does not grow with the number of keys. */
+#define PAUSE_PER_KEY (10 * SIM_US)
 
 /* --- the record of writes --- */
 
@@ -55,13 +59,13 @@ void observe_compact(Sim *sim)
     array_deinit(NULL, &copies);
 }
 
-/* A reply can arrive after its write is gone, and a replaced primary can go on acknowledging. */
+/* A reply can arrive after its write is gone, and an outdated primary can go on acknowledging. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
 {
-    HostId writer = provenance_writer(sim->observer.provenance, run->last);
+    const Host *writer = world_host(sim, provenance_writer(sim->observer.provenance, run->last));
     run->acked += weight;
     run->unacked--;
-    if (!run->is_missing && !world_host(sim, writer)->is_replaced) return;
+    if (!run->is_missing && !writer->is_replaced && !writer->is_detached) return;
     sim->observer.has_late_ack = true;
     observe_want_sample(sim);
 }
@@ -150,6 +154,10 @@ void observe_note_record(Sim *sim, const TraceRecord *record)
     case TRACE_IDENTIFIED: world_host(sim, record->host)->is_replaced = false; break;
     case TRACE_DATA_DROPPED:
     case TRACE_PROCESS_EXITED:
+    case TRACE_PROCESS_FROZEN:
+    case TRACE_PROCESS_THAWED:
+    case TRACE_NET_RULE_ADDED:
+    case TRACE_NET_RULE_REMOVED:
     case TRACE_SELF_REPL:
     case TRACE_REPL_SYNCED:
     case TRACE_COPY_REFUSED: break;
@@ -165,12 +173,31 @@ static bool has_data_in_memory(const Host *host)
     return host_has_process(host) && !host->loading;
 }
 
+/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. */
+static void find_detached(Sim *sim)
+{
+    uint64_t followed[BITSET_WORDS_HOSTS] = {0}, connected[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        NetProfile path;
+        const Host *primary = primary_of(sim, &sim->hosts.items[i]);
+        if (!primary || !has_data_in_memory(&sim->hosts.items[i])) continue;
+        HostId number = (HostId)(primary - sim->hosts.items);
+        bitset_add(followed, number);
+        if (primary->status == PROCESS_RUNNING && net_path(sim->net, number, (HostId)i, &path) &&
+            path.loss_ppm < RULE_LOSS_OF_ALL_PPM)
+            bitset_add(connected, number);
+    }
+    for (uint32_t i = 0; i < sim->hosts.count; i++)
+        sim->hosts.items[i].is_detached = bitset_has(followed, i) && !bitset_has(connected, i);
+}
+
 static bool is_current(const Sim *sim, const Host *host)
 {
     const Host *primary = primary_of(sim, host);
-    if (!primary) return !host->is_replaced || !has_rival(sim, host);
+    if (!primary) return !host->is_detached && !(host->is_replaced && has_rival(sim, host));
     /* A host that came back as another node no longer stands for the primary. */
-    bool is_gone = !has_data_in_memory(primary) || own_slots(primary) == SLOTS_EMPTY;
+    bool is_gone =
+        primary->is_detached || !has_data_in_memory(primary) || own_slots(primary) == SLOTS_EMPTY;
     return is_gone && !primary->is_replaced && !primary_of(sim, primary);
 }
 
@@ -202,7 +229,7 @@ static void list_copies(const Sim *sim, DataCopies *copies)
         array_push(NULL, list, keyspace_origin(host->keys)->lineage);
         if (counts) array_push(NULL, &copies->keyspaces, host->keys);
         repl_list_copies(host->repl, &copies->outdated);
-        if (primary && repl_state(host->repl) >= REPL_SYNC)
+        if (primary && repl_state(host->repl) >= REPL_CONNECTING)
             bitset_add(awaited, (uint32_t)(primary - sim->hosts.items));
     }
     list_messages(sim, awaited, &copies->outdated);
@@ -232,6 +259,7 @@ static void count_losses(Sim *sim, const DataCopies *copies)
     WriterLosses *losses = mem_alloc(NULL, size);
     provenance_count_losses(sim->observer.provenance, copies, losses);
     sim->observer.has_risk = false;
+    sim->observer.next_count = sim->now + sim->observer.provenance->key_count * PAUSE_PER_KEY;
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         record_losses(sim, (HostId)i, &losses[i]);
         sim->observer.has_risk |= losses[i].at_risk > 0;
@@ -245,6 +273,7 @@ void observe_losses(Sim *sim)
     Observer *observer = &sim->observer;
     bool is_due = observer->has_late_ack || (observer->copies_changed && observer->has_risk);
     observer->copies_changed = observer->has_late_ack = false;
+    find_detached(sim);
     if (!observer->provenance || observer->provenance->key_count == 0) return;
     DataCopies copies = {.now_ms =
                              server_unix_ms(trace_header(sim->trace)->unix_base_ms, sim->now)};

@@ -53,7 +53,7 @@ static void print_row_places(const Drill *drill, uint32_t kind)
 
 static void tell_rows(const Drill *drill)
 {
-    bool has_inferred = drill->total.inferred > 0;
+    bool has_inferred = drill->total.inferred > 0, is_open = false;
     printf("%-32s %14s %8s %7s %9s%s   weak places\n", "Failure", "survived", "outage", "failed",
            "discarded", has_inferred ? "  inferred" : "");
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
@@ -61,7 +61,10 @@ static void tell_rows(const Drill *drill)
         char survived[40], slowest[24] = "-", failed[24] = "-", discarded[24] = "-";
         if (row->tried == 0) continue;
         snprintf(survived, sizeof(survived), "%u of %u", row->survived, row->tried);
-        if (row->survived > 0) snprintf(slowest, sizeof(slowest), "%.1f s", row->impact.outage);
+        if (row->survived > 0)
+            snprintf(slowest, sizeof(slowest), "%s%.1f s", row->impact.is_open ? ">" : "",
+                     row->impact.outage);
+        is_open |= row->impact.is_open;
         if (row->impact.is_known) {
             snprintf(failed, sizeof(failed), "%.0f", row->impact.failed);
             snprintf(discarded, sizeof(discarded), "%.0f", row->impact.discarded);
@@ -73,6 +76,9 @@ static void tell_rows(const Drill *drill)
         print_row_places(drill, kind);
         printf("\n");
     }
+    if (is_open)
+        printf(
+            "\n> A run ends when the cluster has recovered. A client was still affected then.\n");
 }
 
 static void print_text(const char *before, PlaceWords *write, const Drill *drill,

@@ -76,6 +76,7 @@ static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
     cJSON_AddNumberToObject(item, "longest_outage_s", fault->longest);
     if (fault->impact.is_known) {
         cJSON_AddNumberToObject(item, "outage_s", fault->impact.outage);
+        cJSON_AddBoolToObject(item, "outage_open", fault->impact.is_open);
         cJSON_AddNumberToObject(item, "operations_failed", fault->impact.failed);
         cJSON_AddNumberToObject(item, "discarded", fault->impact.discarded);
     }

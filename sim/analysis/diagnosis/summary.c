@@ -102,21 +102,27 @@ static bool describe_affected_client(const Survey *survey, Text *out)
     const Facts *facts = survey->facts;
     TraceState state = facts->state;
     state.slots = (BitPool *)(uintptr_t)facts->slots; /* it is only read */
+    HostId client = HOST_NONE;
+    SlotResult stale = {RESULT_SERVED, HOST_NONE};
+    uint32_t count = 0;
     for (uint32_t i = 0; i < state.hosts.count; i++) {
-        bool waits = state.hosts.items[i].observed.waiting > 0;
-        if (!waits && !bitset_has(facts->failing_clients, i)) continue;
-        SlotResult stale = find_stale_entry(&state, (HostId)i);
-        text_append(out, "Every slot is served, but requests of %s ",
-                    words_host(survey, (HostId)i).chars);
-        if (stale.host == HOST_NONE) {
-            text_append(out, waits ? "still wait." : "have failed within the last second.");
-            return true;
-        }
+        if (state.hosts.items[i].observed.waiting == 0 && !bitset_has(facts->failing_clients, i))
+            continue;
+        count++;
+        if (stale.host != HOST_NONE) continue; /* a client with a lasting cause is named first */
+        client = (HostId)i;
+        stale = find_stale_entry(&state, client);
+    }
+    if (count == 0) return false;
+    bool waits = state.hosts.items[client].observed.waiting > 0;
+    text_append(out, "Every slot is served, but requests of %s ", words_host(survey, client).chars);
+    if (stale.host == HOST_NONE)
+        text_append(out, waits ? "still wait." : "have failed within the last second.");
+    else
         text_append(out, "%s: its slot map leads to %s, which %s.", waits ? "wait" : "fail",
                     words_host(survey, stale.host).chars, service_predicate(stale.result));
-        return true;
-    }
-    return false;
+    if (count > 1) text_append(out, " %u clients are affected.", count);
+    return true;
 }
 
 static void describe_service(const Survey *survey, Text *out)

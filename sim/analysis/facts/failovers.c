@@ -60,19 +60,43 @@ static void take_suspicion(Failovers *failovers, const TraceState *outline, cons
     NodeId node = record->u.SUSPECTED.peer;
     SimTime since = clock_since(record->time, record->u.SUSPECTED.silence);
     NodeFailure *last = failure_of(failovers, node);
-    if (last) last->is_cleared = false;
+
     if (node >= outline->nodes.count || (last && last->suspect >= since)) return;
     const Fault *fault = faults_behind(faults, record);
     NodeFailure failure = {.node = node,
                            .host = outline->nodes.items[node].host,
                            .successor = HOST_NONE,
                            .down = fault ? fault->from : since,
-                           .suspect = record->time,
-                           .has_fault = fault != NULL};
+                           .suspect = record->time};
     if (last && last->down == failure.down) return;
     array_push(NULL, &failovers->failures, failure);
     while (failovers->failure_of.count <= node) array_push(NULL, &failovers->failure_of, 0);
     failovers->failure_of.items[node] = failovers->failures.count;
+}
+
+static void note_last_suspicion(NodeFailure *failure, const TraceRecord *record)
+{
+    failure->is_cleared = false;
+    failure->last_seq = record->seq;
+    failure->last_time = record->time;
+    failure->last_silence = record->u.SUSPECTED.silence;
+    failure->last_observer = record->host;
+}
+
+/* The fault behind the last suspicion, as an earlier one may concern only one link; or else the last fault. */
+static const Fault *cause_of(const NodeFailure *failure, const FaultList *faults)
+{
+    const Fault *fault = NULL;
+    if (failure && !failure->is_cleared) {
+        TraceRecord suspicion = {
+            .seq = failure->last_seq,
+            .time = failure->last_time,
+            .host = failure->last_observer,
+            .type = TRACE_SUSPECTED,
+            .u.SUSPECTED = {.peer = failure->node, .silence = failure->last_silence}};
+        fault = faults_behind(faults, &suspicion);
+    }
+    return fault || faults->all.count == 0 ? fault : &faults->all.items[faults->all.count - 1];
 }
 
 static NodeId primary_of(const TraceState *outline, HostId host)
@@ -122,10 +146,9 @@ static void take_promotion(Failovers *failovers, const TraceState *outline, cons
         promotion.began = request->time;
     } else if (failovers->won_seq == 0) {
         promotion.kind = FAILOVER_TAKEOVER;
-    } else if (failure && failure->has_fault) {
-        promotion.began = failure->down;
-    } else if (faults->all.count > 0) {
-        promotion.began = faults->all.items[faults->all.count - 1].from;
+    } else {
+        const Fault *cause = cause_of(failure, faults);
+        if (cause) promotion.began = cause->from;
     }
     failovers->won_seq = 0;
     array_push(NULL, &failovers->promotions, promotion);
@@ -139,7 +162,11 @@ void failovers_take(Failovers *failovers, const Trace *trace, const TraceState *
     if (failovers_read_request(trace, record, &request))
         *request_of(failovers, request.host) = request;
     switch ((unsigned)record->type) {
-    case TRACE_SUSPECTED: take_suspicion(failovers, outline, faults, record); break;
+    case TRACE_SUSPECTED:
+        take_suspicion(failovers, outline, faults, record);
+        failure = failure_of(failovers, record->u.SUSPECTED.peer);
+        if (failure) note_last_suspicion(failure, record);
+        break;
     case TRACE_FAILED:
         failure = failure_of(failovers, record->u.FAILED.peer);
         if (failure && !failure->failed) failure->failed = record->time;

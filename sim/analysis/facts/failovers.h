@@ -16,13 +16,16 @@ typedef enum FailoverKind {
 typedef struct NodeFailure {
     NodeId node;
     HostId host, successor;
-    SimTime down;     /* the start of its fault, or else of its silence */
-    SimTime suspect;  /* the first PFAIL */
-    SimTime failed;   /* the first FAIL */
-    SimTime asked;    /* a replica requests votes */
-    SimTime replaced; /* it has won */
-    bool has_fault;   /* one explains the silence */
-    bool is_cleared;  /* the node has answered since its last suspicion */
+    SimTime down;      /* the start of its fault, or else of its silence */
+    SimTime suspect;   /* the first PFAIL */
+    SimTime failed;    /* the first FAIL */
+    SimTime asked;     /* a replica requests votes */
+    SimTime replaced;  /* it has won */
+    uint64_t last_seq; /* its last SUSPECTED record, and the fields of that */
+    SimTime last_time;
+    SimSpan last_silence;
+    HostId last_observer;
+    bool is_cleared; /* the node has answered since its last suspicion */
 } NodeFailure;
 
 typedef struct Promotion {

@@ -22,6 +22,7 @@ ClientImpact impact_of(const Metrics *metrics, SimTime until)
     Stretch so_far = {0, until == SIM_TIME_NEVER ? until : until + 1};
     return (ClientImpact){.outage = all.outage,
                           .failed = all.failed,
+                          .pending = all.pending,
                           .requests = all.operations + all.failed,
                           .discarded = discards_within(&metrics->facts.discards, HOST_NONE, so_far),
                           .at_risk = discards_at_risk(&metrics->facts.discards, until),
@@ -73,8 +74,11 @@ static void append_requests(const ClientImpact *impact, Text *out)
     if (has_outage) text_append(out, "outage %s s", impact_seconds(impact->outage).chars);
     else text_append(out, "no outage");
     if (impact->is_open) text_append(out, ", still open");
-    text_append(out, "; %" PRIu64 " of %" PRIu64 " requests failed; ", impact->failed,
+    text_append(out, "; %" PRIu64 " of %" PRIu64 " requests failed", impact->failed,
                 impact->requests);
+    if (impact->pending > 0)
+        text_append(out, " or are overdue (%" PRIu64 " still wait)", impact->pending);
+    text_append(out, "; ");
 }
 
 void impact_append(const ClientImpact *impact, Text *out)

@@ -8,6 +8,7 @@
 typedef struct ClientImpact {
     SimSpan outage;
     uint64_t failed, requests;
+    uint64_t pending; /* of the failed ones: they still wait, and may yet succeed */
     uint64_t discarded, at_risk;
     bool has_requests; /* of a workload or a real client */
     bool is_open;      /* the outage has not ended */

@@ -172,6 +172,7 @@ static void raise_impact(DrillImpact *highest, DrillImpact impact)
     if (impact.failed > highest->failed) highest->failed = impact.failed;
     if (impact.discarded > highest->discarded) highest->discarded = impact.discarded;
     highest->is_known |= impact.is_known;
+    highest->is_open |= impact.is_open;
 }
 
 static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, bool has_failed)
@@ -193,9 +194,12 @@ static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, b
     fault->failed += has_failed;
     if (longest > fault->longest) fault->longest = longest;
     bool is_known = cJSON_HasObjectItem(measures, "outage_s");
-    raise_impact(&fault->impact, (DrillImpact){is_known ? number_in(measures, "outage_s") : longest,
-                                               number_in(measures, "operations_failed"),
-                                               number_in(measures, "discarded"), is_known});
+    raise_impact(
+        &fault->impact,
+        (DrillImpact){is_known ? number_in(measures, "outage_s") : longest,
+                      number_in(measures, "operations_failed"), number_in(measures, "discarded"),
+                      is_known,
+                      cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(measures, "outage_open"))});
     fault->is_back = fault->is_back && strcmp(text_in(reports, "back"), "yes") == 0;
     fault->slots = larger(fault->slots, number_in(reports, "slots lost"));
     drill->last_writes += !fault->is_inferred && number_in(reports, "last writes lost") > 0;

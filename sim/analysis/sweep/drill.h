@@ -102,6 +102,7 @@ void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 typedef struct DrillImpact {
     double outage, failed, discarded;
     bool is_known; /* false: an older folder, where `outage` is the longest time without service */
+    bool is_open;  /* a client was still affected when the run ended */
 } DrillImpact;
 
 typedef struct DrillFault { /* by group of the plan */

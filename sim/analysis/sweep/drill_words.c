@@ -245,7 +245,9 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_ELECTION: text_append(out, "Lower the node timeout."); break;
     case PLACE_OTHER: text_append(out, "Reproduce the run and read its diagnosis."); break;
     case PLACE_KEYS: text_append(out, "Wait until the replica is in sync."); break;
-    case PLACE_WRITES: text_append(out, "Use WAIT after important writes."); break;
+    case PLACE_WRITES:
+        text_append(out, "Use WAIT against failovers, and appendfsync always against restarts.");
+        break;
     case PLACE_OPERATOR: text_append(out, "Repair the cluster first."); break;
     case PLACE_ADDRESSES:
         text_append(out, "Introduce the nodes to each other at their new addresses.");

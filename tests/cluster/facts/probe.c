@@ -7,7 +7,7 @@
 
 #include "sim/base/keyslot.h"
 
-#define TIMEOUT       (30 * SIM_MS)
+#define TIMEOUT       (BLOCKED_MIN + 10 * SIM_MS) /* a shorter stall is only latency */
 #define REDIRECTS_MAX 8
 
 /* A number whose digits are a hash tag of the slot. */

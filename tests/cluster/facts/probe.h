@@ -5,7 +5,7 @@
 #include "sim/analysis/facts/service.h"
 #include "sim/world/sim.h"
 
-/* Runs the simulator for up to a few dozen milliseconds. A request without a reply by then is RESULT_NO_REPLY, and an
+/* Runs the simulator until the reply or a short timeout. No reply is RESULT_NO_REPLY, and an
  * unexpected reply RESULT_COUNT. `state` only translates addresses. */
 SlotResult probe_send(Sim *sim, const TraceState *state, SlotRequest request, HostId entry);
 

@@ -68,6 +68,10 @@ static void metrics_follow_their_definitions(void)
                               "c.n1:kill() replica:kill()",
          "discarded", 0, 0},
         {TEN_WRITES OPEN_SLOT CLOSE_SLOT "wait '11s'", "discarded", 10, 10},
+        {"cut(c.n1, replica) " TEN_WRITES "wait '300ms'", "at_risk", 10, 10},
+        {"cut(c.n1, replica) " TEN_WRITES "wait '300ms' heal() wait '1s'", "at_risk", 0, 0},
+        /* The replica has suspected its primary since the cut, but the freeze causes the failover. */
+        {"cut(c.n1, replica) wait '2s' c.n1:freeze() wait '9s'", "failover", 2, 4.5},
         /* The two corrections of released metrics. */
         {"local new = node {} wait '5s' c:add_node(new) wait '5s' c:del_node(new) wait '5s'",
          "down", 0, 0},

@@ -29,6 +29,7 @@ typedef struct Traffic {
     Dot dots[DOTS_MAX]; /* the latest first */
     uint32_t count;
     SimSpan window;
+    uint64_t failing[BITSET_WORDS_HOSTS]; /* clients with errors at a node that has no route */
 } Traffic;
 
 /* --- sampling --- */
@@ -88,6 +89,8 @@ static void sample_bin(const Cluster *self, Traffic *traffic, uint64_t bin)
         if (!dot.client || event->time + traffic->window < self->model->time) continue;
         if (node == HOST_NONE && decoded++ < DECODED_MAX) node = intended_node(self, event);
         dot.node = cluster_node(self, node);
+        if (dot.node && was_replaced(self, dot.node) && event->operation.end > CLIENT_REDIRECT)
+            bitset_add(traffic->failing, event->client);
         uint32_t k = before;
         while (k < traffic->count && !is_same_flow(&traffic->dots[k], &dot)) k++;
         if (dot.node && !was_replaced(self, dot.node) && k == traffic->count)
@@ -225,10 +228,28 @@ static void draw_waiting(const Cluster *self, const Traffic *traffic, const Clie
     }
 }
 
+/* A client whose slot map still names a replaced node has no route for those requests, so it gets a badge. */
+static void draw_stale_badge(const Cluster *self, const Traffic *traffic, const ClientBox *client)
+{
+    HostId host = client->look.host;
+    if (host >= self->model->hosts.count) return;
+    const HostState *machine = cluster_process(self, host);
+    bool is_stale = false, fails = bitset_has(traffic->failing, host);
+    for (uint32_t i = 0; i < machine->client_map.count; i++) {
+        const NodeBox *node = cluster_node(self, machine->client_map.items[i].host);
+        is_stale |= node && was_replaced(self, node);
+    }
+    if (!is_stale || (!fails && machine->observed.waiting == 0)) return;
+    Point corner = {rect_right(client->screen), client->screen.y + 6};
+    diagram_object(self->diagram, OBJECT_SHAPE, host, "stale");
+    if (fails) symbol_error(self->diagram, corner, 12);
+    else symbol_waiting(self->diagram, corner, 14);
+}
+
 void cluster_draw_traffic(const Cluster *self)
 {
     Diagram *diagram = self->diagram;
-    Traffic traffic;
+    Traffic traffic = {0};
     Point drawn[DOTS_MAX];
     uint32_t count = 0, flows = 0;
     sample(self, &traffic);
@@ -239,8 +260,10 @@ void cluster_draw_traffic(const Cluster *self)
         draw_flow(self, &traffic.dots[i]);
         flows++;
     }
-    for (uint32_t i = 0; i < self->client_count; i++)
+    for (uint32_t i = 0; i < self->client_count; i++) {
         draw_waiting(self, &traffic, &self->clients[i]);
+        draw_stale_badge(self, &traffic, &self->clients[i]);
+    }
     uint32_t stride = 1 + flows / FLOWS_WITH_ALL_DOTS;
     for (uint32_t i = 0; i < traffic.count; i++) {
         const Dot *dot = &traffic.dots[i];

@@ -1,7 +1,7 @@
 /* writes.c -- writes that exist on one side of a cut only; see cluster.h.
  *
- * Until a failover, they are the writes that a primary has accepted since a cut separated it from a replica. From then
- * on the trace says which are at risk or discarded. A figure with keys follows only the writes to those keys. */
+ * They are the writes that a primary has accepted since a cut separated it from a replica, or those that the trace
+ * records as at risk or discarded. A figure with keys follows only the writes to those keys. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
@@ -181,8 +181,10 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 {
     IsolatedWrites writes = {0};
     if (self->is_overview) return writes;
-    if (self->key_count == 0) writes = recorded_writes(self, host);
-    if (!writes.is_expected) writes = writes_of_cuts(self, host);
+    IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host) : writes;
+    /* The count of a cut follows each write, while the recorded one is sampled. */
+    if (!recorded.is_lost) writes = writes_of_cuts(self, host);
+    if (!writes.is_expected) writes = recorded;
     return cluster_hides(self, "writes") ? (IsolatedWrites){.is_lost = writes.is_lost} : writes;
 }
 

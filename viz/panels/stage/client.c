@@ -354,7 +354,7 @@ bool stage_client_pace(const Stage *stage, HostId client, char out[32])
     const ClientEvent *last = before_silence(stage, client);
     out[0] = '\0';
     if (tally.errors > 0)
-        snprintf(out, 32, "%u error%s", tally.errors, tally.errors == 1 ? "" : "s");
+        snprintf(out, 32, "%u error%s/s", tally.errors, tally.errors == 1 ? "" : "s");
     else if (waiting > 0 && !last) snprintf(out, 32, "%u waiting", waiting);
     else if (tally.redirects > 0) snprintf(out, 32, "%u redir.", tally.redirects);
     else if (tally.ok > 0) snprintf(out, 32, "%u/s", steady_rate(stage, &tally));

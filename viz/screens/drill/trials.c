@@ -52,7 +52,7 @@ static void draw_row(const DrillScreen *board, const Ui *ui, uint32_t kind, Rect
     write_survived(board, kind, words, sizeof(words));
     label_draw(ui, (Point){rect.x + rect.w * 0.71f, y}, ALIGN_RIGHT, TYPE_VALUE_MONO, theme->text,
                words);
-    snprintf(words, sizeof(words), "%.1f s", row->impact.outage);
+    snprintf(words, sizeof(words), "%s%.1f s", row->impact.is_open ? ">" : "", row->impact.outage);
     label_draw(ui, (Point){rect.x + rect.w * 0.85f, y}, ALIGN_RIGHT, TYPE_VALUE_MONO,
                row->survived ? theme->text2 : theme->danger_text, row->survived ? words : "never");
     uint32_t shown = 0;
