@@ -152,6 +152,13 @@ static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t 
     }
 }
 
+static bool has_write_at_risk(const WriteRun *series, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (series[i].is_missing && series[i].acked > series[i].discarded) return true;
+    return false;
+}
+
 static void merge_runs(const Compaction *compaction, KeyHistory *history)
 {
     WriteRun *runs = history->runs;
@@ -162,7 +169,8 @@ static void merge_runs(const Compaction *compaction, KeyHistory *history)
             length = 0;
         }
         length = join(runs + start, length, runs[i]);
-        if (runs[start].flags & WRITE_CREATES && runs[start + length - 1].flags & WRITE_REMOVES) {
+        if (runs[start].flags & WRITE_CREATES && runs[start + length - 1].flags & WRITE_REMOVES &&
+            !has_write_at_risk(runs + start, length)) {
             forget_series(history, runs + start, length);
             length = 0;
         }

@@ -72,6 +72,27 @@ static bool is_plainly_kept(const LossCount *count, const KeyHistory *history)
     return true;
 }
 
+static bool has_moved(const KeyHistory *history)
+{
+    for (uint32_t i = 0; i < history->count; i++)
+        if (history->runs[i].flags & (WRITE_DROPS | WRITE_IMPORTS)) return true;
+    return false;
+}
+
+/* provenance_judge excuses the writes of a key that has been deleted or has expired. Those that were at risk before that
+ * still count, since clients of the other copies have missed them. */
+static void keep_risks(LossCount *count, const KeyHistory *history)
+{
+    if (has_moved(history)) return;
+    for (uint32_t i = 0; i < history->count; i++) {
+        const WriteRun *run = &history->runs[i];
+        if (!run->is_missing || is_held(count, run)) continue;
+        count->fates.items[i] = FATE_LOST;
+        if (run->last > count->outdated[lineage_branch(run->last)].reach)
+            count->fates_of_all.items[i] = FATE_LOST;
+    }
+}
+
 static void choose_copies(LossCount *count, const KeyHistory *history, const BranchCopies *index)
 {
     for (uint32_t i = 0, previous = 0; i < history->count; i++) {
@@ -109,11 +130,12 @@ static void count_key(LossCount *count, const KeyHistory *history, WriterLosses 
     provenance_judge(count->provenance, history, &holding, count->fates.items);
     choose_copies(count, history, count->outdated);
     provenance_judge(count->provenance, history, &holding, count->fates_of_all.items);
+    keep_risks(count, history);
     for (uint32_t i = 0; i < history->count; i++) {
         WriteRun *run = &history->runs[i];
         if (run->flags & (WRITE_DROPS | WRITE_IMPORTS)) continue;
         bool has_expired = run->expire_ms != 0 && run->expire_ms <= holding.now_ms;
-        run->is_missing = count->fates.items[i] != FATE_KEPT && !has_expired;
+        run->is_missing = count->fates.items[i] != FATE_KEPT && (run->is_missing || !has_expired);
         if (!run->is_missing) continue;
         WriterLosses *writer = &losses[provenance_writer(count->provenance, run->last)];
         if (count->fates_of_all.items[i] == FATE_KEPT) {
@@ -132,8 +154,11 @@ void provenance_count_losses(Provenance *provenance, const DataCopies *copies, W
                        .current = index_copies(provenance, &copies->current),
                        .outdated = index_copies(provenance, &copies->outdated)};
     for (uint32_t i = 0; i < provenance->places; i++) {
-        for (const KeyHistory *history = provenance->table[i]; history; history = history->next)
+        for (const KeyHistory *history = provenance->table[i]; history; history = history->next) {
             if (!is_plainly_kept(&count, history)) count_key(&count, history, losses);
+            else
+                for (uint32_t k = 0; k < history->count; k++) history->runs[k].is_missing = false;
+        }
     }
     free_index(provenance, count.current);
     free_index(provenance, count.outdated);

@@ -210,7 +210,9 @@ bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last)
 bool sim_has_partition(const Sim *sim)
 {
     for (uint32_t i = 0; i < sim->rules.count; i++) {
-        if (sim->rules.items[i].cut && sim->rules.items[i].port == PORT_ANY) return true;
+        const NetRule *rule = &sim->rules.items[i];
+        if (rule->port == PORT_ANY && (rule->cut || rule->loss_ppm >= RULE_LOSS_OF_ALL_PPM))
+            return true;
     }
     return false;
 }

@@ -214,6 +214,15 @@ static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *cop
     array_deinit(NULL, &messages);
 }
 
+/* A node that has been reset and stopped is no part of a cluster, whatever its disk still has. */
+static bool is_removed(const Host *host)
+{
+    if (host->node || !host->config.cluster_enabled || own_slots(host) != SLOTS_EMPTY) return false;
+    for (uint32_t i = 0; i < host->disk.peers.count; i++)
+        if (i != host->disk.self && host->disk.peers.items[i].known) return false;
+    return true;
+}
+
 /* The files of a running server do not count: it overwrites them. */
 static void list_copies(const Sim *sim, DataCopies *copies)
 {
@@ -223,7 +232,7 @@ static void list_copies(const Sim *sim, DataCopies *copies)
         bool counts = is_current(sim, host);
         Lineages *list = counts ? &copies->current : &copies->outdated;
         if (!has_data_in_memory(host)) {
-            list_files(host, list);
+            if (!is_removed(host)) list_files(host, list);
             continue;
         }
         array_push(NULL, list, keyspace_origin(host->keys)->lineage);

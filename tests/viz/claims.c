@@ -700,6 +700,8 @@ const ClaimRow claim_rows[] = {
     {"# of # slots have an owner", slots_with_owner, false},
     {"$ rejects requests", one_refuses, false},
     {"# owners reject requests", owners_refuse, false},
+    {"$ rejects writes", one_refuses, false},
+    {"# owners reject writes", owners_refuse, true},
     {"# slot has no owner", slots_without_owner, false},
     {"# slots have no owner", slots_without_owner, false},
     {"no slot is served yet", nothing_served, false},

@@ -27,9 +27,11 @@ static void frames_say_what_requests_get(void)
          "both writable"},
         {CLUSTER "link(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 }, { loss = '100%' }) wait '9s'",
          "Network partition", "every slot is served"},
-        {CLUSTER "c:client { policy = 'ioredis' } wait '1s' c.n1:call 'CLIENT PAUSE 9000' wait '9s'",
+        {CLUSTER
+         "c:client { policy = 'ioredis' } wait '1s' c.n1:call 'CLIENT PAUSE 9000' wait '9s'",
          " waiting\"", "every slot is served"},
         {CLUSTER "node {} wait '9s'", "1 new", "seen by 1"},
+        {CLUSTER "node {} wait '9s'", "cluster_state", "partly fail"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;

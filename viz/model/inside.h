@@ -312,7 +312,7 @@ struct ModelCache {
     bool fresh; /* nothing derived yet */
 };
 
-/* What people call island `island` of these: "zone a + zone b", or as a label "zone a + b". */
+/* What people call island `island` of these: "zone a + zone b", or as a label "zone a+b". */
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
                   NameStyle style, char out[ISLAND_NAME_SIZE]);
 

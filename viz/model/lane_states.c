@@ -51,6 +51,8 @@ typedef struct Group { /* the hosts of one lane */
     bool everybody;
     uint32_t ok, running;
     bool *is_ok, *is_running; /* by host */
+    uint64_t joined[BITSET_WORDS_HOSTS];
+    uint32_t failing; /* they run, have joined, and are not ok */
 } Group;
 
 static bool belongs(const Group *group, HostId host)
@@ -62,7 +64,7 @@ static bool belongs(const Group *group, HostId host)
 static Mood mood_of(const Group *group)
 {
     if (group->running == 0) return MOOD_NONE;
-    if (group->ok == group->running) return MOOD_OK;
+    if (group->ok > 0 && group->failing == 0) return MOOD_OK;
     return group->ok == 0 ? MOOD_FAIL : MOOD_PART;
 }
 
@@ -89,19 +91,21 @@ static void close_bar(LaneWork *work, Lane *lane, Mood mood, SimTime from, SimTi
     if (span) span->danger = mood != MOOD_OK;
 }
 
+#define FEED_COUNT 6
+
 /* Merges the marks of processes and states in order of their seq. */
 typedef struct Feed {
-    MarkSlice slices[5];
-    uint32_t at[5];
+    MarkSlice slices[FEED_COUNT];
+    uint32_t at[FEED_COUNT];
 } Feed;
 
-static const MarkKind FEED_KINDS[5] = {MARK_STARTED, MARK_EXITED, MARK_FROZEN, MARK_THAWED,
-                                       MARK_STATE};
+static const MarkKind FEED_KINDS[FEED_COUNT] = {MARK_STARTED, MARK_EXITED, MARK_FROZEN,
+                                                MARK_THAWED,  MARK_STATE,  MARK_JOINED};
 
 static const Mark *feed_next(Feed *feed, MarkKind *kind)
 {
     int best = -1;
-    for (int k = 0; k < 5; k++) {
+    for (int k = 0; k < FEED_COUNT; k++) {
         if (feed->at[k] >= feed->slices[k].count) continue;
         const Mark *mark = &feed->slices[k].items[feed->at[k]];
         if (best < 0 || mark->seq < feed->slices[best].items[feed->at[best]].seq) best = k;
@@ -111,15 +115,24 @@ static const Mark *feed_next(Feed *feed, MarkKind *kind)
     return &feed->slices[best].items[feed->at[best]++];
 }
 
+static bool is_failing(const Group *group, HostId host)
+{
+    return group->is_running[host] && !group->is_ok[host] && bitset_has(group->joined, host);
+}
+
 /* A frozen process says nothing: the others' word counts. */
 static void apply_mark(Group *group, bool *ok_of, MarkKind kind, const Mark *mark)
 {
     bool running = group->is_running[mark->host];
+    group->failing -= is_failing(group, mark->host);
+    if (kind == MARK_JOINED && mark->value) bitset_add(group->joined, mark->host);
+    if (kind == MARK_JOINED && !mark->value) bitset_remove(group->joined, mark->host);
     if (kind == MARK_STARTED || kind == MARK_THAWED) running = true;
     if (kind == MARK_EXITED || kind == MARK_FROZEN) running = false;
     if (kind == MARK_STATE) ok_of[mark->host] = mark->value == STATE_OK;
     if (kind == MARK_STARTED || kind == MARK_EXITED) ok_of[mark->host] = false;
     set_host(group, mark->host, running, ok_of[mark->host]);
+    group->failing += is_failing(group, mark->host);
 }
 
 /* While the news spreads, some know and some do not: too brief to be seen, that counts as news. */
@@ -131,7 +144,7 @@ static void fill_states(LaneWork *work, Lane *lane, Group *group)
     group->is_ok = mem_alloc(NULL, hosts);
     group->is_running = mem_alloc(NULL, hosts);
     Feed feed = {.at = {0}};
-    for (int k = 0; k < 5; k++) feed.slices[k] = lane_marks_all(work, FEED_KINDS[k]);
+    for (int k = 0; k < FEED_COUNT; k++) feed.slices[k] = lane_marks_all(work, FEED_KINDS[k]);
 
     Mood mood = MOOD_NONE;
     SimTime since = 0;

@@ -151,11 +151,16 @@ static void print_impact(const ClientImpact *impact, Printer *printer)
 
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
+    bool has_impact = impact_exists(&explanation->impact);
+    if (has_impact && explanation->clusters.count > 1) { /* it is that of the whole run */
+        print_impact(&explanation->impact, printer);
+        text_append(&printer->out, "\n");
+    }
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         const ExplainedCluster *cluster = &explanation->clusters.items[i];
         if (i > 0) text_append(&printer->out, "\n");
         print_verdict(explanation, cluster, printer);
-        if (i == 0 && impact_exists(&explanation->impact))
+        if (has_impact && explanation->clusters.count == 1)
             print_impact(&explanation->impact, printer);
         print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
     }

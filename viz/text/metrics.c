@@ -35,14 +35,15 @@ static void append_kinds(const MetricsRow *all, Text *out)
     }
 }
 
-void metrics_print_impact(const Metrics *measure, Printer *printer)
+bool metrics_print_impact(const Metrics *measure, Printer *printer)
 {
     Text text = {0};
     ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
-    if (!impact_exists(&impact)) return;
+    if (!impact_exists(&impact)) return false;
     impact_append(&impact, &text);
     say(printer, "  impact  ", &text);
     text_deinit(&text);
+    return true;
 }
 
 void metrics_print(const Metrics *measure, Printer *printer)

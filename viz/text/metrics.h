@@ -10,8 +10,8 @@
 
 /* Nothing when no workload has done anything. */
 void metrics_print(const Metrics *measure, Printer *printer);
-/* Outage, failed requests and discarded writes; nothing for a run without requests and losses. */
-void metrics_print_impact(const Metrics *measure, Printer *printer);
+/* Outage, failed requests and discarded writes; nothing, and false, for a run without requests and losses. */
+bool metrics_print_impact(const Metrics *measure, Printer *printer);
 /* One document with all there is. False and *err when it cannot be written. */
 bool metrics_write(const Metrics *measure, const Trace *trace, FILE *stream, Error *err);
 

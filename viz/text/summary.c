@@ -36,6 +36,7 @@ static void take_failure(Summary *summary, const TraceRecord *record)
 void summary_take(Summary *summary, const TraceRecord *record)
 {
     summary->seq = record->seq;
+    summary->is_lesson |= record->type == TRACE_BACKSTAGE;
     if (record->type == TRACE_REPORT) take_report(summary, &record->u.REPORT);
     if (record->type != TRACE_EXPECT) return;
     if (record->u.EXPECT.held) summary->held++;
@@ -110,7 +111,10 @@ void summary_print(const Summary *summary, const Metrics *metrics, Printer *prin
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
     printer_rule(printer, summary->interrupted ? "stopped" : "summary");
-    metrics_print_impact(metrics, printer);
+    if (metrics_print_impact(metrics, printer) && summary->is_lesson)
+        printer_wrap(printer, "          ", STYLE_PLAIN,
+                     "including what the lesson builds and removes between its scenes",
+                     STYLE_FAINT);
     text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {
         text_clear(&text);

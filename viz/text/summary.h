@@ -24,6 +24,8 @@ typedef struct Summary {
     SimTime end;
     uint64_t seed, events, bus_bytes; /* the last two are filled in by the caller */
     uint32_t held, failed;
+    bool is_lesson;
+
     bool interrupted;          /* this and the next: also by the caller */
     bool chose_level;          /* the program itself left ordinary messages out of the trace */
     const char *idle_settings; /* by the caller, too: sim_idle_settings */

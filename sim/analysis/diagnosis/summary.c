@@ -96,6 +96,19 @@ static SlotResult find_stale_entry(const TraceState *state, HostId client)
     return (SlotResult){RESULT_SERVED, HOST_NONE};
 }
 
+/* A client without a slot map may use any cluster. */
+static bool uses_cluster(const Survey *survey, HostId client)
+{
+    const ClientMap *map = &facts_host(survey->facts, client)->client_map;
+    for (uint32_t i = 0; i < map->count; i++) {
+        NodeId node = map->items[i].host == HOST_NONE
+                          ? NODE_NONE
+                          : facts_host(survey->facts, map->items[i].host)->node;
+        if (node < survey->node_count && survey->nodes[node].is_member) return true;
+    }
+    return map->count == 0;
+}
+
 /* The cluster serves every slot, but a client may not benefit from that. False: all do. */
 static bool describe_affected_client(const Survey *survey, Text *out)
 {
@@ -108,6 +121,7 @@ static bool describe_affected_client(const Survey *survey, Text *out)
     for (uint32_t i = 0; i < state.hosts.count; i++) {
         if (state.hosts.items[i].observed.waiting == 0 && !bitset_has(facts->failing_clients, i))
             continue;
+        if (!uses_cluster(survey, (HostId)i)) continue;
         count++;
         if (stale.host != HOST_NONE) continue; /* a client with a lasting cause is named first */
         client = (HostId)i;

@@ -64,6 +64,7 @@ static void take_failure(Outages *outages, OutageTrack *outage, const TraceState
 void outages_take_operation(Outages *outages, const TraceState *outline, const TraceRecord *record,
                             const ClientOperation *operation)
 {
+    if (!operation->is_workload) return;
     OutageTrack *outage = find(outages, record->host);
     if (outage && operation->end == CLIENT_OK) outage->has_succeeded = true;
     if (!operation_is_affected(operation)) return;
@@ -74,8 +75,7 @@ void outages_take_operation(Outages *outages, const TraceState *outline, const T
     }
     SimTime sent = clock_since(record->time, operation->took);
     add(outages, outage, sent, record->time);
-    if (operation->end != CLIENT_OK && operation->is_workload)
-        take_failure(outages, outage, outline, record, sent);
+    if (operation->end != CLIENT_OK) take_failure(outages, outage, outline, record, sent);
 }
 
 static void look_for_service(Outages *outages, OutageTrack *outage, const TraceState *outline,

@@ -36,7 +36,7 @@ static inline bool operation_is_affected(const ClientOperation *operation)
            (operation->end != CLIENT_OK || operation->took >= OVERDUE);
 }
 
-/* The operation ends with this record. */
+/* The operation ends with this record. Single commands do not count: a script may expect them to block or fail. */
 void outages_take_operation(Outages *outages, const TraceState *outline, const TraceRecord *record,
                             const ClientOperation *operation);
 /* Any other record; `has_changed` is the result of state_apply_outline. */

@@ -15,10 +15,24 @@ static bool is_open_at(const Metrics *metrics, SimTime time)
     return since != SIM_TIME_NEVER || metrics->real_outage_at == metrics->end;
 }
 
+/* The operations that a trace ending at this time would have as pending. */
+static uint64_t count_overdue(const Metrics *metrics, SimTime time)
+{
+    uint64_t count = 0;
+    if (time >= metrics->end) return 0;
+    time = time / metrics_tick(metrics) * metrics_tick(metrics);
+    for (uint32_t i = metrics->slow.count; i-- > 0 && metrics->slow.items[i].ended >= time;)
+        if (metrics->slow.items[i].overdue <= time) count += metrics->slow.items[i].weight;
+    return count;
+}
+
 ClientImpact impact_of(const Metrics *metrics, SimTime until)
 {
     SimTime first, last;
     MetricsRow all = metrics_row(metrics, METRIC_ALL, 0, 0, until);
+    uint64_t overdue = count_overdue(metrics, until);
+    all.failed += overdue;
+    all.pending += overdue;
     Stretch so_far = {0, until == SIM_TIME_NEVER ? until : until + 1};
     return (ClientImpact){.outage = all.outage,
                           .failed = all.failed,

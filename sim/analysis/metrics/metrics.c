@@ -35,6 +35,7 @@ static void deinit(Metrics *measure)
     mem_free(NULL, measure->slot_since, SLOT_COUNT * sizeof(*measure->slot_since));
     programs_deinit(measure);
     array_deinit(NULL, &measure->pending);
+    array_deinit(NULL, &measure->slow);
     array_deinit(NULL, &measure->machines);
     array_deinit(NULL, &measure->vain);
     array_deinit(NULL, &measure->down);
@@ -203,6 +204,8 @@ static void take_operation(Metrics *measure, const TraceRecord *record)
         rhythm->has_written = rhythm->has_written || !operation.is_read;
     }
     if (!was_vain) return;
+    if (!measure->totals && operation.is_workload && operation.took > OVERDUE)
+        array_push(NULL, &measure->slow, ((SlowOperation){since + OVERDUE, record->time, weight}));
     stretches_add(&machine_at(measure, record->host)->vain, since, record->time);
     stretches_add(&measure->vain, since, record->time);
 }

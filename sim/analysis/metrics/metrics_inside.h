@@ -81,6 +81,11 @@ typedef struct Pending { /* a request that has waited for OVERDUE at the end of 
     bool is_part; /* another request of the same operation counts for the client */
 } Pending;
 
+typedef struct SlowOperation { /* it was pending for a time, and has ended */
+    SimTime overdue, ended;
+    uint32_t weight;
+} SlowOperation;
+
 typedef struct MarkPlace { /* a mark that has not ended */
     uint32_t mark;
     uint64_t of;     /* the index of its fault, or the number of its operation */
@@ -119,6 +124,7 @@ struct Metrics {
     uint16_t seen[16]; /* slots of the keys of the present operation */
     uint32_t seen_count;
     ARRAY_OF(CallUnderWay) calls; /* by number */
+    ARRAY_OF(SlowOperation) slow; /* of workloads, by their ends; not with only totals */
     ARRAY_OF(Pending) pending;    /* the oldest first */
     /* When the oldest of them began: of all, of workloads, by slot; SIM_TIME_NEVER */
     SimTime since, workload_since, *slot_since; /* the array: NULL until a slot has waited */

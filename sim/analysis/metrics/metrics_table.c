@@ -151,6 +151,8 @@ const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32
     if (kind != METRIC_ALL && !is_machine) return over;
     over = outages_of_client(&measure->facts.outages, is_machine ? (HostId)number : HOST_NONE,
                              measure->end, &open_since);
+    if (kind == METRIC_ALL || *since < measure->workload_since)
+        *since = measure->workload_since; /* without single commands */
     if (open_since < *since) *since = open_since;
     return over;
 }

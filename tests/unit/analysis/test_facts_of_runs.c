@@ -72,6 +72,13 @@ static void metrics_follow_their_definitions(void)
         {"cut(c.n1, replica) " TEN_WRITES "wait '300ms' heal() wait '1s'", "at_risk", 0, 0},
         /* The replica has suspected its primary since the cut, but the freeze causes the failover. */
         {"cut(c.n1, replica) wait '2s' c.n1:freeze() wait '9s'", "failover", 2, 4.5},
+        {"isolate(c.n1) c.n1:call 'SET {06S}k v EX 6' wait '9s' heal() wait '20s'", "discarded", 1,
+         1},
+        {"cut(c.n1, replica) c.n1:call 'SET {06S}k v PX 300' wait '900ms' heal() wait '9s'",
+         "discarded", 0, 0},
+        {TEN_WRITES "wait '1s' replica:call 'SAVE' c:del_node(replica) replica:kill() c.n1:kill()",
+         "discarded", 10, 10},
+        {NO_RETRY "c:call('BLPOP', 'q', 2)", "outage_s", 0, 0},
         /* The two corrections of released metrics. */
         {"local new = node {} wait '5s' c:add_node(new) wait '5s' c:del_node(new) wait '5s'",
          "down", 0, 0},
@@ -118,6 +125,22 @@ static void a_promotion_has_its_kind(void)
         metrics_destroy(metrics);
         script_run_close(&run);
     }
+}
+
+static void a_moment_has_the_numbers_of_a_run_that_ends_there(void)
+{
+    ClientImpact impacts[2];
+    static const char *const scripts[] = {
+        "c:client { policy = 'ioredis' } c.n1:call 'CLIENT PAUSE 6000' wait(duration '5s' - now())",
+        "c:client { policy = 'ioredis' } c.n1:call 'CLIENT PAUSE 6000' wait '9s'"};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        ScriptRun run = run_cluster(scripts[i]);
+        impacts[i] = impact_of_trace(sim_trace(script_sim(run.script)), 5 * SIM_SEC);
+        script_run_close(&run);
+    }
+    CU_ASSERT_TRUE(impacts[0].failed > 50 && impacts[0].is_open && impacts[1].is_open);
+    CU_ASSERT_EQUAL(impacts[0].failed, impacts[1].failed);
+    CU_ASSERT_EQUAL(impacts[0].outage, impacts[1].outage);
 }
 
 static void expect_clients(const Trace *trace, const char *part)
@@ -177,6 +200,8 @@ void test_facts_of_runs_suite(void)
 {
     CU_pSuite suite = CU_add_suite("facts of runs", NULL, NULL);
     CU_add_test(suite, "metrics follow their definitions", metrics_follow_their_definitions);
+    CU_add_test(suite, "a moment has the numbers of a run that ends there",
+                a_moment_has_the_numbers_of_a_run_that_ends_there);
     CU_add_test(suite, "a promotion has its kind", a_promotion_has_its_kind);
     CU_add_test(suite, "the diagnosis says what clients get", the_diagnosis_says_what_clients_get);
     CU_add_test(suite, "an old trace says what it lacks", an_old_trace_says_what_it_lacks);

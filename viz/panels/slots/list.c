@@ -282,6 +282,7 @@ void slots_covered_words(const SlotView *view, char *out, size_t size)
 bool slots_refused_words(const SlotView *view, char *out, size_t size)
 {
     uint32_t count = 0;
+    const char *what = "writes";
     HostId first = HOST_NONE;
     if (view->is_belief || view->covered < SLOT_COUNT) return false;
     for (uint32_t i = 0; i < view->owners.count; i++) {
@@ -289,9 +290,10 @@ bool slots_refused_words(const SlotView *view, char *out, size_t size)
         const HostState *state = &view->model->state.hosts.items[host];
         if (!observed_rejects(state, ACCESS_WRITE)) continue;
         if (count++ == 0) first = host;
+        if (observed_rejects(state, ACCESS_READ)) what = "requests";
     }
-    if (count == 1) snprintf(out, size, "%s rejects requests", panel_host(view->model, first));
-    else snprintf(out, size, "%u owners reject requests", count);
+    if (count == 1) snprintf(out, size, "%s rejects %s", panel_host(view->model, first), what);
+    else snprintf(out, size, "%u owners reject %s", count, what);
     return count > 0;
 }
 

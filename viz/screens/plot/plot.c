@@ -6,7 +6,6 @@
 
 #include <math.h>
 #include <stdio.h>
-#include <stdio.h>
 
 #define POINTS_MAX 400u /* of a line: more cannot be told apart on a screen */
 
