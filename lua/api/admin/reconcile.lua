@@ -98,6 +98,7 @@ end
 
 local function act_for_table(self, options, desired)
   local left, err = inspect(self, options, function(state, view) return #plan_towards(state, view, desired) end)
+  if left == 0 and desired.primaries then executor.notes(self).retiring = {} end
   if err or left == 0 then return nil, err end
   return executor.run(self, "reconcile", options, function(state)
     state.notes, state.alone, state.restarted = { done = {} }, {}, 0

@@ -157,14 +157,16 @@ function executor.actions.move(state, step, view)
   for _, slot in ipairs(step.slots) do
     state.moved.slots = state.moved.slots + 1
     state.moved.keys = state.moved.keys + migration.move(state, ends[step[2]], ends[step.other], slot, { pipeline = 10, quiet = true })
+    executor.notes(state.cluster).handed_over_at = core.now()
   end
 end
 
--- The slot maps of clients still lead to the emptied primaries, which must redirect them for a while.
+-- The slot maps of clients still lead to the former primaries, which must redirect them for a while.
 local function await_clients(state)
-  if state.moved.slots == 0 or state.has_redirected then return end
-  session.poll(state, "clients have been redirected", REDIRECT_TIME, function() return state.over end)
-  state.has_redirected = true
+  local since = executor.notes(state.cluster).handed_over_at
+  local remaining = since and since + REDIRECT_TIME - core.now() or 0
+  if remaining <= 0 then return end
+  session.poll(state, "clients have been redirected", remaining, function() return state.over end)
 end
 
 -- Every node must forget the node within 60 s, or gossip brings it back. With `graceful`, its machine stays on, so
@@ -245,7 +247,7 @@ local function plan_replace(view, old, new)
     if not to or not to.primary then steps[#steps + 1] = { "follow", new, other = primary.node } end
     if from.slots > 0 then steps[#steps + 1] = { "promote", new, other = old } end
   end
-  steps[#steps + 1] = { "remove", old }
+  steps[#steps + 1] = { "remove", old, graceful = from.answers }
   return steps
 end
 

@@ -54,6 +54,7 @@ function executor.actions.promote(state, step)
     local role, host = role_of(state, old)
     return role == "slave" and addresses.leads_to(host, node) or not role -- a crashed node follows when it restarts
   end)
+  executor.notes(state.cluster).handed_over_at = core.now()
 end
 
 ---Prefers the zone with the fewest primaries. `primaries` has the counts by zone and is updated.
@@ -93,6 +94,19 @@ function restart.await_others(state, view, row)
   for _, other in ipairs(topology.replicas(view, primary)) do
     if other ~= row then topology.await_sync(state, other.node, primary.node) end
   end
+end
+
+-- A node that sees the old primary return as a replica before it knows the new one has uncovered slots.
+local function await_owner_known(state, view, primary)
+  local function is_outdated(text)
+    local flags = text and ("\n" .. text):match("\n" .. primary.id .. " %S+ (%S+)")
+    return flags and flags:find("slave", 1, true)
+  end
+  local rows = tables.filter(view.rows, function(row) return row.answers and is_outdated(row.text) end)
+  session.poll(state, format("all nodes know that %s is a primary", primary.node), VOTERS_TIMEOUT, function()
+    rows = tables.filter(rows, function(row) return is_outdated(session.request(state, row.node, "CLUSTER NODES")) end)
+    return #rows == 0
+  end)
 end
 
 -- An unreachable node is killed.
@@ -146,6 +160,7 @@ function executor.actions.restart(state, step, view)
   local node, notes = step[2], state.notes
   local row = view.of[node]
   restart.await_others(state, view, row)
+  if row.answers and row.primary and row.primary.slots > 0 then await_owner_known(state, view, row.primary) end
   if notes.started ~= node then stop_and_start(state, row, row.slots > 0 and #topology.replicas(view, row) == 0) end
   local on_timeout = format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT))
   session.await(state, format("%s is reachable again", node), START_TIMEOUT, on_timeout, function()

@@ -321,7 +321,7 @@ static void planned_stops_are_not_faults(void)
     CU_ASSERT_TRUE(says(&log, "shuts down for its restart"));
     CU_ASSERT_TRUE(says(&log, "the old primary has no slots left"));
     CU_ASSERT_FALSE(says(&log, "power") || says(&log, "n4 is promoted") ||
-                    says(&log, "ok -> fail at n4"));
+                    says(&log, "! cluster state"));
     metrics_destroy(metrics);
     log_close(&log);
 }
