@@ -4,6 +4,7 @@
 tests/e2e/run_endings.py BUILD
 """
 
+import json
 import os
 import shlex
 import shutil
@@ -100,6 +101,8 @@ UNUSED_OPTIONS = [
 
 def close_window(process: subprocess.Popen[str]) -> None:
     """SDL turns SIGTERM into a request to quit, once it catches that signal."""
+    if not Path("/proc/self/status").exists():
+        raise unittest.SkipTest("closing a window needs /proc")
     deadline = time.monotonic() + TIMEOUT
     while process.poll() is None and time.monotonic() < deadline:
         caught = Path(f"/proc/{process.pid}/status").read_text().split("SigCgt:")[1].split()[0]
@@ -144,6 +147,13 @@ class RunEndings(unittest.TestCase):
     def test_a_misspelt_setting_is_reported(self) -> None:
         for command in COMMANDS:
             self.check(command.line.format("plain.lua --set timout=2s"), command.misspelt, "--set timout: the scenario")
+
+    def test_a_sweep_reports_every_unread_setting(self) -> None:
+        for text in ["--set a: the scenario", "--set b: the scenario", "the profile valkey-9.1 has no effect"]:
+            self.check("sweep fixed.lua --seeds 1 --set a=1 --set b=2 --profile valkey-9.1", 0, text)
+        self.check("sweep plain.lua --seeds 1 --set a=1 --set late=2 --set b=2 -o unread", 0, "--set b")
+        result = json.loads(Path("unread/results.jsonl").read_text())
+        self.assertEqual((result["unread"], result["all_unread"]), ("a", ["a", "b"]))
 
     def test_a_stopped_run_does_not_deny_a_later_setting(self) -> None:
         for line in ["run --until 1", "explain --at 1", "sweep --seeds 1 --until 1", "render --at 1 " + IMAGE]:
@@ -224,4 +234,4 @@ if __name__ == "__main__":
         shutil.copy(OLD_TRACE, "old.trace")
         call("run plain.lua --trace new.trace").check_returncode()
         call("sweep varied.lua --seeds 2 -o results").check_returncode()
-        unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
+        unittest.main(argv=[sys.argv[0], *sys.argv[2:]], verbosity=2)  # prints the reason of a skip

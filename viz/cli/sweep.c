@@ -22,6 +22,15 @@ static bool wants_traffic(const Runs *runs)
     return strstr(text, "measures") && strstr(text, ".bus_bytes");
 }
 
+static void add_unread(const Script *script, Text *line)
+{
+    for (uint32_t i = 0; script_setting(script, i); i++) {
+        const ScriptSetting *setting = script_setting(script, i);
+        if (setting->value && !script_uses_setting(script, i)) line_add_unread(line, setting->name);
+    }
+    if (script_overridden_profile(script)) line_add_unread(line, UNREAD_PROFILE);
+}
+
 static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *result)
 {
     const Runs *runs = state;
@@ -49,9 +58,7 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
         RunEnd end = ending_read(sim);
         line_write(group, seed, sim_trace(sim), &end, status == RUN_FAILED ? err.text : "", result);
     }
-    const char *unread = script_unused_setting(script);
-    if (!unread && script_overridden_profile(script)) unread = UNREAD_PROFILE;
-    if (unread && runner_is_ok(status)) line_add_unread(result, unread);
+    if (runner_is_ok(status)) add_unread(script, result);
     script_destroy(script);
 }
 

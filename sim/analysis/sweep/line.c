@@ -119,17 +119,31 @@ void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, con
 void line_add_unread(Text *line, const char *setting)
 {
     cJSON *root = json_parse(text_chars(line));
-    cJSON_AddStringToObject(root, "unread", setting);
+    cJSON *all = cJSON_GetObjectItemCaseSensitive(root, "all_unread");
+    if (!all) {
+        cJSON_AddStringToObject(root, "unread", setting);
+        all = cJSON_AddArrayToObject(root, "all_unread");
+    }
+    cJSON_AddItemToArray(all, cJSON_CreateString(setting));
     text_clear(line);
     finish(root, line);
+}
+
+static bool is_string(const cJSON *item, const char *text)
+{
+    const char *value = cJSON_GetStringValue(item);
+    return value && strcmp(value, text) == 0;
 }
 
 bool line_has_unread(const char *line, const char *setting)
 {
     if (!strstr(line, "\"unread\"")) return false; /* saves parsing most lines */
     cJSON *root = json_parse(line);
-    const char *name = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "unread"));
-    bool has = name && strcmp(name, setting) == 0;
+    /* Older results have only "unread". */
+    bool has = is_string(cJSON_GetObjectItemCaseSensitive(root, "unread"), setting);
+    const cJSON *all = cJSON_GetObjectItemCaseSensitive(root, "all_unread");
+    for (const cJSON *item = all ? all->child : NULL; item && !has; item = item->next)
+        has = is_string(item, setting);
     cJSON_Delete(root);
     return has;
 }
