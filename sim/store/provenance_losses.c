@@ -79,8 +79,8 @@ static bool has_moved(const KeyHistory *history)
     return false;
 }
 
-/* provenance_judge excuses the writes of a key that has been deleted or has expired. Those that were at risk before that
- * still count, since clients of the other copies have missed them. */
+/* provenance_judge excuses the writes of a key that has been deleted or has expired. Those that were at risk before
+ * that still count, since clients of the other copies have missed them. */
 static void keep_risks(LossCount *count, const KeyHistory *history)
 {
     if (has_moved(history)) return;

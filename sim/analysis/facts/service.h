@@ -1,7 +1,7 @@
 /* service.h -- what a request for a slot gets at one moment, from a given place (protocol.md §1.4, §9.4).
  *
  * Simplified: passwords, and addresses that lead to another host than the node's, are not considered. In a trace
- * without observations, no server has a condition; check trace_has_observations before you claim that a slot is served. */
+ * without observations, no server has a condition; see trace_has_observations. */
 #ifndef ANALYSIS_FACTS_SERVICE_H
 #define ANALYSIS_FACTS_SERVICE_H
 

@@ -1,8 +1,8 @@
 /* unserved.h -- the periods in which slots have no working primary: the metric unserved_s.
  *
  * A primary works if it runs and reports cluster_state:ok. Its condition and the network do not count here; they do for
- * the outage of clients (outages.h). A migrating slot needs its target, too. A slot that has never had a working primary
- * is not unserved. */
+ * the outage of clients (outages.h). A migrating slot needs its target, too. A slot that has never had a working
+ * primary is not unserved. */
 #ifndef ANALYSIS_FACTS_UNSERVED_H
 #define ANALYSIS_FACTS_UNSERVED_H
 

@@ -1,4 +1,4 @@
-/* probe.h -- sends a real GET or SET in a simulator and follows its redirects, without the facts that it is compared with. */
+/* probe.h -- sends a real GET or SET in a simulator and follows its redirects, independently of the facts. */
 #ifndef FACTS_PROBE_H
 #define FACTS_PROBE_H
 

@@ -1,4 +1,4 @@
-/* test_facts_of_runs.c -- the metrics that come from sim/analysis/facts, in runs whose result follows from the script. */
+/* test_facts_of_runs.c -- the metrics of sim/analysis/facts, in runs whose result follows from the script. */
 #include <CUnit/CUnit.h>
 #include <stdio.h>
 #include <string.h>
