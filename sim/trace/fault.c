@@ -93,8 +93,7 @@ static PlannedStop find_plan(const FaultList *faults, const TraceRecord *record)
         OperationStep step;
         if (!steps_at(steps, operation->step, &step) || step.host != record->host) continue;
         if (step.kind == STEP_RESTART && reason == EXIT_SHUTDOWN) return PLANNED_RESTART;
-        if (step.kind == STEP_REMOVE && (reason == EXIT_SHUTDOWN || reason == EXIT_POWER))
-            return PLANNED_REMOVAL;
+        if (step.kind == STEP_REMOVE && reason == EXIT_POWER) return PLANNED_REMOVAL;
     }
     return PLANNED_NONE;
 }

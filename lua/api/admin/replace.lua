@@ -169,8 +169,8 @@ local function await_clients(state)
   session.poll(state, "clients have been redirected", remaining, function() return state.over end)
 end
 
--- Every node must forget the node within 60 s, or gossip brings it back. With `graceful`, its machine stays on, so
--- that a late client is refused at once instead of waiting for a timeout.
+-- Every node must forget the node within 60 s, or gossip brings it back. With `graceful`, it redirects clients first.
+-- SHUTDOWN is not used, because clients count each idle connection that it closes as an error.
 ---@param state table
 ---@param step table
 ---@param view table
@@ -191,10 +191,7 @@ function executor.actions.remove(state, step, view)
     return true
   end)
   if row.answers then session.command(state, node, "CLUSTER RESET SOFT") end
-  if step.graceful and row.answers then session.command(state, node, "SHUTDOWN NOSAVE", true) end
-  if not step.graceful or core.status(registry.node_hosts[node]) ~= "dead" then
-    core.process("power_off", registry.node_hosts[node]) -- refused if it is already off
-  end
+  core.process("power_off", registry.node_hosts[node]) -- refused if it is already off
   registry.expected_status[registry.node_hosts[node]] = "dead"
   tables.remove(state.nodes, node)
   registry.members[state.cluster].names[node.name] = nil

@@ -16,14 +16,18 @@ end
 for _, version in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1" } do
   for _, migrates in ipairs { true, false } do
     local c = create(version:gsub("%W", "") .. (migrates and "a" or "b"), version, migrates)
-    local before, shop = {}, c:client { rate = 20 }
+    local before, shop = {}, c:client { rate = 20, refresh_every = "4s" }
+    local stale = c:client { rate = 20 } -- can miss the last moves, and then times out once at each removed primary
     for _, replica in ipairs(c:replicas()) do before[replica] = replica:primary() end
     expect(c:scale { primaries = 3 }.left == 4 and #c == 6, "%s: four nodes leave", version)
     for _, replica in ipairs(c:replicas()) do expect(before[replica] == replica:primary(), "%s stays", replica) end
     expect_synchronized(c, 1)
     wait "5s"
     expect(shop.failed == 0 and shop:measures().without_service < duration "1s", "%s: no request fails or hangs", version)
+    expect(stale.failed == 0 and stale.timeouts <= 2, "%s: a client without periodic refresh recovers", version)
+    expect(shop.closed == 0 and stale.closed == 0, "%s: no connection is closed", version)
     shop:stop()
+    stale:stop()
     for _, each in ipairs(c.nodes) do each:kill() end
   end
 end
