@@ -41,8 +41,8 @@ static void box_tells_the_last_second_by_shape_and_word(void)
         {"$value", "\"1/s\"", NULL},
         {"-MOVED 1649 10.0.0.1:6379", "\"1 redir.\"", "\"MOVED 1649: permanent\""},
         {"-ASK 324 10.0.0.2:6379", "\"1 redir.\"", "\"ASK 324: one request\""},
-        {"-CLUSTERDOWN The cluster is down", "\"1 error\"", "\"CLUSTERDOWN\""},
-        {"connection refused", "\"1 error\"", "\"connection refused\""},
+        {"-CLUSTERDOWN The cluster is down", "\"1 error/s\"", "\"CLUSTERDOWN\""},
+        {"connection refused", "\"1 error/s\"", "\"connection refused\""},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = served(15);
@@ -55,7 +55,7 @@ static void box_tells_the_last_second_by_shape_and_word(void)
                     (!rows[i].line || draw_occurs(&view.list, rows[i].line) == 1);
         if (!fits) CU_FAIL(rows[i].reply);
         bool is_danger = draw_occurs(&view.list, "FF8A45FF") > 0;
-        CU_ASSERT_EQUAL(is_danger, strcmp(rows[i].box, "\"1 error\"") == 0);
+        CU_ASSERT_EQUAL(is_danger, strcmp(rows[i].box, "\"1 error/s\"") == 0);
 
         story_at(&story, 3000); /* two seconds later it is no news */
         story_view_stage(&view, 3 * SIM_SEC);

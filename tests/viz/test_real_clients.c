@@ -240,6 +240,7 @@ static void a_node_is_added_and_a_remark_is_made(void)
 
     click(&bench, (Point){40, 700}, BUTTON_RIGHT); /* beside all nodes */
     CU_ASSERT_TRUE(bench.app.ui.menu_open);
+    press(&bench, KEY_DOWN); /* Heal the network */
     press(&bench, KEY_DOWN);
     press(&bench, KEY_RETURN);
     CU_ASSERT_EQUAL(bench.app.model.state.hosts.count, 8);
