@@ -50,7 +50,9 @@ static FailoverRequest *request_of(Failovers *failovers, HostId host)
 static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
 {
     uint32_t number = node < failovers->failure_of.count ? failovers->failure_of.items[node] : 0;
-    return number > 0 ? &failovers->failures.items[number - 1] : NULL;
+    if (number == 0) return NULL;
+    SIM_ASSERT(failovers->failures.items);
+    return &failovers->failures.items[number - 1];
 }
 
 /* A failure begins with the first suspicion of a silence. */

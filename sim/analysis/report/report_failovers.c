@@ -2,8 +2,6 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/facts/run_facts.h"
-#include "sim/trace/record.h"
-#include "sim/trace/state.h"
 
 #include <stdio.h>
 

@@ -185,7 +185,8 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
     /* The count of a cut follows each write, while the recorded one is sampled. */
     if (!recorded.is_lost) writes = writes_of_cuts(self, host);
     if (!writes.is_expected) writes = recorded;
-    return cluster_hides(self, "writes") ? (IsolatedWrites){.is_lost = writes.is_lost} : writes;
+    if (cluster_hides(self, "writes")) return (IsolatedWrites){.is_lost = writes.is_lost};
+    return writes;
 }
 
 /* --- drawing --- */
