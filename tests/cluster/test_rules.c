@@ -280,7 +280,8 @@ static uint64_t play(const char *const *steps, const Rules *rules)
     memset(connections, 0xFF, sizeof(connections));
     for (; *steps; steps++) {
         expand(&fixture, *steps, &line);
-        hash = play_step(&fixture, connections, text_chars(&line), hash);
+        SIM_ASSERT(line.size >= 2);
+        hash = play_step(&fixture, connections, line.chars, hash);
     }
     text_deinit(&line);
     return hash_u64(hash, close_with_hash(&fixture));

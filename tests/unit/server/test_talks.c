@@ -113,8 +113,8 @@ static void append_words(Talk *talk, const char *line, uint32_t size, Text *out)
 static void append_heard(const Talk *talk, const char *heard, Text *out)
 {
     for (const char *at = heard; *at; at++) {
-        bool tells = out->size > 9 && (!strcmp(text_chars(out) + out->size - 9, "redirect ") ||
-                                       !strcmp(text_chars(out) + out->size - 8, "-broken "));
+        bool tells = out->size > 9 && (!strcmp(out->chars + out->size - 9, "redirect ") ||
+                                       !strcmp(out->chars + out->size - 8, "-broken "));
         uint32_t number = tells ? (uint32_t)atoi(at + 1) : 0;
         for (uint32_t i = 0; i < TALKERS && number > 0; i++) {
             if (talk->talkers[i].number != number) continue;
