@@ -64,13 +64,13 @@ Rect slots_list_rect(const SlotView *view)
 static void draw_layers(const SlotView *view, SlotWords *labels)
 {
     slots_draw_map(view);
+    slots_draw_old(view);
     slots_draw_labels(view, labels);
     slots_draw_holes(view);
     slots_draw_hottest(view, labels);
     slots_draw_keys(view, labels);
     slots_name_small_owners(view, labels);
     slots_draw_open_frames(view);
-    slots_draw_old(view);
 }
 
 static void draw_full(const SlotView *view)
