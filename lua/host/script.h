@@ -111,7 +111,7 @@ bool script_is_change(const Command *command);
 bool script_is_changed(const Script *script);         /* by hand, or paused */
 SimTime script_stopped_at(const Script *script);      /* by such a failure; or SIM_TIME_NEVER */
 bool script_has_failed_by_hand(const Script *script); /* the mistake is in the user's own lines */
-/* Has a change by hand stopped the script, or ended its narration? */
+/* Has a user action stopped the script, or ended its narration? */
 bool script_is_interrupted(const Script *script);
 /* An expression for the cluster of a node: the script's own name for it, if there is one. */
 void script_cluster_lua(const Script *script, HostId host, Text *out);

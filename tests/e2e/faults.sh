@@ -1,5 +1,5 @@
 #!/bin/sh
-# Faults by hand at the beats of every lesson (tests/beats/faults.c): a fixed sample, or with THOROUGH=1 all cases.
+# Manual faults at the beats of every lesson (tests/beats/faults.c): a fixed sample, or with THOROUGH=1 all cases.
 #   tests/e2e/faults.sh BUILD
 set -u
 suite=faults

@@ -409,7 +409,7 @@ void lanes_deinit(Lanes *lanes);
  * by ~; then the density. */
 void lanes_dump(const Lanes *lanes, Text *out);
 
-/* False: the conditions of servers are unknown. A model that is made by hand has no trace. */
+/* False: the conditions of servers are unknown. A model that a test fills in has no trace. */
 static inline bool model_has_observations(const Model *model)
 {
     return !model->trace || trace_has_observations(model->trace);

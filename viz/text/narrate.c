@@ -152,7 +152,7 @@ static bool would_mix(const Narrator *narrator, const Line *line, const Line *ot
 typedef enum Gathering {
     GATHER_SPLIT, /* those that would have joined, but for a cause that has been written since */
     GATHER_SAME,  /* those of the same hosts */
-    GATHER_APART  /* all, unless somebody would then do it to itself */
+    GATHER_APART  /* all, unless a node would be both subject and object */
 } Gathering;
 
 static bool belongs(const Narrator *narrator, const Line *other, Gathering gathering)

@@ -14,7 +14,7 @@
 
 /* --- a shard without an owner --- */
 
-static bool is_served(const Model *model, uint16_t shard)
+static bool has_owner(const Model *model, uint16_t shard)
 {
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
         if (model->owner_shard[slot] == shard && model->owner_host[slot] != HOST_NONE) return true;
@@ -42,7 +42,7 @@ static bool explain_side(const BranchScreen *futures, uint32_t side, Text *out)
 {
     const Model *model = &futures->sides[side].last, *other = &futures->sides[!side].last;
     for (uint16_t shard = 0; shard < model->shards.count && shard < other->shards.count; shard++) {
-        if (is_served(model, shard) || !is_served(other, shard)) continue;
+        if (has_owner(model, shard) || !has_owner(other, shard)) continue;
         if (side == 0) text_append(out, "In branch 1: ");
         if (append_causes(model, REASON_SIZE_MAX, out)) return true;
         text_clear(out);
