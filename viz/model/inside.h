@@ -12,6 +12,7 @@
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/steps.h"
+#include "sim/trace/moment.h"
 #include "viz/model/model.h"
 #include "sim/trace/names.h"
 
@@ -147,14 +148,9 @@ typedef struct MigrationPair { /* slots begin to go from one host to another */
     bool after_rest; /* nothing was open just before */
 } MigrationPair;
 
-typedef struct Moment { /* seq 0: it has not come */
-    uint64_t seq;
-    SimTime time;
-} Moment;
-
 typedef struct OpenedSlot { /* for the first time since all marks of it were gone */
     uint64_t seq;
-    Moment imported, migrated, closed; /* closed at its target */
+    Moment imported, migrated, closed; /* closed at its target; seq 0: not yet */
     uint16_t slot;
     HostId target;
     uint32_t keys; /* at its target, so far */

@@ -2,13 +2,8 @@
 #ifndef SCENE_BEATS_H
 #define SCENE_BEATS_H
 
+#include "sim/trace/moment.h"
 #include "viz/scene/record_lists.h"
-
-/* A point of a run: after a record, and at its time or later. */
-typedef struct Moment {
-    uint64_t seq;
-    SimTime time;
-} Moment;
 
 typedef enum BeatKind {
     BEAT_SENTENCE, /* begins at a SAY */

@@ -2,6 +2,7 @@
  *
  * Of one moment:
  *   service.c    what a request for a slot gets
+ *   availability.c the same for all slots
  *   sides.c      the sides of a partition, and their voters
  * Over time:
  *   outages.c    the outages of clients; stretches.c holds them

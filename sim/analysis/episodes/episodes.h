@@ -1,0 +1,80 @@
+/* episodes.h -- a run as a short list of episodes, derived from its facts (docs/internals/episodes.md).
+ *
+ * The window, the slides and the terminal all show this list. Sentences use the markup of narration: *n1* is a host,
+ * and **text** is emphasized. */
+#ifndef ANALYSIS_EPISODES_EPISODES_H
+#define ANALYSIS_EPISODES_EPISODES_H
+
+#include "sim/analysis/metrics/impact.h"
+#include "sim/trace/moment.h"
+#include "sim/trace/state.h"
+
+#define EPISODES_MAX       15U /* not counting the script's own texts and questions */
+#define EPISODE_LABEL_SIZE 48
+
+typedef enum EpisodeKind {
+    EPISODE_START,
+    EPISODE_FAULT,
+    EPISODE_DETECTION,
+    EPISODE_OUTAGE,
+    EPISODE_FAILOVER,
+    EPISODE_HANDOVER,
+    EPISODE_RECOVERY,
+    EPISODE_JOIN,
+    EPISODE_MIGRATION,
+    EPISODE_HEALING,
+    EPISODE_LOSS,
+    EPISODE_SAY,
+    EPISODE_QUESTION,
+    EPISODE_END
+} EpisodeKind;
+
+typedef struct Episode {
+    EpisodeKind kind;
+    Moment begin, end; /* it ends just before the next one begins, or with the trace so far */
+    Moment shown;      /* the moment of its slide */
+    uint64_t record;   /* its SAY or PREDICT; of a migration, the first record of that; else 0 */
+    char label[EPISODE_LABEL_SIZE]; /* "8 failovers"; plain text */
+} Episode;
+
+/* All zero is empty. */
+typedef struct Caption {
+    Text event;      /* what happens */
+    Text effect;     /* what clients get; may be empty */
+    bool is_harmful; /* the emphasized part of `effect` describes harm */
+} Caption;
+
+/* The result of the run so far. Slots count if their owner differs from the first one that served them. */
+typedef struct RunResult {
+    ClientImpact impact;
+    uint32_t new_owner_slots, failovers, migrated_slots;
+    uint64_t migrated_keys;
+    SimSpan migration_time;
+} RunResult;
+
+typedef struct Episodes Episodes; /* opaque */
+
+/* The trace must outlive the list. After the trace was cut, create a new one. */
+Episodes *episodes_create(const Trace *trace);
+void episodes_destroy(Episodes *episodes);
+
+/* Reads the next record, which the caller has decoded. This only saves episodes_update that work. */
+void episodes_take(Episodes *episodes, const TraceRecord *record);
+/* Reads the new records up to `until`, and updates the list. If the run has ended, its last episode is EPISODE_END. */
+void episodes_update(Episodes *episodes, Moment until, bool has_ended);
+
+/* At least one, in order. Valid until the next update, which can merge earlier episodes. */
+const Episode *episodes_list(const Episodes *episodes, uint32_t *count);
+uint32_t episodes_find(const Episodes *episodes, Moment moment); /* the index of its episode */
+
+/* Replaces *out with the caption of a moment: `state`, at a `time` before the next record. It depends on no later
+ * record. Fast enough for each frame. */
+void episodes_caption_at(Episodes *episodes, const TraceState *state, SimTime time, Caption *out);
+/* The caption of a whole episode; `state` is that of its `shown`. It differs from the caption of that moment only for
+ * the end, and for episodes that were merged to keep the list short. */
+void episodes_caption_of(Episodes *episodes, uint32_t index, const TraceState *state, Caption *out);
+void caption_deinit(Caption *caption);
+
+RunResult episodes_result(Episodes *episodes);
+
+#endif

@@ -1,0 +1,210 @@
+/* availability.c -- see availability.h.
+ *
+ * One request stands for a whole range of slots that its entry claims. Open slots and redirected ones are asked for
+ * separately. */
+#include "sim/analysis/facts/availability.h"
+
+#include "sim/analysis/facts/sides.h"
+
+typedef struct Survey {
+    const TraceState *state;
+    HostId entry[SLOT_COUNT];
+    uint64_t starts[BITSET_WORDS(SLOT_COUNT + 1)]; /* the result can change at these slots */
+    uint64_t voters[BITSET_WORDS_HOSTS];           /* running primaries with slots */
+    uint64_t replaceable[BITSET_WORDS_HOSTS];
+    uint64_t scanned[BITSET_WORDS_HOSTS]; /* `starts` has the ranges of their tables */
+    uint64_t epoch[SLOT_COUNT];           /* of the highest claim */
+} Survey;
+
+static const Belief *self_of(const TraceState *state, HostId host)
+{
+    return state_belief(state, host, state->hosts.items[host].node);
+}
+
+/* Finds the first range of a set from *end on. */
+static bool next_range(const TraceState *state, SlotsId slots, uint32_t *first, uint32_t *end)
+{
+    if (slots == SLOTS_EMPTY || *end >= SLOT_COUNT) return false;
+    const uint64_t *words = bitpool_words(state->slots, slots);
+    *first = bitset_next(words, SLOT_COUNT, *end);
+    if (*first >= SLOT_COUNT) return false;
+    *end = bitset_next_clear(words, SLOT_COUNT, *first);
+    return true;
+}
+
+static void mark_range(Survey *self, uint32_t first, uint32_t end)
+{
+    bitset_add(self->starts, first);
+    bitset_add(self->starts, end);
+}
+
+static void read_entries(Survey *self, HostId from, HostId observer)
+{
+    const TraceState *state = self->state;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) self->entry[slot] = HOST_NONE;
+    for (uint32_t node = 0; observer != HOST_NONE && node < state->nodes.count; node++) {
+        SlotsId slots = state_belief(state, observer, (NodeId)node)->slots;
+        for (uint32_t slot, end = 0; next_range(state, slots, &slot, &end);)
+            while (slot < end) self->entry[slot++] = state->nodes.items[node].host;
+    }
+    if (from == HOST_NONE) return;
+    const ClientMap *map = &state->hosts.items[from].client_map;
+    for (uint32_t i = 0; i < map->count; i++) {
+        if (map->items[i].host == HOST_NONE) continue;
+        uint32_t end = i + 1 < map->count ? map->items[i + 1].first : SLOT_COUNT;
+        for (uint32_t slot = map->items[i].first; slot < end; slot++)
+            self->entry[slot] = map->items[i].host;
+    }
+}
+
+static void read_claims(Survey *self, HostId host)
+{
+    const TraceState *state = self->state;
+    const HostState *process = &state->hosts.items[host];
+    SlotsId claim = service_claim(state, host);
+    for (uint32_t i = 0; i < process->open_slots.count; i++)
+        mark_range(self, process->open_slots.items[i].slot, process->open_slots.items[i].slot + 1U);
+    if (claim == SLOTS_EMPTY) return;
+    if (state_runs_node(process)) bitset_add(self->voters, host);
+    for (uint32_t first, end = 0; next_range(state, claim, &first, &end);)
+        mark_range(self, first, end);
+}
+
+/* An entry that does not claim a slot redirects by its own table. */
+static void read_table(Survey *self, HostId host)
+{
+    const TraceState *state = self->state;
+    bitset_add(self->scanned, host);
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        const Belief *belief = state_belief(state, host, (NodeId)node);
+        if (belief->slots == SLOTS_EMPTY ||
+            belief->slots == service_claim(state, state->nodes.items[node].host))
+            continue;
+        for (uint32_t first, end = 0; next_range(state, belief->slots, &first, &end);)
+            mark_range(self, first, end);
+    }
+}
+
+/* A replica can replace a primary that no quorum reaches, if it reaches one itself (protocol.md §5.3, §6.6). */
+static void find_replaceable(Survey *self)
+{
+    const TraceState *state = self->state;
+    for (uint32_t i = 0; i < state->hosts.count && state->rules.count > 0; i++) {
+        const HostState *replica = &state->hosts.items[i];
+        if (!state_runs_node(replica)) continue;
+        const Belief *own = self_of(state, (HostId)i);
+        if (own->primary == NODE_NONE || own->flags & FLAG_NOFAILOVER) continue;
+        HostId primary = state->nodes.items[own->primary].host;
+        uint32_t quorum = sides_quorum(replica->size);
+        /* The replica counts itself, but has no vote. */
+        if (!sides_reaches_quorum(state, primary, self->voters, replica->size - quorum + 1U) &&
+            sides_reaches_quorum(state, (HostId)i, self->voters, quorum + 1))
+            bitset_add(self->replaceable, primary);
+    }
+}
+
+/* Does a node that `host` knows claim the slot with a higher epoch? Nodes of other clusters do not count. */
+static bool is_replaced(const Survey *self, HostId host, uint16_t slot)
+{
+    const TraceState *state = self->state;
+    uint64_t epoch = self_of(state, host)->epoch;
+    if (self->epoch[slot] <= epoch || !bitpool_has(state->slots, service_claim(state, host), slot))
+        return false;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        if (bitset_has(self->voters, i) && self_of(state, (HostId)i)->epoch > epoch &&
+            bitpool_has(state->slots, service_claim(state, (HostId)i), slot) &&
+            state_belief(state, host, state->hosts.items[i].node)->flags != 0)
+            return true;
+    }
+    return false;
+}
+
+static void read_epochs(Survey *self)
+{
+    const TraceState *state = self->state;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (!bitset_has(self->voters, host)) continue;
+        const Belief *own = self_of(state, (HostId)host);
+        for (uint32_t slot, end = 0; next_range(state, own->slots, &slot, &end);) {
+            for (; slot < end; slot++)
+                if (self->epoch[slot] < own->epoch) self->epoch[slot] = own->epoch;
+        }
+    }
+}
+
+static ServiceState state_of(const Survey *self, SlotResult found, uint16_t slot)
+{
+    if (found.result == RESULT_PAUSED) return SERVICE_PAUSED;
+    if (result_is_wait(found.result)) return SERVICE_WAITING;
+    if (found.result != RESULT_SERVED) return SERVICE_REFUSED;
+    if (!bitset_has(self->voters, found.host)) return SERVICE_SERVED;
+    return bitset_has(self->replaceable, found.host) || is_replaced(self, found.host, slot)
+               ? SERVICE_AT_RISK
+               : SERVICE_SERVED;
+}
+
+static ServiceRange range_at(Survey *self, HostId from, uint16_t slot)
+{
+    const TraceState *state = self->state;
+    HostId entry = self->entry[slot];
+    if (entry != HOST_NONE && !bitset_has(self->scanned, entry) &&
+        state_runs_node(&state->hosts.items[entry]) &&
+        !bitpool_has(state->slots, service_claim(state, entry), slot))
+        read_table(self, entry);
+    SlotResult found = service_through(state, (SlotRequest){from, slot, ACCESS_WRITE}, entry);
+    uint32_t end = slot + 1U;
+    while (end < SLOT_COUNT && self->entry[end] == entry && !bitset_has(self->starts, end)) end++;
+    return (ServiceRange){slot,       (uint16_t)(end - 1), entry,
+                          found.host, found.result,        state_of(self, found, slot)};
+}
+
+static void add_range(Availability *out, ServiceRange range)
+{
+    ServiceRange *last = out->ranges.count ? &out->ranges.items[out->ranges.count - 1] : NULL;
+    out->slots[range.state] += range.last + 1U - range.first;
+    if (last && last->entry == range.entry && last->host == range.host &&
+        last->result == range.result && last->state == range.state)
+        last->last = range.last;
+    else array_push(NULL, &out->ranges, range);
+}
+
+void availability_from(Availability *out, const TraceState *state, HostId from, HostId observer)
+{
+    Survey *self = mem_alloc(NULL, sizeof(*self));
+    self->state = state;
+    array_clear(&out->ranges);
+    *out = (Availability){.ranges = out->ranges};
+    read_entries(self, from, observer);
+    for (uint32_t host = 0; host < state->hosts.count; host++) read_claims(self, (HostId)host);
+    read_epochs(self);
+    find_replaceable(self);
+    for (uint32_t slot = 0; slot < SLOT_COUNT;) {
+        ServiceRange range = range_at(self, from, (uint16_t)slot);
+        add_range(out, range);
+        slot = range.last + 1U;
+    }
+    mem_free(NULL, self, sizeof(*self));
+}
+
+void availability_deinit(Availability *availability)
+{
+    array_deinit(NULL, &availability->ranges);
+}
+
+static uint32_t rounded_percent(uint32_t slots)
+{
+    uint32_t percent = (slots * 100 + SLOT_COUNT / 2) / SLOT_COUNT;
+    return slots > 0 && percent == 0 ? 1 : percent;
+}
+
+uint32_t availability_percent(const Availability *availability, ServiceState state)
+{
+    const uint32_t *slots = availability->slots;
+    uint32_t largest = 0, sum = 0;
+    for (uint32_t i = 0; i < SERVICE_STATE_COUNT; i++) {
+        sum += rounded_percent(slots[i]);
+        if (slots[i] > slots[largest]) largest = i;
+    }
+    uint32_t percent = rounded_percent(slots[state]);
+    return (uint32_t)state == largest ? percent + 100 - sum : percent;
+}
