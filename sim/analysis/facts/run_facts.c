@@ -15,6 +15,7 @@ void run_facts_deinit(RunFacts *facts)
     faults_deinit(&facts->faults);
     failovers_deinit(&facts->failovers);
     outages_deinit(&facts->outages);
+    migrations_deinit(&facts->migrations);
     array_deinit(NULL, &facts->discards);
 }
 
@@ -25,4 +26,5 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
     faults_read(&facts->faults, record);
     failovers_take(&facts->failovers, trace, &facts->outline, &facts->faults, record);
     outages_take(&facts->outages, &facts->outline, record, has_changed);
+    migrations_take(&facts->migrations, &facts->outline, record);
 }

@@ -8,6 +8,7 @@
  *   outages.c    the outages of clients; stretches.c holds them
  *   failovers.c  detected failures and promotions
  *   discards.c   discarded writes
+ *   migrations.c slots that move; migration_progress.c counts them up to a moment
  *   membership.c whether a node has joined
  *   unserved.c   slots without a working primary
  *   outline.c    the state that these follow
@@ -17,6 +18,7 @@
 
 #include "sim/analysis/facts/discards.h"
 #include "sim/analysis/facts/failovers.h"
+#include "sim/analysis/facts/migrations.h"
 #include "sim/analysis/facts/outages.h"
 
 typedef struct RunFacts {
@@ -25,6 +27,7 @@ typedef struct RunFacts {
     Failovers failovers;
     Outages outages; /* their owner adds the operations of clients */
     Discards discards;
+    Migrations migrations;
 } RunFacts;
 
 void run_facts_init(RunFacts *facts);

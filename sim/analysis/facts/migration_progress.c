@@ -1,0 +1,87 @@
+/* migration_progress.c -- the progress of a migration at a moment (migrations.h). */
+#include "sim/analysis/facts/migrations.h"
+
+#include "sim/base/bitset.h"
+
+MigrationStatus migration_status(const SlotMigration *migration, Moment at)
+{
+    if (migration->end.seq == 0 || at.seq < migration->end.seq) return MIGRATION_RUNNING;
+    bool may_resume = migration->planned == 0 && migration->operation == 0 &&
+                      migration->status == MIGRATION_FINISHED &&
+                      at.time < migration->end.time + MIGRATION_SERIES_GAP;
+    return may_resume ? MIGRATION_RUNNING : migration->status;
+}
+
+/* The search starts at *cursor, since consecutive slots mostly have the same pair or the next one. */
+static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, HostId from,
+                               HostId to)
+{
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        PairProgress *pair = &progress->pairs.items[*cursor];
+        if (pair->from == from && pair->to == to) return pair;
+        *cursor = (*cursor + 1) % progress->pairs.count;
+    }
+    *cursor = progress->pairs.count;
+    array_push(NULL, &progress->pairs, (PairProgress){.from = from, .to = to});
+    return &progress->pairs.items[*cursor];
+}
+
+static void add_activity(const SlotMigration *migration, uint64_t seq, MigrationProgress *progress)
+{
+    bool runs = progress->status == MIGRATION_RUNNING;
+    uint32_t cursor = 0, count = array_until(&migration->transfers, seq);
+    for (uint32_t i = 0; i < count; i++) {
+        const SlotTransfer *transfer = &migration->transfers.items[i];
+        bool is_open = transfer->closed.seq == 0 || transfer->closed.seq > seq;
+        if (is_open) progress->open_slot = transfer->slot;
+        if (is_open || i + 1 == count)
+            need_pair(progress, &cursor, transfer->from, transfer->to)->is_active = runs;
+    }
+    count = array_until(&migration->atomic, seq);
+    progress->is_atomic = count > 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const AtomicEvent *event = &migration->atomic.items[i];
+        need_pair(progress, &cursor, event->source, event->target)->is_active =
+            runs && !atomic_step_is_final(event->step);
+    }
+}
+
+static void count_hosts(MigrationProgress *progress)
+{
+    uint64_t sources[BITSET_WORDS(HOSTS_MAX)] = {0}, targets[BITSET_WORDS(HOSTS_MAX)] = {0};
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        bitset_add(sources, progress->pairs.items[i].from);
+        bitset_add(targets, progress->pairs.items[i].to);
+    }
+    progress->sources = bitset_count(sources, ARRAY_LENGTH(sources));
+    progress->targets = bitset_count(targets, ARRAY_LENGTH(targets));
+}
+
+void migration_progress(const SlotMigration *migration, Moment at, MigrationProgress *out)
+{
+    array_clear(&out->pairs);
+    *out = (MigrationProgress){.status = migration_status(migration, at),
+                               .planned = migration->planned,
+                               .moved = array_until(&migration->moves, at.seq),
+                               .open_slot = SLOT_COUNT,
+                               .pairs = out->pairs};
+    uint32_t cursor = 0;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        const PlannedRange *range = &migration->plan.items[i];
+        need_pair(out, &cursor, range->from, range->to)->planned += range->last - range->first + 1U;
+    }
+    for (uint32_t i = 0; i < out->moved; i++) {
+        const MovedSlot *move = &migration->moves.items[i];
+        PairProgress *pair = need_pair(out, &cursor, move->from, move->to);
+        pair->moved++;
+        pair->keys += move->keys;
+        out->keys += move->keys;
+    }
+    add_activity(migration, at.seq, out);
+    count_hosts(out);
+}
+
+void migration_progress_deinit(MigrationProgress *progress)
+{
+    array_deinit(NULL, &progress->pairs);
+}

@@ -1,0 +1,364 @@
+/* migrations.c -- see migrations.h. */
+#include "sim/analysis/facts/migrations.h"
+
+#include "sim/base/bitset.h"
+#include "sim/trace/record.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+typedef struct TransferIndex {
+    uint32_t migration; /* 1 + its index; 0: the slot is not open */
+    uint32_t transfer;
+} TransferIndex;
+
+static Moment moment_of(const TraceRecord *record)
+{
+    return (Moment){record->seq, record->time};
+}
+
+static SlotMigration *begin(Migrations *migrations, const RunningOperation *operation,
+                            const TraceRecord *record)
+{
+    SlotMigration migration = {.begin = moment_of(record), .name = "migration"};
+    if (operation) {
+        migration.operation = operation->seq;
+        memcpy(migration.name, operation->name, sizeof(migration.name));
+    }
+    array_push(NULL, &migrations->list, migration);
+    return &migrations->list.items[migrations->list.count - 1];
+}
+
+static void end(SlotMigration *migration, bool is_finished, const TraceRecord *record)
+{
+    if (migration->status != MIGRATION_RUNNING) return;
+    migration->end = moment_of(record);
+    migration->status = is_finished ? MIGRATION_FINISHED : MIGRATION_STOPPED;
+}
+
+static void add_range(SlotMigration *migration, PlannedRange range)
+{
+    array_push(NULL, &migration->plan, range);
+    migration->planned += range.last - range.first + 1U;
+}
+
+/* The last migration that plans to move the slot to this host; NULL. */
+static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, HostId to)
+{
+    for (uint32_t i = migrations->list.count; i-- > 0;) {
+        SlotMigration *migration = &migrations->list.items[i];
+        for (uint32_t k = 0; k < migration->plan.count; k++) {
+            const PlannedRange *range = &migration->plan.items[k];
+            if (range->to == to && range->first <= slot && slot <= range->last) return migration;
+        }
+    }
+    return NULL;
+}
+
+/* --- operations --- */
+
+static const RunningOperation *find_operation(const Migrations *migrations, uint64_t seq)
+{
+    for (uint32_t i = 0; i < migrations->operations.count; i++) {
+        if (migrations->operations.items[i].seq == seq) return &migrations->operations.items[i];
+    }
+    return NULL;
+}
+
+static SlotMigration *of_operation(const Migrations *migrations, uint64_t seq)
+{
+    for (uint32_t i = migrations->list.count; seq > 0 && i-- > 0;) {
+        if (migrations->list.items[i].operation == seq) return &migrations->list.items[i];
+    }
+    return NULL;
+}
+
+static void take_begun(Migrations *migrations, const TraceRecord *record)
+{
+    RunningOperation operation = {.seq = record->seq};
+    TraceText name = record->u.OPERATION_BEGUN.name;
+    uint32_t size = name.size < MIGRATION_NAME_SIZE ? name.size : MIGRATION_NAME_SIZE - 1;
+    if (size > 0) memcpy(operation.name, name.chars, size);
+    array_push(NULL, &migrations->operations, operation);
+}
+
+/* "0-99=0>3 5462=1>3" */
+static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
+{
+    const RunningOperation *operation =
+        find_operation(migrations, record->u.OPERATION_PLAN.operation);
+    TraceText text = record->u.OPERATION_PLAN.slots;
+    if (!operation || text.size == 0) return;
+    SlotMigration *migration = NULL;
+    char *words = mem_alloc(NULL, (size_t)text.size + 1); /* all zero */
+    memcpy(words, text.chars, text.size);
+    for (char *at = words, *rest; *at; at = rest + strspn(rest, " ")) {
+        unsigned long first = strtoul(at, &rest, 10), last = first;
+        if (*rest == '-') last = strtoul(rest + 1, &rest, 10);
+        unsigned long from = *rest == '=' ? strtoul(rest + 1, &rest, 10) : HOST_NONE;
+        unsigned long to = *rest == '>' ? strtoul(rest + 1, &rest, 10) : HOST_NONE;
+        if (first > last || last >= SLOT_COUNT || from >= hosts || to >= hosts) break;
+        if (!migration) migration = begin(migrations, operation, record);
+        add_range(migration,
+                  (PlannedRange){(uint16_t)first, (uint16_t)last, (HostId)from, (HostId)to});
+    }
+    mem_free(NULL, words, (size_t)text.size + 1);
+}
+
+/* Atomic moves were counted when the target took the slots. So were those of `fix`, which also writes this record when
+ * it only returns keys to their owner. */
+static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
+{
+    const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
+    SlotMigration *migration = of_operation(migrations, moved->operation);
+    if (!migration || migration->status != MIGRATION_RUNNING) return;
+    if (migration->planned == 0 || migration->atomic.count > 0) return;
+    if (moved->slot >= SLOT_COUNT || moved->from >= hosts || moved->to >= hosts) return;
+    MovedSlot move = {record->seq, record->time, moved->slot, moved->from, moved->to, moved->keys};
+    array_push(NULL, &migration->moves, move);
+    if (migration->moves.count == migration->planned) end(migration, true, record);
+}
+
+static void take_ended(Migrations *migrations, const TraceRecord *record)
+{
+    const RunningOperation *operation =
+        find_operation(migrations, record->u.OPERATION_ENDED.operation);
+    if (!operation) return;
+    SlotMigration *migration = of_operation(migrations, operation->seq);
+    if (migration) {
+        bool is_complete = migration->moves.count >= migration->planned;
+        end(migration, record->u.OPERATION_ENDED.done && is_complete, record);
+    }
+    array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
+}
+
+/* --- open slots --- */
+
+static bool is_series(const SlotMigration *migration)
+{
+    return migration->planned == 0 && migration->operation == 0;
+}
+
+static const RunningOperation *running_fix(const Migrations *migrations)
+{
+    for (uint32_t i = 0; i < migrations->operations.count; i++) {
+        const RunningOperation *operation = &migrations->operations.items[i];
+        if (strcmp(operation->name, "fix") == 0) return operation;
+    }
+    return NULL;
+}
+
+/* The migration for a step that no plan contains. */
+static SlotMigration *need_unplanned(Migrations *migrations, const TraceRecord *record)
+{
+    const RunningOperation *fix = running_fix(migrations);
+    for (uint32_t i = migrations->list.count; i-- > 0;) {
+        SlotMigration *migration = &migrations->list.items[i];
+        if (fix ? migration->operation != fix->seq : !is_series(migration)) continue;
+        if (migration_status(migration, moment_of(record)) != MIGRATION_RUNNING) break;
+        migration->status = MIGRATION_RUNNING;
+        migration->end = (Moment){0};
+        return migration;
+    }
+    return begin(migrations, fix, record);
+}
+
+static SlotTransfer *open_transfer(const Migrations *migrations, uint32_t slot)
+{
+    if (!migrations->open || slot >= SLOT_COUNT) return NULL;
+    TransferIndex index = migrations->open[slot];
+    if (index.migration == 0) return NULL;
+    return &migrations->list.items[index.migration - 1].transfers.items[index.transfer];
+}
+
+static SlotMigration *of_open_slot(const Migrations *migrations, uint16_t slot)
+{
+    return &migrations->list.items[migrations->open[slot].migration - 1];
+}
+
+static void close_transfer(Migrations *migrations, SlotTransfer *transfer,
+                           const TraceRecord *record)
+{
+    SlotMigration *migration = of_open_slot(migrations, transfer->slot);
+    transfer->closed = moment_of(record);
+    migrations->open[transfer->slot].migration = 0;
+    if (--migration->open == 0 && is_series(migration))
+        end(migration, migration->moves.count > 0, record);
+}
+
+static void take_opened(Migrations *migrations, const TraceState *outline,
+                        const TraceRecord *record)
+{
+    const TraceSLOT_OPENED *mark = &record->u.SLOT_OPENED;
+    if (mark->slot >= SLOT_COUNT || mark->peer >= outline->nodes.count) return;
+    HostId peer = outline->nodes.items[mark->peer].host;
+    SlotTransfer transfer = {.opened = moment_of(record),
+                             .slot = mark->slot,
+                             .from = mark->importing ? peer : record->host,
+                             .to = mark->importing ? record->host : peer};
+    SlotMigration *migration = find_planned(migrations, mark->slot, transfer.to);
+    if (migration && migration->status != MIGRATION_RUNNING) migration = NULL;
+    SlotTransfer *earlier = open_transfer(migrations, mark->slot);
+    if (earlier && (!migration || migration == of_open_slot(migrations, mark->slot))) return;
+    if (earlier) close_transfer(migrations, earlier, record);
+    bool is_restored = record->time > 0 && outline->hosts.items[record->host].since == record->time;
+    if (!migration && is_restored) return; /* from nodes.conf */
+    if (!migration) migration = need_unplanned(migrations, record);
+    if (!migrations->open) migrations->open = mem_alloc(NULL, SLOT_COUNT * sizeof(TransferIndex));
+    migrations->open[mark->slot] = (TransferIndex){
+        (uint32_t)(migration - migrations->list.items) + 1, migration->transfers.count};
+    array_push(NULL, &migration->transfers, transfer);
+    migration->open++;
+}
+
+static bool has_mark(const TraceState *outline, HostId host, uint16_t slot)
+{
+    const OpenSlotStates *marks = &outline->hosts.items[host].open_slots;
+    uint32_t at;
+    array_search(at, 0, marks->count, marks->items[at].slot < slot);
+    return at < marks->count && marks->items[at].slot == slot;
+}
+
+static bool claims(const TraceState *outline, HostId host, uint16_t slot)
+{
+    NodeId node = outline->hosts.items[host].node;
+    return node != NODE_NONE &&
+           bitpool_has(outline->slots, state_belief(outline, host, node)->slots, slot);
+}
+
+/* The target has taken an open slot. An operation with a plan records that itself. */
+static void take_assigned(Migrations *migrations, const SlotTransfer *transfer,
+                          const TraceRecord *record)
+{
+    SlotMigration *migration = of_open_slot(migrations, transfer->slot);
+    if (migration->status != MIGRATION_RUNNING) migration = need_unplanned(migrations, record);
+    if (migration->planned > 0) return;
+    MovedSlot move = {record->seq,    record->time, transfer->slot,
+                      transfer->from, record->host, transfer->keys};
+    array_push(NULL, &migration->moves, move);
+    if (migration->open == 0 && is_series(migration)) end(migration, true, record);
+}
+
+static void take_closed(Migrations *migrations, const TraceState *outline,
+                        const TraceRecord *record)
+{
+    uint16_t slot = record->u.SLOT_CLOSED.slot;
+    SlotTransfer *transfer = open_transfer(migrations, slot);
+    if (!transfer) return;
+    if (record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot))
+        take_assigned(migrations, transfer, record);
+    if (!has_mark(outline, transfer->from, slot) && !has_mark(outline, transfer->to, slot))
+        close_transfer(migrations, transfer, record);
+}
+
+static void take_keys(Migrations *migrations, const TraceRecord *record)
+{
+    SlotTransfer *transfer = open_transfer(migrations, record->u.SLOT_KEYS.slot);
+    if (transfer && transfer->to == record->host) transfer->keys = record->u.SLOT_KEYS.keys;
+}
+
+/* A series has no record of its end, so it stops with a process that has one of its slots open. */
+static void take_exit(Migrations *migrations, const TraceRecord *record)
+{
+    for (uint32_t slot = 0; migrations->open && slot < SLOT_COUNT; slot++) {
+        const SlotTransfer *transfer = open_transfer(migrations, slot);
+        if (!transfer || (transfer->from != record->host && transfer->to != record->host)) continue;
+        SlotMigration *migration = of_open_slot(migrations, transfer->slot);
+        if (is_series(migration)) end(migration, false, record);
+    }
+}
+
+/* --- atomic migration --- */
+
+static void plan_atomic(SlotMigration *migration, const AtomicEvent *event, const uint64_t *slots)
+{
+    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0), after; first < SLOT_COUNT;
+         first = bitset_next(slots, SLOT_COUNT, after)) {
+        after = bitset_next_clear(slots, SLOT_COUNT, first);
+        add_range(migration, (PlannedRange){(uint16_t)first, (uint16_t)(after - 1), event->source,
+                                            event->target});
+    }
+}
+
+static void move_atomic(SlotMigration *migration, const AtomicEvent *event, const uint64_t *slots)
+{
+    MovedSlot move = {event->seq, event->time, 0, event->source, event->target, event->keys};
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        move.slot = (uint16_t)slot;
+        array_push(NULL, &migration->moves, move);
+        move.keys = 0;
+    }
+}
+
+/* A step after the end still belongs to its migration, unless it is a new attempt. */
+static void take_atomic(Migrations *migrations, const TraceState *outline,
+                        const TraceRecord *record)
+{
+    const TraceATOMIC_MIGRATION *step = &record->u.ATOMIC_MIGRATION;
+    if (step->peer >= outline->nodes.count || step->slots == SLOTS_EMPTY ||
+        step->slots >= bitpool_count(outline->slots))
+        return;
+    HostId peer = outline->nodes.items[step->peer].host;
+    AtomicEvent event = {.seq = record->seq,
+                         .time = record->time,
+                         .source = step->importing ? peer : record->host,
+                         .target = step->importing ? record->host : peer,
+                         .is_target = step->importing,
+                         .step = step->step,
+                         .slots = step->slots,
+                         .keys = step->keys};
+    const uint64_t *slots = bitpool_words(outline->slots, step->slots);
+    SlotMigration *migration =
+        find_planned(migrations, bitset_next(slots, SLOT_COUNT, 0), event.target);
+    if (!migration || (migration->status != MIGRATION_RUNNING && event.step == ATOMIC_CONNECTS)) {
+        migration = begin(migrations, NULL, record);
+        plan_atomic(migration, &event, slots);
+    }
+    array_push(NULL, &migration->atomic, event);
+    if (event.is_target && event.step == ATOMIC_DONE) move_atomic(migration, &event, slots);
+    if (migration->operation == 0 && atomic_step_is_final(event.step))
+        end(migration, event.step == ATOMIC_DONE, record);
+}
+
+void migrations_take(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
+{
+    uint32_t hosts = outline->hosts.count;
+    switch ((unsigned)record->type) {
+    case TRACE_OPERATION_BEGUN: take_begun(migrations, record); break;
+    case TRACE_OPERATION_PLAN: take_plan(migrations, hosts, record); break;
+    case TRACE_OPERATION_MOVED: take_moved(migrations, hosts, record); break;
+    case TRACE_OPERATION_ENDED: take_ended(migrations, record); break;
+    default: break;
+    }
+    if (record->host >= hosts) return;
+    switch ((unsigned)record->type) {
+    case TRACE_SLOT_OPENED: take_opened(migrations, outline, record); break;
+    case TRACE_SLOT_KEYS: take_keys(migrations, record); break;
+    case TRACE_SLOT_CLOSED: take_closed(migrations, outline, record); break;
+    case TRACE_PROCESS_EXITED: take_exit(migrations, record); break;
+    case TRACE_ATOMIC_MIGRATION: take_atomic(migrations, outline, record); break;
+    default: break;
+    }
+}
+
+void migrations_deinit(Migrations *migrations)
+{
+    for (uint32_t i = 0; i < migrations->list.count; i++) {
+        SlotMigration *migration = &migrations->list.items[i];
+        array_deinit(NULL, &migration->plan);
+        array_deinit(NULL, &migration->moves);
+        array_deinit(NULL, &migration->transfers);
+        array_deinit(NULL, &migration->atomic);
+    }
+    array_deinit(NULL, &migrations->list);
+    array_deinit(NULL, &migrations->operations);
+    if (migrations->open) mem_free(NULL, migrations->open, SLOT_COUNT * sizeof(TransferIndex));
+    migrations->open = NULL;
+}
+
+const SlotMigration *migrations_last(const Migrations *migrations, uint64_t seq)
+{
+    uint32_t count = array_until(&migrations->list, seq);
+    return count > 0 ? &migrations->list.items[count - 1] : NULL;
+}
