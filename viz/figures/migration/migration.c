@@ -226,8 +226,11 @@ static void read_state(const FigureInput *input, Migration *migration)
 bool migration_find(const FigureInput *input, Migration *migration)
 {
     int slot = migration_named_slot(input);
+    uint32_t followed = SLOT_COUNT; /* unlike `slot`, this option needs no watched keys */
+    figure_number(input, "follow", SLOT_COUNT - 1, &followed);
     *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}};
     if (!find_atomic(input, slot, migration)) {
+        if (followed < SLOT_COUNT) slot = (int)followed;
         if (slot < 0) slot = current_slot(input->model);
         if (slot < 0 || slot >= SLOT_COUNT) return false;
         migration->slot = migration->last_slot = (uint16_t)slot;

@@ -1,0 +1,279 @@
+/* walk.c -- see walk.h. */
+#include "viz/figures/migration/walk.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/migration/migration.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define RECORDS_MAX 1024U /* of one type that are examined */
+#define ENOUGH_KEYS 6U    /* for a slot to be a good example */
+
+/* --- steps --- */
+
+/* Keeps the steps in order. Only SLOT_STEP_KEYS repeats. */
+static void add_step(SlotWalk *walk, SlotStepKind kind, Moment at)
+{
+    uint32_t place = walk->count;
+    if (place == SLOT_STEPS_MAX) return;
+    for (uint32_t i = 0; i < walk->count; i++) {
+        if (walk->steps[i].kind == kind &&
+            (kind != SLOT_STEP_KEYS || walk->steps[i].at.seq == at.seq))
+            return;
+    }
+    for (; place > 0 && walk->steps[place - 1].at.seq > at.seq; place--)
+        walk->steps[place] = walk->steps[place - 1];
+    walk->steps[place] = (SlotStep){at, kind};
+    walk->count++;
+}
+
+static Records records_of(const RunIndex *index, const SlotTransfer *transfer, TraceType type)
+{
+    Records records = records_between(&index->records, (int)type, transfer->opened.seq - 1,
+                                      transfer->closed.seq ? transfer->closed.seq : index->seq);
+    if (records.count > RECORDS_MAX) records.count = RECORDS_MAX;
+    return records;
+}
+
+static void add_marks(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
+{
+    TraceRecord record;
+    Records records = records_of(index, transfer, TRACE_SLOT_OPENED);
+    while (records_take_first(&records, &record)) {
+        bool imports = record.u.SLOT_OPENED.importing;
+        if (record.u.SLOT_OPENED.slot != walk->slot ||
+            record.host != (imports ? walk->to : walk->from))
+            continue;
+        /* The count of keys follows its mark. */
+        uint32_t counts =
+            records_between(&index->records, TRACE_SLOT_KEYS, record.seq, record.seq + 1).count;
+        add_step(walk, imports ? SLOT_STEP_IMPORTING : SLOT_STEP_MIGRATING,
+                 (Moment){record.seq + counts, record.time});
+    }
+    records = records_of(index, transfer, TRACE_SLOT_CLOSED);
+    while (records_take_first(&records, &record)) {
+        bool imports = record.u.SLOT_CLOSED.importing;
+        if (record.u.SLOT_CLOSED.slot != walk->slot ||
+            record.host != (imports ? walk->to : walk->from))
+            continue;
+        add_step(walk, imports ? SLOT_STEP_TARGET_CLOSES : SLOT_STEP_SOURCE_CLOSES,
+                 (Moment){record.seq, record.time});
+    }
+}
+
+/* The middle batch of keys, and the last one. */
+static void add_batches(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
+{
+    Moment batches[RECORDS_MAX];
+    uint32_t count = 0, at_source = 0, at_target = 0;
+    TraceRecord record;
+    Records records = records_of(index, transfer, TRACE_SLOT_KEYS);
+    while (records_take_first(&records, &record)) {
+        uint32_t keys = record.u.SLOT_KEYS.keys;
+        if (record.u.SLOT_KEYS.slot != walk->slot) continue;
+        if (record.host == walk->to) at_target = keys;
+        if (record.host != walk->from) continue;
+        if (keys < at_source && at_target > 0) batches[count++] = (Moment){record.seq, record.time};
+        at_source = keys;
+    }
+    if (count == 0) return;
+    add_step(walk, SLOT_STEP_KEYS, batches[(count - 1) / 2]);
+    add_step(walk, SLOT_STEP_KEYS, batches[count - 1]);
+}
+
+/* The first ASK that reaches a client before either node closes the slot. */
+static void add_ask(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
+{
+    uint64_t closed = index->seq;
+    for (uint32_t i = walk->count; i-- > 0;) {
+        if (walk->steps[i].kind >= SLOT_STEP_TARGET_CLOSES) closed = walk->steps[i].at.seq;
+    }
+    uint32_t end = array_until(&index->redirects, closed);
+    for (uint32_t i = array_until(&index->redirects, transfer->opened.seq); i < end; i++) {
+        const Redirect *redirect = &index->redirects.items[i];
+        if (!redirect->ask || redirect->slot != walk->slot || redirect->by != walk->from) continue;
+        add_step(walk, SLOT_STEP_ASK, (Moment){redirect->seq, redirect->time});
+        return;
+    }
+}
+
+/* The first attempt. */
+static void add_atomic(const RunIndex *index, const SlotMigration *migration, SlotWalk *walk)
+{
+    for (uint32_t i = 0; i < migration->atomic.count; i++) {
+        const AtomicEvent *event = &migration->atomic.items[i];
+        Moment at = {event->seq, event->time};
+        if (!bitpool_has(index->facts->outline.slots, event->slots, walk->slot)) continue;
+        walk->from = event->source;
+        walk->to = event->target;
+        walk->atomic_slots = event->slots;
+        if (event->step == ATOMIC_CONNECTS) add_step(walk, SLOT_STEP_CONNECT, at);
+        if (event->step == ATOMIC_COPIES && !event->is_target) add_step(walk, SLOT_STEP_COPY, at);
+        if (event->step == ATOMIC_PAUSES && !event->is_target) add_step(walk, SLOT_STEP_PAUSE, at);
+        if (event->step == ATOMIC_DONE) {
+            add_step(walk, event->is_target ? SLOT_STEP_SWITCH : SLOT_STEP_RELEASE, at);
+        } else if (atomic_step_is_final(event->step)) {
+            add_step(walk, SLOT_STEP_ABORT, at);
+            return;
+        }
+    }
+}
+
+/* The last kind of step before the owner changes shows the most. */
+static void choose_shown(SlotWalk *walk)
+{
+    SlotStepKind limit = walk->atomic_slots == SLOTS_EMPTY ? SLOT_STEP_ASK : SLOT_STEP_PAUSE;
+    walk->shown = 0;
+    for (uint32_t i = 1; i < walk->count; i++) {
+        SlotStepKind kind = walk->steps[i].kind;
+        if (kind <= limit && kind > walk->steps[walk->shown].kind) walk->shown = i;
+    }
+}
+
+bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
+                    SlotWalk *walk)
+{
+    *walk = (SlotWalk){.slot = slot, .atomic_slots = SLOTS_EMPTY};
+    if (slot >= SLOT_COUNT) return false;
+    snprintf(walk->rows, sizeof(walk->rows), "follow\t%u\nhide\tepochs\n", slot);
+    add_atomic(index, migration, walk);
+    for (uint32_t i = 0; walk->count == 0 && i < migration->transfers.count; i++) {
+        const SlotTransfer *transfer = &migration->transfers.items[i];
+        if (transfer->slot != slot) continue;
+        walk->from = transfer->from;
+        walk->to = transfer->to;
+        add_marks(index, transfer, walk);
+        add_batches(index, transfer, walk);
+        add_ask(index, transfer, walk);
+    }
+    choose_shown(walk);
+    return walk->count > 0;
+}
+
+/* --- slides --- */
+
+/* An early slot with several keys; SLOT_COUNT if no slot has begun to move. */
+static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migration, uint64_t until)
+{
+    if (migration->atomic.count > 0) {
+        const uint64_t *slots =
+            bitpool_words(index->facts->outline.slots, migration->atomic.items[0].slots);
+        return (uint16_t)bitset_next(slots, SLOT_COUNT, 0);
+    }
+    uint32_t count = array_until(&migration->transfers, until);
+    if (count == 0) return SLOT_COUNT;
+    const SlotTransfer *best = migration->transfers.items;
+    for (uint32_t i = 1; i < count / 4 && best->keys < ENOUGH_KEYS; i++) {
+        if (migration->transfers.items[i].keys > best->keys) best = &migration->transfers.items[i];
+    }
+    return best->slot;
+}
+
+/* A little after half of the moves: at exactly half, an even plan is between two pairs of nodes. */
+static Moment find_middle(const SlotMigration *migration, const MigrationSlides *slides)
+{
+    const MovedSlot *moves = migration->moves.items;
+    uint32_t count = array_until(&migration->moves, slides->result.seq);
+    if (count == 0) return (Moment){0};
+    uint32_t before_last = array_until(&migration->moves, moves[count - 1].seq - 1);
+    uint32_t at = count * 54 / 100;
+    if (before_last == 0) return (Moment){0};
+    if (at >= before_last) at = before_last - 1;
+    Moment middle = {moves[at].seq, moves[at].time};
+    const SlotWalk *walk = &slides->slot;
+    if (walk->count > 0 && walk->steps[walk->count - 1].at.seq > middle.seq)
+        middle = walk->steps[walk->count - 1].at;
+    return middle.seq < moves[count - 1].seq ? middle : (Moment){0};
+}
+
+void migration_slides(const RunIndex *index, const SlotMigration *migration, Moment until,
+                      MigrationSlides *slides)
+{
+    SlotWalk *walk = &slides->slot;
+    *slides = (MigrationSlides){.plan = migration->begin, .result = until};
+    snprintf(slides->rows, sizeof(slides->rows), "show\tservice\nmigration\t%" PRIu64 "\n",
+             migration->begin.seq);
+    slot_walk_find(index, migration, choose_slot(index, migration, until.seq), walk);
+    while (walk->count > 0 && walk->steps[walk->count - 1].at.seq > until.seq) walk->count--;
+    choose_shown(walk);
+    slides->middle = find_middle(migration, slides);
+}
+
+/* --- sentences --- */
+
+/* $S is the source, $T the target, $N the slot, $C the slots of an atomic migration, and $K the keys at the source. */
+typedef struct StepText {
+    const char *event, *effect;
+} StepText;
+
+static const StepText texts[] = {
+    [SLOT_STEP_IMPORTING] = {"One slot in detail: $T marks **slot $N** as `IMPORTING`.",
+                             "The slot still belongs to $S."},
+    [SLOT_STEP_MIGRATING] = {"One slot in detail: $S marks **slot $N** as `MIGRATING`.",
+                             "It has $K to move to $T."},
+    [SLOT_STEP_KEYS] =
+        {"One slot in detail: `MIGRATE` moves the keys of **slot $N** from $S to $T.",
+         "$S still owns the slot, and replies `ASK` for a key that has left."},
+    [SLOT_STEP_ASK] =
+        {"One slot in detail: a client requests a key of **slot $N** that is not on $S.",
+         "`ASK` redirects this one request to $T."},
+    [SLOT_STEP_TARGET_CLOSES] = {"$T becomes the owner of **slot $N**, in place of $S.",
+                                 "It announces this to the other nodes."},
+    [SLOT_STEP_SOURCE_CLOSES] = {"$S gives up **slot $N**.",
+                                 "From now on it replies `MOVED`, which redirects clients to $T."},
+    [SLOT_STEP_CONNECT] = {"One move in detail: $S and $T connect to migrate **$C** atomically.",
+                           "The owner is still $S."},
+    [SLOT_STEP_COPY] = {"$S copies the keys of **$C** to $T, and then each new write.",
+                        "It keeps all keys, so no request needs `ASK`."},
+    [SLOT_STEP_PAUSE] = {"One move in detail: $S has copied **$C** to $T, and pauses writes.",
+                         "The owner changes when $T has the last write."},
+    [SLOT_STEP_SWITCH] = {"$T becomes the owner of **$C** in one step.",
+                          "Writes at $S wait until it learns of this."},
+    [SLOT_STEP_RELEASE] = {"$S gives up **$C**, and resumes writes.",
+                           "From now on it replies `MOVED`, which redirects clients to $T."},
+    [SLOT_STEP_ABORT] = {"The atomic migration of **$C** from $S to $T is aborted.", ""}};
+static const StepText target_cancels = {"$T stops importing **slot $N** from $S.",
+                                        "It has not become the owner."};
+static const StepText source_cancels = {"$S stops migrating **slot $N** to $T.",
+                                        "It still claims the slot."};
+
+static void append_count(Text *out, uint32_t count, const char *noun)
+{
+    text_append(out, "%s %s%s", count > 0 ? count_text(count).chars : "no", noun,
+                count == 1 ? "" : "s");
+}
+
+static void expand(const SlotWalk *walk, const Model *model, const char *text, Text *out)
+{
+    const HostState *hosts = model->state.hosts.items;
+    for (; *text; text++) {
+        switch (*text == '$' ? *++text : 0) {
+        case 'S': text_append(out, "*%s*", hosts[walk->from].name); break;
+        case 'T': text_append(out, "*%s*", hosts[walk->to].name); break;
+        case 'N': text_append(out, "%u", walk->slot); break;
+        case 'C':
+            append_count(out, bitpool_members(model->state.slots, walk->atomic_slots), "slot");
+            break;
+        case 'K': append_count(out, model_slot_keys(model, walk->slot, walk->from), "key"); break;
+        default: text_append(out, "%c", *text);
+        }
+    }
+}
+
+void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Text *effect)
+{
+    uint32_t count =
+        array_count_until(walk->steps, walk->count, sizeof(SlotStep), model->state.seq);
+    text_clear(event);
+    text_clear(effect);
+    if (count == 0) return;
+    SlotStepKind kind = walk->steps[count - 1].kind;
+    const StepText *text = &texts[kind];
+    if (kind == SLOT_STEP_TARGET_CLOSES && !migration_claims(model, walk->to, walk->slot))
+        text = &target_cancels;
+    if (kind == SLOT_STEP_SOURCE_CLOSES && migration_claims(model, walk->from, walk->slot))
+        text = &source_cancels;
+    expand(walk, model, text->event, event);
+    expand(walk, model, text->effect, effect);
+}
