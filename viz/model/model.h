@@ -212,6 +212,7 @@ typedef struct Model {
     SimTime time;
     HostId looked_at; /* model_look_at */
     uint16_t cluster; /* of several: whose slots and contests are told here */
+    bool is_belief;   /* from model_seen_create */
     TraceState state;
     ARRAY_OF(Shard) shards;
     ARRAY_OF(Island) islands;           /* empty islands (no running host) included */

@@ -7,6 +7,7 @@
 static void copy_without_faults(const Model *truth, HostId observer, Model *seen)
 {
     *seen = *truth;
+    seen->is_belief = true;
     memset(&seen->hosts, 0, sizeof(seen->hosts));
     memset(&seen->state.hosts, 0, sizeof(seen->state.hosts));
     seen->state.slots = bitpool_create(NULL, SLOT_COUNT);

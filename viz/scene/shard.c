@@ -53,6 +53,8 @@ bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *
     for (uint32_t i = 0; i < palette->pin_count; i++) {
         if (palette->pins[i] == shard) hue = palette->count <= SHARD_HUES ? shard : i;
     }
+    if (palette->by_position && shard < HOSTS_MAX)
+        hue = bitset_has(palette->affected, shard) ? HUE_AFFECTED : HUE_PLAIN;
     if (hue < SHARD_HUES) {
         *fill = theme->shard[hue];
         *ink = theme->shard_ink[hue];

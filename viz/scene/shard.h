@@ -12,6 +12,8 @@
 
 #define SHARD_PINS_MAX  3u
 #define SHARD_NAME_SIZE 8u
+#define HUE_PLAIN       0 /* blue */
+#define HUE_AFFECTED    5 /* sky blue */
 
 typedef struct ShardPalette {
     const Theme *theme;
@@ -19,6 +21,8 @@ typedef struct ShardPalette {
     bool all_have_hues;
     uint16_t pins[SHARD_PINS_MAX]; /* only when not all have hues */
     uint32_t pin_count;
+    bool by_position; /* instead of pins: shards have HUE_AFFECTED or HUE_PLAIN */
+    uint64_t affected[BITSET_WORDS_HOSTS];
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);

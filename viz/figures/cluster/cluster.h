@@ -21,6 +21,7 @@
  *   pill_rows.c the places of their pills where the lanes are too short
  *   arrows.c    their arrows and pills
  *   traffic.c   bulk traffic
+ *   vantage.c   what clients get, in percent of the slots
  *   figure.c    the order of all this, and the cues */
 #ifndef CLUSTER_CLUSTER_H
 #define CLUSTER_CLUSTER_H

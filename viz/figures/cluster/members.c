@@ -3,6 +3,7 @@
 
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/vantage.h"
 
 #include <string.h>
 
@@ -10,8 +11,6 @@
 #define STACKED_SHARDS    3u /* drawn beside a stack, unless more are in focus */
 #define STACKED_SIDES_MAX 4u
 #define SLOT_WORDS        BITSET_WORDS(SLOT_COUNT)
-#define IDLE_CLIENT       (3 * SIM_SEC) /* the dashboard drops a stopped client after this time */
-#define RECENT_EVENTS     256u
 
 const NodeBox *cluster_node(const Cluster *self, HostId host)
 {
@@ -254,27 +253,10 @@ static void add_nodes(Cluster *self, uint32_t index, const uint64_t *chosen)
 
 /* --- clients --- */
 
-/* The group of the node that answered the client last. */
 static uint32_t client_group(const Cluster *self, HostId client)
 {
-    const RunIndex *index = self->input->index;
-    uint32_t end = array_until(&index->clients, self->model->state.seq);
-    for (uint32_t i = end; i-- > 0 && end - i <= RECENT_EVENTS;) {
-        const ClientEvent *event = &index->clients.items[i];
-        if (event->client == client && event->operation.to < self->model->hosts.count)
-            return self->group_of[event->operation.to];
-    }
-    return 0;
-}
-
-static bool has_stopped(const Cluster *self, HostId client)
-{
-    const RunIndex *index = self->input->index;
-    const IndexEntry *rest = run_index_last(&index->rests, self->model->state.seq, client);
-    if (self->input->beats || !rest || !rest->is_end) return false;
-    const IndexEntry *call = run_index_last(&index->calls, self->model->state.seq, client);
-    SimTime last = call && call->time > rest->time ? call->time : rest->time;
-    return self->model->time > last + IDLE_CLIENT;
+    HostId contact = cluster_client_contact(self->input, client);
+    return contact == HOST_NONE ? 0 : self->group_of[contact];
 }
 
 static void add_client(Cluster *self, HostId host, const Side *side)
@@ -308,7 +290,7 @@ static void find_clients(Cluster *self, uint32_t most_sides)
         HostId host = (HostId)i;
         if (!figure_has_actor(self->input, host) || !figure_is_client(self->input, host)) continue;
         self->has_client_row = true;
-        if (has_stopped(self, host)) continue;
+        if (cluster_client_has_stopped(self->input, host)) continue;
         uint16_t island = cluster_facts(self, host)->island;
         const Side *side = need_side(self, island, client_group(self, host), 0);
         for (uint32_t k = 0; !side && k < self->side_count; k++) {

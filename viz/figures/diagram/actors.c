@@ -40,21 +40,42 @@ static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, floa
     return object;
 }
 
+/* Each sign is a few strokes, in hundredths of the radius. */
+void symbol_badge(Diagram *diagram, Badge badge, Point center, float radius)
+{
+    static const struct {
+        uint32_t count;
+        int8_t lines[4][4];
+    } signs[] = {[BADGE_DOWN] = {2, {{-38, -38, 38, 38}, {38, -38, -38, 38}}},
+                 [BADGE_REFUSING] = {2, {{-45, -5, 45, -5}, {-45, 5, 45, 5}}},
+                 [BADGE_IMPAIRED] = {2, {{0, -52, 0, 10}, {0, 48, 0, 52}}},
+                 [BADGE_LINK] = {3, {{-65, 0, -38, 0}, {38, 0, 65, 0}, {15, -50, -15, 50}}},
+                 [BADGE_SUSPECTED] =
+                     {4, {{-28, -40, 5, -58}, {5, -58, 32, -28}, {32, -28, 0, 14}, {0, 52, 0, 56}}},
+                 [BADGE_PAUSED] = {2, {{-28, -40, -28, 40}, {28, -40, 28, 40}}},
+                 [BADGE_PROMOTED] = {3, {{0, 50, 0, -50}, {-42, -10, 0, -52}, {42, -10, 0, -52}}}};
+    const Theme *colors = &diagram->colors;
+    bool is_harm = badge < BADGE_SUSPECTED;
+    float unit = radius / 100;
+    draw_disc(&diagram->list, center, radius, is_harm ? colors->danger : colors->text, STROKE_NONE);
+    for (uint32_t i = 0; i < signs[badge].count; i++) {
+        const int8_t *line = signs[badge].lines[i];
+        draw_line(&diagram->list,
+                  (Point){center.x + unit * (float)line[0], center.y + unit * (float)line[1]},
+                  (Point){center.x + unit * (float)line[2], center.y + unit * (float)line[3]},
+                  stroke_round(is_harm ? colors->danger_ink : colors->ink, radius * 0.22F));
+    }
+}
+
 static void draw_badge(Diagram *diagram, NodeLook look, Point center, float radius)
 {
-    const Theme *colors = &diagram->colors;
-    if (!look.is_down && !look.is_frozen) return;
+    if (!look.badge && !look.is_down && !look.is_frozen) return;
     draw_disc(&diagram->list, center, radius * 1.2f, diagram->background, STROKE_NONE);
-    if (look.is_down) {
-        symbol_error(diagram, center, radius);
-        return;
-    }
-    draw_disc(&diagram->list, center, radius, colors->text, STROKE_NONE);
-    for (int side = -1; side <= 1; side += 2) {
-        float x = center.x + (float)side * radius * 0.28f;
-        draw_line(&diagram->list, (Point){x, center.y - radius * 0.4f},
-                  (Point){x, center.y + radius * 0.4f}, stroke_round(colors->ink, radius * 0.22f));
-    }
+    symbol_badge(diagram,
+                 look.badge     ? look.badge
+                 : look.is_down ? BADGE_DOWN
+                                : BADGE_PAUSED,
+                 center, radius);
 }
 
 static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
@@ -62,6 +83,9 @@ static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
     TextStyle style = diagram_card_text(diagram, look);
     style.size = fmaxf(TEXT_SIZE_SMALL, roundf(size * (strlen(look.name) > 2 ? 0.33f : 0.37f)));
     if (size < SMALL_NODE) style.size = fmaxf(TEXT_SIZE_SMALL, roundf(size * 0.5f));
+    if (diagram->is_dense)
+        style.size = fmaxf(TEXT_SIZE_DENSE,
+                           roundf(size * (0.48F - 0.05F * fmaxf((float)strlen(look.name), 2))));
     if (look.name_size > 0) style.size = look.name_size;
     style.weight = WEIGHT_BOLD;
     style.align = ALIGN_CENTER;
@@ -72,6 +96,7 @@ static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
 float diagram_node_width(const Diagram *diagram, NodeLook look, float size)
 {
     float text = diagram_text_width(diagram, name_style(diagram, look, size), look.name);
+    if (diagram->is_dense) return fmaxf(size, ceilf(text) + (text > 56 ? 18.0F : 9.0F));
     return fmaxf(size, ceilf(text) + (size < SMALL_NODE ? 14.0f : 20.0f));
 }
 
@@ -79,7 +104,7 @@ DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float
 {
     float width = diagram_node_width(diagram, look, size);
     Rect rect = {center.x - width / 2, center.y - size / 2, width, size};
-    bool is_small = size < SMALL_NODE;
+    bool is_small = size < (diagram->is_dense ? 62 : SMALL_NODE);
     float radius = look.role == NODE_REPLICATES ? size / 2 : size * 0.17f;
     DiagramObject *object = draw_body(diagram, look, rect, radius, is_small ? 3 : 4);
     diagram_text(diagram, center, name_style(diagram, look, size), look.name);
@@ -126,7 +151,8 @@ DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const ch
 
 static TextStyle client_style(const Diagram *diagram, ClientLook look)
 {
-    return (TextStyle){.weight = WEIGHT_SEMIBOLD,
+    return (TextStyle){.size = diagram->is_dense ? 18 : 0,
+                       .weight = WEIGHT_SEMIBOLD,
                        .is_mono = look.host == HOST_NONE,
                        .align = ALIGN_CENTER,
                        .color = look.is_down ? diagram->colors.text3 : diagram->colors.text,
@@ -136,7 +162,8 @@ static TextStyle client_style(const Diagram *diagram, ClientLook look)
 
 float diagram_client_width(const Diagram *diagram, ClientLook look)
 {
-    return fmaxf(104, diagram_text_width(diagram, client_style(diagram, look), look.name) + 30);
+    float text = diagram_text_width(diagram, client_style(diagram, look), look.name);
+    return diagram->is_dense ? fmaxf(48, text + 18) : fmaxf(104, text + 30);
 }
 
 DiagramObject *diagram_client(Diagram *diagram, ClientLook look, Rect screen)
@@ -144,9 +171,11 @@ DiagramObject *diagram_client(Diagram *diagram, ClientLook look, Rect screen)
     DiagramObject *object = diagram_object(diagram, OBJECT_CLIENT, look.host, look.name);
     object->state = look.is_down ? NODE_STATE_DOWN : 0;
     Color edge = look.is_down ? diagram->colors.ghost : diagram->colors.text2;
-    draw_rect(&diagram->list, screen, 8, diagram->colors.raised, stroke_solid(edge, 3));
-    draw_rect(&diagram->list, (Rect){screen.x - 12, rect_bottom(screen) + 5, screen.w + 24, 7},
-              3.5f, edge, STROKE_NONE);
+    float scale = diagram->is_dense ? 0.5F : 1;
+    Rect base = {screen.x, rect_bottom(screen) + 5 * scale, screen.w, 7 * scale};
+    draw_rect(&diagram->list, screen, 8 * scale, diagram->colors.raised,
+              stroke_solid(edge, 1 + 2 * scale));
+    draw_rect(&diagram->list, rect_inset(base, -12 * scale, 0), base.h / 2, edge, STROKE_NONE);
     TextStyle style = client_style(diagram, look);
     style.width = screen.w - 12;
     Point at = {screen.x + screen.w / 2, screen.y + (screen.h > 70 ? 22 : screen.h / 2)};

@@ -24,6 +24,7 @@ void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPale
     array_clear(&diagram->objects);
     array_clear(&diagram->paths);
     diagram->metrics = metrics;
+    diagram->is_dense = false;
     diagram->palette = *palette;
     diagram->background = palette->theme->stage;
     diagram_focus(diagram, true);
@@ -74,7 +75,7 @@ static Rect joined(Rect a, Rect b)
 bool diagram_is_host(const DiagramObject *object)
 {
     return (object->kind == OBJECT_NODE || object->kind == OBJECT_CLIENT) &&
-           object->host != HOST_NONE;
+           object->host < HOSTS_MAX;
 }
 
 Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextMetrics *metrics)

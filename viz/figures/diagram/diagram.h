@@ -50,6 +50,7 @@ typedef struct DiagramObject {
     char value[OBJECT_TEXT_SIZE];   /* of a key */
     uint32_t state;                 /* the NodeRole, KeyStyle, RangeState, ... of its kind */
     uint16_t first_slot, last_slot; /* of a range */
+    uint16_t zoom;                  /* 1 + the option `zoom` that enlarges it; 0: there is none */
     bool in_focus;
     Entrance entrance;
     bool follows;          /* a new message that starts when the other new ones have arrived */
@@ -69,6 +70,7 @@ typedef struct Diagram {
     Theme colors;     /* the theme, with weaker text colours while out of focus */
     Color background; /* what the next objects stand on; the stage unless the figure changes it */
     bool in_focus;
+    bool is_dense; /* nodes and clients are tighter, and text goes down to TEXT_SIZE_DENSE */
 } Diagram;
 
 /* Empties the diagram and keeps its memory. An all-zero diagram is valid here. */
@@ -83,7 +85,8 @@ DiagramObject *diagram_object(Diagram *diagram, ObjectKind kind, HostId host, co
 /* The first object of a kind with this host (HOST_NONE: any) and name (NULL: any), or NULL. */
 const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostId host,
                                   const char *name);
-bool diagram_is_host(const DiagramObject *object); /* a node or a client, but not the operator */
+bool diagram_is_host(
+    const DiagramObject *object); /* a node or a client, but not the operator or a real client */
 /* What an item covers. Of a text, the height of its capitals. */
 Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextMetrics *metrics);
 
@@ -95,7 +98,8 @@ Color diagram_ink(const Diagram *diagram, uint16_t shard);
 Color diagram_stroke(const Diagram *diagram, uint16_t shard);
 
 #define TEXT_SIZE_LABEL 22.0f
-#define TEXT_SIZE_SMALL 20.0f /* nothing in a figure is smaller */
+#define TEXT_SIZE_SMALL 20.0f /* nothing is smaller, except in a dense figure */
+#define TEXT_SIZE_DENSE 16.0F
 
 typedef enum TextWeight { WEIGHT_MEDIUM, WEIGHT_SEMIBOLD, WEIGHT_BOLD } TextWeight;
 

@@ -29,6 +29,50 @@ Rect range_rect(Rect bar, uint16_t first, uint16_t last)
     return (Rect){left, bar.y, right - left, bar.h};
 }
 
+const char *range_word(RangeState state)
+{
+    static const char *const words[] = {"served", "at risk", "paused", "waiting", "refused"};
+    return words[state - RANGE_SERVED];
+}
+
+bool range_is_harm(RangeState state)
+{
+    return state != RANGE_SERVED && state != RANGE_PAUSED;
+}
+
+TextStyle symbol_service(Diagram *diagram, Rect rect, RangeState state, Color hue)
+{
+    DrawList *list = &diagram->list;
+    const Theme *colors = &diagram->colors;
+    if (state == RANGE_REFUSED) {
+        draw_rect(list, rect, 0, colors->danger, STROKE_NONE);
+        if (rect.w > 40)
+            draw_pattern(list, rect, 0, PATTERN_CROSS_HATCH, colors->danger_bg, 9, 1.6F);
+        else if (rect.w >= 12 && rect.h >= 12)
+            symbol_cross(diagram, rect_center(rect), 3, colors->danger_ink, 1.8F);
+        return (TextStyle){.color = colors->danger_ink, .on = colors->danger};
+    }
+    if (state == RANGE_WAITING || state == RANGE_PAUSED) {
+        TextStyle style = {.color = colors->danger_text, .on = colors->danger_bg};
+        if (state == RANGE_PAUSED)
+            style = (TextStyle){.color = colors->text2, .on = colors->raised};
+        draw_rect(list, rect, 0, style.on, STROKE_NONE);
+        draw_pattern(list, rect, 0, PATTERN_HATCH, style.color, 7, 2.8F);
+        return style;
+    }
+    draw_rect(list, rect, 0, hue, STROKE_NONE);
+    if (state == RANGE_AT_RISK) {
+        draw_rect(list, rect_inset(rect, 1, 1), 0, COLOR_NONE, stroke_solid(colors->stage, 4));
+        draw_rect(list, rect_inset(rect, 1, 1), 0, COLOR_NONE,
+                  stroke_dashed(colors->danger_text, 3, 5, 3));
+    } else if (rect.w > 40 && rect.h >= 28) {
+        float y = rect_bottom(rect) - 2;
+        draw_line(list, (Point){rect.x + 3, y}, (Point){rect_right(rect) - 2, y},
+                  stroke_dashed(COMB, 4, 1, 5));
+    }
+    return (TextStyle){.on = hue};
+}
+
 /* Draws the strip, and returns the style of its label. */
 static TextStyle draw_strip(Diagram *diagram, RangeLook look, Rect rect)
 {
@@ -96,12 +140,8 @@ static Point on_curve(Point top, Point bottom, float t)
     return (Point){top.x + (bottom.x - top.x) * across, top.y + (bottom.y - top.y) * down};
 }
 
-DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Rect range,
-                              Rect mouth)
+void symbol_funnel(Diagram *diagram, Rect range, Rect mouth, Color fill)
 {
-    DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
-    object->host = owner;
-    object->id += shard; /* it follows the slots to a promoted replica */
     Point points[2 * (FUNNEL_STEPS + 1)];
     float top = rect_bottom(range);
     for (uint32_t i = 0; i <= FUNNEL_STEPS; i++) {
@@ -110,8 +150,19 @@ DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Re
         points[ARRAY_LENGTH(points) - 1 - i] =
             on_curve((Point){rect_right(range), top}, (Point){rect_right(mouth), mouth.y}, t);
     }
-    Color fill = color_alpha(diagram_stroke(diagram, shard), diagram->in_focus ? FUNNEL_MIX : 0.4f);
     draw_polygon(&diagram->list, points, ARRAY_LENGTH(points), fill, STROKE_NONE);
+    if (mouth.h > 0) draw_rect(&diagram->list, mouth, 0, fill, STROKE_NONE);
+}
+
+DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Rect range,
+                              Rect mouth)
+{
+    DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
+    object->host = owner;
+    object->id += shard; /* it follows the slots to a promoted replica */
+    Color fill = color_alpha(diagram_stroke(diagram, shard), diagram->in_focus ? FUNNEL_MIX : 0.4f);
+    mouth.h = 0;
+    symbol_funnel(diagram, range, mouth, fill);
     return object;
 }
 

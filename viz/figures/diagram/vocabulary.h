@@ -5,6 +5,7 @@
 #ifndef DIAGRAM_VOCABULARY_H
 #define DIAGRAM_VOCABULARY_H
 
+#include "sim/analysis/facts/availability.h"
 #include "viz/figures/diagram/diagram.h"
 
 /* --- actors.c --- */
@@ -16,6 +17,17 @@
 typedef enum NodeRole { NODE_OWNS_SLOTS, NODE_WITHOUT_SLOTS, NODE_REPLICATES } NodeRole;
 #define NODE_STATE_DOWN 0x100u /* added to the role in DiagramObject.state */
 
+typedef enum Badge {
+    BADGE_NONE,
+    BADGE_DOWN,
+    BADGE_REFUSING,
+    BADGE_IMPAIRED, /* any other fault of the node */
+    BADGE_LINK,     /* a fault of some of its links */
+    BADGE_SUSPECTED,
+    BADGE_PAUSED,
+    BADGE_PROMOTED
+} Badge;
+
 typedef struct NodeLook {
     HostId host;
     const char *name;
@@ -23,11 +35,13 @@ typedef struct NodeLook {
     NodeRole role;
     bool is_down, is_frozen;
     float name_size; /* 0: it suits the size of the node */
+    Badge badge;     /* BADGE_NONE: that of a node that is down or frozen */
 } NodeLook;
 
 /* A closed node. A long name makes it wider, up to twice its size; node_width is the result. */
 DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float size);
 float diagram_node_width(const Diagram *diagram, NodeLook look, float size);
+void symbol_badge(Diagram *diagram, Badge badge, Point center, float radius);
 /* An open node, with its name, a role and a note in the header. Both texts may be "". */
 DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const char *role,
                             const char *note);
@@ -91,8 +105,23 @@ typedef enum RangeState {
     RANGE_COPY,        /* in a client's slot map: no comb */
     RANGE_PLANNED,     /* a dashed outline */
     RANGE_UNREACHABLE, /* its owner is on another side of a partition */
-    RANGE_NOT_SERVED   /* its owner is down, or there is none */
+    RANGE_NOT_SERVED,  /* its owner is down, or there is none */
+    RANGE_SERVED, /* this and the following ones say what a request gets, in the order of ServiceState */
+    RANGE_AT_RISK,
+    RANGE_PAUSED,
+    RANGE_WAITING,
+    RANGE_REFUSED
 } RangeState;
+
+static inline RangeState range_state_of(ServiceState state)
+{
+    return (RangeState)(RANGE_SERVED + (int)state);
+}
+
+/* These three are for the states from RANGE_SERVED on. The symbol returns the style of a label on it. */
+const char *range_word(RangeState state); /* "at risk" */
+bool range_is_harm(RangeState state);
+TextStyle symbol_service(Diagram *diagram, Rect rect, RangeState state, Color hue);
 
 typedef struct RangeLook {
     HostId host; /* the owner */
@@ -110,6 +139,8 @@ float range_slot_x(Rect bar, uint16_t slot);
 /* Joins the bottom edge of a range to a part of the top edge of its owner. */
 DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Rect range,
                               Rect mouth);
+/* Its shape, which continues down to the bottom of `mouth`. */
+void symbol_funnel(Diagram *diagram, Rect range, Rect mouth, Color fill);
 /* Stripes in the target's hue: slots that are leaving. */
 void symbol_stripes(Diagram *diagram, Rect rect, uint16_t target_shard);
 /* A frame around slots that have two owners. */
