@@ -1,7 +1,7 @@
 /* run_index.c -- see run_index.h. */
 #include "viz/scene/run_index.h"
 
-#include "sim/analysis/metrics/metrics.h"
+#include "sim/analysis/metrics/requests.h"
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 #include <string.h>
@@ -74,7 +74,7 @@ void run_index_clear(RunIndex *index)
     array_clear(&index->alone);
     array_clear(&index->questions);
     run_index_real_clear(index);
-    index->seq = 0;
+    index->seq = index->limit = 0;
     index->first_read = 0;
     index->parts = (ClientParts){0};
 }
@@ -337,10 +337,12 @@ void run_index_update(RunIndex *index, const Trace *trace)
     TraceRecord record;
     if (trace_count(trace) < index->seq) run_index_clear(index);
     if (!index->measure) index->measure = metrics_create();
+    requests_enable(index->measure);
     index->facts = metrics_facts(index->measure);
     run_index_warm(index);
     run_index_keep(index);
     while (index->seq < trace_count(trace)) {
+        if (index->limit > 0 && index->seq >= index->limit) return;
         trace_get(trace, ++index->seq, &record);
         metrics_take(index->measure, trace, &record);
         look_at(index, &record);

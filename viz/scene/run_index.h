@@ -121,8 +121,9 @@ typedef struct HeatCache HeatCache; /* viz/scene/heat.c */
 typedef struct Measured Measured;   /* viz/scene/measured.c */
 
 typedef struct RunIndex {
-    uint64_t seq;          /* looked at up to here */
-    Metrics *measure;      /* what clients got, in numbers; NULL before the first look */
+    uint64_t seq;     /* looked at up to here */
+    uint64_t limit;   /* later records are not read yet, and `measure` has no rows; 0: no limit */
+    Metrics *measure; /* what clients got, in numbers; NULL before the first look */
     const RunFacts *facts; /* those of `measure` */
     HeatCache *heat;       /* of the last seconds that were asked for */
     Measured *measured;    /* and other numbers of them */

@@ -111,6 +111,7 @@ typedef struct UiState {
     /* The run stands beside another future of it: everybody has the place that he has in this model, whatever
      * happens. NULL: it is alone. */
     const Model *beside;
+    const char *caption;    /* of the episode, with markup; NULL: none */
     const char *other_view; /* that V opens; NULL: none */
     const Ask *ask;         /* a question of the view with its answers; NULL: none is open */
 } UiState;

@@ -34,6 +34,7 @@ static void deinit(Metrics *measure)
     mem_free(NULL, measure->slots, SLOT_COUNT * sizeof(*measure->slots));
     mem_free(NULL, measure->slot_since, SLOT_COUNT * sizeof(*measure->slot_since));
     programs_deinit(measure);
+    request_log_destroy(measure->requests);
     array_deinit(NULL, &measure->pending);
     array_deinit(NULL, &measure->slow);
     array_deinit(NULL, &measure->machines);
@@ -198,6 +199,8 @@ static void take_operation(Metrics *measure, const TraceRecord *record)
     count_machine(measure, record->time, record->host, what_of(&operation), weight);
     outages_take_operation(&measure->facts.outages, &measure->facts.outline, record, &operation);
     bool was_vain = is_vain(record, &operation, &since);
+    request_log_add(measure->requests, record->host, (Stretch){since, record->time},
+                    what_of(&operation), weight);
     if (operation.is_workload) {
         Rhythm *rhythm = &machine_at(measure, record->host)->rhythm;
         pending_follow_workload(rhythm, since, record->time);
@@ -327,6 +330,8 @@ static void take(Metrics *measure, const Trace *trace, const TraceRecord *record
 {
     if (!counts(measure, record)) return;
     bool is_rare = trace_type_level((TraceType)record->type) < 2;
+    if (record->type == TRACE_SERVER_CONDITION)
+        request_log_take_condition(measure->requests, &measure->facts.outline, record);
     if (is_rare) run_facts_take(&measure->facts, trace, record);
     look_for_lag(measure, record);
     switch (record->type) {

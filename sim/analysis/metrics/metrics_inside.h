@@ -5,6 +5,7 @@
  *   impact.c         outage, failed requests and discarded writes (impact.h)
  *   pending.c        operations that have not completed
  *   programs.c       the records of real clients
+ *   requests.c       requests by sending time (requests.h)
  *   tally.c          counts over time
  *   tally_store.c    where they are kept
  *   annotations.c          what happened meanwhile */
@@ -92,6 +93,8 @@ typedef struct MarkPlace { /* a mark that has not ended */
     bool lost_power; /* never labelled as a restart */
 } MarkPlace;
 
+typedef struct RequestLog RequestLog; /* requests.c */
+
 struct Metrics {
     uint64_t seq;         /* records read */
     uint64_t pending_seq; /* ... when `pending` was listed */
@@ -129,6 +132,7 @@ struct Metrics {
     /* When the oldest of them began: of all, of workloads, by slot; SIM_TIME_NEVER */
     SimTime since, workload_since, *slot_since; /* the array: NULL until a slot has waited */
 
+    RequestLog *requests; /* NULL: not enabled */
     ARRAY_OF(Annotation) marks;
     ARRAY_OF(MarkPlace) open_marks;
 };
@@ -136,6 +140,16 @@ struct Metrics {
 /* metrics_table.c: the outages that are over; *since: the one that lasts, or SIM_TIME_NEVER. */
 const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32_t number,
                                  SimTime *since);
+
+/* requests.c. All accept a NULL log. */
+void request_log_destroy(RequestLog *log);
+/* `number` is that of the client. The span of a pending request ends at SIM_TIME_NEVER. */
+void request_log_add(RequestLog *log, uint32_t number, Stretch span, uint32_t what,
+                     uint32_t weight);
+void request_log_drop_pending(RequestLog *log);
+/* Reads a SERVER_CONDITION, which `outline` has not read yet. */
+void request_log_take_condition(RequestLog *log, const TraceState *outline,
+                                const TraceRecord *record);
 
 /* pending.c */
 void pending_begin_call(Metrics *measure, const TraceRecord *record);

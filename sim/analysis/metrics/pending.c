@@ -59,11 +59,14 @@ SimSpan pending_end_call(Metrics *measure, const TraceRecord *record)
 
 static void add(Metrics *measure, Pending pending)
 {
-    if (pending.begun > measure->end || measure->end - pending.begun < OVERDUE) return;
+    if (pending.begun > measure->end) return;
     if (pending.client >= measure->machines.count) return; /* a trace may come from anywhere */
     if (!measure->machines.items[pending.client].is_client) return;
     if (measure->is_limited && !bitset_has(measure->only, pending.client)) return;
-    array_push(NULL, &measure->pending, pending);
+    if (!pending.is_part)
+        request_log_add(measure->requests, pending.client, (Stretch){pending.begun, SIM_TIME_NEVER},
+                        pending.what, pending.weight);
+    if (measure->end - pending.begun >= OVERDUE) array_push(NULL, &measure->pending, pending);
 }
 
 static void add_calls(Metrics *measure)
@@ -145,6 +148,7 @@ static void forget(Metrics *measure)
         set_slot_since(measure, pending->slot, SIM_TIME_NEVER);
     }
     array_clear(&measure->pending);
+    request_log_drop_pending(measure->requests);
     measure->since = measure->workload_since = SIM_TIME_NEVER;
 }
 
