@@ -61,7 +61,7 @@ static bool same_part(const OperationPart *a, const OperationPart *b)
     return SAME(from) && SAME(to) && SAME(planned) && SAME(moved);
 }
 
-static bool same_range(const OperationRange *a, const OperationRange *b)
+static bool same_range(const PlannedRange *a, const PlannedRange *b)
 {
     return SAME(first) && SAME(last) && SAME(from) && SAME(to);
 }

@@ -23,7 +23,7 @@ static Arrived *need_target(AllArrived *all, HostId to)
 static void collect(const OperationModel *operation, AllArrived *all)
 {
     for (uint32_t i = 0; i < operation->plan.count; i++) {
-        const OperationRange *range = &operation->plan.items[i];
+        const PlannedRange *range = &operation->plan.items[i];
         Arrived *arrived = need_target(all, range->to);
         for (uint32_t slot = range->first; slot <= range->last; slot++) {
             if (!bitset_has(operation->moved_slots, slot)) continue;

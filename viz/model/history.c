@@ -1,4 +1,5 @@
 /* history.c -- reads the records once and keeps journals of what the questions are about. */
+#include "sim/analysis/facts/outline.h"
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
 #include "viz/model/inside.h"
@@ -11,7 +12,7 @@ void history_init(History *history, const Trace *trace)
 {
     memset(history, 0, sizeof(*history));
     history->trace = trace;
-    history->slots = bitpool_create(NULL, SLOT_COUNT);
+    state_init(&history->outline, NULL);
     history->accepted = bitpool_create(NULL, SLOT_COUNT);
 }
 
@@ -34,7 +35,8 @@ void history_deinit(History *history)
     array_deinit(NULL, &history->changes);
     history_real_deinit(history);
     for (int i = 0; i < MARK_KIND_COUNT; i++) array_deinit(NULL, &history->marks[i]);
-    bitpool_destroy(history->slots);
+    state_deinit(&history->outline);
+    migrations_deinit(&history->migrations);
     bitpool_destroy(history->accepted);
     text_deinit(&history->scratch);
 }
@@ -101,15 +103,7 @@ static void read_definition(History *history, const TraceRecord *record)
         node->host = record->host;
         array_push(NULL, &history->changes, record->seq); /* its lane has another name */
     } else if (record->type == TRACE_SLOTS_DEFINED) {
-        uint64_t words[SLOT_COUNT / 64];
-        Error err = {{0}};
-        bool read = text_parse_ranges(scratch(history, record->u.SLOTS_DEFINED.ranges), words,
-                                      SLOT_COUNT, &err);
-        SIM_ASSERT(read);
-        bitpool_release(history->slots);
         bitpool_release(history->accepted);
-        uint32_t id = bitpool_intern(history->slots, words);
-        SIM_ASSERT(id == record->u.SLOTS_DEFINED.slots);
     }
 }
 
@@ -335,7 +329,6 @@ static void read_record(History *history, const TraceRecord *record)
     case TRACE_ROLE_CHANGED: read_role(history, record); break;
     case TRACE_OPERATION_BEGUN:
     case TRACE_OPERATION_PLAN:
-    case TRACE_OPERATION_MOVED:
     case TRACE_OPERATION_STEPS:
     case TRACE_OPERATION_STEP:
     case TRACE_OPERATION_ENDED: history_operation(history, record); break;
@@ -380,6 +373,8 @@ static void read_membership(History *history, const TraceRecord *record)
 void history_take(History *history, const TraceRecord *record)
 {
     SIM_ASSERT(record->seq == history->seq + 1);
+    state_apply_outline(&history->outline, record);
+    migrations_take(&history->migrations, &history->outline, record);
     read_record(history, record);
     read_fault(history, record);
     if (record->host < history->hosts.count) read_membership(history, record);

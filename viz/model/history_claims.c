@@ -57,10 +57,10 @@ static uint32_t accepted(History *history, const HostTrack *host)
     if (!(host->flags & FLAG_PRIMARY) || observed_result(&server, ACCESS_WRITE) != RESULT_SERVED)
         return SLOTS_EMPTY;
     uint64_t words[SLOT_COUNT / 64];
-    memcpy(words, bitpool_words(history->slots, host->slots), sizeof(words));
+    memcpy(words, bitpool_words(history->outline.slots, host->slots), sizeof(words));
     for (uint32_t i = 0; host->open && i < SLOT_COUNT / 64; i++)
         words[i] &= ~host->open->migrating[i] | host->open->has_keys[i];
-    const uint64_t *paused = bitpool_words(history->slots, host->paused);
+    const uint64_t *paused = bitpool_words(history->outline.slots, host->paused);
     for (uint32_t i = 0; i < SLOT_COUNT / 64; i++) words[i] &= ~paused[i];
     return bitpool_intern(history->accepted, words);
 }

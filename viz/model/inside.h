@@ -92,14 +92,6 @@ typedef struct NodeTrack {
     HostId former_host;   /* `host` before that record */
 } NodeTrack;
 
-typedef struct OperationMove { /* a slot has gone */
-    uint64_t seq;
-    SimTime time;
-    uint16_t slot;
-    HostId from, to;
-    uint32_t keys;
-} OperationMove;
-
 typedef struct StepList { /* what an operation will do; a later list replaces it */
     uint64_t seq;
     ARRAY_OF(OperationStep) steps; /* without their words, which belong to the trace */
@@ -117,25 +109,12 @@ typedef struct VersionNews { /* a host, or all (HOST_NONE), follows other rules 
     uint8_t version; /* index of its name */
 } VersionNews;
 
-typedef struct AtomicNews { /* of one side of slots that go all at once */
-    uint64_t seq;
-    SimTime time;
-    HostId source, target;
-    bool is_target; /* who tells it */
-    AtomicStep step;
-    SlotsId slots;
-    uint32_t keys;
-} AtomicNews;
-
 typedef struct OperationTrack {
-    uint64_t seq, planned_seq, ended_seq; /* 0: not yet */
+    uint64_t seq, ended_seq; /* 0: not yet */
     SimTime begun, ended;
     char name[16];
     bool done;
-    bool is_by_hand; /* CLUSTER MIGRATESLOTS or MIGRATION IMPORT, without an operator's plan */
-    ARRAY_OF(OperationRange) plan;
-    ARRAY_OF(OperationMove) moves;
-    ARRAY_OF(AtomicNews) atomic;
+    bool has_plan;
     ARRAY_OF(StepList) lists;
     ARRAY_OF(StepNews) news;
 } OperationTrack;
@@ -220,6 +199,8 @@ typedef struct History {
     ARRAY_OF(HostTrack) hosts;
     ARRAY_OF(NodeTrack) nodes;
     FaultList faults;
+    TraceState outline;
+    Migrations migrations;
     ARRAY_OF(uint64_t) interesting; /* seqs */
     ARRAY_OF(uint64_t) changes;     /* seqs at which a mark was made; a seq may be there twice */
     Marks marks[MARK_KIND_COUNT];
@@ -235,8 +216,7 @@ typedef struct History {
     ClientParts parts;
     uint64_t answered_seq;        /* the first request of a client ended; 0: none has */
     uint32_t open_marks;          /* of all running processes, and operations with a plan */
-    BitPool *slots;               /* ids are those of the trace */
-    BitPool *accepted;            /* the same less the slots whose writes are sent on */
+    BitPool *accepted;            /* the slots of nodes, less those whose writes are sent on */
     uint16_t writers[SLOT_COUNT]; /* how many accept writes for it */
     uint32_t contested;           /* slots with two or more */
     bool is_split;                /* two of them are of one cluster */
@@ -264,11 +244,10 @@ void history_carry(History *history, NodeId node, uint16_t shard, const TraceRec
 /* operation.c: news of redis-cli --cluster. */
 void history_operation(History *history, const TraceRecord *record);
 void operations_deinit(History *history);
-/* atomic.c: ATOMIC_MIGRATION; has the slot come so? how far it was at a record. */
-void history_atomic(History *history, const TraceRecord *record);
-bool atomic_has_taken(const OperationTrack *track, const History *history, uint16_t slot,
-                      HostId to);
-void atomic_at(const OperationTrack *track, uint64_t seq, AtomicModel *atomic);
+/* The command that a migration belongs to: its operation, or for a bare atomic command the migration itself. Of a
+ * series of moves without a command, `seq` is 0. */
+OperationTrack history_command(const History *history, const SlotMigration *migration);
+void history_atomic(History *history, const TraceRecord *record);  /* atomic.c: ATOMIC_MIGRATION */
 void history_version(History *history, const TraceRecord *record); /* versions.c: RULES_SET */
 /* procedure.c: OPERATION_STEPS and OPERATION_STEP. */
 void track_steps(OperationTrack *track, const TraceRecord *record);

@@ -5,39 +5,43 @@
 #define HIGH_LEAST 6 /* redirects of a bin that fill the lane when there are few */
 
 /* The last operation of the window that has moved several slots; NULL. */
-static const OperationTrack *visible(const LaneWork *work)
+static const SlotMigration *visible(const LaneWork *work)
 {
     const History *history = work->history;
-    for (uint32_t i = history->operations.count; i > 0; i--) {
-        const OperationTrack *track = &history->operations.items[i - 1];
-        bool is_over = track->ended_seq && track->ended_seq <= work->seq;
-        bool is_atomic = track->atomic.count > 0 && track->atomic.items[0].seq <= work->seq;
-        bool has_moved = track->moves.count >= 2 && track->moves.items[1].seq <= work->seq;
-        if (!is_atomic && !has_moved) continue;
-        return is_over && track->ended < work->from ? NULL : track;
+    for (uint32_t i = history->migrations.list.count; i > 0; i--) {
+        const SlotMigration *migration = &history->migrations.list.items[i - 1];
+        OperationTrack command = history_command(work->history, migration);
+        bool is_over = command.ended_seq && command.ended_seq <= work->seq;
+        bool is_atomic = migration->atomic.count > 0 && migration->atomic.items[0].seq <= work->seq;
+        bool has_moved = migration->moves.count >= 2 && migration->moves.items[1].seq <= work->seq;
+        if (command.seq == 0 || (!is_atomic && !has_moved)) continue;
+        return is_over && command.ended < work->from ? NULL : migration;
     }
     return NULL;
 }
 
 uint64_t lanes_moves_key(const LaneWork *work)
 {
-    const OperationTrack *track = visible(work);
-    if (!track) return 0;
-    bool is_over = track->ended_seq && track->ended_seq <= work->seq;
-    uint64_t news = array_until(&track->moves, work->seq) + array_until(&track->atomic, work->seq);
-    return track->seq << 16 | news << 1 | is_over;
+    const SlotMigration *migration = visible(work);
+    if (!migration) return 0;
+    OperationTrack command = history_command(work->history, migration);
+    bool is_over = command.ended_seq && command.ended_seq <= work->seq;
+    uint64_t news =
+        array_until(&migration->moves, work->seq) + array_until(&migration->atomic, work->seq);
+    return command.seq << 16 | news << 1 | is_over;
 }
 
-static void add_sources(LaneWork *work, const OperationTrack *track)
+static void add_sources(LaneWork *work, const SlotMigration *migration)
 {
     Lane *lane = lane_add(work, "Slots out");
-    uint32_t count = array_until(&track->moves, work->seq);
-    bool is_over = track->ended_seq && track->ended_seq <= work->seq;
+    uint32_t count = array_until(&migration->moves, work->seq);
+    OperationTrack command = history_command(work->history, migration);
+    bool is_over = command.ended_seq && command.ended_seq <= work->seq;
     for (uint32_t first = 0, end; first < count; first = end) {
-        HostId from = track->moves.items[first].from;
-        for (end = first + 1; end < count && track->moves.items[end].from == from;) end++;
-        SimTime begun = first ? track->moves.items[first - 1].time : track->begun;
-        SimTime to = end < count || is_over ? track->moves.items[end - 1].time : SIM_TIME_NEVER;
+        HostId from = migration->moves.items[first].from;
+        for (end = first + 1; end < count && migration->moves.items[end].from == from;) end++;
+        SimTime begun = first ? migration->moves.items[first - 1].time : command.begun;
+        SimTime to = end < count || is_over ? migration->moves.items[end - 1].time : SIM_TIME_NEVER;
         LaneSpan *span = lane_bar(work, lane, begun, to, "%s: %u slot%s", lane_host(work, from),
                                   end - first, end - first == 1 ? "" : "s");
         if (span) span->shard = model_shard_of(work->model, from);
@@ -45,29 +49,29 @@ static void add_sources(LaneWork *work, const OperationTrack *track)
 }
 
 /* HOST_NONE: there are several. */
-static HostId only_target(const OperationTrack *track)
+static HostId only_target(const SlotMigration *migration)
 {
-    if (track->plan.count == 0)
-        return track->moves.count > 0 ? track->moves.items[0].to : HOST_NONE;
-    HostId to = track->plan.items[0].to;
-    for (uint32_t i = 0; i < track->plan.count; i++) {
-        if (track->plan.items[i].to != to) return HOST_NONE;
+    if (migration->plan.count == 0)
+        return migration->moves.count > 0 ? migration->moves.items[0].to : HOST_NONE;
+    HostId to = migration->plan.items[0].to;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        if (migration->plan.items[i].to != to) return HOST_NONE;
     }
     return to;
 }
 
 /* While slots go at once, the writes of a source wait: mostly for a moment, at worst for ten seconds. */
-static void add_pauses(LaneWork *work, const OperationTrack *track)
+static void add_pauses(LaneWork *work, const SlotMigration *migration)
 {
-    uint32_t count = array_until(&track->atomic, work->seq);
+    uint32_t count = array_until(&migration->atomic, work->seq);
     if (count == 0) return;
     Lane *lane = lane_add(work, "Write pause");
     for (uint32_t i = 0; i < count; i++) {
-        const AtomicNews *news = &track->atomic.items[i];
+        const AtomicEvent *news = &migration->atomic.items[i];
         SimTime end = SIM_TIME_NEVER;
         if (news->is_target || news->step != ATOMIC_PAUSES) continue;
         for (uint32_t k = i + 1; k < count && end == SIM_TIME_NEVER; k++) {
-            const AtomicNews *later = &track->atomic.items[k];
+            const AtomicEvent *later = &migration->atomic.items[k];
             bool is_end =
                 !later->is_target && later->source == news->source && later->step != ATOMIC_GRANTS;
             if (is_end) end = later->time;
@@ -79,11 +83,11 @@ static void add_pauses(LaneWork *work, const OperationTrack *track)
 
 void lanes_moves(LaneWork *work)
 {
-    const OperationTrack *track = visible(work);
-    if (!track) return;
-    add_pauses(work, track);
-    add_sources(work, track);
-    HostId to = only_target(track);
+    const SlotMigration *migration = visible(work);
+    if (!migration) return;
+    add_pauses(work, migration);
+    add_sources(work, migration);
+    HostId to = only_target(migration);
     Lane *lane = to == HOST_NONE ? lane_add(work, "Slots in")
                                  : lane_add(work, "Slots of %s", lane_host(work, to));
     lane->curve = CURVE_ARRIVED;
@@ -104,18 +108,18 @@ SimTime lane_bin_end(const LaneOptions *options, uint32_t bin)
 
 static void fill_arrived(const LaneWork *work, Lane *lane)
 {
-    const OperationTrack *track = visible(work);
-    if (!track) return;
+    const SlotMigration *migration = visible(work);
+    if (!migration) return;
     HostId to = lane->curve_host;
-    uint32_t count = array_until(&track->moves, work->seq), at = 0, arrived = 0, planned = 0;
-    for (uint32_t i = 0; i < track->plan.count; i++) {
-        const OperationRange *range = &track->plan.items[i];
+    uint32_t count = array_until(&migration->moves, work->seq), at = 0, arrived = 0, planned = 0;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        const PlannedRange *range = &migration->plan.items[i];
         if (to == HOST_NONE || range->to == to) planned += range->last - range->first + 1u;
     }
     for (uint32_t bin = 0; bin < work->options->bins; bin++) {
         SimTime end = lane_bin_end(work->options, bin);
-        for (; at < count && track->moves.items[at].time < end; at++)
-            arrived += to == HOST_NONE || track->moves.items[at].to == to;
+        for (; at < count && migration->moves.items[at].time < end; at++)
+            arrived += to == HOST_NONE || migration->moves.items[at].to == to;
         array_push(NULL, &lane->values, arrived);
         if (end > work->now) break;
     }

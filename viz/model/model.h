@@ -9,6 +9,7 @@
 #ifndef MODEL_MODEL_H
 #define MODEL_MODEL_H
 
+#include "sim/analysis/facts/migrations.h"
 #include "sim/analysis/facts/service.h"
 #include "sim/analysis/facts/sides.h"
 #include "sim/base/array.h"
@@ -116,11 +117,6 @@ typedef struct OpenSlotModel {
     uint32_t source_keys, target_keys; /* in the slot, where the mark is */
 } OpenSlotModel;
 
-typedef struct OperationRange { /* of a plan: slots that go together */
-    uint16_t first, last;
-    HostId from, to;
-} OperationRange;
-
 /* Slots that an operation moves from one node to another. */
 typedef struct OperationPart {
     HostId from, to;
@@ -153,7 +149,7 @@ typedef struct OperationModel {
     SimSpan left;                  /* at the pace so far; 0: not known, or nothing is left */
     AtomicModel atomic;
     ARRAY_OF(OperationPart) parts; /* in the order of the plan */
-    ARRAY_OF(OperationRange) plan; /* in the order of the moves */
+    ARRAY_OF(PlannedRange) plan;   /* in the order of the moves */
     uint64_t planned_slots[BITSET_WORDS(SLOT_COUNT)], moved_slots[BITSET_WORDS(SLOT_COUNT)];
     uint64_t recent_slots[BITSET_WORDS(SLOT_COUNT)];
 } OperationModel;
@@ -271,6 +267,11 @@ Opinion model_opinion(const Model *model, HostId host);
 void model_unheard(const Model *model, uint32_t behind[HOSTS_MAX]);
 /* The first slot whose holder does not serve a write, as what happens there. RESULT_SERVED: there is none. */
 SlotResult model_find_unserved(const Model *model);
+
+/* The shard that a primary had at an earlier record; SHARD_NONE. */
+uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq);
+/* The last atomic move of a migration that includes a slot (SLOT_COUNT: any), at the model's moment. */
+AtomicModel model_atomic_move(const Model *model, const SlotMigration *migration, uint32_t slot);
 
 /* Do running nodes have different versions now? */
 bool model_is_mixed(const Model *model);

@@ -3,30 +3,11 @@
 #include "sim/trace/record.h"
 #include "viz/model/inside.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 /* --- reading --- */
 
-/* "0-99=0>3 5462=1>3" */
-static void read_plan(OperationTrack *track, TraceText text)
-{
-    char *words = mem_alloc(NULL, (size_t)text.size + 1); /* all zero */
-    if (text.size > 0) memcpy(words, text.chars, text.size);
-    for (char *at = words, *end; *at; at = end + strspn(end, " ")) {
-        unsigned long first = strtoul(at, &end, 10), last = first;
-        if (*end == '-') last = strtoul(end + 1, &end, 10);
-        unsigned long from = *end == '=' ? strtoul(end + 1, &end, 10) : HOST_NONE;
-        unsigned long to = *end == '>' ? strtoul(end + 1, &end, 10) : HOST_NONE;
-        bool fits = first <= last && last < SLOT_COUNT && from < HOSTS_MAX && to < HOSTS_MAX;
-        if (!fits) break;
-        array_push(NULL, &track->plan,
-                   ((OperationRange){(uint16_t)first, (uint16_t)last, (HostId)from, (HostId)to}));
-    }
-    mem_free(NULL, words, (size_t)text.size + 1);
-}
-
-static OperationTrack *track_of(History *history, uint32_t operation)
+static OperationTrack *track_of(const History *history, uint64_t operation)
 {
     for (uint32_t i = history->operations.count; i > 0; i--) {
         if (history->operations.items[i - 1].seq == operation)
@@ -36,11 +17,13 @@ static OperationTrack *track_of(History *history, uint32_t operation)
 }
 
 /* All that will take part are known from now on; it begins with the first range. */
-static void begin_plan(History *history, const OperationTrack *track, const TraceRecord *record)
+static void begin_plan(History *history, OperationTrack *track, const TraceRecord *record)
 {
-    const OperationRange *ranges = track->plan.items;
-    if (track->plan.count == 0) return;
-    for (uint32_t i = 0; i < track->plan.count; i++)
+    const SlotMigration *migration = migrations_last(&history->migrations, record->seq);
+    if (!migration || migration->begin.seq != record->seq || track->has_plan) return;
+    const PlannedRange *ranges = migration->plan.items;
+    track->has_plan = true;
+    for (uint32_t i = 0; i < migration->plan.count; i++)
         history_pair(history, ranges[i].from, ranges[i].to, record);
     history_pair(history, ranges[0].from, ranges[0].to, record);
     history_open_marks(history, 1, record);
@@ -60,20 +43,11 @@ void history_operation(History *history, const TraceRecord *record)
     OperationTrack *track = track_of(history, record->u.OPERATION_ENDED.operation);
     if (!track) return;
     if (record->type == TRACE_OPERATION_PLAN) {
-        read_plan(track, record->u.OPERATION_PLAN.slots);
-        track->planned_seq = record->seq;
         begin_plan(history, track, record);
-    } else if (record->type == TRACE_OPERATION_MOVED) {
-        const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
-        OperationMove move = {record->seq, record->time, moved->slot,
-                              moved->from, moved->to,    moved->keys};
-        bool is_known =
-            moved->slot >= SLOT_COUNT || atomic_has_taken(track, history, moved->slot, moved->to);
-        if (!is_known) array_push(NULL, &track->moves, move);
     } else if (record->type != TRACE_OPERATION_ENDED) {
         track_steps(track, record);
     } else {
-        if (track->plan.count > 0 && !track->ended_seq) history_open_marks(history, -1, record);
+        if (track->has_plan && !track->ended_seq) history_open_marks(history, -1, record);
         track->ended = record->time;
         track->ended_seq = record->seq;
         track->done = record->u.OPERATION_ENDED.done;
@@ -83,9 +57,6 @@ void history_operation(History *history, const TraceRecord *record)
 void operations_deinit(History *history)
 {
     for (uint32_t i = 0; i < history->operations.count; i++) {
-        array_deinit(NULL, &history->operations.items[i].plan);
-        array_deinit(NULL, &history->operations.items[i].moves);
-        array_deinit(NULL, &history->operations.items[i].atomic);
         track_steps_deinit(&history->operations.items[i]);
     }
     array_deinit(NULL, &history->operations);
@@ -93,16 +64,25 @@ void operations_deinit(History *history)
 
 /* --- deriving --- */
 
-/* The last one that had something to move at the model's moment. */
-static const OperationTrack *current(const Model *model)
+OperationTrack history_command(const History *history, const SlotMigration *migration)
 {
-    const History *history = &model->cache->history;
-    uint64_t seq = model->state.seq;
-    for (uint32_t i = history->operations.count; i > 0; i--) {
-        const OperationTrack *track = &history->operations.items[i - 1];
-        bool moves = track->moves.count > 0 && track->moves.items[0].seq <= seq;
-        bool plans = track->plan.count > 0 && track->planned_seq <= seq;
-        if (track->seq <= seq && (moves || plans)) return track;
+    const OperationTrack *track = track_of(history, migration->operation);
+    if (track) return *track;
+    return (OperationTrack){.seq = migration->planned > 0 ? migration->begin.seq : 0,
+                            .begun = migration->begin.time,
+                            .ended_seq = migration->end.seq,
+                            .ended = migration->end.time,
+                            .done = migration->status == MIGRATION_FINISHED};
+}
+
+/* The last migration of a command that had something to move at the model's moment. */
+static const SlotMigration *current(const Model *model)
+{
+    const Migrations *migrations = &model->cache->history.migrations;
+    for (uint32_t i = array_until(&migrations->list, model->state.seq); i-- > 0;) {
+        const SlotMigration *migration = &migrations->list.items[i];
+        bool has_moved = array_until(&migration->moves, model->state.seq) > 0;
+        if (migration->planned > 0 || (migration->operation > 0 && has_moved)) return migration;
     }
     return NULL;
 }
@@ -117,13 +97,11 @@ static OperationPart *need_part(OperationModel *operation, HostId from, HostId t
     return &operation->parts.items[operation->parts.count - 1];
 }
 
-static void add_plan(Model *model, const OperationTrack *track)
+static void add_plan(Model *model, const SlotMigration *migration)
 {
     OperationModel *operation = &model->operation;
-    for (uint32_t i = 0; i < track->plan.count; i++) {
-        const OperationRange *range = &track->plan.items[i];
-        uint32_t hosts = model->state.hosts.count;
-        if (range->from >= hosts || range->to >= hosts) continue; /* a file may say anything */
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        const PlannedRange *range = &migration->plan.items[i];
         uint32_t slots = (uint32_t)range->last - range->first + 1;
         for (uint32_t slot = range->first; slot <= range->last; slot++)
             bitset_add(operation->planned_slots, slot);
@@ -134,13 +112,13 @@ static void add_plan(Model *model, const OperationTrack *track)
 }
 
 /* A target that dies before it can tell anybody has taken its slots in vain. */
-static bool is_in_vain(const Model *model, const OperationTrack *track, const OperationMove *move)
+static bool is_in_vain(const Model *model, const SlotMigration *migration, const MovedSlot *move)
 {
-    return track->atomic.count > 0 && move->to < model->hosts.count &&
+    return migration->atomic.count > 0 && move->to < model->hosts.count &&
            model->owner_shard[move->slot] != model->hosts.items[move->to].shard;
 }
 
-static void add_move(Model *model, const OperationMove *move)
+static void add_move(Model *model, const MovedSlot *move)
 {
     OperationModel *operation = &model->operation;
     OperationPart *part = need_part(operation, move->from, move->to);
@@ -168,27 +146,27 @@ static bool has_left_something(const Model *model)
 void model_derive_operation(Model *model)
 {
     OperationModel *operation = &model->operation;
-    const OperationTrack *track = current(model);
+    const SlotMigration *migration = current(model);
     array_clear(&operation->parts);
     array_clear(&operation->plan);
     *operation = (OperationModel){.parts = operation->parts, .plan = operation->plan};
-    if (!track) return;
-    operation->seq = track->seq;
-    operation->begun = track->begun;
-    memcpy(operation->name, track->name, sizeof(operation->name));
-    atomic_at(track, model->state.seq, &operation->atomic);
-    bool has_plan = track->plan.count > 0 && track->planned_seq <= model->state.seq;
-    if (has_plan) add_plan(model, track);
-    for (uint32_t i = 0; i < track->moves.count; i++) {
-        const OperationMove *move = &track->moves.items[i];
+    if (!migration) return;
+    OperationTrack command = history_command(&model->cache->history, migration);
+    operation->seq = command.seq;
+    operation->begun = command.begun;
+    memcpy(operation->name, migration->name, sizeof(operation->name));
+    operation->atomic = model_atomic_move(model, migration, SLOT_COUNT);
+    add_plan(model, migration);
+    for (uint32_t i = 0; i < migration->moves.count; i++) {
+        const MovedSlot *move = &migration->moves.items[i];
         if (move->seq > model->state.seq) break;
-        if (!is_in_vain(model, track, move)) add_move(model, move);
+        if (!is_in_vain(model, migration, move)) add_move(model, move);
         else if (move->to == operation->atomic.target) operation->atomic.is_lost = true;
     }
     if (operation->atomic.is_lost) operation->atomic.taken = SIM_TIME_NEVER;
-    if (track->ended_seq && track->ended_seq <= model->state.seq) {
-        operation->ended = track->ended;
-        operation->done = track->done;
+    if (command.ended_seq && command.ended_seq <= model->state.seq) {
+        operation->ended = command.ended;
+        operation->done = command.done;
     }
     bool works = operation->ended == 0;
     operation->is_broken = !works && !operation->done && has_left_something(model);

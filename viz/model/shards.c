@@ -16,6 +16,17 @@ static uint16_t *carried(const Model *model)
     return shard_of;
 }
 
+uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq)
+{
+    const History *history = &model->cache->history;
+    const Marks *marks = &history->marks[MARK_CARRIES];
+    for (uint32_t i = array_until(marks, seq); i-- > 0;) {
+        if (history->nodes.items[marks->items[i].other].host == host)
+            return (uint16_t)marks->items[i].value;
+    }
+    return SHARD_NONE;
+}
+
 static void list_shards(Model *model)
 {
     const Marks *marks = &model->cache->history.marks[MARK_FOUNDED];

@@ -82,8 +82,8 @@ void history_hears(History *history, const TraceRecord *record)
     for (uint32_t i = 0; i < SLOTS_WATCHED; i++) {
         WatchedSlot *slot = &history->watched[i];
         if (!slot->is_used || slot->is_known || slot->target != owner) continue;
-        bool has =
-            bitset_has(bitpool_words(history->slots, record->u.PEER_SLOTS.slots), slot->slot);
+        bool has = bitset_has(bitpool_words(history->outline.slots, record->u.PEER_SLOTS.slots),
+                              slot->slot);
         bool is_news = has && !bitset_has(slot->heard, record->host);
         set_heard(slot, record->host, has);
         if (is_news && slot->heard_count <= HEARD_KEPT)

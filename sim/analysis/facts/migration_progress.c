@@ -26,6 +26,37 @@ static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, Ho
     return &progress->pairs.items[*cursor];
 }
 
+/* A slot that went to another target than planned counts for its real pair. */
+static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
+{
+    uint16_t planned_pair[SLOT_COUNT] = {0}; /* plus 1 */
+    uint32_t cursor = 0, kept = 0;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        const PlannedRange *range = &migration->plan.items[i];
+        need_pair(progress, &cursor, range->from, range->to)->planned +=
+            range->last - range->first + 1U;
+        for (uint32_t slot = range->first; slot <= range->last; slot++)
+            planned_pair[slot] = (uint16_t)(cursor + 1);
+    }
+    for (uint32_t i = 0; i < progress->moved; i++) {
+        const MovedSlot *move = &migration->moves.items[i];
+        PairProgress *pair = need_pair(progress, &cursor, move->from, move->to);
+        pair->moved++;
+        pair->keys += move->keys;
+        progress->keys += move->keys;
+        if (planned_pair[move->slot] == 0) continue;
+        progress->pairs.items[planned_pair[move->slot] - 1].planned--;
+        planned_pair[move->slot] = 0;
+        pair->planned++;
+    }
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        PairProgress pair = progress->pairs.items[i];
+        if (progress->moved == progress->planned) pair.planned = pair.moved;
+        if (pair.planned + pair.moved > 0) progress->pairs.items[kept++] = pair;
+    }
+    progress->pairs.count = kept;
+}
+
 static void add_activity(const SlotMigration *migration, uint64_t seq, MigrationProgress *progress)
 {
     bool runs = progress->status == MIGRATION_RUNNING;
@@ -65,18 +96,7 @@ void migration_progress(const SlotMigration *migration, Moment at, MigrationProg
                                .moved = array_until(&migration->moves, at.seq),
                                .open_slot = SLOT_COUNT,
                                .pairs = out->pairs};
-    uint32_t cursor = 0;
-    for (uint32_t i = 0; i < migration->plan.count; i++) {
-        const PlannedRange *range = &migration->plan.items[i];
-        need_pair(out, &cursor, range->from, range->to)->planned += range->last - range->first + 1U;
-    }
-    for (uint32_t i = 0; i < out->moved; i++) {
-        const MovedSlot *move = &migration->moves.items[i];
-        PairProgress *pair = need_pair(out, &cursor, move->from, move->to);
-        pair->moved++;
-        pair->keys += move->keys;
-        out->keys += move->keys;
-    }
+    add_moves(migration, out);
     add_activity(migration, at.seq, out);
     count_hosts(out);
 }

@@ -7,6 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+typedef struct RunningOperation {
+    uint64_t seq;
+    char name[MIGRATION_NAME_SIZE];
+    bool has_steps;
+} RunningOperation;
+
 typedef struct TransferIndex {
     uint32_t migration; /* 1 + its index; 0: the slot is not open */
     uint32_t transfer;
@@ -57,7 +63,7 @@ static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, 
 
 /* --- operations --- */
 
-static const RunningOperation *find_operation(const Migrations *migrations, uint64_t seq)
+static RunningOperation *find_operation(const Migrations *migrations, uint64_t seq)
 {
     for (uint32_t i = 0; i < migrations->operations.count; i++) {
         if (migrations->operations.items[i].seq == seq) return &migrations->operations.items[i];
@@ -80,6 +86,12 @@ static void take_begun(Migrations *migrations, const TraceRecord *record)
     uint32_t size = name.size < MIGRATION_NAME_SIZE ? name.size : MIGRATION_NAME_SIZE - 1;
     if (size > 0) memcpy(operation.name, name.chars, size);
     array_push(NULL, &migrations->operations, operation);
+}
+
+static void take_steps(Migrations *migrations, const TraceRecord *record)
+{
+    RunningOperation *operation = find_operation(migrations, record->u.OPERATION_STEPS.operation);
+    if (operation) operation->has_steps = true;
 }
 
 /* "0-99=0>3 5462=1>3" */
@@ -125,10 +137,7 @@ static void take_ended(Migrations *migrations, const TraceRecord *record)
         find_operation(migrations, record->u.OPERATION_ENDED.operation);
     if (!operation) return;
     SlotMigration *migration = of_operation(migrations, operation->seq);
-    if (migration) {
-        bool is_complete = migration->moves.count >= migration->planned;
-        end(migration, record->u.OPERATION_ENDED.done && is_complete, record);
-    }
+    if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
     array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
 }
 
@@ -186,6 +195,20 @@ static void close_transfer(Migrations *migrations, SlotTransfer *transfer,
         end(migration, migration->moves.count > 0, record);
 }
 
+/* An operation such as `scale` plans again after each step, so it may deviate from its recorded plan. */
+static SlotMigration *find_running(const Migrations *migrations, const SlotTransfer *transfer)
+{
+    SlotMigration *migration = find_planned(migrations, transfer->slot, transfer->to);
+    if (migration && migration->status == MIGRATION_RUNNING) return migration;
+    for (uint32_t i = migrations->operations.count; i-- > 0;) {
+        const RunningOperation *operation = &migrations->operations.items[i];
+        migration = of_operation(migrations, operation->seq);
+        if (operation->has_steps && migration && migration->status == MIGRATION_RUNNING)
+            return migration;
+    }
+    return NULL;
+}
+
 static void take_opened(Migrations *migrations, const TraceState *outline,
                         const TraceRecord *record)
 {
@@ -196,8 +219,7 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
                              .slot = mark->slot,
                              .from = mark->importing ? peer : record->host,
                              .to = mark->importing ? record->host : peer};
-    SlotMigration *migration = find_planned(migrations, mark->slot, transfer.to);
-    if (migration && migration->status != MIGRATION_RUNNING) migration = NULL;
+    SlotMigration *migration = find_running(migrations, &transfer);
     SlotTransfer *earlier = open_transfer(migrations, mark->slot);
     if (earlier && (!migration || migration == of_open_slot(migrations, mark->slot))) return;
     if (earlier) close_transfer(migrations, earlier, record);
@@ -326,6 +348,7 @@ void migrations_take(Migrations *migrations, const TraceState *outline, const Tr
     uint32_t hosts = outline->hosts.count;
     switch ((unsigned)record->type) {
     case TRACE_OPERATION_BEGUN: take_begun(migrations, record); break;
+    case TRACE_OPERATION_STEPS: take_steps(migrations, record); break;
     case TRACE_OPERATION_PLAN: take_plan(migrations, hosts, record); break;
     case TRACE_OPERATION_MOVED: take_moved(migrations, hosts, record); break;
     case TRACE_OPERATION_ENDED: take_ended(migrations, record); break;

@@ -63,15 +63,10 @@ typedef struct SlotMigration {
     ARRAY_OF(AtomicEvent) atomic;
 } SlotMigration;
 
-typedef struct RunningOperation {
-    uint64_t seq;
-    char name[MIGRATION_NAME_SIZE];
-} RunningOperation;
-
 /* All zero is empty. */
 typedef struct Migrations {
     ARRAY_OF(SlotMigration) list; /* in the order of `begin`; they may overlap */
-    ARRAY_OF(RunningOperation) operations;
+    ARRAY_OF(struct RunningOperation) operations;
     struct TransferIndex *open; /* by slot; NULL until one opens */
 } Migrations;
 

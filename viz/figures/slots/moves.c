@@ -10,7 +10,7 @@
 #define ARROW_WIDTH 18.0f /* a narrower piece has an arrow only while it moves */
 
 typedef struct Piece { /* a range of the plan */
-    OperationRange range;
+    PlannedRange range;
     SlotRun remaining;
     uint32_t moved, total;
     bool is_current; /* the first one that is not finished */
@@ -28,7 +28,7 @@ static void read_pieces(Pieces *pieces, const LaneLayout *layout)
     bool has_current = false;
     pieces->count = 0;
     for (uint32_t i = 0; operation && i < operation->plan.count && i < PIECES_MAX; i++) {
-        OperationRange range = operation->plan.items[i];
+        PlannedRange range = operation->plan.items[i];
         Piece piece = {.range = range,
                        .remaining = slots_remaining(operation, range),
                        .total = (uint32_t)range.last - range.first + 1,

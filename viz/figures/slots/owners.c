@@ -62,7 +62,7 @@ const OperationModel *slots_operation(const FigureInput *input)
     return operation->seq > 0 && is_current ? operation : NULL;
 }
 
-SlotRun slots_remaining(const OperationModel *operation, OperationRange range)
+SlotRun slots_remaining(const OperationModel *operation, PlannedRange range)
 {
     uint32_t first = bitset_next_clear(operation->moved_slots, SLOT_COUNT, range.first);
     uint16_t last = range.last;

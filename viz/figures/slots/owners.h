@@ -42,6 +42,6 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
 /* The operation that is running, has ended in this scene or has left slots open; else NULL. */
 const OperationModel *slots_operation(const FigureInput *input);
 /* The slots of a planned range that have not moved yet; `first` is above `last` if there is none. */
-SlotRun slots_remaining(const OperationModel *operation, OperationRange range);
+SlotRun slots_remaining(const OperationModel *operation, PlannedRange range);
 
 #endif

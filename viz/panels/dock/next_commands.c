@@ -60,7 +60,7 @@ static void find_others(Walk *walk, const RunIndex *index)
     uint64_t seen[BITSET_WORDS_HOSTS] = {0};
     uint32_t at = array_until(&index->orders, model->operation.seq);
     uint32_t end = array_until(&index->orders, model->state.seq);
-    const OperationRange *range = &model->operation.plan.items[walk->range];
+    const PlannedRange *range = &model->operation.plan.items[walk->range];
     walk->other_count = 0;
     for (uint32_t n = 0; at < end && n < LOOKED_AT; at++, n++) {
         TraceRecord record;
@@ -81,7 +81,7 @@ static bool find_slot(Walk *walk, uint16_t slot)
 {
     const OperationModel *operation = &walk->model->operation;
     for (uint32_t i = 0; i < operation->plan.count; i++) {
-        const OperationRange *range = &operation->plan.items[i];
+        const PlannedRange *range = &operation->plan.items[i];
         if (slot < range->first || slot > range->last) continue;
         walk->range = i;
         walk->slot = slot;
@@ -151,7 +151,7 @@ static uint32_t keys_under_way(const Model *model, const RunIndex *index, uint32
 
 static void after_node(Walk *walk, HostId told)
 {
-    const OperationRange *range = &walk->model->operation.plan.items[walk->range];
+    const PlannedRange *range = &walk->model->operation.plan.items[walk->range];
     walk->turn = told == range->to ? TURN_SOURCE : TURN_OTHERS;
     for (uint32_t i = 0; i < walk->other_count; i++) {
         if (walk->others[i] == told) walk->other = i + 1;
@@ -246,7 +246,7 @@ static bool take_turn(Walk *walk, NextCommand *out)
 {
     if (walk->turn == TURN_OTHERS && walk->other >= walk->other_count && !next_slot(walk))
         return false;
-    const OperationRange *range = &walk->model->operation.plan.items[walk->range];
+    const PlannedRange *range = &walk->model->operation.plan.items[walk->range];
     Turn next = walk->turn + 1;
     *out = (NextCommand){.host = range->from};
     switch (walk->turn) {

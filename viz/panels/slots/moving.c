@@ -20,7 +20,7 @@ void slots_color_moving(const SlotView *view, Color of_slot[SLOT_COUNT])
     const OperationModel *operation = view->many;
     if (!operation) return;
     for (uint32_t i = 0; i < operation->plan.count; i++) {
-        const OperationRange *range = &operation->plan.items[i];
+        const PlannedRange *range = &operation->plan.items[i];
         Color hue = slots_host_hue(view, range->to);
         for (uint32_t slot = range->first; slot <= range->last; slot++) {
             bool waits = !bitset_has(operation->moved_slots, slot) && operation->ended == 0;

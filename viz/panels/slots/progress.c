@@ -46,7 +46,7 @@ static void collect_rows(const SlotView *view, OwnerRows *rows)
         array_push(NULL, rows, ((OwnerRow){owner->host, owner->slots, owner->slots}));
     }
     for (uint32_t i = 0; i < operation->plan.count; i++) {
-        const OperationRange *range = &operation->plan.items[i];
+        const PlannedRange *range = &operation->plan.items[i];
         uint32_t left = 0;
         for (uint32_t slot = range->first; slot <= range->last && !operation->ended; slot++)
             left += view->owner[slot] == range->from;
