@@ -10,10 +10,11 @@
 
 #include <stddef.h>
 
-#define SHARD_PINS_MAX  3u
-#define SHARD_NAME_SIZE 8u
-#define HUE_PLAIN       0 /* blue */
-#define HUE_AFFECTED    5 /* sky blue */
+#define SHARD_PINS_MAX    3u
+#define SHARD_TARGETS_MAX 4U
+#define SHARD_NAME_SIZE   8u
+#define HUE_PLAIN         0 /* blue */
+#define HUE_AFFECTED      5 /* sky blue */
 
 typedef struct ShardPalette {
     const Theme *theme;
@@ -23,6 +24,8 @@ typedef struct ShardPalette {
     uint32_t pin_count;
     bool by_position; /* instead of pins: shards have HUE_AFFECTED or HUE_PLAIN */
     uint64_t affected[BITSET_WORDS_HOSTS];
+    uint16_t targets[SHARD_TARGETS_MAX]; /* of a migration: green, sky blue, yellow and purple */
+    uint32_t target_count;
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);

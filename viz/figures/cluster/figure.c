@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/cluster.h"
+#include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
 
 #define TITLE_HEIGHT 44.0f
@@ -73,6 +74,7 @@ static Cluster cluster_of(Diagram *diagram, const FigureInput *input, Rect area)
 
 void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
 {
+    if (reshard_draw(diagram, input)) return;
     Cluster self = cluster_of(diagram, input, input->area);
     draw_title(&self);
     find_keys(&self);

@@ -2,6 +2,7 @@
 #include "viz/figures/migration/figure.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/input/targets.h"
 #include "viz/figures/migration/orders.h"
 #include "viz/figures/migration/parts.h"
 #include "viz/scene/request.h"
@@ -39,6 +40,17 @@ static MigrationLayout lay_out(Rect area)
     return layout;
 }
 
+/* A followed slot has the hues of its whole migration. */
+static void set_hues(Diagram *diagram, const FigureInput *input)
+{
+    const SlotMigration *whole = migration_followed(input);
+    MigrationProgress progress = {0};
+    if (!whole) return;
+    migration_progress(whole, (Moment){input->model->state.seq, input->model->time}, &progress);
+    figure_color_targets(diagram, input->model, &progress);
+    migration_progress_deinit(&progress);
+}
+
 void migration_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     FigureInput below = *input;
@@ -60,6 +72,7 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
         migration_draw_detours(&scene);
         return;
     }
+    set_hues(diagram, input);
     migration_keys_find(input, &scene.migration, &scene.keys);
     traffic_find(input, &scene.migration, &scene.traffic);
     scene.layout = figure_is_portrait(input) ? migration_lay_out_portrait(&scene, below.area)

@@ -44,6 +44,14 @@ int migration_named_slot(const FigureInput *input)
     return figure_option(input, "key", 0, &key) ? request_key_slot(key) : -1;
 }
 
+const SlotMigration *migration_followed(const FigureInput *input)
+{
+    uint32_t seq;
+    if (!figure_number(input, "migration", UINT32_MAX, &seq) || seq > input->model->state.seq)
+        return NULL;
+    return migrations_last(&input->index->facts->migrations, seq);
+}
+
 static uint64_t last_record(const FigureInput *input, TraceType type)
 {
     Records records = figure_records(input, (int)type, 0);
@@ -71,13 +79,19 @@ static uint64_t horizon(const FigureInput *input)
     return input->beats ? input->scene.seq : 0;
 }
 
-static bool find_atomic(const FigureInput *input, int named_slot, Migration *migration)
+static bool find_atomic(const FigureInput *input, int named_slot, uint32_t followed,
+                        Migration *migration)
 {
     const Model *model = input->model;
     const AtomicModel *atomic = &model->operation.atomic;
     uint64_t last = last_record(input, TRACE_ATOMIC_MIGRATION);
+    if (followed < SLOT_COUNT) {
+        const SlotMigration *whole = migration_followed(input);
+        if (whole) migration->followed = model_atomic_move(model, whole, followed);
+        atomic = &migration->followed;
+    }
     if (!atomic->is_there || atomic->set == SLOTS_EMPTY) return false;
-    if (last < last_record(input, TRACE_SLOT_OPENED)) return false;
+    if (followed == SLOT_COUNT && last < last_record(input, TRACE_SLOT_OPENED)) return false;
     if (last < horizon(input) && atomic->released != SIM_TIME_NEVER) return false;
     if (named_slot >= 0 && !set_has(model, atomic->set, (uint16_t)named_slot)) return false;
 
@@ -229,7 +243,7 @@ bool migration_find(const FigureInput *input, Migration *migration)
     uint32_t followed = SLOT_COUNT; /* unlike `slot`, this option needs no watched keys */
     figure_number(input, "follow", SLOT_COUNT - 1, &followed);
     *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}};
-    if (!find_atomic(input, slot, migration)) {
+    if (!find_atomic(input, slot, followed, migration)) {
         if (followed < SLOT_COUNT) slot = (int)followed;
         if (slot < 0) slot = current_slot(input->model);
         if (slot < 0 || slot >= SLOT_COUNT) return false;

@@ -12,6 +12,7 @@ typedef struct Migration {
     HostId hosts[SIDE_COUNT];
     HostId owner;               /* any node, or HOST_NONE */
     const AtomicModel *atomic;  /* NULL unless it is an atomic migration */
+    AtomicModel followed;       /* `atomic` points here if the option `follow` selects it */
     bool is_marked[SIDE_COUNT]; /* MIGRATING at the source, IMPORTING at the target */
     bool is_operator_down;
 
@@ -23,6 +24,8 @@ typedef struct Migration {
 
 /* The slot that the figure's options name, or -1. */
 int migration_named_slot(const FigureInput *input);
+/* The whole migration of which the options follow one slot (walk.h), or NULL. */
+const SlotMigration *migration_followed(const FigureInput *input);
 /* False if the options name no slot and none has migrated, or if there are no two nodes. */
 bool migration_find(const FigureInput *input, Migration *migration);
 

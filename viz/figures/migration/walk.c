@@ -45,11 +45,8 @@ static void add_marks(const RunIndex *index, const SlotTransfer *transfer, SlotW
         if (record.u.SLOT_OPENED.slot != walk->slot ||
             record.host != (imports ? walk->to : walk->from))
             continue;
-        /* The count of keys follows its mark. */
-        uint32_t counts =
-            records_between(&index->records, TRACE_SLOT_KEYS, record.seq, record.seq + 1).count;
         add_step(walk, imports ? SLOT_STEP_IMPORTING : SLOT_STEP_MIGRATING,
-                 (Moment){record.seq + counts, record.time});
+                 (Moment){record.seq, record.time});
     }
     records = records_of(index, transfer, TRACE_SLOT_CLOSED);
     while (records_take_first(&records, &record)) {
@@ -66,7 +63,7 @@ static void add_marks(const RunIndex *index, const SlotTransfer *transfer, SlotW
 static void add_batches(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
 {
     Moment batches[RECORDS_MAX];
-    uint32_t count = 0, at_source = 0, at_target = 0;
+    uint32_t count = 0, at_source = 0, at_target = 0, total = 0;
     TraceRecord record;
     Records records = records_of(index, transfer, TRACE_SLOT_KEYS);
     while (records_take_first(&records, &record)) {
@@ -74,7 +71,10 @@ static void add_batches(const RunIndex *index, const SlotTransfer *transfer, Slo
         if (record.u.SLOT_KEYS.slot != walk->slot) continue;
         if (record.host == walk->to) at_target = keys;
         if (record.host != walk->from) continue;
-        if (keys < at_source && at_target > 0) batches[count++] = (Moment){record.seq, record.time};
+        if (at_target == 0) total = keys;
+        bool has_copies = keys > 0 && keys + at_target > total;
+        if (keys < at_source && at_target > 0 && !has_copies)
+            batches[count++] = (Moment){record.seq, record.time};
         at_source = keys;
     }
     if (count == 0) return;
@@ -131,12 +131,26 @@ static void choose_shown(SlotWalk *walk)
     }
 }
 
+/* A node writes several records in one turn. Only the state after the last one is consistent. */
+static void complete_turn(const RunIndex *index, Moment *at)
+{
+    TraceRecord first, next;
+    trace_get(index->records.trace, at->seq, &first);
+    for (; at->seq < index->seq; at->seq++) {
+        trace_get(index->records.trace, at->seq + 1, &next);
+        if (next.time != first.time ||
+            (next.host != first.host && next.type != TRACE_SLOTS_DEFINED))
+            return;
+    }
+}
+
 bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
                     SlotWalk *walk)
 {
     *walk = (SlotWalk){.slot = slot, .atomic_slots = SLOTS_EMPTY};
     if (slot >= SLOT_COUNT) return false;
-    snprintf(walk->rows, sizeof(walk->rows), "follow\t%u\nhide\tepochs\n", slot);
+    snprintf(walk->rows, sizeof(walk->rows), "follow\t%u\nmigration\t%" PRIu64 "\nhide\tepochs\n",
+             slot, migration->begin.seq);
     add_atomic(index, migration, walk);
     for (uint32_t i = 0; walk->count == 0 && i < migration->transfers.count; i++) {
         const SlotTransfer *transfer = &migration->transfers.items[i];
@@ -147,6 +161,7 @@ bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint1
         add_batches(index, transfer, walk);
         add_ask(index, transfer, walk);
     }
+    for (uint32_t i = 0; i < walk->count; i++) complete_turn(index, &walk->steps[i].at);
     choose_shown(walk);
     return walk->count > 0;
 }

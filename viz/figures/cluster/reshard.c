@@ -1,0 +1,223 @@
+/* reshard.c -- the layout of a migration, and its header; see reshard.h and reshard_parts.h. */
+#include "viz/figures/cluster/reshard_parts.h"
+
+#include "sim/analysis/metrics/impact.h"
+#include "viz/figures/cluster/vantage.h"
+
+#include <math.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define HEIGHT_MIN  420.0F
+#define GUTTER      84.0F /* for the names of bars and rows */
+#define CLICK_REACH 4.0F
+
+FigureText reshard_format(const char *format, ...)
+{
+    FigureText text;
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text.chars, sizeof(text.chars), format, arguments);
+    va_end(arguments);
+    return text;
+}
+
+FigureText reshard_count(uint64_t count, const char *noun)
+{
+    return reshard_format("%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
+}
+
+bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text)
+{
+    float room = style.width;
+    style.width = 0;
+    if (diagram_text_width(diagram, style, text) > room) return false;
+    diagram_label(diagram, at, style, "%s", text);
+    return true;
+}
+
+void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned, Color color)
+{
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
+    draw_rect(&diagram->list, rect, rect.h / 2, diagram->colors.line2, STROKE_NONE);
+    if (moved < planned) rect.w = fmaxf(rect.w * (float)moved / (float)planned, rect.h);
+    if (moved > 0) draw_rect(&diagram->list, rect, rect.h / 2, color, STROKE_NONE);
+}
+
+/* --- the header --- */
+
+/* Draws at the left of the row, and takes that room. */
+static void put_text(Diagram *diagram, Rect *row, TextStyle style, const char *text)
+{
+    float width = diagram_text_width(diagram, style, text);
+    style.width = row->w;
+    if (reshard_label(diagram, (Point){row->x, rect_center(*row).y}, style, text))
+        rect_take_left(row, width + 16);
+}
+
+static FigureText title_of(const Reshard *self)
+{
+    const MigrationProgress *progress = &self->progress;
+    if (!self->has_plan)
+        return reshard_format("%s moved", reshard_count(progress->moved, "slot").chars);
+    return reshard_format("%s of %s moved", count_text(progress->moved).chars,
+                          reshard_count(progress->planned, "slot").chars);
+}
+
+static void put_progress(const Reshard *self, Rect *row, float meter_width)
+{
+    const MigrationProgress *progress = &self->progress;
+    Diagram *diagram = self->diagram;
+    FigureText keys = reshard_count(progress->keys, "key");
+    TextStyle style = {.size = figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 20};
+    if (self->has_plan) {
+        keys = reshard_format("%u%%, %s", progress->moved * 100 / progress->planned, keys.chars);
+        float width =
+            fminf(meter_width, row->w - diagram_text_width(diagram, style, keys.chars) - 18);
+        reshard_meter(diagram, rect_inset(rect_take_left(row, width), 0, row->h / 2 - 7),
+                      progress->moved, progress->planned, diagram->colors.text);
+        rect_take_left(row, 16);
+    }
+    put_text(diagram, row, style, keys.chars);
+}
+
+static void put_status(const Reshard *self, Rect *row)
+{
+    static const char *const states[] = {[MIGRATION_RUNNING] = "running for",
+                                         [MIGRATION_FINISHED] = "finished in",
+                                         [MIGRATION_STOPPED] = "stopped after"};
+    const MigrationProgress *progress = &self->progress;
+    const Theme *colors = &self->diagram->colors;
+    SimTime end =
+        progress->status == MIGRATION_RUNNING ? self->input->model->time : self->last->end.time;
+    const char *way = progress->is_atomic ? "Atomic migration" : "Migration";
+    FigureText text = reshard_format("%s %s %s s", way, states[progress->status],
+                                     impact_seconds(end - self->first->begin.time).chars);
+    if (end == self->first->begin.time) text = reshard_format("%s begins", way);
+    bool has_stopped = progress->status == MIGRATION_STOPPED;
+    if (has_stopped && progress->open_slot < SLOT_COUNT)
+        text = reshard_format("Stopped; slot %u is open", progress->open_slot);
+    put_text(self->diagram, row,
+             (TextStyle){18, .color = has_stopped ? colors->danger_text : colors->text2},
+             text.chars);
+}
+
+/* What clients have got since the migration began. The trace does not count the redirects of real clients. */
+static void draw_requests(const Reshard *self, Rect row)
+{
+    const RunIndex *index = self->input->index;
+    const Model *model = self->input->model;
+    Moment begin = self->first->begin;
+    if (array_until(&index->clients, model->state.seq) == 0) return;
+    SimSpan tick = metrics_tick(index->measure);
+    MetricsRow got = {0};
+    if (model->time / tick * tick > begin.time)
+        got = metrics_row(index->measure, METRIC_ALL, 0, begin.time, model->time / tick * tick);
+    uint32_t redirects = array_until(&index->redirects, model->state.seq) -
+                         array_until(&index->redirects, begin.seq);
+    const Theme *colors = &self->diagram->colors;
+    TextStyle style = {figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 18, .align = ALIGN_RIGHT,
+                       .width = row.w,
+                       .color = got.failed > got.pending ? colors->danger_text : colors->text2};
+    FigureText text = reshard_format("%s, %s", reshard_count(redirects, "redirect").chars,
+                                     reshard_count(got.failed - got.pending, "error").chars);
+    reshard_label(self->diagram, (Point){rect_right(row), rect_center(row).y}, style, text.chars);
+}
+
+static void draw_header(const Reshard *self, Rect *room)
+{
+    bool is_narrow = figure_is_narrow(self->input), is_portrait = figure_is_portrait(self->input);
+    Rect row = rect_take_top(room, is_portrait ? 30 : 38);
+    put_text(self->diagram, &row, (TextStyle){is_portrait ? 20 : 24, .weight = WEIGHT_BOLD},
+             title_of(self).chars);
+    if (is_portrait) row = rect_take_top(room, 26);
+    put_progress(self, &row, is_narrow ? 240 : fminf(240, row.w - 520));
+    if (is_narrow) row = rect_take_top(room, 36);
+    float left =
+        vantage_draw_worst(self->diagram, self->input,
+                           is_portrait ? (Rect){row.x + row.w / 2, row.y, row.w / 2, row.h} : row);
+    if (is_narrow) row.w = left - row.x;
+    else row = rect_take_top(room, 26);
+    if (!is_narrow || self->progress.status == MIGRATION_STOPPED) put_status(self, &row);
+    draw_requests(self, row);
+}
+
+/* --- the whole --- */
+
+static void draw_all(Reshard *self)
+{
+    Diagram *diagram = self->diagram;
+    Rect room = self->input->area;
+    bool is_narrow = figure_is_narrow(self->input);
+    Color background = diagram->background;
+    diagram->is_dense = true;
+    diagram->background = diagram->colors.panel;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "band");
+    draw_rect(&diagram->list, figure_frame(room), 12, diagram->background, STROKE_NONE);
+    draw_header(self, &room);
+    reshard_draw_bars(self, &room, is_narrow ? 58 : GUTTER);
+    rect_take_top(&room, is_narrow ? 8 : 14);
+    rect_take_bottom(&room, 4);
+    Rect gutter = rect_take_left(&room, is_narrow ? 0 : GUTTER);
+    reshard_draw_arrows(self, reshard_draw_nodes(self, room));
+    TextStyle style = {20, WEIGHT_BOLD, .width = gutter.w};
+    reshard_label(diagram, (Point){gutter.x, rect_center(self->sources.columns[0].rect).y}, style,
+                  "from");
+    reshard_label(diagram, (Point){gutter.x, rect_center(self->targets.columns[0].rect).y}, style,
+                  "to");
+    diagram->background = background;
+}
+
+/* An older fault counts only if it cuts a link or stops a primary with slots. */
+static bool has_fault(const FigureInput *input, const SlotMigration *migration)
+{
+    const FaultList *faults = &input->index->facts->faults;
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        if (fault->planned || !fault_is_active(fault, input->model->state.seq)) continue;
+        if (fault->seq > migration->begin.seq || fault_is_cut(fault)) return true;
+        if (figure_is_voter(input->model, fault->host) &&
+            !state_runs_node(&input->model->state.hosts.items[fault->host]))
+            return true;
+    }
+    return false;
+}
+
+bool reshard_draw(Diagram *diagram, const FigureInput *input)
+{
+    uint32_t seq;
+    if (input->area.h < HEIGHT_MIN || !figure_number(input, "migration", UINT32_MAX, &seq))
+        return false;
+    const Migrations *migrations = &input->index->facts->migrations;
+    const SlotMigration *first = migrations_last(migrations, seq);
+    if (!first || first->begin.seq > input->model->state.seq || has_fault(input, first))
+        return false;
+    Reshard *self = mem_alloc(NULL, sizeof(*self));
+    self->diagram = diagram;
+    self->input = input;
+    self->first = first;
+    self->last = migrations_last(migrations, input->model->state.seq);
+    reshard_read(self);
+    draw_all(self);
+    migration_progress_deinit(&self->progress);
+    mem_free(NULL, self, sizeof(*self));
+    return true;
+}
+
+int reshard_slot_at(const Diagram *still, Point at)
+{
+    int slot = -1;
+    float nearest = CLICK_REACH;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        Rect rect = object->bounds;
+        float distance = fmaxf(rect.x - at.x, at.x - rect_right(rect));
+        if (strcmp(object->name, RESHARD_MOVING) != 0 || object->first_slot >= SLOT_COUNT) continue;
+        if (at.y < rect.y || at.y > rect_bottom(rect) || distance >= nearest) continue;
+        float part = fminf(fmaxf((at.x - rect.x) / rect.w, 0), 1);
+        slot = object->first_slot + (int)(part * (float)(object->last_slot - object->first_slot));
+        nearest = distance;
+    }
+    return slot;
+}

@@ -1,0 +1,72 @@
+/* reshard_parts.h -- what the parts of the reshard layout share.
+ *
+ *   reshard.c         the layout and the header
+ *   reshard_read.c    owners, columns and flows
+ *   reshard_bars.c    before, now and plan
+ *   reshard_nodes.c   sources and targets
+ *   reshard_arrows.c  the flows between them
+ *   reshard_strip.c   the short form above a slot bar */
+#ifndef CLUSTER_RESHARD_PARTS_H
+#define CLUSTER_RESHARD_PARTS_H
+
+#include "viz/figures/cluster/reshard.h"
+#include "viz/ui/rect.h"
+
+#define RESHARD_COLUMNS_MAX 12U
+#define RESHARD_NODE_SIZE   50.0F
+
+typedef enum ReshardBar { BAR_BEFORE, BAR_NOW, BAR_PLAN, BAR_COUNT } ReshardBar;
+typedef enum ReshardPhase { RESHARD_DONE, RESHARD_ACTIVE, RESHARD_WAITING } ReshardPhase;
+
+/* One node, or all nodes of a phase. */
+typedef struct ReshardColumn {
+    PairProgress sum;
+    HostId host; /* the first */
+    uint32_t count;
+    ReshardPhase phase;
+    Rect rect;
+    float x, width; /* the middle and the room of its arrows */
+} ReshardColumn;
+
+/* The sources, or the targets. */
+typedef struct ReshardRow {
+    HostId hosts[HOSTS_MAX]; /* in the order of the plan */
+    uint32_t host_count;
+    PairProgress sums[HOSTS_MAX]; /* these two are by host */
+    uint8_t column_of[HOSTS_MAX];
+    ReshardColumn columns[RESHARD_COLUMNS_MAX];
+    uint32_t count;
+    bool is_grouped;
+} ReshardRow;
+
+typedef struct Reshard {
+    Diagram *diagram;
+    const FigureInput *input;
+    const SlotMigration *first, *last; /* these and all between them are shown as one */
+    MigrationProgress progress;        /* their sum; a pair may repeat */
+    bool has_plan;
+    HostId owners[BAR_COUNT][SLOT_COUNT];
+    uint64_t moving[BITSET_WORDS(SLOT_COUNT)];
+    uint16_t shards[HOSTS_MAX]; /* whose hue a host has */
+    ReshardRow sources, targets;
+} Reshard;
+
+/* reshard_read.c. Reading needs the first four fields, and sets the palette of the diagram. */
+void reshard_read(Reshard *self);
+void reshard_group(ReshardRow *row, uint32_t columns_max);
+void reshard_add(PairProgress *sum, const PairProgress *pair);
+NodeLook reshard_look(const Reshard *self, HostId host);
+
+/* reshard.c */
+FigureText reshard_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
+FigureText reshard_count(uint64_t count, const char *noun); /* "1 key", "3,125 keys" */
+/* Draws the label only if it fits into style.width. */
+bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text);
+void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned, Color color);
+
+void reshard_draw_bars(const Reshard *self, Rect *room,
+                       float gutter);              /* from the top of the room */
+Rect reshard_draw_nodes(Reshard *self, Rect room); /* returns the room between the rows */
+void reshard_draw_arrows(const Reshard *self, Rect room);
+
+#endif

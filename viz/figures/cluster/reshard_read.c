@@ -1,0 +1,164 @@
+/* reshard_read.c -- the owners of the three bars, and the nodes of the two rows; see reshard_parts.h. */
+#include "viz/figures/cluster/reshard_parts.h"
+
+#include "viz/figures/input/targets.h"
+
+#include <string.h>
+
+void reshard_add(PairProgress *sum, const PairProgress *pair)
+{
+    sum->planned += pair->planned;
+    sum->moved += pair->moved;
+    sum->keys += pair->keys;
+    sum->is_active = sum->is_active || pair->is_active;
+}
+
+static void add_host(ReshardRow *row, HostId host, const PairProgress *pair)
+{
+    uint32_t at = row->host_count;
+    while (at > 0 && row->hosts[at - 1] != host) at--;
+    if (at == 0) row->hosts[row->host_count++] = host;
+    reshard_add(&row->sums[host], pair);
+}
+
+static void read_progress(Reshard *self)
+{
+    const Model *model = self->input->model;
+    MigrationProgress one = {0}, *all = &self->progress;
+    all->status = MIGRATION_FINISHED;
+    all->open_slot = SLOT_COUNT;
+    self->has_plan = true;
+    for (const SlotMigration *migration = self->first; migration <= self->last; migration++) {
+        migration_progress(migration, (Moment){model->state.seq, model->time}, &one);
+        if (all->status != MIGRATION_RUNNING && one.status != MIGRATION_FINISHED)
+            all->status = one.status;
+        if (one.open_slot < SLOT_COUNT) all->open_slot = one.open_slot;
+        all->planned += one.planned;
+        all->moved += one.moved;
+        all->keys += one.keys;
+        all->is_atomic = one.is_atomic;
+        self->has_plan = self->has_plan && one.planned > 0;
+        for (uint32_t i = 0; i < one.pairs.count; i++) {
+            const PairProgress *pair = &one.pairs.items[i];
+            array_push(NULL, &all->pairs, *pair);
+            add_host(&self->sources, pair->from, pair);
+            add_host(&self->targets, pair->to, pair);
+        }
+    }
+    migration_progress_deinit(&one);
+}
+
+/* The model has the owners of only one cluster. In another, the claims of its primaries count. */
+static void read_present_owners(Reshard *self)
+{
+    const Model *model = self->input->model;
+    const HostModel *target = &model->hosts.items[self->targets.hosts[0]];
+    HostId *now = self->owners[BAR_NOW];
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+        now[slot] = target->is_apart ? HOST_NONE : model->holder_host[slot];
+    for (uint32_t host = 0; target->is_apart && host < model->hosts.count; host++) {
+        if (model->hosts.items[host].cluster != target->cluster) continue;
+        const uint64_t *slots = bitpool_words(model->state.slots, model->hosts.items[host].slots);
+        for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+             slot = bitset_next(slots, SLOT_COUNT, slot + 1))
+            now[slot] = (HostId)host;
+    }
+}
+
+static void apply_plan(Reshard *self, const SlotMigration *migration, ReshardBar bar)
+{
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        const PlannedRange *range = &migration->plan.items[i];
+        bitset_add_range(self->moving, range->first, range->last + 1U);
+        for (uint32_t slot = range->first; slot <= range->last; slot++)
+            self->owners[bar][slot] = bar == BAR_PLAN ? range->to : range->from;
+    }
+}
+
+static void read_owners(Reshard *self)
+{
+    read_present_owners(self);
+    memcpy(self->owners[BAR_BEFORE], self->owners[BAR_NOW], sizeof(self->owners[0]));
+    memcpy(self->owners[BAR_PLAN], self->owners[BAR_NOW], sizeof(self->owners[0]));
+    for (ptrdiff_t k = 0; k <= self->last - self->first; k++) {
+        const SlotMigration *undone = self->last - k;
+        for (uint32_t i = array_until(&undone->moves, self->input->model->state.seq); i-- > 0;) {
+            const MovedSlot *move = &undone->moves.items[i];
+            self->owners[BAR_BEFORE][move->slot] = move->from;
+            bitset_add(self->moving, move->slot);
+        }
+        apply_plan(self, undone, BAR_BEFORE);
+        const SlotMigration *planned = self->first + k;
+        apply_plan(self, planned, BAR_PLAN);
+        for (uint32_t i = 0, count = array_until(&planned->moves, self->input->model->state.seq);
+             i < count; i++)
+            self->owners[BAR_PLAN][planned->moves.items[i].slot] = planned->moves.items[i].to;
+    }
+    if (self->progress.open_slot < SLOT_COUNT) bitset_add(self->moving, self->progress.open_slot);
+}
+
+/* A source keeps its hue when it has lost its last slot and follows a target. */
+static void read_hues(Reshard *self)
+{
+    const Model *model = self->input->model;
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        self->shards[host] = model_shard_of(model, host);
+    for (uint32_t i = 0; i < self->targets.host_count; i++) {
+        HostId host = self->targets.hosts[i];
+        self->shards[host] = figure_node_look(model, host).shard;
+    }
+    for (uint32_t i = 0; i < self->sources.host_count; i++) {
+        HostId host = self->sources.hosts[i];
+        if (model->hosts.items[host].slot_count == 0)
+            self->shards[host] = model_shard_at(model, host, self->first->begin.seq);
+    }
+    figure_color_targets(self->diagram, model, &self->progress);
+}
+
+void reshard_read(Reshard *self)
+{
+    read_progress(self);
+    read_owners(self);
+    read_hues(self);
+}
+
+NodeLook reshard_look(const Reshard *self, HostId host)
+{
+    const PairProgress *sent = &self->sources.sums[host];
+    NodeLook look = figure_node_look(self->input->model, host);
+    look.shard = self->shards[host];
+    if (look.role != NODE_OWNS_SLOTS && sent->moved > 0 && sent->moved >= sent->planned)
+        look.is_down = false; /* an emptied node is shut down on purpose */
+    return look;
+}
+
+static ReshardPhase phase_of(const PairProgress *sum)
+{
+    if (sum->planned > 0 && sum->moved >= sum->planned) return RESHARD_DONE;
+    if (sum->is_active) return RESHARD_ACTIVE;
+    if (sum->moved == 0) return RESHARD_WAITING;
+    return sum->planned > 0 ? RESHARD_ACTIVE : RESHARD_DONE;
+}
+
+static void add_to_column(ReshardRow *row, HostId host)
+{
+    ReshardPhase phase = phase_of(&row->sums[host]);
+    if (!row->is_grouped || row->count == 0 || row->columns[row->count - 1].phase != phase)
+        row->columns[row->count++] = (ReshardColumn){.host = host, .phase = phase};
+    ReshardColumn *column = &row->columns[row->count - 1];
+    reshard_add(&column->sum, &row->sums[host]);
+    column->count++;
+    row->column_of[host] = (uint8_t)(row->count - 1);
+}
+
+void reshard_group(ReshardRow *row, uint32_t columns_max)
+{
+    row->is_grouped = row->host_count > columns_max || row->host_count > RESHARD_COLUMNS_MAX;
+    for (ReshardPhase phase = RESHARD_DONE; phase <= RESHARD_WAITING; phase++) {
+        for (uint32_t i = 0; i < row->host_count; i++) {
+            HostId host = row->hosts[i];
+            if (phase == (row->is_grouped ? phase_of(&row->sums[host]) : RESHARD_DONE))
+                add_to_column(row, host);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+/* reshard_strip.c -- a migration as a sentence and a strip above a slot bar; see reshard.h. */
+#include "viz/figures/cluster/reshard_parts.h"
+
+#include <math.h>
+
+#define LINE_HEIGHT  26.0F
+#define STRIP_HEIGHT 26.0F
+
+/* The last migration while it runs. One that has stopped stays for the beat, and while it has an open slot. */
+static const SlotMigration *find_shown(const FigureInput *input)
+{
+    const Model *model = input->model;
+    if (!input->index->facts || model->is_belief) return NULL;
+    const SlotMigration *migration =
+        migrations_last(&input->index->facts->migrations, model->state.seq);
+    if (!migration) return NULL;
+    MigrationStatus status = migration_status(migration, (Moment){model->state.seq, model->time});
+    if (status == MIGRATION_RUNNING || migration->end.seq >= input->begin.seq) return migration;
+    return status == MIGRATION_STOPPED && model->open_slots.count > 0 ? migration : NULL;
+}
+
+float reshard_strip_height(const FigureInput *input)
+{
+    return find_shown(input) ? LINE_HEIGHT + STRIP_HEIGHT + 4 : 0;
+}
+
+static FigureText name_of(const Model *model, uint32_t count, HostId first)
+{
+    if (count > 1) return reshard_count(count, "node");
+    return reshard_format("%s", model->state.hosts.items[first].name);
+}
+
+static void draw_sentence(Diagram *diagram, const FigureInput *input,
+                          const MigrationProgress *progress, Rect row)
+{
+    static const char *const states[] = {[MIGRATION_RUNNING] = "",
+                                         [MIGRATION_FINISHED] = " finished",
+                                         [MIGRATION_STOPPED] = " stopped"};
+    const char *state = states[progress->status];
+    FigureText way = reshard_format(
+        "%s to %s", name_of(input->model, progress->sources, progress->pairs.items[0].from).chars,
+        name_of(input->model, progress->targets, progress->pairs.items[0].to).chars);
+    FigureText slots =
+        reshard_count(progress->planned > 0 ? progress->planned : progress->moved, "slot");
+    if (progress->planned > 0)
+        slots = reshard_format("%s of %s", count_text(progress->moved).chars, slots.chars);
+    FigureText forms[][2] = {
+        {reshard_format("Migration from %s%s:", way.chars, state),
+         reshard_format("%s and %s moved", slots.chars,
+                        reshard_count(progress->keys, "key").chars)},
+        {reshard_format("%s%s:", way.chars, state), reshard_format("%s moved", slots.chars)},
+        {reshard_format("Migration%s:", state), slots}};
+    TextStyle plain = {.size = figure_is_narrow(input) ? TEXT_SIZE_DENSE : 20}, bold = plain;
+    bold.weight = WEIGHT_BOLD;
+    for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
+        float lead = diagram_text_width(diagram, bold, forms[i][0].chars) + 6,
+              y = rect_center(row).y - 1;
+        if (lead + diagram_text_width(diagram, plain, forms[i][1].chars) > row.w) continue;
+        diagram_label(diagram, (Point){row.x, y}, bold, "%s", forms[i][0].chars);
+        diagram_label(diagram, (Point){row.x + lead, y}, plain, "%s", forms[i][1].chars);
+        return;
+    }
+}
+
+/* Draws the slots that go to one node, and returns their place. */
+static Rect draw_range(Diagram *diagram, const FigureInput *input, Rect row, PlannedRange range,
+                       bool has_moved)
+{
+    Rect rect = {row.x + row.w * (float)range.first / SLOT_COUNT, row.y,
+                 fmaxf(row.w * (float)(range.last - range.first + 1) / SLOT_COUNT, 1), row.h};
+    Color hue = diagram_stroke(diagram, figure_node_look(input->model, range.to).shard);
+    DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, range.to,
+                                           has_moved ? RESHARD_MOVING : "planned slots");
+    object->first_slot = range.first;
+    object->last_slot = range.last;
+    if (has_moved || rect.w < 8)
+        draw_rect(&diagram->list, rect, 0, has_moved ? hue : color_alpha(hue, 0.35F), STROKE_NONE);
+    else
+        draw_rect(&diagram->list, rect_inset(rect, 1, 1), 0, COLOR_NONE,
+                  stroke_dashed(hue, 2, 4, 3));
+    TextStyle style = {
+        TEXT_SIZE_DENSE, WEIGHT_BOLD,         .align = ALIGN_CENTER, .color = diagram->colors.ink,
+        .on = hue,       .width = rect.w - 10};
+    if (has_moved) reshard_label(diagram, rect_center(rect), style, "moved");
+    return rect;
+}
+
+/* Draws planned and moved slots at their places, and returns the right edge of the last ones. */
+static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotMigration *migration,
+                         Rect row)
+{
+    const MovedSlot *moves = migration->moves.items;
+    uint32_t count = array_until(&migration->moves, input->model->state.seq);
+    float right = row.x;
+    for (uint32_t i = 0; i < migration->plan.count; i++)
+        right = fmaxf(right,
+                      rect_right(draw_range(diagram, input, row, migration->plan.items[i], false)));
+    for (uint32_t i = 0; i < count;) {
+        PlannedRange range = {moves[i].slot, moves[i].slot, moves[i].from, moves[i].to};
+        for (i++; i < count && moves[i].to == range.to; i++) {
+            if (moves[i].slot == range.last + 1) range.last++;
+            else if (moves[i].slot + 1 == range.first) range.first--;
+            else break;
+        }
+        right = fmaxf(right, rect_right(draw_range(diagram, input, row, range, true)));
+    }
+    return right;
+}
+
+/* The label stands at `x`, or at the end of the sentence's line if the strip has no room there. */
+static void draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
+                           float x)
+{
+    FigureText text = reshard_format("slot %u is open", slot);
+    TextStyle style = {18, WEIGHT_BOLD, .align = ALIGN_CENTER, .color = diagram->colors.ink,
+                       .on = diagram->colors.text};
+    Rect plate = {x, row.y, diagram_text_width(diagram, style, text.chars) + 16, row.h};
+    if (rect_right(plate) > rect_right(row)) {
+        if (figure_is_narrow(input)) return;
+        plate.x = rect_right(row) - plate.w;
+        plate.y -= LINE_HEIGHT;
+    }
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text.chars);
+    draw_rect(&diagram->list, plate, 4, style.on, STROKE_NONE);
+    diagram_text(diagram, rect_center(plate), style, text.chars);
+}
+
+void reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height)
+{
+    const Model *model = input->model;
+    const SlotMigration *migration = find_shown(input);
+    MigrationProgress progress = {0};
+    if (!migration) return;
+    migration_progress(migration, (Moment){model->state.seq, model->time}, &progress);
+    Rect line = rect_take_top(&room, LINE_HEIGHT),
+         row = rect_inset(rect_take_top(&room, STRIP_HEIGHT), 0, 1);
+    if (!figure_is_narrow(input)) rect_take_right(&line, 190);
+    draw_sentence(diagram, input, &progress, line);
+    float right = row.x;
+    if (bar_height > 0) {
+        right = draw_ranges(diagram, input, migration, row);
+    } else if (progress.planned > 0) {
+        right += row.w / 3;
+        reshard_meter(diagram, (Rect){row.x, row.y + 5, row.w / 3, 14}, progress.moved,
+                      progress.planned, diagram->colors.text);
+    }
+    uint16_t slot = (uint16_t)progress.open_slot;
+    if (slot < SLOT_COUNT && model_slot_is_open(model, slot, HOST_NONE, NULL)) {
+        if (bar_height > 0) {
+            Rect cursor = {row.x + row.w * (float)slot / SLOT_COUNT - 2, row.y, 4,
+                           rect_bottom(room) + 6 - row.y};
+            diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
+            draw_rect(&diagram->list, cursor, 1, diagram->colors.text, STROKE_NONE);
+            right = fmaxf(right, cursor.x);
+        }
+        draw_open_slot(diagram, input, slot, row, right + 8);
+    }
+    migration_progress_deinit(&progress);
+}
