@@ -56,6 +56,7 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->lesson.choices);
     array_deinit(NULL, &narrator->lesson.takeaways);
     faults_deinit(&narrator->faults);
+    migrations_deinit(&narrator->migrations);
     state_deinit(&narrator->state);
     mem_free(NULL, narrator, sizeof(*narrator));
 }
@@ -363,6 +364,7 @@ void narrator_take(Narrator *narrator, const TraceRecord *record)
     if (failovers_read_request(narrator->trace, record, &request) &&
         request.host < narrator->requests.count)
         narrator->requests.items[request.host] = request;
+    if (!narrator->is_story_only) migrations_take(&narrator->migrations, &narrator->state, record);
     bool is_told = !narrator->is_story_only || narrator_refuses_conf(record);
     if (!narrator_story(narrator, record) && is_told) narrator_event(narrator, record);
     if (!is_needed(narrator, record)) {

@@ -173,11 +173,26 @@ static void tell_role(Narrator *narrator, const TraceRecord *record)
     else narrator_add_peer(narrator, record, LINE_DEMOTED, primary, role_word(reason));
 }
 
+/* Whether this node gets many slots one after another, so that the count of one record would mislead. */
+static bool receives_many(const Narrator *narrator, const TraceRecord *record, NodeId node)
+{
+    const SlotMigration *migration = migrations_last(&narrator->migrations, record->seq);
+    if (!migration || migration->planned < 2 || migration->atomic.count > 0) return false;
+    if (migration->end.seq > 0 && record->time > migration->end.time + MIGRATION_SERIES_GAP)
+        return false;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        if (narrator->state.hosts.items[migration->plan.items[i].to].node == node) return true;
+    }
+    return false;
+}
+
 static void tell_slots(Narrator *narrator, const TraceRecord *record)
 {
+    bool is_bulk = receives_many(narrator, record, record->u.SLOTS_MOVED.peer);
     Line *line = narrator_line(LINE_SLOTS);
+    line->crowd = is_bulk;
     line->peer = record->u.SLOTS_MOVED.peer;
-    line->number = record->u.SLOTS_MOVED.count;
+    line->number = is_bulk ? 0 : record->u.SLOTS_MOVED.count;
     line->total = record->u.SLOTS_MOVED.epoch;
     narrator_add(narrator, record, line);
 }

@@ -193,11 +193,34 @@ static void append_operation(const Narrator *narrator, uint32_t operation, Text 
         text_append(out, "%c", name.chars[i] != '_' ? name.chars[i] : typed ? '-' : ' ');
 }
 
+/* A line of its own, before the end of an operation that has moved several slots. */
+static void add_moved(Narrator *narrator, const TraceRecord *record)
+{
+    const SlotMigration *migration =
+        migrations_of_operation(&narrator->migrations, record->u.OPERATION_ENDED.operation);
+    MigrationProgress progress = {0};
+    if (!migration || migration->moves.count < 2) return;
+    migration_progress(migration, (Moment){record->seq, record->time}, &progress);
+    Line *line = narrator_line(LINE_OPERATOR);
+    text_append(&line->word, "%u slots with %llu key%s have moved to ", progress.moved,
+                (unsigned long long)progress.keys, progress.keys == 1 ? "" : "s");
+    uint64_t targets[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < progress.moved; i++) bitset_add(targets, migration->moves.items[i].to);
+    uint32_t count = bitset_count(targets, BITSET_WORDS_HOSTS);
+    if (count > 1) text_append(&line->word, "%u primaries", count);
+    else
+        text_append(&line->word, "%s",
+                    narrator->state.hosts.items[migration->moves.items[0].to].name);
+    narrator_add(narrator, record, line);
+    migration_progress_deinit(&progress);
+}
+
 static bool tell_operator(Narrator *narrator, const TraceRecord *record)
 {
     bool begins = record->type == TRACE_OPERATION_BEGUN;
     if (!begins && record->type != TRACE_OPERATION_ENDED) return false;
     uint32_t operation = begins ? (uint32_t)record->seq : record->u.OPERATION_ENDED.operation;
+    if (!begins) add_moved(narrator, record);
     Line *line = narrator_line(LINE_OPERATOR);
     append_operation(narrator, operation, &line->word);
     if (begins) {

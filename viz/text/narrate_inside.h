@@ -3,6 +3,7 @@
 #define TEXT_NARRATE_INSIDE_H
 
 #include "sim/analysis/facts/failovers.h"
+#include "sim/analysis/facts/migrations.h"
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
 #include "viz/text/narrate.h"
@@ -38,6 +39,7 @@ struct Narrator {
     Printer *printer;
     TraceState state; /* before the record that is being read */
     FaultList faults;
+    Migrations migrations;
     ARRAY_OF(Line *) lines;   /* held back, in the order of their times */
     ARRAY_OF(uint64_t) sums;  /* of the same lines: what lines that join have in common */
     ARRAY_OF(uint16_t) known; /* by host: how many nodes its process knows */

@@ -71,7 +71,7 @@ static RunningOperation *find_operation(const Migrations *migrations, uint64_t s
     return NULL;
 }
 
-static SlotMigration *of_operation(const Migrations *migrations, uint64_t seq)
+SlotMigration *migrations_of_operation(const Migrations *migrations, uint64_t seq)
 {
     for (uint32_t i = migrations->list.count; seq > 0 && i-- > 0;) {
         if (migrations->list.items[i].operation == seq) return &migrations->list.items[i];
@@ -122,7 +122,7 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
 static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
-    SlotMigration *migration = of_operation(migrations, moved->operation);
+    SlotMigration *migration = migrations_of_operation(migrations, moved->operation);
     if (!migration || migration->status != MIGRATION_RUNNING) return;
     if (migration->planned == 0 || migration->atomic.count > 0) return;
     if (moved->slot >= SLOT_COUNT || moved->from >= hosts || moved->to >= hosts) return;
@@ -136,7 +136,7 @@ static void take_ended(Migrations *migrations, const TraceRecord *record)
     const RunningOperation *operation =
         find_operation(migrations, record->u.OPERATION_ENDED.operation);
     if (!operation) return;
-    SlotMigration *migration = of_operation(migrations, operation->seq);
+    SlotMigration *migration = migrations_of_operation(migrations, operation->seq);
     if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
     array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
 }
@@ -202,7 +202,7 @@ static SlotMigration *find_running(const Migrations *migrations, const SlotTrans
     if (migration && migration->status == MIGRATION_RUNNING) return migration;
     for (uint32_t i = migrations->operations.count; i-- > 0;) {
         const RunningOperation *operation = &migrations->operations.items[i];
-        migration = of_operation(migrations, operation->seq);
+        migration = migrations_of_operation(migrations, operation->seq);
         if (operation->has_steps && migration && migration->status == MIGRATION_RUNNING)
             return migration;
     }

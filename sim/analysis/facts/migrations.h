@@ -76,6 +76,7 @@ void migrations_deinit(Migrations *migrations);
 
 /* The last migration that began at or before record `seq`; NULL. Valid until the next record is read. */
 const SlotMigration *migrations_last(const Migrations *migrations, uint64_t seq);
+SlotMigration *migrations_of_operation(const Migrations *migrations, uint64_t seq); /* or NULL */
 
 static inline bool atomic_step_is_final(AtomicStep step)
 {
