@@ -49,10 +49,11 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         planned_pair[move->slot] = 0;
         pair->planned++;
     }
+    if (progress->moved != progress->planned) return;
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         PairProgress pair = progress->pairs.items[i];
-        if (progress->moved == progress->planned) pair.planned = pair.moved;
-        if (pair.planned + pair.moved > 0) progress->pairs.items[kept++] = pair;
+        pair.planned = pair.moved;
+        if (pair.moved > 0) progress->pairs.items[kept++] = pair;
     }
     progress->pairs.count = kept;
 }

@@ -37,6 +37,7 @@ static void find_flows(const Reshard *self, Flows *flows)
         const PairProgress *pair = &self->progress.pairs.items[i];
         uint32_t from = self->sources.column_of[pair->from], to = self->targets.column_of[pair->to];
         uint32_t at = from * RESHARD_COLUMNS_MAX + to;
+        if (self->has_plan && slots_of(pair) == 0 && !pair->is_active) continue;
         if (is_used[at]) reshard_add(&flows->items[at].sum, pair);
         else flows->items[at] = (Flow){.sum = *pair, .columns = {from, to}};
         is_used[at] = true;
