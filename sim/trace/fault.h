@@ -7,6 +7,7 @@
 #define TRACE_FAULT_H
 
 #include "sim/base/array.h"
+#include "sim/trace/names.h"
 #include "sim/trace/netrule.h"
 
 typedef enum FaultKind {
@@ -89,6 +90,9 @@ static inline bool fault_is_cut(const Fault *fault)
 /* The short label of the fault that the record starts: "n1 killed", "n3 slowed ×2.5", "cut: n2 | n5". Only names and
  * zones are read from the state. */
 void fault_label(const TraceRecord *record, const TraceState *state, Text *out);
+
+/* How a rule degrades its links: "loss 1%, latency +80 ms". A label has only the first part. */
+void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out);
 
 /* The sentence of a record that starts or ends a fault of `host_count` hosts, without its subject: "is killed
  * (kill -9)", "have free disk space again". Returns false for all other records, and for PROCESS_STARTED. */

@@ -29,7 +29,7 @@ static void append_decimal(uint32_t value, uint32_t unit, Text *out)
 /* --- the network --- */
 
 /* "loss 12%, latency +80 ms"; a label has only the first of them. */
-static void append_quality(const NetRuleState *rule, NameStyle style, Text *out)
+void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out)
 {
     Text parts[4] = {{0}};
     if (rule->loss_ppm > 0) {
@@ -60,7 +60,7 @@ static void append_rule(const char *pattern, const NetRuleState *rule, const Tra
         if (*at == 'F' || *at == 'T')
             names_of_hosts(state, *at == 'F' ? rule->from : rule->to, style, out);
         else if (*at == 'P') text_append(out, "%s port", rule->port == PORT_BUS ? "bus" : "client");
-        else if (*at == 'Q') append_quality(rule, style, out);
+        else if (*at == 'Q') fault_link_quality(rule, style, out);
         else text_append_bytes(out, at, 1);
     }
 }

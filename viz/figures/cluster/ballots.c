@@ -1,7 +1,7 @@
 /* ballots.c -- the voters, and whether those that run are a quorum (protocol.md §5.9); see cluster.h.
  *
  * Each primary has a ballot among its notes. If zones are rows, each zone has one with the number
- * of its voters instead. The tally covers the whole cluster, including the nodes of a stack. */
+ * of its voters instead. The tally covers the whole cluster. */
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>

@@ -2,7 +2,8 @@
  *
  * The figure has one *side* for each island and cluster. A side has clients, a slot bar, and a
  * column for each shard, with its primary in the first row and its other nodes in the second. In a
- * portrait area the sides are *vertical*: they stand below each other.
+ * portrait area the sides are *vertical*: they stand below each other. What does not fit
+ * this layout is drawn as bands (bands.h).
  *
  *   members.c   which nodes and clients are drawn, on which side and in which column
  *   writes.c    writes that exist on one side of a cut only
@@ -15,6 +16,7 @@
  *   nodes.c     nodes, replication links, flags and notes
  *   ballots.c   the voters, and whether they are a quorum
  *   network.c   islands, zones and cut links
+ *   zone_label.c the names of zones
  *   operator.c  which commands of the operator are drawn
  *   routes.c    the path from a client to a node
  *   requests.c  single requests and their replies, and the places of the clients
@@ -31,8 +33,9 @@
 #include "viz/ui/rect.h"
 
 #define CLUSTER_NODES_MAX   12u
+#define CLUSTER_GROUPS_MAX  5U
 #define CLUSTER_SIDES_MAX   12u
-#define CLUSTER_COLUMNS_MAX (2 * CLUSTER_NODES_MAX + CLUSTER_SIDES_MAX)
+#define CLUSTER_COLUMNS_MAX (2 * CLUSTER_NODES_MAX)
 #define CLUSTER_CLIENTS_MAX 6u
 #define CLUSTER_ZONES_MAX   4u
 #define CLUSTER_KEYS_MAX    64u
@@ -60,7 +63,7 @@ typedef struct NodeBox {
     IsolatedWrites writes;
 } NodeBox;
 
-typedef enum ColumnKind { COLUMN_SHARD, COLUMN_WRITES, COLUMN_STACK } ColumnKind;
+typedef enum ColumnKind { COLUMN_SHARD, COLUMN_WRITES } ColumnKind;
 
 typedef struct Column {
     ColumnKind kind;
@@ -108,8 +111,7 @@ typedef struct Rows {
 typedef struct Side {
     uint16_t island;
     uint32_t group;
-    uint32_t hidden, hidden_down; /* nodes in its stack */
-    Rect rect, bar, stack;
+    Rect rect, bar;
     Rows rows;
     bool has_caption;
     uint32_t pill_rows; /* between its clients and its bar; 0: pills stand on the lanes */
@@ -150,8 +152,8 @@ typedef struct Cluster {
     TraceText keys[CLUSTER_KEYS_MAX];
     const char *zones[CLUSTER_ZONES_MAX]; /* the rows, if zone_count > 0 */
     uint32_t side_count, column_count, node_count, client_count, key_count, zone_count;
-    uint32_t omitted_nodes, omitted_clients; /* on sides for which there is no room */
-    bool has_fields;                         /* else isolated writes are only a note */
+    bool omits_client; /* there is no room for it */
+    bool has_fields;   /* else isolated writes are only a note */
     bool has_bar, has_client_row, has_low_lanes;
 
     KeyForm key_form;
@@ -193,8 +195,11 @@ static inline bool cluster_is_vertical(const Cluster *self)
 
 /* --- members.c --- */
 
-/* Fills in sides, columns, nodes and clients, with at most `limit` nodes. */
-void cluster_find_members(Cluster *self, uint32_t limit, uint32_t most_sides);
+/* Numbers the groups of hosts that share a bar, and returns their count. All clusters beyond CLUSTER_GROUPS_MAX form
+ * one more group, and those without an actor get UINT8_MAX. */
+uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MAX]);
+/* Fills in sides, columns, nodes and clients; false if there are too many. */
+bool cluster_find_members(Cluster *self, uint32_t most_sides);
 const NodeBox *cluster_node(const Cluster *self, HostId host); /* NULL: not drawn */
 HostId cluster_primary_of(const Cluster *self, HostId host);   /* HOST_NONE: it is no replica */
 

@@ -8,10 +8,8 @@
 #define WRITES_WIDTH    280.0f
 #define WRITES_GAP      44.0f /* for the arrow from their node */
 #define NOTES_WIDTH     190.0f
-#define STACK_WIDTH     176.0f
 #define PORTRAIT_WRITES 190.0f /* the three widths in a portrait area */
 #define PORTRAIT_NOTES  130.0f
-#define PORTRAIT_STACK  150.0f
 #define REQUEST_WIDTH   410.0f /* of a client with a request beside it */
 
 /* --- widths --- */
@@ -49,7 +47,6 @@ static bool has_writes_below(const Cluster *self, const Column *column)
 
 static float least_width(const Cluster *self, const Column *column, float margin)
 {
-    if (column->kind == COLUMN_STACK) return self->is_portrait ? PORTRAIT_STACK : STACK_WIDTH;
     if (column->kind == COLUMN_WRITES && self->is_portrait) return PORTRAIT_WRITES;
     if (column->kind == COLUMN_WRITES)
         return WRITES_WIDTH + (self->side_count == 1 ? WRITES_GAP + 16 : 0);
@@ -282,13 +279,9 @@ void cluster_place_contents(Cluster *self)
     for (uint32_t i = 0; i < self->column_count; i++) {
         const Column *column = &self->columns[i];
         const Rows *rows = &self->sides[column->side].rows;
-        float middle = column->x + column->width / 2;
         if (column->kind == COLUMN_SHARD) {
             place_nodes(self, column);
             place_detached_fields(self, column);
-        } else if (column->kind == COLUMN_STACK) {
-            self->sides[column->side].stack =
-                (Rect){middle - self->node_size / 2, rows->y[0], self->node_size, self->node_size};
         } else {
             NodeBox *node = &self->nodes[column->first];
             float right = 0;

@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/figure.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/bands.h"
 #include "viz/figures/cluster/cluster.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
@@ -49,17 +50,18 @@ static bool has_card(const Cluster *self)
     return false;
 }
 
-/* Requests get the rows that they want for their pills, unless that costs a node or all cards. */
-static void lay_out_with_requests(Cluster *self)
+/* Requests get the rows that they want for their pills, unless that costs all cards. False: the nodes do not fit. */
+static bool lay_out_with_requests(Cluster *self)
 {
-    cluster_lay_out(self);
-    if (cluster_plan_requests(self)) return;
+    if (!cluster_lay_out(self)) return false;
+    if (cluster_plan_requests(self)) return true;
     Cluster higher = *self;
-    if (!cluster_lay_out(&higher) || higher.node_count < self->node_count ||
-        higher.has_fields != self->has_fields || has_card(&higher) != has_card(self))
-        return;
-    *self = higher;
-    cluster_plan_requests(self);
+    if (cluster_lay_out(&higher) && higher.has_fields == self->has_fields &&
+        has_card(&higher) == has_card(self)) {
+        *self = higher;
+        cluster_plan_requests(self);
+    }
+    return true;
 }
 
 static Cluster cluster_of(Diagram *diagram, const FigureInput *input, Rect area)
@@ -72,13 +74,26 @@ static Cluster cluster_of(Diagram *diagram, const FigureInput *input, Rect area)
                      .is_compact = figure_is_narrow(input) && input->area.h >= FIGURE_AREA.h};
 }
 
+/* Servers without cluster mode have no slots whose service the bands could show. */
+static bool wants_bands(const FigureInput *input)
+{
+    const TraceState *state = &input->model->state;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        if (state_in_cluster(&state->hosts.items[i])) return figure_lists(input, "show", "service");
+    }
+    return false;
+}
+
 void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     if (reshard_draw(diagram, input)) return;
     Cluster self = cluster_of(diagram, input, input->area);
     draw_title(&self);
     find_keys(&self);
-    lay_out_with_requests(&self);
+    if (wants_bands(input) || !lay_out_with_requests(&self)) {
+        bands_draw(diagram, input, figure_frame(self.area), false);
+        return;
+    }
     if (self.side_count == 0) return;
     draw_nodes_and_slots(&self);
     cluster_draw_writes(&self);
@@ -95,8 +110,8 @@ void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect
     Cluster self = cluster_of(diagram, input, rect);
     self.is_overview = true;
     Color background = diagram->background;
-    cluster_lay_out(&self);
-    if (self.side_count > 0) draw_nodes_and_slots(&self);
+    if (!cluster_lay_out(&self)) bands_draw(diagram, input, rect, true);
+    else if (self.side_count > 0) draw_nodes_and_slots(&self);
     diagram->background = background;
     diagram_focus(diagram, true);
 }

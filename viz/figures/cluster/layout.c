@@ -1,13 +1,14 @@
 /* layout.c -- which nodes are open, and how large they are; see cluster.h.
  *
  * The layout tries a list of styles, from the most detailed one, and takes the first that fits. If
- * none does, it leaves out the fields of isolated writes, and then moves nodes into the stack. */
+ * none does, it leaves out the fields of isolated writes. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
 
 #include <string.h>
 
+#define TIGHT_SIDES_MAX 4U     /* where there is little width for them */
 #define LOW_LANES_AREA  440.0f /* the least height that has room for lanes below the clients */
 #define OVERVIEW_MARGIN 56.0f  /* of a column: room for the arrows of the caller */
 
@@ -247,16 +248,11 @@ static bool try_styles(Cluster *self)
 
 bool cluster_lay_out(Cluster *self)
 {
-    static const struct {
-        uint32_t nodes, sides; /* the latter where there is little width for them */
-    } limits[] = {{CLUSTER_NODES_MAX, 4}, {CLUSTER_NODES_MAX, 4}, {8, 3}, {4, 3}, {4, 2}};
-    bool fits = false;
-    for (size_t i = 0; i < ARRAY_LENGTH(limits) && !fits; i++) {
-        self->has_fields = i == 0;
-        cluster_find_members(self, limits[i].nodes,
-                             self->is_portrait || (self->is_compact && self->is_overview)
-                                 ? limits[i].sides
-                                 : CLUSTER_SIDES_MAX);
+    bool is_tight = self->is_portrait || (self->is_compact && self->is_overview), fits = false;
+    for (uint32_t turn = 0; turn < 2 && !fits; turn++) {
+        self->has_fields = turn == 0;
+        if (!cluster_find_members(self, is_tight ? TIGHT_SIDES_MAX : CLUSTER_SIDES_MAX))
+            return false;
         if (self->side_count == 0) return true;
         self->has_bar = false;
         for (uint32_t k = 0; k < self->node_count && !cluster_hides(self, "slots"); k++) {
@@ -265,6 +261,6 @@ bool cluster_lay_out(Cluster *self)
         }
         fits = try_styles(self);
     }
-    cluster_place_contents(self);
+    if (fits) cluster_place_contents(self);
     return fits;
 }

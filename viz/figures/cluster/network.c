@@ -1,6 +1,8 @@
 /* network.c -- islands, zones and cut links; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "viz/figures/cluster/zone_label.h"
+
 #include <math.h>
 #include <stdio.h>
 
@@ -108,8 +110,6 @@ static void draw_partition(const Cluster *self, uint32_t left)
     Rect side = self->sides[left].rect;
     float middle = (rect_right(side) + self->sides[left + 1].rect.x) / 2;
     Rect rect = {middle - self->partition_width / 2, side.y, self->partition_width, side.h};
-    if (self->is_overview && self->is_compact && self->omitted_nodes > 0)
-        rect.h = self->sides[left].rows.bottom - rect.y; /* above the note on what is omitted */
     if (cluster_client_crosses(self)) rect_take_top(&rect, self->sides[left].bar.y - side.y - 8);
     bool rightwards = can_send(self, left, left + 1), leftwards = can_send(self, left + 1, left);
     if (rightwards == leftwards) {
@@ -144,24 +144,24 @@ static void draw_level_partition(const Cluster *self, uint32_t upper)
 
 /* --- zones --- */
 
-static void zone_name(const Cluster *self, uint32_t row, char name[ZONE_NAME_SIZE])
-{
-    if (self->zones[row][0]) model_zone_name(self->zones[row], name);
-    else snprintf(name, ZONE_NAME_SIZE, "no zone");
-}
-
 static TextStyle zone_style(const Cluster *self)
 {
     return (TextStyle){.size = self->is_portrait ? TEXT_SIZE_LABEL : 24, .weight = WEIGHT_BOLD};
+}
+
+static FigureText zone_name(const Cluster *self, uint32_t row)
+{
+    TextStyle style = zone_style(self);
+    style.width = ZONE_LABEL_WIDTH - 8;
+    return zone_label(self->diagram, style, self->zones, self->zone_count, row);
 }
 
 float cluster_zone_label_width(const Cluster *self)
 {
     float width = 0;
     for (uint32_t row = 0; row < self->zone_count; row++) {
-        char name[ZONE_NAME_SIZE];
-        zone_name(self, row, name);
-        float own = diagram_text_width(self->diagram, zone_style(self), name) + 8;
+        float own =
+            diagram_text_width(self->diagram, zone_style(self), zone_name(self, row).chars) + 8;
         width = fmaxf(width, self->is_portrait ? fmaxf(own, ZONE_LABEL_LEAST) : ZONE_LABEL_WIDTH);
     }
     return fminf(width, ZONE_LABEL_WIDTH);
@@ -172,7 +172,7 @@ static bool is_zone_down(const Cluster *self, uint32_t row)
     for (uint32_t i = 0; i < self->node_count; i++) {
         if (self->nodes[i].row == row && !self->nodes[i].look.is_down) return false;
     }
-    return self->sides[0].hidden == 0;
+    return true;
 }
 
 static void draw_zone(const Cluster *self, uint32_t row)
@@ -184,9 +184,8 @@ static void draw_zone(const Cluster *self, uint32_t row)
     Rect rect = {self->sides[0].rect.x, rows->y[row] - padding, self->sides[0].rect.w,
                  rows->height[row] + 2 * padding};
     bool is_down = is_zone_down(self, row);
-    char name[ZONE_NAME_SIZE];
-    zone_name(self, row, name);
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name);
+    FigureText name = zone_name(self, row);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name.chars);
     draw_rect(&diagram->list, rect, RADIUS, is_down ? COLOR_NONE : colors->hull1,
               stroke_solid(is_down ? colors->danger_text : colors->line, is_down ? 2 : 1));
     TextStyle style = zone_style(self);
@@ -194,37 +193,15 @@ static void draw_zone(const Cluster *self, uint32_t row)
     style.width = cluster_zone_label_width(self) - 8;
     Point at = {rect.x + 20, rect_center(rect).y - (is_down ? 13.0f : 0.0f)};
     if (self->is_portrait && cluster_ballots_height(self) > 0) at.y -= is_down ? 20 : 12;
-    diagram_label(diagram, at, style, "%s", name);
+    diagram_label(diagram, at, style, "%s", name.chars);
     if (is_down)
         diagram_label(diagram, (Point){at.x, at.y + 28}, (TextStyle){.color = colors->danger_text},
                       "down");
 }
 
-static void draw_omitted(const Cluster *self)
-{
-    char nodes[40] = "", clients[40] = "";
-    if (self->omitted_nodes > 0)
-        snprintf(nodes, sizeof(nodes), " %u node%s", self->omitted_nodes,
-                 self->omitted_nodes == 1 ? "" : "s");
-    if (self->omitted_clients > 0)
-        snprintf(clients, sizeof(clients), "%s %u client%s", nodes[0] ? "," : "",
-                 self->omitted_clients, self->omitted_clients == 1 ? "" : "s");
-    const Side *last = &self->sides[self->side_count - 1];
-    TextStyle style = {
-        .size = TEXT_SIZE_SMALL, .color = self->diagram->colors.text2, .width = last->bar.w};
-    Point at = caption_place(self, last);
-    if (self->is_overview && self->is_compact) { /* it has no captions, and its sides are narrow */
-        at = (Point){rect_right(last->bar), rect_bottom(last->rect) - 10};
-        style.align = ALIGN_RIGHT;
-        style.width = self->area.w;
-    }
-    diagram_label(self->diagram, at, style, "Not shown:%s%s", nodes, clients);
-}
-
 void cluster_draw_backgrounds(const Cluster *self)
 {
     Diagram *diagram = self->diagram;
-    bool omits = self->omitted_nodes + self->omitted_clients > 0;
     for (uint32_t row = 0; row < self->zone_count; row++) draw_zone(self, row);
     for (uint32_t i = 0; i < self->side_count && self->side_count > 1; i++) {
         const Side *side = &self->sides[i];
@@ -232,14 +209,11 @@ void cluster_draw_backgrounds(const Cluster *self)
         diagram->background = diagram->colors.hull1;
         draw_rect(&diagram->list, side->rect, RADIUS, diagram->background,
                   stroke_solid(diagram->colors.line, 1));
-        if (!self->is_overview && side->has_caption && has_nodes(self, i) &&
-            !(omits && i + 1 == self->side_count))
-            draw_caption(self, side);
+        if (!self->is_overview && side->has_caption && has_nodes(self, i)) draw_caption(self, side);
         if (i + 1 == self->side_count || side->island == side[1].island) continue;
         if (cluster_is_vertical(self)) draw_level_partition(self, i);
         else draw_partition(self, i);
     }
-    if (omits) draw_omitted(self);
 }
 
 /* --- cut links --- */

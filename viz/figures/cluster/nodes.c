@@ -229,7 +229,7 @@ static bool place_common_refusal(const Cluster *self, Point *at)
         bottom = fmaxf(bottom, rect_bottom(node->rect) + collect_notes(self, node, false).height);
         bottom = fmaxf(bottom, rect_bottom(node->writes.rect));
     }
-    if (self->zone_count > 0 || self->sides[0].hidden > 0) bottom += NOTE_HEIGHT;
+    if (self->zone_count > 0) bottom += NOTE_HEIGHT;
     *at = (Point){rect_center(self->sides[0].bar).x, bottom + 6 + NOTE_HEIGHT / 2};
     return refusing > 1 && bottom + NOTE_HEIGHT <= self->sides[0].rows.bottom;
 }
@@ -329,28 +329,6 @@ static void draw_link(const Cluster *self, const NodeBox *replica)
 
 /* --- nodes --- */
 
-static void draw_stack(const Cluster *self, const Side *side)
-{
-    Diagram *diagram = self->diagram;
-    Rect rect = side->stack;
-    diagram_focus(diagram, true);
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "stack");
-    for (int depth = 2; depth >= 0; depth--) {
-        float shift = 7.0f * (float)depth;
-        draw_rect(&diagram->list, (Rect){rect.x + shift, rect.y + shift, rect.w, rect.h},
-                  rect.h * 0.17f, diagram->colors.raised, stroke_solid(diagram->colors.text3, 3));
-    }
-    TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
-                       .color = diagram->colors.text2};
-    Point at = {rect_center(rect).x + 4, rect_bottom(rect) + 34};
-    diagram_label(diagram, at, style, "%s more node%s", count_text(side->hidden).chars,
-                  side->hidden == 1 ? "" : "s");
-    style.color = diagram->colors.danger_text;
-    at.y += NOTE_HEIGHT;
-    if (side->hidden_down > 0)
-        diagram_label(diagram, at, style, "%s crashed", count_text(side->hidden_down).chars);
-}
-
 static void draw_node(const Cluster *self, const NodeBox *node)
 {
     NodeLook look = node->look;
@@ -426,9 +404,7 @@ void cluster_draw_nodes(const Cluster *self)
         draw_notes(self, node);
         draw_claim(self, node);
     }
-    for (uint32_t i = 0; i < self->side_count; i++) {
-        if (self->sides[i].hidden > 0) draw_stack(self, &self->sides[i]);
-    }
+
     draw_common_refusal(self);
 }
 
@@ -462,7 +438,7 @@ static bool is_free_for_flag(const Cluster *self, const NodeBox *node, Rect flag
         if (other != node && rect_meets(rect_inset(other->rect, -10, 0), flag)) return false;
         if (other->writes.is_expected && rect_meets(other->writes.rect, flag)) return false;
     }
-    return rect_right(flag) <= rect_right(side->rect) && !rect_meets(side->stack, flag);
+    return rect_right(flag) <= rect_right(side->rect);
 }
 
 /* A flag stands at the top right corner, or on the top edge if it would cover a neighbour. There it

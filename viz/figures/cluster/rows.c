@@ -14,7 +14,6 @@
 #define ROW_GAP_MAX      88.0f
 #define ZONE_PADDING     28.0f /* at least, between the nodes of two zones */
 #define FIELD_GAP        8.0f
-#define STACK_LABELS     72.0f /* below a stack */
 #define VERTICAL_CLIENTS 100.0f
 #define VERTICAL_CAPTION 30.0f
 #define VERTICAL_WALL    20.0f
@@ -25,7 +24,7 @@ typedef struct Heights {
     float above, bar, funnel;
     Rows rows;
     float gap, gaps; /* between two rows; how many there are */
-    float tallest;   /* of the cards and stacks that stand beside several rows */
+    float tallest;   /* of the cards that stand beside several rows */
     bool has_card;
     float notes;
     float field, fields; /* of a detached field of isolated writes; how many there are */
@@ -78,8 +77,7 @@ static Heights measure(const Cluster *self, uint32_t first, uint32_t count)
             heights.tallest = fmaxf(heights.tallest, FIELD_HEIGHT_MIN);
     }
     if (rows->height[0] == 0 && rows->height[1] == 0) rows->height[0] = heights.tallest;
-    if (cluster_is_vertical(self) && self->sides[first].hidden > 0)
-        heights.tallest = fmaxf(heights.tallest, self->node_size + STACK_LABELS);
+
     for (uint32_t row = 1; row < self->row_count; row++) {
         if (rows->height[row - 1] > 0 && rows->height[row] > 0) heights.gaps++;
     }
@@ -160,9 +158,7 @@ static bool place_side_by_side(Cluster *self)
 {
     Rect room = self->area;
     bool has_zones = self->zone_count > 0;
-    if ((self->side_count > 1 && !self->is_overview) ||
-        self->omitted_nodes + self->omitted_clients > 0)
-        rect_take_bottom(&room, CAPTION_HEIGHT);
+    if (self->side_count > 1 && !self->is_overview) rect_take_bottom(&room, CAPTION_HEIGHT);
     else if (self->side_count > 1) rect_take_bottom(&room, 12);
     rect_take_bottom(&room, cluster_ballots_height(self));
     Heights heights = measure(self, 0, self->side_count);
@@ -234,9 +230,9 @@ static bool place_vertical(Cluster *self)
         spare -= total_height(&sides[i]);
         is_crowded = is_crowded || self->sides[i].pill_rows > 0;
     }
-    /* Captions give way to sides, values and pills, except for the one that says what is omitted. */
+    /* Captions give way to sides, values and pills. */
     if (spare < 0 && is_crowded && self->node_size <= NODE_SIZE_LEAST) {
-        for (uint32_t i = 0; i + (self->omitted_nodes + self->omitted_clients > 0) < count; i++) {
+        for (uint32_t i = 0; i < count; i++) {
             spare += sides[i].caption;
             sides[i].caption = 0;
         }

@@ -56,7 +56,6 @@ SlotRun cluster_run_at(const Cluster *self, const Side *side, uint32_t slot, Hos
     if (!is_on_side(self, side, owner)) run.state = RANGE_UNREACHABLE;
     else if (!figure_node_look(self->model, owner).is_down) run.state = RANGE_OWNED;
     run.is_contested = run.state == RANGE_OWNED && is_contested(self->model, slot, owner);
-    if (figure_has_actor(self->input, owner) && !cluster_node(self, owner)) run.owner = HOST_NONE;
     return run;
 }
 
@@ -150,14 +149,12 @@ static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
     return (Rect){mouth.x + mouth.w * before / total, mouth.y, mouth.w * own / total, mouth.h};
 }
 
-/* The stack stands last, so only the last run can lead to it. */
 static Rect mouth_of(const Cluster *self, const Side *side, const Bar *bar, const SlotRun *run)
 {
     const NodeBox *node = cluster_node(self, run->owner);
-    bool is_stacked = run->owner == HOST_NONE && run->state == RANGE_OWNED && side->hidden > 0;
-    if (!run->is_main && !(is_stacked && run->last == SLOT_COUNT - 1)) return (Rect){0};
-    Rect target = node ? node->rect : side->stack;
-    float width = node && node->is_open ? target.w - 24 : target.w * 0.7f, top = side->rows.y[0];
+    if (!run->is_main || !node) return (Rect){0};
+    Rect target = node->rect;
+    float width = node->is_open ? target.w - 24 : target.w * 0.7f, top = side->rows.y[0];
     if (self->zone_count > 0) width = fminf(width, BAND_WIDTH);
     return part_of_mouth(bar, run,
                          (Rect){target.x + (target.w - width) / 2, top, width, target.y - top});
@@ -182,7 +179,6 @@ static bool meets_other_node(const Cluster *self, const SlotRun *run)
     return false;
 }
 
-/* Beside a stack, ranges are too narrow for names, so their funnels may be slanted. */
 static bool are_funnels_clear(const Cluster *self, const Side *side, const Bar *bar)
 {
     float taken = -INFINITY;
@@ -191,7 +187,7 @@ static bool are_funnels_clear(const Cluster *self, const Side *side, const Bar *
         if (mouth.w <= 0) continue;
         float gap = fmaxf(mouth.x - rect_right(range), range.x - rect_right(mouth));
         bool is_slanted = gap > mouth.y - rect_bottom(range) - BEND_HEIGHT;
-        if (mouth.x < taken - 1 || (is_slanted && side->hidden == 0)) return false;
+        if (mouth.x < taken - 1 || is_slanted) return false;
         if (mouth.h > 0 && meets_other_node(self, run)) return false;
         taken = rect_right(mouth);
     }

@@ -6,6 +6,7 @@
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define IDLE_CLIENT   (3 * SIM_SEC) /* outside a lesson, a stopped client is drawn for so long */
 #define RECENT_EVENTS 256U
@@ -97,6 +98,12 @@ void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer)
 {
     const TraceState *state = &input->model->state;
     const RealIndex *real = &input->index->real;
+    /* The machine that real_clients() adds to a scenario stands for them, and has their faults. */
+    for (uint32_t i = 0; i < state->hosts.count && real->programs.count > 0; i++) {
+        if (figure_is_client(input, (HostId)i) &&
+            strncmp(state->hosts.items[i].name, "real_", 5) == 0)
+            return;
+    }
     for (uint32_t i = 0; i < array_until(&real->programs, state->seq); i++)
         add_name(need_vantage(all, state, HOST_NONE, observer),
                  (ClientLook){(HostId)(REAL_FIRST + i), real->programs.items[i].name, false});

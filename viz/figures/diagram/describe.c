@@ -46,11 +46,12 @@ static void describe_key(const Model *model, const DiagramObject *key, Text *out
 
 static void describe_range(const Model *model, const DiagramObject *range, Text *out)
 {
-    static const char *const states[] = {[RANGE_OWNED] = "owned by",
-                                         [RANGE_COPY] = "in the slot map at",
-                                         [RANGE_PLANNED] = "planned for",
-                                         [RANGE_UNREACHABLE] = "unreachable at",
-                                         [RANGE_NOT_SERVED] = "not served by"};
+    static const char *const states[] = {
+        [RANGE_OWNED] = "owned by",           [RANGE_COPY] = "in the slot map at",
+        [RANGE_PLANNED] = "planned for",      [RANGE_UNREACHABLE] = "unreachable at",
+        [RANGE_NOT_SERVED] = "not served by", [RANGE_SERVED] = "served by",
+        [RANGE_AT_RISK] = "at risk on",       [RANGE_PAUSED] = "paused by",
+        [RANGE_WAITING] = "waiting for",      [RANGE_REFUSED] = "refused by"};
     if (range->state >= ARRAY_LENGTH(states)) return;
     if (range->first_slot == range->last_slot) text_append(out, "Slot %u", range->first_slot);
     else text_append(out, "Slots %u to %u", range->first_slot, range->last_slot);
@@ -63,6 +64,7 @@ static void describe_object(const Diagram *still, const Model *model, const Diag
 {
     switch ((int)object->kind) {
     case OBJECT_NODE:
+        if (object->zoom > 0) break; /* a mark without a name, of which there can be thousands */
         describe_node(model, object, out);
         append_texts(still, object, object->name, ", ", out);
         break;

@@ -26,18 +26,30 @@ typedef struct Transition {
     DrawList *list;
 } Transition;
 
+/* The objects of `from` are chained by the remainders of their ids, in their order. */
 static Transition match(const Diagram *from, const Diagram *to)
 {
     Transition self = {.from = from, .to = to};
-    for (uint32_t i = 0; i < from->objects.count; i++) array_push(NULL, &self.after, NO_MATCH);
-    for (uint32_t i = 0; i < to->objects.count; i++) {
-        uint32_t k = 0;
-        while (k < from->objects.count && (self.after.items[k] != NO_MATCH ||
-                                           from->objects.items[k].id != to->objects.items[i].id))
-            k++;
-        if (k < from->objects.count) self.after.items[k] = i;
-        array_push(NULL, &self.before, k < from->objects.count ? k : NO_MATCH);
+    uint32_t count = from->objects.count, buckets = count + 1;
+    size_t size = ((size_t)buckets + count) * sizeof(uint32_t);
+    uint32_t *first = memset(mem_alloc(NULL, size), 0xFF, size),
+             *next = first + buckets; /* NO_MATCH */
+    for (uint32_t i = count; i-- > 0;) {
+        uint32_t *link = &first[from->objects.items[i].id % buckets];
+        next[i] = *link;
+        *link = i;
+        array_push(NULL, &self.after, NO_MATCH);
     }
+    for (uint32_t i = 0; i < to->objects.count; i++) {
+        uint64_t id = to->objects.items[i].id;
+        uint32_t *link = &first[id % buckets];
+        while (*link < count && from->objects.items[*link].id != id) link = &next[*link];
+        array_push(NULL, &self.before, *link);
+        if (*link >= count) continue;
+        self.after.items[*link] = i;
+        *link = next[*link];
+    }
+    mem_free(NULL, first, size);
     return self;
 }
 

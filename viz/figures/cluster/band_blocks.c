@@ -1,0 +1,268 @@
+/* band_blocks.c -- a block of nodes: names, marks or a count; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include <math.h>
+
+#define CAPTION     22.0F
+#define NAMED_MAX   24U /* nodes of a block */
+#define PITCH_MOST  24U
+#define PITCH_LEAST 7U
+#define LISTED      3U    /* names in a caption */
+#define SIDE_WIDTH  30.0F /* at least, with its bricks */
+
+static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
+{
+    const Theme *colors = &diagram->colors;
+    NodeLook look = member->look;
+    float line = rect.w > 12 ? 2 : 1.3F;
+    if (look.is_down) {
+        symbol_cross(diagram, rect_center(rect), rect.w * 0.36F,
+                     member->is_silent ? colors->danger_text : colors->text3, line);
+        return;
+    }
+    Color color = look.shard == SHARD_NONE ? colors->text3 : diagram_stroke(diagram, look.shard);
+    if (look.badge == BADGE_IMPAIRED || look.badge == BADGE_SUSPECTED) color = colors->danger_text;
+    if (look.role == NODE_OWNS_SLOTS)
+        draw_rect(&diagram->list, rect, rect.w > 10 ? 2 : 0, color, STROKE_NONE);
+    else if (look.role == NODE_REPLICATES)
+        draw_disc(&diagram->list, rect_center(rect), (rect.w - line) / 2, COLOR_NONE,
+                  stroke_solid(color, line));
+    else
+        draw_rect(&diagram->list, rect_inset(rect, line / 2, line / 2), 2, COLOR_NONE,
+                  stroke_solid(color, line));
+}
+
+void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named)
+{
+    NodeLook look = member->look;
+    if (is_named) {
+        diagram_node(self->diagram, look, rect_center(rect), rect.h);
+        return;
+    }
+    DiagramObject *object = diagram_object(self->diagram, OBJECT_NODE, look.host, look.name);
+    object->state = look.role | (look.is_down ? NODE_STATE_DOWN : 0);
+    object->bounds = rect;
+    object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
+    draw_mark(self->diagram, member, rect);
+}
+
+/* --- captions --- */
+
+typedef enum MemberKind {
+    MEMBER_PRIMARY,
+    MEMBER_PROMOTED,
+    MEMBER_REPLACED,
+    MEMBER_REPLICA,
+    MEMBER_OTHER,
+    MEMBER_KINDS
+} MemberKind;
+
+static MemberKind kind_of(const Member *member)
+{
+    if (member->look.role == NODE_REPLICATES) return MEMBER_REPLICA;
+    if (member->is_replaced) return MEMBER_REPLACED;
+    if (member->look.role != NODE_OWNS_SLOTS) return MEMBER_OTHER;
+    return member->predecessor != HOST_NONE ? MEMBER_PROMOTED : MEMBER_PRIMARY;
+}
+
+/* "34 primaries, 2 replicas" */
+static FigureText roles_text(const Block *block)
+{
+    static const char *const nouns[MEMBER_KINDS][2] = {{"primary", "primaries"},
+                                                       {"new primary", "new primaries"},
+                                                       {"old primary", "old primaries"},
+                                                       {"replica", "replicas"},
+                                                       {"node", "nodes"}};
+    uint32_t counts[MEMBER_KINDS] = {0};
+    FigureText text = {""};
+    for (uint32_t i = 0; i < block->count; i++) counts[kind_of(block->items[i])]++;
+    for (uint32_t i = 0; i < MEMBER_KINDS; i++) {
+        if (counts[i] > 0)
+            text = bands_text("%s%s%s %s", text.chars, text.chars[0] ? ", " : "",
+                              count_text(counts[i]).chars, nouns[i][counts[i] > 1]);
+    }
+    return text;
+}
+
+/* "n2, n5, n8 and 30 more", with the affected nodes first. */
+static FigureText names_text(const Block *block, uint32_t most)
+{
+    FigureText text = {""};
+    uint32_t listed = 0;
+    for (uint32_t i = 0; i < 2 * block->count && listed < most; i++) {
+        const Member *member = block->items[i % block->count];
+        if (member->is_affected == (i < block->count))
+            text = bands_text("%s%s%s", text.chars, listed++ > 0 ? ", " : "", member->look.name);
+    }
+    return listed < block->count ? bands_text("%s and %u more", text.chars, block->count - listed)
+                                 : text;
+}
+
+/* What is wrong with the nodes of a block, in a long and a short form. False: nothing. */
+static bool find_harm(const Bands *self, const Block *block, FigureText texts[2])
+{
+    uint32_t down = 0, frozen = 0, refusing = 0, cut = 0, orphans = 0;
+    for (uint32_t i = 0; i < block->count; i++) {
+        const Member *member = block->items[i],
+                     *primary = self->shards.items[member->shard].members;
+        down += member->is_silent && member->look.is_down;
+        frozen += member->look.is_frozen;
+        refusing += member->look.badge == BADGE_REFUSING;
+        cut += member->side == 0 && primary->side > 0;
+        orphans += primary->look.is_down && primary->is_silent;
+    }
+    uint32_t count = down > 0 ? down : frozen > 0 ? frozen : refusing;
+    const char *word = down > 0 ? "down" : frozen > 0 ? "frozen" : "refusing";
+    if (count > 0) {
+        texts[0] = texts[1] =
+            count == block->count ? bands_text("%s", word) : bands_text("%u %s", count, word);
+        return true;
+    }
+    word = cut == block->count ? "cut off" : "down";
+    texts[0] =
+        bands_text("%s %s", block->count == 1 ? "its primary is" : "their primaries are", word);
+    texts[1] = bands_text("primary %s", word);
+    return cut == block->count || orphans == block->count;
+}
+
+static void draw_caption(const Bands *self, const Block *block, Rect rect, const char *title,
+                         bool has_names)
+{
+    Diagram *diagram = self->diagram;
+    FigureText notes[2],
+        texts[] = {title ? bands_text("%s", title) : roles_text(block),
+                   bands_text("%s node%s", count_text(block->count).chars, plural_s(block->count))};
+    bool is_harm = find_harm(self, block, notes) && !title,
+         leads = is_harm || block->items[0]->look.role == NODE_OWNS_SLOTS;
+    TextStyle style = {rect.w < 300 ? TEXT_SIZE_DENSE : 18, leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
+                       .color = leads ? COLOR_NONE : diagram->colors.text2};
+    const char *text = bands_fitting(self, style, rect.w, texts, ARRAY_LENGTH(texts));
+    diagram_label(diagram, (Point){rect.x + 1, rect_center(rect).y}, style, "%s", text);
+    rect_take_left(&rect, diagram_text_width(diagram, style, text) + 12);
+    style = (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.danger_text};
+    if (is_harm) {
+        text = bands_fitting(self, style, rect.w, notes, ARRAY_LENGTH(notes));
+        diagram_label(diagram, (Point){rect.x, rect_center(rect).y}, style, "%s", text);
+        rect_take_left(&rect, diagram_text_width(diagram, style, text) + 16);
+    }
+    if (has_names || (!leads && !block->items[0]->is_affected)) return;
+    notes[0] = names_text(block, LISTED);
+    notes[1] = names_text(block, 1);
+    style = (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_RIGHT, .color = diagram->colors.text2};
+    diagram_label(diagram, (Point){rect_right(rect), rect_center(rect).y}, style, "%s",
+                  bands_fitting(self, style, rect.w, notes, ARRAY_LENGTH(notes)));
+}
+
+/* --- blocks --- */
+
+static float grid_height(uint32_t count, Point pitch, float width)
+{
+    return pitch.x > width ? INFINITY : ceilf((float)count / floorf(width / pitch.x)) * pitch.y;
+}
+
+static Point named_pitch(const Bands *self, const Block *block, float size)
+{
+    Point pitch = {block->count > NAMED_MAX ? INFINITY : 0, size + 2};
+    for (uint32_t i = 0; i < block->count && block->count <= NAMED_MAX; i++) {
+        float gap = block->items[i]->look.badge || size > BAND_NODE_LEAST ? 7 : 2;
+        pitch = (Point){fmaxf(pitch.x, bands_node_width(self, block->items[i], size) + gap),
+                        fmaxf(pitch.y, size + gap)};
+    }
+    return pitch;
+}
+
+float bands_block_height(const Bands *self, const Block *block, float width)
+{
+    float named = grid_height(block->count, named_pitch(self, block, BAND_NODE_LEAST), width);
+    return CAPTION + (block->count <= 8 && isfinite(named)
+                          ? named
+                          : grid_height(block->count, (Point){14, 14}, fmaxf(width, 14)));
+}
+
+static Rect cell_of(Rect rect, Point pitch, uint32_t index)
+{
+    uint32_t across = (uint32_t)fmaxf(rect.w / pitch.x, 1), row = index / across;
+    return (Rect){roundf(rect.x) + (float)(index % across) * pitch.x,
+                  roundf(rect.y) + (float)row * pitch.y, pitch.x, pitch.y};
+}
+
+static bool draw_names(const Bands *self, const Block *block, Rect rect, float size)
+{
+    Point pitch = named_pitch(self, block, size);
+    if (grid_height(block->count, pitch, rect.w) > rect.h) return false;
+    for (uint32_t i = 0; i < block->count; i++) {
+        Rect cell = cell_of(rect, pitch, i);
+        bands_draw_member(self, block->items[i], rect_take_bottom(&cell, size), true);
+    }
+    return true;
+}
+
+static float mark_pitch(uint32_t count, Rect rect)
+{
+    uint32_t pitch = PITCH_MOST;
+    while (pitch > 1 && grid_height(count, (Point){(float)pitch, (float)pitch}, rect.w) > rect.h)
+        pitch--;
+    return (float)pitch;
+}
+
+/* If the marks would be too small, the unaffected nodes become a count. */
+static void draw_marks(const Bands *self, const Block *block, Rect rect)
+{
+    uint32_t counted = 0;
+    if (mark_pitch(block->count, rect) < PITCH_LEAST) {
+        for (uint32_t i = 0; i < block->count; i++) counted += !block->items[i]->is_affected;
+        if (rect.h < (counted == block->count ? 16.0F : 32.0F) || rect.w < 110) counted = 0;
+    }
+    if (counted > 0) {
+        Rect box = rect_take_bottom(&rect, counted == block->count ? rect.h : 18);
+        diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "count")->state = counted;
+        draw_rect(&self->diagram->list, box, 6, COLOR_NONE,
+                  stroke_solid(self->diagram->colors.line2, 1));
+        diagram_text(self->diagram, rect_center(box),
+                     (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER},
+                     bands_text("%s running", count_text(counted).chars).chars);
+    }
+    float pitch = mark_pitch(block->count - counted, rect),
+          size = pitch - (pitch > 3 ? fmaxf(floorf(pitch / 5), 1) : 0);
+    for (uint32_t i = 0, drawn = 0; i < block->count; i++) {
+        if (counted > 0 && !block->items[i]->is_affected) continue;
+        Rect cell = cell_of(rect, (Point){pitch, pitch}, drawn++);
+        bands_draw_member(self, block->items[i], (Rect){cell.x + 1, cell.y + 1, size, size}, false);
+    }
+}
+
+void bands_draw_block(const Bands *self, const Block *block, Rect rect, const char *title)
+{
+    if (block->count == 0) return;
+    Rect below = rect, caption = rect_take_top(&below, rect.h >= CAPTION + 16 ? CAPTION : 0);
+    bool has_names =
+        draw_names(self, block, below, 50) || draw_names(self, block, below, BAND_NODE_LEAST);
+    if (!has_names && block->count <= 8 && draw_names(self, block, rect, BAND_NODE_LEAST)) return;
+    if (!has_names) draw_marks(self, block, below);
+    if (caption.h > 0) draw_caption(self, block, caption, title, has_names);
+}
+
+void bands_draw_shared(const Bands *self, const Band *band)
+{
+    Rect room = {band->header.x, band->body.y, band->header.w, fmaxf(band->body.h - 4, 2)};
+    uint32_t count = room.w / (float)band->side_count >= SIDE_WIDTH ? band->side_count : 1;
+    float gap = room.w / (float)count > 100 ? 36 : 16;
+    Block block = {0};
+    for (uint32_t i = 0; i < count; i++) {
+        const BandSide *side = &self->sides.items[band->first_side + i];
+        Rect rect = rect_column(room, i, count, gap);
+        array_clear(&block);
+        for (uint32_t k = 0; k < self->members.count; k++) {
+            Member *member = &self->members.items[k];
+            if (count > 1 ? member->side == band->first_side + i : member->side >= band->first_side)
+                array_push(NULL, &block, member);
+        }
+        FigureText title = bands_text("%s: %u voter%s", bands_side_name(self, side).chars,
+                                      side->owners, plural_s(side->owners));
+        bands_draw_block(self, &block, rect, count > 1 && side->nodes > 1 ? title.chars : NULL);
+        if (i > 0)
+            diagram_partition(self->diagram,
+                              (Rect){rect.x - gap * 0.85F, rect.y + 2, gap * 0.65F, rect.h - 2});
+    }
+    array_deinit(NULL, &block);
+}

@@ -1,0 +1,192 @@
+/* band_columns.c -- the layout with a column for each shard; see bands.h.
+ *
+ * A *cell* is the nodes of one column in one row of one band. A wide cell may overhang a neighbouring column that has
+ * nothing in its row. */
+#include "viz/figures/cluster/bands.h"
+
+#include <math.h>
+
+#define LANES         (BANDS_MAX * BAND_ROWS_MAX)
+#define MARK_LEAST    12.0F
+#define NODE_GAP      4.0F
+#define FUNNEL_LEAST  8.0F
+#define EXTRA_MAX     64.0F  /* of a funnel or the gap between two rows */
+#define FULL_COLUMN   280.0F /* has room for notes */
+#define ROW_NODES_MAX 8U     /* of one shard, on average */
+
+typedef struct Attempt {
+    float size, mark;
+    bool has_gaps;
+    float cells[BAND_COLUMNS_MAX][LANES]; /* their widths */
+    float heights[LANES];
+} Attempt;
+
+static uint32_t lane_of(const NodePlace *place)
+{
+    return place->band * BAND_ROWS_MAX + place->row;
+}
+
+static bool needs_name(const Bands *self, const BandShard *shard, const NodePlace *place)
+{
+    if (self->detail != DETAIL_MIXED) return true;
+    if (place->is_gap) return place->member == shard->members;
+    return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
+}
+
+/* Adds the nodes of a shard in one band. Returns false if they need too many rows. */
+static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t band)
+{
+    const BandShard *shard = self->columns[column].shard;
+    uint32_t first = self->places.count;
+    uint16_t followers = 0;
+    /* During a handover, the old primary stays on top. */
+    bool swaps = shard->count > 1 && self->handover.from == &shard->members[1] &&
+                 shard->members[1].look.role == NODE_OWNS_SLOTS;
+    for (uint32_t i = 0; i < shard->count; i++) {
+        Member *member = &shard->members[swaps && i < 2 ? 1 - i : i];
+        NodePlace place = {member, column, band, .is_gap = member->band != band};
+        if (place.is_gap && (band > 0 || !attempt->has_gaps)) continue;
+        bool leads = self->places.count == first && member->look.role != NODE_REPLICATES;
+        if (self->rows == ROWS_ZONES) place.row = member->zone;
+        else if (!leads && self->rows != ROWS_SINGLE)
+            place.row = self->rows == ROWS_ROLES ? 1 : ++followers;
+        if (place.row >= BAND_ROWS_MAX) return false;
+        place.is_named = needs_name(self, shard, &place);
+        place.rect.h = place.is_named ? attempt->size : attempt->mark;
+        place.rect.w =
+            place.is_named ? bands_node_width(self, member, attempt->size) : attempt->mark;
+        float *cell = &attempt->cells[column][lane_of(&place)],
+              gap = place.rect.h > 50 ? 3 * NODE_GAP : NODE_GAP;
+        place.rect.x = *cell + gap / 2;
+        *cell += place.rect.w + gap;
+        attempt->heights[lane_of(&place)] = fmaxf(attempt->heights[lane_of(&place)], place.rect.h);
+        uint32_t at = self->places.count;
+        array_push(NULL, &self->places, place);
+        for (; at > first && self->places.items[at - 1].row > place.row; at--)
+            self->places.items[at] = self->places.items[at - 1];
+        self->places.items[at] = place;
+    }
+    return true;
+}
+
+/* Columns are equal if they can be. Otherwise they are packed, and share what is left. */
+static bool place_columns(Bands *self, const Attempt *attempt)
+{
+    float edges[LANES] = {0}, x = 0, end = 0, widest = 0, count = (float)self->column_count;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        const float *cells = attempt->cells[i];
+        x += i > 0 ? attempt->mark + NODE_GAP : 0;
+        for (uint32_t lane = 0; lane < LANES; lane++) {
+            if (cells[lane] > 0) x = fmaxf(x, edges[lane] + cells[lane] / 2);
+        }
+        for (uint32_t lane = 0; lane < LANES; lane++) {
+            if (cells[lane] > 0) edges[lane] = x + cells[lane] / 2;
+            end = fmaxf(end, fmaxf(x, edges[lane]));
+            widest = fmaxf(widest, cells[lane]);
+        }
+        self->columns[i].x = x;
+    }
+    float room = self->right - self->left, equal = room / count;
+    float shift =
+        self->detail == DETAIL_FULL && widest < equal / 2 ? fminf(70, (equal - widest) / 3) : 0;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        BandColumn *column = &self->columns[i];
+        float middle = (float)i + 0.5F;
+        column->x = self->left + (widest <= equal ? middle * equal - shift
+                                                  : column->x + middle * (room - end) / count);
+        column->width = equal;
+    }
+    return end <= room;
+}
+
+static bool place_rows(Bands *self, const Attempt *attempt)
+{
+    bool has_zones = self->rows == ROWS_ZONES;
+    float gap = attempt->size > 50 ? (has_zones ? 16 : 22) : 10;
+    for (uint32_t i = 0; i < self->band_count; i++) {
+        Band *band = &self->bands[i];
+        band->body_need = FUNNEL_LEAST + 4;
+        band->weight = 0.5F;
+        for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
+            float height = attempt->heights[i * BAND_ROWS_MAX + row];
+            band->rows[row].h = height > 0 ? height + gap : 0;
+            band->body_need += band->rows[row].h;
+            band->weight += height > 0 ? 1.0F : 0.0F;
+        }
+    }
+    if (!bands_place(self)) return false;
+    for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        if (band->side_count != 1) continue;
+        float extra = floorf(fminf((band->body.h - band->body_need) / band->weight,
+                                   has_zones ? INFINITY : EXTRA_MAX));
+        float y = band->body.y + FUNNEL_LEAST + (has_zones ? floorf(extra / 2) : 0);
+        for (Rect *row = band->rows; row < band->rows + BAND_ROWS_MAX; row++) {
+            *row = (Rect){band->body.x, y, band->body.w, row->h > 0 ? row->h + extra : 0};
+            y += row->h;
+        }
+    }
+    return true;
+}
+
+static bool try_size(Bands *self, float size, bool has_gaps)
+{
+    float equal = (self->right - self->left) / (float)self->column_count;
+    Attempt attempt = {size, size, .has_gaps = has_gaps};
+    if (self->detail == DETAIL_MIXED) {
+        attempt.mark =
+            size > 44 ? fmaxf(fminf(floorf(equal * size / 100), 28), MARK_LEAST + 2) : MARK_LEAST;
+        attempt.size = fminf(size, 44);
+    } else {
+        self->detail = equal >= FULL_COLUMN ? DETAIL_FULL : DETAIL_NAMED;
+        if (size > 60 && equal < 2 * size) return false;
+    }
+    if (attempt.mark + NODE_GAP > equal) return false;
+    array_clear(&self->places);
+    for (uint32_t column = 0; column < self->column_count; column++) {
+        for (uint32_t band = 0; band < self->band_count; band++) {
+            if (self->bands[band].side_count == 1 &&
+                !add_places(self, &attempt, (uint16_t)column, (uint16_t)band))
+                return false;
+        }
+    }
+    if (!place_rows(self, &attempt) || !place_columns(self, &attempt)) return false;
+    for (uint32_t i = 0; i < self->places.count; i++) {
+        NodePlace *place = &self->places.items[i];
+        place->rect.x += roundf(self->columns[place->column].x -
+                                attempt.cells[place->column][lane_of(place)] / 2);
+        place->rect.y =
+            roundf(rect_center(self->bands[place->band].rows[place->row]).y - place->rect.h / 2);
+    }
+    return true;
+}
+
+static bool try_rows(Bands *self, Crowding most)
+{
+    static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};
+    static const struct {
+        RowKind rows;
+        bool has_gaps;
+    } forms[] = {{ROWS_ZONES, false},  {ROWS_ROLES, true},  {ROWS_STACKED, true},
+                 {ROWS_SINGLE, false}, {ROWS_ROLES, false}, {ROWS_STACKED, false}};
+    for (size_t i = self->zone_count > 0 ? 0 : 1; i < ARRAY_LENGTH(forms); i++) {
+        self->rows = forms[i].rows;
+        bands_set_margins(self);
+        for (self->crowding = CROWDING_NONE; self->crowding <= most; self->crowding++) {
+            for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
+                if (try_size(self, sizes[k], forms[i].has_gaps)) return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool bands_fit_columns(Bands *self, Detail least, Crowding most)
+{
+    if (!self->is_zoomed && self->members.count > ROW_NODES_MAX * BAND_COLUMNS_MAX) return false;
+    for (Detail detail = DETAIL_NAMED; detail <= least; detail++) {
+        self->detail = detail;
+        if (try_rows(self, most)) return true;
+    }
+    array_clear(&self->places);
+    return false;
+}

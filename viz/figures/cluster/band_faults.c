@@ -1,0 +1,306 @@
+/* band_faults.c -- faults that make no side: their arrows, and the list below the bands; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include "sim/trace/names.h"
+
+#include <math.h>
+#include <string.h>
+
+#define ENTRY_HEIGHT 34.0F
+#define ARROW_WIDTH  84.0F
+#define MORE_WIDTH   84.0F
+#define ENTRIES_MAX  12U /* that can have room */
+#define ARROWS_MAX   3U
+#define MARKED_MAX   3U /* nodes at the larger end of a link that get a badge */
+
+static uint32_t size_of(const uint64_t *hosts)
+{
+    return bitset_count(hosts, BITSET_WORDS_HOSTS);
+}
+
+/* --- the entries --- */
+
+/* Keeps the hosts at each end whose side has a host of the other end. The partition shows the rest. */
+static bool find_ends(const Bands *self, FaultEntry *entry)
+{
+    const uint64_t *all[] = {entry->rule->from, entry->rule->to};
+    uint64_t sides[2][BITSET_WORDS_HOSTS] = {{0}};
+    uint32_t hosts = self->model->hosts.count;
+    for (uint32_t turn = 0; turn < 4; turn++) {
+        uint32_t end = turn % 2;
+        for (uint32_t host = 0; host < hosts; host++) {
+            if (!bitset_has(all[end], host) || !bitset_has(self->hosts, host)) continue;
+            uint16_t side = rule_cuts(entry->rule) ? self->side_of[host] : 0;
+            if (side == INDEX_NONE) continue;
+            if (turn < 2) bitset_add(sides[end], side);
+            else if (bitset_has(sides[1 - end], side)) bitset_add(entry->ends[end], host);
+        }
+    }
+    return size_of(entry->ends[0]) > 0;
+}
+
+void bands_find_link_faults(Bands *self)
+{
+    const TraceState *state = &self->model->state;
+    for (uint32_t i = 0; i < state->rules.count; i++) {
+        FaultEntry entry = {.rule = &state->rules.items[i]};
+        if (!find_ends(self, &entry)) continue;
+        array_push(NULL, &self->faults, entry);
+        uint32_t sizes[] = {size_of(entry.ends[0]), size_of(entry.ends[1])};
+        for (uint32_t end = 0; end < 2; end++) {
+            if (sizes[end] > MARKED_MAX && sizes[end] > 2 * sizes[1 - end]) continue;
+            for (uint32_t k = 0; k < self->members.count; k++) {
+                NodeLook *look = &self->members.items[k].look;
+                if (bitset_has(entry.ends[end], look->host)) look->badge = BADGE_LINK;
+            }
+        }
+    }
+}
+
+static void add_condition(Bands *self, HostId host, Badge badge, FigureText text)
+{
+    uint32_t at = 0;
+    if (text.chars[0] == '\0') return;
+    while (at < self->faults.count && strcmp(self->faults.items[at].text.chars, text.chars) != 0)
+        at++;
+    if (at == self->faults.count)
+        array_push(NULL, &self->faults, (FaultEntry){.badge = badge, .text = text});
+    bitset_add(self->faults.items[at].ends[0], host);
+}
+
+/* A few nodes have room for notes instead. */
+static void add_conditions(Bands *self)
+{
+    uint64_t lost = 0;
+    if (self->input->is_question || (self->shards.count <= 3 && self->members.count <= 6 &&
+                                     !figure_is_narrow(self->input) && !self->is_narrow))
+        return;
+    for (uint32_t i = 0; i < self->members.count; i++) lost += self->members.items[i].lost;
+    FigureText loss = bands_text("%s write%s lost", count_text(lost).chars, plural_s(lost));
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        add_condition(self, member->look.host, member->look.badge, bands_condition(self, member));
+        if (member->lost > 0) add_condition(self, member->look.host, BADGE_IMPAIRED, loss);
+    }
+}
+
+static void find_words(const Bands *self, FaultEntry *entry)
+{
+    const NetRuleState *rule = entry->rule;
+    Text text = {0};
+    for (uint32_t end = 0; end < (rule ? 2U : 1U); end++) {
+        names_of_hosts(&self->model->state, entry->ends[end],
+                       size_of(entry->ends[end]) <= 3 && !self->is_narrow ? NAMES_SENTENCE
+                                                                          : NAMES_LABEL,
+                       &text);
+        entry->names[end] = bands_text("%s", text_chars(&text));
+        text_clear(&text);
+    }
+    if (rule && rule->port != PORT_ANY) {
+        if (rule_is_for_all(rule)) entry->names[0] = bands_text("all");
+        entry->text = bands_text("%s port closed%s", rule->port == PORT_BUS ? "bus" : "client",
+                                 rule->only_new ? " to new connections" : "");
+    } else if (rule && rule->cut) {
+        entry->text = bands_text("%s", rule->oneway ? "cut one way" : "cut");
+    } else if (rule) {
+        fault_link_quality(rule, self->is_narrow ? NAMES_LABEL : NAMES_SENTENCE, &text);
+        entry->text = bands_text("%s", text_chars(&text));
+    }
+    text_deinit(&text);
+}
+
+static TextStyle entry_style(const Bands *self)
+{
+    return (TextStyle){self->is_narrow ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD, .align = ALIGN_LEFT};
+}
+
+static float width_of(const Bands *self, const FigureText *text)
+{
+    return text->chars[0] ? diagram_text_width(self->diagram, entry_style(self), text->chars) + 10
+                          : 0;
+}
+
+void bands_list_faults(Bands *self)
+{
+    if (self->is_overview) return;
+    add_conditions(self);
+    Point at = {0, 6};
+    float bottom = self->frame.h < 400    ? 0
+                   : self->band_count > 1 ? 46
+                                          : 86; /* the last line begins here */
+    for (uint32_t i = 0; i < self->faults.count && i < ENTRIES_MAX; i++) {
+        FaultEntry *entry = &self->faults.items[i];
+        find_words(self, entry);
+        float width = 12 + width_of(self, &entry->names[0]) + width_of(self, &entry->names[1]) +
+                      (entry->rule ? ARROW_WIDTH : 28) + width_of(self, &entry->text);
+        float more = i + 1 < self->faults.count ? MORE_WIDTH : 0;
+        if (at.x > 0 && at.x + width + more > self->frame.w) {
+            if (at.y >= bottom) return;
+            at = (Point){0, self->list_height + 6};
+        }
+        float room = self->frame.w - (at.y >= bottom ? more : 0);
+        entry->rect =
+            (Rect){at.x, at.y, fminf(width, room), width > room ? ENTRY_HEIGHT + 20 : ENTRY_HEIGHT};
+        at.x += width + 8;
+        self->list_height = rect_bottom(entry->rect);
+    }
+}
+
+/* --- arrows --- */
+
+/* An arrow in each direction that the rule affects. It has bricks if nothing passes, and else a clock. */
+static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4])
+{
+    Diagram *diagram = self->diagram;
+    Point middle = point_between(points[1], points[2], 0.5F);
+    ArrowStyle style = {.color = diagram->colors.danger_text, .width = 2.5F};
+    diagram_arrow(diagram, 0, (Point[]){middle, points[2], points[3]}, 3, style);
+    style.has_no_head = rule->oneway || rule->port != PORT_ANY;
+    diagram_arrow(diagram, 0, (Point[]){middle, points[1], points[0]}, 3, style);
+    Rect bricks = {middle.x - 10, middle.y - 13, 20, 26};
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "link fault");
+    if (!rule_cuts(rule) && rule->port == PORT_ANY) {
+        symbol_waiting(diagram, middle, 12);
+        return;
+    }
+    draw_rect(&diagram->list, rect_inset(bricks, -2, -1), 2, diagram->background, STROKE_NONE);
+    for (uint32_t row = 0; row < 3; row++) {
+        Rect course = {bricks.x, bricks.y + 9 * (float)row, bricks.w, 7.5F};
+        draw_rect(&diagram->list, rect_take_left(&course, row == 1 ? 6 : 12), 1,
+                  diagram->colors.text2, STROKE_NONE);
+        draw_rect(&diagram->list, rect_take_right(&course, course.w - 2), 1, diagram->colors.text2,
+                  STROKE_NONE);
+    }
+}
+
+static void draw_straight(const Bands *self, const NetRuleState *rule, Point from, Point to)
+{
+    draw_arrow(self, rule,
+               (Point[]){from, point_between(from, to, 0.45F), point_between(from, to, 0.55F), to});
+}
+
+/* Through the gap between two rows, if both nodes border on it and it is high enough. */
+static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace *from,
+                         const NodePlace *to, uint32_t number)
+{
+    const Band *band = &self->bands[from->band];
+    const NodePlace *ends[] = {from, to}, *upper = from->row <= to->row ? from : to,
+                    *lower = upper == from ? to : from;
+    float y = rect_bottom(band->rows[upper->row]), way = to->rect.x > from->rect.x ? 0.3F : -0.3F,
+          room = y - rect_bottom(upper->rect);
+    if (from->band != to->band || band->rows[lower->row].y > y || room < 18 ||
+        y + 14 > rect_bottom(band->body))
+        return false;
+    y += fminf(room - 18, 12) * (number == 2 ? -1.0F : (float)number);
+    Point points[4];
+    for (size_t i = 0; i < 2; i++) {
+        Rect rect = ends[i]->rect;
+        float x = rect_center(rect).x + (from->column == to->column ? 0
+                                         : i == 0                   ? way
+                                                                    : -way) *
+                                            rect.w;
+        points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + 2 : rect.y - 2};
+        points[1 + i] = (Point){x, y};
+        array_push(NULL, &self->taken,
+                   (Rect){x - 8, fminf(y, points[3 * i].y), 16, fabsf(y - points[3 * i].y)});
+    }
+    array_push(NULL, &self->taken,
+               (Rect){fminf(points[1].x, points[2].x) - 12, y - 14,
+                      fabsf(points[2].x - points[1].x) + 24, 28});
+    if (from->column == to->column && from->row != to->row)
+        draw_straight(self, rule, points[0], points[3]);
+    else draw_arrow(self, rule, points);
+    return true;
+}
+
+/* The row whose nodes are exactly those of `hosts`; NULL. */
+static const Rect *zone_row_of(const Bands *self, const uint64_t *hosts)
+{
+    const Member *first = NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        if (!bitset_has(hosts, member->look.host)) continue;
+        if (!first) first = member;
+        if (member->zone != first->zone || member->side != 0) return NULL;
+        count++;
+    }
+    return first && count == self->sides.items[0].in_zone[first->zone]
+               ? &self->bands[0].rows[first->zone]
+               : NULL;
+}
+
+static void draw_in_bands(Bands *self, const FaultEntry *entry, uint32_t *count)
+{
+    const Rect *from = zone_row_of(self, entry->ends[0]), *to = zone_row_of(self, entry->ends[1]);
+    if (self->rows == ROWS_ZONES && !self->is_narrow && from && to && from != to) {
+        float shift = 8 * (float)(*count)++, x = self->right + 28 + shift,
+              a = rect_center(*from).y + shift, b = rect_center(*to).y + shift;
+        draw_arrow(self, entry->rule,
+                   (Point[]){{self->right + 2, a}, {x, a}, {x, b}, {self->right + 2, b}});
+        return;
+    }
+    if (*count + size_of(entry->ends[0]) * size_of(entry->ends[1]) > ARROWS_MAX) return;
+    const NodePlace *places = self->places.items;
+    for (uint32_t i = 0; i < self->places.count; i++) {
+        if (places[i].is_gap || !bitset_has(entry->ends[0], places[i].member->look.host)) continue;
+        for (uint32_t k = 0; k < self->places.count; k++) {
+            if (k != i && !places[k].is_gap &&
+                bitset_has(entry->ends[1], places[k].member->look.host))
+                *count += draw_between(self, entry->rule, &places[i], &places[k], *count);
+        }
+    }
+}
+
+/* --- the list --- */
+
+static void draw_entry(const Bands *self, const FaultEntry *entry, Rect rect)
+{
+    Diagram *diagram = self->diagram;
+    TextStyle style = entry_style(self);
+    Point at = {rect.x + 12, rect.y + ENTRY_HEIGHT / 2};
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "fault");
+    draw_rect(&diagram->list, rect_inset(rect, 1, 1), 8, diagram->background,
+              stroke_solid(diagram->colors.danger_text, 1.5F));
+    if (!entry->rule) {
+        symbol_badge(diagram, entry->badge, (Point){at.x + 9, at.y}, 10);
+        at.x += 28;
+    }
+    float arrow = 0;
+    for (uint32_t end = 0; end < (entry->rule ? 2U : 1U); end++) {
+        if (end == 1) arrow = at.x;
+        at.x += (float)end * ARROW_WIDTH;
+        style.width = rect_right(rect) - at.x - (entry->rule && end == 0 ? ARROW_WIDTH + 50 : 6);
+        diagram_text(diagram, at, style, entry->names[end].chars);
+        at.x += diagram_text_width(diagram, style, entry->names[end].chars) + 10;
+    }
+    style.color = diagram->colors.danger_text;
+    style.width = rect.w - 18;
+    diagram_text(diagram, rect.h > ENTRY_HEIGHT ? (Point){rect.x + 12, at.y + 23} : at, style,
+                 entry->text.chars);
+    if (entry->rule)
+        draw_straight(self, entry->rule, (Point){arrow - 2, at.y},
+                      (Point){arrow + ARROW_WIDTH - 8, at.y});
+}
+
+void bands_draw_faults(Bands *self)
+{
+    uint32_t arrows = 0, listed = 0;
+    for (uint32_t i = 0; i < self->faults.count && i < ENTRIES_MAX; i++) {
+        const FaultEntry *entry = &self->faults.items[i];
+        Rect rect = entry->rect;
+        if (entry->rule && arrows < ARROWS_MAX) draw_in_bands(self, entry, &arrows);
+        if (rect.w <= 0) continue;
+        rect.x += self->frame.x;
+        rect.y += rect_bottom(self->frame) - self->list_height;
+        draw_entry(self, entry, rect);
+        listed++;
+    }
+    if (listed == 0 || listed == self->faults.count) return;
+    TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_RIGHT,
+                       .color = self->diagram->colors.danger_text,
+                       .on = self->diagram->colors.stage};
+    diagram_label(self->diagram,
+                  (Point){rect_right(self->frame) - 4, rect_bottom(self->frame) - ENTRY_HEIGHT / 2},
+                  style, "%u more", self->faults.count - listed);
+}

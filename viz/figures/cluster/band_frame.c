@@ -1,0 +1,301 @@
+/* band_frame.c -- the heights of the bands; their headers, zones and partitions; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include "viz/figures/cluster/zone_label.h"
+
+#include <math.h>
+
+#define BAR_LABEL_WIDTH 84.0F
+#define SHARED_BODY     68.0F
+#define VANTAGES_MAX    3U
+
+static float margin_of(const Bands *self)
+{
+    return self->is_narrow ? 10 : FIGURE_BLEED;
+}
+
+static TextStyle zone_style(const Bands *self)
+{
+    return (TextStyle){self->is_narrow ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD,
+                       .width = self->is_narrow ? 64 : 130};
+}
+
+static FigureText label_of(const Bands *self, uint32_t zone)
+{
+    return zone_label(self->diagram, zone_style(self), self->zones, self->zone_count, zone);
+}
+
+/* --- places --- */
+
+/* Without hues, only its funnel shows who owns a range. */
+bool bands_is_gathered(const Bands *self)
+{
+    uint32_t most =
+        self->diagram->palette.by_position ? self->owning_shards + 2 : 3 * self->owning_shards;
+    return self->owning_shards > 0 &&
+           (self->detail == DETAIL_GROUPED || self->is_zoomed || self->range_count > most);
+}
+
+void bands_set_margins(Bands *self)
+{
+    bool has_zones = self->rows == ROWS_ZONES;
+    float gutter = !self->is_narrow && (has_zones || bands_is_gathered(self)) ? BAR_LABEL_WIDTH : 0;
+    for (uint32_t i = 0; has_zones && i < self->zone_count; i++)
+        gutter = fmaxf(gutter, ceilf(diagram_text_width(self->diagram, zone_style(self),
+                                                        label_of(self, i).chars)) +
+                                   10);
+    self->left = self->frame.x + margin_of(self) + gutter;
+    self->right = rect_right(self->frame) - margin_of(self);
+    if (has_zones && self->faults.count > 0 && self->faults.items[0].rule && !self->is_narrow)
+        self->right -= 44;
+}
+
+static float bar_height(const Bands *self, const Band *band)
+{
+    bool has_clients = false;
+    for (uint32_t i = 0; i < self->band_count; i++)
+        has_clients |= band_has_client(&self->bands[i]) && self->bands[i].side_count > 0;
+    if (!self->has_bar || (band != self->bands && band->vantages.count == 0)) return 0;
+    if (self->crowding == CROWDING_MOST) return 10;
+    if (!band_has_client(band) && (has_clients || band != self->bands)) return 14;
+    return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30 : 38;
+}
+
+/* Places what stands above the nodes, and returns its height. */
+static float place_head(const Bands *self, Band *band, float top)
+{
+    Rect room = {self->frame.x + margin_of(self), top, self->frame.w - 2 * margin_of(self),
+                 INFINITY};
+    bool is_first = band == self->bands && self->has_bar,
+         is_roomy = self->crowding == CROWDING_NONE;
+    bool is_least = self->crowding == CROWDING_MOST, is_gathered = bands_is_gathered(self);
+    uint32_t bars = band->vantages.count < VANTAGES_MAX ? band->vantages.count : VANTAGES_MAX;
+    band->header = rect_take_top(&room, !is_roomy ? (is_least && !band_has_client(band) ? 30 : 36)
+                                        : self->band_count > 1 || self->is_narrow ? 42
+                                                                                  : 54);
+    band->second_line =
+        rect_take_top(&room, self->is_narrow && band_has_client(band) && !is_least ? 36 : 0);
+    room.x = self->left;
+    room.w = self->right - self->left;
+    band->other_bars =
+        rect_take_top(&room, bars > 1 && is_roomy ? (float)(bars - 1) * BAND_OTHER_BAR : 0);
+    band->strip = rect_take_top(&room, is_first && !is_least ? self->strip_height : 0);
+    band->line = rect_take_top(
+        &room,
+        is_first && is_gathered && is_roomy && (!self->is_narrow || self->is_zoomed) ? 20 : 0);
+    bool has_axis =
+        self->is_zoomed || (!is_gathered && self->detail != DETAIL_FULL && band->strip.h <= 0);
+    band->axis = rect_take_top(&room, is_first && is_roomy && has_axis ? 20 : 0);
+    band->bar = rect_take_top(&room, bar_height(self, band));
+    return room.y - top;
+}
+
+bool bands_place(Bands *self)
+{
+    Rect room = self->frame;
+    float gap = self->crowding == CROWDING_MOST ? 18 : 24, needs = 0, weights = 0;
+    float steps =
+        self->handover.to && self->band_count == 1 && self->crowding == CROWDING_NONE ? 60 : 0;
+    room.h -= self->list_height;
+    float spare = room.h + gap - steps;
+    for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        if (band->side_count != 1) {
+            band->body_need = band->side_count > 0 ? SHARED_BODY : 10;
+            band->weight = band->side_count > 0 ? self->bands[0].weight / 2 : 0;
+        }
+        spare -= place_head(self, band, 0) + band->body_need + gap;
+        needs += band->body_need;
+        weights += band->weight;
+    }
+    for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        float head = place_head(self, band, room.y);
+        float body = band->body_need +
+                     spare * (spare < 0 ? band->body_need / needs : band->weight / weights);
+        band->body =
+            (Rect){self->left, room.y + head, self->right - self->left, floorf(fmaxf(body, 4))};
+        band->rect = (Rect){room.x, room.y, room.w, head + band->body.h + steps};
+        room.y += band->rect.h + gap;
+    }
+    self->steps = (Rect){self->bands[0].header.x, rect_bottom(self->bands[0].body),
+                         self->bands[0].header.w, steps};
+    return spare >= 0;
+}
+
+/* --- headers --- */
+
+/* From the longest form to the shortest. */
+static void find_titles(const Bands *self, const Band *band, FigureText titles[3])
+{
+    uint32_t nodes = 0, down = 0;
+    for (uint32_t i = band->first_side; i < band->first_side + band->side_count; i++) {
+        nodes += self->sides.items[i].nodes;
+        down += self->sides.items[i].down;
+    }
+    FigureText count = bands_text("%s node%s", count_text(nodes).chars, plural_s(nodes));
+    if (band->side_count == 0) {
+        titles[0] = titles[1] = bands_text("Cut off from every node");
+        titles[2] = bands_text("Cut off");
+    } else if (band->side_count > 1) {
+        titles[0] = bands_text("%s on %u more sides, cut off from each other", count.chars,
+                               band->side_count);
+        titles[1] = bands_text("%s on %u more sides", count.chars, band->side_count);
+        titles[2] = bands_text("%u more sides", band->side_count);
+    } else {
+        bool is_first = band == self->bands,
+             is_cut_off = !is_first && bands_voters(self, self->sides.items).has_quorum;
+        FigureText state = bands_text("%s", is_cut_off ? ", cut off" : "");
+        if (down > 0) state = bands_text("%s, %s down", state.chars, count_text(down).chars);
+        bool has_name = is_first && self->name.chars[0];
+        titles[0] = bands_text("%s%s%s%s", has_name ? self->name.chars : "", has_name ? ": " : "",
+                               bands_side_name(self, &self->sides.items[band->first_side]).chars,
+                               state.chars);
+        titles[1] = bands_text("%s%s", has_name ? self->name.chars : count.chars, state.chars);
+        titles[2] = has_name ? self->name : count;
+    }
+}
+
+/* Returns its width. */
+static float draw_ballot(const Bands *self, const BandSide *side, Rect room)
+{
+    Diagram *diagram = self->diagram;
+    VoterCount voters = bands_voters(self, side);
+    if (voters.all == 0 || figure_lists(self->input, "hide", "quorum")) return 0;
+    const char *verdict = voters.has_quorum ? "a majority" : "no majority";
+    FigureText tally =
+        bands_text("%s of %s", count_text(voters.present).chars, count_text(voters.all).chars);
+    FigureText texts[] = {bands_text("%s voters: %s", tally.chars, verdict),
+                          bands_text("%s: %s", tally.chars, verdict), bands_text("%s", verdict)};
+    if (side->owners == 0 && side->replaced > 0 && !voters.has_quorum)
+        texts[0] = side->replaced == 1 ? bands_text("its voter is replaced")
+                                       : bands_text("its %u voters are replaced", side->replaced);
+    TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
+                       .align = ALIGN_CENTER};
+    const char *text = bands_fitting(self, style, room.w - 18, texts, ARRAY_LENGTH(texts));
+    if (text[0] == '\0') return 0;
+    Rect rect = {room.x, rect_center(room).y - 13, diagram_text_width(diagram, style, text) + 18,
+                 26};
+    if (voters.has_quorum) style.on = color_mix(diagram->background, diagram->colors.text, 0.12F);
+    else style.color = diagram->colors.danger_text;
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "voters");
+    draw_rect(&diagram->list, rect, 6, style.on, stroke_dashed(style.color, 1.5F, 5, 4));
+    diagram_text(diagram, rect_center(rect), style, text);
+    return rect.w;
+}
+
+static void draw_header(const Bands *self, const Band *band)
+{
+    Rect room = band->header;
+    FigureText titles[3];
+    TextStyle style = {self->is_narrow ? 18 : 24, WEIGHT_BOLD, .align = ALIGN_LEFT};
+    bool shares_line = band->vantages.count > 0 && band->second_line.h <= 0 && !self->is_overview &&
+                       (!self->is_narrow || band_has_client(band));
+    float width = room.w * (shares_line ? 0.34F : band->side_count == 1 ? 0.6F : 1);
+    find_titles(self, band, titles);
+    const char *title = bands_fitting(self, style, width, titles, 2);
+    if (title[0] == '\0') title = titles[2].chars;
+    diagram_label(self->diagram, (Point){room.x, rect_center(room).y}, style, "%s", title);
+    rect_take_left(&room, diagram_text_width(self->diagram, style, title) + 14);
+    Rect ballot = room;
+    if (shares_line) ballot.w -= 330;
+    if (band->side_count == 1)
+        rect_take_left(&room, draw_ballot(self, &self->sides.items[band->first_side], ballot) + 10);
+    if (!shares_line && band->second_line.h <= 0) return;
+    uint32_t shown = (uint32_t)(band->other_bars.h / BAND_OTHER_BAR), others = 0;
+    for (uint32_t i = shown + 1; i < band->vantages.count; i++)
+        others += band->vantages.items[i].client_count;
+    vantage_draw(self->diagram, self->input, &band->vantages.items[shown], others,
+                 shares_line ? room : band->second_line);
+}
+
+/* --- zones and partitions --- */
+
+static void draw_zone(const Bands *self, const Band *band, uint32_t zone)
+{
+    Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    uint32_t voters = 0;
+    bool is_down = true, has_power = false;
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        if (member->zone != zone || &self->bands[member->band] != band) continue;
+        is_down &= member->look.is_down && member->is_silent;
+        has_power |= !(bands_process(self, member)->observed.condition & CONDITION_NO_POWER);
+        voters +=
+            member->look.role == NODE_OWNS_SLOTS && !member->is_silent && !member->is_replaced;
+    }
+    Rect rect =
+        rect_inset((Rect){band->rect.x, band->rows[zone].y, band->rect.w, band->rows[zone].h},
+                   margin_of(self) / 2, 1.5F);
+    TextStyle style = zone_style(self);
+    style.on = is_down ? colors->danger_bg : color_mix(diagram->background, colors->raised, 0.6F);
+    style.color = is_down ? colors->danger_text : COLOR_NONE;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, self->zones[zone]);
+    draw_rect(&diagram->list, rect, 8, style.on, stroke_solid(style.color, 2));
+    TextStyle small = {TEXT_SIZE_DENSE, .color = colors->text2, .on = style.on};
+    FigureText notes[2] = {bands_text("%u voter%s", voters, plural_s(voters))};
+    if (is_down) {
+        notes[0] = bands_text("%s", has_power ? "" : "no power");
+        notes[1] = bands_text("down");
+    }
+    const char *note = rect.h >= 52 && (is_down || self->sides.count == 1)
+                           ? bands_fitting(self, small, self->left - band->header.x - 4, notes, 2)
+                           : "";
+    Point at = {band->header.x, rect_center(rect).y - (note[0] ? 12.0F : 0.0F)};
+    diagram_text(diagram, at, style, label_of(self, zone).chars);
+    diagram_text(diagram, (Point){at.x, at.y + 25}, small, note);
+}
+
+/* Words in a gap at the right end of the bricks. */
+static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts[2])
+{
+    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                       .on = self->diagram->colors.stage};
+    const char *text = bands_fitting(self, style, bricks->w * 0.55F, texts, 2);
+    if (text[0] == '\0') return;
+    Rect gap = rect_take_right(bricks, diagram_text_width(self->diagram, style, text) + 24);
+    diagram_label(self->diagram, rect_center(gap), style, "%s", text);
+}
+
+static void draw_partition(const Bands *self, const Band *below)
+{
+    const TraceState *state = &self->model->state;
+    float top = rect_bottom(below[-1].rect);
+    Rect bricks = {below->rect.x, top + 2, below->rect.w, below->rect.y - top - 4};
+    if (below->side_count == 1) {
+        const BandSide *side = &self->sides.items[below->first_side];
+        bool down = state_reachable(state, side[-1].first, side->first),
+             up = state_reachable(state, side->first, side[-1].first);
+        if (down != up) {
+            draw_opening(self, &bricks,
+                         (FigureText[]){bands_text("one-way cut: packets pass only %s",
+                                                   down ? "downwards" : "upwards"),
+                                        {"one way only"}});
+            Point at = rect_center(rect_take_right(&bricks, 28));
+            float reach = (down ? 1.0F : -1.0F) * (bricks.h / 2 + 5);
+            diagram_arrow(self->diagram, 0,
+                          (Point[]){{at.x + 6, at.y - reach}, {at.x + 6, at.y + reach}}, 2,
+                          (ArrowStyle){.width = 4});
+        }
+        if (self->crossing != HOST_NONE && below->first_side == 1)
+            draw_opening(self, &bricks,
+                         (FigureText[]){bands_text("%s reaches both sides",
+                                                   state->hosts.items[self->crossing].name),
+                                        {""}});
+    }
+    diagram_partition(self->diagram, bricks);
+}
+
+void bands_draw_frames(const Bands *self)
+{
+    Diagram *diagram = self->diagram;
+    for (const Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "band")->state = band->side_count;
+        draw_rect(&diagram->list, band->rect, 12, diagram->background,
+                  stroke_solid(diagram->colors.line, 1));
+        if (band != self->bands) draw_partition(self, band);
+        draw_header(self, band);
+        for (uint32_t zone = 0; self->rows == ROWS_ZONES && zone < self->zone_count; zone++) {
+            if (band->rows[zone].h > 0) draw_zone(self, band, zone);
+        }
+    }
+}

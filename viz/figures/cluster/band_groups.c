@@ -1,0 +1,245 @@
+/* band_groups.c -- the layout with a column for each group of shards that are in the same state; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include <math.h>
+#include <string.h>
+
+#define GROUPS_MAX  5U
+#define GROUP_WIDTH 170.0F /* at least */
+#define GROUP_GAP   8.0F
+#define BLOCK_LEAST 46.0F /* a caption and some marks */
+#define TITLED_BODY 230.0F
+
+/* What distinguishes groups. Each step ignores more. */
+typedef enum Grouping { BY_ZONE, BY_SIDE, BY_STATE, BY_KIND, BY_AFFECTED } Grouping;
+
+/* The worst group has the lowest key. */
+static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping grouping)
+{
+    uint32_t is_spare = shard->phase == SHARD_SPARE, is_calm = shard->phase >= SHARD_WEAKENED;
+    uint32_t key = is_spare * SERVICE_STATE_COUNT + SERVICE_REFUSED - shard->state;
+    if (grouping == BY_AFFECTED) return is_calm && !is_spare;
+    if (grouping == BY_KIND) return is_calm + is_spare;
+    if (grouping == BY_STATE) return key * 2 + is_calm;
+    key = (key * (SHARD_SPARE + 1) + shard->phase) * BANDS_MAX +
+          (is_spare ? 0U : shard->members->band);
+    return key * BAND_ROWS_MAX +
+           (grouping == BY_ZONE && self->zone_count > 0 && !is_spare ? shard->members->zone : 0U);
+}
+
+static bool try_grouping(Bands *self, Grouping grouping, uint32_t most)
+{
+    uint32_t keys[GROUPS_MAX], count = 0;
+    for (uint32_t i = 0; i < self->shards.count; i++) {
+        uint32_t key = key_of(self, &self->shards.items[i], grouping), at = 0;
+        while (at < count && keys[at] != key) at++;
+        if (at == most) return false;
+        if (at == count) keys[count++] = key;
+    }
+    memset(self->columns, 0, sizeof(self->columns));
+    self->column_count = count;
+    for (uint32_t i = 0; i < self->shards.count; i++) {
+        BandShard *shard = &self->shards.items[i];
+        uint32_t key = key_of(self, shard, grouping);
+        shard->column = 0;
+        for (uint32_t k = 0; k < count; k++) {
+            if (keys[k] < key) shard->column++;
+        }
+        BandColumn *column = &self->columns[shard->column];
+        if (column->shards++ == 0) column->shard = shard;
+        column->nodes += shard->count;
+        column->phases |= 1U << shard->phase;
+    }
+    return true;
+}
+
+void bands_find_groups(Bands *self)
+{
+    uint32_t most = (uint32_t)fminf(fmaxf((self->frame.w - 100) / GROUP_WIDTH, 2), GROUPS_MAX);
+    Grouping grouping = BY_ZONE;
+    while (!try_grouping(self, grouping, most)) grouping++;
+}
+
+/* --- places --- */
+
+static void place_groups(Bands *self)
+{
+    float x = self->rows == ROWS_ZONES ? self->left : self->bands[0].header.x, weights = 0;
+    float count = (float)self->column_count, room = self->right - x + GROUP_GAP;
+    float least = fminf(room / count, GROUP_WIDTH + 40);
+    for (uint32_t i = 0; i < self->column_count; i++)
+        weights += sqrtf((float)self->columns[i].nodes);
+    for (BandColumn *column = self->columns; column < self->columns + self->column_count;
+         column++) {
+        column->width =
+            floorf(least + (room - count * least) * sqrtf((float)column->nodes) / weights) -
+            GROUP_GAP;
+        column->x = x + column->width / 2;
+        x += column->width + GROUP_GAP;
+    }
+}
+
+static float funnel_height(const Band *band)
+{
+    return floorf(fminf(band->body.h / 11, 32));
+}
+
+static float title_height(const Bands *self, const Band *band)
+{
+    return band == self->bands && band->body.h >= fmaxf(TITLED_BODY, band->body_need + 50) ? 30 : 0;
+}
+
+static uint32_t count_zones(const Bands *self, uint32_t side)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->zone_count; i++) count += self->sides.items[side].in_zone[i] > 0;
+    return count;
+}
+
+static bool try_rows(Bands *self)
+{
+    bool has_zones = self->rows == ROWS_ZONES;
+    bands_set_margins(self);
+    for (uint32_t i = 0; i < self->band_count; i++) {
+        Band *band = &self->bands[i];
+        memset(band->rows, 0, sizeof(band->rows));
+        if (band->side_count != 1) continue;
+        float share = (float)self->sides.items[i].nodes / (float)self->members.count;
+        band->weight = has_zones ? (float)count_zones(self, i) : sqrtf(share);
+        band->body_need = 12 + (BLOCK_LEAST + 6) * (has_zones ? band->weight : 1.25F);
+    }
+    bool fits = bands_place(self);
+    place_groups(self);
+    for (uint32_t i = 0; i < self->band_count && self->bands[i].side_count == 1; i++) {
+        Band *band = &self->bands[i];
+        Rect room = band->body;
+        rect_take_top(&room, funnel_height(band) + title_height(self, band));
+        rect_take_bottom(&room, fminf(6, room.h / 8));
+        if (!has_zones) band->rows[0] = room;
+        float height = floorf(room.h / band->weight);
+        for (uint32_t zone = 0; has_zones && zone < self->zone_count; zone++) {
+            if (self->sides.items[i].in_zone[zone] > 0)
+                band->rows[zone] = rect_take_top(&room, height);
+        }
+    }
+    return fits;
+}
+
+bool bands_fit_groups(Bands *self, Crowding most)
+{
+    self->detail = DETAIL_GROUPED;
+    bands_find_groups(self);
+    for (RowKind rows = self->zone_count > 0 ? ROWS_ZONES : ROWS_ROLES; rows <= ROWS_ROLES;
+         rows++) {
+        for (Crowding crowding = CROWDING_NONE; crowding <= most; crowding++) {
+            self->rows = rows;
+            self->crowding = crowding;
+            if (try_rows(self)) return true;
+        }
+    }
+    return false;
+}
+
+/* --- drawing --- */
+
+static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
+{
+    static const char *const phases[] = {[SHARD_STRANDED] = " with no node left",
+                                         [SHARD_LEADERLESS] = " without a primary",
+                                         [SHARD_IMPAIRED] = " impaired",
+                                         [SHARD_FAILED_OVER] = " failed over",
+                                         [SHARD_CHANGING] = "",
+                                         [SHARD_WEAKENED] = " with a faulty replica",
+                                         [SHARD_STEADY] = "",
+                                         [SHARD_SPARE] = ""};
+    ShardPhase phase = column->shard->phase;
+    const char *words = column->phases == 1U << phase ? phases[phase] : "";
+    CountText count = count_text(column->shards);
+    FigureText titles[] = {bands_text("%s shard%s%s", count.chars, plural_s(column->shards), words),
+                           bands_text("%s%s", count.chars, words),
+                           bands_text("%s shard%s", count.chars, plural_s(column->shards))};
+    if (column->phases & 1U << SHARD_SPARE) {
+        if (phase != SHARD_SPARE || self->owning_shards == 0) return;
+        titles[0] = bands_text("%s", bands_spare_word(self));
+    }
+    TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD,
+                       .color = phase <= SHARD_IMPAIRED ? self->diagram->colors.danger_text
+                                                        : COLOR_NONE};
+    diagram_label(self->diagram, (Point){rect.x, rect_center(rect).y}, style, "%s",
+                  bands_fitting(self, style, rect.w, titles, ARRAY_LENGTH(titles)));
+}
+
+/* Primaries stand above the other nodes if there is room for two blocks. */
+static void draw_roles(const Bands *self, Block blocks[2], Rect rect)
+{
+    if (blocks[0].count > 0 && blocks[1].count > 0 && rect.h >= 2 * BLOCK_LEAST) {
+        float upper = bands_block_height(self, &blocks[0], rect.w),
+              lower = bands_block_height(self, &blocks[1], rect.w);
+        float height =
+            fmaxf(upper, lower) <= rect.h / 2 ? rect.h / 2 : rect.h * upper / (upper + lower);
+        bands_draw_block(
+            self, &blocks[0],
+            rect_take_top(&rect, floorf(fminf(fmaxf(height, BLOCK_LEAST), rect.h - BLOCK_LEAST))),
+            NULL);
+        array_clear(&blocks[0]);
+    }
+    for (uint32_t i = 0; i < blocks[1].count; i++) array_push(NULL, &blocks[0], blocks[1].items[i]);
+    bands_draw_block(self, &blocks[0], rect, NULL);
+}
+
+/* Sorts the nodes of a group in one band by zone or role. Returns the bottom of the last row with a primary, or 0. */
+static float fill_blocks(const Bands *self, const Band *band, uint32_t column, Block *blocks)
+{
+    float bottom = 0;
+    for (uint32_t turn = 0; turn < 2; turn++) {
+        for (uint32_t i = 0; i < self->members.count; i++) {
+            Member *member = &self->members.items[i];
+            if (&self->bands[member->band] != band ||
+                self->shards.items[member->shard].column != column ||
+                (member->look.role == NODE_OWNS_SLOTS) != (turn == 0))
+                continue;
+            array_push(NULL, &blocks[self->rows == ROWS_ZONES ? member->zone : turn], member);
+            if (turn == 0)
+                bottom = fmaxf(
+                    bottom, rect_bottom(band->rows[self->rows == ROWS_ZONES ? member->zone : 0]));
+        }
+    }
+    return bottom;
+}
+
+static void draw_group(const Bands *self, const Band *band, uint32_t index)
+{
+    Diagram *diagram = self->diagram;
+    const BandColumn *column = &self->columns[index];
+    Block blocks[BAND_ROWS_MAX] = {{0}};
+    Color background = diagram->background;
+    float bottom = fill_blocks(self, band, index, blocks);
+    Rect lane = {column->x - column->width / 2, band->body.y + funnel_height(band), column->width,
+                 0};
+    if (self->rows != ROWS_ZONES && band == self->bands) bottom = rect_bottom(band->rows[0]);
+    if (bottom > 0 && band->ranges[index].w > 0) {
+        Color hue = band->states[index] >= SERVICE_WAITING ? diagram->colors.danger
+                                                           : bands_column_hue(self, index);
+        lane.h = bottom - lane.y;
+        DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "group");
+        object->zoom = bands_zoom_of(self, column->shard);
+        object->bounds = lane;
+        symbol_funnel(diagram, band->ranges[index], lane, color_alpha(hue, 0.16F));
+    }
+    diagram->background = bands_text_background(self);
+    lane = (Rect){lane.x + (self->is_narrow ? 3.0F : 8.0F), lane.y,
+                  lane.w - (self->is_narrow ? 6.0F : 16.0F), title_height(self, band)};
+    if (lane.h > 0) draw_title(self, column, lane);
+    for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
+        Rect rect = {lane.x, band->rows[row].y + 1, lane.w, band->rows[row].h - 4};
+        if (self->rows == ROWS_ZONES) bands_draw_block(self, &blocks[row], rect, NULL);
+        else if (row == 0) draw_roles(self, blocks, rect);
+        array_deinit(NULL, &blocks[row]);
+    }
+    diagram->background = background;
+}
+
+void bands_draw_groups(const Bands *self, const Band *band)
+{
+    for (uint32_t i = 0; i < self->column_count; i++) draw_group(self, band, i);
+}

@@ -1,0 +1,316 @@
+/* band_members.c -- the nodes and shards, and which of them are affected; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include "sim/trace/record.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define RANK_BITS 2 /* of Member.order; the others are the position of its shard */
+
+/* --- shards --- */
+
+/* The model has the holders of one cluster only. */
+static void find_holders(Bands *self)
+{
+    const Model *model = self->model;
+    if (self->is_shown_cluster) memcpy(self->holder, model->holder_host, sizeof(self->holder));
+    else memset(self->holder, 0xFF, sizeof(self->holder)); /* HOST_NONE */
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        HostId host = self->members.items[i].look.host;
+        const HostModel *facts = &model->hosts.items[host];
+        if (facts->slots == SLOTS_EMPTY || facts->cluster == model->cluster) continue;
+        const uint64_t *slots = bitpool_words(model->state.slots, facts->slots);
+        for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+             slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+            HostId rival = self->holder[slot];
+            if (rival == HOST_NONE || model->hosts.items[rival].epoch < facts->epoch)
+                self->holder[slot] = host;
+        }
+    }
+}
+
+typedef struct Holdings {
+    struct {
+        uint16_t first, size, total;
+    } of[HOSTS_MAX]; /* by host: its largest range, and all its slots */
+    HostId of_shard[HOSTS_MAX];
+} Holdings;
+
+static void count_holdings(Bands *self, Holdings *holdings)
+{
+    memset(holdings->of_shard, 0xFF, sizeof(holdings->of_shard));
+    for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot = end) {
+        HostId host = self->holder[slot];
+        while (end < SLOT_COUNT && self->holder[end] == host) end++;
+        if (host == HOST_NONE || !bitset_has(self->hosts, host)) continue;
+        uint16_t size = (uint16_t)(end - slot), shard = model_shard_of(self->model, host);
+        self->range_count++;
+        if (shard < HOSTS_MAX) holdings->of_shard[shard] = host;
+        holdings->of[host].total += size;
+        if (size <= holdings->of[host].size) continue;
+        holdings->of[host].first = (uint16_t)slot;
+        holdings->of[host].size = size;
+    }
+}
+
+/* The node in whose column a host stands. */
+static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host)
+{
+    const HostModel *facts = &self->model->hosts.items[host];
+    HostId primary = figure_host_of(self->model, facts->primary);
+    if (primary == HOST_NONE) primary = host;
+    if (holdings->of[primary].total > 0 || facts->shard >= HOSTS_MAX) return primary;
+    return holdings->of_shard[facts->shard] == HOST_NONE ? primary
+                                                         : holdings->of_shard[facts->shard];
+}
+
+static int by_order(const void *a, const void *b)
+{
+    const Member *one = a, *other = b;
+    return one->order != other->order ? (int)one->order - (int)other->order
+                                      : one->look.host - other->look.host;
+}
+
+static void find_shards(Bands *self, const Holdings *holdings)
+{
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *member = &self->members.items[i];
+        HostId leader = leader_of(self, holdings, member->look.host);
+        uint32_t position = holdings->of[leader].total > 0 ? holdings->of[leader].first
+                                                           : SLOT_COUNT + (uint32_t)leader;
+        member->is_replaced = leader != member->look.host && member->look.role != NODE_REPLICATES;
+        member->order = position << RANK_BITS | (leader == member->look.host ? 0U
+                                                 : member->is_replaced       ? 1U
+                                                                             : 2U);
+    }
+    qsort(self->members.items, self->members.count, sizeof(Member), by_order);
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *member = &self->members.items[i];
+        HostId host = member->look.host;
+        if (i == 0 || member->order >> RANK_BITS != member[-1].order >> RANK_BITS) {
+            BandShard shard = {member, .slots = holdings->of[host].total,
+                               .first_slot = holdings->of[host].first};
+            shard.last_slot = (uint16_t)(shard.first_slot + holdings->of[host].size - 1);
+            array_push(NULL, &self->shards, shard);
+            self->owning_shards += shard.slots > 0;
+        }
+        member->shard = (uint16_t)(self->shards.count - 1);
+        self->shards.items[member->shard].count++;
+        self->member_of[host] = (uint16_t)i;
+    }
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        const Member *holder = bands_member(self, self->holder[slot]);
+        self->shard_at[slot] = holder ? holder->shard : INDEX_NONE;
+    }
+}
+
+/* In the order of their first nodes. Too many count as none. */
+static void find_zones(Bands *self)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const char *zone = bands_process(self, &self->members.items[i])->zone;
+        uint16_t at = 0;
+        while (at < count && strcmp(self->zones[at], zone) != 0) at++;
+        if (at == BAND_ROWS_MAX) return;
+        if (at == count) self->zones[count++] = zone;
+        self->members.items[i].zone = at;
+    }
+    if (count > 1 && !figure_lists(self->input, "hide", "zones")) self->zone_count = count;
+}
+
+static void read_faults(Bands *self)
+{
+    const RunFacts *facts = self->input->index->facts;
+    uint64_t seq = self->model->state.seq;
+    uint32_t count = facts && !self->model->is_belief ? array_until(&facts->faults.all, seq) : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const Fault *fault = &facts->faults.all.items[i];
+        Member *member = bands_member(self, fault->host);
+        if (!member || fault->kind == FAULT_MESSAGE) continue;
+        if (fault_is_active(fault, seq)) {
+            if (!member->fault || member->fault->kind != FAULT_EXIT) member->fault = fault;
+        } else if (fault->to >= self->input->begin.time) {
+            member->is_affected = true;
+            member->is_restarted |= fault->kind == FAULT_EXIT;
+        }
+    }
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *member = &self->members.items[i];
+        member->is_silent = member->look.is_frozen ||
+                            (member->look.is_down && !(member->fault && member->fault->planned));
+    }
+}
+
+void bands_find_members(Bands *self)
+{
+    memset(self->member_of, 0xFF, sizeof(self->member_of)); /* INDEX_NONE */
+    for (uint32_t i = 0; i < self->model->hosts.count; i++) {
+        if (!bitset_has(self->hosts, i) || figure_is_client(self->input, (HostId)i)) continue;
+        Member member = {figure_node_look(self->model, (HostId)i), .predecessor = HOST_NONE,
+                         .voted_for = HOST_NONE};
+        array_push(NULL, &self->members, member);
+        self->has_bar |= state_in_cluster(bands_process(self, &member));
+        self->is_shown_cluster |= self->model->hosts.items[i].cluster == self->model->cluster;
+    }
+    if (self->members.count == 0) return;
+    Holdings holdings = {0};
+    find_zones(self);
+    find_holders(self);
+    count_holdings(self, &holdings);
+    find_shards(self, &holdings);
+    read_faults(self);
+}
+
+/* --- what is affected --- */
+
+static void read_promotions(Bands *self, const Failovers *failovers)
+{
+    uint32_t count = array_until(&failovers->promotions, self->model->state.seq);
+    for (uint32_t i = 0; i < count; i++) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        Member *member = bands_member(self, promotion->host);
+        const Member *old = bands_member(self, promotion->replaced);
+        if (!member || !old || member->is_replaced || member->look.role != NODE_OWNS_SLOTS)
+            continue;
+        bool matters =
+            promotion->time >= self->input->begin.time || old->is_replaced || old->is_demoted;
+        member->predecessor = matters ? promotion->replaced : HOST_NONE;
+    }
+}
+
+/* What has happened since the beat or episode began. The roles that a run starts with are no change. */
+static void read_changes(Bands *self)
+{
+    const FigureInput *input = self->input;
+    const RunFacts *facts = input->index->facts;
+    TraceRecord record;
+    if (!facts || self->model->is_belief) return;
+    Records roles =
+        figure_records(input, TRACE_ROLE_CHANGED, input->begin.seq - (input->begin.seq > 0));
+    while (input->begin.time > 0 && records_take_first(&roles, &record)) {
+        Member *member = bands_member(self, record.host);
+        if (member) member->is_demoted = member->look.role == NODE_REPLICATES;
+    }
+    read_promotions(self, &facts->failovers);
+    SimTime since = input->beats ? input->scene.time : input->begin.time;
+    for (uint32_t i = array_until(&facts->discards, self->model->state.seq);
+         i-- > 0 && facts->discards.items[i].time >= since;) {
+        Member *member = bands_member(self, facts->discards.items[i].host);
+        if (member) member->lost += facts->discards.items[i].count;
+    }
+}
+
+static void read_migration(Bands *self)
+{
+    const Model *model = self->model;
+    bool is_current = model->migration.ended > self->input->begin.time;
+    for (uint32_t i = 0; is_current && i < model->migration.nodes.count; i++) {
+        Member *member = bands_member(self, model->migration.nodes.items[i].host);
+        if (member) member->is_affected = true;
+    }
+}
+
+/* A minority suspects all others, so only the first side counts. */
+static uint16_t flag_of(const Bands *self, const Member *member)
+{
+    const TraceState *state = &self->model->state;
+    HostId observer = self->sides.items[0].observer;
+    NodeId node = bands_process(self, member)->node;
+    if (figure_lists(self->input, "hide", "flags")) return 0;
+    if (self->model->is_belief || (member->is_silent && self->sides.count == 1))
+        return self->model->hosts.items[member->look.host].worst_flag;
+    if (observer == HOST_NONE || node >= state->nodes.count) return 0;
+    uint16_t flags = state_belief(state, observer, node)->flags;
+    return flags & FLAG_FAIL ? FLAG_FAIL : flags & FLAG_PFAIL;
+}
+
+static Badge badge_of(const Bands *self, const Member *member, RequestResult result)
+{
+    if (member->look.is_down) return member->is_silent ? BADGE_DOWN : BADGE_PAUSED;
+    if (member->look.is_frozen || result == RESULT_NO_REPLY) return BADGE_IMPAIRED;
+    if (result == RESULT_PAUSED) return BADGE_PAUSED;
+    if (result != RESULT_SERVED && result != RESULT_CLUSTERDOWN) return BADGE_REFUSING;
+    if (member->fault) return BADGE_IMPAIRED;
+    if (member->predecessor != HOST_NONE) return BADGE_PROMOTED;
+    if (member->look.badge) return member->look.badge;
+    if (result == RESULT_CLUSTERDOWN) return BADGE_REFUSING;
+    return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
+}
+
+/* A node that only replies CLUSTERDOWN is not affected, since usually all others do so too. */
+static void judge_member(const Bands *self, Member *member)
+{
+    const HostState *process = bands_process(self, member);
+    bool takes_writes = member->look.role == NODE_OWNS_SLOTS ||
+                        (!state_in_cluster(process) && member->look.role != NODE_REPLICATES);
+    RequestResult result = takes_writes && !self->input->is_question
+                               ? observed_result(process, ACCESS_WRITE)
+                               : RESULT_SERVED;
+    if (self->model->hosts.items[member->look.host].worst_flag)
+        member->flag = flag_of(self, member);
+    member->look.badge = badge_of(self, member, result);
+    member->is_affected |= member->side > 0 || member->is_replaced || member->is_demoted ||
+                           member->lost > 0 || process->open_slots.count > 0 ||
+                           bitset_has(self->input->named, member->look.host) ||
+                           (member->look.badge &&
+                            (member->look.badge != BADGE_REFUSING || result != RESULT_CLUSTERDOWN));
+}
+
+static ShardPhase phase_of(const BandShard *shard)
+{
+    const Member *primary = shard->members;
+    bool has_node = false, has_fault = false;
+    for (const Member *member = primary; member < primary + shard->count; member++) {
+        has_node |= member->side == 0 && !member->is_silent;
+        has_fault |= member->is_silent || member->look.badge == BADGE_IMPAIRED;
+    }
+    if (shard->slots == 0) return SHARD_SPARE;
+    if (primary->is_silent || primary->side > 0)
+        return has_node ? SHARD_LEADERLESS : SHARD_STRANDED;
+    if (primary->predecessor != HOST_NONE) return SHARD_FAILED_OVER;
+    if (!primary->is_affected) return has_fault ? SHARD_WEAKENED : SHARD_STEADY;
+    return primary->look.badge && primary->look.badge < BADGE_SUSPECTED ? SHARD_IMPAIRED
+                                                                        : SHARD_CHANGING;
+}
+
+void bands_find_affected(Bands *self)
+{
+    read_changes(self);
+    read_migration(self);
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *member = &self->members.items[i];
+        member->is_affected |=
+            self->shards.items[member->shard].slots == 0 && self->owning_shards > 0;
+        judge_member(self, member);
+    }
+    for (uint32_t i = 0; i < self->shards.count; i++) {
+        BandShard *shard = &self->shards.items[i];
+        shard->phase = phase_of(shard);
+        if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
+            bitset_add(self->diagram->palette.affected, shard->members->look.shard);
+    }
+}
+
+float bands_node_width(const Bands *self, Member *member, float size)
+{
+    if (member->least_width <= 0)
+        member->least_width = diagram_node_width(self->diagram, member->look, BAND_NODE_LEAST);
+    return fmaxf(size, member->least_width);
+}
+
+const char *bands_spare_word(const Bands *self)
+{
+    bool are_new = true, are_removed = true, are_servers = true;
+    for (uint32_t i = self->owning_shards; i < self->shards.count; i++) {
+        const Member *member = self->shards.items[i].members;
+        const HostState *process = bands_process(self, member);
+        are_servers &= !state_in_cluster(process);
+        are_removed &= member->fault && member->fault->planned == PLANNED_REMOVAL;
+        are_new &= !member->look.is_down && !member->is_restarted && process->since > 0 &&
+                   model_shard_of(self->model, member->look.host) == SHARD_NONE;
+    }
+    return are_servers ? "standalone" : are_removed ? "removed" : are_new ? "new" : "no slots";
+}

@@ -1,0 +1,122 @@
+/* band_nodes.c -- the nodes, funnels and links of columns; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include <math.h>
+
+#define ARROW_LEAST 14.0F /* a shorter link has no head */
+
+/* Through zones, the funnel continues as a lane down to its node. */
+static void draw_funnel(const Bands *self, const NodePlace *place)
+{
+    Diagram *diagram = self->diagram;
+    const Band *band = &self->bands[place->band];
+    Rect range = band->ranges[place->column], node = place->rect;
+    if (range.w <= 0) return;
+    Rect mouth = {node.x + node.w * 0.08F, node.y + 2, node.w * 0.84F, 0};
+    if (self->rows == ROWS_ZONES) {
+        float margin = fminf(fmaxf((self->columns[place->column].width - node.w) / 2 - 3, 1), 7);
+        mouth = (Rect){node.x - margin, band->rows[0].y, node.w + 2 * margin,
+                       rect_bottom(node) + 4 - band->rows[0].y};
+    }
+    bool is_harm = band->states[place->column] >= SERVICE_WAITING &&
+                   (place->is_gap || place->member->is_silent || diagram->palette.by_position);
+    DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
+    object->host = place->member->look.host;
+    object->id += place->member->look.shard;
+    object->zoom = bands_zoom_of(self, self->columns[place->column].shard);
+    Color hue = is_harm ? diagram->colors.danger_text : bands_column_hue(self, place->column);
+    symbol_funnel(diagram, range, mouth,
+                  color_alpha(hue, mouth.h > 0 || !place->is_named ? 0.2F : 0.3F));
+}
+
+static bool is_replicating(const Bands *self, const Member *replica)
+{
+    const Model *model = self->model;
+    const Member *primary =
+        bands_member(self, figure_host_of(model, model->hosts.items[replica->look.host].primary));
+    return primary && !primary->look.is_down && !primary->is_silent && !replica->is_silent &&
+           bands_process(self, replica)->repl == REPL_CONNECTED &&
+           model_reachable(model, primary->look.host, replica->look.host);
+}
+
+/* Only a link that comes directly from the primary has a head, so that stacked replicas do not look like a chain. */
+static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lower,
+                      const NodePlace *leader)
+{
+    Diagram *diagram = self->diagram;
+    const NodePlace *replica = leader && lower->row <= leader->row ? upper : lower;
+    NodeLook look = replica->member->look;
+    Point from = {rect_center(upper->rect).x, rect_bottom(upper->rect) + 3},
+          to = {rect_center(lower->rect).x, lower->rect.y - 3};
+    from.x += fminf(fmaxf((to.x - from.x) / 3, -upper->rect.w / 3), upper->rect.w / 3);
+    bool hands_over = upper->member == self->handover.from && lower->member == self->handover.to &&
+                      self->handover.done < BAND_STEPS;
+    if (replica->is_gap || to.y - from.y < 6 || (look.role != NODE_REPLICATES && !hands_over))
+        return;
+    bool is_broken = !is_replicating(self, replica->member);
+    if (self->rows == ROWS_ZONES && !is_broken && !hands_over &&
+        (replica == upper || self->detail != DETAIL_FULL))
+        return;
+    array_push(NULL, &self->taken,
+               (Rect){fminf(from.x, to.x) - 8, from.y, fabsf(to.x - from.x) + 16, to.y - from.y});
+    if (hands_over) {
+        diagram_arrow(diagram, 0, (Point[]){from, to}, 2, (ArrowStyle){.width = 5});
+    } else if (is_broken ||
+               (self->rows == ROWS_ROLES && lower->is_named && to.y - from.y >= ARROW_LEAST)) {
+        diagram_link(diagram, look.host, look.shard, from, to, is_broken);
+    } else {
+        diagram_object(diagram, OBJECT_LINK, look.host, "");
+        draw_line(&diagram->list, from, to,
+                  stroke_solid(diagram_stroke(diagram, look.shard), lower->is_named ? 2 : 1));
+    }
+}
+
+static void draw_gap(const Bands *self, const NodePlace *place)
+{
+    Diagram *diagram = self->diagram;
+    bool is_owner = place->row == 0;
+    TextStyle style = {place->rect.h >= 60 ? 18 : TEXT_SIZE_DENSE, .align = ALIGN_CENTER,
+                       .color = is_owner ? diagram->colors.danger_text : diagram->colors.text3,
+                       .width = place->rect.w};
+    if (place->member->least_width > 52) style.size = TEXT_SIZE_DENSE;
+    diagram_object(diagram, OBJECT_SHAPE, place->member->look.host, "gap");
+    draw_rect(&diagram->list, rect_inset(place->rect, 1, 1),
+              place->rect.h * (is_owner ? 0.17F : 0.48F), diagram->background,
+              stroke_dashed(style.color, 1.5F, 4, 3));
+    if (place->is_named)
+        diagram_text(diagram, rect_center(place->rect), style, place->member->look.name);
+}
+
+/* The places of one column in one band. */
+static void draw_connections(Bands *self, const NodePlace *first, const NodePlace *end)
+{
+    const NodePlace *leader = NULL;
+    for (const NodePlace *place = first; place < end; place++) {
+        if (place->member->look.role != NODE_OWNS_SLOTS) continue;
+        if (!leader || (self->rows == ROWS_ZONES && !place->member->is_replaced)) leader = place;
+    }
+    if (leader) draw_funnel(self, leader);
+    for (const NodePlace *place = first + 1; place < end; place++) {
+        const NodePlace *upper = self->rows == ROWS_ROLES ? first : place - 1;
+        if (upper->row < place->row) draw_link(self, upper, place, leader);
+    }
+}
+
+void bands_draw_columns(Bands *self)
+{
+    const NodePlace *places = self->places.items;
+    for (uint32_t first = 0, end = 0; first < self->places.count; first = end) {
+        while (end < self->places.count && places[end].column == places[first].column &&
+               places[end].band == places[first].band)
+            end++;
+        draw_connections(self, &places[first], &places[end]);
+    }
+    for (uint32_t i = 0; i < self->places.count; i++) {
+        if (places[i].is_gap) draw_gap(self, &places[i]);
+        else bands_draw_member(self, places[i].member, places[i].rect, places[i].is_named);
+        Rect rect = places[i].rect;
+        float badge = places[i].member->look.badge ? rect.h / 6 : 0;
+        array_push(NULL, &self->taken,
+                   (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});
+    }
+}

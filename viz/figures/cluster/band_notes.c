@@ -1,0 +1,318 @@
+/* band_notes.c -- the notes beside nodes, and the steps of a handover; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include "sim/base/duration.h"
+#include "sim/trace/record.h"
+
+#include <math.h>
+
+#define LINE_HEIGHT 24.0F
+#define TIMES       "\xC3\x97"
+
+typedef struct Remark {
+    FigureText text, brief; /* the latter may be empty */
+    bool is_harm, is_minor;
+} Remark;
+
+/* The most important things to say about a node. */
+typedef struct Remarks {
+    Remark items[2];
+    uint32_t count;
+} Remarks;
+
+static const char *name_of(const Bands *self, HostId host)
+{
+    return host < self->model->hosts.count ? self->model->state.hosts.items[host].name
+                                           : "another node";
+}
+
+FigureText bands_condition(const Bands *self, const Member *member)
+{
+    static const char *const results[RESULT_COUNT] = {
+        [RESULT_NO_REPLY] = "blocked",     [RESULT_OOM] = "out of memory",
+        [RESULT_MISCONF] = "cannot save",  [RESULT_NOREPLICAS] = "too few replicas",
+        [RESULT_LOADING] = "loading data", [RESULT_BUSY] = "busy with a script"};
+    const HostState *process = bands_process(self, member);
+    if (member->look.badge != BADGE_IMPAIRED && member->look.badge != BADGE_REFUSING)
+        return (FigureText){""};
+    const char *result = results[observed_result(process, ACCESS_WRITE)];
+    if (member->look.is_frozen) return bands_text("frozen");
+    if (process->disk_full) return bands_text("disk full");
+    if (result) return bands_text("%s", result);
+    if (process->slow_permille != 1000)
+        return bands_text("slowed " TIMES "%g", process->slow_permille / 1000.0);
+    if (process->disk_factor > 1)
+        return bands_text("disk slowed " TIMES "%u", process->disk_factor);
+    if (process->clock_ms == 0) return (FigureText){""};
+    int64_t ms = process->clock_ms;
+    return bands_text("clock %s %s",
+                      duration_text((SimSpan)(ms < 0 ? -ms : ms) * SIM_MS, DURATION_ELAPSED).chars,
+                      ms < 0 ? "behind" : "ahead");
+}
+
+/* --- what to say --- */
+
+static void add(Remarks *remarks, Remark remark)
+{
+    if (remarks->count < ARRAY_LENGTH(remarks->items) && remark.text.chars[0])
+        remarks->items[remarks->count++] = remark;
+}
+
+static Remark exit_remark(const Bands *self, const Member *member)
+{
+    const Fault *fault = member->fault;
+    TraceRecord record;
+    if (!fault || fault->kind != FAULT_EXIT) return (Remark){{"down"}, .is_harm = true};
+    if (fault->planned)
+        return (Remark){.text = bands_text("%s", planned_stop_label(fault->planned))};
+    trace_get(self->model->trace, fault->seq, &record);
+    ExitReason reason = record.u.PROCESS_EXITED.reason;
+    const char *verb = reason == EXIT_KILLED  ? "crashed"
+                       : reason == EXIT_POWER ? "lost power"
+                                              : "stopped";
+    return (Remark){bands_text("%s at %.1f s", verb, (double)fault->from / SIM_SEC),
+                    bands_text("%s", verb), .is_harm = true};
+}
+
+static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
+{
+    uint64_t at_risk = bands_process(self, member)->observed.at_risk;
+    CountText lost = count_text(member->lost), risked = count_text(at_risk);
+    if (member->look.is_down) add(remarks, exit_remark(self, member));
+    if (member->lost > 0)
+        add(remarks, (Remark){bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
+                              bands_text("%s lost", lost.chars), .is_harm = true});
+    add(remarks, (Remark){bands_condition(self, member), .is_harm = true});
+    if (at_risk > 0 && member != self->handover.from)
+        add(remarks, (Remark){bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
+                              bands_text("%s at risk", risked.chars), .is_harm = true});
+    if (member->look.badge == BADGE_REFUSING && self->detail == DETAIL_FULL)
+        add(remarks, (Remark){bands_text("refuses %s",
+                                         observed_rejects(bands_process(self, member), ACCESS_READ)
+                                             ? "requests"
+                                             : "writes"),
+                              {"refuses"},
+                              .is_harm = true});
+}
+
+static void add_details(const Bands *self, const Member *member, Remarks *remarks)
+{
+    const Model *model = self->model;
+    const HostState *process = bands_process(self, member);
+    const HostModel *facts = &model->hosts.items[member->look.host];
+    if (process->open_slots.count > 0 && !model->is_belief) {
+        const OpenSlotState *open = process->open_slots.items;
+        FigureText brief =
+            bands_text("%s slot %u", open->importing ? "imports" : "migrates", open->slot);
+        add(remarks, (Remark){bands_text("%s %s %s", brief.chars, open->importing ? "from" : "to",
+                                         name_of(self, figure_host_of(model, open->peer))),
+                              brief, .is_minor = true});
+    }
+    if (model->election.active && model->election.candidate == member->look.host &&
+        !model->is_belief)
+        add(remarks, (Remark){bands_text("has %u of %u votes needed", model->election.votes,
+                                         model->election.needed),
+                              .brief = {"candidate"}});
+    if (member->is_replaced)
+        add(remarks, (Remark){bands_text("replaced by %s",
+                                         self->shards.items[member->shard].members->look.name),
+                              {"replaced"},
+                              .is_minor = true});
+    if (member->flag)
+        add(remarks,
+            (Remark){bands_text("%s", member->flag == FLAG_FAIL ? "marked FAIL" : "suspected"),
+                     .is_minor = true});
+    if (member->is_demoted)
+        add(remarks, (Remark){bands_text("now replicates %s",
+                                         name_of(self, figure_host_of(model, facts->primary))),
+                              .is_minor = true});
+    if (process->repl == REPL_SYNC)
+        add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
+    if (member->voted_for != HOST_NONE)
+        add(remarks, (Remark){bands_text("voted for %s", name_of(self, member->voted_for)),
+                              .is_minor = true});
+}
+
+static Remarks remarks_of(const Bands *self, const Member *member)
+{
+    Remarks remarks = {0};
+    add_harm(self, member, &remarks);
+    if (member->look.badge == BADGE_PAUSED && !member->look.is_down) {
+        bool reads = observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED;
+        add(&remarks, (Remark){bands_text("pauses %s", reads ? "writes" : "all requests"),
+                               .brief = {"paused"}});
+        if (reads) add(&remarks, (Remark){{"still serves reads"}, .is_minor = true});
+    }
+    if (member->predecessor != HOST_NONE)
+        add(&remarks,
+            (Remark){.text = bands_text("replaced %s", name_of(self, member->predecessor))});
+    if (member->is_restarted && !member->look.is_down)
+        add(&remarks, (Remark){.text = {"restarted"}});
+    if (self->detail == DETAIL_FULL || remarks.count > 0) add_details(self, member, &remarks);
+    return remarks;
+}
+
+/* --- where to say it --- */
+
+static bool is_free(const Bands *self, const NodePlace *place, Rect rect)
+{
+    const Band *band = &self->bands[place->band];
+    Rect room = self->rows == ROWS_ZONES ? band->rows[place->row] : band->body;
+    if (rect.x < room.x || rect_right(rect) > rect_right(room) || rect.y < room.y ||
+        rect_bottom(rect) > rect_bottom(room))
+        return false;
+    for (uint32_t i = 0; i < self->taken.count; i++) {
+        if (rect_meets(self->taken.items[i], rect)) return false;
+    }
+    return true;
+}
+
+/* Right of the node, below it or left of it. Beside it, a note keeps further away from any other node. */
+static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
+{
+    Rect node = place->rect;
+    float y = rect_center(node).y - rect->h / 2;
+    const Rect rooms[] = {[ALIGN_LEFT] = {rect_right(node) + 12, y, rect->w + 20, rect->h},
+                          [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
+                                            rect_bottom(node) + 2, rect->w + 8, rect->h},
+                          [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
+    for (*align = ALIGN_LEFT; *align <= ALIGN_RIGHT; ++*align) {
+        *rect = rooms[*align];
+        if (is_free(self, place, *rect)) return true;
+    }
+    return false;
+}
+
+static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, uint32_t lines,
+                     uint32_t brief_from)
+{
+    Diagram *diagram = self->diagram;
+    TextStyle styles[2];
+    const char *texts[2];
+    Rect rect = {.h = (float)lines * LINE_HEIGHT};
+    TextAlign align;
+    for (uint32_t i = 0; i < lines; i++) {
+        const Remark *remark = &remarks->items[i];
+        bool leads = i == 0 && !remark->is_minor;
+        texts[i] =
+            i >= brief_from && remark->brief.chars[0] ? remark->brief.chars : remark->text.chars;
+        styles[i] = (TextStyle){self->detail != DETAIL_FULL ? TEXT_SIZE_DENSE
+                                : leads                     ? 20
+                                                            : 18,
+                                leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
+                                .color = remark->is_harm ? diagram->colors.danger_text
+                                         : leads         ? COLOR_NONE
+                                                         : diagram->colors.text2,
+                                .on = bands_text_background(self)};
+        rect.w = fmaxf(rect.w, diagram_text_width(diagram, styles[i], texts[i]));
+    }
+    if (!find_room(self, place, &rect, &align)) return false;
+    array_push(NULL, &self->taken, rect);
+    diagram_object(diagram, OBJECT_FLAG, place->member->look.host, "note");
+    for (uint32_t i = 0; i < lines; i++) {
+        styles[i].align = align;
+        diagram_text(
+            diagram,
+            (Point){rect.x + rect.w * (float)align / 2, rect.y + ((float)i + 0.5F) * LINE_HEIGHT},
+            styles[i], texts[i]);
+    }
+    return true;
+}
+
+static void draw_note(Bands *self, const NodePlace *place)
+{
+    Remarks remarks = remarks_of(self, place->member);
+    for (uint32_t lines = remarks.count; lines > 0; lines--) {
+        for (uint32_t brief_from = lines + 1; brief_from-- > 0;) {
+            if (try_note(self, place, &remarks, lines, brief_from)) return;
+        }
+    }
+}
+
+/* The votes of the last election, while it runs or its winner is new. */
+static void find_votes(const Bands *self)
+{
+    Records votes = figure_records(self->input, TRACE_VOTE_GRANTED, 0);
+    const ElectionModel *election = &self->model->election;
+    TraceRecord record;
+    for (uint64_t epoch = 0;
+         records_take_last(&votes, &record) && record.u.VOTE_GRANTED.epoch >= epoch;) {
+        Member *voter = bands_member(self, record.host);
+        HostId candidate = figure_host_of(self->model, record.u.VOTE_GRANTED.candidate);
+        const Promotion *won = failovers_last(&self->input->index->facts->failovers,
+                                              self->model->state.seq, candidate);
+        epoch = record.u.VOTE_GRANTED.epoch;
+        if (voter && (election->active ? election->epoch == epoch
+                                       : won && won->time >= self->input->begin.time &&
+                                             self->model->hosts.items[won->host].epoch == epoch))
+            voter->voted_for = candidate;
+    }
+}
+
+/* --- a handover --- */
+
+void bands_find_handover(Bands *self)
+{
+    const Model *model = self->model;
+    Records requests = figure_records(self->input, TRACE_MANUAL_FAILOVER, 0);
+    TraceRecord record;
+    FailoverRequest request;
+    if (self->is_overview || model->is_belief || self->input->is_question ||
+        !records_take_last(&requests, &record) ||
+        !failovers_read_request(model->trace, &record, &request) || request.kind != FAILOVER_MANUAL)
+        return;
+    const Promotion *won =
+        failovers_last(&self->input->index->facts->failovers, model->state.seq, request.host);
+    if (won && won->seq < record.seq) won = NULL;
+    if (won ? won->kind != FAILOVER_MANUAL || won->time < self->input->begin.time
+            : !failovers_is_pending(&request, model->time))
+        return;
+    Member *to = bands_member(self, request.host);
+    Member *from =
+        bands_member(self, won ? won->replaced
+                               : figure_host_of(model, model->hosts.items[request.host].primary));
+    if (!from || !to || from->look.is_down || to->look.is_down) return;
+    uint32_t done = bands_process(self, from)->observed.condition & CONDITION_WRITES_PAUSED ? 1 : 0;
+    if (model->election.active && model->election.candidate == request.host) done = 2;
+    if (won) done = from->look.role == NODE_OWNS_SLOTS ? 3 : BAND_STEPS;
+    from->is_affected = to->is_affected = true;
+    self->handover = (Handover){from, to, done};
+}
+
+/* A narrow area shows only the present step. */
+static void draw_steps(const Bands *self)
+{
+    static const char *const verbs[BAND_STEPS] = {"pauses writes", "catches up",
+                                                  "wins the election", "learns and redirects"};
+    Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    const Handover *handover = &self->handover;
+    Rect room = {self->steps.x, self->steps.y + 2, self->steps.w, 44};
+    bool shows_all = room.w >= 1100;
+    for (uint32_t i = 0; i < BAND_STEPS; i++) {
+        bool is_now = i == handover->done;
+        if (!shows_all && !is_now && (i + 1 < BAND_STEPS || handover->done < BAND_STEPS)) continue;
+        Rect rect = shows_all ? rect_column(room, i, BAND_STEPS, 12) : room;
+        Point at = {rect.x + 22, rect_center(rect).y};
+        TextStyle style = {18, WEIGHT_SEMIBOLD, .color = is_now ? colors->ink : colors->text2,
+                           .on = is_now ? colors->text : colors->raised, .width = rect.w - 48};
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, verbs[i])->state = i < handover->done;
+        draw_rect(&diagram->list, rect, 8, style.on, STROKE_NONE);
+        if (i < handover->done) symbol_tick(diagram, at, 7, style.color, 3);
+        else diagram_text(diagram, (Point){at.x - 6, at.y}, style, count_text(i + 1).chars);
+        const Member *actor = i == 1 || i == 2 ? handover->to : handover->from;
+        diagram_text(diagram, (Point){at.x + 20, at.y}, style,
+                     bands_text("%s %s", actor->look.name, verbs[i]).chars);
+    }
+}
+
+void bands_draw_notes(Bands *self)
+{
+    if (self->steps.h > 0) draw_steps(self);
+    if (self->is_overview || self->input->is_question) return;
+    if (self->detail == DETAIL_FULL && !self->model->is_belief) find_votes(self);
+    for (uint32_t i = 0; i < self->places.count; i++) {
+        const NodePlace *place = &self->places.items[i];
+        if (place->is_named && !place->is_gap) draw_note(self, place);
+    }
+}

@@ -1,0 +1,196 @@
+/* band_sides.c -- the sides, their bands and their clients; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define THREE_BANDS 400.0F /* the least height for them */
+
+/* --- sides --- */
+
+/* A new node has no table to speak of. Among the others, the largest faction counts. */
+static bool observes_better(const Bands *self, HostId host, HostId than)
+{
+    const Model *model = self->model;
+    if (than == HOST_NONE) return true;
+    bool has_table = model->state.hosts.items[host].size > 0;
+    if (has_table != (model->state.hosts.items[than].size > 0)) return has_table;
+    return model->hosts.items[host].faction < model->hosts.items[than].faction;
+}
+
+static void count_member(const Bands *self, BandSide *side, const Member *member)
+{
+    side->nodes++;
+    side->in_zone[member->zone]++;
+    side->down += member->look.is_down && member->is_silent;
+    if (!state_runs_node(bands_process(self, member))) return;
+    if (member->look.role == NODE_OWNS_SLOTS) {
+        side->owners += !member->is_replaced;
+        side->replaced += member->is_replaced;
+    }
+    if (observes_better(self, member->look.host, side->observer))
+        side->observer = member->look.host;
+}
+
+static int by_weight(const void *a, const void *b)
+{
+    const BandSide *one = a, *other = b;
+    if (one->owners != other->owners) return (int)other->owners - (int)one->owners;
+    if (one->nodes != other->nodes) return (int)other->nodes - (int)one->nodes;
+    if (one->clients != other->clients) return (int)other->clients - (int)one->clients;
+    return one->island - other->island;
+}
+
+static void list_sides(Bands *self)
+{
+    const Model *model = self->model;
+    uint16_t of_island[HOSTS_MAX];
+    memset(of_island, 0xFF, sizeof(of_island)); /* INDEX_NONE */
+    memset(self->side_of, 0xFF, sizeof(self->side_of));
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        uint16_t island = model->hosts.items[member->look.host].island;
+        if (of_island[island] == INDEX_NONE) {
+            of_island[island] = (uint16_t)self->sides.count;
+            array_push(NULL, &self->sides,
+                       (BandSide){island, member->look.host, .observer = HOST_NONE});
+        }
+        count_member(self, &self->sides.items[of_island[island]], member);
+    }
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        uint16_t side = of_island[model->hosts.items[host].island];
+        if (side != INDEX_NONE)
+            self->sides.items[side].clients += figure_is_client(self->input, (HostId)host);
+    }
+    qsort(self->sides.items, self->sides.count, sizeof(BandSide), by_weight);
+    for (uint32_t i = 0; i < self->sides.count; i++)
+        of_island[self->sides.items[i].island] = (uint16_t)i;
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        self->side_of[host] = of_island[model->hosts.items[host].island];
+}
+
+VoterCount bands_voters(const Bands *self, const BandSide *side)
+{
+    if (side->observer == HOST_NONE || self->model->is_belief) return (VoterCount){0};
+    return sides_count_voters(&self->model->state, self->side_of, side->observer);
+}
+
+FigureText bands_side_name(const Bands *self, const BandSide *side)
+{
+    const char *zones[BAND_ROWS_MAX];
+    uint32_t count = 0;
+    bool are_whole = self->sides.count > 1;
+    for (uint32_t zone = 0; zone < self->zone_count; zone++) {
+        if (side->in_zone[zone] == 0) continue;
+        zones[count++] = self->zones[zone];
+        for (uint32_t i = 0; i < self->sides.count && are_whole; i++)
+            are_whole = self->zones[zone][0] &&
+                        (&self->sides.items[i] == side || self->sides.items[i].in_zone[zone] == 0);
+    }
+    if (!are_whole || count == 0)
+        return bands_text("%s node%s", count_text(side->nodes).chars, plural_s(side->nodes));
+    if (count > 2) return bands_text("%u zones", count);
+    bool is_short = strlen(zones[0]) <= 2;
+    return count == 1 ? bands_text("%s%s", is_short ? "Zone " : "", zones[0])
+                      : bands_text("%s%s and %s", is_short ? "Zones " : "", zones[0], zones[1]);
+}
+
+/* --- clients --- */
+
+static bool is_drawn_client(const Bands *self, HostId host)
+{
+    return bitset_has(self->hosts, host) && figure_is_client(self->input, host) &&
+           !self->is_overview && !cluster_client_has_stopped(self->input, host);
+}
+
+/* A client that reaches several sides stands on the first. Returns whether some client reaches none. */
+static bool place_clients(Bands *self)
+{
+    const BandSide *sides = self->sides.items;
+    bool has_isolated = false;
+    self->crossing = HOST_NONE;
+    for (uint32_t i = 0; i < self->model->hosts.count; i++) {
+        HostId host = (HostId)i;
+        if (!is_drawn_client(self, host)) continue;
+        if (model_reachable(self->model, host, sides[0].first)) {
+            self->side_of[host] = 0;
+            if (self->sides.count > 1 && model_reachable(self->model, host, sides[1].first))
+                self->crossing = host;
+        }
+        has_isolated |= self->side_of[host] == INDEX_NONE;
+    }
+    return has_isolated;
+}
+
+static uint16_t band_of(const Bands *self, uint32_t side)
+{
+    uint16_t band = 0;
+    while (band + 1U < self->band_count && side >= self->bands[band + 1].first_side) band++;
+    return band;
+}
+
+/* Whose table a client on this side would get. */
+static HostId observer_of(const Bands *self, uint32_t side)
+{
+    HostId own = side < self->sides.count ? self->sides.items[side].observer : HOST_NONE;
+    return own != HOST_NONE ? own : self->sides.items[0].observer;
+}
+
+static void find_vantages(Bands *self)
+{
+    for (uint32_t i = 0; i < self->model->hosts.count; i++) {
+        uint16_t side = self->side_of[i];
+        if (is_drawn_client(self, (HostId)i))
+            vantages_add(&self->bands[band_of(self, side)].vantages, self->input, (HostId)i,
+                         observer_of(self, side));
+    }
+    if (self->is_shown_cluster && !self->is_overview)
+        vantages_add_real(&self->bands[0].vantages, self->input, observer_of(self, 0));
+    for (uint32_t i = 0; i < self->band_count; i++) {
+        Band *band = &self->bands[i];
+        if (band->vantages.count > 0 || band->side_count != 1) continue;
+        vantages_add(&band->vantages, self->input,
+                     self->sides.count > 1 ? self->sides.items[i].first : HOST_NONE,
+                     observer_of(self, i));
+    }
+}
+
+static void find_states(Bands *self)
+{
+    const Band *band = self->bands;
+    for (uint32_t i = self->band_count; i-- > 0;) {
+        if (band_has_client(&self->bands[i]) && self->bands[i].side_count > 0)
+            band = &self->bands[i];
+    }
+    const Availability *service = &band->vantages.items[0].service;
+    for (uint32_t i = 0; i < service->ranges.count; i++) {
+        const ServiceRange *range = &service->ranges.items[i];
+        for (uint32_t slot = range->first; range->state != SERVICE_SERVED && slot <= range->last;
+             slot++) {
+            if (self->shard_at[slot] == INDEX_NONE) continue;
+            BandShard *shard = &self->shards.items[self->shard_at[slot]];
+            if (shard->state < range->state) shard->state = range->state;
+        }
+    }
+}
+
+void bands_find_sides(Bands *self)
+{
+    list_sides(self);
+    bool has_service = self->has_bar && !self->model->is_belief;
+    bool has_isolated = place_clients(self) && has_service;
+    uint32_t most = self->frame.h < THREE_BANDS || has_isolated ? BANDS_MAX - 1 : BANDS_MAX;
+    for (uint32_t i = 0; i < self->sides.count; i++) {
+        if (i < most) self->bands[self->band_count++].first_side = i;
+        self->bands[self->band_count - 1].side_count++;
+    }
+    if (has_isolated) self->bands[self->band_count++].first_side = self->sides.count;
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *member = &self->members.items[i];
+        member->side = self->side_of[member->look.host];
+        member->band = band_of(self, member->side);
+    }
+    if (!has_service) return;
+    find_vantages(self);
+    find_states(self);
+}

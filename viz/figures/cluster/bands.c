@@ -1,0 +1,241 @@
+/* bands.c -- the choice of the layout, and the zoom; see bands.h and figure.h.
+ *
+ * The option `zoom` is a slot, for the shards around it, or SLOT_COUNT plus a slot, for those of its group. */
+#include "viz/figures/cluster/bands.h"
+
+#include "viz/figures/cluster/cluster.h"
+#include "viz/figures/cluster/figure.h"
+#include "viz/figures/cluster/reshard.h"
+
+#include <math.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define ZOOMED_SHARDS 12U
+#define NARROW_FRAME  720.0F /* below this, clients get a line of their own */
+#define CLUSTER_GAP   12.0F
+
+FigureText bands_text(const char *format, ...)
+{
+    char text[2 * OBJECT_TEXT_SIZE];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof(text), format, arguments);
+    va_end(arguments);
+    return figure_text(trace_text(text));
+}
+
+const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,
+                          size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (texts[i].chars[0] && diagram_text_width(self->diagram, style, texts[i].chars) <= width)
+            return texts[i].chars;
+    }
+    return "";
+}
+
+Color bands_text_background(const Bands *self)
+{
+    return color_mix(self->diagram->colors.raised, self->diagram->colors.text, 0.14F);
+}
+
+/* --- zoom --- */
+
+uint16_t bands_zoom_of(const Bands *self, const BandShard *shard)
+{
+    if (self->detail < DETAIL_MIXED || shard->slots == 0) return 0;
+    return (uint16_t)(1 + shard->first_slot + (self->detail == DETAIL_GROUPED ? SLOT_COUNT : 0));
+}
+
+bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
+{
+    for (uint32_t i = still->objects.count; i-- > 0;) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (object->zoom == 0 || !rect_contains(object->bounds, at)) continue;
+        *zoom = object->zoom - 1U;
+        if (strcmp(object->name, BAND_LINE_NAME) == 0)
+            *zoom = (uint32_t)((at.x - object->bounds.x) / object->bounds.w * (SLOT_COUNT - 1));
+        return true;
+    }
+    return false;
+}
+
+/* The first band carries the default and the title. */
+bool cluster_zoom_default(const Diagram *still, uint32_t *zoom)
+{
+    const DiagramObject *band = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "band");
+    if (!band || band->first_slot == 0) return false;
+    *zoom = band->first_slot - 1U;
+    return true;
+}
+
+const char *cluster_zoom_title(const Diagram *still)
+{
+    const DiagramObject *band = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "band");
+    return band && band->value[0] ? band->value : NULL;
+}
+
+static void clear_columns(Bands *self)
+{
+    self->column_count = 0;
+    for (uint32_t i = 0; i < self->shards.count; i++) self->shards.items[i].column = INDEX_NONE;
+}
+
+static void add_column(Bands *self, BandShard *shard)
+{
+    shard->column = (uint16_t)self->column_count;
+    self->columns[self->column_count++] = (BandColumn){.shard = shard};
+}
+
+/* Shows as many of twelve shards as fit with their names. */
+static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
+{
+    uint16_t chosen[HOSTS_MAX], center = self->shard_at[zoom % SLOT_COUNT];
+    uint32_t total = 0, before = 0;
+    if (center == INDEX_NONE) return false;
+    bands_find_groups(self);
+    for (uint32_t i = 0; i < self->owning_shards; i++) {
+        if (zoom >= SLOT_COUNT && self->shards.items[i].column != self->shards.items[center].column)
+            continue;
+        before += i < center;
+        chosen[total++] = (uint16_t)i;
+    }
+    self->is_zoomed = true;
+    for (uint32_t count = total < ZOOMED_SHARDS ? total : ZOOMED_SHARDS; count > 0; count--) {
+        uint32_t first = before > count / 2 ? before - count / 2 : 0;
+        if (first + count > total) first = total - count;
+        clear_columns(self);
+        for (uint32_t i = 0; i < count; i++)
+            add_column(self, &self->shards.items[chosen[first + i]]);
+        if (!bands_fit_columns(self, DETAIL_NAMED, count > 3 ? CROWDING_SOME : CROWDING_MOST))
+            continue;
+        *title =
+            bands_text("Shards %u\xE2\x80\x93%u of %s%s", first + 1, first + count,
+                       count_text(total).chars, total < self->owning_shards ? " in a group" : "");
+        return true;
+    }
+    self->is_zoomed = false;
+    return false;
+}
+
+/* --- one cluster --- */
+
+/* Takes the first step of detail that fits. If none does, the groups get what room there is. */
+static void fit_all(Bands *self)
+{
+    for (Crowding most = self->members.count > CLUSTER_NODES_MAX ? CROWDING_SOME : CROWDING_MOST;
+         most <= CROWDING_MOST; most++) {
+        if (self->shards.count <= BAND_COLUMNS_MAX) {
+            clear_columns(self);
+            for (uint32_t i = 0; i < self->shards.count; i++)
+                add_column(self, &self->shards.items[i]);
+            if (bands_fit_columns(self, DETAIL_NAMED, CROWDING_SOME) ||
+                bands_fit_columns(self, DETAIL_MIXED, most))
+                return;
+        }
+        if (bands_fit_groups(self, most)) return;
+    }
+}
+
+static void survey(Bands *self)
+{
+    const Trace *trace = self->model->trace;
+    if (figure_lists(self->input, "hide", "slots") || (trace && trace_header(trace)->level == 0))
+        self->has_bar = false;
+    bands_find_sides(self);
+    bands_find_link_faults(self);
+    bands_find_handover(self);
+    bands_find_affected(self);
+    bands_list_faults(self);
+    if (self->is_shown_cluster && !self->is_overview && !self->model->is_belief)
+        self->strip_height = reshard_strip_height(self->input);
+}
+
+static void draw_cluster(Bands *self)
+{
+    Diagram *diagram = self->diagram;
+    FigureText title = {""};
+    uint32_t zoom, first = diagram->objects.count;
+    if (!figure_number(self->input, "zoom", 2 * SLOT_COUNT - 1, &zoom) ||
+        !fit_zoom(self, zoom, &title))
+        fit_all(self);
+    if (self->detail == DETAIL_GROUPED && self->name.chars[0] == '\0')
+        diagram->palette.by_position = true;
+    bands_draw_frames(self);
+    const BandShard *worst = self->shards.items;
+    for (uint32_t i = 0; i < self->shards.count; i++) {
+        if (self->shards.items[i].phase < worst->phase) worst = &self->shards.items[i];
+    }
+    diagram->objects.items[first].first_slot = bands_zoom_of(self, worst);
+    memcpy(diagram->objects.items[first].value, title.chars, sizeof(title.chars));
+    for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        bands_draw_bars(self, band);
+        if (band->side_count > 1) bands_draw_shared(self, band);
+        else if (band->side_count == 1 && self->detail == DETAIL_GROUPED)
+            bands_draw_groups(self, band);
+    }
+    bands_draw_columns(self);
+    bands_draw_faults(self);
+    bands_draw_notes(self);
+}
+
+static void destroy(Bands *self)
+{
+    for (uint32_t i = 0; i < self->band_count; i++) vantages_deinit(&self->bands[i].vantages);
+    array_deinit(NULL, &self->members);
+    array_deinit(NULL, &self->shards);
+    array_deinit(NULL, &self->sides);
+    array_deinit(NULL, &self->faults);
+    array_deinit(NULL, &self->places);
+    array_deinit(NULL, &self->taken);
+    mem_free(NULL, self, sizeof(*self));
+}
+
+/* --- all clusters --- */
+
+/* Clusters stand side by side as far as the width allows. */
+static Rect frame_of(Rect frame, uint32_t index, uint32_t count)
+{
+    uint32_t most = (uint32_t)fmaxf(frame.w / 370, 1), rows = (count + most - 1) / most;
+    uint32_t across = (count + rows - 1) / rows, row = index / across;
+    float height = floorf((frame.h + CLUSTER_GAP) / (float)rows);
+    return rect_column(
+        (Rect){frame.x, frame.y + (float)row * height, frame.w, height - CLUSTER_GAP},
+        index % across, across, CLUSTER_GAP);
+}
+
+void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_overview)
+{
+    uint8_t group_of[HOSTS_MAX];
+    uint32_t count = cluster_find_groups(input, group_of);
+    diagram->is_dense = true;
+    diagram->background = diagram->colors.hull1;
+    diagram->palette = figure_palette(input, diagram->colors.name);
+    diagram->palette.by_position = !diagram->palette.all_have_hues;
+    diagram->palette.pin_count = 0;
+    for (uint32_t group = 0; group < count; group++) {
+        Bands *self = mem_alloc(NULL, sizeof(*self));
+        self->diagram = diagram;
+        self->input = input;
+        self->model = input->model;
+        self->frame = frame_of(frame, group, count);
+        self->is_overview = is_overview;
+        self->is_narrow = self->frame.w < NARROW_FRAME;
+        if (count > 1)
+            self->name = group < CLUSTER_GROUPS_MAX ? bands_text("Cluster %u", group + 1)
+                                                    : bands_text("Others");
+        for (uint32_t host = 0; host < input->model->hosts.count; host++) {
+            if (figure_has_actor(input, (HostId)host) && group_of[host] == group)
+                bitset_add(self->hosts, host);
+        }
+        bands_find_members(self);
+        if (group == CLUSTER_GROUPS_MAX) self->has_bar = false;
+        if (self->members.count > 0) {
+            survey(self);
+            draw_cluster(self);
+        }
+        destroy(self);
+    }
+}
