@@ -6,6 +6,7 @@
 #ifndef DIAGRAM_DIAGRAM_H
 #define DIAGRAM_DIAGRAM_H
 
+#include "sim/base/count.h"
 #include "viz/scene/shard.h"
 
 typedef enum ObjectKind {
@@ -119,10 +120,5 @@ void diagram_text(Diagram *diagram, Point at, TextStyle style, const char *text)
 /* The same as an object of its own. */
 DiagramObject *diagram_label(Diagram *diagram, Point at, TextStyle style, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-
-typedef struct CountText {
-    char chars[28];
-} CountText;
-CountText count_text(uint64_t count); /* "16,384" */
 
 #endif
