@@ -56,25 +56,25 @@ typedef struct Episodes Episodes; /* opaque */
 
 /* The trace must outlive the list. After the trace was cut, create a new one. */
 Episodes *episodes_create(const Trace *trace);
-void episodes_destroy(Episodes *episodes);
+void episodes_destroy(Episodes *self);
 
-/* Reads the next record, which the caller has decoded. This only saves episodes_update that work. */
-void episodes_take(Episodes *episodes, const TraceRecord *record);
 /* Reads the new records up to `until`, and updates the list. If the run has ended, its last episode is EPISODE_END. */
-void episodes_update(Episodes *episodes, Moment until, bool has_ended);
+void episodes_update(Episodes *self, Moment until, bool has_ended);
 
 /* At least one, in order. Valid until the next update, which can merge earlier episodes. */
-const Episode *episodes_list(const Episodes *episodes, uint32_t *count);
-uint32_t episodes_find(const Episodes *episodes, Moment moment); /* the index of its episode */
+const Episode *episodes_list(const Episodes *self, uint32_t *count);
+uint32_t episodes_find(const Episodes *self, Moment moment); /* the index of its episode */
 
 /* Replaces *out with the caption of a moment: `state`, at a `time` before the next record. It depends on no later
  * record. Fast enough for each frame. */
-void episodes_caption_at(Episodes *episodes, const TraceState *state, SimTime time, Caption *out);
+void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out);
 /* The caption of a whole episode; `state` is that of its `shown`. It differs from the caption of that moment only for
- * the end, and for episodes that were merged to keep the list short. */
-void episodes_caption_of(Episodes *episodes, uint32_t index, const TraceState *state, Caption *out);
+ * the end, for a rolling restart, and for episodes that were merged to keep the list short. */
+void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out);
 void caption_deinit(Caption *caption);
 
-RunResult episodes_result(Episodes *episodes);
+RunResult episodes_result(Episodes *self);
+/* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
+void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 
 #endif

@@ -4,8 +4,6 @@
 #include "sim/base/slice.h"
 #include "sim/trace/record.h"
 
-#define MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT */
-
 /* --- manual failovers --- */
 
 static FailoverKind kind_of_command(TraceText command)
@@ -35,7 +33,7 @@ bool failovers_read_request(const Trace *trace, const TraceRecord *record, Failo
 
 bool failovers_is_pending(const FailoverRequest *request, SimTime now)
 {
-    return request->kind != FAILOVER_AUTOMATIC && now <= request->time + MANUAL_TIMEOUT;
+    return request->kind != FAILOVER_AUTOMATIC && now <= request->time + FAILOVER_MANUAL_TIMEOUT;
 }
 
 static FailoverRequest *request_of(Failovers *failovers, HostId host)

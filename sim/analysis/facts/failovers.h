@@ -5,6 +5,8 @@
 #include "sim/trace/fault.h"
 #include "sim/trace/state.h"
 
+#define FAILOVER_MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT */
+
 typedef enum FailoverKind {
     FAILOVER_AUTOMATIC,
     FAILOVER_MANUAL, /* CLUSTER FAILOVER */

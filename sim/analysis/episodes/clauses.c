@@ -1,0 +1,170 @@
+/* clauses.c -- the template and the values that describe all events of one verb. */
+#include "sim/analysis/episodes/inside.h"
+
+static void use(Clause *clause, Sentence sentence)
+{
+    clause->full = clause->brief = template_text(sentence);
+}
+
+static void insert_pair(Clause *clause, const RunEvent *event)
+{
+    uint64_t at = clause->n;
+    for (; at > 0 && clause->pairs[0][at - 1] > event->host; at--) {
+        clause->pairs[0][at] = clause->pairs[0][at - 1];
+        clause->pairs[1][at] = clause->pairs[1][at - 1];
+    }
+    clause->pairs[0][at] = event->host;
+    clause->pairs[1][at] = event->other;
+}
+
+/* n is the number of events, m the sum of their numbers, and t the highest. Returns the last event. */
+static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
+{
+    const RunEvent *last = &self->events.items[events.first];
+    for (uint32_t i = events.first; i < events.end; i++) {
+        const RunEvent *event = &self->events.items[i];
+        if (event->verb != verb) continue;
+        if (clause->n == 0) clause->seq = event->at.seq - 1;
+        if (clause->n < NAMES_MAX) insert_pair(clause, event);
+        if (event->host != HOST_NONE) bitset_add(clause->who.words, event->host);
+        if (event->other != HOST_NONE) bitset_add(clause->other.words, event->other);
+        clause->n++;
+        clause->m += event->number;
+        if (event->number > clause->t) clause->t = event->number;
+        last = event;
+    }
+    clause->is_paired =
+        hosts_count(&clause->who) == clause->n && hosts_count(&clause->other) == clause->n;
+    return last;
+}
+
+static void describe_migrations(const Episodes *self, Verb verb, IndexRange events, Moment at,
+                                Clause *clause)
+{
+    MigrationProgress progress = {0};
+    uint64_t count = clause->n, planned = 0, moved = 0, keys = 0;
+    clause->t = 0;
+    for (uint32_t i = events.first; i < events.end; i++) {
+        const RunEvent *event = &self->events.items[i];
+        if (event->verb != verb) continue;
+        const SlotMigration *migration = &self->facts->migrations.list.items[event->number];
+        migration_progress(migration, at, &progress);
+        for (uint32_t k = 0; k < progress.pairs.count; k++) {
+            bitset_add(clause->who.words, progress.pairs.items[k].from);
+            bitset_add(clause->other.words, progress.pairs.items[k].to);
+        }
+        planned += progress.status == MIGRATION_FINISHED ? progress.moved : progress.planned;
+        moved += progress.moved;
+        keys += progress.keys;
+        if (verb == VERB_MIGRATED)
+            clause->t += clock_since(migration->end.time, migration->begin.time);
+    }
+    clause->n = verb == VERB_MIGRATE ? planned : moved;
+    clause->m = verb == VERB_MIGRATE ? count : verb == VERB_MIGRATED ? keys : planned;
+    if (verb == VERB_INTERRUPT && planned == 0) use(clause, SENTENCE_INTERRUPT_UNPLANNED);
+    if (verb == VERB_MIGRATE && progress.is_atomic)
+        clause->full = template_text(SENTENCE_MIGRATE_ATOMIC);
+    if (verb == VERB_MIGRATE && count > 1) use(clause, SENTENCE_MIGRATE_SEVERAL);
+    if (verb == VERB_MIGRATE && planned == 0) {
+        use(clause, SENTENCE_MIGRATE_UNPLANNED);
+        clause->label = template_text(SENTENCE_MIGRATE_LABEL);
+    }
+    migration_progress_deinit(&progress);
+}
+
+/* The reason is the last failover or repair during the outage. */
+static void describe_recovery(const Episodes *self, IndexRange events, const RunEvent *last,
+                              Clause *clause)
+{
+    SimSpan totals[HOSTS_MAX] = {0};
+    for (uint32_t i = events.first; i < events.end; i++) {
+        const RunEvent *event = &self->events.items[i];
+        if (event->verb != VERB_SERVED) continue;
+        totals[event->host] += event->number;
+        if (totals[event->host] > clause->t) clause->t = totals[event->host];
+    }
+    if (clause->n > UINT64_C(2) * hosts_count(&clause->who)) {
+        use(clause, SENTENCE_SERVED_OFTEN);
+        return;
+    }
+    for (const RunEvent *event = last;
+         event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
+        if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
+            clause->full = template_text(SENTENCE_SERVED_HEALED);
+        EpisodeKind kind = template_verb(event->verb)->kind;
+        if (kind == EPISODE_HEALING && event->verb != VERB_DEMOTE &&
+            hosts_count(&clause->other) == 0)
+            return;
+        if (kind != EPISODE_FAILOVER) continue;
+        bitset_add(clause->other.words, event->host);
+        clause->seq = event->at.seq - 1;
+        clause->full = template_text(SENTENCE_SERVED_FAILOVER);
+    }
+}
+
+/* Several faults may have different values, so they get the short sentence. */
+static void describe_record(const Episodes *self, const RunEvent *event, Clause *clause)
+{
+    TraceRecord record;
+    Text *text = &clause->buffer;
+    trace_get(self->trace, event->at.seq, &record);
+    if (record.type == TRACE_REAL_OUTAGE) {
+        text_append(text, "*");
+        template_escape(record.u.REAL_OUTAGE.program, text);
+        text_append(text, "*");
+        clause->t = event->number;
+    } else if (clause->n > 1) {
+        clause->full = clause->brief;
+    } else if (!fault_host_sentence(&record, 1, text)) {
+        fault_network_sentence(&record, &self->facts->outline, text);
+    }
+    clause->text = text_chars(text);
+}
+
+static void describe_loss(const Episodes *self, IndexRange events, Clause *clause)
+{
+    clause->n = clause->m;
+    for (uint32_t i = events.first; i < events.end; i++)
+        if (self->events.items[i].verb == VERB_DISCARD && self->events.items[i].other == HOST_NONE)
+            return;
+    clause->full = template_text(SENTENCE_DISCARD_SYNC);
+}
+
+void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
+{
+    const VerbRow *row = template_verb(verb);
+    const RunEvent *last = collect(self, verb, events, clause);
+    clause->label = row->label;
+    clause->full = row->full;
+    clause->brief = row->brief ? row->brief : row->full;
+    clause->names_zones = row->kind == EPISODE_FAULT ||
+                          (row->kind == EPISODE_HEALING && verb != VERB_DEMOTE) ||
+                          verb == VERB_SUSPECT;
+    switch ((unsigned)verb) {
+    case VERB_CUT:
+    case VERB_ONE_WAY:
+    case VERB_DEGRADE:
+    case VERB_FIREWALL:
+    case VERB_RELINK: clause_of_network(self, verb, events, clause); break;
+    case VERB_SLOW:
+    case VERB_DISK_FULL:
+    case VERB_DISK_SLOW:
+    case VERB_CLOCK:
+    case VERB_MESSAGE:
+    case VERB_RESTORE:
+    case VERB_PROGRAM: describe_record(self, last, clause); break;
+    case VERB_MIGRATE:
+    case VERB_MIGRATED:
+    case VERB_INTERRUPT: describe_migrations(self, verb, events, at, clause); break;
+    case VERB_SERVED: describe_recovery(self, events, last, clause); break;
+    case VERB_DISCARD: describe_loss(self, events, clause); break;
+    case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;
+    case VERB_SUSPECT:
+    case VERB_MUTUAL: clause->t = clause->m / (clause->n > 0 ? clause->n : 1); break;
+    case VERB_FORGET: break;
+    default:
+        if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))
+            clause->times = (uint32_t)clause->n;
+        break;
+    }
+}

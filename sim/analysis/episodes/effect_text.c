@@ -1,0 +1,296 @@
+/* effect_text.c -- the second line of a caption: what clients get at one moment.
+ *
+ * It reassures only if every slot is served from every client's place, no request waits, and none has just failed. */
+#include "sim/analysis/episodes/inside.h"
+
+#include "sim/analysis/facts/availability.h"
+#include "sim/analysis/facts/sides.h"
+
+#define RECENT       SIM_SEC
+#define SLOW_REQUEST (5 * SIM_MS)
+
+typedef struct Effect {
+    const Episodes *episodes;
+    const TraceState *state;
+    SimTime time;
+    Caption *out;
+    uint32_t group;
+    HostBits majority;
+    HostBits clients, harmed,
+        served; /* with a workload; those that get `worst`; those that get everything */
+    Availability worst;
+    uint64_t waiting, at_risk;
+    bool reads_replicas;
+} Effect;
+
+static uint32_t unserved_slots(const Availability *availability)
+{
+    return availability->slots[SERVICE_WAITING] + availability->slots[SERVICE_REFUSED];
+}
+
+static uint64_t harm_of(const Availability *availability)
+{
+    const uint32_t *slots = availability->slots;
+    if (unserved_slots(availability) == SLOT_COUNT) return UINT64_MAX;
+    return (uint64_t)unserved_slots(availability) << 48 | (uint64_t)slots[SERVICE_REFUSED] << 32 |
+           slots[SERVICE_AT_RISK] << 16 | slots[SERVICE_PAUSED];
+}
+
+/* The node whose table a client would ask for: one that it reaches, on the majority side if possible. */
+static HostId observer_for(const Effect *self, HostId client)
+{
+    HostId best = HOST_NONE;
+    uint32_t best_score = 0;
+    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
+        const HostState *host = &self->state->hosts.items[i];
+        if (!state_runs_node(host) || host->size == 0) continue;
+        bool reaches = client == HOST_NONE || state_reachable(self->state, client, (HostId)i);
+        uint32_t score = 1U + (host->state == STATE_OK) + 2U * bitset_has(self->majority.words, i) +
+                         4U * reaches;
+        if (score <= best_score) continue;
+        best = (HostId)i;
+        best_score = score;
+    }
+    return best;
+}
+
+static void survey_client(Effect *self, HostId client, Availability *scratch)
+{
+    uint64_t replica_read = self->episodes->hosts.items[client].replica_read;
+    self->reads_replicas |= replica_read > 0 && replica_read <= self->state->seq;
+    availability_from(scratch, self->state, client, observer_for(self, client));
+    bitset_add(self->clients.words, client);
+    if (unserved_slots(scratch) == 0 && self->state->hosts.items[client].observed.waiting == 0)
+        bitset_add(self->served.words, client);
+    if (harm_of(scratch) < harm_of(&self->worst)) return;
+    if (harm_of(scratch) > harm_of(&self->worst)) self->harmed = (HostBits){{0}};
+    bitset_add(self->harmed.words, client);
+    Availability previous = self->worst;
+    self->worst = *scratch;
+    *scratch = previous;
+}
+
+/* Without a workload, the majority side is judged. A primary on that side keeps its writes, replicated or not. */
+static void survey(Effect *self)
+{
+    uint8_t roles[HOSTS_MAX];
+    Availability scratch = {0};
+    roles_at(self->episodes, self->state->seq, roles);
+    self->majority = roles_majority(self->state);
+    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
+        self->waiting += self->state->hosts.items[i].observed.waiting;
+        if (roles[i] != HOST_OWNER || !bitset_has(self->majority.words, i))
+            self->at_risk += self->state->hosts.items[i].observed.at_risk;
+        if (roles[i] == HOST_CLIENT) survey_client(self, (HostId)i, &scratch);
+    }
+    if (hosts_count(&self->clients) == 0) {
+        HostId observer = observer_for(self, HOST_NONE);
+        availability_from(&self->worst, self->state, observer, observer);
+    }
+    availability_deinit(&scratch);
+}
+
+static void say(const Effect *self, Sentence sentence, Clause clause)
+{
+    clause.seq = self->state->seq;
+    template_say(self->episodes, sentence, &clause, &self->out->effect);
+}
+
+static void say_if_it_fits(const Effect *self, Sentence sentence, Clause clause)
+{
+    uint32_t size = self->out->effect.size;
+    say(self, sentence, clause);
+    if (template_length(&self->out->effect) > LINE_LENGTH) text_cut(&self->out->effect, size);
+}
+
+static Sample sample_at(const Samples *samples, uint64_t seq)
+{
+    uint32_t count = array_until(samples, seq);
+    return count > 0 ? samples->items[count - 1] : (Sample){0};
+}
+
+/* --- harm --- */
+
+static HostId first_harmed(const Effect *self)
+{
+    uint32_t host = bitset_next(self->harmed.words, HOSTS_MAX, 0);
+    return host < HOSTS_MAX ? (HostId)host : HOST_NONE;
+}
+
+static bool serves_some_reads(const Effect *self)
+{
+    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
+        const ServiceRange *range = &self->worst.ranges.items[i];
+        if (range->result >= RESULT_CLUSTERDOWN &&
+            observed_result(&self->state->hosts.items[range->host], ACCESS_READ) == RESULT_SERVED)
+            return true;
+    }
+    return self->reads_replicas;
+}
+
+/* Would the first and the last unserved range be served with a current slot map? */
+static bool has_stale_map(const Effect *self)
+{
+    uint16_t first = SLOT_COUNT, last = 0;
+    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
+        if (self->worst.ranges.items[i].state < SERVICE_WAITING) continue;
+        last = self->worst.ranges.items[i].first;
+        if (first == SLOT_COUNT) first = last;
+    }
+    HostId client = first_harmed(self);
+    return client != HOST_NONE &&
+           service_of_slot(self->state, (SlotRequest){client, first, ACCESS_WRITE}).result ==
+               RESULT_SERVED &&
+           service_of_slot(self->state, (SlotRequest){client, last, ACCESS_WRITE}).result ==
+               RESULT_SERVED;
+}
+
+static void say_unserved(const Effect *self)
+{
+    const Availability *worst = &self->worst;
+    uint32_t clients = hosts_count(&self->clients), slots = unserved_slots(worst);
+    Sentence state = worst->slots[SERVICE_REFUSED] == 0   ? SENTENCE_HANG
+                     : worst->slots[SERVICE_WAITING] == 0 ? SENTENCE_REFUSED
+                                                          : SENTENCE_HANG_REFUSED;
+    Clause clause = {.who = self->harmed,
+                     .n = availability_percent(worst, SERVICE_WAITING) +
+                          availability_percent(worst, SERVICE_REFUSED),
+                     .text = serves_some_reads(self) ? "write" : "request",
+                     .state = template_text(state)};
+    Sentence sentence = SENTENCE_SOME_SERVED;
+    if (clients > 0 && slots == SLOT_COUNT) sentence = SENTENCE_NONE_SERVED;
+    else if (hosts_count(&self->harmed) < clients) sentence = SENTENCE_WORST_SERVED;
+    else if (slots < SLOT_COUNT / 200) sentence = SENTENCE_FEW_SERVED;
+    if (sentence == SENTENCE_FEW_SERVED) clause.n = slots;
+    say(self, sentence, clause);
+}
+
+static Clause quorum_clause(const Effect *self)
+{
+    HostId observer = observer_for(self, HOST_NONE);
+    uint32_t size = observer == HOST_NONE ? 0 : self->state->hosts.items[observer].size;
+    return (Clause){.n = sides_quorum(size), .m = size};
+}
+
+static bool is_last_verb(const Effect *self, Verb verb)
+{
+    IndexRange events = groups_events(self->episodes, (IndexRange){self->group, self->group + 1},
+                                      (Moment){self->state->seq, self->time});
+    return self->episodes->events.items[events.end - 1].verb == verb;
+}
+
+/* Is a primary silent for the majority, while no node of that suspects it? */
+static bool awaits_timeout(const Effect *self)
+{
+    HostId observer = observer_for(self, HOST_NONE);
+    bool awaits = false;
+    for (uint32_t i = 0; i < self->worst.ranges.count && observer != HOST_NONE; i++) {
+        const ServiceRange *range = &self->worst.ranges.items[i];
+        if (range->state < SERVICE_WAITING || range->host == HOST_NONE) continue;
+        const HostState *host = &self->state->hosts.items[range->host];
+        if (host->node == NODE_NONE ||
+            (state_runs_node(host) && state_reachable(self->state, range->host, observer)) ||
+            state_belief(self->state, observer, host->node)->flags & (FLAG_PFAIL | FLAG_FAIL))
+            return false;
+        awaits = true;
+    }
+    return awaits;
+}
+
+static void say_reason(const Effect *self)
+{
+    const RunEvent *opener = groups_opener(self->episodes, self->group);
+    Clause quorum = quorum_clause(self);
+    if (hosts_count(&self->served) > 0) {
+        say_if_it_fits(self, SENTENCE_OTHERS_SERVED, (Clause){.who = self->served});
+    } else if (opener->verb == VERB_CAUSE) {
+        if (self->episodes->explanations.items[opener->number].needs_repair)
+            say_if_it_fits(self, SENTENCE_NO_RECOVERY, quorum);
+    } else if (has_stale_map(self)) {
+        say_if_it_fits(self, SENTENCE_STALE_MAP, (Clause){.who = self->harmed});
+    } else if (hosts_count(&self->majority) == 0) {
+        if (quorum.m > 1) say_if_it_fits(self, SENTENCE_NO_QUORUM, quorum);
+    } else if (is_last_verb(self, VERB_SUSPECT)) {
+        say_if_it_fits(self, SENTENCE_NEEDS_QUORUM, quorum);
+    } else if (groups_kind(self->episodes, self->group) == EPISODE_FAULT && awaits_timeout(self)) {
+        say_if_it_fits(self, SENTENCE_UNDETECTED, quorum);
+    }
+}
+
+static bool has_just_failed(const Effect *self)
+{
+    Sample failure = sample_at(&self->episodes->failures, self->state->seq);
+    const RunEvent *opener = groups_opener(self->episodes, self->group);
+    return failure.seq > (opener->verb == VERB_SERVED ? opener->at.seq : 0) &&
+           self->time < failure.value + RECENT;
+}
+
+static bool say_harm(const Effect *self)
+{
+    bool is_unserved = unserved_slots(&self->worst) > 0;
+    if (is_unserved) say_unserved(self);
+    if (self->at_risk > 0) say(self, SENTENCE_AT_RISK, (Clause){.n = self->at_risk});
+    else if (is_unserved) say_reason(self);
+    else if (self->worst.slots[SERVICE_AT_RISK] > 0)
+        say(self, SENTENCE_RISKY_SLOTS,
+            (Clause){.n = availability_percent(&self->worst, SERVICE_AT_RISK)});
+    else if (self->waiting > 0) say(self, SENTENCE_WAITING, (Clause){.n = self->waiting});
+    else if (has_just_failed(self)) say(self, SENTENCE_FAILING, (Clause){0});
+    else return false;
+    return true;
+}
+
+/* --- no harm --- */
+
+static void say_served(const Effect *self)
+{
+    const Episodes *episodes = self->episodes;
+    const RunEvent *opener = groups_opener(episodes, self->group);
+    EpisodeKind kind = groups_kind(episodes, self->group);
+    bool has_clients = hosts_count(&self->clients) > 0;
+    bool is_planned = kind == EPISODE_START || kind == EPISODE_HANDOVER || kind == EPISODE_JOIN ||
+                      kind == EPISODE_MIGRATION;
+    Sample slowest = sample_at(&episodes->latencies, self->state->seq);
+    Text rest = {0};
+    Clause clause = {.t = slowest.seq > opener->at.seq ? slowest.value : 0,
+                     .n = sample_at(&episodes->redirects, self->state->seq).value -
+                          sample_at(&episodes->redirects, opener->at.seq).value,
+                     .state = has_clients ? "request" : "slot"};
+    Sentence sentence = SENTENCE_EVERY_SERVED;
+    if (has_clients && opener->verb == VERB_MIGRATE && clause.n > 0) sentence = SENTENCE_REDIRECTED;
+    else if (has_clients && kind == EPISODE_FAULT && clause.t >= SLOW_REQUEST)
+        sentence = SENTENCE_SERVED_SLOWLY;
+    else if (!is_planned && kind != EPISODE_FAULT && state_text_fault(episodes, self->state, &rest))
+        sentence = SENTENCE_SERVED_BUT;
+    else if (kind == EPISODE_FAULT && state_text_exposed(episodes, self->state, &rest))
+        sentence = SENTENCE_SERVED_BUT;
+    clause.text = text_chars(&rest);
+    say(self, sentence, clause);
+    if (is_last_verb(self, VERB_SUSPECT))
+        say_if_it_fits(self, SENTENCE_NEEDS_QUORUM, quorum_clause(self));
+    text_deinit(&rest);
+}
+
+bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time, Caption *out)
+{
+    Effect self = {.episodes = episodes,
+                   .state = state,
+                   .time = time,
+                   .out = out,
+                   .group = groups_find(episodes, (Moment){state->seq, time})};
+    bool is_served = false;
+    /* Until a cluster has formed, its refusals are no harm. */
+    if (episodes->formed == 0 || state->seq < episodes->formed) return false;
+    survey(&self);
+    if (self.group == 0 && hosts_count(&self.clients) == 0 && unserved_slots(&self.worst) > 0)
+        say(&self, SENTENCE_NOT_READY, (Clause){0});
+    else if (say_harm(&self)) out->is_harmful = true;
+    else if (self.worst.slots[SERVICE_PAUSED] > 0)
+        say(&self, SENTENCE_PAUSED,
+            (Clause){.n = availability_percent(&self.worst, SERVICE_PAUSED)});
+    else if (!trace_has_observations(episodes->trace)) say(&self, SENTENCE_UNOBSERVED, (Clause){0});
+    else is_served = true;
+    if (is_served) say_served(&self);
+    availability_deinit(&self.worst);
+    return is_served;
+}

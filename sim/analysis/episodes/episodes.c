@@ -1,0 +1,250 @@
+/* episodes.c -- reads the trace, and builds the list; see episodes.h and inside.h. */
+#include "sim/analysis/episodes/inside.h"
+
+#define SHOWN_LEAD (100 * SIM_MS)
+
+Episodes *episodes_create(const Trace *trace)
+{
+    Episodes *self = mem_alloc(NULL, sizeof(*self));
+    self->trace = trace;
+    self->metrics = metrics_create_totals();
+    self->facts = metrics_facts(self->metrics);
+    self->handover_due = SIM_TIME_NEVER;
+    groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
+    episodes_update(self, self->now, false);
+    return self;
+}
+
+void episodes_destroy(Episodes *self)
+{
+    if (!self) return;
+    for (uint32_t i = 0; i < self->hosts.count; i++) array_deinit(NULL, &self->hosts.items[i].map);
+    for (uint32_t i = 0; i < self->explanations.count; i++)
+        text_deinit(&self->explanations.items[i].text);
+    metrics_destroy(self->metrics);
+    array_deinit(NULL, &self->hosts);
+    array_deinit(NULL, &self->roles);
+    array_deinit(NULL, &self->events);
+    array_deinit(NULL, &self->groups);
+    array_deinit(NULL, &self->parts);
+    array_deinit(NULL, &self->list);
+    array_deinit(NULL, &self->explanations);
+    array_deinit(NULL, &self->migrating);
+    array_deinit(NULL, &self->failures);
+    array_deinit(NULL, &self->redirects);
+    array_deinit(NULL, &self->latencies);
+    mem_free(NULL, self, sizeof(*self));
+}
+
+/* --- reading --- */
+
+/* Runs the timers that are due. Returns whether there was one. */
+static bool advance(Episodes *self, SimTime time)
+{
+    bool has_fired = false;
+    if (time <= self->now.time) return false;
+    self->instant = self->now.seq;
+    for (; self->explain_at <= time || self->handover_due <= time; has_fired = true) {
+        bool explains = self->explain_at < self->handover_due;
+        self->now.time = explains ? self->explain_at : self->handover_due;
+        if (explains) client_events_explain(self);
+        else node_events_expire_handovers(self);
+    }
+    self->now.time = time;
+    return has_fired;
+}
+
+static void read_record(Episodes *self)
+{
+    TraceRecord record;
+    trace_get(self->trace, self->now.seq + 1, &record);
+    /* A diagnosis reads other records, after which the texts of this one are invalid. */
+    if (advance(self, record.time)) trace_get(self->trace, self->now.seq + 1, &record);
+    self->now.seq++;
+    metrics_take(self->metrics, self->trace, &record);
+    while (self->hosts.count < self->facts->outline.hosts.count) {
+        HostTrack track = {.shard = (HostId)self->hosts.count,
+                           .primary = HOST_NONE,
+                           .handover_at = SIM_TIME_NEVER};
+        array_push(NULL, &self->hosts, track);
+    }
+    node_events_take(self, &record);
+    admin_events_take(self, &record);
+    client_events_take(self, &record);
+    roles_take(self, &record);
+}
+
+/* --- the list --- */
+
+/* The records of one instant belong together, so an episode ends before the instant in which the next one begins. */
+static Moment end_of(const Episodes *self, IndexRange groups)
+{
+    if (groups.end == self->groups.count) return self->now;
+    Moment next = groups_opener(self, groups.end)->at,
+           last = groups_opener(self, groups.end - 1)->at;
+    if (next.time > last.time)
+        return (Moment){self->groups.items[groups.end].instant, next.time - 1};
+    return next.seq > last.seq ? (Moment){next.seq - 1, next.time} : last;
+}
+
+static Moment end_of_instant(const Episodes *self, SimTime time, const Episode *episode)
+{
+    Moment moment = {trace_last_at(self->trace, time), time};
+    return moment_is_after(moment, episode->end) ? episode->end : moment;
+}
+
+/* The next episode has its causes in the last milliseconds. Clients recover from a failover in its last part. */
+static Moment late_moment(const Episodes *self, IndexRange groups, const Episode *episode)
+{
+    IndexRange events = groups_events(self, groups, episode->end);
+    while (events.end > events.first + 1 && self->events.items[events.end - 1].verb == VERB_MARK)
+        events.end--;
+    const RunEvent *last = &self->events.items[events.end - 1];
+    if (last->verb == VERB_CAUSE || last->verb == VERB_QUESTION) return last->at;
+    if (groups.end == self->groups.count) return episode->end;
+    SimSpan lead = (episode->end.time - last->at.time) / 2;
+    bool recovers = groups_kind(self, groups.end) == EPISODE_RECOVERY;
+    return end_of_instant(
+        self, episode->end.time - (recovers || lead < SHOWN_LEAD ? lead : SHOWN_LEAD), episode);
+}
+
+static void choose_migration_moment(const Episodes *self, IndexRange groups, Episode *episode)
+{
+    const RunEvent *opener = groups_opener(self, groups.first);
+    if (opener->verb != VERB_MIGRATE) return;
+    const SlotMigration *migration = &self->facts->migrations.list.items[opener->number];
+    uint32_t moved = array_until(&migration->moves, episode->end.seq);
+    episode->record = migration->begin.seq;
+    if (moved > 0 && groups.end == groups.first + 1)
+        episode->shown =
+            end_of_instant(self, migration->moves.items[(moved - 1) / 2].time, episode);
+}
+
+static Episode episode_of(const Episodes *self, IndexRange groups)
+{
+    Episode episode = {.kind = template_verb(event_text_verb(self, groups))->kind,
+                       .begin = groups_opener(self, groups.first)->at,
+                       .end = end_of(self, groups)};
+    Moment handover = self->groups.items[(groups.first + groups.end) / 2].handover;
+    episode.shown = late_moment(self, groups, &episode);
+    if (episode.kind >= EPISODE_SAY) episode.record = episode.begin.seq;
+
+    if (episode.kind == EPISODE_MIGRATION) choose_migration_moment(self, groups, &episode);
+    if (episode.kind == EPISODE_HANDOVER && handover.seq > 0)
+        episode.shown = end_of_instant(self, handover.time, &episode);
+    event_text_label(self, groups, &episode);
+    return episode;
+}
+
+void episodes_update(Episodes *self, Moment until, bool has_ended)
+{
+    while (self->now.seq < until.seq) read_record(self);
+    advance(self, until.time);
+    bool is_current =
+        self->parts.count > 0 && self->parts.items[self->parts.count - 1].end == self->groups.count;
+    if (!is_current) shorten_groups(self);
+    self->list.count = is_current ? self->parts.count - 1 : 0;
+    while (self->list.count < self->parts.count) {
+        Episode episode = episode_of(self, self->parts.items[self->list.count]);
+        array_push(NULL, &self->list, episode);
+    }
+    if (has_ended)
+        array_push(NULL, &self->list,
+                   ((Episode){EPISODE_END, self->now, self->now, self->now, 0, "End"}));
+}
+
+const Episode *episodes_list(const Episodes *self, uint32_t *count)
+{
+    *count = self->list.count;
+    return self->list.items;
+}
+
+uint32_t episodes_find(const Episodes *self, Moment moment)
+{
+    uint32_t at;
+    array_search(at, 1, self->list.count, !moment_is_after(self->list.items[at].begin, moment));
+    return at - 1;
+}
+
+/* --- captions --- */
+
+static void caption_clear(Caption *caption)
+{
+    text_clear(&caption->event);
+    text_clear(&caption->effect);
+    caption->is_harmful = false;
+}
+
+void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)
+{
+    Moment at = {state->seq, time};
+    uint32_t group = groups_find(self, at);
+    caption_clear(out);
+    if (group == 0) state_text_start(self, state, &out->event);
+    else event_text(self, groups_events(self, (IndexRange){group, group + 1}, at), at, &out->event);
+    if (groups_kind(self, group) != EPISODE_QUESTION) effect_text(self, state, time, out);
+}
+
+void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out)
+{
+    const Episode *episode = &self->list.items[index];
+    caption_clear(out);
+    if (episode->kind == EPISODE_END) {
+        state_text_end(self, state, out);
+        return;
+    }
+    IndexRange groups = self->parts.items[index];
+    episodes_caption_at(self, state, episode->shown.time, out);
+    bool is_merged = groups.end > groups.first + 1;
+    if (is_merged || self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL)) {
+        text_clear(&out->event);
+        event_text(self, groups_events(self, groups, episode->end), episode->end, &out->event);
+    }
+    uint64_t failed =
+        groups.end < self->groups.count ? self->groups.items[groups.end].failed : self->failed;
+    Clause clause = {.n = failed - self->groups.items[groups.first].failed};
+    if (!is_merged || clause.n == 0 || out->is_harmful) return;
+    text_clear(&out->effect);
+    template_say(self, SENTENCE_MEANWHILE, &clause, &out->effect);
+    out->is_harmful = true;
+}
+
+void caption_deinit(Caption *caption)
+{
+    text_deinit(&caption->event);
+    text_deinit(&caption->effect);
+}
+
+/* --- the result --- */
+
+/* Only a whole trace lists the requests that still wait. */
+static ClientImpact impact_so_far(Episodes *self)
+{
+    if (self->now.seq < trace_count(self->trace))
+        return impact_of_trace(self->trace, self->now.time);
+    metrics_read(self->metrics, self->trace);
+    return impact_of(self->metrics, SIM_TIME_NEVER);
+}
+
+RunResult episodes_result(Episodes *self)
+{
+    RunResult result = {.impact = impact_so_far(self),
+                        .failovers = self->facts->failovers.promotions.count};
+    MigrationProgress progress = {0};
+    size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
+    HostId *owners = mem_alloc(NULL, size);
+    episodes_owners(self, owners, owners + SLOT_COUNT);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+        result.new_owner_slots += owners[slot] != owners[SLOT_COUNT + slot];
+    mem_free(NULL, owners, size);
+    for (uint32_t i = 0; i < self->facts->migrations.list.count; i++) {
+        const SlotMigration *migration = &self->facts->migrations.list.items[i];
+        migration_progress(migration, self->now, &progress);
+        result.migrated_slots += progress.moved;
+        result.migrated_keys += progress.keys;
+        result.migration_time +=
+            (migration->end.seq ? migration->end.time : self->now.time) - migration->begin.time;
+    }
+    migration_progress_deinit(&progress);
+    return result;
+}

@@ -1,0 +1,119 @@
+/* event_text.c -- what happens in an episode: its label, and the first line of its caption. */
+#include "sim/analysis/episodes/inside.h"
+
+#include <string.h>
+
+#include "sim/base/utf8.h"
+
+#define VERBS_MAX 3U /* in one line */
+
+typedef struct VerbList {
+    Verb items[VERB_COUNT]; /* in the order of their first events */
+    uint32_t count;
+} VerbList;
+
+static VerbList verbs_of(const Episodes *self, IndexRange events)
+{
+    /* The first verb of a row says all that the second one does. */
+    static const Verb implied[][2] = {
+        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
+        {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
+        {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MUTUAL, VERB_SUSPECT}, {VERB_MIGRATE, VERB_MIGRATED}};
+    VerbList list = {.count = 0};
+    uint64_t verbs = 0;
+    for (uint32_t i = events.first; i < events.end; i++)
+        verbs |= VERB_BIT(self->events.items[i].verb);
+    for (size_t i = 0; i < ARRAY_LENGTH(implied); i++)
+        if (verbs & VERB_BIT(implied[i][0])) verbs &= ~VERB_BIT(implied[i][1]);
+    for (uint32_t i = events.first; i < events.end; i++) {
+        Verb verb = self->events.items[i].verb;
+        if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;
+        verbs &= ~VERB_BIT(verb);
+    }
+    return list;
+}
+
+static void drop_lightest(VerbList *list)
+{
+    uint32_t at = 0;
+    for (uint32_t i = 1; i < list->count; i++)
+        if (template_verb(list->items[i])->weight <= template_verb(list->items[at])->weight) at = i;
+    memmove(list->items + at, list->items + at + 1, (--list->count - at) * sizeof(Verb));
+}
+
+Verb event_text_verb(const Episodes *self, IndexRange groups)
+{
+    VerbList list = verbs_of(self, groups_events(self, groups, self->now));
+    while (groups.end > groups.first + 1 && list.count > 1) drop_lightest(&list);
+    return list.items[0];
+}
+
+void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
+{
+    Clause clause = {.names_max = 1};
+    Text text = {0};
+    uint32_t size = 0;
+    clause_of(self, event_text_verb(self, groups), groups_events(self, groups, episode->end),
+              episode->end, &clause);
+    template_sentence(self, clause.label, &clause, &text);
+    for (uint32_t i = 0; i < text.size; i++) {
+        if (text.chars[i] == '*') continue;
+        if (text.chars[i] == '\\') i++;
+        text.chars[size++] = text.chars[i];
+    }
+    memcpy(episode->label, text_chars(&text),
+           utf8_prefix((Slice){text.chars, size}, EPISODE_LABEL_SIZE - 1));
+    text_deinit(&text);
+    text_deinit(&clause.buffer);
+}
+
+static void append_verbs(const Episodes *self, const VerbList *list, IndexRange events, Moment at,
+                         uint32_t names_max, Text *out)
+{
+    HostBits previous = {{0}};
+    for (uint32_t i = 0; i < list->count; i++) {
+        Clause clause = {.names_max = names_max};
+        clause_of(self, list->items[i], events, at, &clause);
+        clause.is_pronoun = i > 0 && memcmp(&previous, &clause.who, sizeof(previous)) == 0;
+        previous = clause.who;
+        template_sentence(self, list->count == 1 ? clause.full : clause.brief, &clause, out);
+        if (clause.times > 0) {
+            text_cut(out, out->size - 1);
+            template_fill(self, template_text(SENTENCE_REPEATED), &(Clause){.n = clause.times},
+                          out);
+        }
+        if (clause.more_links > 0)
+            template_say(self, SENTENCE_CUT_MORE, &(Clause){.n = clause.more_links}, out);
+        text_deinit(&clause.buffer);
+    }
+}
+
+static void append_narration(const Episodes *self, uint64_t seq, Text *out)
+{
+    TraceRecord record;
+    trace_get(self->trace, seq, &record);
+    TraceText text = record.type == TRACE_SAY ? record.u.SAY.text : record.u.PREDICT.question;
+    text_append_bytes(out, text.chars, text.size);
+}
+
+/* A line that is too long first loses its lists of names, and then its lightest verbs. */
+void event_text(const Episodes *self, IndexRange events, Moment at, Text *out)
+{
+    const RunEvent *first = &self->events.items[events.first];
+    if (template_verb(first->verb)->kind >= EPISODE_SAY) {
+        append_narration(self, first->at.seq, out);
+        return;
+    }
+    VerbList list = verbs_of(self, events);
+    bool is_complete = events.end == events.first + 2 && first->verb == VERB_MIGRATE &&
+                       first[1].verb == VERB_MIGRATED && first[1].number == first->number;
+    if (is_complete) list.items[0] = VERB_MIGRATED;
+    while (list.count > VERBS_MAX) drop_lightest(&list);
+    for (uint32_t names_max = NAMES_MAX;; names_max = 2) {
+        text_clear(out);
+        append_verbs(self, &list, events, at, names_max, out);
+        if (template_length(out) <= LINE_LENGTH || (names_max < NAMES_MAX && list.count <= 2))
+            return;
+        if (names_max < NAMES_MAX) drop_lightest(&list);
+    }
+}

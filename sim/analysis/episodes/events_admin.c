@@ -1,0 +1,126 @@
+/* events_admin.c -- the events of an operator's work: membership, migrations and repairs. */
+#include "sim/analysis/episodes/inside.h"
+
+#include "sim/base/resp.h"
+
+/* --- membership --- */
+
+/* A node that is reset removes all its peers, so a removal counts only if the node still has others afterwards. */
+static void confirm_forgetting(Episodes *self)
+{
+    RunEvent event = self->forgetting;
+    if (event.at.seq == 0 || event.at.time == self->now.time) return;
+    self->forgetting.at.seq = 0;
+    HostTrack *track = &self->hosts.items[event.host];
+    if (self->hosts.items[event.other].membership.peers <= 1 || track->has_left) return;
+    if (track->is_forgotten && !(groups_last(self)->verbs & VERB_BIT(VERB_FORGET))) return;
+    track->is_forgotten = true;
+    groups_add(self, VERB_FORGET, event.host, event.other, 0);
+}
+
+static void take_removal(Episodes *self, const TraceRecord *record)
+{
+    HostId host = roles_host_of(&self->facts->outline, record->u.PEER_REMOVED.peer);
+    if (host != HOST_NONE && host != record->host)
+        self->forgetting = (RunEvent){.at = self->now, .host = host, .other = record->host};
+}
+
+/* Peers that a node has at its start come from nodes.conf. */
+static void take_peer(Episodes *self, const TraceRecord *record)
+{
+    HostTrack *track = &self->hosts.items[record->host];
+    const HostState *host = &self->facts->outline.hosts.items[record->host];
+    if (track->membership.peers != 1 || record->time == host->since ||
+        record->u.PEER_ADDED.peer == host->node)
+        return;
+    track->has_left = track->is_forgotten = false;
+    if (track->membership.has_joined && track->role == HOST_OWNER) return;
+    bool joins = self->formed > 0 && track->role != HOST_OWNER;
+    groups_add(self, joins ? VERB_JOIN : VERB_MEET, record->host, HOST_NONE, 0);
+}
+
+static void take_state(Episodes *self, const TraceRecord *record)
+{
+    HostTrack *track = &self->hosts.items[record->host];
+    Membership next = track->membership;
+    membership_take(&next, record);
+    if (!track->membership.has_joined || next.has_joined) return;
+    track->has_left = true;
+    groups_add(self, VERB_LEAVE, record->host, HOST_NONE, 0);
+}
+
+static void take_role(Episodes *self, const TraceRecord *record)
+{
+    RoleReason reason = record->u.ROLE_CHANGED.reason;
+    HostId primary = roles_host_of(&self->facts->outline, record->u.ROLE_CHANGED.primary);
+    if (primary != HOST_NONE && (reason == ROLE_COMMAND || reason == ROLE_MIGRATION))
+        groups_add(self, reason == ROLE_COMMAND ? VERB_FOLLOW : VERB_ADOPT, record->host, primary,
+                   0);
+}
+
+static void take_membership(Episodes *self, const TraceRecord *record)
+{
+    switch ((unsigned)record->type) {
+    case TRACE_PEER_ADDED: take_peer(self, record); break;
+    case TRACE_PEER_REMOVED: take_removal(self, record); break;
+    case TRACE_SELF_STATE: take_state(self, record); break;
+    case TRACE_ROLE_CHANGED: take_role(self, record); break;
+    case TRACE_PROCESS_STARTED:
+        if (!self->hosts.items[record->host].has_run && self->formed > 0 && record->time > 0)
+            groups_add(self, VERB_NEW, record->host, HOST_NONE, 0);
+        break;
+    default: break;
+    }
+}
+
+/* --- operations --- */
+
+static void follow_migrations(Episodes *self)
+{
+    const Migrations *migrations = &self->facts->migrations;
+    for (uint32_t i = self->migrating.count; i-- > 0;) {
+        uint32_t index = self->migrating.items[i];
+        MigrationStatus status = migration_status(&migrations->list.items[index], self->now);
+        if (status == MIGRATION_RUNNING) continue;
+        array_remove(&self->migrating, i);
+        groups_add(self, status == MIGRATION_STOPPED ? VERB_INTERRUPT : VERB_MIGRATED, HOST_NONE,
+                   HOST_NONE, index);
+    }
+    for (; self->migration_count < migrations->list.count; self->migration_count++) {
+        array_push(NULL, &self->migrating, self->migration_count);
+        groups_add(self, VERB_MIGRATE, HOST_NONE, HOST_NONE, self->migration_count);
+    }
+}
+
+/* The creation of the cluster belongs to the start, unless something has happened before it. */
+static void take_operation(Episodes *self, const TraceRecord *record)
+{
+    if (record->type == TRACE_OPERATION_BEGUN) {
+        TraceText name = record->u.OPERATION_BEGUN.name;
+        if (trace_text_equal(name, trace_text("fix")))
+            groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0);
+        if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
+            self->creation = record->seq;
+    } else if (record->type == TRACE_OPERATION_ENDED &&
+               record->u.OPERATION_ENDED.operation == self->creation) {
+        self->creation = 0;
+    }
+}
+
+/* The printed reply of a command is no narration. */
+static void take_narration(Episodes *self, const TraceRecord *record)
+{
+    if (record->type == TRACE_PREDICT) groups_add(self, VERB_QUESTION, HOST_NONE, HOST_NONE, 0);
+    if (record->type == TRACE_SAY &&
+        !resp_cli_is_shown((Slice){record->u.SAY.text.chars, record->u.SAY.text.size}))
+        groups_add(self, VERB_SAY, HOST_NONE, HOST_NONE, 0);
+}
+
+void admin_events_take(Episodes *self, const TraceRecord *record)
+{
+    confirm_forgetting(self);
+    follow_migrations(self);
+    take_operation(self, record);
+    take_narration(self, record);
+    if (record->host < self->hosts.count && self->creation == 0) take_membership(self, record);
+}

@@ -1,0 +1,192 @@
+/* events_clients.c -- what clients get: failures, redirects and latencies; recoveries, and why an outage lasts. */
+#include "sim/analysis/episodes/inside.h"
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+
+#define FAILURE_SPACING (100 * SIM_MS)
+#define QUIET_TIME                                                                                 \
+    (3 * SIM_SEC) /* a client that is served so long does not need its stale entries */
+/* A diagnosis reads the whole trace. These limit the records for one of them, and for all. */
+#define DIAGNOSIS_RECORDS_MAX 3000000U
+#define DIAGNOSES_RECORDS_MAX 30000000U
+
+/* --- recovery --- */
+
+static bool is_outage_open(const Episodes *self, HostId client)
+{
+    SimTime since;
+    outages_of_client(&self->facts->outages, client, self->now.time, &since);
+    return since != SIM_TIME_NEVER;
+}
+
+/* The outline cannot follow a redirect, which ends in RESULT_NO_OWNER there. */
+static bool map_works(const Episodes *self, HostId client)
+{
+    const ClientMap *map = &self->hosts.items[client].map;
+    for (uint32_t i = 0; i < map->count; i++) {
+        SlotRequest request = {client, map->items[i].first, ACCESS_WRITE};
+        RequestResult result =
+            service_through(&self->facts->outline, request, map->items[i].host).result;
+        if (result != RESULT_SERVED && result != RESULT_NO_OWNER) return false;
+    }
+    return true;
+}
+
+static void look_for_recovery(Episodes *self, HostId client)
+{
+    HostTrack *track = &self->hosts.items[client];
+    SimTime now = self->now.time, since;
+    if (!track->is_affected || self->facts->outline.hosts.items[client].observed.waiting > 0 ||
+        is_outage_open(self, client) ||
+        (now < track->affected_at + QUIET_TIME && !map_works(self, client)))
+        return;
+    const Stretches *outages = outages_of_client(&self->facts->outages, client, now, &since);
+    groups_add(self, VERB_SERVED, client, HOST_NONE,
+               stretches_within(outages, track->recovered_at, now));
+    track->is_affected = false;
+    track->recovered_at = now;
+}
+
+static void take_map(Episodes *self, const TraceRecord *record)
+{
+    ClientMap *map = &self->hosts.items[record->host].map, changed = {0};
+    if (clientmap_change(NULL, map, record->u.CLIENT_MAP.slots, self->hosts.count, &changed)) {
+        array_deinit(NULL, map);
+        *map = changed;
+    } else {
+        array_deinit(NULL, &changed);
+    }
+}
+
+/* --- counts --- */
+
+static Sample last_of(const Samples *samples)
+{
+    return samples->count > 0 ? samples->items[samples->count - 1] : (Sample){0};
+}
+
+static void add_sample(const Episodes *self, Samples *samples, uint64_t value)
+{
+    array_push(NULL, samples, ((Sample){.seq = self->now.seq, .value = value}));
+}
+
+static void count_failures(Episodes *self, uint64_t count)
+{
+    self->failed += count;
+    if (self->failures.count == 0 ||
+        self->now.time >= last_of(&self->failures).value + FAILURE_SPACING)
+        add_sample(self, &self->failures, self->now.time);
+}
+
+static void count_redirects(Episodes *self, uint64_t count)
+{
+    if (self->migrating.count > 0)
+        add_sample(self, &self->redirects, last_of(&self->redirects).value + count);
+}
+
+static void note_latency(Episodes *self, SimSpan took)
+{
+    Moment begin = groups_opener(self, self->groups.count - 1)->at;
+    Sample last = last_of(&self->latencies);
+    if (begin.time + took <= self->now.time && (last.seq < begin.seq || took > last.value))
+        add_sample(self, &self->latencies, took);
+}
+
+static void take_operation(Episodes *self, HostId client, const ClientOperation *operation)
+{
+    HostTrack *track = &self->hosts.items[client];
+    if (operation->end == CLIENT_ERROR || operation->end == CLIENT_LOST)
+        count_failures(self, operation->is_workload && track->weight > 0 ? track->weight : 1);
+    if (!operation->is_workload) return;
+    if (!track->rests) roles_set(self, client, HOST_CLIENT);
+    if (operation->end == CLIENT_OK) note_latency(self, operation->took);
+    if (operation->end == CLIENT_OK && operation->is_read && track->replica_read == 0 &&
+        operation->to < self->hosts.count && self->hosts.items[operation->to].role == HOST_REPLICA)
+        track->replica_read = self->now.seq;
+    if (operation_is_affected(operation)) {
+        track->is_affected = true;
+        track->affected_at = self->now.time;
+    } else {
+        look_for_recovery(self, client);
+    }
+}
+
+void client_events_take(Episodes *self, const TraceRecord *record)
+{
+    ClientOperation operation;
+    if (record->type == TRACE_REAL_OUTAGE && record->u.REAL_OUTAGE.recovered)
+        groups_add(self, VERB_PROGRAM, HOST_NONE, HOST_NONE, record->u.REAL_OUTAGE.span);
+    if (record->host >= self->hosts.count) return;
+    HostTrack *track = &self->hosts.items[record->host];
+    if (client_operation_ended(&self->client_parts, record, &operation))
+        take_operation(self, record->host, &operation);
+    switch ((unsigned)record->type) {
+    case TRACE_CLIENT_MAP: take_map(self, record); break;
+    case TRACE_REDIRECTED: count_redirects(self, 1); break;
+    case TRACE_REQUESTS_WAITING:
+        if (record->u.REQUESTS_WAITING.count > 0 && !track->rests)
+            roles_set(self, record->host, HOST_CLIENT);
+        break;
+    case TRACE_WORKLOAD_WEIGHT: track->weight = record->u.WORKLOAD_WEIGHT.weight; break;
+    case TRACE_WORKLOAD_RESTS:
+        track->rests = record->u.WORKLOAD_RESTS.rests;
+        if (track->rests) roles_set(self, record->host, HOST_IDLE);
+        break;
+    default: break;
+    }
+}
+
+/* --- an outage that lasts --- */
+
+static bool has_outage(const Episodes *self)
+{
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        const HostTrack *track = &self->hosts.items[i];
+        if (track->role == HOST_OWNER &&
+            observed_result(&self->facts->outline.hosts.items[i], ACCESS_WRITE) != RESULT_SERVED)
+            return true;
+    }
+    return is_outage_open(self, HOST_NONE);
+}
+
+/* Other events say these already, or they pass by themselves in a moment. */
+static bool is_news(CauseKind kind)
+{
+    static const CauseKind known[] = {CAUSE_TWO_OWNERS,
+                                      CAUSE_WRITES_PAUSED,
+                                      CAUSE_BUSY,
+                                      CAUSE_MEMORY_FULL,
+                                      CAUSE_DISK_FULL,
+                                      CAUSE_BUS_PORT_CLOSED,
+                                      CAUSE_CLIENT_PORT_CLOSED,
+                                      CAUSE_MIN_REPLICAS,
+                                      CAUSE_AWAITING_TIMEOUT,
+                                      CAUSE_ELECTION};
+    for (size_t i = 0; i < ARRAY_LENGTH(known); i++)
+        if (kind == known[i]) return false;
+    return kind <= CAUSE_OPEN_SLOT;
+}
+_Static_assert(CAUSE_OPEN_SLOT < 64, "a set of causes is one word");
+
+void client_events_explain(Episodes *self)
+{
+    self->explain_at = SIM_TIME_NEVER;
+    if (self->formed == 0 || !has_outage(self) || self->now.seq > DIAGNOSIS_RECORDS_MAX ||
+        self->explained_records > DIAGNOSES_RECORDS_MAX)
+        return;
+    Diagnosis diagnosis = {0};
+    self->explained_records += self->now.seq;
+    diagnose_trace(&diagnosis, self->trace, self->now.seq, self->now.time, NULL);
+    for (uint32_t i = 0; i < diagnosis.causes.count; i++) {
+        const Cause *cause = &diagnosis.causes.items[i];
+        if (!cause->is_decisive || !is_news(cause->kind)) continue;
+        if (bitset_has(&self->explained_causes, cause->kind)) break;
+        Explanation explanation = {.needs_repair = diagnosis.outlook == OUTLOOK_STAYS};
+        text_append(&explanation.text, "%s", text_chars(&cause->text));
+        array_push(NULL, &self->explanations, explanation);
+        bitset_add(&self->explained_causes, cause->kind);
+        groups_add(self, VERB_CAUSE, HOST_NONE, HOST_NONE, self->explanations.count - 1);
+        break;
+    }
+    diagnosis_deinit(&diagnosis);
+}

@@ -1,0 +1,288 @@
+/* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
+#include "sim/analysis/episodes/inside.h"
+
+#define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
+
+static void add(Episodes *self, Verb verb, HostId host)
+{
+    groups_add(self, verb, host, HOST_NONE, 0);
+}
+
+/* --- faults --- */
+
+static Verb verb_of_rule(const NetRuleState *rule)
+{
+    if (rule->port != PORT_ANY) return VERB_FIREWALL;
+    if (!rule_cuts(rule)) return VERB_DEGRADE;
+    return rule->oneway ? VERB_ONE_WAY : VERB_CUT;
+}
+
+static Verb verb_of_fault(const Fault *fault, const TraceRecord *record)
+{
+    static const Verb exits[EXIT_COUNT] = {[EXIT_KILLED] = VERB_CRASH,
+                                           [EXIT_POWER] = VERB_POWER,
+                                           [EXIT_SHUTDOWN] = VERB_SHUTDOWN,
+                                           [EXIT_REFUSED] = VERB_ABORT,
+                                           [EXIT_FAILED] = VERB_ABORT};
+    static const Verb others[] = {
+        [FAULT_FREEZE] = VERB_FREEZE,       [FAULT_SLOW] = VERB_SLOW,
+        [FAULT_DISK_FULL] = VERB_DISK_FULL, [FAULT_DISK_SLOW] = VERB_DISK_SLOW,
+        [FAULT_CLOCK] = VERB_CLOCK,         [FAULT_MESSAGE] = VERB_MESSAGE};
+    if (fault->rule) return verb_of_rule(fault->rule);
+    if (fault->planned != PLANNED_NONE)
+        return fault->planned == PLANNED_RESTART ? VERB_ROLL : VERB_LEAVE;
+    return fault->kind == FAULT_EXIT ? exits[record->u.PROCESS_EXITED.reason] : others[fault->kind];
+}
+
+static void begin_fault(Episodes *self, const TraceRecord *record)
+{
+    const FaultList *faults = &self->facts->faults;
+    const Fault *fault = &faults->all.items[faults->all.count - 1];
+    self->explained_causes = 0;
+    if (fault->kind == FAULT_EXIT) {
+        HostTrack *track = &self->hosts.items[fault->host];
+        track->conditions = 0;
+        track->is_ok = track->syncs = false;
+        if (track->has_left || fault->planned == PLANNED_REMOVAL)
+            roles_set(self, fault->host, HOST_ABSENT);
+        if (track->has_left) return;
+    }
+    groups_add(self, verb_of_fault(fault, record), fault->host, HOST_NONE, faults->all.count - 1);
+}
+
+static void end_fault(Episodes *self, const TraceRecord *record)
+{
+    const FaultList *faults = &self->facts->faults;
+    uint32_t index = faults->all.count;
+    while (index > 0 && faults->all.items[index - 1].end_seq != record->seq) index--;
+    if (index == 0 || faults->all.items[index - 1].planned == PLANNED_RESTART) return;
+    const Fault *fault = &faults->all.items[index - 1];
+    Verb verb = fault->kind == FAULT_FREEZE ? VERB_THAW : VERB_RESTORE;
+    if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
+    if (fault->kind == FAULT_EXIT) verb = fault->is_final ? VERB_WIPE : VERB_RESTART;
+    groups_add(self, verb, fault->host, HOST_NONE, index - 1);
+}
+
+/* --- detection --- */
+
+static const HostBits *majority_of(Episodes *self)
+{
+    if (!self->knows_majority) self->majority = roles_majority(&self->facts->outline);
+    self->knows_majority = true;
+    return &self->majority;
+}
+
+/* A minority suspects all other nodes, which is not worth a sentence unless there is no majority. */
+static void take_suspicion(Episodes *self, const TraceRecord *record)
+{
+    const TraceState *outline = &self->facts->outline;
+    const Failovers *failovers = &self->facts->failovers;
+    NodeId node = record->u.SUSPECTED.peer;
+    HostId host = roles_host_of(outline, node);
+    self->hosts.items[record->host].suspected_at = record->time;
+    if (host == HOST_NONE || self->hosts.items[host].is_suspected ||
+        outline->hosts.items[host].node != node)
+        return;
+    Verb verb = VERB_SUSPECT;
+    if (!bitset_has(majority_of(self)->words, record->host) &&
+        state_runs_node(&outline->hosts.items[host])) {
+        if (hosts_count(&self->majority) > 0) return;
+        verb = VERB_MUTUAL;
+    }
+    self->hosts.items[host].is_suspected = true;
+    SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
+    if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(verb))) return;
+    if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
+    groups_add(self, verb, host, HOST_NONE, record->u.SUSPECTED.silence);
+}
+
+static void take_mark(Episodes *self, NodeId node)
+{
+    HostId host = roles_host_of(&self->facts->outline, node);
+    if (host == HOST_NONE || self->hosts.items[host].is_marked) return;
+    uint64_t verbs = groups_last(self)->verbs;
+    self->hosts.items[host].is_marked = true;
+    if (verbs & VERB_BIT(VERB_COVERAGE) && self->hosts.items[host].role == HOST_OWNER)
+        add(self, VERB_COVERAGE, host);
+    else if (verbs & VERB_BIT(VERB_SUSPECT)) add(self, VERB_MARK, host);
+}
+
+static void take_clearing(Episodes *self, NodeId node)
+{
+    HostId host = roles_host_of(&self->facts->outline, node);
+    if (host != HOST_NONE)
+        self->hosts.items[host].is_suspected = self->hosts.items[host].is_marked = false;
+}
+
+/* --- outages --- */
+
+static bool add_marked_owners(Episodes *self)
+{
+    bool has_any = false;
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        if (!self->hosts.items[i].is_marked || self->hosts.items[i].role != HOST_OWNER) continue;
+        add(self, VERB_COVERAGE, (HostId)i);
+        has_any = true;
+    }
+    return has_any;
+}
+
+/* In a run without workloads, every node counts. */
+static bool has_client(const Episodes *self, HostId host)
+{
+    bool has_any = false;
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        if (self->hosts.items[i].role != HOST_CLIENT) continue;
+        if (state_reachable(&self->facts->outline, (HostId)i, host)) return true;
+        has_any = true;
+    }
+    return !has_any;
+}
+
+/* Each cause begins one outage after a fault. Later nodes only join its group. */
+static void take_state(Episodes *self, const TraceRecord *record)
+{
+    HostTrack *track = &self->hosts.items[record->host];
+    bool was_ok = track->is_ok;
+    track->is_ok = record->u.SELF_STATE.state == STATE_OK;
+    if (track->is_ok || !was_ok || track->role != HOST_OWNER) return;
+    Verb verb = VERB_DOWN;
+    if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)
+        verb = VERB_MINORITY;
+    if (track->heard_at > 0 && record->time < track->heard_at + STATE_DELAY) verb = VERB_COVERAGE;
+    bool is_new = !(self->outage_verbs & VERB_BIT(verb));
+    if (verb == VERB_COVERAGE) {
+        if (is_new && !add_marked_owners(self)) return;
+    } else if (!has_client(self, record->host)) {
+        return;
+    } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
+        add(self, verb, record->host);
+    }
+    self->outage_verbs |= VERB_BIT(verb);
+}
+
+/* The pause of a handover, a shutdown or an atomic migration is planned. */
+static void take_condition(Episodes *self, const TraceRecord *record)
+{
+    static const struct {
+        uint16_t flags;
+        Verb verb;
+    } rows[] = {{CONDITION_OOM, VERB_OOM},
+                {CONDITION_MISCONF, VERB_MISCONF},
+                {CONDITION_NOREPLICAS, VERB_NOREPLICAS},
+                {CONDITION_BUSY | CONDITION_BLOCKED, VERB_BLOCK},
+                {CONDITION_WRITES_PAUSED | CONDITION_ALL_PAUSED, VERB_PAUSE}};
+    HostTrack *track = &self->hosts.items[record->host];
+    bool serves = track->role == HOST_OWNER ||
+                  !state_in_cluster(&self->facts->outline.hosts.items[record->host]);
+    bool is_planned = track->handover_at != SIM_TIME_NEVER || self->migrating.count > 0 ||
+                      self->facts->faults.operations.count > 0;
+    uint16_t before = track->conditions;
+    track->conditions = 0;
+    for (size_t i = 0; i < ARRAY_LENGTH(rows) && serves; i++) {
+        if (!(record->u.SERVER_CONDITION.flags & rows[i].flags) ||
+            (rows[i].verb == VERB_PAUSE && is_planned))
+            continue;
+        track->conditions |= rows[i].flags;
+        if (!(before & rows[i].flags)) add(self, rows[i].verb, record->host);
+    }
+    if (before && !track->conditions && serves) add(self, VERB_RESUME, record->host);
+}
+
+/* --- failovers --- */
+
+static void begin_handover(Episodes *self, HostId replica)
+{
+    HostId primary = self->hosts.items[replica].primary;
+    if (primary == HOST_NONE) return;
+    HostTrack *track = &self->hosts.items[primary];
+    track->handover_at = self->now.time;
+    track->successor = replica;
+    if (self->handover_due == SIM_TIME_NEVER)
+        self->handover_due = self->now.time + FAILOVER_MANUAL_TIMEOUT;
+    groups_add(self, VERB_HANDOVER, replica, primary,
+               bitpool_members(self->facts->outline.slots, track->claim));
+}
+
+void node_events_expire_handovers(Episodes *self)
+{
+    self->handover_due = SIM_TIME_NEVER;
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        HostTrack *track = &self->hosts.items[i];
+        if (track->handover_at == SIM_TIME_NEVER) continue;
+        SimTime due = track->handover_at + FAILOVER_MANUAL_TIMEOUT;
+        if (due > self->now.time) {
+            if (due < self->handover_due) self->handover_due = due;
+            continue;
+        }
+        track->handover_at = SIM_TIME_NEVER;
+        if (track->role == HOST_OWNER)
+            groups_add(self, VERB_ABANDON, track->successor, (HostId)i, FAILOVER_MANUAL_TIMEOUT);
+    }
+}
+
+static void take_promotion(Episodes *self, const Promotion *promotion)
+{
+    HostId old = promotion->replaced;
+    if (old == HOST_NONE) return;
+    if (promotion->kind == FAILOVER_MANUAL && groups_last(self)->verbs & VERB_BIT(VERB_HANDOVER)) {
+        if (groups_last(self)->handover.seq == 0) groups_last(self)->handover = self->now;
+    } else {
+        Verb verb = promotion->kind == FAILOVER_FORCE ? VERB_FORCE : VERB_PROMOTE;
+        groups_add(self, promotion->kind == FAILOVER_TAKEOVER ? VERB_TAKEOVER : verb,
+                   promotion->host, old, 0);
+    }
+    if (self->hosts.items[old].role == HOST_OWNER) roles_set(self, old, HOST_REPLACED);
+}
+
+static void take_role(Episodes *self, const TraceRecord *record)
+{
+    HostTrack *track = &self->hosts.items[record->host];
+    HostId primary = roles_host_of(&self->facts->outline, record->u.ROLE_CHANGED.primary);
+    const Promotion *promotion = failovers_last(&self->facts->failovers, record->seq, HOST_NONE);
+    if (promotion && promotion->seq == record->seq) take_promotion(self, promotion);
+    if (primary == HOST_NONE || track->role != HOST_REPLACED) return;
+    if (track->handover_at == SIM_TIME_NEVER)
+        groups_add(self, VERB_DEMOTE, record->host, primary, 0);
+    else groups_add(self, VERB_SWAP, record->host, primary, record->time - track->handover_at);
+    track->handover_at = SIM_TIME_NEVER;
+}
+
+/* A replica that runs loses its own writes by a full synchronization; `other` is then its primary. */
+static void take_discard(Episodes *self, const TraceRecord *record)
+{
+    const HostTrack *track = &self->hosts.items[record->host];
+    bool has_synced = track->role == HOST_REPLICA && track->syncs &&
+                      state_runs_node(&self->facts->outline.hosts.items[record->host]);
+    groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
+               record->u.WRITES_DISCARDED.count);
+}
+
+void node_events_take(Episodes *self, const TraceRecord *record)
+{
+    FailoverRequest request;
+    if (fault_changes(record)) {
+        self->knows_majority = false;
+        self->outage_verbs = 0;
+        if (fault_started_by(record) != FAULT_NONE) begin_fault(self, record);
+        else end_fault(self, record);
+    }
+    if (record->host >= self->hosts.count) return;
+    HostTrack *track = &self->hosts.items[record->host];
+    if (failovers_read_request(self->trace, record, &request) && request.kind == FAILOVER_MANUAL &&
+        request.host < self->hosts.count)
+        begin_handover(self, request.host);
+    if (record->type == TRACE_FAILED || record->type == TRACE_FAIL_HEARD)
+        track->heard_at = record->time;
+    switch ((unsigned)record->type) {
+    case TRACE_SUSPECTED: take_suspicion(self, record); break;
+    case TRACE_FAILED: take_mark(self, record->u.FAILED.peer); break;
+    case TRACE_CLEARED: take_clearing(self, record->u.CLEARED.peer); break;
+    case TRACE_SELF_STATE: take_state(self, record); break;
+    case TRACE_SELF_REPL: track->syncs = record->u.SELF_REPL.link >= REPL_SYNC; break;
+    case TRACE_SERVER_CONDITION: take_condition(self, record); break;
+    case TRACE_ROLE_CHANGED: take_role(self, record); break;
+    case TRACE_WRITES_DISCARDED: take_discard(self, record); break;
+    default: break;
+    }
+}

@@ -1,0 +1,113 @@
+/* groups.c -- which events form a group. An event joins the last group, or begins the next one. */
+#include "sim/analysis/episodes/inside.h"
+
+#define MERGE_TIME    SIM_SEC
+#define FLAP_TIME     (3 * SIM_SEC) /* a condition that returns within this time is the same outage */
+#define EXPLAIN_DELAY (2 * SIM_SEC)
+
+EpisodeKind groups_kind(const Episodes *self, uint32_t group)
+{
+    return template_verb(groups_opener(self, group)->verb)->kind;
+}
+
+static SimSpan node_timeout(const Episodes *self)
+{
+    const TraceState *outline = &self->facts->outline;
+    for (uint32_t i = 0; i < outline->hosts.count; i++)
+        if (state_in_cluster(&outline->hosts.items[i]))
+            return outline->hosts.items[i].node_timeout_ms * SIM_MS;
+    return 0;
+}
+
+/* A rolling operation has one group for each shard. */
+static bool continues_roll(const Episodes *self, const RunEvent *opener, const RunEvent *event)
+{
+    return (opener->verb == VERB_ROLL || opener->verb == VERB_HANDOVER) &&
+           self->hosts.items[opener->host].shard == self->hosts.items[event->host].shard;
+}
+
+static bool joins_last_group(const Episodes *self, const RunEvent *event)
+{
+    const RunEvent *opener = groups_opener(self, self->groups.count - 1);
+    EpisodeKind last = template_verb(opener->verb)->kind, kind = template_verb(event->verb)->kind;
+    SimSpan age = event->at.time - opener->at.time;
+    SimSpan gap = event->at.time - self->events.items[self->events.count - 1].at.time;
+    uint64_t verbs = groups_last(self)->verbs;
+    bool repeats = verbs & VERB_BIT(event->verb), is_soon = age <= MERGE_TIME;
+    if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
+    if (age == 0 && kind != EPISODE_MIGRATION) return true;
+    if (event->verb == VERB_ROLL) return continues_roll(self, opener, event);
+    if (verbs & VERB_BIT(VERB_ROLL) && (event->verb == VERB_HANDOVER || event->verb == VERB_SWAP))
+        return continues_roll(self, opener, event);
+    if (event->verb == VERB_DEMOTE)
+        return last == EPISODE_HEALING || last == EPISODE_FAILOVER || is_soon;
+    if (event->verb == VERB_MINORITY && last == EPISODE_DETECTION) return is_soon || repeats;
+    if (kind == EPISODE_DETECTION && opener->verb == VERB_MINORITY && is_soon) return true;
+    if (event->verb == VERB_MIGRATED) return last == EPISODE_MIGRATION || is_soon;
+    switch (kind) {
+    case EPISODE_FAULT: return is_soon && (last == EPISODE_FAULT || opener->verb == VERB_PAUSE);
+    case EPISODE_DETECTION: return last == EPISODE_DETECTION || repeats || event->verb == VERB_MARK;
+    case EPISODE_OUTAGE:
+        return repeats && event->verb != VERB_CAUSE &&
+               (gap <= FLAP_TIME || !(verbs & VERB_BIT(VERB_RESUME)));
+    case EPISODE_FAILOVER: return repeats && gap <= node_timeout(self);
+    case EPISODE_HANDOVER: return repeats && is_soon;
+    case EPISODE_RECOVERY:
+        if (repeats) return gap <= FLAP_TIME;
+        if (event->verb == VERB_RESUME && last == EPISODE_OUTAGE) return is_soon;
+        return is_soon &&
+               (last == EPISODE_HEALING || last == EPISODE_RECOVERY || last == EPISODE_LOSS);
+    case EPISODE_JOIN:
+        return last == EPISODE_JOIN && (repeats || is_soon || verbs == VERB_BIT(VERB_NEW));
+    case EPISODE_HEALING:
+        return is_soon &&
+               (last == EPISODE_HEALING || (last == EPISODE_FAULT && event->verb == VERB_RESTART));
+    case EPISODE_LOSS: return repeats || (is_soon && last == EPISODE_FAULT);
+    case EPISODE_START:
+    case EPISODE_MIGRATION:
+    case EPISODE_SAY:
+    case EPISODE_QUESTION:
+    case EPISODE_END: break;
+    }
+    return false;
+}
+
+/* An outage is explained once the protocol has had time to take its next step. */
+static void plan_explanation(Episodes *self, Verb verb)
+{
+    EpisodeKind kind = template_verb(verb)->kind;
+    if (verb == VERB_CAUSE || kind >= EPISODE_SAY) return;
+    self->explain_at = self->now.time + EXPLAIN_DELAY;
+    if (kind == EPISODE_FAULT) self->explain_at += 2 * node_timeout(self);
+    if (verb == VERB_SUSPECT || verb == VERB_MUTUAL) self->explain_at += node_timeout(self);
+}
+
+void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number)
+{
+    RunEvent event = {self->now, verb, host, other, number};
+    if (self->groups.count == 0 || !joins_last_group(self, &event)) {
+        EventGroup group = {
+            .first = self->events.count, .instant = self->instant, .failed = self->failed};
+        array_push(NULL, &self->groups, group);
+    }
+    groups_last(self)->verbs |= VERB_BIT(verb);
+    array_push(NULL, &self->events, event);
+    plan_explanation(self, verb);
+}
+
+uint32_t groups_find(const Episodes *self, Moment moment)
+{
+    uint32_t at;
+    array_search(at, 1, self->groups.count, !moment_is_after(groups_opener(self, at)->at, moment));
+    return at - 1;
+}
+
+IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until)
+{
+    IndexRange events = {self->groups.items[groups.first].first, self->events.count};
+    if (groups.end < self->groups.count) events.end = self->groups.items[groups.end].first;
+    while (events.end > events.first + 1 &&
+           moment_is_after(self->events.items[events.end - 1].at, until))
+        events.end--;
+    return events;
+}

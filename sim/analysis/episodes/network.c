@@ -1,0 +1,143 @@
+/* network.c -- the clause of network faults: who is cut off from whom. */
+#include "sim/analysis/episodes/inside.h"
+
+#include <string.h>
+
+#include "sim/analysis/facts/sides.h"
+
+typedef struct Network {
+    ARRAY_OF(NetRuleState) rules; /* of the events */
+    uint8_t roles[HOSTS_MAX];
+    uint16_t side_of[HOSTS_MAX];
+    uint32_t weights[HOSTS_MAX]; /* by side: its primaries count first, then its nodes */
+    HostBits outside;            /* clients and absent hosts, which connect no nodes */
+    uint32_t host_count;
+} Network;
+
+/* Returns the number of sides with nodes, which are numbered first. */
+static uint32_t find_sides(Network *net)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < net->host_count; i++)
+        if (net->roles[i] == HOST_ABSENT || net->roles[i] >= HOST_IDLE)
+            bitset_add(net->outside.words, i);
+    sides_find((RuleList){net->rules.items, net->rules.count}, net->outside.words, net->host_count,
+               net->side_of);
+    for (uint32_t i = 0; i < net->host_count; i++) {
+        if (bitset_has(net->outside.words, i)) continue;
+        count += net->weights[net->side_of[i]] == 0;
+        net->weights[net->side_of[i]] += net->roles[i] == HOST_OWNER ? HOSTS_MAX + 1 : 1;
+    }
+    return count;
+}
+
+static bool is_cut_from_side(const Network *net, HostId client, uint32_t side)
+{
+    for (uint32_t i = 0; i < net->host_count; i++)
+        if (!bitset_has(net->outside.words, i) && net->side_of[i] == side &&
+            !rules_cut_path(net->rules.items, net->rules.count, client, (HostId)i))
+            return false;
+    return true;
+}
+
+/* The smaller side is the subject. A client that reaches both sides is not named. */
+static void describe_two_sides(const Network *net, Clause *clause)
+{
+    uint32_t small = net->weights[1] < net->weights[0];
+    for (uint32_t i = 0; i < net->host_count; i++) {
+        if (net->roles[i] == HOST_ABSENT) continue;
+        bool is_client = net->roles[i] >= HOST_IDLE;
+        if (is_client ? is_cut_from_side(net, (HostId)i, !small) : net->side_of[i] == small)
+            bitset_add(clause->who.words, i);
+        else if (!is_client || is_cut_from_side(net, (HostId)i, small))
+            bitset_add(clause->other.words, i);
+    }
+}
+
+static bool has_same_effect(const NetRuleState *a, const NetRuleState *b)
+{
+    return a->port == b->port && a->only_new == b->only_new && a->loss_ppm == b->loss_ppm &&
+           a->latency == b->latency && a->jitter == b->jitter && a->bytes_per_s == b->bytes_per_s;
+}
+
+/* Rules that share one end are one rule. Returns how many others there are. */
+static uint32_t unite(const Network *net, NetRuleState *first)
+{
+    uint32_t others = 0;
+    for (uint32_t i = 1; i < net->rules.count; i++) {
+        const NetRuleState *rule = &net->rules.items[i];
+        bool shares = has_same_effect(rule, first) &&
+                      (memcmp(rule->from, first->from, sizeof(rule->from)) == 0 ||
+                       memcmp(rule->to, first->to, sizeof(rule->to)) == 0);
+        others += !shares;
+        for (uint32_t k = 0; k < BITSET_WORDS_HOSTS && shares; k++) {
+            first->from[k] |= rule->from[k];
+            first->to[k] |= rule->to[k];
+        }
+    }
+    return others;
+}
+
+static void describe_rule(const Network *net, Verb verb, Clause *clause)
+{
+    NetRuleState rule = net->rules.items[0];
+    uint32_t nodes[2] = {0, 0};
+    clause->more_links = unite(net, &rule);
+    const uint64_t *ends[2] = {rule.port == PORT_ANY ? rule.from : rule.to,
+                               rule.port == PORT_ANY ? rule.to : rule.from};
+    for (uint32_t i = 0; i < net->host_count; i++) {
+        for (uint32_t k = 0; k < 2 && net->roles[i] != HOST_ABSENT; k++) {
+            if (!bitset_has(ends[k], i)) continue;
+            bitset_add(k == 0 ? clause->who.words : clause->other.words, i);
+            nodes[k] += net->roles[i] < HOST_IDLE;
+        }
+    }
+    for (uint32_t i = 0; i < net->host_count && verb == VERB_RELINK;
+         i++) { /* the clients of a zone */
+        if (net->roles[i] >= HOST_IDLE && nodes[0] > 0) bitset_remove(clause->who.words, i);
+        if (net->roles[i] >= HOST_IDLE && nodes[1] > 0) bitset_remove(clause->other.words, i);
+    }
+    if (verb == VERB_CUT) {
+        clause->brief = template_text(SENTENCE_CUT_LINK);
+        if (nodes[0] > 0 && nodes[1] > 0) clause->full = template_text(SENTENCE_CUT_PARTIAL);
+    } else if (verb == VERB_FIREWALL) {
+        clause->text = rule.port == PORT_BUS ? "bus" : "client";
+        if (!rule_is_for_all(&rule))
+            clause->full = clause->brief = template_text(SENTENCE_FIREWALL_FOR);
+        if (rule.only_new) clause->full = clause->brief = template_text(SENTENCE_FIREWALL_NEW);
+    } else if (verb == VERB_DEGRADE) {
+        fault_link_quality(&rule, &clause->buffer);
+        clause->text = text_chars(&clause->buffer);
+    }
+}
+
+void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
+{
+    Network *net = mem_alloc(NULL, sizeof(*net));
+    uint64_t first_end = UINT64_MAX;
+    uint32_t later = 0;
+    net->host_count = self->hosts.count;
+    roles_at(self, clause->seq, net->roles);
+    for (uint32_t i = events.first; i < events.end; i++) {
+        if (self->events.items[i].verb != verb) continue;
+        const Fault *fault = &self->facts->faults.all.items[self->events.items[i].number];
+        /* Cuts that follow each other form no sides together. */
+        if (fault->seq > first_end) later++;
+        else array_push(NULL, &net->rules, *fault->rule);
+        if (fault->end_seq < first_end) first_end = fault->end_seq;
+    }
+    SIM_ASSERT(net->rules.count > 0);
+    uint32_t sides = verb == VERB_CUT ? find_sides(net) : 1;
+    if (later > 0 && verb != VERB_RELINK) {
+        clause->full = clause->brief = template_text(SENTENCE_CUT_SERIES);
+    } else if (sides > 2) {
+        clause->n = sides;
+        clause->full = clause->brief = template_text(SENTENCE_CUT_SIDES);
+    } else if (sides == 2) {
+        describe_two_sides(net, clause);
+    } else {
+        describe_rule(net, verb, clause);
+    }
+    array_deinit(NULL, &net->rules);
+    mem_free(NULL, net, sizeof(*net));
+}

@@ -1,0 +1,109 @@
+/* roles.c -- the role and the slots of each host. Unlike the outline, it remembers those of a process that has ended. */
+#include "sim/analysis/episodes/inside.h"
+
+#include <string.h>
+
+#include "sim/analysis/facts/sides.h"
+
+HostId roles_host_of(const TraceState *state, NodeId node)
+{
+    return node < state->nodes.count ? state->nodes.items[node].host : HOST_NONE;
+}
+
+void roles_set(Episodes *self, HostId host, HostRole role)
+{
+    if (self->hosts.items[host].role == role) return;
+    self->hosts.items[host].role = role;
+    self->knows_majority = false;
+    array_push(NULL, &self->roles, ((Sample){self->now.seq, role, host}));
+}
+
+void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX])
+{
+    memset(roles, HOST_ABSENT, HOSTS_MAX);
+    for (uint32_t i = 0; i < self->roles.count && self->roles.items[i].seq <= seq; i++)
+        roles[self->roles.items[i].host] = (uint8_t)self->roles.items[i].value;
+}
+
+static void read_own_entry(Episodes *self, HostId host, NodeId peer)
+{
+    const TraceState *outline = &self->facts->outline;
+    if (outline->hosts.items[host].node != peer) return;
+    const Belief *own = state_belief(outline, host, peer);
+    HostTrack *track = &self->hosts.items[host];
+    track->claim = service_claim(outline, host);
+    track->epoch = own->epoch;
+    track->primary = roles_host_of(outline, own->primary);
+    if (!track->has_served) track->first_claim = track->claim;
+    if (track->primary != HOST_NONE) {
+        track->shard = self->hosts.items[track->primary].shard;
+        roles_set(self, host, HOST_REPLICA);
+    } else if (track->role != HOST_REPLACED) {
+        roles_set(self, host, track->claim != SLOTS_EMPTY ? HOST_OWNER : HOST_EMPTY);
+    }
+}
+
+void roles_take(Episodes *self, const TraceRecord *record)
+{
+    HostId host = record->host;
+    if (host >= self->hosts.count) return;
+    HostTrack *track = &self->hosts.items[host];
+    membership_take(&track->membership, record);
+    if (self->formed == 0 && track->membership.has_joined) self->formed = record->seq;
+    /* A node of a formed cluster gets its slots and its state in one instant. */
+    if (track->membership.has_joined && record->time > self->facts->outline.hosts.items[host].since)
+        track->has_served = true;
+    switch ((unsigned)record->type) {
+    case TRACE_HOST_ADDED: roles_set(self, host, HOST_EMPTY); break;
+    case TRACE_CLIENT_ADDED: roles_set(self, host, HOST_IDLE); break;
+    case TRACE_PROCESS_EXITED: track->has_served |= track->membership.has_joined; break;
+    case TRACE_PROCESS_STARTED:
+        track->has_run = true;
+        if (record->u.PROCESS_STARTED.fresh) roles_set(self, host, HOST_EMPTY);
+        break;
+    case TRACE_PEER_ADDED: read_own_entry(self, host, record->u.PEER_ADDED.peer); break;
+    case TRACE_PEER_FLAGS: read_own_entry(self, host, record->u.PEER_FLAGS.peer); break;
+    case TRACE_PEER_EPOCH: read_own_entry(self, host, record->u.PEER_EPOCH.peer); break;
+    case TRACE_PEER_SLOTS: read_own_entry(self, host, record->u.PEER_SLOTS.peer); break;
+    case TRACE_PEER_PRIMARY: read_own_entry(self, host, record->u.PEER_PRIMARY.peer); break;
+    default: break;
+    }
+}
+
+HostBits roles_majority(const TraceState *state)
+{
+    HostBits voters = {{0}}, majority = {{0}};
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (state_runs_node(&state->hosts.items[i]) &&
+            service_claim(state, (HostId)i) != SLOTS_EMPTY)
+            bitset_add(voters.words, i);
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        uint32_t needed = sides_quorum(host->size) + !bitset_has(voters.words, i);
+        if (state_runs_node(host) && sides_reaches_quorum(state, (HostId)i, voters.words, needed))
+            bitset_add(majority.words, i);
+    }
+    return majority;
+}
+
+void episodes_owners(const Episodes *self, HostId *before, HostId *after)
+{
+    const BitPool *pool = self->facts->outline.slots;
+    const HostTrack *hosts = self->hosts.items;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) before[slot] = after[slot] = HOST_NONE;
+    for (uint32_t host = self->hosts.count; host-- > 0;) {
+        const uint64_t *first = bitpool_words(pool, hosts[host].first_claim);
+        for (uint32_t slot = 0; (slot = bitset_next(first, SLOT_COUNT, slot)) < SLOT_COUNT; slot++)
+            before[slot] = after[slot] = (HostId)host;
+    }
+    for (uint32_t host = 0; host < self->hosts.count; host++) {
+        if (hosts[host].role != HOST_OWNER || hosts[host].claim == hosts[host].first_claim)
+            continue;
+        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+            slot = bitset_next(bitpool_words(pool, hosts[host].claim), SLOT_COUNT, slot);
+            if (slot == SLOT_COUNT || bitpool_has(pool, hosts[host].first_claim, slot)) continue;
+            if (after[slot] == before[slot] || hosts[after[slot]].epoch < hosts[host].epoch)
+                after[slot] = (HostId)host;
+        }
+    }
+}

@@ -1,0 +1,146 @@
+/* state_text.c -- the state of the cluster at the start and at the end of a run, and the faults that remain. */
+#include "sim/analysis/episodes/inside.h"
+
+#include "sim/analysis/facts/sides.h"
+
+void state_text_start(const Episodes *self, const TraceState *state, Text *out)
+{
+    uint32_t nodes = 0, servers = 0, slots = 0;
+    Clause clause = {0};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        servers += host->status == PROCESS_RUNNING;
+        if (!state_runs_node(host)) continue;
+        uint32_t owned = bitpool_members(state->slots, service_claim(state, (HostId)i));
+        nodes++;
+        slots += owned;
+        clause.n += owned > 0;
+        clause.m += (state_belief(state, (HostId)i, host->node)->flags & FLAG_REPLICA) != 0;
+    }
+    Sentence sentence = clause.m > 0 ? SENTENCE_ALL_SLOTS : SENTENCE_ALL_UNCOPIED;
+    if (slots != SLOT_COUNT) sentence = SENTENCE_ROLES;
+    if (slots == 0) {
+        clause.n = nodes > 0 ? nodes : servers;
+        sentence = trace_header(self->trace)->level == 0 ? SENTENCE_NO_BELIEFS : SENTENCE_NO_SLOTS;
+        if (nodes == 0) sentence = servers > 0 ? SENTENCE_STANDALONE : SENTENCE_NO_NODES;
+    }
+    template_say(self, sentence, &clause, out);
+}
+
+static bool append_if_any(const Episodes *self, Sentence sentence, const Clause *clause, Text *out)
+{
+    if (hosts_count(&clause->who) == 0) return false;
+    template_fill(self, template_text(sentence), clause, out);
+    return true;
+}
+
+bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out)
+{
+    Clause clause = {.seq = state->seq};
+    uint8_t roles[HOSTS_MAX];
+    roles_at(self, state->seq, roles);
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (roles[i] == HOST_OWNER && service_claim(state, (HostId)i) != SLOTS_EMPTY)
+            bitset_add(clause.who.words, i);
+    uint32_t owners = hosts_count(&clause.who);
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        HostId primary = roles_host_of(state, host->repl_primary);
+        if (state_runs_node(host) && primary != HOST_NONE && host->repl == REPL_CONNECTED &&
+            state_reachable(state, (HostId)i, primary) &&
+            state_reachable(state, primary, (HostId)i))
+            bitset_remove(clause.who.words, primary);
+    }
+    return append_if_any(
+        self, hosts_count(&clause.who) == owners ? SENTENCE_ALL_EXPOSED : SENTENCE_EXPOSED, &clause,
+        out);
+}
+
+/* The nodes on other sides than the first node of a majority. */
+static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits *out)
+{
+    HostBits majority = roles_majority(state), outside = {{0}};
+    uint16_t side_of[HOSTS_MAX];
+    uint32_t count = state->hosts.count, main = bitset_next(majority.words, count, 0);
+    for (uint32_t i = 0; i < count; i++)
+        if (roles[i] == HOST_ABSENT || roles[i] >= HOST_IDLE) bitset_add(outside.words, i);
+    sides_find((RuleList){state->rules.items, state->rules.count}, outside.words, count, side_of);
+    for (uint32_t i = 0; i < count && main < count; i++)
+        if (!bitset_has(outside.words, i) && side_of[i] != side_of[main]) bitset_add(out->words, i);
+}
+
+static bool append_open_slot(const Episodes *self, const TraceState *state, Text *out)
+{
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const OpenSlotStates *open = &state->hosts.items[i].open_slots;
+        if (open->count == 0) continue;
+        Text slot = {0};
+        text_append(&slot, "%d", open->items[0].slot);
+        template_fill(self, template_text(SENTENCE_STILL_OPEN),
+                      &(Clause){.text = text_chars(&slot)}, out);
+        text_deinit(&slot);
+        return true;
+    }
+    return false;
+}
+
+bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
+{
+    Clause down = {.seq = state->seq, .names_zones = true}, frozen = down, cut = down, other = down;
+    uint8_t roles[HOSTS_MAX];
+    roles_at(self, state->seq, roles);
+    find_cut_off(state, roles, &cut.who);
+    for (uint32_t i = 0; i < self->facts->faults.all.count; i++) {
+        const Fault *fault = &self->facts->faults.all.items[i];
+        if (!fault_is_active(fault, state->seq) || fault->planned != PLANNED_NONE ||
+            (!fault->rule && roles[fault->host] == HOST_ABSENT))
+            continue;
+        if (fault->kind == FAULT_EXIT) bitset_add(down.who.words, fault->host);
+        if (fault->kind == FAULT_FREEZE) bitset_add(frozen.who.words, fault->host);
+        other.n++;
+    }
+    if (append_if_any(self, SENTENCE_STILL_CUT, &cut, out) ||
+        append_if_any(self, SENTENCE_STILL_DOWN, &down, out) ||
+        append_if_any(self, SENTENCE_STILL_FROZEN, &frozen, out) ||
+        append_open_slot(self, state, out))
+        return true;
+    if (other.n > 0) template_fill(self, template_text(SENTENCE_STILL_FAULTY), &other, out);
+    return other.n > 0;
+}
+
+static void append_cost(const Episodes *self, const ClientImpact *impact, Caption *out)
+{
+    Clause clause = {.t = impact->outage, .n = impact->failed}, lost = {.n = impact->discarded};
+    Sentence requests = impact->has_requests ? SENTENCE_COST_NONE : SENTENCE_COST_IDLE;
+    if (impact->failed > 0) requests = SENTENCE_COST_FAILED;
+    if (impact->outage > 0) requests = SENTENCE_COST_OUTAGE;
+    if (impact->is_open) requests = SENTENCE_COST_OPEN;
+    out->is_harmful = impact->failed > 0 || impact->outage > 0 || impact->is_open || lost.n > 0;
+    if (trace_header(self->trace)->level > 0) template_say(self, requests, &clause, &out->effect);
+    if (!impact->knows_writes) template_say(self, SENTENCE_COST_UNKNOWN, &lost, &out->effect);
+    else if (lost.n > 0) template_say(self, SENTENCE_COST_WRITES, &lost, &out->effect);
+    else if (impact->has_requests && impact->at_risk == 0)
+        template_say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
+}
+
+void state_text_end(Episodes *self, const TraceState *state, Caption *out)
+{
+    Caption now = {0};
+    Text rest = {0};
+    ClientImpact impact = episodes_result(self).impact;
+    if (state->expect_failed > 0)
+        template_say(self, SENTENCE_END_FAILED, &(Clause){.n = state->expect_failed}, &out->event);
+    if (effect_text(self, state, self->now.time, &now)) {
+        bool has_rest =
+            state_text_fault(self, state, &rest) || state_text_exposed(self, state, &rest);
+        template_say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
+                     &(Clause){.text = text_chars(&rest)}, &out->event);
+    } else if (now.effect.size > 0) {
+        template_sentence(self, "{text}", &(Clause){.text = text_chars(&now.effect)}, &out->event);
+    } else {
+        state_text_start(self, state, &out->event);
+    }
+    append_cost(self, &impact, out);
+    caption_deinit(&now);
+    text_deinit(&rest);
+}

@@ -1,0 +1,245 @@
+/* template.c -- fills in the texts of sentences.def.
+ *
+ * {who} and {other} are hosts: whole zones, up to four names, or else a count. {who+} also says which are primaries, and
+ * {who-} has no markup. {n}, {m}, {t}, {text} and {state} are the other values of a Clause. {a/b} is `a` if {who} is
+ * singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n} and {m}. */
+#include "sim/analysis/episodes/inside.h"
+
+#include <string.h>
+
+#include "sim/base/count.h"
+#include "sim/base/duration.h"
+#include "sim/base/slice.h"
+
+#define ZONES_MAX 3U
+
+const VerbRow *template_verb(Verb verb)
+{
+    static const VerbRow rows[] = {
+#define VERB(NAME, kind, weight, label, full, brief) {EPISODE_##kind, weight, label, full, brief},
+#include "sim/analysis/episodes/sentences.def"
+    };
+    return &rows[verb];
+}
+
+const char *template_text(Sentence sentence)
+{
+    static const char *const texts[] = {
+#define SENTENCE(NAME, text) text,
+#include "sim/analysis/episodes/sentences.def"
+    };
+    return texts[sentence];
+}
+
+void template_escape(TraceText plain, Text *out)
+{
+    for (uint32_t i = 0; i < plain.size; i++)
+        text_append(out, strchr("*`\\", plain.chars[i]) ? "\\%c" : "%c", plain.chars[i]);
+}
+
+uint32_t template_length(const Text *text)
+{
+    uint32_t length = 0;
+    for (uint32_t i = 0; i < text->size; i++)
+        length += text->chars[i] != '*' && text->chars[i] != '`';
+    return length;
+}
+
+/* --- hosts --- */
+
+typedef struct Subject {
+    HostId nodes[NAMES_MAX], clients[NAMES_MAX];
+    const char *zones[ZONES_MAX]; /* if the nodes are whole zones */
+    uint32_t node_count, client_count, zone_count;
+    uint32_t roles[HOST_CLIENT + 1];
+    uint32_t rest; /* nodes that are not among them */
+} Subject;
+
+static bool is_node(uint8_t role)
+{
+    return role != HOST_ABSENT && role < HOST_IDLE;
+}
+
+static uint32_t find_zones(const TraceState *state, const uint8_t *roles, const HostBits *hosts,
+                           const char **zones)
+{
+    uint32_t count = 0;
+    for (uint32_t turn = 0; turn < 2; turn++) {
+        for (uint32_t i = 0; i < state->hosts.count; i++) {
+            if (!is_node(roles[i]) || bitset_has(hosts->words, i) != (turn == 0)) continue;
+            const char *zone = state->hosts.items[i].zone;
+            uint32_t at = 0;
+            while (at < count && strcmp(zones[at], zone) != 0) at++;
+            if (turn == 0 ? *zone == '\0' || at == ZONES_MAX : at < count) return 0;
+            if (turn == 0 && at == count) zones[count++] = zone;
+        }
+    }
+    return count;
+}
+
+static Subject subject_of(const TraceState *state, const uint8_t *roles, const Clause *clause,
+                          uint32_t side)
+{
+    const HostBits *hosts = side == 0 ? &clause->who : &clause->other;
+    Subject subject = {0};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        if (!bitset_has(hosts->words, i)) {
+            subject.rest += is_node(roles[i]);
+            continue;
+        }
+        bool is_client = state->hosts.items[i].status == PROCESS_NEVER;
+        uint32_t at = is_client ? subject.client_count++ : subject.node_count++;
+        if (at < NAMES_MAX) (is_client ? subject.clients : subject.nodes)[at] = (HostId)i;
+        subject.roles[roles[i]]++;
+    }
+    if (clause->is_paired) memcpy(subject.nodes, clause->pairs[side], sizeof(subject.nodes));
+    if (clause->names_zones && subject.node_count > 1)
+        subject.zone_count = find_zones(state, roles, hosts, subject.zones);
+    return subject;
+}
+
+static bool is_plural(const Subject *subject)
+{
+    return (subject->zone_count > 0 ? subject->zone_count : subject->node_count) +
+               subject->client_count >
+           1;
+}
+
+typedef struct Listing {
+    const TraceState *state;
+    Text *out;
+    const char *mark;
+    uint32_t left; /* items */
+} Listing;
+
+static void end_item(Listing *list)
+{
+    if (--list->left > 0) text_append(list->out, list->left == 1 ? " and " : ", ");
+}
+
+static void list_names(Listing *list, const HostId *hosts, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        text_append(list->out, "%s", list->mark);
+        template_escape(trace_text(list->state->hosts.items[hosts[i]].name), list->out);
+        text_append(list->out, "%s", list->mark);
+        end_item(list);
+    }
+}
+
+static const char *noun_of(const Subject *subject)
+{
+    bool is_one = subject->node_count == 1;
+    if (subject->roles[HOST_OWNER] == subject->node_count) return is_one ? "primary" : "primaries";
+    if (subject->roles[HOST_REPLICA] == subject->node_count) return is_one ? "replica" : "replicas";
+    if (subject->roles[HOST_REPLACED] == subject->node_count)
+        return is_one ? "old primary" : "old primaries";
+    return NULL;
+}
+
+/* `form` is the character after the name in the braces. */
+static void append_subject(const TraceState *state, const Subject *subject, uint32_t most,
+                           char form, Text *out)
+{
+    const char *noun = noun_of(subject);
+    bool is_named = subject->zone_count == 0 && subject->node_count <= most;
+    uint32_t items =
+        is_named ? subject->node_count : subject->zone_count + (subject->zone_count == 0);
+    Listing list = {state, out, form == '-' ? "" : "*",
+                    items + (subject->client_count <= most ? subject->client_count : 1)};
+    if (is_named) {
+        if (form == '+' && noun && items > 0 && subject->client_count == 0)
+            text_append(out, "%s ", noun);
+        list_names(&list, subject->nodes, items);
+    } else if (subject->zone_count == 0) {
+        text_append(out, "%s%s %s", subject->rest == 0 ? "all " : "",
+                    count_text(subject->node_count).chars, noun ? noun : "nodes");
+        end_item(&list);
+    }
+    for (uint32_t i = 0; i < subject->zone_count; i++) {
+        if (i == 0) text_append(out, subject->zone_count == 1 ? "zone " : "zones ");
+        template_escape(trace_text(subject->zones[i]), out);
+        end_item(&list);
+    }
+    if (subject->client_count <= most) list_names(&list, subject->clients, subject->client_count);
+    else text_append(out, "%s clients", count_text(subject->client_count).chars);
+    uint32_t owners = subject->roles[HOST_OWNER];
+    if (form == '+' && !is_named && owners > 0 &&
+        (subject->zone_count > 0 || (!noun && subject->rest > 0)))
+        text_append(out, ", with **%s %s**,", count_text(owners).chars,
+                    owners == 1 ? "primary" : "primaries");
+}
+
+/* --- braces --- */
+
+static bool append_choice(Slice braces, const Subject subjects[2], const Clause *clause, Text *out)
+{
+    uint32_t at = (uint32_t)strcspn(braces.chars, "/|#%}");
+    if (at == braces.size) return false;
+    char by = braces.chars[at];
+    bool is_many = by == '#'   ? clause->n != 1
+                   : by == '%' ? clause->m != 1
+                               : is_plural(&subjects[by == '|']);
+    if (is_many) text_append_bytes(out, braces.chars + at + 1, braces.size - at - 1);
+    else text_append_bytes(out, braces.chars, at);
+    return true;
+}
+
+static void append_value(const TraceState *state, Slice braces, const Subject subjects[2],
+                         const Clause *clause, Text *out)
+{
+    uint32_t most = clause->names_max > 0 ? clause->names_max : NAMES_MAX;
+    if (slice_is(braces, "n") || slice_is(braces, "m")) {
+        text_append(out, "%s", count_text(braces.chars[0] == 'n' ? clause->n : clause->m).chars);
+    } else if (slice_is(braces, "t")) {
+        if (clause->t < 100 * SIM_MS)
+            text_append(out, "%s", duration_text(clause->t, DURATION_MEASURED).chars);
+        else text_append(out, "%s s", impact_seconds(clause->t).chars);
+    } else if (slice_is(braces, "text") || slice_is(braces, "state")) {
+        text_append(out, "%s", braces.chars[0] == 't' ? clause->text : clause->state);
+    } else if (slice_is(braces, "other")) {
+        const Subject *other = &subjects[1];
+        if (clause->names_zones && other->zone_count == 0 && other->node_count > most &&
+            other->rest > 0 && other->rest == subjects[0].node_count)
+            text_append(out, "the other ");
+        append_subject(state, other, most, '}', out);
+    } else {
+        append_subject(state, &subjects[0], most, braces.chars[strlen("who")], out);
+    }
+}
+
+void template_fill(const Episodes *self, const char *text, const Clause *clause, Text *out)
+{
+    const TraceState *state = &self->facts->outline;
+    uint8_t roles[HOSTS_MAX];
+    roles_at(self, clause->seq, roles);
+    Subject subjects[2] = {subject_of(state, roles, clause, 0),
+                           subject_of(state, roles, clause, 1)};
+    for (const char *at = text; *at != '\0'; at++) {
+        if (*at != '{') {
+            text_append_bytes(out, at, 1);
+            continue;
+        }
+        Slice braces = {at + 1, (uint32_t)strcspn(at + 1, "}")};
+        if (at == text && clause->is_pronoun && slice_is(braces, "who"))
+            text_append(out, is_plural(&subjects[0]) ? "they" : "it");
+        else if (!append_choice(braces, subjects, clause, out))
+            append_value(state, braces, subjects, clause, out);
+        at += braces.size + 1;
+    }
+}
+
+void template_sentence(const Episodes *self, const char *text, const Clause *clause, Text *out)
+{
+    if (out->size > 0) text_append(out, " ");
+    uint32_t at = out->size;
+    template_fill(self, text, clause, out);
+    if (strncmp(text_chars(out) + at, "**", 2) == 0) at += 2;
+    if (at < out->size && out->chars[at] >= 'a' && out->chars[at] <= 'z')
+        out->chars[at] = (char)(out->chars[at] - 'a' + 'A');
+}
+
+void template_say(const Episodes *self, Sentence sentence, const Clause *clause, Text *out)
+{
+    template_sentence(self, template_text(sentence), clause, out);
+}
