@@ -11,6 +11,7 @@
 #include "viz/os/unused_options.h"
 #include "viz/text/metrics.h"
 #include "viz/text/narrate.h"
+#include "viz/text/story.h"
 #include "viz/text/summary.h"
 
 #include "sim/base/quote.h"
@@ -84,6 +85,13 @@ static Narrator *create_narrator(Run *run, const Trace *trace)
     return narrator;
 }
 
+/* Episodes merge until the run has ended, so a story without beats is printed only then. */
+static void finish_narration(const Run *run, Narrator *narrator, const Summary *summary)
+{
+    if (run->tells_story && !summary->is_lesson) story_print(narrator);
+    narrator_finish(narrator);
+}
+
 /* The summary needs only totals. */
 static Metrics *create_metrics(const Run *run)
 {
@@ -148,8 +156,9 @@ static void read_records(Run *run)
         trace_get(trace, run->summary.seq + 1, &record);
         summary_take(&run->summary, &record);
         metrics_take(run->metrics, trace, &record);
-        if (!run->quiet) narrator_take(run->narrator, &record);
+        if (!run->quiet && !run->tells_story) narrator_take(run->narrator, &record);
     }
+    if (!run->quiet && run->summary.is_lesson) narrator_read(run->narrator);
 }
 
 static bool print_step(void *state)
@@ -215,7 +224,7 @@ static int finish(Run *run, RunStatus end, Error *err)
     if (run->quiet) {
         summary_failures(summary, &run->printer);
     } else {
-        narrator_finish(run->narrator);
+        finish_narration(run, run->narrator, summary);
     }
     bool has_summary = !run->quiet && wants_summary(run, summary);
     if (has_summary) summary_print(summary, run->metrics, &run->printer);
@@ -281,11 +290,10 @@ static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
     return true;
 }
 
-static void narrate_trace(Run *run, const Trace *trace)
+static void narrate_trace(Run *run, const Trace *trace, const Summary *summary)
 {
     Narrator *narrator = create_narrator(run, trace);
-    narrator_read(narrator);
-    narrator_finish(narrator);
+    finish_narration(run, narrator, summary);
     narrator_destroy(narrator);
 }
 
@@ -298,7 +306,7 @@ static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
     if (run->quiet) {
         summary_failures(&summary, &run->printer);
     } else {
-        narrate_trace(run, trace);
+        narrate_trace(run, trace, &summary);
         summary_print(&summary, measure, &run->printer);
     }
     summary_deinit(&summary);

@@ -1,0 +1,121 @@
+/* story.c -- see story.h. */
+#include "viz/text/story.h"
+
+#include <string.h>
+
+#include "sim/analysis/episodes/episodes.h"
+#include "sim/base/count.h"
+#include "sim/trace/record.h"
+#include "viz/text/narrate_inside.h"
+
+typedef struct Story {
+    Narrator *narrator;
+    Episodes *episodes;
+    TraceState state; /* a streamed run has no keyframes, so it is folded forwards */
+    Caption caption;
+    Text effect; /* the last one that was printed */
+} Story;
+
+static void advance(Story *self, uint64_t seq)
+{
+    while (self->state.seq < seq) {
+        TraceRecord record;
+        trace_get(self->narrator->trace, self->state.seq + 1, &record);
+        bool is_folded = state_apply(&self->state, &record, NULL);
+        SIM_ASSERT(is_folded);
+    }
+}
+
+static void narrate_until(Narrator *narrator, uint64_t seq)
+{
+    while (narrator->state.seq < seq) {
+        TraceRecord record;
+        trace_get(narrator->trace, narrator->state.seq + 1, &record);
+        narrator_take(narrator, &record);
+    }
+    narrator_flush(narrator);
+}
+
+/* Episodes have the markup of lessons. */
+static void print_line(Narrator *narrator, const char *margin, const Text *text, Style style)
+{
+    Printer *printer = narrator->printer;
+    narrator_begin(narrator, BLOCK_EVENTS);
+    printer->is_lesson = true;
+    printer_prose(printer, margin, STYLE_FAINT, text_chars(text), style);
+    printer->is_lesson = false;
+}
+
+static void print_episode(Story *self, uint32_t index, const Episode *episode)
+{
+    Text margin = {0};
+    Caption *caption = &self->caption;
+    SimTime tenths = (episode->begin.time + 50 * SIM_MS) / (100 * SIM_MS);
+    narrate_until(self->narrator, episode->begin.seq);
+    if (episode->kind == EPISODE_SAY || episode->kind == EPISODE_QUESTION) return;
+    advance(self, episode->shown.seq);
+    if (index == 0) narrate_until(self->narrator, self->state.title_seq);
+    episodes_caption_of(self->episodes, index, &self->state, caption);
+    text_append(&margin, "%5.1f s  ", (double)tenths / 10);
+    print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
+    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* with all its redirects */
+        advance(self, episode->end.seq);
+        episodes_caption_at(self->episodes, &self->state, episode->end.time, caption);
+    }
+    bool is_news = index == 0
+                       ? caption->is_harmful
+                       : strcmp(text_chars(&caption->effect), text_chars(&self->effect)) != 0;
+    memset(margin.chars, ' ', margin.size);
+    if (is_news && caption->effect.size > 0 && episode->kind != EPISODE_END)
+        print_line(self->narrator, text_chars(&margin), &caption->effect,
+                   caption->is_harmful ? STYLE_BAD : STYLE_PLAIN);
+    text_clear(&self->effect);
+    text_append(&self->effect, "%s", text_chars(&caption->effect));
+    text_deinit(&margin);
+}
+
+static void append_counted(Text *out, uint64_t count, const char *noun)
+{
+    text_append(out, "%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
+}
+
+/* The summary follows with the outage and the lost writes. */
+static void print_owners(Printer *printer, RunResult result)
+{
+    Text text = {0};
+    if (result.failovers == 0 && result.migrated_slots == 0) return;
+    append_counted(&text, result.new_owner_slots, "slot");
+    if (result.failovers > 0) {
+        text_append(&text, ", after ");
+        append_counted(&text, result.failovers, "failover");
+    }
+    if (result.migrated_slots > 0) {
+        if (result.failovers > 0 || result.migrated_slots != result.new_owner_slots) {
+            text_append(&text, "; ");
+            append_counted(&text, result.migrated_slots, "slot");
+        }
+        text_append(&text, " with ");
+        append_counted(&text, result.migrated_keys, "key");
+        text_append(&text, " migrated in %s s", impact_seconds(result.migration_time).chars);
+    }
+    text_append(&printer->out, "\n");
+    printer_wrap(printer, "New owner  ", STYLE_FAINT, text_chars(&text), STYLE_PLAIN);
+    text_deinit(&text);
+}
+
+void story_print(Narrator *narrator)
+{
+    const Trace *trace = narrator->trace;
+    Story self = {.narrator = narrator, .episodes = episodes_create(trace)};
+    uint32_t count;
+    state_init(&self.state, NULL);
+    episodes_update(self.episodes, (Moment){trace_count(trace), trace_end(trace)}, true);
+    const Episode *list = episodes_list(self.episodes, &count);
+    for (uint32_t i = 0; i < count; i++) print_episode(&self, i, &list[i]);
+    narrator_answer(narrator);
+    print_owners(narrator->printer, episodes_result(self.episodes));
+    episodes_destroy(self.episodes);
+    state_deinit(&self.state);
+    caption_deinit(&self.caption);
+    text_deinit(&self.effect);
+}
