@@ -92,15 +92,15 @@ static void card_keeps_the_last_words_for_a_while_with_their_heading(void)
     }
 }
 
-static void card_without_words_counts_what_is_under_way(void)
+static void card_without_words_has_the_caption(void)
 {
     Told told;
     told_open(&told, 1920, 1080);
 
+    told.view.ui.caption = "*n1* crashes.";
     told_draw(&told);
 
-    CU_ASSERT_EQUAL(draw_occurs(&told.view.list, "Messages in flight"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&told.view.list, "\"AUTH_REQUEST\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&told.view.list, "crashes."), 1);
     told_close(&told);
 }
 
@@ -243,7 +243,7 @@ void test_card_suite(void)
                 card_numbers_the_step_and_sets_names_in_bold);
     CU_add_test(suite, "keeps the last words",
                 card_keeps_the_last_words_for_a_while_with_their_heading);
-    CU_add_test(suite, "without words", card_without_words_counts_what_is_under_way);
+    CU_add_test(suite, "without words", card_without_words_has_the_caption);
     CU_add_test(suite, "choice under the mouse",
                 choice_under_the_mouse_is_found_while_the_question_stands);
     CU_add_test(suite, "answer is told", answer_is_told_when_it_has_come_true);

@@ -72,7 +72,7 @@ float app_next_scale(int width, int height, float scale)
 
 void app_resize(App *app, int width, int height, float scale)
 {
-    app->ui.width = fmaxf((float)width / scale, LAYOUT_WIDTH_MIN);
+    app->ui.width = fmaxf((float)width / scale, walkthrough_is_shown(app) ? 1 : LAYOUT_WIDTH_MIN);
     app->ui.height = fmaxf((float)height / scale, LAYOUT_HEIGHT_MIN);
     app->ui.scale = scale;
     app->ui.projector = app->ui.width < FULL_WIDTH || app->ui.height < FULL_HEIGHT;
@@ -103,6 +103,7 @@ void app_start(App *app, const AppOptions *options)
     app->want_as = options->as;
     app->want_dock = options->has_tab;
     app->metrics = draw_metrics_plain();
+    if (app->source.file && options->source.reads_lazily) app->index.limit = SOURCE_FIRST_RECORDS;
     play_jump(app, 0);
 }
 
@@ -121,6 +122,7 @@ void app_close(App *app)
 {
     if (app->branches) branch_close(app);
     live_close(app);
+    walk_screen_deinit(&app->walk.screen);
     try_branches_close(&app->lesson.turn.branches);
     lesson_screen_deinit(&app->lesson.screen);
     model_deinit(&app->model);
@@ -190,7 +192,10 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->index = &app->index;
     ui->known_to = source_end(&app->source);
     ui->seen_to = app->seen_to;
-    ui->other_view = lesson_is_available(app) ? "lesson" : app->live.is_open ? "free play" : NULL;
+    ui->other_view = lesson_is_available(app) ? "lesson"
+                     : app->live.is_open      ? "free play"
+                                              : "walkthrough";
+    ui->caption = walkthrough_caption(app);
     ui->source_line = line_now(app);
     console_frame(app);
     tabs_frame(app);

@@ -13,6 +13,7 @@
 #include "viz/app/question.h"
 #include "viz/app/source.h"
 #include "viz/app/tabs.h"
+#include "viz/app/walkthrough.h"
 #include "viz/panels/stage/plan.h"
 
 #include <stdio.h>
@@ -58,6 +59,7 @@ typedef struct App {
     WhatIf what_if;
     LessonPlayer lesson;
     LivePlayer live;
+    Walkthrough walk;
     bool
         leads_back; /* Esc without anything to close ends this run: a sweep or the start screen is behind it */
     bool dirty, quit;

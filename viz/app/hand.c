@@ -37,6 +37,7 @@ void hand_take_run(App *app, SimTime time)
     uint64_t count = trace_count(app->source.trace);
     model_deinit(&app->model);
     model_init(&app->model, app->source.trace);
+    walkthrough_forget_run(app);
     lanes_deinit(&app->lanes);
     run_index_clear(&app->index);
     for (uint32_t i = app->answers.count; i-- > 0;) {

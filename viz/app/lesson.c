@@ -114,7 +114,8 @@ static void attach(App *app)
         hand_take_run(app, 0);
         screen->is_complete = false;
     }
-    player->is_stale = false;
+    player->is_stale = app->walk.is_open = false;
+    app->index.limit = 0;
     lesson_bind_screen(app);
     screen->beat_estimate = source->script ? script_beat_estimate(source->script) : 0;
     screen->is_planned = false;
@@ -192,6 +193,10 @@ void lesson_toggle_dashboard(App *app)
         live_toggle_dashboard(app);
         return;
     }
+    if (!lesson_is_available(app)) {
+        walkthrough_toggle_dashboard(app);
+        return;
+    }
     if (player->is_shown) {
         open_dashboard(app);
         return;
@@ -219,7 +224,9 @@ void lesson_frame(App *app)
     LessonScreen *screen = &app->lesson.screen;
     if (screen->source.theme != app->ui.theme) screen->is_planned = false;
     screen->source.theme = app->ui.theme;
-    if (!live_frame(app)) lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
+    if (walkthrough_is_shown(app) && !screen->is_blank) walkthrough_frame(app);
+    else if (!live_frame(app))
+        lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
     live_add_menu(app);
     app->time = app->model.time;
 }
@@ -232,6 +239,7 @@ static bool is_moving(App *app)
 
 bool lesson_is_busy(App *app)
 {
+    if (walkthrough_is_shown(app)) return walkthrough_is_busy(app);
     if (live_is_active(app)) return live_is_busy(app);
     return is_moving(app) || turn_is_busy(app) || !app->lesson.screen.is_complete ||
            !model_is_prepared(&app->model);

@@ -166,6 +166,7 @@ static void click(App *app, Point at)
 void lesson_activate(App *app, Hit hit)
 {
     app->dirty = true;
+    if (walkthrough_is_shown(app) && walkthrough_activate(app, hit)) return;
     if ((app->live.is_open || live_can_pause(app)) && live_activate(app, hit)) return;
     if (hit.action > 0 && hit.action < LIVE_SELECT)
         act(app, (LessonAction)hit.action, hit.argument);
@@ -173,7 +174,9 @@ void lesson_activate(App *app, Hit hit)
 
 void lesson_input(App *app, const Input *input)
 {
-    if (live_input(app, input) || turn_input(app, input)) return;
+    if (walkthrough_is_shown(app) ? walkthrough_input(app, input)
+                                  : live_input(app, input) || turn_input(app, input))
+        return;
     if (input->kind == INPUT_NOTHING || input->kind == INPUT_MOUSE_MOVE) return;
     app->dirty = true;
     bool has_ctrl = (input->modifiers & MODIFIER_CTRL) != 0;

@@ -48,6 +48,11 @@ void live_hosts(App *app, uint64_t *hosts)
 {
     const LessonScreen *lesson = &app->lesson.screen;
     LiveFigure *figure = &app->live.screen.figure;
+    if (walkthrough_is_shown(app)) {
+        memset(hosts, 0, BITSET_WORDS_HOSTS * sizeof(*hosts));
+        for (uint32_t host = 0; host < app->model.hosts.count; host++) bitset_add(hosts, host);
+        return;
+    }
     if (!app->live.is_open) live_figure_begin(figure, &app->model, beat_to_continue(app)->figure);
     live_figure_hosts(&app->live.screen, &lesson->source, hosts);
 }
@@ -72,10 +77,22 @@ static void open_screen(App *app, bool is_free)
     script_warnings(app->source.script, &player->warning_count);
     text_clear(&screen->event);
     screen->has_lesson = player->lesson != NULL;
+    screen->has_walkthrough = app->walk.is_open;
     screen->is_free = is_free;
     screen->has_card = !is_free;
     screen->is_stopped = screen->has_repairs = false;
     show_present(app);
+}
+
+void live_open_present(App *app)
+{
+    LiveFigure *figure = &app->live.screen.figure;
+    lesson_bind_screen(app);
+    open_screen(app, true);
+    Records figures = records_between(&app->index.records, TRACE_FIGURE, 0, UINT64_MAX);
+    live_figure_begin(figure, &app->model, figures.count > 0 ? figures.seqs[figures.count - 1] : 0);
+    if (app->walk.is_open) text_append(&figure->rows, "show\tservice\n");
+    live_diagnose(app);
 }
 
 bool live_open_free_play(App *app, bool is_shown)
@@ -88,12 +105,7 @@ bool live_open_free_play(App *app, bool is_shown)
     SimTime end = source_reach(source, SIM_TIME_MAX);
     if (source->status != SCRIPT_FINISHED) return false;
     source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC); /* it starts on a whole second */
-    lesson_bind_screen(app);
-    open_screen(app, true);
-    Records figures = records_between(&app->index.records, TRACE_FIGURE, 0, UINT64_MAX);
-    live_figure_begin(&app->live.screen.figure, &app->model,
-                      figures.count > 0 ? figures.seqs[figures.count - 1] : 0);
-    live_diagnose(app);
+    live_open_present(app);
     app->lesson.is_shown = is_shown;
     if (!is_shown) play_jump(app, shown);
     return true;
@@ -102,7 +114,7 @@ bool live_open_free_play(App *app, bool is_shown)
 bool live_can_pause(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;
-    return lesson->beats.count > 0 && !lesson_screen_has_turn(lesson);
+    return app->walk.is_open || (lesson->beats.count > 0 && !lesson_screen_has_turn(lesson));
 }
 
 bool live_prepare(App *app)
@@ -188,6 +200,8 @@ void live_command(App *app, LiveCommand command)
     if (app->live.is_open) {
         app->live.menu.is_open = false;
         live_act(app, command);
+    } else if (app->walk.is_open) {
+        walkthrough_command(app, command);
     } else if (live_can_pause(app)) {
         app->live.pending = command;
         app->live.menu.note = "Pausing the lesson.";
@@ -201,6 +215,11 @@ void live_return(App *app)
     LivePlayer *player = &app->live;
     player->menu.is_open = player->menu.has_hovered = false;
     player->pending.action = 0;
+    if (player->is_open && app->walk.is_open) {
+        player->is_open = false;
+        walkthrough_open(app);
+        walkthrough_go_to(app, UINT32_MAX, false);
+    }
     if (!player->lesson) return;
     source_close(&app->source);
     app->source = player->lesson->source;
@@ -218,6 +237,7 @@ void live_return(App *app)
 
 void live_close(App *app)
 {
+    app->walk.is_open = false;
     live_return(app);
     source_close(&app->live.replay);
     live_screen_deinit(&app->live.screen);
@@ -255,7 +275,8 @@ void live_toggle_dashboard(App *app)
 
 const Diagram *live_still(const App *app)
 {
-    return app->live.is_open ? &app->live.screen.figure.still : &app->lesson.screen.motion.to;
+    return app->live.is_open || app->walk.is_open ? &app->live.screen.figure.still
+                                                  : &app->lesson.screen.motion.to;
 }
 
 bool live_frame(App *app)
@@ -273,13 +294,15 @@ void live_add_menu(App *app)
 {
     LivePlayer *player = &app->live;
     LessonScreen *lesson = &app->lesson.screen;
-    bool has_figure =
-        player->is_open || (live_can_pause(app) && lesson->beat < lesson->beats.count);
+    bool has_figure = player->is_open || app->walk.is_open ||
+                      (live_can_pause(app) && lesson->beat < lesson->beats.count);
     if (!has_figure || lesson->is_blank || lesson->shows_keys) return;
-    if (player->menu.is_open) node_menu_fill(&player->menu, &app->model, player->is_open);
+    if (player->menu.is_open)
+        node_menu_fill(&player->menu, &app->model, player->is_open || app->walk.is_open);
     if (lesson_screen_is_bare(lesson)) return;
-    node_menu_frame(&app->list, &player->menu, lesson, live_still(app), app->ui.width,
-                    app->ui.height);
+    node_menu_frame(&app->list, &player->menu, lesson, live_still(app),
+                    walkthrough_is_shown(app) ? app->walk.screen.grid : LESSON_GRID,
+                    (Rect){0, 0, app->ui.width, app->ui.height});
 }
 
 /* --- time --- */

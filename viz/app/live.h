@@ -48,7 +48,8 @@ typedef struct LivePlayer {
 
 /* Opens the live screen if the run is that of free play. `is_shown` is false for the dashboard. */
 bool live_open_free_play(App *app, bool is_shown);
-/* Whether the lesson can be paused at the frame that it shows. A turn has its own controls. */
+void live_open_present(App *app); /* free play from the present of any live run */
+/* Whether the lesson or walkthrough can be paused at the frame that it shows. A turn has its own controls. */
 bool live_can_pause(const App *app);
 /* Carries out a command. In a beat it pauses the lesson first, which may take several turns. */
 void live_command(App *app, LiveCommand command);

@@ -267,5 +267,5 @@ void live_act(App *app, LiveCommand command)
     text_deinit(&line);
     app->live.screen.is_stopped = false;
     model_look_at(&app->model, app->live.screen.figure.subject);
-    live_diagnose(app);
+    if (app->live.is_open) live_diagnose(app);
 }

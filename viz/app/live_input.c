@@ -90,6 +90,15 @@ static void act(App *app, LiveAction action, int64_t argument)
     }
 }
 
+static bool press_action(App *app, uint32_t key)
+{
+    UserAction action = user_action_of_key(ON_LIVE, key);
+    if (action == USER_ACTION_COUNT) return false;
+    if (user_action_targets(action) & FOR_CLUSTER) act(app, live_action_of(action), 0);
+    else select_next(app, false);
+    return true;
+}
+
 static bool press_on_screen(App *app, uint32_t key)
 {
     static const struct {
@@ -102,11 +111,7 @@ static bool press_on_screen(App *app, uint32_t key)
         if (rows[i].key == key) act(app, rows[i].action, 0);
     }
     if (key >= '1' && key <= '9' && app->live.screen.has_card) act(app, LIVE_REPAIR, key - '1');
-    UserAction action = user_action_of_key(ON_LIVE, key);
-    if (action != USER_ACTION_COUNT) {
-        if (user_action_targets(action) & FOR_CLUSTER) act(app, live_action_of(action), 0);
-        else select_next(app, false);
-    }
+    press_action(app, key);
     /* These keys do not concern the beat, so they work as in the lesson. */
     return key != KEY_F1 && key != KEY_F10 && !(key < 128 && strchr("vb.mlq?", (int)key));
 }
@@ -117,12 +122,14 @@ static bool press(App *app, const Input *input)
     const LessonScreen *lesson = &app->lesson.screen;
     uint32_t key = input->kind == INPUT_TEXT ? keys_typed(input).key : input->key;
     if (key == KEY_NONE || key == KEY_F5 || key == KEY_F11) return false;
-    if (key == KEY_TAB && (player->is_open || lesson->beat < lesson->beats.count)) {
+    if (key == KEY_TAB &&
+        (player->is_open || app->walk.is_open || lesson->beat < lesson->beats.count)) {
         select_next(app, (input->modifiers & MODIFIER_SHIFT) != 0);
         return true;
     }
     if (player->menu.is_open && press_in_menu(app, key)) return true;
     player->pending.action = 0;
+    if (walkthrough_is_shown(app)) return press_action(app, key);
     return player->is_open && press_on_screen(app, key);
 }
 

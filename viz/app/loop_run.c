@@ -153,7 +153,9 @@ int loop_serve(Loop *loop, App *app, const Options *options)
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);
     uint64_t drawing = 0; /* ms of the last frame: clients get three times as much */
-    show(&run);           /* input needs the layout */
+    if (!options->wants_dashboard) walkthrough_open(app);
+    wall_start(&wall, app);
+    show(&run); /* input needs the layout */
     while (!app->quit) {
         uint32_t frame = 3 * drawing > FRAME_MS ? (uint32_t)(3 * drawing) : FRAME_MS;
         if (!serve_frame(app, gateway, frame, &err)) {
@@ -162,7 +164,8 @@ int loop_serve(Loop *loop, App *app, const Options *options)
         }
         take_input(&run, 0);
         uint64_t begun = window_milliseconds(loop->window);
-        tab_why_turn(app, &wall);
+        if (walkthrough_is_shown(app)) play_turn(app, &wall);
+        else tab_why_turn(app, &wall);
         if (app->dirty || tabs_are_busy(app)) show(&run);
         drawing = window_milliseconds(loop->window) - begun;
     }

@@ -67,9 +67,10 @@ static int view_run(App *app, const Options *options)
         play_jump(app, source_reach(&app->source, options->from));
         warnings_show_time(app, "--from", options->from);
     }
-    if (!options->wants_dashboard && !options->has_beat) lesson_show(app, 0);
-    if (options->port == 0 && !options->has_fork)
+    if (options->port == 0 && !options->has_fork && !options->has_beat) {
         live_open_free_play(app, !options->wants_dashboard);
+        if (!options->wants_dashboard && !lesson_show(app, 0)) walkthrough_open(app);
+    }
     if (options->has_fork && !branch_open(app, &options->fork, options->until, &err))
         status = loop_refuse(err.text);
     else if (options->port > 0) status = loop_serve(&loop, app, options);
@@ -78,9 +79,26 @@ static int view_run(App *app, const Options *options)
     return app->source.status == SCRIPT_FAILED ? STATUS_REFUSED : status;
 }
 
+static bool show_step(App *app, const Options *options, Error *err)
+{
+    walkthrough_complete(app);
+    uint32_t count = app->walk.screen.steps.count;
+    if (options->beat == CLI_END_CARD || options->last_beat <= count) {
+        if (!options->render) walkthrough_go_to(app, options->beat - 1, true);
+        return true;
+    }
+    if (render_check_script(app, SIM_TIME_MAX, err))
+        cli_describe_missing_beat(options->file, options->last_beat, count, err);
+    return false;
+}
+
 static bool show_beat(App *app, const Options *options, Error *err)
 {
     const LessonScreen *screen = &app->lesson.screen;
+    if (walkthrough_open(app)) return show_step(app, options, err);
+    if (options->beat_time != SIM_TIME_NEVER)
+        return error_set(err, "--beat: %s is a lesson; give the number of a beat, or use --at",
+                         options->file);
     if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
         return error_set(err, "--beat: %s has no beats; use %s with a virtual time instead",
                          options->file, options->render ? "--at" : "--from");
@@ -93,11 +111,12 @@ static bool show_beat(App *app, const Options *options, Error *err)
     return false;
 }
 
-/* Without a choice of beats or times, a lesson is exported in lesson mode. */
+/* Without a choice of beats or times, a lesson is exported in lesson mode, and any other run as a walkthrough. */
 static int render_run(App *app, const Options *options)
 {
     if (options->has_fork) return render_futures(app, options);
-    if (!options->has_beat && !options->wants_dashboard) lesson_show(app, 0);
+    if (!options->has_beat && !options->wants_dashboard && !lesson_show(app, 0))
+        walkthrough_open(app);
     return options->pictures.format >= RENDER_MP4 ? render_film(app, options)
                                                   : render_slides(app, options);
 }
@@ -118,6 +137,8 @@ static int run(Options *options)
     if (overview_is_folder(options->file))
         return options->render ? render_overview(options) : view_overview(options);
     if (options->port > 0) serve_options(options);
+    options->app.source.reads_lazily =
+        !options->render && !options->wants_dashboard && !options->has_beat;
     if (!app_open(&app, options->file, &options->app, &err)) return loop_refuse(err.text);
     app.log = stdout;
     if (app.source.file) warnings_print_trace(options, options->file);

@@ -5,6 +5,7 @@
 #include "viz/os/place.h"
 #include "viz/os/scenarios.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -171,17 +172,21 @@ static bool read_beat(const CommandLine *line, Options *o, Error *err)
                      {OPTION_AS, "--as"},     {OPTION_LENS, "--lens"},  {OPTION_TAB, "--tab"},
                      {OPTION_FORK, "--fork"}, {OPTION_PORT, "--serve"}, {OPTION_UNTIL, "--until"}};
     o->has_beat = line->values[OPTION_BEAT].given;
-    o->wants_dashboard = is_command(line, "serve") || is_command(line, "fork");
+    o->wants_dashboard = is_command(line, "fork");
+    o->beat_time = SIM_TIME_NEVER;
     for (size_t i = 0; i < ARRAY_LENGTH(dashboard); i++) {
         if (!line->values[dashboard[i].id].given) continue;
         if (dashboard[i].id == OPTION_UNTIL && !o->render) continue;
-        o->wants_dashboard = true;
+        o->wants_dashboard |= dashboard[i].id != OPTION_PORT;
         if (o->has_beat)
             return error_set(err, "--beat cannot be combined with %s, which shows the dashboard",
                              dashboard[i].name);
     }
     const char *text = line->values[OPTION_BEAT].text;
     if (o->has_beat && o->render && strstr(text, "..")) return read_beat_range(text, o, err);
+    if (o->has_beat && o->render && isdigit((unsigned char)text[0]) &&
+        text[strlen(text) - 1] == 's')
+        return text_parse_time(text, &o->beat_time, err);
     if (!cli_beat(line, o->render, &o->beat, err)) return false;
     o->last_beat = o->beat;
     return true;
@@ -220,6 +225,10 @@ static bool read_format(const CommandLine *line, Options *o, Error *err)
     if (pictures->format >= RENDER_MP4 && pictures->times)
         return error_set(err, "--at draws still images; for the film %s, use --from and --until",
                          output);
+    if (pictures->format >= RENDER_MP4 && o->beat_time != SIM_TIME_NEVER)
+        return error_set(err,
+                         "--beat with a time draws a still image; for the film %s, use --beat A..B",
+                         output);
     if (has_span && pictures->times && is_command(line, "render"))
         return error_set(err, "--at cannot be combined with --from or --until");
     return true;
@@ -233,9 +242,8 @@ static bool check_combination(const CommandLine *line, Options *o, Error *err)
         return error_set(err, "option -o FILE is required: the file to write");
     if (o->render && !o->exam && !o->pictures.times && !o->has_beat &&
         o->pictures.format == RENDER_PNG)
-        return error_set(err,
-                         "option --at T[,T...] is required, as in --at 12.5,end; for a lesson, "
-                         "--beat N or --beat all");
+        return error_set(err, "option --at T[,T...] is required, as in --at 12.5,end; or else "
+                              "--beat N or --beat all");
     if (o->plot && o->plots.client && o->plots.node)
         return error_set(err, "--client cannot be combined with --node");
     if (line->values[OPTION_PORT].given && o->port == 0)

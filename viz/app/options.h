@@ -44,12 +44,13 @@ typedef struct Options {
     SimTime from;
     bool has_from;
     bool has_beat;
-    uint32_t beat;                  /* from 1; 0: all of them; or CLI_END_CARD */
-    uint32_t last_beat;             /* of a range; else the same */
-    bool wants_dashboard;           /* an option is given that only the dashboard has */
-    uint16_t port;                  /* of the first node, for real clients; 0: there are none */
-    const char *address;            /* where they come from */
-    const char *record;             /* a trace at the end; NULL */
+    uint32_t beat;        /* from 1; 0: all of them; or CLI_END_CARD */
+    uint32_t last_beat;   /* of a range; else the same */
+    SimTime beat_time;    /* --beat 15s, a moment of the walkthrough; else SIM_TIME_NEVER */
+    bool wants_dashboard; /* an option is given that only the dashboard has */
+    uint16_t port;        /* of the first node, for real clients; 0: there are none */
+    const char *address;  /* where they come from */
+    const char *record;   /* a trace at the end; NULL */
     const char *rdb[RDB_FILES_MAX]; /* whose keys the nodes begin with */
     uint32_t rdb_count;
     FutureChange fork; /* beside the run, one with this change; at 0: none */

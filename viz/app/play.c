@@ -371,7 +371,11 @@ void play_turn(App *app, Wall *wall)
     uint64_t now = wall->milliseconds(wall->state), passed = now - wall->last;
     wall->last = now;
     if (app->lesson.is_shown) {
-        lesson_pass_time(app, wall->stood ? 0 : passed);
+        if (wall->stood) passed = 0;
+        if (!walkthrough_is_shown(app)) lesson_pass_time(app, passed);
+        else
+            walkthrough_pass_time(app, passed > FRAME_MS_MAX ? FRAME_MS_MAX : (uint32_t)passed,
+                                  wall);
         wall->stood = !lesson_is_busy(app);
         return;
     }

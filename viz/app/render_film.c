@@ -1,4 +1,4 @@
-/* render_film.c -- a film of a lesson's beats, or of the dashboard between two times.
+/* render_film.c -- a film of a lesson's beats, of a walkthrough, or of the dashboard between two times.
  *
  * The run is played once without painting, which gives the length of the film, and once more for its
  * frames. A GIF has a pass between these, for samples of its colours. */
@@ -11,6 +11,7 @@
 #include "viz/os/interrupt.h"
 #include "viz/os/progress.h"
 #include "viz/os/report.h"
+#include "viz/scene/markup.h"
 
 #include <string.h>
 
@@ -120,6 +121,55 @@ static bool play_shot(void *state)
     return show(recorder, subtitles_reading_ms(&recorder->cue));
 }
 
+/* --- a walkthrough --- */
+
+/* The numbers of a caption change with each frame, so a subtitle has the first line of the slide. */
+static void read_step(Recorder *recorder)
+{
+    WalkScreen *screen = &recorder->app->walk.screen;
+    text_clear(&recorder->cue);
+    walk_caption_read(screen);
+    markup_plain(trace_text(text_chars(&screen->caption.event)), &recorder->cue);
+}
+
+/* The slide stays for a moment, with both of its lines. */
+static bool hold_step(Recorder *recorder, uint32_t step)
+{
+    const Text *effect = &recorder->app->walk.screen.caption.effect;
+    walkthrough_go_to(recorder->app, step, true);
+    read_step(recorder);
+    if (effect->size > 0) text_append(&recorder->cue, "\n");
+    markup_plain(trace_text(text_chars(effect)), &recorder->cue);
+    return show(recorder, subtitles_reading_ms(&recorder->cue));
+}
+
+static bool play_step_of_walkthrough(Recorder *recorder, uint32_t step)
+{
+    App *app = recorder->app;
+    const WalkScreen *screen = &app->walk.screen;
+    walkthrough_go_to(app, step, true);
+    if (step + 1 == screen->steps.count) return hold_step(recorder, step);
+    if (app->ui.question_open && !hold_step(recorder, step)) return false;
+    read_step(recorder);
+    walkthrough_play_step(app, step);
+    while (screen->step == step) {
+        play_pass_over(app);
+        if (walk_screen_slot(screen)) read_step(recorder);
+        if (!show(recorder, FFMPEG_FRAME_MS)) return false;
+        walkthrough_pass_time(app, FFMPEG_FRAME_MS, NULL);
+    }
+    return true;
+}
+
+static bool play_walkthrough(Recorder *recorder)
+{
+    bool ok = true;
+    array_clear(&recorder->app->answers);
+    for (uint32_t step = recorder->beats.first; ok && step <= recorder->beats.last; step++)
+        ok = play_step_of_walkthrough(recorder, step);
+    return ok;
+}
+
 /* --- the dashboard --- */
 
 static void read_dashboard(Recorder *recorder)
@@ -162,6 +212,7 @@ static bool play(Recorder *recorder, FilmPass pass)
     recorder->painted = 0;
     recorder->progress = progress_begin();
     if (!recorder->app->lesson.is_shown) return play_dashboard(recorder);
+    if (recorder->app->walk.is_open) return play_walkthrough(recorder);
     return shots_walk(recorder->app, recorder->beats, play_shot, recorder);
 }
 

@@ -3,20 +3,28 @@
 
 #include "sim/base/duration.h"
 #include "sim/trace/record.h"
-#include "viz/panels/dock/tabs.h"
 #include "viz/scene/markup.h"
 
 #include <stdlib.h>
+#include <string.h>
 
-#define REPEAT_SPAN ((SimSpan)2 * SIM_SEC) /* in which other nodes come to the same opinion */
-#define EVENT_STAYS ((SimSpan)5 * SIM_SEC)
 #define SETTLE_SPAN                                                                                \
     ((SimSpan)500 * SIM_MS) /* after an event, the stage has finished its transition */
 
 /* --- a lesson --- */
 
+static BeatRange range_of_steps(App *app, const Options *options)
+{
+    walkthrough_complete(app);
+    uint32_t last = app->walk.screen.steps.count - 1;
+    if (options->beat == CLI_END_CARD) return (BeatRange){last, last};
+    return options->beat > 0 ? (BeatRange){options->beat - 1, options->last_beat - 1}
+                             : (BeatRange){0, last};
+}
+
 BeatRange shots_range(App *app, const Options *options)
 {
+    if (app->walk.is_open) return range_of_steps(app, options);
     lesson_complete(app); /* the progress bar counts all beats */
     uint32_t count = app->lesson.screen.beats.count;
     RenderFormat format = options->pictures.format;
@@ -29,6 +37,8 @@ BeatRange shots_range(App *app, const Options *options)
 bool shots_check_script(const App *app, const Options *options, Error *err)
 {
     const char *failure = app->lesson.screen.failure;
+    if (app->walk.is_open && app->source.status == SCRIPT_FAILED)
+        failure = app->source.failure.text;
     bool needs_end = options->beat == 0 || options->beat == CLI_END_CARD;
     return !failure || !needs_end || error_set(err, "%s", failure);
 }
@@ -123,23 +133,14 @@ static void find_narration(const App *app, uint64_t last, RecordNumbers *found)
     if (found->count > 0) qsort(found->items, found->count, sizeof(*found->items), compare_numbers);
 }
 
-static bool is_opinion(TraceType type)
+static void find_episodes(Moments *moments, App *app, uint64_t last)
 {
-    return type == TRACE_SUSPECTED || type == TRACE_FAILED || type == TRACE_CLEARED ||
-           type == TRACE_SELF_STATE || type == TRACE_VOTE_GRANTED;
-}
-
-/* Of the events at which the dashboard stops, the first of each instant, without repeated opinions. */
-static void find_events(App *app, uint64_t last, RecordNumbers *found)
-{
-    SimTime repeats_until[TRACE_TYPE_COUNT] = {0}, previous = SIM_TIME_NEVER;
-    for (uint64_t seq = 0; (seq = model_interesting(&app->model, seq, 1)) != 0 && seq <= last;) {
-        TraceRecord record = record_at(app, seq);
-        bool is_repeat = is_opinion(record.type) && record.time < repeats_until[record.type];
-        repeats_until[record.type] = record.time + REPEAT_SPAN;
-        if (is_repeat || record.time == previous) continue;
-        previous = record.time;
-        array_push(NULL, found, seq);
+    uint32_t count;
+    walkthrough_read_to(app, (Moment){last, moments->until});
+    const Episode *episodes = episodes_list(app->walk.screen.episodes, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (episodes[i].shown.time >= moments->from)
+            array_push(NULL, &moments->episodes, episodes[i].shown);
     }
 }
 
@@ -175,12 +176,11 @@ bool moments_find(Moments *moments, App *app, const Options *options, SimSpan sp
     uint64_t last = trace_last_at(app->source.trace, moments->until);
     RecordNumbers *records = &moments->records;
     find_narration(app, last, records);
-    moments->is_narrated = records->count > 0;
-    if (!moments->is_narrated) find_events(app, last, records);
+    if (records->count == 0) find_episodes(moments, app, last);
     uint32_t first = 0;
     while (first < records->count && time_of(moments, app, first) < moments->from) first++;
     bool begins_with_one = first < records->count && time_of(moments, app, first) == moments->from;
-    if (moments->is_narrated && first > 0 && !begins_with_one) first--;
+    if (first > 0 && !begins_with_one) first--;
     for (uint32_t i = first; i < records->count; i++) records->items[i - first] = records->items[i];
     records->count -= first;
     return true;
@@ -189,11 +189,19 @@ bool moments_find(Moments *moments, App *app, const Options *options, SimSpan sp
 void moments_deinit(Moments *moments)
 {
     array_deinit(NULL, &moments->records);
+    array_deinit(NULL, &moments->episodes);
 }
 
 /* A moment is shown a little later, with its first effects, but before the next moment or step. */
 void moments_show(const Moments *moments, App *app, uint32_t index)
 {
+    if (moments->episodes.count > 0) {
+        Moment shown = moments->episodes.items[index];
+        model_seek_moment(&app->model, shown.seq, shown.time);
+        app->time = shown.time;
+        play_settle(app);
+        return;
+    }
     TraceRecord record = record_at(app, moments->records.items[index]);
     SimTime time = record.time + SETTLE_SPAN;
     if (time < moments->from) time = moments->from;
@@ -208,18 +216,13 @@ void moments_show(const Moments *moments, App *app, uint32_t index)
     else play_jump(app, time < next ? time : next - 1);
 }
 
-void moments_describe(const Moments *moments, const App *app, Text *out)
+void moments_describe(const Moments *moments, App *app, Text *out)
 {
     uint32_t count = array_until(&moments->records, app->model.state.seq);
+    const char *caption = moments->records.count == 0 ? walkthrough_caption(app) : NULL;
+    if (caption) markup_plain((TraceText){caption, (uint32_t)strcspn(caption, "\n")}, out);
     if (count == 0) return;
     TraceRecord record = record_at(app, moments->records.items[count - 1]);
     if (record.type == TRACE_SAY) markup_plain(record.u.SAY.text, out);
     if (record.type == TRACE_PREDICT) markup_plain(record.u.PREDICT.question, out);
-    if (moments->is_narrated || app->model.time - record.time > EVENT_STAYS) return;
-    Text event = {0};
-    dock_event_text(&record, &app->model.state, &app->index, &event);
-    text_append(out, "At ");
-    text_append_time(out, record.time);
-    text_append(out, " s, %s", text_chars(&event));
-    text_deinit(&event);
 }

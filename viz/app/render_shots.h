@@ -9,7 +9,7 @@
 
 /* --- a lesson --- */
 
-/* Indices of beats; the number of beats is the index of the end card. */
+/* Indices of beats; the number of beats is the index of the end card. In a walkthrough, of steps. */
 typedef struct BeatRange {
     uint32_t first, last;
 } BeatRange;
@@ -28,8 +28,9 @@ bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state);
 
 typedef struct Moments {
     SimTime from, until;
-    RecordNumbers records; /* between these times, and the sentence that still stands at `from` */
-    bool is_narrated;      /* they are sentences, questions and answers; else notable events */
+    RecordNumbers
+        records; /* sentences, questions and answers; also the one that still stands at `from` */
+    ARRAY_OF(Moment) episodes; /* instead, if the script has none */
 } Moments;
 
 /* Runs the script over the times of --from and --until, and lists the moments. Fails if these are
@@ -38,6 +39,6 @@ bool moments_find(Moments *moments, App *app, const Options *options, SimSpan sp
 void moments_deinit(Moments *moments);
 void moments_show(const Moments *moments, App *app, uint32_t index);
 /* Appends one plain line about the last moment that the app has reached; nothing if there is none. */
-void moments_describe(const Moments *moments, const App *app, Text *out);
+void moments_describe(const Moments *moments, App *app, Text *out);
 
 #endif

@@ -39,6 +39,9 @@ static bool add(Slides *slides, uint32_t index, uint32_t count)
                           &slides->err);
     if (ok && !app->lesson.is_shown)
         report_print(stdout, "%s  t = %.6f s\n", name.chars, (double)app->time / 1e9);
+    else if (ok && app->walk.is_open)
+        report_print(stdout, "%s  beat %u  t = %.3f s  %s\n", name.chars, app->walk.screen.step + 1,
+                     (double)app->time / 1e9, walk_screen_episode(&app->walk.screen)->label);
     else if (ok && screen->beat == screen->beats.count)
         report_print(stdout, "%s  end card\n", name.chars);
     else if (ok) report_print(stdout, "%s  beat %u\n", name.chars, screen->beat + 1);
@@ -70,6 +73,32 @@ static bool add_beats(Slides *slides)
         if (!add(slides, beat, range.last - range.first + 1)) return false;
     }
     return shots_check_script(app, slides->options, &slides->err);
+}
+
+/* --- a walkthrough --- */
+
+static bool add_steps(Slides *slides)
+{
+    App *app = slides->app;
+    const Options *options = slides->options;
+    BeatRange range = shots_range(app, options);
+    uint32_t count = range.last - range.first + 1;
+    if (options->beat_time != SIM_TIME_NEVER) {
+        walkthrough_seek(app, options->beat_time);
+        warnings_show_time(app, "--beat", options->beat_time);
+        return render_check_script(app, app->time, &slides->err) && add(slides, 0, 1);
+    }
+    if (count > MOMENTS_MAX)
+        return error_set(&slides->err,
+                         "%s would need %u slides, and the limit is %u; choose times with --at, or "
+                         "a part with --beat A..B",
+                         options->file, count, MOMENTS_MAX);
+    bool ok = shots_check_script(app, options, &slides->err);
+    for (uint32_t step = range.first; ok && step <= range.last; step++) {
+        walkthrough_go_to(app, step, true);
+        ok = add(slides, step, count);
+    }
+    return ok;
 }
 
 /* --- the dashboard --- */
@@ -104,24 +133,13 @@ static bool add_times(Slides *slides)
     return ok;
 }
 
-/* The message line names an event, since the card has no sentence for it. */
-static bool add_moment(Slides *slides, const Moments *moments, uint32_t index, uint32_t count)
-{
-    Text text = {0};
-    moments_show(moments, slides->app, index);
-    if (!moments->is_narrated) moments_describe(moments, slides->app, &text);
-    app_message(slides->app, "%s", text_chars(&text));
-    text_deinit(&text);
-    return add(slides, index, count);
-}
-
 static bool add_moments(Slides *slides)
 {
     App *app = slides->app;
     Moments moments;
     bool ok = moments_find(&moments, app, slides->options, SIM_TIME_MAX, &slides->err) &&
               render_check_script(app, moments.until, &slides->err);
-    uint32_t count = moments.records.count;
+    uint32_t count = moments.records.count + moments.episodes.count;
     if (ok && count > MOMENTS_MAX)
         ok = error_set(&slides->err,
                        "%s would need %u slides, and the limit is %u; choose times with --at, or a "
@@ -129,8 +147,10 @@ static bool add_moments(Slides *slides)
                        slides->options->file, count, MOMENTS_MAX);
     bool is_limited = app->source.limit.text[0] != '\0'; /* a last slide says so */
     if (ok && count == 0 && !is_limited) ok = add_time(slides, moments.until, 0, 1);
-    for (uint32_t i = 0; ok && i < count; i++)
-        ok = add_moment(slides, &moments, i, count + is_limited);
+    for (uint32_t i = 0; ok && i < count; i++) {
+        moments_show(&moments, app, i);
+        ok = add(slides, i, count + is_limited);
+    }
     if (ok && is_limited) ok = add_time(slides, SIM_TIME_MAX, count, count + 1);
     moments_deinit(&moments);
     return ok && render_check_names(app, &slides->err);
@@ -165,7 +185,8 @@ int render_slides(App *app, const Options *given)
     if (!slides.painter) return render_fail(&slides.err);
     if (options.pictures.format == RENDER_PDF) slides.pdf = document_create_pdf(slides.painter);
     app->ui.paused = true;
-    bool ok = app->lesson.is_shown     ? add_beats(&slides)
+    bool ok = app->walk.is_open        ? add_steps(&slides)
+              : app->lesson.is_shown   ? add_beats(&slides)
               : options.pictures.times ? add_times(&slides)
                                        : add_moments(&slides);
     progress_clear(&slides.progress);

@@ -130,12 +130,14 @@ static void refuse_trace(const char *name, const Error *reason)
     exit(2);
 }
 
-/* The timeline shows all records, so they are read at once. Keyframes are read when a seek needs them. */
-static bool open_trace_file(Source *source, const char *path, ByteWriter *bytes, Error *err)
+/* Damage in the records that are read at once is an ordinary error. Keyframes are read when a seek needs them. */
+static bool open_trace_file(Source *source, const char *path, ByteWriter *bytes, uint64_t most,
+                            Error *err)
 {
     Error reason = {{0}};
     Trace *trace = trace_open(bytes, path, refuse_trace, &reason);
-    if (trace && !trace_reach(trace, trace_count(trace), &reason)) {
+    if (trace &&
+        !trace_reach(trace, trace_count(trace) < most ? trace_count(trace) : most, &reason)) {
         trace_destroy(trace);
         trace = NULL;
     }
@@ -150,7 +152,9 @@ bool source_open(Source *source, const char *path, const SourceOptions *options,
     if (!bytes) return false;
     if (is_script(path, bytes, size)) return take_script(source, path, bytes, size, options, err);
     ByteWriter file = {.bytes = (uint8_t *)bytes, .size = size, .capacity = size};
-    if (!open_trace_file(source, path, &file, err)) return false;
+    if (!open_trace_file(source, path, &file,
+                         options->reads_lazily ? SOURCE_FIRST_RECORDS : UINT64_MAX, err))
+        return false;
     source->guard = child_try;
     return true;
 }

@@ -5,6 +5,8 @@
 #include "lua/run/replay.h"
 #include "lua/run/runner.h"
 
+#define SOURCE_FIRST_RECORDS 100000U
+
 typedef struct SourceOptions {
     uint64_t seed;
     bool has_level;
@@ -17,6 +19,7 @@ typedef struct SourceOptions {
     ScriptSkippedFault spared; /* a fault that this future does not have */
     ScriptPause pause;
     ScriptWatchdog *watchdog;
+    bool reads_lazily; /* of a trace, only SOURCE_FIRST_RECORDS are read when it is opened */
 } SourceOptions;
 
 /* A command given by hand, kept so that the run can be done again without the last one. */

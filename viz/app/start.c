@@ -170,7 +170,8 @@ Destination start_choose_file(Start *start, const char *path)
 
 bool start_open_run(Start *start, App *app)
 {
-    AppOptions options = {.source.seed = start->seed, .theme = start->screen.theme};
+    AppOptions options = {.source = {.seed = start->seed, .reads_lazily = true},
+                          .theme = start->screen.theme};
     const LessonScreen *screen = &app->lesson.screen;
     Error err = {{0}};
     const char *path = text_chars(&start->path);
@@ -183,6 +184,7 @@ bool start_open_run(Start *start, App *app)
     }
     app->leads_back = true;
     live_open_free_play(app, true);
+    if (screen->course.number == 0 && walkthrough_open(app)) return true;
     /* The lesson may have had more beats when the progress was saved. */
     if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) {
         app->lesson.has_reached_end = false;

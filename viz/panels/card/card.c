@@ -1,7 +1,7 @@
 /* card.c -- the card under the stage: what the script says. question.c draws what it asks.
  *
  * Full form: narration at the left, the question with its numbered choices at the right. Small
- * form: either, never both. Without a script's words its place shows which messages are under way
+ * form: either, never both. Without a script's words it shows the sentence of the episode
  * (view tokens §5). */
 #include "viz/panels/card/card.h"
 
@@ -98,6 +98,8 @@ static void draw_narration(const Ui *draw, const Model *model, const UiState *ui
     Told told = what_is_told(model, ui);
     step_title(model, &told, &title);
     card_sentence(model, ui, &words);
+    if (words.size == 0 && ui->caption && !ui->question_open)
+        text_append(&words, "%s", ui->caption);
     float pad = full ? PADDING : PADDING_SMALL;
     float left = rect.x + pad, width = rect.w - 2 * pad;
     float height = full ? 80 : rect.h - 32;
@@ -121,44 +123,6 @@ static void draw_narration(const Ui *draw, const Model *model, const UiState *ui
     text_deinit(&words);
 }
 
-/* --- without words: what is under way --- */
-
-/* Below level 2 a trace has the rare messages only. */
-static bool is_recorded(const Model *model, MsgKind kind)
-{
-    uint8_t level = trace_header(model->trace)->level;
-    bool is_common = kind == MSG_PING || kind == MSG_PONG || kind == MSG_REPL;
-    return level >= 2 || (level == 1 && !is_common);
-}
-
-static void draw_filters(const Ui *draw, const Model *model, Rect rect, bool full)
-{
-    const uint32_t *counts = model->state.flights.of_kind;
-    float pad = full ? PADDING : PADDING_SMALL;
-    float x = rect.x + pad, y = rect.y + (full ? 32 : 24);
-    label_draw(draw, (Point){x, y}, ALIGN_LEFT, TYPE_LABEL, draw->theme->text3,
-               is_recorded(model, MSG_PING) ? "Messages in flight"
-                                            : "Messages in flight (–: not in this trace)");
-    float row = y + (full ? 32 : 24);
-    for (uint32_t kind = 0; kind < MSG_COUNT; kind++) {
-        char count[16];
-        const char *word = msg_word((MsgKind)kind);
-        if (kind == MSG_PUBLISH || kind == MSG_MODULE || kind == MSG_PUBLISHSHARD) continue;
-        if (is_recorded(model, (MsgKind)kind)) snprintf(count, sizeof(count), "%u", counts[kind]);
-        else snprintf(count, sizeof(count), "–");
-        float width =
-            label_width(draw, TYPE_BODY_STRONG, word) + label_width(draw, TYPE_TABLE, count) + 37;
-        if (x + width > rect_right(rect) - pad) {
-            x = rect.x + pad;
-            row += 34;
-        }
-        if (row > rect_bottom(rect) - 14) return;
-        x += control_filter(draw, (Point){x, row}, word, count,
-                            counts[kind] ? CONTROL_CHOSEN : CONTROL_NORMAL, ACTION_NONE) +
-             8;
-    }
-}
-
 void scene_card(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                 const TextMetrics *metrics)
 {
@@ -168,7 +132,6 @@ void scene_card(DrawList *list, const Model *model, const UiState *ui, const Lay
     Rect rect = layout->card;
     draw.hits = &hits; /* so that buttons light up under the mouse */
     bool asks = card_question(model, ui, &question);
-    bool speaks = model->state.say_seq > 0 || model->state.step_seq > 0;
     Rect plan;
     bool has_plan = procedure_card_rect(model, ui, layout, &plan);
     ui_card(&draw, rect);
@@ -177,8 +140,6 @@ void scene_card(DrawList *list, const Model *model, const UiState *ui, const Lay
         if (left.w > 0) draw_narration(&draw, model, ui, left, true);
         if (left.w > 0) ui_divider_v(&draw, plan.x, rect.y + 19, rect.h - 38);
         procedure_draw_card(&draw, model, ui, layout, plan);
-    } else if (!asks && !speaks) {
-        draw_filters(&draw, model, rect, layout->full);
     } else if (!layout->full) {
         /* Whatever came last: the question, its answer or a sentence. */
         if (asks && (question.is_open || model->state.say_seq < question.since))

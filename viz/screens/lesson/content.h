@@ -23,6 +23,7 @@ typedef enum ContentKind {
     CONTENT_FIELD,  /* it holds `value` */
     CONTENT_BACK,
     CONTENT_NEXT,
+    CONTENT_ALTERNATIVE, /* words for what is drawn; only for screen readers */
     CONTENT_KIND_COUNT
 } ContentKind;
 

@@ -21,6 +21,8 @@ typedef struct Prose {
 uint32_t prose_lines(LessonScreen *screen, Prose prose, TraceText text);
 float prose_width(LessonScreen *screen, Prose prose, TraceText text); /* of its widest line */
 void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText text);
+void prose_draw_emphasized(LessonScreen *screen, Prose prose, Point top_left, TraceText text,
+                           Color emphasis);
 /* The main text of a beat. Returns its top: a third line takes room from the figure. */
 float sentence_draw(LessonScreen *screen, TraceText text);
 

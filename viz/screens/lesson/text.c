@@ -103,10 +103,17 @@ float prose_width(LessonScreen *screen, Prose prose, TraceText text)
 
 void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText text)
 {
+    prose_draw_emphasized(screen, prose, top_left, text, prose.color);
+}
+
+void prose_draw_emphasized(LessonScreen *screen, Prose prose, Point top_left, TraceText text,
+                           Color emphasis)
+{
     Text copy = {0};
     Ui ui = ui_of(screen);
     RichStyle style = style_of(screen, prose);
     text_append_bytes(&copy, text.chars, text.size);
+    style.bold_color = emphasis;
     break_well(screen, prose, &copy);
     diagram_object(&screen->page, OBJECT_LABEL, HOST_NONE, "");
     rich_draw(&ui, (Rect){top_left.x, top_left.y, prose.width, 0}, &style, text_chars(&copy));

@@ -13,8 +13,9 @@
 
 #include <string.h>
 
-#define RECENT_EVENTS 256u
-#define CLIENT_WIDTH  200.0f /* of the area for each client; half as much again beside a partition */
+#define ANIMATED_HOSTS 120U /* more would take too long to match between two stills */
+#define RECENT_EVENTS  256u
+#define CLIENT_WIDTH   200.0f /* of the area for each client; half as much again beside a partition */
 
 /* A range of keys has no cards, nor have the keys of a load. The other options belong to their own
  * kind of figure. */
@@ -141,6 +142,13 @@ static uint64_t shape_of(const Diagram *still)
 
 void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *source)
 {
+    FigureInput input = input_of(live, source);
+    live_figure_show(list, live, source, &input);
+}
+
+void live_figure_show(DrawList *list, LiveScreen *live, const MotionSource *source,
+                      const FigureInput *input)
+{
     LiveFigure *figure = &live->figure;
     bool is_changing = figure->elapsed < figure->change_ms;
     if (!is_changing) {
@@ -148,12 +156,11 @@ void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *sour
         figure->before = figure->still;
         figure->still = spare;
     }
-    FigureInput input = input_of(live, source);
-    ShardPalette palette = figure_palette(&input, source->theme);
-    figure_draw_with(&figure->still, &input, source->metrics, &palette);
+    ShardPalette palette = figure_palette(input, source->theme);
+    figure_draw_with(&figure->still, input, source->metrics, &palette);
     uint64_t shape = shape_of(&figure->still);
     if (shape != figure->shape && !is_changing && !live->is_still &&
-        figure->before.objects.count > 0) {
+        figure->before.objects.count > 0 && source->model->hosts.count <= ANIMATED_HOSTS) {
         TransitionTime time = transition_time(&figure->before, &figure->still);
         figure->change_ms = time.travel + time.change;
         figure->elapsed = 0;

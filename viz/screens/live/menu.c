@@ -149,7 +149,7 @@ static void draw_ring(Diagram *page, Rect bounds, Stroke stroke)
     draw_rect(&page->list, rect_inset(bounds, -RING_GAP, -RING_GAP), 18, COLOR_NONE, stroke);
 }
 
-static Rect place_menu(const NodeMenu *menu, TextStyle style)
+static Rect place_menu(const NodeMenu *menu, TextStyle style, Rect grid)
 {
     float width = WIDTH_MIN;
     for (uint32_t i = 0; i < menu->count; i++)
@@ -158,7 +158,7 @@ static Rect place_menu(const NodeMenu *menu, TextStyle style)
     if (menu->note) width = fmaxf(width, diagram_text_width(&menu->page, style, menu->note));
     Rect rect = {.w = width + 2 * PADDING,
                  .h = (float)(1 + (menu->note ? 1 : menu->count)) * ROW_HEIGHT + 12};
-    Rect anchor = menu->anchor, room = rect_inset(LESSON_GRID, 16, 16);
+    Rect anchor = menu->anchor, room = rect_inset(grid, 16, 16);
     if (anchor.w <= 0) anchor = (Rect){(room.w - rect.w) / 2, FIGURE_AREA.y + 80, 0, 0};
     rect.x = rect_right(anchor) + MENU_GAP;
     if (rect_right(rect) > rect_right(room)) rect.x = fmaxf(anchor.x - MENU_GAP - rect.w, room.x);
@@ -166,12 +166,12 @@ static Rect place_menu(const NodeMenu *menu, TextStyle style)
     return rect;
 }
 
-static void draw_menu(NodeMenu *menu, LessonScreen *lesson, Transform to_window)
+static void draw_menu(NodeMenu *menu, LessonScreen *lesson, Rect grid, Transform to_window)
 {
     Diagram *page = &menu->page;
     const Theme *colors = &page->colors;
     TextStyle style = {.weight = WEIGHT_SEMIBOLD, .width = LABEL_WIDTH};
-    Rect rect = place_menu(menu, style), rest = rect_inset(rect, PADDING, 6);
+    Rect rect = place_menu(menu, style, grid), rest = rect_inset(rect, PADDING, 6);
     page->background = colors->raised;
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "menu");
     draw_rect(&page->list, rect, 14, colors->raised, stroke_solid(colors->text3, 2));
@@ -201,9 +201,9 @@ static void draw_menu(NodeMenu *menu, LessonScreen *lesson, Transform to_window)
 }
 
 void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const Diagram *still,
-                     float width, float height)
+                     Rect grid, Rect window)
 {
-    Transform to_window = transform_fit(LESSON_GRID, (Rect){0, 0, width, height});
+    Transform to_window = transform_fit(grid, window);
     Diagram *page = &menu->page;
     diagram_begin(page, lesson->source.metrics, &lesson->page.palette);
     for (uint32_t i = 0; i < still->objects.count; i++) {
@@ -217,7 +217,7 @@ void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const
                   stroke_solid(page->colors.text3, 2));
     if (menu->is_open && menu->host < lesson->source.model->hosts.count) {
         draw_ring(page, bounds_of(lesson, still, menu->host), stroke_solid(page->colors.text, 3));
-        draw_menu(menu, lesson, to_window);
+        draw_menu(menu, lesson, grid, to_window);
     }
     diagram_finish(page);
     draw_copy(list, &page->list, 0, page->list.items.count, to_window, 1);

@@ -34,6 +34,6 @@ void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure);
 void node_menu_content(const NodeMenu *menu, const Model *model, Content *content);
 /* Adds the menu to the frame of `lesson`, with hits for its rows and for the hosts of the still. */
 void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const Diagram *still,
-                     float width, float height);
+                     Rect grid, Rect window);
 
 #endif

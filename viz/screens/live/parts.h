@@ -9,6 +9,9 @@
 
 /* figure.c: appends the still of the model's moment, or the transition to it. */
 void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *source);
+/* The same for any prepared input. */
+void live_figure_show(DrawList *list, LiveScreen *live, const MotionSource *source,
+                      const FigureInput *input);
 
 /* card.c */
 void live_card_draw(const LiveScreen *live, LessonScreen *lesson);

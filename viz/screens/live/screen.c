@@ -112,6 +112,7 @@ static uint32_t list_buttons(const LiveScreen *live, const Model *model,
 {
     uint32_t count = 0;
     if (live->has_lesson) buttons[count++] = (Button){"Back to the lesson", LIVE_BACK, true};
+    else if (live->has_walkthrough) buttons[count++] = (Button){"Walkthrough", LIVE_BACK, true};
     if (!live->is_free) {
         buttons[count++] = (Button){"Play on", LIVE_PLAY_ON, true};
         return count;

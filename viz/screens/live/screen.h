@@ -59,7 +59,7 @@ typedef struct LiveScreen {
     uint32_t first_cause, first_repair; /* on the card, if not all fit */
     Text event;                         /* what the user did last, or why it was refused */
     bool is_free;                       /* it has the buttons of free play */
-    bool has_card, has_lesson, is_stopped, is_still;
+    bool has_card, has_lesson, has_walkthrough, is_stopped, is_still;
 } LiveScreen;
 
 /* Appends the frame for a window of this size. The model of `lesson` is that of the live run. */

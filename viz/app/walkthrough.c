@@ -1,0 +1,298 @@
+/* walkthrough.c -- steps, time and frames; see walkthrough.h. */
+#include "viz/app/app.h"
+
+#include "sim/trace/record.h"
+
+#include <math.h>
+
+#define STEP_MS_MIN     4000U
+#define STEP_MS_MAX     8000U
+#define SLOT_STEP_MS    2500U
+#define EVENT_MS        4000U
+#define INSTANT         SIM_MS /* a shorter step is shown as one still */
+#define RECORDS_A_FRAME 10000U
+
+static Moment now_of(const App *app)
+{
+    return (Moment){app->model.state.seq, app->model.time};
+}
+
+static const WalkStep *present_step(const App *app)
+{
+    return &app->walk.screen.steps.items[app->walk.screen.step];
+}
+
+/* --- moving --- */
+
+/* A question that the viewer has gone past counts as skipped. */
+static void settle(App *app)
+{
+    WalkScreen *screen = &app->walk.screen;
+    walkthrough_read_to(app, now_of(app));
+    screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
+    app->time = app->model.time;
+    question_settle(app);
+    if (app->ui.question_open && walk_screen_episode(screen)->kind != EPISODE_QUESTION) {
+        bool was_paused = app->ui.paused;
+        play_pass_over(app);
+        app->ui.paused = was_paused;
+    }
+}
+
+static void move_to(App *app, Moment moment)
+{
+    model_seek_moment(&app->model, moment.seq, moment.time);
+    app->walk.held_ms = 0;
+    app->dirty = true;
+    settle(app);
+}
+
+static void jump_to(App *app, uint32_t step, Moment moment)
+{
+    Walkthrough *walk = &app->walk;
+    walk->screen.step = step;
+    walk->screen.followed.count = walk->wanted = 0;
+    walk->has_jumped = true;
+    move_to(app, moment);
+}
+
+void walkthrough_go_to(App *app, uint32_t step, bool is_final)
+{
+    Walkthrough *walk = &app->walk;
+    uint32_t last = walk->screen.steps.count - 1;
+    walk->wanted = step < UINT32_MAX ? step + 1 : step;
+    walk->wants_final = is_final;
+    app->ui.paused = app->dirty = true;
+    if ((is_final || step >= last) && walkthrough_has_work(app)) return;
+    if (app->ui.is_served && step > last) {
+        walkthrough_seek(app, SIM_TIME_MAX);
+        app->ui.paused = false;
+        return;
+    }
+    if (step > last) step = last;
+    jump_to(app, step, walk->screen.steps.items[step].shown);
+}
+
+void walkthrough_play_step(App *app, uint32_t step)
+{
+    const WalkStep *played = &app->walk.screen.steps.items[step];
+    bool is_instant = played->end.time - played->begin.time < INSTANT && played->slot.count == 0;
+    Moment begin = is_instant ? played->shown : played->begin;
+    if (!is_instant && begin.seq == 0) begin.seq = trace_last_at(app->source.trace, begin.time);
+    jump_to(app, step, begin);
+    app->ui.paused = walk_screen_episode(&app->walk.screen)->kind == EPISODE_END;
+}
+
+void walkthrough_seek(App *app, SimTime time)
+{
+    Moment read = app->walk.read;
+    jump_to(app, UINT32_MAX,
+            time < read.time ? (Moment){trace_last_at(app->source.trace, time), time} : read);
+}
+
+void walkthrough_follow(App *app, uint16_t slot)
+{
+    Walkthrough *walk = &app->walk;
+    const Episode *episode = walk_screen_episode(&walk->screen);
+    const SlotMigration *migration =
+        migrations_last(&app->index.facts->migrations, episode->end.seq);
+    SlotWalk found;
+    while (migration && !slot_walk_find(&app->index, migration, slot, &found))
+        migration = migration->begin.seq > episode->record
+                        ? migrations_last(&app->index.facts->migrations, migration->begin.seq - 1)
+                        : NULL;
+    if (!migration) {
+        text_clear(&app->live.screen.event);
+        text_append(&app->live.screen.event, "Slot %u has not begun to move.", slot);
+        return;
+    }
+    walk->resume = now_of(app);
+    jump_to(app, walk->screen.step, found.steps[0].at);
+    walk->screen.followed = found;
+    app->ui.paused = false;
+}
+
+void walkthrough_stop_following(App *app)
+{
+    if (app->walk.screen.followed.count == 0) return;
+    jump_to(app, UINT32_MAX, app->walk.resume);
+    app->ui.paused = true;
+}
+
+/* --- opening --- */
+
+bool walkthrough_is_shown(const App *app)
+{
+    return app->walk.is_open && app->lesson.is_shown && !app->live.is_open;
+}
+
+bool walkthrough_open(App *app)
+{
+    Walkthrough *walk = &app->walk;
+    if (lesson_is_available(app) || app->live.is_open) return false;
+    walk->screen.lesson = &app->lesson.screen;
+    walk->screen.live = &app->live.screen;
+    walk->screen.ui = &app->ui;
+    walk->is_open = app->lesson.is_shown = true;
+    app->live.screen.figure.subject = HOST_NONE;
+    text_clear(&app->live.screen.event);
+    lesson_bind_screen(app);
+    source_run_script(&app->source, 0);
+    if (app->model.state.seq == 0) model_seek(&app->model, 0);
+    jump_to(app, app->model.time > 0 ? walk->screen.step : 0, now_of(app));
+    if (app->model.time == 0 && walk->screen.step > 0) walkthrough_play_step(app, 0);
+    return true;
+}
+
+void walkthrough_toggle_dashboard(App *app)
+{
+    if (!app->lesson.is_shown) {
+        walkthrough_open(app);
+        return;
+    }
+    while (app->walk.pending.action) walkthrough_work(app, NULL);
+    app->lesson.is_shown = app->live.menu.is_open = false;
+    app->index.limit = 0;
+    app->ui.paused |= !app->ui.is_served;
+    play_settle(app);
+    app_message(app, "V returns to the walkthrough.");
+}
+
+/* --- frames --- */
+
+static uint64_t first_unanswered(const App *app)
+{
+    for (uint32_t i = 0; i < app->index.questions.count; i++) {
+        uint64_t seq = app->index.questions.items[i].seq;
+        if (seq >= app->model.state.seq && question_answered(app, seq) == 0) return seq;
+    }
+    return 0;
+}
+
+void walkthrough_frame(App *app)
+{
+    Walkthrough *walk = &app->walk;
+    WalkScreen *screen = &walk->screen;
+    const Source *source = &app->source;
+    settle(app);
+    screen->hidden_after = first_unanswered(app);
+    screen->can_undo = source->by_hand.count > 0;
+    screen->problem =
+        source->status == SCRIPT_FAILED ? source->failure : source_limit_label(source);
+    screen->status = walk->pending.action ? "replaying up to your change"
+                     : walk->wanted == 0  ? NULL
+                     : source->script     ? "simulating"
+                                          : "reading the trace";
+    app->live.screen.is_still = app->lesson.is_still || walk->has_jumped;
+    if (walk->has_jumped) app->live.screen.figure.change_ms = 0;
+    walk->has_jumped = false;
+    walk_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
+}
+
+const char *walkthrough_caption(App *app)
+{
+    WalkScreen *screen = &app->walk.screen;
+    if (lesson_is_available(app)) return NULL;
+    walkthrough_read_to(app, now_of(app));
+    episodes_caption_at(screen->episodes, &app->model.state, app->model.time, &screen->caption);
+    if (screen->caption.effect.size > 0)
+        text_append(&screen->caption.event, "\n%s", text_chars(&screen->caption.effect));
+    return text_chars(&screen->caption.event);
+}
+
+/* --- playing --- */
+
+static void play_next(App *app)
+{
+    const WalkScreen *screen = &app->walk.screen;
+    bool had_slot = walk_screen_slot(screen) != NULL;
+    if (screen->step + 1 == screen->steps.count) return;
+    walkthrough_play_step(app, screen->step + 1);
+    app->walk.has_jumped = had_slot || walk_screen_slot(screen);
+}
+
+/* The steps of a slot are microseconds apart, so each is held. */
+static void play_slot(App *app, const SlotWalk *slot)
+{
+    uint32_t next = 0;
+    if (app->walk.held_ms < SLOT_STEP_MS) return;
+    while (next < slot->count && !moment_precedes(now_of(app), slot->steps[next].at)) next++;
+    if (next < slot->count) move_to(app, slot->steps[next].at);
+    else if (app->walk.screen.followed.count > 0) walkthrough_stop_following(app);
+    else play_next(app);
+}
+
+/* Time passes more slowly where a frame would have too many records. */
+static void advance(App *app, SimSpan span, Moment end)
+{
+    Moment now = now_of(app);
+    Moment next = {0, now.time + span};
+    if (next.time >= end.time) next = end;
+    else next.seq = trace_last_at(app->source.trace, next.time);
+    if (next.seq > now.seq + RECORDS_A_FRAME) {
+        TraceRecord record;
+        trace_get(app->source.trace, now.seq + RECORDS_A_FRAME, &record);
+        next = (Moment){record.seq, record.time};
+    }
+    move_to(app, next);
+}
+
+static void play(App *app, uint32_t wall_ms)
+{
+    Walkthrough *walk = &app->walk;
+    const WalkStep *step = present_step(app);
+    const SlotWalk *slot = walk_screen_slot(&walk->screen);
+    SimSpan span = step->end.time - step->begin.time;
+    bool is_last = walk->screen.step + 1 == walk->screen.steps.count;
+    walk->held_ms += wall_ms;
+    walk->screen.speed = 0;
+    if (slot) {
+        play_slot(app, slot);
+    } else if (span < INSTANT) {
+        if (is_last) app->ui.paused = walk->has_ended;
+        else if (walk->held_ms >= STEP_MS_MIN) play_next(app);
+    } else {
+        double ms = (double)span / SIM_MS; /* of the last step, only a lower bound is known */
+        walk->screen.speed = is_last ? 1 : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
+        if (moment_precedes(now_of(app), step->end))
+            advance(app, (SimSpan)(walk->screen.speed * wall_ms * SIM_MS), step->end);
+        else play_next(app);
+    }
+}
+
+/* With real clients, the gateway moves the time. */
+static bool is_playing(const App *app)
+{
+    const LessonScreen *lesson = &app->lesson.screen;
+    if (app->ui.is_served) return app->walk.screen.followed.count > 0;
+    return !app->ui.paused && !app->ui.question_open && !app->live.menu.is_open &&
+           !lesson->is_blank && !lesson->shows_keys && !app->walk.is_dragging &&
+           !app->walk.pending.action;
+}
+
+static bool is_animated(const App *app)
+{
+    const LiveScreen *live = &app->live.screen;
+    return live->figure.elapsed < live->figure.change_ms || live->event.size > 0;
+}
+
+bool walkthrough_is_busy(const App *app)
+{
+    return is_playing(app) || is_animated(app) || app->walk.wanted > 0 || walkthrough_has_work(app);
+}
+
+void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
+{
+    Walkthrough *walk = &app->walk;
+    LiveScreen *live = &app->live.screen;
+    if (!walkthrough_is_busy(app)) return;
+    app->dirty = true;
+    live->figure.elapsed += wall_ms;
+    walk->event_ms = live->event.size > 0 ? walk->event_ms + wall_ms : 0;
+    if (walk->event_ms > EVENT_MS) text_clear(&live->event);
+    walkthrough_work(app, wall);
+    if (!walkthrough_is_shown(app)) return;
+    settle(app);
+    if (walk->wanted > 0) walkthrough_go_to(app, walk->wanted - 1, walk->wants_final);
+    else if (wall_ms > 0 && is_playing(app)) play(app, wall_ms);
+}

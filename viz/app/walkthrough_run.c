@@ -1,0 +1,219 @@
+/* walkthrough_run.c -- simulates, reads and changes the run in slices; see walkthrough.h. */
+#include "viz/app/app.h"
+
+#include "sim/trace/record.h"
+#include "viz/app/actions.h"
+#include "viz/scene/markup.h"
+
+#define WORK_MS        8U   /* of wall time between two frames */
+#define URGENT_WORK_MS 40U  /* while the viewer waits for it */
+#define SLICE_WORK     400U /* events and records */
+#define SLICE_MIN      ((SimSpan)50)
+#define SLICE_MAX      ((SimSpan)400 * SIM_MS) /* divided by the number of hosts */
+#define READ_RECORDS   2000U
+#define AHEAD_SPAN     ((SimSpan)600 * SIM_SEC)
+#define AHEAD_RECORDS  2000000U
+#define WANTED_FACTOR  10U /* so much further ahead is a wanted step looked for */
+#define AFTERMATH      ((SimSpan)45 * SIM_SEC)
+
+/* --- reading --- */
+
+void walkthrough_forget_run(App *app)
+{
+    Walkthrough *walk = &app->walk;
+    if (walk->screen.episodes) episodes_destroy(walk->screen.episodes);
+    walk->screen.episodes = NULL;
+    walk->read = (Moment){0};
+    walk->has_ended = false;
+    walk->screen.followed.count = walk->wanted = 0;
+}
+
+static Moment end_of(const Source *source)
+{
+    return (Moment){trace_count(source->trace), source_end(source)};
+}
+
+static bool is_simulated(const App *app)
+{
+    const Source *source = &app->source;
+    return (source->status != SCRIPT_RUNNING || source->limit.text[0]) && !app->ui.is_served &&
+           !app->walk.pending.action && source_end(source) >= app->walk.run_until;
+}
+
+void walkthrough_read_to(App *app, Moment moment)
+{
+    Walkthrough *walk = &app->walk;
+    WalkScreen *screen = &walk->screen;
+    if (moment_precedes(moment, walk->read)) moment = walk->read;
+    /* Behind other screens the cluster can run on after its script. */
+    bool has_ended = (walk->has_ended || walkthrough_is_shown(app)) && is_simulated(app) &&
+                     !moment_precedes(moment, end_of(&app->source));
+    if (screen->episodes && has_ended == walk->has_ended && !moment_precedes(walk->read, moment))
+        return;
+    if (walk->has_ended) walkthrough_forget_run(app);
+    if (!screen->episodes) screen->episodes = episodes_create(app->source.trace);
+    if (app->index.limit > 0 && app->index.limit < moment.seq) app->index.limit = moment.seq;
+    run_index_update(&app->index, app->source.trace);
+    episodes_update(screen->episodes, moment, has_ended);
+    walk->read = moment;
+    walk->has_ended = has_ended;
+    walk_steps_read(&screen->steps, screen->episodes, &app->index);
+    screen->step = walk_steps_find(&screen->steps, (Moment){app->model.state.seq, app->model.time},
+                                   screen->step);
+}
+
+/* The model follows, so that a later jump need not wait for it. */
+static void read_slice(App *app)
+{
+    Moment until = end_of(&app->source);
+    if (until.seq > app->walk.read.seq + READ_RECORDS) {
+        TraceRecord record;
+        trace_get(app->source.trace, app->walk.read.seq + READ_RECORDS, &record);
+        until = (Moment){record.seq, record.time};
+    }
+    model_prepare(&app->model, READ_RECORDS);
+    walkthrough_read_to(app, until);
+}
+
+void walkthrough_complete(App *app)
+{
+    source_reach(&app->source, SIM_TIME_MAX);
+    source_run(&app->source, app->walk.run_until);
+    walkthrough_read_to(app, end_of(&app->source));
+}
+
+/* --- simulating --- */
+
+static uint64_t work_done(const Source *source)
+{
+    return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
+}
+
+static bool can_simulate(const App *app)
+{
+    const Source *source = &app->source;
+    uint64_t factor = app->walk.wanted > 0 ? WANTED_FACTOR : 1;
+    if (app->walk.pending.action) return source_end(source) < app->walk.pending_at;
+    return !is_simulated(app) && !app->ui.is_served &&
+           source_end(source) < app->time + factor * AHEAD_SPAN &&
+           trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
+}
+
+/* After a mass failure a microsecond holds thousands of events, so the slices follow the work that they find. */
+static void simulate_slice(App *app)
+{
+    Walkthrough *walk = &app->walk;
+    Source *source = &app->source;
+    SimSpan longest = SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
+    SimTime until = source_end(source) + SLICE_MIN + walk->slice;
+    uint64_t before = work_done(source);
+    if (walk->pending.action)
+        source_follow(source, until < walk->pending_at ? until : walk->pending_at, &walk->replayed);
+    else if (source->status == SCRIPT_RUNNING) source_run_script(source, until);
+    else source_run(source, until < walk->run_until ? until : walk->run_until);
+    uint64_t work = work_done(source) - before;
+    walk->slice = work > SLICE_WORK ? walk->slice * SLICE_WORK / work : 2 * walk->slice + SLICE_MIN;
+    if (walk->slice > longest) walk->slice = longest;
+}
+
+/* --- changes --- */
+
+static void refuse(App *app, const char *reason)
+{
+    text_clear(&app->live.screen.event);
+    markup_escape(reason, &app->live.screen.event);
+}
+
+static void carry_out(App *app)
+{
+    Walkthrough *walk = &app->walk;
+    LiveCommand command = walk->pending;
+    const Source *source = &app->source;
+    source_follow(&app->source, walk->pending_at, &walk->replayed);
+    walkthrough_read_to(app, end_of(source));
+    walkthrough_seek(app, walk->pending_at);
+    walk->pending.action = 0;
+    walk->event_ms = 0;
+    script_warnings(source->script, &app->live.warning_count);
+    app->ui.paused = (int)command.action == WALK_UNDO;
+    if (command.action == LIVE_OPEN) live_open_present(app);
+    else if (!app->ui.paused) live_act(app, command);
+    uint32_t count = source->by_hand.count;
+    walk->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;
+}
+
+/* Replaces the run with one that has not begun, and has the user's commands up to this time. */
+static bool rewind_run(App *app, SimTime time, bool keeps_last)
+{
+    Source copy;
+    Source original = app->source;
+    Error err = {{0}};
+    while (!keeps_last && original.by_hand.count > 0 &&
+           original.by_hand.items[original.by_hand.count - 1].time == time)
+        original.by_hand.count--;
+    if (!source_copy(&copy, &original, time, &err)) {
+        source_close(&copy);
+        refuse(app, err.text);
+        return false;
+    }
+    source_close(&app->source);
+    app->source = copy;
+    app->walk.replayed = 0;
+    hand_take_run(app, 0);
+    return true;
+}
+
+void walkthrough_command(App *app, LiveCommand command)
+{
+    Walkthrough *walk = &app->walk;
+    const Source *source = &app->source;
+    bool is_undo = (int)command.action == WALK_UNDO;
+    app->live.menu.is_open = false;
+    if (walk->pending.action || (is_undo && (source->by_hand.count == 0 || app->ui.is_served)))
+        return;
+    SimTime time = is_undo ? source->by_hand.items[source->by_hand.count - 1].time : app->time;
+    if (source->script && !hand_can_change(app, time)) {
+        refuse(app, app->ui.message);
+        return;
+    }
+    bool is_present = source->script && time >= source_end(source) && !is_undo;
+    walk->replayed = source->by_hand.count;
+    if (!is_present && !rewind_run(app, time, !is_undo)) return;
+    text_clear(&app->live.screen.event);
+    walk->pending = command;
+    walk->pending_at = time;
+    if (is_present) carry_out(app);
+    else walkthrough_seek(app, 0);
+}
+
+/* --- between two frames --- */
+
+static bool has_unread(const App *app)
+{
+    return moment_precedes(app->walk.read, end_of(&app->source));
+}
+
+bool walkthrough_has_work(const App *app)
+{
+    return app->walk.pending.action || has_unread(app) || can_simulate(app);
+}
+
+void walkthrough_work(App *app, const Wall *wall)
+{
+    Walkthrough *walk = &app->walk;
+    bool is_urgent = walk->wanted > 0 || walk->pending.action ||
+                     (!app->ui.paused && app->time >= walk->read.time);
+    uint64_t deadline = wall ? wall->last + (is_urgent ? URGENT_WORK_MS : WORK_MS) : 0;
+    do {
+        if (can_simulate(app) && trace_count(app->source.trace) < walk->read.seq + READ_RECORDS)
+            simulate_slice(app);
+        else if (has_unread(app)) read_slice(app);
+        else break;
+    } while (wall && wall->milliseconds(wall->state) < deadline);
+    if (has_unread(app)) read_slice(app);
+    if (walk->pending.action && (can_simulate(app) || has_unread(app)))
+        walkthrough_seek(app, walk->read.time);
+    else if (walk->pending.action) carry_out(app);
+    else if (app->source.by_hand.count > 0) live_report_warnings(app);
+    if (lesson_is_available(app)) lesson_show(app, 0); /* a large trace whose first beat is late */
+}

@@ -1,0 +1,140 @@
+/* caption.c -- the text below the figure, and the choices of a question. */
+#include "viz/screens/walkthrough/parts.h"
+
+#include "viz/scene/markup.h"
+
+#define WIDE_ROOM  600.0F
+#define CHOICE_GAP 8.0F
+
+/* --- reading --- */
+
+/* An answer stays for the rest of the episode in which it is given, or else comes at the end. */
+static void append_answer(WalkScreen *screen)
+{
+    const MotionSource *source = &screen->lesson->source;
+    const Episode *episode = walk_screen_episode(screen);
+    const IndexQuestion *asked = run_index_question(source->index, source->model->state.seq);
+    if (!asked || screen->ui->question_open || screen->ui->question_void) return;
+    bool is_due = asked->told == 0 ? episode->kind == EPISODE_END
+                                   : asked->told <= source->model->state.seq &&
+                                         asked->told_at >= episode->begin.time;
+    LessonQuestion question = lesson_question(screen->lesson, asked->seq);
+    int choice = screen->ui->prediction;
+    if (!is_due || asked->answer == 0 || asked->answer > question.count) return;
+    if (choice > 0)
+        text_append(&screen->note, choice == asked->answer ? "**Correct.** " : "**Not quite.** ");
+    text_append(&screen->note, "The answer: ");
+    markup_narration(source->model, question.choices[asked->answer - 1], &screen->note);
+}
+
+void walk_caption_read(WalkScreen *screen)
+{
+    const Model *model = screen->lesson->source.model;
+    const Episode *episode = walk_screen_episode(screen);
+    const SlotWalk *slot = walk_screen_slot(screen);
+    Caption *caption = &screen->caption;
+    caption->is_harmful = false;
+    if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
+    else if (model->state.seq == episode->shown.seq && model->time == episode->shown.time)
+        episodes_caption_of(screen->episodes, screen->steps.items[screen->step].episode,
+                            &model->state, caption);
+    else episodes_caption_at(screen->episodes, &model->state, model->time, caption);
+    if (screen->ui->question_open) text_clear(&caption->effect);
+    text_clear(&screen->note);
+    if (episode->kind == EPISODE_END) markup_escape(screen->problem.text, &screen->note);
+    if (screen->note.size == 0) text_append(&screen->note, "%s", text_chars(&screen->live->event));
+    if (screen->note.size == 0) append_answer(screen);
+}
+
+static LessonQuestion open_question(const WalkScreen *screen)
+{
+    if (!screen->ui->question_open) return (LessonQuestion){0};
+    return lesson_question(screen->lesson, screen->lesson->source.model->state.predict_seq);
+}
+
+void walk_caption_content(const WalkScreen *screen, Content *content)
+{
+    const Caption *caption = &screen->caption;
+    LessonQuestion question = open_question(screen);
+    bool has_problem = screen->problem.text[0] && walk_screen_episode(screen)->kind == EPISODE_END;
+    content_add(content, question.count > 0 ? CONTENT_QUESTION : CONTENT_SENTENCE,
+                live_text(&caption->event));
+    content_add(content, CONTENT_TEXT, live_text(&caption->effect))->mark =
+        caption->is_harmful ? CONTENT_WRONG : CONTENT_UNMARKED;
+    if (screen->note.size > 0)
+        content_add(content, has_problem ? CONTENT_WARNING : CONTENT_NOTE,
+                    live_text(&screen->note));
+    for (uint32_t i = 0; i < question.count; i++) {
+        ContentItem *item = content_add(content, CONTENT_CHOICE, question.choices[i]);
+        item->action = LESSON_CHOOSE;
+        item->argument = item->number = i + 1;
+    }
+}
+
+/* --- drawing --- */
+
+static float height_of(WalkScreen *screen, Prose prose, const Text *text)
+{
+    return text->size > 0 ? (float)prose_lines(screen->lesson, prose, live_text(text)) * prose.line
+                          : 0;
+}
+
+/* The largest type that fits, or the smallest. */
+static Prose fit(WalkScreen *screen, Rect room, float *height)
+{
+    bool is_wide = room.w > WIDE_ROOM;
+    Prose prose = {is_wide ? 30 : 20, 0, room.w, FONT_SANS_MEDIUM,
+                   screen->lesson->page.colors.text};
+    do {
+        prose.size -= 2;
+        prose.line = roundf(prose.size * (prose.size > 22 ? 1.36F : 1.28F));
+        *height = height_of(screen, prose, &screen->caption.event) +
+                  height_of(screen, prose, &screen->caption.effect) +
+                  height_of(screen, prose, &screen->note);
+    } while (*height > room.h && prose.size > (is_wide ? 22 : TEXT_SIZE_DENSE));
+    return prose;
+}
+
+float walk_caption_height(WalkScreen *screen, Rect room)
+{
+    float height;
+    fit(screen, room, &height);
+    return fmaxf(height, room.h);
+}
+
+void walk_caption_draw(WalkScreen *screen, Rect room)
+{
+    const Caption *caption = &screen->caption;
+    const Theme *colors = &screen->lesson->page.colors;
+    float height;
+    Prose prose = fit(screen, room, &height);
+    Point at = {room.x, fmaxf(fminf(room.y, rect_bottom(room) - height), FIGURE_AREA.y)};
+    prose_draw(screen->lesson, prose, at, live_text(&caption->event));
+    at.y += height_of(screen, prose, &caption->event);
+    prose_draw_emphasized(screen->lesson, prose, at, live_text(&caption->effect),
+                          caption->is_harmful ? colors->danger_text : colors->text);
+    at.y += height_of(screen, prose, &caption->effect);
+    prose.color = colors->text2;
+    prose_draw(screen->lesson, prose, at, live_text(&screen->note));
+}
+
+void walk_choices_draw(WalkScreen *screen, Rect room)
+{
+    LessonQuestion question = open_question(screen);
+    bool is_wide = room.w > WIDE_ROOM;
+    float row = room.h / fmaxf((float)question.count, 1);
+    Text label = {0};
+    for (uint32_t i = 0; i < question.count; i++) {
+        Rect rect = is_wide ? rect_column(room, i, question.count, CHOICE_GAP)
+                            : rect_inset(rect_take_top(&room, row), 0, 2);
+        text_clear(&label);
+        text_append(&label, "**%u.** %.*s", i + 1, (int)question.choices[i].size,
+                    question.choices[i].chars);
+        Prose prose = {TEXT_SIZE_LABEL, 24, rect.w - 20, FONT_SANS_MEDIUM, COLOR_NONE};
+        bool fits = is_wide && height_of(screen, prose, &label) < rect.h;
+        option_draw(screen->lesson, rect, live_text(&label), fits ? prose.size : TEXT_SIZE_DENSE,
+                    false);
+        hit_add(&screen->lesson->hits, rect, LESSON_CHOOSE, i + 1);
+    }
+    text_deinit(&label);
+}

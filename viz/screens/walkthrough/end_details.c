@@ -1,0 +1,183 @@
+/* end_details.c -- the lower halves of the end card: who was affected. Each has two rows and an axis. */
+#include "viz/screens/walkthrough/parts.h"
+
+#define HEADING_HEIGHT 54.0F
+#define AXIS_HEIGHT    30.0F
+#define CROSS_PITCH    11.6F
+
+typedef struct DetailRow {
+    Point left, right; /* of its heading */
+    Rect body;
+} DetailRow;
+
+static const TextStyle heading_style = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
+static const TextStyle value_style = {
+    .size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_RIGHT};
+
+static DetailRow row_of(Rect room, uint32_t index, uint32_t count)
+{
+    float height = (room.h - AXIS_HEIGHT) / (float)count;
+    float top = room.y + (float)index * height;
+    return (DetailRow){{room.x, top + 29},
+                       {rect_right(room), top + 29},
+                       {room.x, top + HEADING_HEIGHT, room.w, height - HEADING_HEIGHT}};
+}
+
+static void draw_axis(Diagram *diagram, Rect room, const char *first, const char *last)
+{
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .color = diagram->colors.text3};
+    diagram_label(diagram, (Point){room.x, rect_bottom(room) - 12}, style, "%s", first);
+    style.align = ALIGN_RIGHT;
+    diagram_label(diagram, (Point){rect_right(room), rect_bottom(room) - 12}, style, "%s", last);
+}
+
+/* --- clients --- */
+
+static void draw_client(Diagram *diagram, const Metrics *metrics, const StripRow *client,
+                        DetailRow row)
+{
+    MetricsRow sums = metrics_row(
+        metrics, METRIC_CLIENT, requests_client(metrics, client->client).number, 0, SIM_TIME_NEVER);
+    char text[80];
+    if (client->is_rest)
+        sums.failed = metrics_row(metrics, METRIC_ALL, 0, 0, SIM_TIME_NEVER).failed - sums.failed;
+    if (client->is_rest || sums.outage == 0)
+        snprintf(text, sizeof(text), "%s failed", count_text(sums.failed).chars);
+    else
+        snprintf(text, sizeof(text), "%s s, %s failed", impact_seconds(sums.outage).chars,
+                 count_text(sums.failed).chars);
+    TextStyle style = heading_style;
+    style.width = row.body.w - diagram_text_width(diagram, value_style, text) - 12;
+    diagram_label(diagram, row.left, style, "%s", client->name);
+    diagram_label(diagram, row.right, value_style, "%s", text);
+}
+
+void end_draw_clients(Diagram *diagram, const WalkScreen *screen, Rect room)
+{
+    const MotionSource *source = &screen->lesson->source;
+    StripRow clients[STRIP_ROWS_MAX];
+    uint32_t count = strip_rows(source->index->measure, clients);
+    char end[32];
+    for (uint32_t i = 0; i < count; i++) {
+        DetailRow row = row_of(room, i, count);
+        draw_client(diagram, source->index->measure, &clients[i], row);
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "requests");
+        strip_draw(diagram, source, &clients[i], (Stretch){0, source->model->time}, row.body);
+    }
+    snprintf(end, sizeof(end), "%s s", impact_seconds(source->model->time).chars);
+    if (count > 0) draw_axis(diagram, room, "0 s", end);
+}
+
+/* --- lost writes --- */
+
+static uint32_t count_columns(Rect body)
+{
+    return (uint32_t)((body.w - 12) / CROSS_PITCH);
+}
+
+static void draw_loss(Diagram *diagram, DetailRow row, uint64_t writes, uint64_t unit)
+{
+    uint32_t columns = count_columns(row.body);
+    diagram_label(diagram, row.right, value_style, "%s write%s", count_text(writes).chars,
+                  writes == 1 ? "" : "s");
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "lost writes");
+    draw_rect(&diagram->list, row.body, 6, diagram->colors.danger_bg, STROKE_NONE);
+    for (uint32_t i = 0; i < (writes + unit - 1) / unit; i++) {
+        uint32_t line = i / columns;
+        Point center = {row.body.x + 13 + (float)(i % columns) * CROSS_PITCH,
+                        row.body.y + 13 + (float)line * CROSS_PITCH};
+        symbol_cross(diagram, center, 3, diagram->colors.danger_text, 1.8F);
+    }
+}
+
+/* The node that has lost most, and the others. */
+void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
+{
+    const MotionSource *source = &screen->lesson->source;
+    const Discards *discards = &source->index->facts->discards;
+    uint64_t writes[2] = {0};
+    HostId hosts[2] = {0};
+    uint32_t nodes = 0;
+    for (uint32_t host = 0; host < source->model->hosts.count; host++) {
+        uint64_t lost = discards_within(discards, (HostId)host, (Stretch){0, SIM_TIME_NEVER});
+        if (lost == 0) continue;
+        nodes++;
+        hosts[1] = lost > writes[0] ? hosts[0] : (HostId)host;
+        writes[1] += lost > writes[0] ? writes[0] : lost;
+        if (lost <= writes[0]) continue;
+        hosts[0] = (HostId)host;
+        writes[0] = lost;
+    }
+    if (nodes == 0) return;
+    uint32_t count = nodes > 1 ? 2 : 1;
+    Rect body = row_of(room, 0, count).body;
+    uint64_t capacity = (uint64_t)count_columns(body) * (uint64_t)((body.h - 12) / CROSS_PITCH);
+    uint64_t unit = (writes[writes[1] > writes[0]] - 1) / capacity + 1;
+    char scale[64];
+    for (uint32_t i = 0; i < count; i++) {
+        DetailRow row = row_of(room, i, count);
+        TextStyle style = heading_style;
+        style.width = room.w * 0.55F;
+        if (i == 1 && nodes > 2)
+            diagram_label(diagram, row.left, style, "on %u other nodes", nodes - 1);
+        else
+            diagram_label(diagram, row.left, style, "on %s",
+                          source->model->state.hosts.items[hosts[i]].name);
+        draw_loss(diagram, row, writes[i], unit);
+    }
+    snprintf(scale, sizeof(scale), "one cross is %s write%s", count_text(unit).chars,
+             unit == 1 ? "" : "s");
+    draw_axis(diagram, room, scale, "");
+}
+
+/* --- owners --- */
+
+static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool is_new, Rect rect)
+{
+    const Theme *colors = &diagram->colors;
+    Color fill = diagram_fill(diagram, model_shard_of(model, owner));
+    if (is_new && diagram->palette.by_position) fill = colors->shard[HUE_AFFECTED];
+    TextStyle style = {.size = 18,
+                       .weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM,
+                       .align = ALIGN_CENTER,
+                       .color = is_new ? colors->ink : colors->text2,
+                       .on = is_new ? fill : color_mix(fill, colors->stage, 0.68F)};
+    const char *name = model->state.hosts.items[owner].name;
+    rect.w = rect.w > 5 ? rect.w - 1.5F : fmaxf(rect.w, 1);
+    draw_rect(&diagram->list, rect, 0, style.on, STROKE_NONE);
+    if (diagram_text_width(diagram, style, name) + 4 < rect.w)
+        diagram_text(diagram, rect_center(rect), style, name);
+}
+
+/* Draws the ranges whose owner differs from `others`, or those whose owner does not. */
+static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
+                        const HostId *others, bool are_new, Rect bar)
+{
+    float unit = bar.w / SLOT_COUNT;
+    for (uint32_t first = 0, end = 0; first < SLOT_COUNT; first = end) {
+        bool is_new = owners[first] != others[first];
+        while (end < SLOT_COUNT && owners[end] == owners[first] &&
+               (owners[end] != others[end]) == is_new)
+            end++;
+        if (is_new == are_new && owners[first] < model->hosts.count)
+            draw_owner(
+                diagram, model, owners[first], is_new,
+                (Rect){bar.x + (float)first * unit, bar.y, (float)(end - first) * unit, bar.h});
+    }
+}
+
+void end_draw_owners(Diagram *diagram, const WalkScreen *screen, Rect room)
+{
+    HostId owners[2][SLOT_COUNT];
+    episodes_owners(screen->episodes, owners[0], owners[1]);
+    for (uint32_t i = 0; i < 2; i++) {
+        DetailRow row = row_of(room, i, 2);
+        diagram_label(diagram, row.left, heading_style, i == 0 ? "before" : "after");
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "owners");
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], false,
+                    row.body);
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], true,
+                    row.body);
+    }
+    draw_axis(diagram, room, "slot 0", "16383");
+}

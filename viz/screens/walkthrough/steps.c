@@ -1,0 +1,59 @@
+/* steps.c -- see steps.h. */
+#include "viz/screens/walkthrough/steps.h"
+
+/* Splits the last step at `begin`, unless that would cut off its slide. */
+static WalkStep *split(WalkSteps *steps, Moment begin, Moment shown)
+{
+    WalkStep *last = &steps->items[steps->count - 1];
+    WalkStep next = {.episode = last->episode, .begin = begin, .shown = shown, .end = last->end};
+    if (moment_precedes(begin, last->shown) || moment_precedes(shown, begin) ||
+        !moment_precedes(last->shown, shown))
+        return NULL;
+    last->end = begin;
+    array_push(NULL, steps, next);
+    return &steps->items[steps->count - 1];
+}
+
+static void split_migration(WalkSteps *steps, const Episode *episode, const RunIndex *index)
+{
+    const SlotMigration *migration = migrations_last(&index->facts->migrations, episode->record);
+    MigrationSlides slides;
+    if (!migration) return;
+    migration_slides(index, migration, episode->end, &slides);
+    Moment reached = moment_precedes(slides.plan, episode->begin) ? episode->begin : slides.plan;
+    steps->items[steps->count - 1].shown = reached;
+    const SlotWalk *slot = &slides.slot;
+    WalkStep *step =
+        slot->count > 0 ? split(steps, slot->steps[0].at, slot->steps[slot->shown].at) : NULL;
+    if (step) {
+        step->slot = *slot;
+        reached = slot->steps[slot->count - 1].at;
+    }
+    if (split(steps, reached, slides.middle)) reached = slides.middle;
+    split(steps, reached, slides.result);
+}
+
+void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex *index)
+{
+    uint32_t count;
+    const Episode *list = episodes_list(episodes, &count);
+    array_clear(steps);
+    for (uint32_t i = 0; i < count; i++) {
+        const Episode *episode = &list[i];
+        Moment shown = episode->kind == EPISODE_QUESTION ? episode->begin : episode->shown;
+        array_push(
+            NULL, steps,
+            (WalkStep){.episode = i, .begin = episode->begin, .shown = shown, .end = episode->end});
+        if (episode->kind == EPISODE_MIGRATION) split_migration(steps, episode, index);
+    }
+}
+
+uint32_t walk_steps_find(const WalkSteps *steps, Moment moment, uint32_t preferred)
+{
+    uint32_t after;
+    if (preferred < steps->count && !moment_precedes(moment, steps->items[preferred].begin) &&
+        !moment_precedes(steps->items[preferred].end, moment))
+        return preferred;
+    array_search(after, 1, steps->count, !moment_precedes(moment, steps->items[after].begin));
+    return after - 1;
+}

@@ -1,0 +1,273 @@
+/* time_bar.c -- a chapter for each episode, the requests below them, and their totals. */
+#include "viz/screens/walkthrough/parts.h"
+
+#include "viz/scene/real.h"
+
+#define WIDE_BAR      640.0F
+#define TOTALS_WIDTH  164.0F
+#define PENDING_WIDTH 110.0F
+#define NUMBER_WIDTH  30.0F
+#define PADDING       7.0F
+#define GAP           3.0F
+
+static const TextStyle label_style = {.size = TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
+
+/* --- layout --- */
+
+static float weight_of(const Chapter *chapter)
+{
+    return sqrtf((float)(chapter->span.to - chapter->span.from));
+}
+
+/* Returns the sum of their least widths. */
+static float list_chapters(WalkScreen *screen, bool is_wide)
+{
+    uint32_t count;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
+    float used = 0;
+    array_clear(&screen->chapters);
+    for (uint32_t i = 0; i < count; i++) {
+        Chapter chapter = {.width = 16,
+                           .span = {episodes[i].begin.time, episodes[i].end.time},
+                           .has_label = is_wide};
+        bool is_last = screen->hidden_after > 0 && episodes[i].record == screen->hidden_after;
+        if (i + 1 < count)
+            chapter.span.to = is_last ? chapter.span.from : episodes[i + 1].begin.time;
+        if (is_wide)
+            chapter.width =
+                diagram_text_width(&screen->lesson->page, label_style, episodes[i].label) +
+                2 * PADDING + GAP + 1;
+        array_push(NULL, &screen->chapters, chapter);
+        used += chapter.width;
+        if (is_last) break;
+    }
+    return used;
+}
+
+/* The longest labels give way to numbers first. */
+static void place_chapters(WalkScreen *screen, Rect room, float used)
+{
+    Chapter *chapters = screen->chapters.items;
+    float weights = 0;
+    for (int limit = 400; used > room.w && limit > 0; limit -= 4) {
+        for (uint32_t i = screen->chapters.count; i-- > 0 && used > room.w;) {
+            if (!chapters[i].has_label || chapters[i].width < (float)limit) continue;
+            used -= chapters[i].width - NUMBER_WIDTH;
+            chapters[i] = (Chapter){.width = NUMBER_WIDTH, .span = chapters[i].span};
+        }
+    }
+    for (uint32_t i = 0; i < screen->chapters.count; i++) weights += weight_of(&chapters[i]);
+    for (uint32_t i = 0; i < screen->chapters.count; i++) {
+        Chapter *chapter = &chapters[i];
+        float width = used > room.w || weights == 0
+                          ? chapter->width * room.w / used
+                          : chapter->width + (room.w - used) * weight_of(chapter) / weights;
+        chapter->x = roundf(room.x);
+        room.x += width;
+        chapter->width = fmaxf(roundf(room.x) - chapter->x - GAP, 1);
+    }
+}
+
+SimTime time_bar_time_at(const WalkScreen *screen, float x)
+{
+    for (uint32_t i = screen->chapters.count; i-- > 0;) {
+        const Chapter *chapter = &screen->chapters.items[i];
+        if (x < chapter->x) continue;
+        double part = (double)fminf((x - chapter->x) / chapter->width, 1);
+        return chapter->span.from +
+               (SimSpan)(part * (double)(chapter->span.to - chapter->span.from));
+    }
+    return 0;
+}
+
+/* --- chapters --- */
+
+static void draw_tabs(WalkScreen *screen, Rect row, bool is_wide)
+{
+    Diagram *page = &screen->lesson->page;
+    const Theme *colors = &page->colors;
+    uint32_t count;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
+    for (uint32_t i = 0, step = 0; i < screen->chapters.count; i++) {
+        const Chapter *chapter = &screen->chapters.items[i];
+        bool is_present = &episodes[i] == walk_screen_episode(screen);
+        Rect rect = {chapter->x, row.y, chapter->width, row.h};
+        Point center = rect_center(rect);
+        TextStyle style = label_style;
+        style.on = is_present ? colors->text : is_wide ? colors->raised : colors->line2;
+        style.color = is_present ? colors->ink : colors->text2;
+        diagram_object(page, OBJECT_SHAPE, HOST_NONE, episodes[i].label);
+        draw_rect(&page->list, rect, row.h / 5, style.on, STROKE_NONE);
+        while (screen->steps.items[step].episode < i) step++;
+        hit_add(&screen->lesson->hits, rect, LESSON_GO_TO, step);
+        if (chapter->has_label) {
+            diagram_text(page, (Point){rect.x + PADDING, center.y}, style, episodes[i].label);
+        } else if (is_wide &&
+                   diagram_text_width(page, style, count_text(i + 1).chars) + 4 < rect.w) {
+            style.align = ALIGN_CENTER;
+            diagram_text(page, center, style, count_text(i + 1).chars);
+        }
+    }
+}
+
+static void draw_times(WalkScreen *screen, Rect row)
+{
+    Diagram *page = &screen->lesson->page;
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .color = page->colors.text3};
+    float taken = 0;
+    for (uint32_t i = 0; i < screen->chapters.count; i++) {
+        const Chapter *chapter = &screen->chapters.items[i];
+        bool is_close = i > 0 && chapter->span.from - chapter[-1].span.from < 100 * SIM_MS;
+        double parts = is_close ? 100 : 10;
+        char text[32];
+        snprintf(text, sizeof(text), "%g s",
+                 round((double)chapter->span.from / 1e9 * parts) / parts);
+        float width = diagram_text_width(page, style, text);
+        float x = fminf(chapter->x, rect_right(row) + 4 - width);
+        if (x < taken) continue;
+        diagram_label(page, (Point){x, rect_center(row).y}, style, "%s", text);
+        taken = x + width + 8;
+    }
+}
+
+/* --- requests --- */
+
+static float cursor_of(const WalkScreen *screen)
+{
+    uint32_t index = screen->steps.items[screen->step].episode;
+    const Chapter *chapter =
+        &screen->chapters
+             .items[index < screen->chapters.count ? index : screen->chapters.count - 1];
+    SimTime now = screen->lesson->source.model->time;
+    if (now <= chapter->span.from) return chapter->x;
+    if (now >= chapter->span.to) return chapter->x + chapter->width;
+    return chapter->x + chapter->width * (float)(now - chapter->span.from) /
+                            (float)(chapter->span.to - chapter->span.from);
+}
+
+static void draw_requests(WalkScreen *screen, Rect rect, bool is_wide)
+{
+    Diagram *page = &screen->lesson->page;
+    const MotionSource *source = &screen->lesson->source;
+    StripRow rows[STRIP_ROWS_MAX] = {{.name = "no requests"}};
+    uint32_t clients = strip_rows(source->index->measure, rows);
+    uint32_t count = clients > 0 ? clients : 1;
+    float height = (rect.h + 2) / (float)count;
+    float x = cursor_of(screen);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "requests");
+    for (uint32_t i = 0; i < screen->chapters.count; i++) {
+        const Chapter *chapter = &screen->chapters.items[i];
+        for (uint32_t k = 0; k < count && chapter->span.to > chapter->span.from; k++)
+            strip_draw(page, source, &rows[k], chapter->span,
+                       (Rect){chapter->x, rect.y + (float)k * height, chapter->width, height - 2});
+    }
+    draw_rect(&page->list, (Rect){x, rect.y, rect_right(rect) - x, rect.h}, 0,
+              color_alpha(page->colors.stage, 0.5F), STROKE_NONE);
+    draw_rect(&page->list, (Rect){x - 2, rect.y - 3, 4, rect.h + 5}, 2, page->colors.text,
+              stroke_solid(page->colors.stage, 1));
+    draw_disc(&page->list, (Point){x, rect_center(rect).y}, 6, page->colors.text, STROKE_NONE);
+    for (uint32_t k = 0; is_wide && k < count && metrics_has_operations(source->index->measure);
+         k++) {
+        TextStyle style = {.size = TEXT_SIZE_DENSE,
+                           .width = 160,
+                           .on = clients > 0 ? strip_served_color(page) : page->colors.well};
+        Point at = {rect.x + PADDING, rect.y + ((float)k + 0.5F) * height - 1};
+        diagram_object(page, OBJECT_LABEL, HOST_NONE, rows[k].name);
+        draw_rect(&page->list,
+                  (Rect){at.x - 2, at.y - 8, diagram_text_width(page, style, rows[k].name) + 4, 16},
+                  3, style.on, STROKE_NONE);
+        diagram_text(page, at, style, rows[k].name);
+    }
+    hit_add(&screen->lesson->hits, rect_inset(rect, -6, -3), WALK_SCRUB, 0);
+}
+
+/* The requests of real clients have no records of their own while they wait. */
+static RequestTotals totals_of(const WalkScreen *screen)
+{
+    const MotionSource *source = &screen->lesson->source;
+    RequestTotals totals =
+        requests_totals(source->index->measure, ALL_CLIENTS, source->model->time);
+    uint64_t real = 0;
+    for (uint32_t i = 0; i < real_pairs(screen->ui); i++) {
+        RealNow now;
+        if (real_now(source->model, screen->ui, i, &now) && now.waits >= WAITING_MIN)
+            real += now.waiting;
+    }
+    if (real > totals.waiting) totals.waiting = totals.hanging = real;
+    return totals;
+}
+
+static void draw_totals(WalkScreen *screen, Rect rect)
+{
+    Diagram *page = &screen->lesson->page;
+    RequestTotals totals = totals_of(screen);
+    const struct {
+        const char *word;
+        uint64_t count;
+        RangeState state;
+        bool is_harm;
+    } rows[] = {{"served", totals.served, RANGE_SERVED, false},
+                {"waiting", totals.waiting, RANGE_WAITING, totals.hanging > 0},
+                {"failed", totals.failed, RANGE_REFUSED, totals.failed > 0}};
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .color = page->colors.text3};
+    diagram_label(page, (Point){rect.x, rect.y + 8}, style, "Requests");
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        float y = rect.y + 31 + 22 * (float)i;
+        style.weight = rows[i].is_harm ? WEIGHT_BOLD : WEIGHT_MEDIUM;
+        style.color = rows[i].is_harm ? page->colors.danger_text : page->colors.text2;
+        diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
+        symbol_service(page, (Rect){rect.x, y - 7, 14, 14}, rows[i].state,
+                       strip_served_color(page));
+        diagram_label(page, (Point){rect.x + 22, y}, style, "%s %s",
+                      count_text(rows[i].count).chars, rows[i].word);
+    }
+}
+
+static bool has_requests(const WalkScreen *screen)
+{
+    return requests_client_count(screen->lesson->source.index->measure) > 0;
+}
+
+void time_bar_content(const WalkScreen *screen, Content *content)
+{
+    RequestTotals totals = totals_of(screen);
+    if (!has_requests(screen)) return;
+    text_append(&content_add(content, CONTENT_ALTERNATIVE, trace_text(""))->text,
+                "Requests: %s served, %s waiting, %s failed.", count_text(totals.served).chars,
+                count_text(totals.waiting).chars, count_text(totals.failed).chars);
+}
+
+/* --- the bar --- */
+
+static void draw_pending(Diagram *page, Rect rect)
+{
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = page->colors.text3};
+    diagram_label(page, rect_center(rect), style, "continues");
+    draw_rect(&page->list, rect, 4, COLOR_NONE, stroke_dashed(page->colors.line2, 1.5F, 4, 5));
+}
+
+void time_bar_draw(WalkScreen *screen, Rect rect)
+{
+    bool is_wide = rect.w >= WIDE_BAR;
+    float used = list_chapters(screen, is_wide);
+    uint32_t count;
+    const Episode *last = &episodes_list(screen->episodes, &count)[screen->chapters.count - 1];
+    if (is_wide && has_requests(screen))
+        draw_totals(screen, rect_inset(rect_take_right(&rect, TOTALS_WIDTH), 16, 0));
+    if (is_wide && last->kind != EPISODE_END)
+        draw_pending(&screen->lesson->page,
+                     rect_inset(rect_take_right(&rect, PENDING_WIDTH), 6, 28));
+    place_chapters(screen, rect, used);
+    draw_tabs(screen, rect_take_top(&rect, is_wide ? 25 : 6), is_wide);
+    rect_take_top(&rect, GAP);
+    draw_requests(screen, rect_take_top(&rect, is_wide ? 34 : 20), is_wide);
+    if (is_wide) draw_times(screen, rect);
+}
+
+const DrawList *time_bar_draw_alone(WalkScreen *screen, float width)
+{
+    Diagram *page = &screen->lesson->page;
+    diagram_begin(page, page->metrics, &screen->live->figure.still.palette);
+    time_bar_draw(screen, (Rect){6, 2, width - 12, 90});
+    return &page->list;
+}
