@@ -51,6 +51,9 @@ void check_faults(Checker *checker, const FaultOptions *options);
 /* times.c: with the solution of each turn. */
 void print_times(Checker *checker);
 
+/* walkthrough.c: instead of all others, for a run without beats. */
+void check_walkthrough(Checker *checker, const AppOptions *options);
+
 /* playback.c */
 void check_remote(Checker *checker);
 void check_playback(Checker *checker, uint32_t beat);

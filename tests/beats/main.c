@@ -1,4 +1,4 @@
-/* main.c -- build/beats: runs the checks of checks.h on every beat of a lesson.
+/* main.c -- build/beats: runs the checks of checks.h on every beat of a lesson or a walkthrough.
  *
  *   build/beats FILE [--seeds N] [--set NAME=VALUE]...
  *   build/beats FILE --faults N [--share K] [--pictures PREFIX]
@@ -39,7 +39,9 @@ void report(Checker *checker, const char *format, ...)
     va_start(arguments, format);
     vsnprintf(text, sizeof(text), format, arguments);
     va_end(arguments);
-    uint32_t beat = checker->app->lesson.screen.beat + 1;
+    uint32_t beat = (checker->app->walk.is_open ? checker->app->walk.screen.step
+                                                : checker->app->lesson.screen.beat) +
+                    1;
     uint64_t hash = hash_u64(hash_bytes(HASH_START, text, strlen(text)), beat);
     for (uint32_t i = 0; i < checker->reported.count; i++) {
         if (checker->reported.items[i] == hash) return;
@@ -280,6 +282,11 @@ int main(int argc, char **argv)
         if (!app_open(&app, argv[1], &options, &err)) return refuse(err.text);
         app_resize(&app, (int)size.w, (int)size.h, 1);
         lesson_set_bare(&app, area);
+        if (walkthrough_open(&app)) {
+            check_walkthrough(&checker, &options);
+            app_close(&app);
+            continue;
+        }
         if (!lesson_show(&app, 0)) return refuse("the scenario has no beats");
         lesson_complete(&app);
         if (prefix && !write_strip(&checker, painter, strip, prefix))

@@ -1,13 +1,15 @@
 /* bench_play.c -- plays a scenario or a trace in the dashboard, from start to end, and times every frame.
  *
- *     build/bench_play [FILE] [--small] [--director] [NAME=VALUE ...]
+ *     build/bench_play [FILE] [--small] [--director] [--walkthrough] [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
  * A frame is one turn of the window's loop: the simulator and the model move on (turn), the draw list is made (list),
  * and it is painted (paint). The size is 1920x1080, or 1280x720 with --small. The clock is the processor's; a frame
  * that is early waits for the next thirtieth of a second without using it. Questions are skipped. The director, which
- * slows time down for rare messages, is off unless --director is given. */
+ * slows time down for rare messages, is off unless --director is given.
+ *
+ * With --walkthrough it plays that screen instead. Input waits for at most the slowest frame. */
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
 #include "viz/sdl/painter.h"
@@ -137,7 +139,7 @@ static void play(Player *player)
 
 typedef struct Arguments {
     const char *file; /* NULL: mass_failure */
-    bool is_small, has_director;
+    bool is_small, has_director, is_walkthrough;
     AppOptions options;
 } Arguments;
 
@@ -150,6 +152,8 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             arguments->is_small = true;
         } else if (strcmp(argv[i], "--director") == 0) {
             arguments->has_director = true;
+        } else if (strcmp(argv[i], "--walkthrough") == 0) {
+            arguments->is_walkthrough = source->reads_lazily = true;
         } else if (value && source->setting_count < SCRIPT_SETTINGS_MAX) {
             *value = '\0';
             source->settings[source->setting_count++] = (ScriptSetting){argv[i], value + 1};
@@ -158,7 +162,7 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
         } else {
             return error_set(err,
                              "%s is not expected; the arguments are [FILE] [--small] [--director] "
-                             "[NAME=VALUE ...]",
+                             "[--walkthrough] [NAME=VALUE ...]",
                              argv[i]);
         }
     }
@@ -180,7 +184,8 @@ static bool open_player(Player *player, const Arguments *arguments, Error *err)
     app_start(app, &arguments->options);
     app_resize(app, width, height, scale);
     app->director = arguments->has_director;
-    return true;
+    return !arguments->is_walkthrough || walkthrough_open(app) ||
+           error_set(err, "a lesson has no walkthrough");
 }
 
 int main(int argc, char **argv)

@@ -58,9 +58,11 @@ wants 0 render "$root/scenarios/examples/library.lua" --beat end --size 640x360 
 holds "--beat end does not draw the end card" grep -q 'end card' out
 wants 2 render "$root/scenarios/examples/library.lua" --beat 7 -o no.png
 holds "the number of beats is not named" grep -q 'has 6 beats' err
-wants 2 render crash --beat 1 -o no.png
-holds "a scenario without beats is not explained" grep -q 'has no beats; use --at' err
-for wrong in "--beat 0" "--beat x" "--beat 1 --at 2" "--beat 1 --select n1"; do
+wants 2 render crash --beat 99 -o no.png
+holds "the beats of a walkthrough are not counted" grep -q 'has [0-9]* beats' err
+wants 0 render crash --beat 7s --size 640x360 -o time.png
+holds "--beat 7s does not draw that time" grep -q 't = 7.000 s' out
+for wrong in "--beat 0" "--beat x" "--beat 7s" "--beat 1 --at 2" "--beat 1 --select n1"; do
     # shellcheck disable=SC2086 # several arguments
     wants 2 render 13 $wrong -o no.png
 done

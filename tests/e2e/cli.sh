@@ -88,7 +88,7 @@ refused "missing key" slot
 refused "list takes no file" list here
 refused "option -o FILE is required" render "$story" --at 5
 refused "missing file" render --at 5 -o "$work/none.png"
-refused "has no beats" page "$story" --player ./ --beat 2 -o "$work/none.html"
+refused "expected the number of a beat" page "$story" --player ./ --beat 0 -o "$work/none.html"
 refused "cannot be combined with --from" page 13 --player ./ --beat 2 --from 1 -o "$work/none.html"
 refused "did you mean --theme?" view "$story" --them dark
 refused "missing file" check

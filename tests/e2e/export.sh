@@ -62,13 +62,17 @@ lacks recorded "This is a recording"
 # --- without beats ---
 wants 0 render crash --from 5 --until 12 -o crash.pdf
 page crash.pdf 1
-says page "At 5.000 s, n1 is killed"
+says page "crashes"
 pdftotext crash.pdf all
-says all "won the election"
+says all "replaces"
 lacks all "F10|Paused"
 holds "the slot map is a bitmap" test "$(pdfimages -list crash.pdf | wc -l)" -eq 2
 printf '%s\n' 'cluster { primaries = 3, formed = true }' 'say "First." say "Second." wait "1s" say "Third." wait "1s"' >said.lua
 wants 0 render said.lua -o said.pdf
+has_pages said.pdf 5
+page said.pdf 3
+says page "Second."
+wants 0 render said.lua --from 0 -o said.pdf
 has_pages said.pdf 3
 page said.pdf 2
 says page "Second."
@@ -143,8 +147,10 @@ holds "the cues do not cover the film in order" awk -v total="$seconds" '
     NR == 1 && !/^WEBVTT/ { exit 1 }
     / --> / { if (ms($1) != end + 0 || ms($3) <= ms($1)) exit 1; end = ms($3) }
     END { if (end != int(total * 1000 + 0.5)) exit 1 }' short.vtt
+wants 0 render crash --beat 2 --size 320x240 -o episode.webm
+says episode.vtt "crashes"
 wants 0 render crash --from 4.8 --until 5.4 --size 320x240 -o crash.webm
-says crash.vtt "At 5.000 s, n1 is killed"
+says crash.vtt "crashes"
 says crash.vtt "00:00:00.200 -->"
 
 echo WEBVTT >crash.vtt

@@ -13,6 +13,7 @@ from pathlib import Path
 
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 SENTENCE = re.compile(r"(?:no outage|outage ([\d.]+) s)(?:, still open)?; (\d+) of \d+ requests failed; (\d+) writes? discarded")
+END_CARD = re.compile(r"Outage\D*(?:none|([\d.]+) s) (\d+) of \d+ requests failed.*Lost writes (\d+)")
 ALARM = re.compile(r"split-brain|both writable|election has failed|at risk|writes? lost|keys? lost|refuses|seen by \d", re.IGNORECASE)
 PLANNED = ("manual-failover", "rolling-restart", "scale")
 # The acknowledgements of the replaced primaries since they were cut off.
@@ -41,9 +42,19 @@ def numbers_of(row: dict[str, float], failed: str = "operations_failed") -> tupl
     return round(row["outage_s"], 1), int(row[failed]), int(row["discarded"])
 
 
+def compare_episodes(story: str, slides: list[str]) -> list[str]:
+    """Each episode of the terminal has a slide, in the same order. Only a migration has several."""
+    sentences = re.findall(r"^ *\d+\.\d+ s  (.*)", story, re.MULTILINE)
+    pages = (re.sub(r"\s", "", slide) for slide in slides)
+    missing = [f"no slide says {text!r}" for text in sentences if not any(re.sub(r"\s", "", text) in page for page in pages)]
+    migrations = sum(bool(re.search(r"\b(gives?|moves?)\b", text)) for text in sentences)
+    return missing + ([] if len(slides) <= len(sentences) + 3 * migrations else [f"{len(slides)} slides for {len(sentences)} episodes"])
+
+
 def check(scenario: Path, work: Path) -> list[str]:
     trace, pdf, document = work / "a.trace", work / "a.pdf", work / "a.json"
-    found = {"summary": numbers_in(run("run", scenario, "--trace", trace, "--measures", document))}
+    story = run("run", scenario, "--story", "--trace", trace, "--measures", document)
+    found = {"summary": numbers_in(story)}
     found["--measures"] = numbers_of(json.loads(document.read_text())["all"], "failed")
     run("sweep", scenario, "--seeds", "1..1", "--jobs", 1, "-o", work / "sweep")
     swept = json.loads((work / "sweep/results.jsonl").read_text())["measures"]
@@ -52,13 +63,18 @@ def check(scenario: Path, work: Path) -> list[str]:
     found["explain --json"] = numbers_of(json.loads(document.read_text()))
     run("render", trace, "--at", "end", "--tab", "metrics", "-o", pdf)
     found["view"] = numbers_in(text_of(pdf), re.compile(r"Outage\D*([\d.]+) ?s Failed requests (\d+) Discarded writes (\d+)"))
+    run("render", trace, "-o", pdf)
+    slides = text_of(pdf).split("\f")[:-1]
+    found["end card"] = numbers_in(slides[-1].replace(",", "").replace("Lost writes\nnone", "Lost writes 0"), END_CARD)
 
     problems = [f"they disagree: {found}"] if len(set(found.values())) > 1 else []
+    problems += compare_episodes(story, slides)
     if swept["discarded"] != DISCARDED.get(scenario.stem, 0):
         problems.append(f"{swept['discarded']} writes are discarded")
     if scenario.stem.startswith(PLANNED):
-        run("render", trace, "-o", pdf)
-        problems += [f"a slide says {alarm!r}" for alarm in set(ALARM.findall(text_of(pdf).replace("Writes at risk\n0", "")))]
+        run("render", trace, "--from", 0, "-o", pdf)
+        shown = "".join(slides) + text_of(pdf).replace("Writes at risk\n0", "")
+        problems += [f"a slide says {alarm!r}" for alarm in set(ALARM.findall(shown))]
         if found["sweep"] != (0, 0, 0) or swept["down"] >= 1:
             problems.append(f"planned work has an impact: {swept}")
     return problems

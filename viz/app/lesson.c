@@ -14,7 +14,7 @@
 
 bool lesson_is_available(const App *app)
 {
-    if (app->ui.is_served) return false;
+    if (app->ui.is_served || app->lesson.lacks_beats) return false;
     if (app->source.script) return script_has_beats(app->source.script);
     return records_between(&app->index.records, TRACE_BEAT, 0, UINT64_MAX).count > 0;
 }
@@ -146,7 +146,8 @@ bool lesson_show(App *app, uint32_t beat)
     need_beat(app, 0);
     if (screen->beats.count == 0 && !screen->failure) {
         screen->is_complete = false;
-        attach(app); /* the dashboard plays it from its beginning */
+        attach(app); /* another screen plays it from its beginning */
+        app->lesson.lacks_beats = true;
         return false;
     }
     app->lesson.is_shown = true;
@@ -205,7 +206,7 @@ void lesson_toggle_dashboard(App *app)
     uint32_t beat = screen->beat, elapsed = screen->elapsed;
     bool was_opened = screen->source.model != NULL;
     if (!lesson_show(app, beat)) {
-        app_message(app, "This scenario has no beats, so it has no lesson mode.");
+        walkthrough_open(app);
     } else if (was_opened) {
         screen->elapsed = elapsed;
         if (lesson_screen_has_turn(screen)) lesson_finish_beat(app);

@@ -20,6 +20,7 @@ typedef struct LessonPlayer {
     bool is_slow;  /* the present motion plays at quarter speed */
     bool is_still; /* reduced motion: every beat shows its final frame at once */
     bool has_reached_end;
+    bool lacks_beats; /* the script announces beats, but its run has none */
     Moment last;      /* the end of the script, once screen.is_complete */
     uint32_t slow_ms; /* wall time that is not yet a whole ms of slow motion */
     LessonRequest request;
@@ -28,7 +29,7 @@ typedef struct LessonPlayer {
 /* Whether the script or trace announces beats. */
 bool lesson_is_available(const App *app);
 /* Shows the beginning of a beat, counted from 0, or the end card if there are fewer. False if the
- * run turns out to have no beat; the dashboard is shown then. */
+ * run turns out to have no beat. */
 bool lesson_show(App *app, uint32_t beat);
 /* Runs the script to its end, so that all beats are known. */
 void lesson_complete(App *app);

@@ -251,6 +251,14 @@ void live_act(App *app, LiveCommand command)
     switch ((int)command.action) {
     case LIVE_CRASH: crash(app, command); break;
     case LIVE_RESTART: restart(app, command); break;
+    case LIVE_FREEZE:
+        fault_process(app,
+                      user_action_is_in_force(USER_FREEZE, &app->model, command.host) ? CMD_THAW
+                                                                                      : CMD_FREEZE,
+                      command.host);
+        break;
+    case LIVE_SLOW: fault_slow(app, command.host); break;
+    case LIVE_FILL_DISK: fault_disk(app, command.host); break;
     case LIVE_ISOLATE:
         fault_isolate(app, command.host);
         report_fault(app, command, "isolated");

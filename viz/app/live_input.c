@@ -14,6 +14,7 @@ static void select_host(App *app, HostId host)
     NodeMenu *menu = &app->live.menu;
     app->live.pending.action = 0;
     node_menu_open(menu, &app->lesson.screen, live_still(app), host);
+    menu->is_of_walkthrough = walkthrough_is_shown(app);
     node_menu_fill(menu, &app->model, app->live.is_open);
 }
 

@@ -100,8 +100,7 @@ static bool show_beat(App *app, const Options *options, Error *err)
         return error_set(err, "--beat: %s is a lesson; give the number of a beat, or use --at",
                          options->file);
     if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
-        return error_set(err, "--beat: %s has no beats; use %s with a virtual time instead",
-                         options->file, options->render ? "--at" : "--from");
+        return walkthrough_open(app) && show_step(app, options, err);
     if (options->last_beat > options->beat) lesson_complete(app);
     if (options->beat == CLI_END_CARD ||
         (options->last_beat <= screen->beats.count && screen->beats.count > 0))

@@ -162,6 +162,7 @@ void walkthrough_toggle_dashboard(App *app)
 
 static uint64_t first_unanswered(const App *app)
 {
+    if (app->ui.question_open) return app->model.state.predict_seq;
     for (uint32_t i = 0; i < app->index.questions.count; i++) {
         uint64_t seq = app->index.questions.items[i].seq;
         if (seq >= app->model.state.seq && question_answered(app, seq) == 0) return seq;

@@ -62,8 +62,9 @@ void walkthrough_work(App *app, const Wall *wall);
 /* Carries out a command, or WALK_UNDO, at the moment that is shown. That may take several turns. */
 void walkthrough_command(App *app, LiveCommand command);
 
-/* walkthrough_input.c: both return false for what lesson mode handles in the same way. */
+/* walkthrough_input.c: the first two return false for what lesson mode handles in the same way. */
 bool walkthrough_activate(App *app, Hit hit);
 bool walkthrough_input(App *app, const Input *input);
+void walkthrough_click_figure(App *app, Point in_window); /* zooms in, or follows a slot */
 
 #endif

@@ -80,7 +80,7 @@ static Point before_transform(Transform transform, Point at)
                    (at.y - transform.offset.y) / transform.scale};
 }
 
-static void click_figure(App *app, Point in_window)
+void walkthrough_click_figure(App *app, Point in_window)
 {
     WalkScreen *screen = &app->walk.screen;
     Point at = before_transform(walk_screen_figure_transform(screen), in_window);
@@ -107,7 +107,12 @@ static bool use_mouse(App *app, const Input *input)
         return true;
     }
     if (input->kind != INPUT_MOUSE_UP || !is_left) return false;
-    if (!hit && !app->live.menu.is_open) click_figure(app, input->at);
+    bool is_mark = hit && hit->action == LIVE_SELECT &&
+                   hit->rect.w < WALK_SELECTABLE_MIN * walk->screen.to_window.scale;
+    if ((!hit || is_mark) && !app->live.menu.is_open) {
+        walkthrough_click_figure(app, input->at);
+        return true;
+    }
     return hit && walkthrough_activate(app, *hit);
 }
 

@@ -88,7 +88,8 @@ static bool records_beats(const Trace *trace)
 
 static bool lacks_beat(Page *page, const Trace *trace)
 {
-    if (!page->has_beats) return false; /* add_beat refuses the option */
+    if (!page->has_beats)
+        return false; /* the steps of a walkthrough are known only to the player */
     while (page->beats.count < page->beat && page->scanned < trace_count(trace)) {
         TraceRecord record;
         trace_get(trace, ++page->scanned, &record);
@@ -197,9 +198,6 @@ static bool add_beat(Page *page, const CommandLine *line, Error *err)
     bool has_from = line->values[OPTION_FROM].given;
     if (beat > 0 && has_from)
         return error_set(err, "--beat cannot be combined with --from, which shows the dashboard");
-    if (beat > 0 && !page->has_beats)
-        return error_set(err, "--beat: %s has no beats; use --from with a virtual time instead",
-                         page->path);
     if (!has_from) cJSON_AddNumberToObject(page->run, "beat", beat > 0 ? beat : 1);
     return true;
 }

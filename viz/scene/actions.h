@@ -15,9 +15,9 @@ typedef enum UserAction {
 
 typedef enum ActionScreens {
     ON_DASHBOARD = 1,
-    ON_PLAYBACK = 2, /* a run without beats in a browser; it sends the keys of the dashboard */
-    ON_LIVE = 4,     /* lessons and free play */
-    ON_RUN = ON_DASHBOARD | ON_PLAYBACK,
+    ON_WALKTHROUGH = 2, /* in addition to those of the live screen */
+    ON_LIVE = 4,        /* lessons and free play */
+    ON_RUN = ON_DASHBOARD | ON_WALKTHROUGH,
     ON_ALL = ON_RUN | ON_LIVE
 } ActionScreens;
 

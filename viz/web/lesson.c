@@ -8,18 +8,23 @@
 EXPORT uint32_t page_beat(void)
 {
     const LessonPlayer *lesson = &web_app()->lesson;
+    const Walkthrough *walk = &web_app()->walk;
+    if (walkthrough_is_shown(web_app()))
+        return walk->wanted > 0 && walk->wants_final ? walk->wanted : walk->screen.step + 1;
     return lesson->is_shown ? lesson->screen.beat + 1 : 0;
 }
 
 /* Shows a beat, or the end card if there are fewer. Free play has no beats, and begins. Any other
- * run without beats stays in the dashboard. */
+ * run without beats is a walkthrough, which plays if it opens at its first step. */
 EXPORT void page_show_beat(uint32_t beat)
 {
     App *app = web_app();
-    if (app->live.is_open && !app->live.screen.has_lesson) {
+    if (app->live.is_open && !app->live.screen.has_lesson && !app->walk.is_open) {
         if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
-    } else if (!lesson_show(app, beat - 1)) {
-        live_open_free_play(app, true);
+    } else if (!lesson_show(app, beat - 1) && !live_open_free_play(app, true) &&
+               walkthrough_open(app)) {
+        if (beat > 1) walkthrough_go_to(app, beat - 1, true);
+        else walkthrough_play_step(app, 0);
     }
     web_restart_clock();
 }
@@ -30,6 +35,15 @@ EXPORT void page_show_dashboard(void)
     if (!app->lesson.is_shown) return;
     lesson_toggle_dashboard(app);
     app->ui.message[0] = '\0';
+}
+
+/* For a screen without room for the dashboard: shows the same moment as a walkthrough, or its beat of a lesson. */
+EXPORT void page_leave_dashboard(void)
+{
+    App *app = web_app();
+    if (app->branches) branch_close(app);
+    if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
+    web_restart_clock();
 }
 
 EXPORT void page_set_still(bool is_still)
@@ -58,6 +72,7 @@ EXPORT LessonRequest page_take_request(void)
 /* `shape` is a Shape of figure.ts. */
 static Rect area_of(uint32_t shape)
 {
+    if (shape == 3) return WALK_PHONE_AREA;
     return shape == 0 ? FIGURE_AREA : shape == 1 ? FIGURE_NARROW : FIGURE_PORTRAIT;
 }
 
@@ -87,11 +102,15 @@ EXPORT const char *page_lesson(void)
 {
     App *app = web_app();
     LessonScreen *screen = &app->lesson.screen;
-    bool is_live = app->live.is_open, has_figure = is_live || screen->beat < screen->beats.count;
+    bool is_walkthrough = walkthrough_is_shown(app);
+    bool is_live = app->live.is_open,
+         has_figure = is_live || is_walkthrough || screen->beat < screen->beats.count;
     Content content = {0}, menu = {0};
     cJSON *json = cJSON_CreateObject();
     if (is_live) live_screen_content(&app->live.screen, screen, &content);
+    else if (is_walkthrough) walk_screen_content(&app->walk.screen, &content);
     else lesson_screen_content(screen, &content);
+    if (is_walkthrough) web_add_chapters(json);
     node_menu_content(&app->live.menu, &app->model, &menu);
     cJSON_AddNumberToObject(json, "number", screen->course.number);
     cJSON_AddStringToObject(json, "title", lesson_screen_title(screen).chars);
@@ -119,8 +138,7 @@ EXPORT const char *page_lesson(void)
 /* The action of an item; 0 only closes the menu of a node. */
 EXPORT void page_activate(int action, int argument)
 {
-    if (playback_is_shown()) playback_activate(action, argument);
-    else lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
+    lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
 }
 
 EXPORT void page_select_host(uint32_t host)

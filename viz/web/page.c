@@ -138,7 +138,6 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
                         .height = app.ui.height,
                         .scale = app.ui.scale,
                         .projector = app.ui.projector};
-    playback_forget_run();
     if (is_open) app_close(&app);
     memcpy(&app, &next, sizeof(app));
     options.theme = theme;
@@ -185,7 +184,6 @@ EXPORT bool page_reach(double seconds)
     if (goes_on) source_run(&app.source, end + app.span_max < time ? end + app.span_max : time);
     if (goes_on && source_end(&app.source) < time) return true;
     play_jump(&app, time);
-    if (playback_is_shown() && time < end) app.ended = false; /* playing stops there again */
     wall_start(&wall, &app);
     return false;
 }
@@ -193,8 +191,15 @@ EXPORT bool page_reach(double seconds)
 /* One turn between two pictures, as the window's loop has it (viz/app/loop_run.c). */
 EXPORT void page_turn(void)
 {
-    if (playback_is_shown()) playback_run_ahead();
     play_turn(&app, &wall);
+}
+
+EXPORT void page_set_paused(bool is_paused)
+{
+    if (app.ui.paused != is_paused) play_pause(&app);
+    if (!is_paused) play_pass_over(&app);
+    app.ui.message[0] = '\0';
+    app.dirty = true;
 }
 
 EXPORT double page_time(void)
@@ -205,12 +210,14 @@ EXPORT double page_time(void)
 /* How far the run can be shown. */
 EXPORT double page_end(void)
 {
-    return (double)source_end(&app.source) / 1e9;
+    return (double)(walkthrough_is_shown(&app) ? app.walk.read.time : source_end(&app.source)) /
+           1e9;
 }
 
 EXPORT bool page_stands(void)
 {
-    return app.lesson.is_shown || app.ui.paused || app.ui.question_open;
+    return (app.lesson.is_shown && !walkthrough_is_shown(&app)) || app.ui.paused ||
+           app.ui.question_open;
 }
 
 EXPORT bool page_is_dirty(void)
@@ -258,8 +265,7 @@ EXPORT bool page_wants_size(void)
 EXPORT const DrawList *page_frame(void)
 {
     TextMetrics metrics = web_metrics();
-    if (playback_is_shown()) playback_frame();
-    else app_frame(&app, &metrics);
+    app_frame(&app, &metrics);
     app.dirty = false;
     return &app.list;
 }

@@ -19,12 +19,8 @@ void web_restart_clock(void); /* after work whose duration must not count as pla
 /* lesson.c */
 void page_show_dashboard(void);
 
-/* playback.c */
-bool playback_is_shown(void);
-void playback_forget_run(void); /* before its trace is destroyed */
-void playback_run_ahead(void);  /* for a few ms */
-void playback_frame(void);
-void playback_activate(int action, int argument);
+/* walkthrough.c */
+void web_add_chapters(cJSON *object);
 
 /* content.c */
 const char *web_json(cJSON *json); /* prints and deletes it */

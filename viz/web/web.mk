@@ -41,6 +41,8 @@ $(WEB)/obj/%.o: %.c $(WEB_STAMP)
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
 # The page has Lua's pow already, so the view does without that of the C library and its tables.
 $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
+# These do not run for each event of a simulation, so their size matters even more than their speed.
+$(WEB)/obj/viz/%.o $(WEB)/obj/sim/analysis/%.o $(WEB)/obj/sim/twin/%.o $(WEB)/obj/lua/%.o: WEB_FLAGS += -Oz
 $(WEB)/obj/lua/host/api.o: build/gen/api.inc
 $(WEB)/obj/lua/exam/exam.o: build/gen/night.inc
 $(WEB)/obj/viz/scene/course.o: build/gen/lessons.inc

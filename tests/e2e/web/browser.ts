@@ -7,7 +7,7 @@ import { testDashboard } from "./dashboard_test";
 import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
-import { testPlayback, testPlayground } from "./playground_test";
+import { testPlayground, testWalkthrough } from "./playground_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 
@@ -15,7 +15,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   dashboard: testDashboard,
   playground: testPlayground,
   diagnosis: testDiagnosis,
-  playback: testPlayback,
+  walkthrough: testWalkthrough,
   keyboard: testKeyboard,
   turns: testTurns,
   touch: testTouch,

@@ -69,6 +69,9 @@ export async function testDashboard(setup: Setup): Promise<void> {
   // Texts of a scenario are texts.
   await tab.open("hostile");
   assert.match(await page.title(), /^<\/title><\/script><img/);
+  await page.getByRole("button", { name: "Next" }).click();
+  await page.locator(".sentence", { hasText: "</script><img" }).waitFor();
+  await page.keyboard.press("v");
   await page.locator(".words", { hasText: "</script><img" }).waitFor();
   assert.equal(await page.evaluate(() => document.body.dataset.broken), undefined);
 

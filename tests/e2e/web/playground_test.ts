@@ -66,8 +66,9 @@ async function checkErrors(tab: Tab): Promise<void> {
   await shows(page, ".error-card", /has no "heel".*The run stops here, at 5\.0 s\./);
   await seek(page, 4.5);
   await shows(page, ".current-line", 'wait "5s"');
-  await shows(page, ".sentence", "<b>Zo\u00eb</b> isolates n1.");
-  await shows(page, ".marks", /n\d elected/);
+  await shows(page, ".sentence", /n\d replaces n1/);
+  await shows(page, ".chapters", /failover/i);
+  await tab.picture("playground");
   await tab.checkAccessibility("the playground with an error");
 
   await write(page, `${MISSPELT}\nlocal = 3`);
@@ -76,7 +77,7 @@ async function checkErrors(tab: Tab): Promise<void> {
 
   await write(page, 'cluster { primaries = 3 } wait "1s" expect(false, "all is well") wait "1s"');
   await seek(page, 1.5);
-  await shows(page, ".warning", "Check failed: all is well");
+  await shows(page, ".note", "Check failed: all is well");
 
   await write(page, MISSPELT);
   await press(page, "Change to heal");
@@ -100,7 +101,7 @@ async function checkLink(setup: Setup, tab: Tab, address: string): Promise<void>
   const other = await Tab.create(setup, PHONE);
   await other.load(page.url());
   await other.page.waitForFunction(() => window.slotscope._page_time() === 3.25 && window.slotscope._page_stands());
-  await shows(other.page, ".sentence", "Zo\u00eb");
+  await shows(other.page, ".cm-content", "Zo\u00eb");
   await other.checkTouchTargets("the playground on a phone");
   await other.checkAccessibility("the playground on a phone");
   assert.ok((await traceOf(other.page)) === (await traceOf(page)), "the link opens the same run");
@@ -202,8 +203,29 @@ export async function testPlayground(setup: Setup): Promise<void> {
   server.close();
 }
 
+/** A link opens a step; the time bar is dragged; V opens the dashboard and returns. */
+async function checkSteps(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup, { viewport: { width: 1280, height: 720 } }),
+    { page } = tab;
+  await tab.open("lesson", "#beat=4");
+  await shows(page, ".sentence", "suspect");
+  await tab.picture("walkthrough");
+  await tab.checkAccessibility("a walkthrough");
+  await page.locator(".track canvas").click({ position: { x: 60, y: 50 } });
+  await shows(page, ".sentence", "3 primaries");
+  const before = await time(page);
+  await page.keyboard.press("v");
+  await page.locator("canvas.picture").waitFor();
+  await page.keyboard.press("v");
+  await page.locator(".walkthrough").waitFor();
+  assert.equal(await time(page), before);
+  await page.keyboard.press("End");
+  await shows(page, ".content", "Slots with a new owner: 5,461");
+  await tab.close();
+}
+
 /** A scenario without beats on a phone, in a browser that refuses storage. */
-export async function testPlayback(setup: Setup): Promise<void> {
+export async function testWalkthrough(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, PHONE),
     { page } = tab;
   await page.addInitScript(() => {
@@ -214,21 +236,23 @@ export async function testPlayback(setup: Setup): Promise<void> {
   await tab.open("lesson", "#t=120.2&seed=3");
   await shows(page, ".question", "Which node takes over?");
   assert.equal(await time(page), 120.2);
-  await shows(page, ".marks", "n1 killed");
+  await shows(page, ".chapters", /n1 .* at 120\.0 s/);
   await page.waitForFunction(() => window.slotscope._page_end() === 140);
-  assert.equal(await page.locator(".tick").count(), 1, "the mark of the election would reveal the answer");
+  assert.doesNotMatch(await page.locator(".chapters").innerText(), /failover/i, "it would reveal the answer");
   await tab.checkTouchTargets("a question on a phone");
   await tab.checkAccessibility("a question on a phone");
   await page.getByRole("button", { name: "Its replica" }).tap();
-  await page.locator(".tick").nth(1).waitFor();
+  await shows(page, ".chapters", /failover/i);
 
   await seek(page, 2);
   await page.getByLabel("Actions for n2").tap();
   await tab.checkTouchTargets("the menu of a node");
   await page.getByRole("button", { name: "Crash", exact: true }).tap();
-  await shows(page, ".note", /At 2\.0\ss, n2 .*is killed/);
+  await shows(page, ".note", "You crashed n2.");
+  await shows(page, ".chapters", /n2 .* at 2\.0 s/);
+  await tab.picture("walkthrough-phone");
   await page.getByRole("button", { name: "Undo" }).tap();
-  await shows(page, ".content", "Undone: c.n2:kill()");
+  await shows(page, ".chapters", /^Start at 0\.0 s\. n1 /);
 
   await page.getByLabel("Menu").tap();
   await page.getByRole("button", { name: "Edit the script" }).tap();
@@ -237,7 +261,7 @@ export async function testPlayback(setup: Setup): Promise<void> {
   await shows(page, "footer", "Not kept");
 
   await tab.open("trace", "#t=15");
-  await shows(page, ".transport", "15.0 s");
-  assert.equal(await page.locator(".host").count(), 0, "a trace cannot be changed");
+  await shows(page, ".clock", "15.0 s");
   await tab.close();
+  await checkSteps(setup);
 }

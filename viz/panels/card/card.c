@@ -53,7 +53,7 @@ static Told what_is_told(const Model *model, const UiState *ui)
     return told;
 }
 
-void card_sentence(const Model *model, const UiState *ui, Text *out)
+static void card_sentence(const Model *model, const UiState *ui, Text *out)
 {
     TraceRecord record;
     if (last_before(model, what_is_told(model, ui).say_seq, &record))

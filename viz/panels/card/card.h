@@ -26,8 +26,6 @@ bool card_question(const Model *model, const UiState *ui, CardQuestion *question
 void question_draw(const Ui *draw, const CardQuestion *question, const UiState *ui,
                    const Layout *layout);
 
-/* Appends what the script says now, as markup. */
-void card_sentence(const Model *model, const UiState *ui, Text *out);
 void scene_card(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                 const TextMetrics *metrics);
 /* UiState.card_more, for the question that is on the card now. */

@@ -96,7 +96,9 @@ void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure)
     menu->count = 0;
     if (host >= model->hosts.count) return;
     for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {
-        if (!user_action_is_listed(action, ON_LIVE, model, host) ||
+        bool is_added =
+            menu->is_of_walkthrough && user_action_is_listed(action, ON_WALKTHROUGH, model, host);
+        if ((!is_added && !user_action_is_listed(action, ON_LIVE, model, host)) ||
             !user_action_is_enabled(action, model, NULL, host))
             continue;
         if (action == USER_JOIN_SIDE) add_side_rows(menu, model);

@@ -4,7 +4,7 @@
 
 #include "viz/screens/live/screen.h"
 
-#define NODE_MENU_ROWS 10u
+#define NODE_MENU_ROWS 13u
 
 typedef struct NodeMenuRow {
     LiveAction action;
@@ -15,6 +15,7 @@ typedef struct NodeMenuRow {
 
 typedef struct NodeMenu {
     bool is_open;
+    bool is_of_walkthrough;
     HostId host;
     NodeMenuRow rows[NODE_MENU_ROWS];
     uint32_t count;

@@ -44,6 +44,10 @@ void walk_caption_read(WalkScreen *screen)
     if (episode->kind == EPISODE_END) markup_escape(screen->problem.text, &screen->note);
     if (screen->note.size == 0) text_append(&screen->note, "%s", text_chars(&screen->live->event));
     if (screen->note.size == 0) append_answer(screen);
+    char check[OBJECT_TEXT_SIZE + 16] = "";
+    if (screen->note.size == 0 && episode->kind != EPISODE_END &&
+        describe_failed_check(screen->lesson->source.index, model, check, sizeof(check)))
+        markup_escape(check, &screen->note);
 }
 
 static LessonQuestion open_question(const WalkScreen *screen)

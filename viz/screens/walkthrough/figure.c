@@ -25,7 +25,7 @@ static void choose_cluster(FigureInput *input, const WalkScreen *screen)
     Text *rows = &screen->live->figure.rows;
     text_clear(rows);
     text_append(rows, "show\tservice\nhide\toperator\n");
-    if (episode->kind == EPISODE_MIGRATION)
+    if (episode->kind == EPISODE_MIGRATION && episode->record > 0)
         text_append(rows, "migration\t%" PRIu64 "\n", episode->record);
     if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
     input->kind = FIGURE_CLUSTER;

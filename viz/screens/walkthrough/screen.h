@@ -8,7 +8,8 @@
 #include "viz/screens/live/screen.h"
 #include "viz/screens/walkthrough/steps.h"
 
-#define WALK_PHONE_AREA ((Rect){24, 46, 342, 424})
+#define WALK_SELECTABLE_MIN 20.0F /* a click on a smaller node zooms in */
+#define WALK_PHONE_AREA     ((Rect){24, 46, 342, 424})
 
 /* These share a list of hits with LessonAction and LiveAction. */
 typedef enum WalkAction {

@@ -54,7 +54,7 @@ joinStyles("player.css", [
   join(folder, "fonts.css"),
   "page.css",
   "lesson.css",
-  "playback.css",
+  "walkthrough.css",
   "editor.css",
   "playground.css",
 ]);

@@ -7,7 +7,7 @@ import { withText } from "./module";
 import { Painter } from "./painter";
 import { runElements, type TextRun } from "./runs";
 
-type TextKind = "sentence" | "premise" | "question" | "heading" | "title" | "text" | "note" | "warning";
+type TextKind = "sentence" | "premise" | "question" | "heading" | "title" | "text" | "note" | "warning" | "unseen";
 type ButtonKind = "choice" | "move" | "button" | "back" | "next";
 
 export interface Item {
@@ -36,7 +36,11 @@ const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
 function textPart(kind: Item["kind"]): Part {
   const root = element(kind === "title" || kind === "heading" ? "h2" : "p", kind);
   root.dir = "auto";
-  return { root, update: (item) => root.replaceChildren(...runElements(item.runs)) };
+  const update = (item: Item): void => {
+    root.classList.toggle("harm", item.mark === "wrong");
+    root.replaceChildren(...runElements(item.runs));
+  };
+  return { root, update };
 }
 
 function buttonPart(slotscope: Slotscope): Part {

@@ -29,7 +29,6 @@ export class Dashboard implements View {
   }
 
   enter(): void {
-    this.slotscope._page_set_playback(0);
     this.resize();
     this.canvas.focus({ preventScroll: true });
   }

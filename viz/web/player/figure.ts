@@ -8,6 +8,7 @@ export enum Shape {
   Wide,
   Narrow,
   Portrait,
+  Phone, // of a walkthrough
 }
 
 export interface Size {
@@ -49,6 +50,9 @@ export class Figure {
     this.canvas.setAttribute("aria-label", "Figure");
     this.description.id = "figure-description";
     this.canvas.setAttribute("aria-describedby", this.description.id);
+    this.canvas.addEventListener("click", ({ offsetX, offsetY }) =>
+      slotscope._page_click_figure(offsetX / this.scale, offsetY / this.scale),
+    );
     this.root.append(this.canvas, this.description);
   }
 

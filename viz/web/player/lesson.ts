@@ -1,4 +1,4 @@
-// lesson.ts -- lesson mode in a page: a beat, a turn, the end card, a paused lesson or free play.
+// lesson.ts -- lesson mode in a page: a beat, a turn, the end card, a paused lesson, free play or a walkthrough.
 // Only the figure is a canvas. viz/web/lesson.c describes the rest, and lesson.css lays it out.
 import { type Item, ItemList } from "./content";
 import { element } from "./dom";
@@ -8,6 +8,7 @@ import { listenToKeys, listenToSwipes } from "./lesson_input";
 import { readJson, type Slotscope } from "./module";
 import { NodeMenu } from "./node_menu";
 import type { Session, View } from "./session";
+import { TimeBar } from "./time_bar";
 
 /** As page_lesson writes it. */
 export interface LessonFacts extends HeaderFacts {
@@ -19,6 +20,7 @@ export interface LessonFacts extends HeaderFacts {
   items: Item[];
   menu: Item[];
   figure?: FigureFacts;
+  chapters?: string; // of a walkthrough
 }
 
 // About the room that lesson.css gives to the header and the text, in CSS px.
@@ -26,6 +28,7 @@ const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
 const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
+const PHONE_WIDTH = 480;
 const UPRIGHT_MIN = 1.1; // of the height to the width
 
 /** The text stands below the figure, beside it, or below it in an upright window. */
@@ -50,6 +53,7 @@ export class LessonView implements View {
   private readonly content: ItemList;
   private readonly navigation: ItemList;
   private readonly menu: NodeMenu;
+  private readonly timeBar: TimeBar;
   private isLong = false;
   private shown = ""; // the screen whose text was last scrolled to its beginning
 
@@ -64,11 +68,12 @@ export class LessonView implements View {
     this.content = new ItemList(slotscope, element("div", "content"));
     this.navigation = new ItemList(slotscope, element("nav", ""));
     this.menu = new NodeMenu(slotscope, this.figure, this.root);
+    this.timeBar = new TimeBar(slotscope);
     this.root.tabIndex = -1;
     this.root.append(this.header.root, this.content.root, this.navigation.root, this.figure.root, this.menu.root);
     listenToKeys(slotscope, this.root, () => this.header.closeMenu());
     listenToSwipes(this.root);
-    window.addEventListener("resize", () => this.root.isConnected && this.paint());
+    new ResizeObserver(() => this.root.isConnected && this.paint()).observe(this.root);
   }
 
   enter(): void {
@@ -78,11 +83,13 @@ export class LessonView implements View {
 
   /** The text of a frame can change the room of its figure, which is then laid out again. */
   paint(): void {
+    if (this.session.beat === 0) return; // a seek is under way, or the next frame shows the dashboard
     const hadFocus = this.root.contains(document.activeElement);
     this.fit();
     let list = this.slotscope._page_frame(),
       facts = this.readFacts();
     this.showText(facts);
+    this.showTimeBar(facts);
     if (this.fit()) {
       list = this.slotscope._page_frame();
       facts = this.readFacts();
@@ -99,6 +106,17 @@ export class LessonView implements View {
     if (hadFocus && !this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
   }
 
+  private showTimeBar({ chapters }: LessonFacts): void {
+    const { root } = this.timeBar;
+    this.root.classList.toggle("walkthrough", chapters !== undefined);
+    if (chapters === undefined) {
+      root.remove();
+      return;
+    }
+    if (!root.parentElement) this.navigation.root.before(root);
+    this.timeBar.show(chapters);
+  }
+
   private readFacts(): LessonFacts {
     return readJson<LessonFacts>(this.slotscope, this.slotscope._page_lesson());
   }
@@ -110,12 +128,13 @@ export class LessonView implements View {
   private fit(): boolean {
     const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
-    return this.figure.fit(shape);
+    const isPhone = shape === Shape.Portrait && this.session.isWalkthrough && this.root.clientWidth < PHONE_WIDTH;
+    return this.figure.fit(isPhone ? Shape.Phone : shape);
   }
 
   /** Where the text may scroll, the buttons of a turn stay in view beside Next. That of a field stays beside it. */
   private pinsButtons(facts: LessonFacts): boolean {
-    if (!facts.figure) return true;
+    if (!facts.figure || this.session.isWalkthrough) return true;
     return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");
   }
 
@@ -132,7 +151,7 @@ export class LessonView implements View {
     this.root.classList.toggle("diagnosed", facts.isLong && facts.isLive);
     this.header.show({ ...facts, state: facts.state || (run.text === original.text ? "" : "Edited") }, beat);
     // The diagnosis of a running cluster changes too often to be read aloud.
-    this.content.root.setAttribute("aria-live", facts.isLive ? "off" : "polite");
+    this.content.root.setAttribute("aria-live", facts.isLive || !this.slotscope._page_stands() ? "off" : "polite");
     this.content.show(facts.items.filter((item) => !isNavigation(item)));
     this.content.root.firstElementChild?.setAttribute("aria-live", "polite");
     this.navigation.show(facts.items.filter(isNavigation));

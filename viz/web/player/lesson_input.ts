@@ -52,7 +52,7 @@ export function listenToSwipes(root: HTMLElement): void {
   let start: PointerEvent | null = null;
   root.addEventListener("pointerdown", (event) => {
     const isFinger = event.pointerType !== "mouse" && event.isPrimary;
-    start = isFinger && !(event.target as Element).matches("input") ? event : null;
+    start = isFinger && !(event.target as Element).matches("input, .track *") ? event : null;
   });
   root.addEventListener("pointerup", (event) => {
     if (start?.pointerId !== event.pointerId) return;

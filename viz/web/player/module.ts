@@ -16,9 +16,14 @@ export interface Slotscope {
   _page_set_watchdog(isOn: number): void;
   _page_problem(): number;
   _page_script(): number;
-  _page_set_playback(isShown: number): void;
   _page_set_paused(isPaused: number): void;
-  _page_playback(): number;
+  _page_is_walkthrough(): number;
+  _page_time_bar(width: number): number;
+  _page_time_at(x: number): number;
+  _page_seek(seconds: number): void;
+  _page_toggle_pause(): void;
+  _page_click_figure(x: number, y: number): void;
+  _page_leave_dashboard(): void;
   _page_twin(pasted: number): number;
   _page_explain(): number;
   _page_beat(): number;

@@ -5,7 +5,6 @@ import { button, copyText, element, link } from "./dom";
 import { LessonView } from "./lesson";
 import { isModuleFailure, readJson, readScriptFacts, restartModule } from "./module";
 import { showNotices } from "./notices";
-import { PlaybackView } from "./playback";
 import { Playground } from "./playground";
 import { Seeker } from "./seek";
 import type { Session, View } from "./session";
@@ -25,7 +24,7 @@ const isFramed = window.parent !== window;
 export class Player {
   readonly dashboard: Dashboard;
   private readonly lesson: LessonView;
-  private readonly playback: PlaybackView;
+  private readonly dashboardButton: HTMLElement;
   private readonly seeker: Seeker;
   private playground: Playground | null = null; // made when it first opens
   private isWaiting = false; // for a script to be unpacked, or for the module to restart
@@ -36,13 +35,10 @@ export class Player {
   private stageColor = 0;
 
   constructor(readonly session: Session) {
-    const { slotscope } = session,
-      dashboard = button("Dashboard", () => slotscope._page_show_dashboard());
+    const { slotscope } = session;
+    this.dashboardButton = button("Dashboard", () => slotscope._page_show_dashboard());
     this.seeker = new Seeker(slotscope);
-    this.lesson = new LessonView(session, [dashboard, ...this.actions("Copy link"), ...this.tools()]);
-    this.playback = new PlaybackView(session, [...this.actions("Copy link"), ...this.tools()], (seconds) =>
-      this.seeker.reach(seconds),
-    );
+    this.lesson = new LessonView(session, [this.dashboardButton, ...this.actions("Copy link"), ...this.tools()]);
     this.dashboard = new Dashboard(session, this.actions("Copy link to this moment"));
     this.message.setAttribute("role", "status");
   }
@@ -113,7 +109,7 @@ export class Player {
 
   /** The run stays as it is, unless the playground has kept another one. */
   private setEditing(isEditing: boolean): void {
-    const { beat, run, original } = this.session,
+    const { lessonBeat: beat, run, original } = this.session,
       { seed, settings } = run;
     const hasOptions = !isEditing && run.text === original.text;
     setAddress(writeAddress({ isEditing, beat, ...(hasOptions ? { seed, settings } : {}) }), !isFramed);
@@ -176,7 +172,7 @@ export class Player {
 
   /** Each beat is an entry of the history, except in the playground, and in a frame, which shares its history. */
   private followBeat(): void {
-    const { beat } = this.session;
+    const beat = this.session.lessonBeat;
     if (beat === 0 || beat === this.addressedBeat) return;
     this.addressedBeat = beat;
     setAddress(withBeat(location.hash, beat), !isFramed && !this.isEditing);
@@ -185,7 +181,8 @@ export class Player {
   /** In the playground, the link has the text of the editor; its moment counts only if that text is running. */
   private async copyLink(): Promise<void> {
     const { session, isEditing } = this,
-      { slotscope, beat, original } = session,
+      { slotscope, original } = session,
+      beat = isEditing ? session.lessonBeat : session.beat,
       playground = isEditing ? this.playground : null;
     const { name, text = "", seed, settings } = playground?.edited ?? session.run,
       moment = playground?.isRunning === false ? {} : { time: slotscope._page_time(), beat };
@@ -220,8 +217,11 @@ export class Player {
   }
 
   private chooseView(): View {
-    if (this.session.beat > 0) return this.lesson;
-    return this.isEditing || isSmall.matches ? this.playback : this.dashboard;
+    const hasDashboard = !this.isEditing && !isSmall.matches;
+    this.dashboardButton.style.display = hasDashboard ? "" : "none";
+    if (!hasDashboard && !this.seeker.isUnderWay && this.session.beat === 0)
+      this.session.slotscope._page_leave_dashboard();
+    return this.session.beat > 0 || !hasDashboard ? this.lesson : this.dashboard;
   }
 
   private show(view: View, isNewRun = false): void {

@@ -60,7 +60,7 @@ export class Playground {
     private readonly owner: PlaygroundOwner,
     more: HTMLElement[],
   ) {
-    const run = (): void => this.run(session.beat),
+    const run = (): void => this.run(session.lessonBeat),
       tabs = element("nav", "tabs own-keys"),
       footer = element("footer", "");
     const tools = [

@@ -20,6 +20,10 @@ export class Seeker {
     this.wanted = seconds;
   }
 
+  get isUnderWay(): boolean {
+    return this.wanted >= 0;
+  }
+
   cancel(): void {
     this.wanted = -1;
     this.root.hidden = true;

@@ -67,10 +67,19 @@ export class Session {
     return this.slotscope._page_beat();
   }
 
+  get isWalkthrough(): boolean {
+    return this.slotscope._page_is_walkthrough() !== 0;
+  }
+
+  /** 0 in a walkthrough, whose steps pass by themselves, and change with each edit of the script. */
+  get lessonBeat(): number {
+    return this.isWalkthrough ? 0 : this.beat;
+  }
+
   /** Returns what is wrong with the number, or "". */
   showBeat(beat: number): string {
     this.slotscope._page_show_beat(beat);
-    if (this.beat === 0) return beat > 1 ? `There is no beat ${beat}: this scenario has no beats.` : "";
+    if (this.isWalkthrough) return this.beat < beat ? `There is no beat ${beat}: this run has ${this.beat}.` : "";
     return this.beat < beat ? `There is no beat ${beat}: this lesson has ${this.beat - 1}.` : "";
   }
 }

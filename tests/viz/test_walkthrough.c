@@ -1,0 +1,203 @@
+/* test_walkthrough.c -- the walkthrough as a viewer uses it: playing, keys, the mouse and changes to the run. */
+#include "tests/viz/app_bench.h"
+
+#include "viz/app/keys.h"
+#include "viz/figures/cluster/reshard.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+#include <unistd.h>
+
+void test_walkthrough_suite(void);
+
+#define CLUSTER                                                                                    \
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"      \
+    "c:client { name = 'shop', rate = 50 } wait '2s'\n"
+
+static const char crash[] = CLUSTER "c.n1:power_off() wait '20s'";
+static Bench bench;
+static App *const app = &bench.app;
+static WalkScreen *const screen = &bench.app.walk.screen;
+
+static void work(void)
+{
+    while (walkthrough_has_work(app) || app->walk.wanted > 0) walkthrough_pass_time(app, 0, NULL);
+    frame(&bench);
+}
+
+static void open_run(const char *script)
+{
+    bench_open(&bench, script);
+    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    app_resize(app, 1280, 720, 1);
+    frame(&bench);
+}
+
+static Rect rect_of(uint32_t action, int64_t argument)
+{
+    frame(&bench);
+    const Hit *hit = hit_find(&app->lesson.screen.hits, action, argument);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    return hit ? hit->rect : (Rect){0};
+}
+
+static void click_on(uint32_t action, int64_t argument)
+{
+    click(&bench, rect_center(rect_of(action, argument)), BUTTON_LEFT);
+}
+
+static EpisodeKind kind(void)
+{
+    return walk_screen_episode(screen)->kind;
+}
+
+static void each_episode_plays_for_four_to_eight_seconds(void)
+{
+    open_run(crash);
+    CU_ASSERT_EQUAL(source_end(&app->source), 0); /* the first frame does not wait for the run */
+    work();
+    CU_ASSERT(screen->steps.count >= 5);
+    for (uint32_t step = 0; step + 1 < screen->steps.count; step++) {
+        uint32_t ms = 0;
+        for (; screen->step == step && ms < 9000; ms += 100) walkthrough_pass_time(app, 100, NULL);
+        CU_ASSERT(ms >= 4000 && ms <= 8200);
+    }
+    CU_ASSERT(kind() == EPISODE_END && app->ui.paused && !walkthrough_is_busy(app));
+    bench_close(&bench);
+}
+
+static void keys_step_and_dragging_scrubs(void)
+{
+    open_run(crash);
+    press(&bench, KEY_RIGHT); /* to a step that is not simulated yet */
+    work();
+    CU_ASSERT(kind() == EPISODE_FAULT && app->ui.paused);
+    press(&bench, KEY_END);
+    CU_ASSERT_EQUAL(kind(), EPISODE_END);
+    click_on(LESSON_GO_TO, 1);
+    click_on(LESSON_BACK, 0);
+    CU_ASSERT_EQUAL(kind(), EPISODE_START);
+
+    Point at = rect_center(rect_of(WALK_SCRUB, 0));
+    app_input(app, &(Input){.kind = INPUT_MOUSE_DOWN, .button = BUTTON_LEFT, .at = at});
+    at = (Point){rect_center(rect_of(LESSON_GO_TO, 0)).x, 0};
+    app_input(app, &(Input){.kind = INPUT_MOUSE_MOVE, .buttons = BUTTON_LEFT, .at = at});
+    app_input(app, &(Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = at});
+    CU_ASSERT_EQUAL(app->time, SIM_SEC);
+    type(&bench, "v");
+    frame(&bench);
+    CU_ASSERT(!app->lesson.is_shown && strstr(app->ui.caption, "3 primaries") != NULL);
+    type(&bench, "v ");
+    CU_ASSERT(walkthrough_is_shown(app) && app->time == SIM_SEC && !app->ui.paused);
+    bench_close(&bench);
+}
+
+static void a_crash_in_the_past_changes_the_run_and_is_undone(void)
+{
+    open_run(crash);
+    work();
+    uint64_t records = trace_count(app->source.trace);
+    walkthrough_seek(app, 15 * SIM_SEC);
+    click_on(LIVE_SELECT, 1);
+    click_on(LIVE_CRASH, HOST_NONE);
+    work();
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "15.000  c.n2:kill()"));
+    CU_ASSERT(kind() == EPISODE_FAULT && app->time == 15 * SIM_SEC);
+    CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
+    type(&bench, "z");
+    work();
+    CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
+
+    press(&bench, KEY_END);
+    click_on(LESSON_PLAY, 0);
+    lesson_pass_time(app, 100);
+    click_on(LIVE_BACK, 0);
+    work();
+    CU_ASSERT(kind() == EPISODE_END && app->time == 22100 * SIM_MS);
+    bench_close(&bench);
+}
+
+static void a_question_waits_and_hides_later_chapters(void)
+{
+    open_run(CLUSTER "predict { 'Which?', choices = { 'A replica', 'None' }, answer = 1 } "
+                     "c.n1:kill() wait '5s'");
+    work();
+    CU_ASSERT_EQUAL(screen->chapters.count, 2);
+    for (int i = 0; i < 200; i++) walkthrough_pass_time(app, 100, NULL);
+    CU_ASSERT(kind() == EPISODE_QUESTION && status(&bench, 0) == PROCESS_RUNNING);
+    click_on(LESSON_CHOOSE, 1);
+    press(&bench, KEY_END);
+    frame(&bench);
+    CU_ASSERT_EQUAL(screen->chapters.count, screen->steps.count);
+    CU_ASSERT_STRING_EQUAL(text_chars(&screen->note), "**Correct.** The answer: A replica");
+    bench_close(&bench);
+}
+
+static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
+{
+    open_run(CLUSTER "c:reshard { slots = 200, to = c.n3 } wait '1s'");
+    work();
+    for (uint32_t step = 1; step <= 4; step++) {
+        press(&bench, KEY_RIGHT);
+        CU_ASSERT(kind() == EPISODE_MIGRATION && (walk_screen_slot(screen) != NULL) == (step == 2));
+    }
+    press(&bench, KEY_LEFT);
+    frame(&bench);
+    SimTime middle = app->time;
+    const Diagram *still = live_still(app);
+    for (uint32_t i = 0; i < still->objects.count && !walk_screen_slot(screen); i++) {
+        if (strcmp(still->objects.items[i].name, RESHARD_MOVING) == 0)
+            click(&bench, rect_center(still->objects.items[i].bounds), BUTTON_LEFT);
+    }
+    CU_ASSERT(screen->followed.count >= 4);
+    for (int i = 0; i < 300; i++) walkthrough_pass_time(app, 100, NULL);
+    CU_ASSERT(!walk_screen_slot(screen) && app->time == middle);
+    bench_close(&bench);
+}
+
+static void a_large_cluster_zooms(void)
+{
+    open_run("cluster { primaries = 40, replicas = 1, formed = true } wait '10ms'");
+    type(&bench, "+");
+    click_on(WALK_ZOOM_OUT, 0);
+    CU_ASSERT_FALSE(screen->is_zoomed);
+    click_on(LIVE_SELECT, 30); /* too small for a menu */
+    CU_ASSERT(screen->is_zoomed && rect_of(LIVE_SELECT, 30).w >= 40);
+    type(&bench, "-");
+    CU_ASSERT_FALSE(screen->is_zoomed);
+    bench_close(&bench);
+}
+
+static void a_stored_trace_is_read_between_frames(void)
+{
+    char path[] = "/tmp/slotscope-walkthrough-XXXXXX";
+    Error err = {{0}};
+    open_run(CLUSTER "c:client { rate = 10000 } wait '4s' c.n1:kill() wait '4s'");
+    walkthrough_complete(app);
+    uint32_t steps = screen->steps.count;
+    bench_save(&bench, path);
+    app_close(app);
+    CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, &err) &&
+                         walkthrough_open(app));
+    app_resize(app, 1280, 720, 1);
+    frame(&bench);
+    CU_ASSERT(app->index.seq < trace_count(app->source.trace));
+    work();
+    CU_ASSERT_EQUAL(screen->steps.count, steps);
+    unlink(path);
+    bench_close(&bench);
+}
+
+void test_walkthrough_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("the walkthrough", NULL, NULL);
+    CU_ADD_TEST(suite, each_episode_plays_for_four_to_eight_seconds);
+    CU_ADD_TEST(suite, keys_step_and_dragging_scrubs);
+    CU_ADD_TEST(suite, a_crash_in_the_past_changes_the_run_and_is_undone);
+    CU_ADD_TEST(suite, a_question_waits_and_hides_later_chapters);
+    CU_ADD_TEST(suite, a_migration_has_four_steps_and_a_click_follows_a_slot);
+    CU_ADD_TEST(suite, a_large_cluster_zooms);
+    CU_ADD_TEST(suite, a_stored_trace_is_read_between_frames);
+}

@@ -1,0 +1,62 @@
+// time_bar.ts -- below a walkthrough: play and pause, and a canvas with chapters and requests. Keys and screen readers
+// use an invisible slider above that canvas.
+import { button, element, setText } from "./dom";
+import type { Slotscope } from "./module";
+import { Painter } from "./painter";
+
+// In px of viz/screens/walkthrough/time_bar.c.
+const WIDE = { least: 652, most: 1150, height: 92 };
+const NARROW_HEIGHT = 36;
+
+export class TimeBar {
+  readonly root = element("div", "transport");
+  private readonly play: HTMLElement;
+  private readonly canvas = element("canvas", "");
+  private readonly slider = Object.assign(element("input", ""), { type: "range", min: "0", step: "any" });
+  private readonly chapters = element("p", "chapters unseen");
+  private readonly painter: Painter;
+  private scale = 1; // CSS px for one px of the bar
+
+  constructor(private readonly slotscope: Slotscope) {
+    const track = element("div", "track"),
+      { slider, canvas } = this;
+    const scrub = (event: PointerEvent): void => {
+      if (canvas.hasPointerCapture(event.pointerId))
+        slotscope._page_seek(slotscope._page_time_at(event.offsetX / this.scale));
+    };
+    this.play = button("", () => slotscope._page_toggle_pause());
+    this.painter = new Painter(slotscope, canvas.getContext("2d", { alpha: false })!);
+    slider.setAttribute("aria-label", "Virtual time");
+    slider.addEventListener("input", () => slotscope._page_seek(slider.valueAsNumber));
+    canvas.setAttribute("aria-hidden", "true");
+    canvas.addEventListener("pointermove", scrub);
+    canvas.addEventListener("pointerdown", (event) => {
+      canvas.setPointerCapture(event.pointerId);
+      scrub(event);
+    });
+    track.append(canvas, slider);
+    this.root.append(this.play, track, this.chapters);
+  }
+
+  show(chapters: string): void {
+    const { slotscope, slider } = this,
+      time = slotscope._page_time(),
+      stands = slotscope._page_stands() !== 0;
+    this.play.className = stands ? "play" : "play pause";
+    this.play.setAttribute("aria-label", stands ? "Play" : "Pause");
+    slider.max = String(slotscope._page_end());
+    slider.valueAsNumber = time;
+    slider.setAttribute("aria-valuetext", `${time.toFixed(1)} s`);
+    setText(this.chapters, chapters);
+    if (this.canvas.clientWidth > 0) this.paint(this.canvas.clientWidth);
+  }
+
+  private paint(width: number): void {
+    const { slotscope, canvas } = this,
+      ratio = window.devicePixelRatio || 1;
+    this.scale = Math.max(1, width / WIDE.most);
+    canvas.width = Math.round(width * ratio);
+    canvas.height = Math.round((width < WIDE.least ? NARROW_HEIGHT : WIDE.height) * this.scale * ratio);
+    this.painter.paint(slotscope._page_time_bar(width / this.scale), slotscope._page_stage_color(), this.scale * ratio);
+  }
+}

@@ -1,0 +1,52 @@
+/* walkthrough.c -- the time bar of the walkthrough in a browser, for viz/web/player/time_bar.ts. Its figure and its text
+ * are those of lesson mode (lesson.c). */
+#include "viz/web/web.h"
+
+EXPORT bool page_is_walkthrough(void)
+{
+    return walkthrough_is_shown(web_app());
+}
+
+/* The text alternative of the time bar. */
+void web_add_chapters(cJSON *object)
+{
+    const WalkScreen *screen = &web_app()->walk.screen;
+    uint32_t count;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
+    Text text = {0};
+    for (uint32_t i = 0; i < count; i++) {
+        text_append(&text, "%s at %.1f s. ", episodes[i].label,
+                    (double)episodes[i].begin.time / 1e9);
+        if (screen->hidden_after > 0 && episodes[i].record == screen->hidden_after) break;
+    }
+    cJSON_AddStringToObject(object, "chapters", text_chars(&text));
+    text_deinit(&text);
+}
+
+EXPORT const DrawList *page_time_bar(float width)
+{
+    return time_bar_draw_alone(&web_app()->walk.screen, width);
+}
+
+/* `x` is in px of the last time bar. */
+EXPORT double page_time_at(float x)
+{
+    return (double)time_bar_time_at(&web_app()->walk.screen, x) / 1e9;
+}
+
+EXPORT void page_seek(double seconds)
+{
+    web_app()->ui.paused = true;
+    walkthrough_seek(web_app(), (SimTime)(seconds * 1e9 + 0.5));
+}
+
+EXPORT void page_toggle_pause(void)
+{
+    lesson_activate(web_app(), (Hit){.action = WALK_TOGGLE_PAUSE});
+}
+
+EXPORT void page_click_figure(float x, float y)
+{
+    if (page_is_walkthrough()) walkthrough_click_figure(web_app(), (Point){x, y});
+    web_app()->dirty = true;
+}
