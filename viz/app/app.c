@@ -104,7 +104,8 @@ void app_start(App *app, const AppOptions *options)
     app->want_dock = options->has_tab;
     app->metrics = draw_metrics_plain();
     if (app->source.file && options->source.reads_lazily) app->index.limit = SOURCE_FIRST_RECORDS;
-    play_jump(app, 0);
+    if (!walkthrough_has_long_start(app)) play_jump(app, 0);
+    else run_index_update(&app->index, app->source.trace);
 }
 
 bool app_open(App *app, const char *path, const AppOptions *options, Error *err)

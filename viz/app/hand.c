@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-static void log_line(const App *app, SimTime time, const char *line)
+void hand_log(const App *app, SimTime time, const char *line)
 {
     Text shown = {0};
     if (!app->log) return;
@@ -92,7 +92,7 @@ bool hand_stand_here(App *app)
         app_message(app, "%s.", err.text);
         return false;
     }
-    log_line(app, app->time, "-- rewound: a new branch starts here");
+    hand_log(app, app->time, "-- rewound: a new branch starts here");
     take_new_run(app);
     return true;
 }
@@ -103,7 +103,7 @@ static void tell_done(App *app)
     Text line = {0};
     tell_lua(app, &app->source.by_hand.items[app->source.by_hand.count - 1], &line);
     app_message(app, "%s", text_chars(&line));
-    log_line(app, source_end(&app->source), text_chars(&line));
+    hand_log(app, source_end(&app->source), text_chars(&line));
     text_deinit(&line);
     play_jump(app, source_end(&app->source));
 }
@@ -156,7 +156,7 @@ void hand_undo(App *app)
         take_new_run(app);
         app->ui.paused = true;
         app_message(app, "Undone: %s", text_chars(&line));
-        log_line(app, time, "-- the last line was undone");
+        hand_log(app, time, "-- the last line was undone");
     } else {
         app_message(app, "%s.", err.text);
     }

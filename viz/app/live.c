@@ -72,6 +72,7 @@ static void open_screen(App *app, bool is_free)
     LivePlayer *player = &app->live;
     LiveScreen *screen = &player->screen;
     player->is_open = app->ended = true;
+    app->index.limit = 0;
     player->last_action = 0;
     player->change_count = 0;
     script_warnings(app->source.script, &player->warning_count);

@@ -138,7 +138,9 @@ bool walkthrough_open(App *app)
     text_clear(&app->live.screen.event);
     lesson_bind_screen(app);
     source_run_script(&app->source, 0);
-    if (app->model.state.seq == 0) model_seek(&app->model, 0);
+    app->index.limit = app->index.seq + SOURCE_FIRST_RECORDS;
+    walk->screen.is_loading = walkthrough_has_long_start(app);
+    if (app->model.state.seq == 0 && !walk->screen.is_loading) model_seek(&app->model, 0);
     jump_to(app, app->model.time > 0 ? walk->screen.step : 0, now_of(app));
     if (app->model.time == 0 && walk->screen.step > 0) walkthrough_play_step(app, 0);
     return true;
@@ -153,6 +155,7 @@ void walkthrough_toggle_dashboard(App *app)
     while (app->walk.pending.action) walkthrough_work(app, NULL);
     app->lesson.is_shown = app->live.menu.is_open = false;
     app->index.limit = 0;
+    if (app->walk.screen.is_loading) model_seek(&app->model, 0);
     app->ui.paused |= !app->ui.is_served;
     play_settle(app);
     app_message(app, "V returns to the walkthrough.");
@@ -268,7 +271,7 @@ static bool is_playing(const App *app)
     if (app->ui.is_served) return app->walk.screen.followed.count > 0;
     return !app->ui.paused && !app->ui.question_open && !app->live.menu.is_open &&
            !lesson->is_blank && !lesson->shows_keys && !app->walk.is_dragging &&
-           !app->walk.pending.action;
+           !app->walk.screen.is_loading && !app->walk.pending.action;
 }
 
 static bool is_animated(const App *app)

@@ -107,8 +107,11 @@ static bool use_mouse(App *app, const Input *input)
         return true;
     }
     if (input->kind != INPUT_MOUSE_UP || !is_left) return false;
-    bool is_mark = hit && hit->action == LIVE_SELECT &&
-                   hit->rect.w < WALK_SELECTABLE_MIN * walk->screen.to_window.scale;
+    const DiagramObject *node =
+        hit && hit->action == LIVE_SELECT
+            ? diagram_find(live_still(app), OBJECT_NODE, (HostId)hit->argument, NULL)
+            : NULL;
+    bool is_mark = node && node->zoom != 0;
     if ((!hit || is_mark) && !app->live.menu.is_open) {
         walkthrough_click_figure(app, input->at);
         return true;

@@ -62,6 +62,14 @@ void walkthrough_read_to(App *app, Moment moment)
                                    screen->step);
 }
 
+bool walkthrough_has_long_start(const App *app)
+{
+    TraceRecord next;
+    if (app->index.limit == 0 || app->index.limit >= trace_count(app->source.trace)) return false;
+    trace_get(app->source.trace, app->index.limit + 1, &next);
+    return next.time == 0;
+}
+
 /* The model follows, so that a later jump need not wait for it. */
 static void read_slice(App *app)
 {
@@ -77,6 +85,7 @@ static void read_slice(App *app)
 
 void walkthrough_complete(App *app)
 {
+    app->walk.screen.is_loading = false;
     source_reach(&app->source, SIM_TIME_MAX);
     source_run(&app->source, app->walk.run_until);
     walkthrough_read_to(app, end_of(&app->source));
@@ -132,6 +141,7 @@ static void carry_out(App *app)
     source_follow(&app->source, walk->pending_at, &walk->replayed);
     walkthrough_read_to(app, end_of(source));
     walkthrough_seek(app, walk->pending_at);
+    play_pass_over(app);
     walk->pending.action = 0;
     walk->event_ms = 0;
     script_warnings(source->script, &app->live.warning_count);
@@ -145,6 +155,7 @@ static void carry_out(App *app)
 /* Replaces the run with one that has not begun, and has the user's commands up to this time. */
 static bool rewind_run(App *app, SimTime time, bool keeps_last)
 {
+    uint64_t last = trace_last_at(app->source.trace, time);
     Source copy;
     Source original = app->source;
     Error err = {{0}};
@@ -159,7 +170,18 @@ static bool rewind_run(App *app, SimTime time, bool keeps_last)
     source_close(&app->source);
     app->source = copy;
     app->walk.replayed = 0;
+    if (!keeps_last) hand_log(app, time, "-- the lines of this time were undone");
+    else if (copy.by_hand.count < original.by_hand.count)
+        hand_log(app, time, "-- rewound: a new branch starts here");
+    uint32_t answered = 0; /* the replay asks the earlier questions again */
+    for (uint32_t i = 0; i < app->answers.count; i++) {
+        if (app->answers.items[i].seq <= last)
+            app->answers.items[answered++] = app->answers.items[i];
+    }
+    app->answers.count = 0;
     hand_take_run(app, 0);
+    app->answers.count = answered;
+    app->index.limit = SOURCE_FIRST_RECORDS;
     return true;
 }
 
@@ -193,6 +215,14 @@ static bool has_unread(const App *app)
     return moment_precedes(app->walk.read, end_of(&app->source));
 }
 
+static void load_start(App *app)
+{
+    Walkthrough *walk = &app->walk;
+    walk->screen.is_loading = walkthrough_has_long_start(app);
+    if (walk->screen.is_loading) model_seek_record(&app->model, walk->read.seq);
+    else model_seek(&app->model, 0);
+}
+
 bool walkthrough_has_work(const App *app)
 {
     return app->walk.pending.action || has_unread(app) || can_simulate(app);
@@ -211,6 +241,7 @@ void walkthrough_work(App *app, const Wall *wall)
         else break;
     } while (wall && wall->milliseconds(wall->state) < deadline);
     if (has_unread(app)) read_slice(app);
+    if (walk->screen.is_loading) load_start(app);
     if (walk->pending.action && (can_simulate(app) || has_unread(app)))
         walkthrough_seek(app, walk->read.time);
     else if (walk->pending.action) carry_out(app);

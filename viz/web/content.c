@@ -113,7 +113,7 @@ void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Tra
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *drawn = &still->objects.items[i];
         if (!diagram_is_host(drawn) || drawn->host >= model->hosts.count ||
-            bitset_has(added, drawn->host) || drawn->bounds.w < WALK_SELECTABLE_MIN)
+            bitset_has(added, drawn->host) || (drawn->zoom != 0 && walkthrough_is_shown(web_app())))
             continue;
         bitset_add(added, drawn->host);
         Rect rect = transform_rect(transform, drawn->bounds);

@@ -34,7 +34,12 @@ void walk_caption_read(WalkScreen *screen)
     const SlotWalk *slot = walk_screen_slot(screen);
     Caption *caption = &screen->caption;
     caption->is_harmful = false;
-    if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
+    if (screen->is_loading) {
+        text_clear(&caption->event);
+        text_clear(&caption->effect);
+        text_append(&caption->event, "Reading the start of the run: %s records so far.",
+                    count_text(model->state.seq).chars);
+    } else if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
     else if (model->state.seq == episode->shown.seq && model->time == episode->shown.time)
         episodes_caption_of(screen->episodes, screen->steps.items[screen->step].episode,
                             &model->state, caption);

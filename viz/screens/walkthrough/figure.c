@@ -59,6 +59,10 @@ Rect walk_figure_draw(WalkScreen *screen, Rect area)
                          .end = {model->state.seq, model->time},
                          .is_question = screen->ui->question_open};
     draw_clear(&lesson->figure);
+    if (screen->is_loading) {
+        diagram_begin(&screen->live->figure.still, lesson->source.metrics, &lesson->page.palette);
+        return area;
+    }
     if (slot) choose_slot(&input, slot);
     else choose_cluster(&input, screen);
     figure_input_prepare(&input);

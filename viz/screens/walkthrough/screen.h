@@ -8,8 +8,7 @@
 #include "viz/screens/live/screen.h"
 #include "viz/screens/walkthrough/steps.h"
 
-#define WALK_SELECTABLE_MIN 20.0F /* a click on a smaller node zooms in */
-#define WALK_PHONE_AREA     ((Rect){24, 46, 342, 424})
+#define WALK_PHONE_AREA ((Rect){24, 46, 342, 424})
 
 /* These share a list of hits with LessonAction and LiveAction. */
 typedef enum WalkAction {
@@ -43,6 +42,8 @@ typedef struct WalkScreen {
     const char *status; /* replaces the speed in the header; NULL: none */
     Error problem;      /* why the run has ended early, or "" */
     bool can_undo;
+    bool
+        is_loading; /* the model has only a part of the first moment, so nothing is said about it */
 
     /* Results of the last frame, in px of `grid`. */
     Rect grid;

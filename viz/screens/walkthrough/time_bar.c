@@ -207,7 +207,8 @@ static void draw_totals(WalkScreen *screen, Rect rect)
         RangeState state;
         bool is_harm;
     } rows[] = {{"served", totals.served, RANGE_SERVED, false},
-                {"waiting", totals.waiting, RANGE_WAITING, totals.hanging > 0},
+                {totals.waiting > 0 && totals.hanging == 0 ? "in flight" : "waiting",
+                 totals.waiting, RANGE_WAITING, totals.hanging > 0},
                 {"failed", totals.failed, RANGE_REFUSED, totals.failed > 0}};
     TextStyle style = {.size = TEXT_SIZE_DENSE, .color = page->colors.text3};
     diagram_label(page, (Point){rect.x, rect.y + 8}, style, "Requests");
