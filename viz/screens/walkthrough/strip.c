@@ -69,6 +69,9 @@ void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *ro
     RequestBin bins[BINS_MAX] = {{{0}}};
     fill_bins(source, row, span, &all, 1);
     float wanted = fminf(fminf(rect.w / BIN_WIDTH, BINS_MAX), sum_of(&all) / BIN_REQUESTS);
+    if (metrics_program_count(source->index->measure) >
+        0) /* their requests are recorded once a second */
+        wanted = fminf(wanted, (float)(span.to - span.from) / 1.2e9F);
     uint32_t count = (uint32_t)fmaxf(wanted, 1);
     fill_bins(source, row, span, bins, count);
     draw_rect(&diagram->list, rect, 0, strip_served_color(diagram), STROKE_NONE);
