@@ -100,6 +100,5 @@ bool fault_host_sentence(const TraceRecord *record, uint32_t host_count, Text *o
 /* The sentence of a record that adds or removes a rule of the network, or drops or delays a message. Returns false for
  * all other records, and for the removal of a rule that `state` does not have. */
 bool fault_network_sentence(const TraceRecord *record, const TraceState *state, Text *out);
-void fault_link_quality(const NetRuleState *rule, Text *out); /* "loss 12%, latency +80 ms" */
 
 #endif

@@ -52,11 +52,6 @@ void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out)
     if (out->size == start) text_append(out, "no effect");
 }
 
-void fault_link_quality(const NetRuleState *rule, Text *out)
-{
-    append_quality(rule, NAMES_SENTENCE, out);
-}
-
 /* Fills in a pattern: F and T are the two sides of the rule, P its port and Q its quality. */
 static void append_rule(const char *pattern, const NetRuleState *rule, const TraceState *state,
                         NameStyle style, Text *out)

@@ -106,7 +106,7 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
             clause->full = clause->brief = template_text(SENTENCE_FIREWALL_FOR);
         if (rule.only_new) clause->full = clause->brief = template_text(SENTENCE_FIREWALL_NEW);
     } else if (verb == VERB_DEGRADE) {
-        fault_link_quality(&rule, &clause->buffer);
+        fault_link_quality(&rule, NAMES_SENTENCE, &clause->buffer);
         clause->text = text_chars(&clause->buffer);
     }
 }
