@@ -39,7 +39,7 @@ $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
 	$(call link,$(CJSON_PKG))
 
 # The mechanical tests of lessons, which measure text with the real fonts; tests/e2e/beats.sh runs them.
-$(OUT)/beats: $(call obj,$(call under,tests/beats) $(APP_LOGIC_SRC) $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
+$(OUT)/beats: $(call obj,$(call under,tests/beats) tests/cluster/facts/probe.c $(APP_LOGIC_SRC) $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(VIEW_PKG) $(UV_PKG) $(CJSON_PKG))
 
 .PHONY: test test-programs

@@ -95,10 +95,10 @@ static void check_screen(const FaultCase *fault, const char *moment)
     const Diagram *still = &screen->figure.still;
     settle(checker);
     check_card(checker);
-    check_texts(checker, &app->list, LESSON_GRID, TEXT_LEAST);
+    check_texts(checker, &app->list, LESSON_GRID, still->is_dense ? TEXT_SIZE_DENSE : TEXT_LEAST);
     check_texts(checker, &still->list,
                 rect_inset(live_figure_area(screen, &app->lesson.screen.source), -FIGURE_BLEED, -2),
-                TEXT_SIZE_SMALL);
+                still->is_dense ? TEXT_SIZE_DENSE : TEXT_SIZE_SMALL);
     checker->model = &app->model;
     checker->index = &app->index;
     check_shapes(checker, still);

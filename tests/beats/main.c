@@ -66,7 +66,9 @@ void check_frame(Checker *checker, const char *state)
         app_resize(app, sizes[i].width, sizes[i].height, 1);
         app_frame(app, checker->metrics);
         Transform fit = transform_fit(LESSON_GRID, (Rect){0, 0, app->ui.width, app->ui.height});
-        check_texts(checker, &app->list, transform_rect(fit, LESSON_GRID), KEYCAP_SIZE * fit.scale);
+        check_texts(checker, &app->list, transform_rect(fit, LESSON_GRID),
+                    (app->lesson.screen.motion.to.is_dense ? TEXT_SIZE_DENSE : KEYCAP_SIZE) *
+                        fit.scale);
         checker->frames++;
     }
     if (app->ui.theme == 0) check_terms(checker);
@@ -80,7 +82,7 @@ static void check_still(Checker *checker, const MotionSource *source, const Diag
     uint64_t figure = source->beats->items[checker->app->lesson.screen.motion.shot.beat].figure;
     if (figure > 0) trace_get(source->model->trace, figure, &record);
     check_texts(checker, &still->list, rect_inset(source->area, -FIGURE_BLEED, -2),
-                TEXT_SIZE_SMALL);
+                still->is_dense ? TEXT_SIZE_DENSE : TEXT_SIZE_SMALL);
     check_shapes(checker, still);
     check_facts(checker, still, record.u.FIGURE.kind);
 }

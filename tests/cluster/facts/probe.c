@@ -1,11 +1,12 @@
 /* probe.c -- see probe.h. */
 #include "tests/cluster/facts/probe.h"
 
-#include <CUnit/CUnit.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
 
 #define TIMEOUT       (BLOCKED_MIN + 10 * SIM_MS) /* a shorter stall is only latency */
 #define REDIRECTS_MAX 8
@@ -24,7 +25,8 @@ static uint32_t tag_of(uint16_t slot)
 static uint32_t submit(Sim *sim, Command command)
 {
     uint32_t number = 0;
-    CU_ASSERT_TRUE_FATAL(sim_submit(sim, &command, &number, NULL));
+    bool is_accepted = sim_submit(sim, &command, &number, NULL);
+    SIM_ASSERT(is_accepted);
     return number;
 }
 
@@ -91,4 +93,27 @@ SlotResult probe_send(Sim *sim, const TraceState *state, SlotRequest request, Ho
         at = host_in(state, reply);
     }
     return (SlotResult){RESULT_NO_OWNER, at};
+}
+
+bool probe_agrees(SlotResult fact, SlotResult real)
+{
+    RequestResult seen = result_is_wait(fact.result) ? RESULT_NO_REPLY : fact.result;
+    return seen == real.result && fact.host == real.host;
+}
+
+bool probe_becomes_true(const Sim *sim, const TraceState *before, SlotRequest request, HostId entry,
+                        SlotResult real)
+{
+    TraceState state;
+    bool matches = false;
+    state_init(&state, NULL);
+    state_copy(&state, before);
+    while (!matches && state.seq < trace_count(sim_trace(sim))) {
+        TraceRecord record;
+        trace_get(sim_trace(sim), state.seq + 1, &record);
+        trace_fold(sim_trace(sim), &state, &record);
+        matches = probe_agrees(service_through(&state, request, entry), real);
+    }
+    state_deinit(&state);
+    return matches;
 }

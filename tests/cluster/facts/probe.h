@@ -9,4 +9,10 @@
  * unexpected reply RESULT_COUNT. `state` only translates addresses. */
 SlotResult probe_send(Sim *sim, const TraceState *state, SlotRequest request, HostId entry);
 
+/* A client cannot know why it waits. */
+bool probe_agrees(SlotResult fact, SlotResult real);
+/* Did the facts change to the real result while the request was under way? */
+bool probe_becomes_true(const Sim *sim, const TraceState *before, SlotRequest request, HostId entry,
+                        SlotResult real);
+
 #endif

@@ -25,31 +25,6 @@ typedef struct Totals {
     uint64_t discarded;
 } Totals;
 
-/* A client cannot tell why it waits. */
-static bool is_same(SlotResult fact, SlotResult real)
-{
-    RequestResult seen = result_is_wait(fact.result) ? RESULT_NO_REPLY : fact.result;
-    return seen == real.result && fact.host == real.host;
-}
-
-/* Did the facts change to the real result while the request was under way? */
-static bool becomes_true(const Sim *sim, const TraceState *before, SlotRequest request,
-                         HostId entry, SlotResult real)
-{
-    TraceState state;
-    bool matches = false;
-    state_init(&state, NULL);
-    state_copy(&state, before);
-    while (!matches && state.seq < trace_count(sim_trace(sim))) {
-        TraceRecord record;
-        trace_get(sim_trace(sim), state.seq + 1, &record);
-        trace_fold(sim_trace(sim), &state, &record);
-        matches = is_same(service_through(&state, request, entry), real);
-    }
-    state_deinit(&state);
-    return matches;
-}
-
 static void check_request(Sim *sim, const TraceState *state, SlotRequest request, HostId entry,
                           Totals *totals)
 {
@@ -57,7 +32,7 @@ static void check_request(Sim *sim, const TraceState *state, SlotRequest request
     SlotResult fact = service_through(state, request, entry),
                real = probe_send(sim, state, request, entry);
     totals->requests++;
-    if (is_same(fact, real)) {
+    if (probe_agrees(fact, real)) {
         totals->by_result[fact.result]++;
         if (real.result == RESULT_SERVED)
             CU_ASSERT_EQUAL(service_of_slot(state, request).result, RESULT_SERVED);
@@ -65,7 +40,7 @@ static void check_request(Sim *sim, const TraceState *state, SlotRequest request
     }
     if (real.result == RESULT_NO_REPLY)
         sim_run_until(sim, sim_now(sim) + 2 * BLOCKED_MIN); /* until a block counts */
-    if (becomes_true(sim, state, request, entry, real)) {
+    if (probe_becomes_true(sim, state, request, entry, real)) {
         totals->changed++;
         return;
     }

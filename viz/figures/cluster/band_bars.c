@@ -127,6 +127,7 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
         labels[1] = bands_text("%s: %s", slots.chars, word);
     } else if (range.state != SERVICE_SERVED) {
         labels[1] = bands_text("%s %s", phrases[range.state], name);
+        if (!is_main(self, segment)) labels[2] = bands_text("%s", name);
         if (self->detail == DETAIL_FULL)
             labels[0] = bands_text("%s: %s", numbers.chars, labels[1].chars);
     } else if (!is_main(self, segment) || self->is_zoomed || self->model->is_belief) {
@@ -136,9 +137,9 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
         labels[1] = slots;
         labels[2] = bands_text("%s", count_text(segment->slots).chars);
     } else {
-        labels[1] = numbers;
-        labels[3] =
-            bands_text("%s", self->detail == DETAIL_MIXED || self->rows == ROWS_ZONES ? name : "");
+        if (self->bands[0].axis.h <= 0 && segment->rect.w >= 130) labels[1] = numbers;
+        if (self->rows == ROWS_ZONES && self->detail != DETAIL_MIXED)
+            labels[3] = bands_text("%s", name);
     }
 }
 
@@ -301,6 +302,7 @@ static void leave_room_for_spares(const Bands *self, Band *band)
             left = fminf(left, self->places.items[i].rect.x - 8);
     }
     left = fminf(left, self->columns[first].x - self->columns[first].width / 4);
+    left = fmaxf(left, self->left + band->bar.w / 3);
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER, .color = diagram->colors.text2};
     const char *word = bands_spare_word(self);

@@ -4,8 +4,9 @@
 #include <math.h>
 
 #define CAPTION     22.0F
+#define NODE_TIGHT  34.0F
 #define NAMED_MAX   24U /* nodes of a block */
-#define PITCH_MOST  24U
+#define PITCH_MOST  20U
 #define PITCH_LEAST 7U
 #define LISTED      3U    /* names in a caption */
 #define SIDE_WIDTH  30.0F /* at least, with its bricks */
@@ -21,9 +22,12 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
         return;
     }
     Color color = look.shard == SHARD_NONE ? colors->text3 : diagram_stroke(diagram, look.shard);
-    if (look.badge == BADGE_IMPAIRED || look.badge == BADGE_SUSPECTED) color = colors->danger_text;
+    Color fill = diagram_fill(diagram, look.shard);
+    if (look.badge == BADGE_IMPAIRED || look.badge == BADGE_SUSPECTED)
+        fill = color = colors->danger_text;
     if (look.role == NODE_OWNS_SLOTS)
-        draw_rect(&diagram->list, rect, rect.w > 10 ? 2 : 0, color, STROKE_NONE);
+        draw_rect(&diagram->list, rect_inset(rect, 0.5F, 0.5F), rect.w > 10 ? 2 : 0, fill,
+                  stroke_solid(color, 1));
     else if (look.role == NODE_REPLICATES)
         draw_disc(&diagram->list, rect_center(rect), (rect.w - line) / 2, COLOR_NONE,
                   stroke_solid(color, line));
@@ -164,7 +168,8 @@ static Point named_pitch(const Bands *self, const Block *block, float size)
 {
     Point pitch = {block->count > NAMED_MAX ? INFINITY : 0, size + 2};
     for (uint32_t i = 0; i < block->count && block->count <= NAMED_MAX; i++) {
-        float gap = block->items[i]->look.badge || size > BAND_NODE_LEAST ? 7 : 2;
+        float gap =
+            size > BAND_NODE_LEAST || (block->items[i]->look.badge && size > NODE_TIGHT) ? 7 : 2;
         pitch = (Point){fmaxf(pitch.x, bands_node_width(self, block->items[i], size) + gap),
                         fmaxf(pitch.y, size + gap)};
     }
@@ -235,9 +240,10 @@ void bands_draw_block(const Bands *self, const Block *block, Rect rect, const ch
 {
     if (block->count == 0) return;
     Rect below = rect, caption = rect_take_top(&below, rect.h >= CAPTION + 16 ? CAPTION : 0);
-    bool has_names =
-        draw_names(self, block, below, 50) || draw_names(self, block, below, BAND_NODE_LEAST);
-    if (!has_names && block->count <= 8 && draw_names(self, block, rect, BAND_NODE_LEAST)) return;
+    bool has_names = draw_names(self, block, below, 50) ||
+                     draw_names(self, block, below, BAND_NODE_LEAST) ||
+                     draw_names(self, block, below, NODE_TIGHT);
+    if (!has_names && block->count <= 8 && draw_names(self, block, rect, NODE_TIGHT)) return;
     if (!has_names) draw_marks(self, block, below);
     if (caption.h > 0) draw_caption(self, block, caption, title, has_names);
 }

@@ -10,7 +10,7 @@
 #define MARK_LEAST    12.0F
 #define NODE_GAP      4.0F
 #define FUNNEL_LEAST  8.0F
-#define EXTRA_MAX     64.0F  /* of a funnel or the gap between two rows */
+#define EXTRA_MAX     128.0F /* that all rows of a band get beyond their need, unless they are zones */
 #define FULL_COLUMN   280.0F /* has room for notes */
 #define ROW_NODES_MAX 8U     /* of one shard, on average */
 
@@ -117,8 +117,11 @@ static bool place_rows(Bands *self, const Attempt *attempt)
     if (!bands_place(self)) return false;
     for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
         if (band->side_count != 1) continue;
-        float extra = floorf(fminf((band->body.h - band->body_need) / band->weight,
-                                   has_zones ? INFINITY : EXTRA_MAX));
+        float spare = band->body.h - band->body_need;
+        if (self->band_count == 1 && spare > 3 * BAND_KEY_HEIGHT) spare -= BAND_KEY_HEIGHT;
+        float extra =
+            floorf(fminf(spare / band->weight,
+                         has_zones ? INFINITY : EXTRA_MAX / fmaxf(band->weight - 0.5F, 1)));
         float y = band->body.y + FUNNEL_LEAST + (has_zones ? floorf(extra / 2) : 0);
         for (Rect *row = band->rows; row < band->rows + BAND_ROWS_MAX; row++) {
             *row = (Rect){band->body.x, y, band->body.w, row->h > 0 ? row->h + extra : 0};
@@ -138,7 +141,7 @@ static bool try_size(Bands *self, float size, bool has_gaps)
         attempt.size = fminf(size, 44);
     } else {
         self->detail = equal >= FULL_COLUMN ? DETAIL_FULL : DETAIL_NAMED;
-        if (size > 60 && equal < 2 * size) return false;
+        if (size > 60 && equal < 3 * size) return false;
     }
     if (attempt.mark + NODE_GAP > equal) return false;
     array_clear(&self->places);

@@ -1,6 +1,7 @@
 /* band_faults.c -- faults that make no side: their arrows, and the list below the bands; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include "sim/base/keyslot.h"
 #include "sim/trace/names.h"
 
 #include <math.h>
@@ -84,6 +85,23 @@ static void add_conditions(Bands *self)
     }
 }
 
+/* Nodes are too small for cards, so the list has the keys of a lesson, as their primaries store them. */
+static void add_keys(Bands *self)
+{
+    TraceText key;
+    for (uint32_t i = 0; figure_option(self->input, "key", i, &key); i++) {
+        Member *owner = bands_member(self, self->holder[keyslot_of(key.chars, key.size)]);
+        if (!owner) continue;
+        KeyState state = watched_state(&self->input->index->watched, key, owner->look.host,
+                                       self->model->state.seq);
+        if (!state.exists) continue;
+        owner->is_affected = true;
+        add_condition(
+            self, owner->look.host, BADGE_NONE,
+            bands_text("%s = %s", figure_text(key).chars, figure_text(state.value).chars));
+    }
+}
+
 static void find_words(const Bands *self, FaultEntry *entry)
 {
     const NetRuleState *rule = entry->rule;
@@ -96,8 +114,14 @@ static void find_words(const Bands *self, FaultEntry *entry)
         entry->names[end] = bands_text("%s", text_chars(&text));
         text_clear(&text);
     }
+    for (uint32_t end = 0;
+         end < 2 && size_of(entry->ends[0]) + size_of(entry->ends[1]) >= size_of(self->hosts);
+         end++) {
+        if (rule && size_of(entry->ends[end]) > size_of(entry->ends[1 - end]))
+            entry->names[end] = bands_text("all others");
+    }
     if (rule && rule->port != PORT_ANY) {
-        if (rule_is_for_all(rule)) entry->names[0] = bands_text("all");
+
         entry->text = bands_text("%s port closed%s", rule->port == PORT_BUS ? "bus" : "client",
                                  rule->only_new ? " to new connections" : "");
     } else if (rule && rule->cut) {
@@ -124,6 +148,7 @@ void bands_list_faults(Bands *self)
 {
     if (self->is_overview) return;
     add_conditions(self);
+    add_keys(self);
     Point at = {0, 6};
     float bottom = self->frame.h < 400    ? 0
                    : self->band_count > 1 ? 46
@@ -148,11 +173,13 @@ void bands_list_faults(Bands *self)
 
 /* --- arrows --- */
 
-/* An arrow in each direction that the rule affects. It has bricks if nothing passes, and else a clock. */
-static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4])
+/* An arrow in each direction that the rule affects. It has bricks if nothing passes, and else a clock,
+ * at this part of its middle leg. */
+static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4],
+                       float part)
 {
     Diagram *diagram = self->diagram;
-    Point middle = point_between(points[1], points[2], 0.5F);
+    Point middle = point_between(points[1], points[2], part);
     ArrowStyle style = {.color = diagram->colors.danger_text, .width = 2.5F};
     diagram_arrow(diagram, 0, (Point[]){middle, points[2], points[3]}, 3, style);
     style.has_no_head = rule->oneway || rule->port != PORT_ANY;
@@ -176,7 +203,8 @@ static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point 
 static void draw_straight(const Bands *self, const NetRuleState *rule, Point from, Point to)
 {
     draw_arrow(self, rule,
-               (Point[]){from, point_between(from, to, 0.45F), point_between(from, to, 0.55F), to});
+               (Point[]){from, point_between(from, to, 0.45F), point_between(from, to, 0.55F), to},
+               0.5F);
 }
 
 /* Through the gap between two rows, if both nodes border on it and it is high enough. */
@@ -196,6 +224,7 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
     for (size_t i = 0; i < 2; i++) {
         Rect rect = ends[i]->rect;
         float x = rect_center(rect).x + (from->column == to->column ? 0
+                                         : rect.y > y               ? fabsf(way)
                                          : i == 0                   ? way
                                                                     : -way) *
                                             rect.w;
@@ -209,7 +238,9 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
                       fabsf(points[2].x - points[1].x) + 24, 28});
     if (from->column == to->column && from->row != to->row)
         draw_straight(self, rule, points[0], points[3]);
-    else draw_arrow(self, rule, points);
+    else
+        draw_arrow(self, rule, points,
+                   (from->column + to->column) % 2 ? 0.5F : 0.25F); /* not on a link */
     return true;
 }
 
@@ -237,7 +268,7 @@ static void draw_in_bands(Bands *self, const FaultEntry *entry, uint32_t *count)
         float shift = 8 * (float)(*count)++, x = self->right + 28 + shift,
               a = rect_center(*from).y + shift, b = rect_center(*to).y + shift;
         draw_arrow(self, entry->rule,
-                   (Point[]){{self->right + 2, a}, {x, a}, {x, b}, {self->right + 2, b}});
+                   (Point[]){{self->right + 2, a}, {x, a}, {x, b}, {self->right + 2, b}}, 0.5F);
         return;
     }
     if (*count + size_of(entry->ends[0]) * size_of(entry->ends[1]) > ARROWS_MAX) return;
@@ -259,11 +290,13 @@ static void draw_entry(const Bands *self, const FaultEntry *entry, Rect rect)
     Diagram *diagram = self->diagram;
     TextStyle style = entry_style(self);
     Point at = {rect.x + 12, rect.y + ENTRY_HEIGHT / 2};
+    Color color = entry->rule || entry->badge ? diagram->colors.danger_text : diagram->colors.text2;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "fault");
     draw_rect(&diagram->list, rect_inset(rect, 1, 1), 8, diagram->background,
-              stroke_solid(diagram->colors.danger_text, 1.5F));
+              stroke_solid(color, 1.5F));
     if (!entry->rule) {
-        symbol_badge(diagram, entry->badge, (Point){at.x + 9, at.y}, 10);
+        if (entry->badge) symbol_badge(diagram, entry->badge, (Point){at.x + 9, at.y}, 10);
+        else symbol_key(diagram, (Rect){at.x, at.y - 7, 20, 14}, 5, color, STROKE_NONE);
         at.x += 28;
     }
     float arrow = 0;
@@ -274,7 +307,7 @@ static void draw_entry(const Bands *self, const FaultEntry *entry, Rect rect)
         diagram_text(diagram, at, style, entry->names[end].chars);
         at.x += diagram_text_width(diagram, style, entry->names[end].chars) + 10;
     }
-    style.color = diagram->colors.danger_text;
+    style.color = color;
     style.width = rect.w - 18;
     diagram_text(diagram, rect.h > ENTRY_HEIGHT ? (Point){rect.x + 12, at.y + 23} : at, style,
                  entry->text.chars);

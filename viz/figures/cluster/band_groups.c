@@ -17,14 +17,15 @@ typedef enum Grouping { BY_ZONE, BY_SIDE, BY_STATE, BY_KIND, BY_AFFECTED } Group
 static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping grouping)
 {
     uint32_t is_spare = shard->phase == SHARD_SPARE, is_calm = shard->phase >= SHARD_WEAKENED;
-    uint32_t key = is_spare * SERVICE_STATE_COUNT + SERVICE_REFUSED - shard->state;
+    uint32_t state = SERVICE_REFUSED - shard->state;
     if (grouping == BY_AFFECTED) return is_calm && !is_spare;
     if (grouping == BY_KIND) return is_calm + is_spare;
-    if (grouping == BY_STATE) return key * 2 + is_calm;
-    key = (key * (SHARD_SPARE + 1) + shard->phase) * BANDS_MAX +
-          (is_spare ? 0U : shard->members->band);
-    return key * BAND_ROWS_MAX +
-           (grouping == BY_ZONE && self->zone_count > 0 && !is_spare ? shard->members->zone : 0U);
+    if (grouping == BY_STATE) return (is_calm + is_spare) * SERVICE_STATE_COUNT + state;
+    uint32_t key = (shard->phase * SERVICE_STATE_COUNT + state) * BANDS_MAX +
+                   (is_spare ? 0U : shard->members->band);
+    bool has_zone = grouping == BY_ZONE && self->zone_count > 0 && !is_spare &&
+                    shard->phase != SHARD_FAILED_OVER;
+    return key * BAND_ROWS_MAX + (has_zone ? shard->members->zone : 0U);
 }
 
 static bool try_grouping(Bands *self, Grouping grouping, uint32_t most)
@@ -154,6 +155,8 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
                                          [SHARD_SPARE] = ""};
     ShardPhase phase = column->shard->phase;
     const char *words = column->phases == 1U << phase ? phases[phase] : "";
+    if (words[0] && column->shard->members->side > 0)
+        words = phase == SHARD_STRANDED ? " out of reach" : " split";
     CountText count = count_text(column->shards);
     FigureText titles[] = {bands_text("%s shard%s%s", count.chars, plural_s(column->shards), words),
                            bands_text("%s%s", count.chars, words),
@@ -226,9 +229,9 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
         object->bounds = lane;
         symbol_funnel(diagram, band->ranges[index], lane, color_alpha(hue, 0.16F));
     }
-    diagram->background = bands_text_background(self);
-    lane = (Rect){lane.x + (self->is_narrow ? 3.0F : 8.0F), lane.y,
-                  lane.w - (self->is_narrow ? 6.0F : 16.0F), title_height(self, band)};
+    diagram->background = diagram_tinted(diagram);
+    lane = (Rect){lane.x + (self->is_narrow ? 2.0F : 8.0F), lane.y,
+                  lane.w - (self->is_narrow ? 3.0F : 16.0F), title_height(self, band)};
     if (lane.h > 0) draw_title(self, column, lane);
     for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
         Rect rect = {lane.x, band->rows[row].y + 1, lane.w, band->rows[row].h - 4};

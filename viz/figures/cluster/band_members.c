@@ -90,7 +90,7 @@ static void find_shards(Bands *self, const Holdings *holdings)
         Member *member = &self->members.items[i];
         HostId host = member->look.host;
         if (i == 0 || member->order >> RANK_BITS != member[-1].order >> RANK_BITS) {
-            BandShard shard = {member, .slots = holdings->of[host].total,
+            BandShard shard = {member, .stale_entry = HOST_NONE, .slots = holdings->of[host].total,
                                .first_slot = holdings->of[host].first};
             shard.last_slot = (uint16_t)(shard.first_slot + holdings->of[host].size - 1);
             array_push(NULL, &self->shards, shard);
@@ -297,7 +297,7 @@ void bands_find_affected(Bands *self)
 float bands_node_width(const Bands *self, Member *member, float size)
 {
     if (member->least_width <= 0)
-        member->least_width = diagram_node_width(self->diagram, member->look, BAND_NODE_LEAST);
+        member->least_width = diagram_node_width(self->diagram, member->look, 0);
     return fmaxf(size, member->least_width);
 }
 

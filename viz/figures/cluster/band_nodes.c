@@ -54,6 +54,7 @@ static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lowe
     if (replica->is_gap || to.y - from.y < 6 || (look.role != NODE_REPLICATES && !hands_over))
         return;
     bool is_broken = !is_replicating(self, replica->member);
+    if (self->rows == ROWS_ZONES && look.is_down) return;
     if (self->rows == ROWS_ZONES && !is_broken && !hands_over &&
         (replica == upper || self->detail != DETAIL_FULL))
         return;

@@ -5,8 +5,11 @@
 #include "sim/trace/record.h"
 
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
-#define LINE_HEIGHT 24.0F
+#define LINE_HEIGHT 23.0F
+#define NOTED_MAX   8U /* more nodes with notes would hide the pattern of their badges */
 #define TIMES       "\xC3\x97"
 
 typedef struct Remark {
@@ -146,6 +149,13 @@ static Remarks remarks_of(const Bands *self, const Member *member)
     if (member->predecessor != HOST_NONE)
         add(&remarks,
             (Remark){.text = bands_text("replaced %s", name_of(self, member->predecessor))});
+    const BandShard *shard = &self->shards.items[member->shard];
+    if (member == shard->members && shard->stale_entry != HOST_NONE && self->main_client)
+        add(&remarks, (Remark){bands_text("%s still asks %s", self->main_client,
+                                          name_of(self, shard->stale_entry)),
+                               .is_harm = true});
+    if (self->has_bar && !state_in_cluster(bands_process(self, member)))
+        add(&remarks, (Remark){{"standalone"}, .is_minor = true});
     if (member->is_restarted && !member->look.is_down)
         add(&remarks, (Remark){.text = {"restarted"}});
     if (self->detail == DETAIL_FULL || remarks.count > 0) add_details(self, member, &remarks);
@@ -172,7 +182,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
 {
     Rect node = place->rect;
     float y = rect_center(node).y - rect->h / 2;
-    const Rect rooms[] = {[ALIGN_LEFT] = {rect_right(node) + 12, y, rect->w + 20, rect->h},
+    const Rect rooms[] = {[ALIGN_LEFT] = {rect_right(node) + 10, y, rect->w + 16, rect->h},
                           [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
                                             rect_bottom(node) + 2, rect->w + 8, rect->h},
                           [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
@@ -183,6 +193,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     return false;
 }
 
+/* Draws the first remarks if there is room, in their brief form from line `brief_from` on. */
 static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, uint32_t lines,
                      uint32_t brief_from)
 {
@@ -203,7 +214,7 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
                                 .color = remark->is_harm ? diagram->colors.danger_text
                                          : leads         ? COLOR_NONE
                                                          : diagram->colors.text2,
-                                .on = bands_text_background(self)};
+                                .on = diagram_tinted(diagram)};
         rect.w = fmaxf(rect.w, diagram_text_width(diagram, styles[i], texts[i]));
     }
     if (!find_room(self, place, &rect, &align)) return false;
@@ -219,14 +230,31 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
     return true;
 }
 
+/* The same remark on two lines, broken at the space that is nearest to its middle. */
+static Remarks wrapped(Remark remark)
+{
+    const char *text = remark.text.chars;
+    int size = (int)strlen(text), best = 0;
+    Remarks lines = {{remark, remark}, 2};
+    for (int i = 0; i < size; i++) {
+        if (text[i] == ' ' && abs(2 * i - size) < abs(2 * best - size)) best = i;
+    }
+    if (best == 0) return (Remarks){{remark}, 1};
+    lines.items[0].text.chars[best] = '\0';
+    lines.items[1].text = bands_text("%s", text + best + 1);
+    return lines;
+}
+
 static void draw_note(Bands *self, const NodePlace *place)
 {
-    Remarks remarks = remarks_of(self, place->member);
-    for (uint32_t lines = remarks.count; lines > 0; lines--) {
-        for (uint32_t brief_from = lines + 1; brief_from-- > 0;) {
-            if (try_note(self, place, &remarks, lines, brief_from)) return;
-        }
-    }
+    Remarks remarks = remarks_of(self, place->member), first = wrapped(remarks.items[0]);
+    if (remarks.count == 0) return;
+    if (remarks.count == 2 &&
+        (try_note(self, place, &remarks, 2, 2) || try_note(self, place, &remarks, 2, 1)))
+        return;
+    if (try_note(self, place, &remarks, 1, 1) || try_note(self, place, &first, first.count, 2))
+        return;
+    try_note(self, place, &remarks, 1, 0);
 }
 
 /* The votes of the last election, while it runs or its winner is new. */
@@ -311,8 +339,15 @@ void bands_draw_notes(Bands *self)
     if (self->steps.h > 0) draw_steps(self);
     if (self->is_overview || self->input->is_question) return;
     if (self->detail == DETAIL_FULL && !self->model->is_belief) find_votes(self);
+    uint32_t noted = 0;
     for (uint32_t i = 0; i < self->places.count; i++) {
         const NodePlace *place = &self->places.items[i];
-        if (place->is_named && !place->is_gap) draw_note(self, place);
+        noted += place->is_named && !place->is_gap && remarks_of(self, place->member).count > 0;
+    }
+    for (uint32_t i = 0; i < self->places.count; i++) {
+        const NodePlace *place = &self->places.items[i];
+        if (place->is_named && !place->is_gap &&
+            (self->detail == DETAIL_FULL || noted <= NOTED_MAX))
+            draw_note(self, place);
     }
 }

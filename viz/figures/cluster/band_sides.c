@@ -41,6 +41,14 @@ static int by_weight(const void *a, const void *b)
     return one->island - other->island;
 }
 
+/* Of many sides, one with clients should keep a band of its own. */
+static int by_clients(const void *a, const void *b)
+{
+    const BandSide *one = a, *other = b;
+    return one->clients != other->clients ? (int)other->clients - (int)one->clients
+                                          : by_weight(a, b);
+}
+
 static void list_sides(Bands *self)
 {
     const Model *model = self->model;
@@ -63,6 +71,8 @@ static void list_sides(Bands *self)
             self->sides.items[side].clients += figure_is_client(self->input, (HostId)host);
     }
     qsort(self->sides.items, self->sides.count, sizeof(BandSide), by_weight);
+    if (self->sides.count > BANDS_MAX)
+        qsort(self->sides.items + 1, self->sides.count - 1, sizeof(BandSide), by_clients);
     for (uint32_t i = 0; i < self->sides.count; i++)
         of_island[self->sides.items[i].island] = (uint16_t)i;
     for (uint32_t host = 0; host < model->hosts.count; host++)
@@ -162,6 +172,7 @@ static void find_states(Bands *self)
         if (band_has_client(&self->bands[i]) && self->bands[i].side_count > 0)
             band = &self->bands[i];
     }
+    self->main_client = band->vantages.items[0].clients[0].name;
     const Availability *service = &band->vantages.items[0].service;
     for (uint32_t i = 0; i < service->ranges.count; i++) {
         const ServiceRange *range = &service->ranges.items[i];
@@ -170,6 +181,9 @@ static void find_states(Bands *self)
             if (self->shard_at[slot] == INDEX_NONE) continue;
             BandShard *shard = &self->shards.items[self->shard_at[slot]];
             if (shard->state < range->state) shard->state = range->state;
+            if (range->state >= SERVICE_WAITING && range->entry != self->holder[slot] &&
+                range->host == range->entry)
+                shard->stale_entry = range->entry;
         }
     }
 }
@@ -180,6 +194,10 @@ void bands_find_sides(Bands *self)
     bool has_service = self->has_bar && !self->model->is_belief;
     bool has_isolated = place_clients(self) && has_service;
     uint32_t most = self->frame.h < THREE_BANDS || has_isolated ? BANDS_MAX - 1 : BANDS_MAX;
+    const BandSide *second = self->sides.items + 1;
+    if (self->sides.count > BANDS_MAX && second->clients == 0 &&
+        second->nodes < 2 * second[1].nodes)
+        most = 2;
     for (uint32_t i = 0; i < self->sides.count; i++) {
         if (i < most) self->bands[self->band_count++].first_side = i;
         self->bands[self->band_count - 1].side_count++;

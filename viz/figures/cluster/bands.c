@@ -36,11 +36,6 @@ const char *bands_fitting(const Bands *self, TextStyle style, float width, const
     return "";
 }
 
-Color bands_text_background(const Bands *self)
-{
-    return color_mix(self->diagram->colors.raised, self->diagram->colors.text, 0.14F);
-}
-
 /* --- zoom --- */
 
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard)
@@ -179,6 +174,7 @@ static void draw_cluster(Bands *self)
     bands_draw_columns(self);
     bands_draw_faults(self);
     bands_draw_notes(self);
+    bands_draw_key(self);
 }
 
 static void destroy(Bands *self)

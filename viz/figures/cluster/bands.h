@@ -12,6 +12,7 @@
  *   band_nodes.c    the nodes, funnels and links of columns
  *   band_notes.c    the notes beside nodes, and the steps of a handover
  *   band_faults.c   faults that make no side: their arrows, and the list below the bands
+ *   band_key.c      what the shapes and badges mean
  *   bands.c         the choice of the layout, and the zoom */
 #ifndef CLUSTER_BANDS_H
 #define CLUSTER_BANDS_H
@@ -23,7 +24,8 @@
 #define BAND_ROWS_MAX    6U
 #define BAND_COLUMNS_MAX 64U
 #define BAND_NODE_LEAST  40.0F /* with a name */
-#define BAND_STEPS       4U    /* of a handover */
+#define BAND_KEY_HEIGHT  28.0F
+#define BAND_STEPS       4U /* of a handover */
 #define INDEX_NONE       0xFFFF
 
 typedef struct Member {
@@ -59,6 +61,8 @@ typedef struct BandShard {
     uint16_t column;                /* INDEX_NONE: outside the zoom */
     ShardPhase phase;
     ServiceState state; /* the worst on the first bar that has a client */
+    HostId
+        stale_entry; /* that client waits for this former owner, or is refused by it; HOST_NONE */
 } BandShard;
 
 typedef struct BandSide {
@@ -101,7 +105,7 @@ typedef enum Crowding { CROWDING_NONE, CROWDING_SOME, CROWDING_MOST } Crowding;
 typedef struct FaultEntry {
     const NetRuleState *rule; /* NULL: a condition of the hosts in `ends[0]` */
     uint64_t ends[2][BITSET_WORDS_HOSTS];
-    Badge badge;
+    Badge badge; /* BADGE_NONE without a rule: a watched key */
     FigureText names[2], text;
     Rect rect; /* within the list; without width if there is no room */
 } FaultEntry;
@@ -130,7 +134,8 @@ typedef struct Bands {
     uint32_t zone_count, range_count, owning_shards;
     Band bands[BANDS_MAX];
     uint32_t band_count;
-    HostId crossing; /* a client that reaches the first two sides; HOST_NONE */
+    HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
+    const char *main_client; /* the one whose states the shards have; NULL */
     Handover handover;
 
     Detail detail;
@@ -175,8 +180,6 @@ static inline const char *plural_s(uint64_t count)
 /* `frame` includes the backgrounds. An overview has no clients and no notes. */
 void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_overview);
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard); /* for DiagramObject.zoom */
-/* Text that is readable on this colour is readable on every zone and funnel. */
-Color bands_text_background(const Bands *self);
 FigureText bands_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* The first of the texts that is not empty and fits; else "". */
 const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,
@@ -236,6 +239,10 @@ Color bands_column_hue(const Bands *self, uint32_t column);
 /* --- band_nodes.c --- */
 
 void bands_draw_columns(Bands *self);
+
+/* --- band_key.c --- */
+
+void bands_draw_key(const Bands *self); /* if the nodes and notes have left room for it */
 
 /* --- band_notes.c --- */
 

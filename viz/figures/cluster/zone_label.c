@@ -35,6 +35,11 @@ FigureText zone_label(const Diagram *diagram, TextStyle style, const char *const
     for (uint32_t i = 0; i < count; i++)
         fits = fits && diagram_text_width(diagram, style, zones[i]) <= room;
     uint32_t prefix = fits ? 0 : common_prefix(zones, count, zone);
+    for (uint32_t at = prefix; at-- > 1;) { /* whole words stay as far as they fit */
+        if (strchr("-_. ", zone[at - 1]) &&
+            diagram_text_width(diagram, style, zone + at) + 2 * style.size <= room)
+            prefix = at;
+    }
     /* Names of two regions can end alike, so they keep their first letters. */
     uint32_t start = 0;
     for (uint32_t i = 0; i < count; i++) {

@@ -31,7 +31,10 @@ static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, floa
     object->state = look.role | (look.is_down ? NODE_STATE_DOWN : 0);
     object->bounds = rect;
     Color fill = diagram_card_text(diagram, look).on, edge = diagram_stroke(diagram, look.shard);
-    if (look.is_down) edge = diagram->colors.ghost;
+    if (look.is_down)
+        edge = !diagram->is_dense             ? diagram->colors.ghost
+               : look.role == NODE_OWNS_SLOTS ? diagram->colors.text2
+                                              : diagram->colors.text3;
     else if (look.shard == SHARD_NONE) edge = diagram->colors.text3;
     else if (is_filled(look) && !diagram->in_focus) edge = fill;
     else if (is_filled(look)) edge = color_readable(fill, diagram->background, CONTRAST_SHAPE);
@@ -96,7 +99,7 @@ static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
 float diagram_node_width(const Diagram *diagram, NodeLook look, float size)
 {
     float text = diagram_text_width(diagram, name_style(diagram, look, size), look.name);
-    if (diagram->is_dense) return fmaxf(size, ceilf(text) + (text > 56 ? 18.0F : 9.0F));
+    if (diagram->is_dense) return fmaxf(size, ceilf(text) + (text > 56 ? 18.0F : 8.0F));
     return fmaxf(size, ceilf(text) + (size < SMALL_NODE ? 14.0f : 20.0f));
 }
 
@@ -109,7 +112,7 @@ DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float
     DiagramObject *object = draw_body(diagram, look, rect, radius, is_small ? 3 : 4);
     diagram_text(diagram, center, name_style(diagram, look, size), look.name);
     draw_badge(diagram, look, (Point){rect.x + size * 0.07f, rect.y + size * 0.07f},
-               is_small ? 9 : 15);
+               is_small ? (size < 40 && diagram->is_dense ? 7 : 9) : 15);
     return object;
 }
 
@@ -192,6 +195,7 @@ DiagramObject *diagram_link(Diagram *diagram, HostId replica, uint16_t shard, Po
     Stroke stroke = stroke_round(diagram_stroke(diagram, shard), 3);
     if (is_broken) {
         stroke.color = diagram->in_focus ? diagram->colors.text3 : diagram->colors.ghost;
+        if (diagram->is_dense) stroke.color = diagram->colors.text2;
         stroke.dash = (Dash){2, 8, 0};
         draw_line(&diagram->list, from, to, stroke);
         return object;

@@ -153,11 +153,17 @@ Color diagram_ink(const Diagram *diagram, uint16_t shard)
                           diagram_fill(diagram, shard), CONTRAST_TEXT);
 }
 
+Color diagram_tinted(const Diagram *diagram)
+{
+    return color_mix(diagram->colors.raised, diagram->colors.text, 0.16F);
+}
+
 Color diagram_stroke(const Diagram *diagram, uint16_t shard)
 {
     Color fill = diagram_fill(diagram, shard);
     if (!diagram->in_focus) return color_mix(fill, diagram->colors.text, 0.1f);
-    return color_readable(fill, diagram->colors.raised, CONTRAST_SHAPE);
+    return color_readable(
+        fill, diagram->is_dense ? diagram_tinted(diagram) : diagram->colors.raised, CONTRAST_SHAPE);
 }
 
 /* --- text --- */

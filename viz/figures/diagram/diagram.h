@@ -98,6 +98,9 @@ Color diagram_fill(const Diagram *diagram, uint16_t shard);
 Color diagram_ink(const Diagram *diagram, uint16_t shard);
 Color diagram_stroke(const Diagram *diagram, uint16_t shard);
 
+/* What stands out against this colour does so on every zone and funnel of a dense figure. */
+Color diagram_tinted(const Diagram *diagram);
+
 #define TEXT_SIZE_LABEL 22.0f
 #define TEXT_SIZE_SMALL 20.0f /* nothing is smaller, except in a dense figure */
 #define TEXT_SIZE_DENSE 16.0F

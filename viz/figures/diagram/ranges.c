@@ -62,9 +62,9 @@ TextStyle symbol_service(Diagram *diagram, Rect rect, RangeState state, Color hu
     }
     draw_rect(list, rect, 0, hue, STROKE_NONE);
     if (state == RANGE_AT_RISK) {
-        draw_rect(list, rect_inset(rect, 1, 1), 0, COLOR_NONE, stroke_solid(colors->stage, 4));
+        draw_rect(list, rect_inset(rect, 1, 1), 0, COLOR_NONE, stroke_solid(colors->stage, 5));
         draw_rect(list, rect_inset(rect, 1, 1), 0, COLOR_NONE,
-                  stroke_dashed(colors->danger_text, 3, 5, 3));
+                  stroke_dashed(colors->danger_text, 3, 5, rect.w < 40 ? 1.5F : 3));
     } else if (rect.w > 40 && rect.h >= 28) {
         float y = rect_bottom(rect) - 2;
         draw_line(list, (Point){rect.x + 3, y}, (Point){rect_right(rect) - 2, y},
