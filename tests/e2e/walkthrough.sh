@@ -14,4 +14,6 @@ for scenario in "$root"/tests/scenarios/plain/*.lua; do
     checks=$((checks + 1))
     "$beats" "$scenario" --seeds "$seeds" >out 2>&1 || fail "$(cat out)"
 done
+checks=$((checks + 1))
+"$beats" "$root/tests/scenarios/random-story.lua" --seeds $((seeds * 6)) >out 2>&1 || fail "$(cat out)"
 verdict "walkthroughs"

@@ -43,6 +43,7 @@ static void move_to(App *app, Moment moment)
 {
     model_seek_moment(&app->model, moment.seq, moment.time);
     app->walk.held_ms = 0;
+    app->walk.screen.is_slide = false;
     app->dirty = true;
     settle(app);
 }
@@ -71,6 +72,7 @@ void walkthrough_go_to(App *app, uint32_t step, bool is_final)
     }
     if (step > last) step = last;
     jump_to(app, step, walk->screen.steps.items[step].shown);
+    walk->screen.is_slide = true;
 }
 
 void walkthrough_play_step(App *app, uint32_t step)
@@ -78,7 +80,11 @@ void walkthrough_play_step(App *app, uint32_t step)
     const WalkStep *played = &app->walk.screen.steps.items[step];
     bool is_instant = played->end.time - played->begin.time < INSTANT && played->slot.count == 0;
     Moment begin = is_instant ? played->shown : played->begin;
-    if (!is_instant && begin.seq == 0) begin.seq = trace_last_at(app->source.trace, begin.time);
+    if (played->shown.time > begin.time &&
+        played->slot.count == 0) { /* with all records of its first instant */
+        uint64_t last = trace_last_at(app->source.trace, begin.time);
+        if (step == 0 || last < begin.seq + RECORDS_A_FRAME) begin.seq = last;
+    }
     jump_to(app, step, begin);
     app->ui.paused = walk_screen_episode(&app->walk.screen)->kind == EPISODE_END;
 }
@@ -220,7 +226,7 @@ static void play_slot(App *app, const SlotWalk *slot)
 {
     uint32_t next = 0;
     if (app->walk.held_ms < SLOT_STEP_MS) return;
-    while (next < slot->count && !moment_precedes(now_of(app), slot->steps[next].at)) next++;
+    while (next < slot->count && !moment_is_after(slot->steps[next].at, now_of(app))) next++;
     if (next < slot->count) move_to(app, slot->steps[next].at);
     else if (app->walk.screen.followed.count > 0) walkthrough_stop_following(app);
     else play_next(app);
@@ -258,7 +264,7 @@ static void play(App *app, uint32_t wall_ms)
     } else {
         double ms = (double)span / SIM_MS; /* of the last step, only a lower bound is known */
         walk->screen.speed = is_last ? 1 : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
-        if (moment_precedes(now_of(app), step->end))
+        if (moment_is_after(step->end, now_of(app)))
             advance(app, (SimSpan)(walk->screen.speed * wall_ms * SIM_MS), step->end);
         else play_next(app);
     }

@@ -21,7 +21,7 @@
 void walkthrough_forget_run(App *app)
 {
     Walkthrough *walk = &app->walk;
-    if (walk->screen.episodes) episodes_destroy(walk->screen.episodes);
+    episodes_destroy(walk->screen.episodes);
     walk->screen.episodes = NULL;
     walk->read = (Moment){0};
     walk->has_ended = false;
@@ -44,11 +44,11 @@ void walkthrough_read_to(App *app, Moment moment)
 {
     Walkthrough *walk = &app->walk;
     WalkScreen *screen = &walk->screen;
-    if (moment_precedes(moment, walk->read)) moment = walk->read;
+    if (moment_is_after(walk->read, moment)) moment = walk->read;
     /* Behind other screens the cluster can run on after its script. */
     bool has_ended = (walk->has_ended || walkthrough_is_shown(app)) && is_simulated(app) &&
-                     !moment_precedes(moment, end_of(&app->source));
-    if (screen->episodes && has_ended == walk->has_ended && !moment_precedes(walk->read, moment))
+                     !moment_is_after(end_of(&app->source), moment);
+    if (screen->episodes && has_ended == walk->has_ended && !moment_is_after(moment, walk->read))
         return;
     if (walk->has_ended) walkthrough_forget_run(app);
     if (!screen->episodes) screen->episodes = episodes_create(app->source.trace);
@@ -212,7 +212,7 @@ void walkthrough_command(App *app, LiveCommand command)
 
 static bool has_unread(const App *app)
 {
-    return moment_precedes(app->walk.read, end_of(&app->source));
+    return moment_is_after(end_of(&app->source), app->walk.read);
 }
 
 static void load_start(App *app)

@@ -52,6 +52,11 @@ typedef struct RunResult {
     SimSpan migration_time;
 } RunResult;
 
+static inline bool moment_is_after(Moment a, Moment b)
+{
+    return a.seq != b.seq ? a.seq > b.seq : a.time > b.time;
+}
+
 typedef struct Episodes Episodes; /* opaque */
 
 /* The trace must outlive the list. After the trace was cut, create a new one. */

@@ -142,11 +142,6 @@ struct Episodes {
     Samples latencies; /* the highest of a group so far */
 };
 
-static inline bool moment_is_after(Moment a, Moment b)
-{
-    return a.seq != b.seq ? a.seq > b.seq : a.time > b.time;
-}
-
 static inline uint32_t hosts_count(const HostBits *hosts)
 {
     return bitset_count(hosts->words, BITSET_WORDS_HOSTS);

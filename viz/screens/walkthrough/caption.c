@@ -40,7 +40,8 @@ void walk_caption_read(WalkScreen *screen)
         text_append(&caption->event, "Reading the start of the run: %s records so far.",
                     count_text(model->state.seq).chars);
     } else if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
-    else if (model->state.seq == episode->shown.seq && model->time == episode->shown.time)
+    else if ((screen->is_slide || episode->kind == EPISODE_END) &&
+             model->state.seq == episode->shown.seq && model->time == episode->shown.time)
         episodes_caption_of(screen->episodes, screen->steps.items[screen->step].episode,
                             &model->state, caption);
     else episodes_caption_at(screen->episodes, &model->state, model->time, caption);
@@ -88,19 +89,19 @@ static float height_of(WalkScreen *screen, Prose prose, const Text *text)
                           : 0;
 }
 
-/* The largest type that fits, or the smallest. */
+/* The largest type that fits, or the smallest. Code is 6% smaller, and still has 16 px. */
 static Prose fit(WalkScreen *screen, Rect room, float *height)
 {
     bool is_wide = room.w > WIDE_ROOM;
-    Prose prose = {is_wide ? 30 : 20, 0, room.w, FONT_SANS_MEDIUM,
+    Prose prose = {is_wide ? 29 : 19.1F, 0, room.w, FONT_SANS_MEDIUM,
                    screen->lesson->page.colors.text};
     do {
-        prose.size -= 2;
+        prose.size--;
         prose.line = roundf(prose.size * (prose.size > 22 ? 1.36F : 1.28F));
         *height = height_of(screen, prose, &screen->caption.event) +
                   height_of(screen, prose, &screen->caption.effect) +
                   height_of(screen, prose, &screen->note);
-    } while (*height > room.h && prose.size > (is_wide ? 22 : TEXT_SIZE_DENSE));
+    } while (*height > room.h && prose.size > (is_wide ? 22 : 18));
     return prose;
 }
 

@@ -3,13 +3,14 @@
 
 #include <inttypes.h>
 
+#define SLOT_PORTRAIT   ((Rect){40, 64, 448, 580}) /* the least that the migration figure needs */
 #define COMMAND_RECORDS 100U /* the command that opens a slot is at most so far before that step */
 
 static void choose_slot(FigureInput *input, const SlotWalk *slot)
 {
     uint64_t first = slot->steps[0].at.seq;
     input->kind = FIGURE_MIGRATION;
-    input->area = figure_is_portrait(input) ? FIGURE_PORTRAIT
+    input->area = figure_is_portrait(input) ? SLOT_PORTRAIT
                   : figure_is_narrow(input) ? FIGURE_NARROW
                                             : FIGURE_AREA;
     input->rows = trace_text(slot->rows);
@@ -30,7 +31,7 @@ static void choose_cluster(FigureInput *input, const WalkScreen *screen)
     if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
     input->kind = FIGURE_CLUSTER;
     input->rows = live_text(rows);
-    input->begin = moment_precedes(input->end, episode->begin) ? input->end : episode->begin;
+    input->begin = moment_is_after(episode->begin, input->end) ? input->end : episode->begin;
     input->messages = input->end.seq;
 }
 

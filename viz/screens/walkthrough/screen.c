@@ -4,7 +4,7 @@
 #include "viz/figures/cluster/figure.h"
 
 #define PHONE             ((Rect){0, 0, 390, 664})
-#define FIGURE_HEIGHT_MIN 320.0F /* a lower figure is scaled down instead */
+#define FIGURE_HEIGHT_MIN 420.0F /* a lower figure is scaled down instead */
 #define PLAY_LABEL        "Play with this cluster"
 
 typedef struct WalkLayout {
@@ -80,7 +80,8 @@ static void describe_clock(const WalkScreen *screen, char *text, size_t size)
 {
     const WalkStep *step = &screen->steps.items[screen->step];
     bool is_short = step->end.time - step->begin.time < SIM_SEC / 2 && !is_end(screen);
-    snprintf(text, size, "%.*f s", is_short || walk_screen_slot(screen) ? 3 : 1,
+    snprintf(text, size, "%.*f s",
+             (is_short || walk_screen_slot(screen)) && screen->grid.w > PHONE.w ? 3 : 1,
              (double)screen->lesson->source.model->time / 1e9);
 }
 
@@ -167,6 +168,22 @@ static const char *next_label(const WalkScreen *screen)
     return screen->ui->question_open ? "Skip" : "Next";
 }
 
+/* A narrow time bar has no labels. */
+static void draw_position(WalkScreen *screen, Rect row)
+{
+    Diagram *page = &screen->lesson->page;
+    const char *label = walk_screen_episode(screen)->label;
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
+    rect_take_left(&row, 52);
+    Point at = {row.x, rect_center(row).y};
+    if (diagram_text_width(page, style, label) < row.w - 2) {
+        diagram_label(page, (Point){at.x, at.y - 11}, style, "%s", label);
+        at.y += 11;
+    }
+    style.color = page->colors.text2;
+    diagram_label(page, at, style, "%u of %u", screen->step + 1, screen->steps.count);
+}
+
 static void draw_buttons(WalkScreen *screen, const WalkLayout *layout)
 {
     LessonScreen *lesson = screen->lesson;
@@ -184,9 +201,7 @@ static void draw_buttons(WalkScreen *screen, const WalkLayout *layout)
     rect_take_right(&row, 12);
     if (screen->step > 0)
         button_draw(lesson, rect_take_right(&row, row.h), BUTTON_OUTLINED, "", LESSON_BACK);
-    if (layout->is_phone)
-        diagram_label(&lesson->page, (Point){74, layout->play.y}, (TextStyle){.size = 18},
-                      "%u of %u", screen->step + 1, screen->steps.count);
+    if (layout->is_phone) draw_position(screen, row);
 }
 
 /* --- the screen --- */
@@ -202,9 +217,8 @@ static void draw_parts(WalkScreen *screen, const WalkLayout *layout)
     LessonScreen *lesson = screen->lesson;
     Rect room = layout->figure;
     room.h = fmaxf(room.h + layout->caption.h - walk_caption_height(screen, layout->caption), 0);
-    Rect area = walk_figure_draw(
-        screen, (Rect){room.x, room.y, room.w,
-                       fmaxf(room.h, layout->is_phone ? room.w + 1 : FIGURE_HEIGHT_MIN)});
+    Rect area =
+        walk_figure_draw(screen, (Rect){room.x, room.y, room.w, fmaxf(room.h, FIGURE_HEIGHT_MIN)});
     lesson->to_room = transform_fit(figure_frame(area), figure_frame(room));
     begin_page(screen, &screen->live->figure.still.palette);
     draw_header(screen, layout);
@@ -287,7 +301,7 @@ void walk_screen_content(WalkScreen *screen, Content *content)
 
 void walk_screen_deinit(WalkScreen *screen)
 {
-    if (screen->episodes) episodes_destroy(screen->episodes);
+    episodes_destroy(screen->episodes);
     array_deinit(NULL, &screen->steps);
     array_deinit(NULL, &screen->chapters);
     caption_deinit(&screen->caption);

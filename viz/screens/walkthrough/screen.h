@@ -33,6 +33,7 @@ typedef struct WalkScreen {
     Episodes *episodes;
     WalkSteps steps;
     uint32_t step;
+    bool is_slide; /* the viewer has stepped here, so the caption covers the whole episode */
     uint64_t
         hidden_after; /* the record of an unanswered question, which later chapters would answer; 0: none */
     SlotWalk followed; /* after a click on a moving range; count 0: none */

@@ -6,8 +6,8 @@ static WalkStep *split(WalkSteps *steps, Moment begin, Moment shown)
 {
     WalkStep *last = &steps->items[steps->count - 1];
     WalkStep next = {.episode = last->episode, .begin = begin, .shown = shown, .end = last->end};
-    if (moment_precedes(begin, last->shown) || moment_precedes(shown, begin) ||
-        !moment_precedes(last->shown, shown))
+    if (moment_is_after(last->shown, begin) || moment_is_after(begin, shown) ||
+        !moment_is_after(shown, last->shown))
         return NULL;
     last->end = begin;
     array_push(NULL, steps, next);
@@ -20,7 +20,7 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
     MigrationSlides slides;
     if (!migration) return;
     migration_slides(index, migration, episode->end, &slides);
-    Moment reached = moment_precedes(slides.plan, episode->begin) ? episode->begin : slides.plan;
+    Moment reached = moment_is_after(episode->begin, slides.plan) ? episode->begin : slides.plan;
     steps->items[steps->count - 1].shown = reached;
     const SlotWalk *slot = &slides.slot;
     WalkStep *step =
@@ -51,9 +51,9 @@ void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex 
 uint32_t walk_steps_find(const WalkSteps *steps, Moment moment, uint32_t preferred)
 {
     uint32_t after;
-    if (preferred < steps->count && !moment_precedes(moment, steps->items[preferred].begin) &&
-        !moment_precedes(steps->items[preferred].end, moment))
+    if (preferred < steps->count && !moment_is_after(steps->items[preferred].begin, moment) &&
+        !moment_is_after(moment, steps->items[preferred].end))
         return preferred;
-    array_search(after, 1, steps->count, !moment_precedes(moment, steps->items[after].begin));
+    array_search(after, 1, steps->count, !moment_is_after(steps->items[after].begin, moment));
     return after - 1;
 }

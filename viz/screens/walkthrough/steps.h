@@ -18,9 +18,4 @@ void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex 
 /* The step of a moment. Neighbours can share one; `preferred` then decides. */
 uint32_t walk_steps_find(const WalkSteps *steps, Moment moment, uint32_t preferred);
 
-static inline bool moment_precedes(Moment a, Moment b)
-{
-    return a.seq < b.seq || (a.seq == b.seq && a.time < b.time);
-}
-
 #endif
