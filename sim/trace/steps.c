@@ -5,6 +5,22 @@
 
 #include <string.h>
 
+static bool ends_with(TraceText text, const char *end)
+{
+    size_t size = strlen(end);
+    return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
+}
+
+StepWait steps_read_wait(TraceText waits)
+{
+    StepWait wait = {.condition = waits, .then_stops = ends_with(waits, OPERATION_STOPS)};
+    if (wait.then_stops) wait.condition.size -= (uint32_t)strlen(OPERATION_STOPS);
+    /* Older traces have the second text. */
+    wait.is_paused =
+        ends_with(waits, OPERATION_PAUSED) || ends_with(waits, "somebody lets it go on");
+    return wait;
+}
+
 uint32_t steps_count(TraceText steps)
 {
     uint32_t count = 0;

@@ -38,6 +38,14 @@ typedef struct OperationStep {
     TraceText words;    /* OTHER: what is shown */
 } OperationStep;
 
+/* The parts of OPERATION_STEP.waits. */
+typedef struct StepWait {
+    TraceText condition;
+    bool is_paused, then_stops;
+} StepWait;
+
+StepWait steps_read_wait(TraceText waits);
+
 uint32_t steps_count(TraceText steps);
 /* The step of this number, the first is 1; false when there is none. */
 bool steps_at(TraceText steps, uint32_t number, OperationStep *step);

@@ -32,17 +32,17 @@ static HostId shop_asks(Story *story, HostId to, const char *command, const char
     return shop;
 }
 
-static void box_tells_the_last_second_by_shape_and_word(void)
+static void a_note_describes_the_last_second(void)
 {
     static const struct {
-        const char *reply, *box, *line;
+        const char *reply, *box;
     } rows[] = {
-        {"+OK", "\"1/s\"", NULL},
-        {"$value", "\"1/s\"", NULL},
-        {"-MOVED 1649 10.0.0.1:6379", "\"1 redir.\"", "\"MOVED 1649: permanent\""},
-        {"-ASK 324 10.0.0.2:6379", "\"1 redir.\"", "\"ASK 324: one request\""},
-        {"-CLUSTERDOWN The cluster is down", "\"1 error/s\"", "\"CLUSTERDOWN\""},
-        {"connection refused", "\"1 error/s\"", "\"connection refused\""},
+        {"+OK", "\"1/s\""},
+        {"$value", "\"1/s\""},
+        {"-MOVED 1649 10.0.0.1:6379", "\"1 redir.\""},
+        {"-ASK 324 10.0.0.2:6379", "\"1 redir.\""},
+        {"-CLUSTERDOWN The cluster is down", "\"1 error/s\""},
+        {"connection refused", "\"1 error/s\""},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = served(15);
@@ -51,8 +51,7 @@ static void box_tells_the_last_second_by_shape_and_word(void)
         story_view_open(&view, story.trace, 1920, 1080);
         story_view_stage(&view, SIM_SEC);
         CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop\""), 1);
-        bool fits = draw_occurs(&view.list, rows[i].box) == 1 &&
-                    (!rows[i].line || draw_occurs(&view.list, rows[i].line) == 1);
+        bool fits = draw_occurs(&view.list, rows[i].box) == 1;
         if (!fits) CU_FAIL(rows[i].reply);
         bool is_danger = draw_occurs(&view.list, "FF8A45FF") > 0;
         CU_ASSERT_EQUAL(is_danger, strcmp(rows[i].box, "\"1 error/s\"") == 0);
@@ -132,11 +131,8 @@ static void boxes_cover_nothing_in_any_form(void)
         story_view_seek(&view, 0);
         stage_plan(&plan, &view.model, &view.ui, view.layout.stage, &view.metrics);
         CU_ASSERT_EQUAL_FATAL(plan.places.count, rows[i].nodes + 4);
-        Stage stage = {.plan = &plan};
-        stage_map(&stage.map, &view.model, &view.ui, view.layout.stage);
-        CU_ASSERT_EQUAL(stage.map.clients, 4);
         for (uint32_t c = rows[i].nodes; c < plan.places.count; c++) {
-            Rect box = stage_client_box(&stage, (HostId)c);
+            Rect box = plan.places.items[c].body;
             CU_ASSERT_TRUE(box.x >= view.layout.stage.x);
             CU_ASSERT_TRUE(rect_right(box) <= rect_right(view.layout.stage));
             CU_ASSERT_TRUE(rect_bottom(box) <= rect_bottom(view.layout.stage));
@@ -219,7 +215,7 @@ static void clients_have_no_seat_among_nodes(void)
 void test_clients_view_suite(void)
 {
     CU_pSuite suite = CU_add_suite("clients: view", NULL, NULL);
-    CU_add_test(suite, "the last second", box_tells_the_last_second_by_shape_and_word);
+    CU_add_test(suite, "the last second", a_note_describes_the_last_second);
     CU_add_test(suite, "not before", nothing_is_shown_before_the_client_knows_it);
     CU_add_test(suite, "belief", belief_shows_no_lines_of_clients);
     CU_add_test(suite, "no belief of a client", client_has_no_belief_to_look_through);

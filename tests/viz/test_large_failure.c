@@ -20,7 +20,7 @@ static bool has_text(const DrawList *list, const char *part)
     return false;
 }
 
-static void open_tiles(StageBench *bench)
+static void open_large(StageBench *bench)
 {
     stage_bench_init(bench, 300, 0, (Rect){0, 0, 1050, 680});
     stage_bench_create(bench, 150);
@@ -47,7 +47,7 @@ static void send_fails(StageBench *bench, uint32_t count)
 static void of_very_many_messages_a_sample_is_drawn(void)
 {
     StageBench bench;
-    open_tiles(&bench);
+    open_large(&bench);
     draw(&bench);
     uint32_t none = bench.list.items.count;
     send_fails(&bench, 150);
@@ -62,21 +62,6 @@ static void of_very_many_messages_a_sample_is_drawn(void)
     uint32_t many = bench.list.items.count - none;
     CU_ASSERT_TRUE(many > few / 2 && many < few * 2);
     CU_ASSERT_TRUE(has_text(&bench.list, "a sample of 3000 messages"));
-    stage_bench_deinit(&bench);
-}
-
-static void tiles_are_named_while_few_are_down(void)
-{
-    StageBench bench;
-    open_tiles(&bench);
-    for (HostId host = 10; host < 16; host++) stage_bench_kill(&bench, host);
-    draw(&bench);
-    CU_ASSERT_TRUE(has_text(&bench.list, "n13"));
-
-    stage_bench_kill(&bench, 16);
-    draw(&bench);
-
-    CU_ASSERT_FALSE(has_text(&bench.list, "n13"));
     stage_bench_deinit(&bench);
 }
 
@@ -185,7 +170,6 @@ void test_large_failure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: large failures", NULL, NULL);
     CU_ADD_TEST(suite, of_very_many_messages_a_sample_is_drawn);
-    CU_ADD_TEST(suite, tiles_are_named_while_few_are_down);
     CU_ADD_TEST(suite, a_moment_with_too_many_records_is_shown_in_parts);
     CU_ADD_TEST(suite, a_slow_simulator_slows_virtual_time_and_not_the_frames);
     CU_ADD_TEST(suite, the_director_follows_no_message_in_a_mass_failure);

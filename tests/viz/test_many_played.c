@@ -61,7 +61,7 @@ static void pause_shows_the_slot_that_is_open(void)
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, title), 1);
     snprintf(title, sizeof(title), "slot %u of 400\"", bench.app.model.operation.moved + 1);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, title), 1);
-    CU_ASSERT_EQUAL(stage_choose_figure(&bench.app.model, &bench.app.ui).kind, FIGURE_MIGRATION);
+    CU_ASSERT_EQUAL(stage_choose_figure(&bench.app.model, &bench.app.ui), FIGURE_MIGRATION);
     for (int i = 0; i < 200 && bench.app.model.open_slots.count > 0; i++) press(&bench, '.');
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, " has moved from n"), 1);
 

@@ -236,7 +236,7 @@ static void the_stage_shows_all_slots_and_does_not_flicker(void)
     SimTime time = middle();
     for (uint32_t frame = 0; frame < 60; frame++) { /* a second, during which 50 slots open */
         story_view_frame(&play.view, time + frame * 16 * SIM_MS);
-        CU_ASSERT_EQUAL(stage_choose_figure(&play.view.model, &play.view.ui).kind, FIGURE_SLOTS);
+        CU_ASSERT_EQUAL(stage_choose_figure(&play.view.model, &play.view.ui), FIGURE_SLOTS);
         CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"p99 latency\""), 1);
     }
     script_view_close(&play);

@@ -3,7 +3,7 @@
  *
  * Looks at whole frames at many moments, from the first to the last of a run. */
 #include "tests/support/depth.h"
-#include "tests/viz/app_bench.h"
+#include "tests/viz/figure_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
 #include "viz/panels/timeline/timeline.h"
@@ -140,59 +140,6 @@ static const char cut_script[] =
     "isolate(some)\n"
     "wait '20s'\n";
 
-/* How many P? and F! stand at nodes, and how many elsewhere on the stage. */
-static uint32_t flags_at_nodes(App *app, uint32_t *elsewhere)
-{
-    DrawList list = {0};
-    uint32_t count = 0;
-    Layout layout = app_layout(app);
-    scene_stage(&list, &app->model, &app->ui, &app->plan, layout.stage, &app->metrics);
-    *elsewhere = 0;
-    for (uint32_t i = 0; i < list.items.count; i++) {
-        const DrawItem *item = &list.items.items[i];
-        const char *chars = list.chars.items + item->first;
-        if (item->kind != DRAW_TEXT) continue;
-        if (strcmp(chars, "P?") != 0 && strcmp(chars, "F!") != 0) continue;
-        bool is_at_node = false;
-        for (uint32_t k = 0; k < app->plan.places.count; k++) {
-            const HostPlace *place = &app->plan.places.items[k];
-            float dx = item->rect.x - place->at.x, dy = item->rect.y - place->at.y;
-            float reach = 1.6f * place->radius;
-            is_at_node = is_at_node || dx * dx + dy * dy < reach * reach;
-        }
-        if (is_at_node) count++;
-        else (*elsewhere)++;
-    }
-    draw_deinit(&list);
-    return count;
-}
-
-/* Each side holds all of the other for failing: that is said once a side, not at every node. */
-static void cut_marks_islands_and_not_every_node(void)
-{
-    static const char *const primaries[] = {"30", "100"}; /* capsules, tiles */
-    for (size_t i = 0; i < ARRAY_LENGTH(primaries); i++) {
-        AppOptions options = {.source.seed = 1, .source.setting_count = 1};
-        options.source.settings[0] = (ScriptSetting){"primaries", primaries[i]};
-        App app = {0};
-        Error err = {{0}};
-        TextMetrics metrics = draw_metrics_plain();
-        uint32_t islands;
-        CU_ASSERT_TRUE_FATAL(source_open_script(&app.source, "cut.lua", cut_script,
-                                                sizeof(cut_script) - 1, &options.source, &err));
-        app_start(&app, &options);
-        app_resize(&app, 1920, 1080, 1);
-        play_jump(&app, source_reach(&app.source, 8 * SIM_SEC));
-        app_frame(&app, &metrics);
-        CU_ASSERT_TRUE(app.model.hosts.items[0].worst_flag != 0);
-
-        CU_ASSERT_EQUAL(flags_at_nodes(&app, &islands), 0);
-
-        CU_ASSERT_TRUE(islands >= 2 && islands <= 4);
-        app_close(&app);
-    }
-}
-
 /* ---- lines ---- */
 
 static float thinnest_line(const DrawList *list)
@@ -220,14 +167,12 @@ static void larger_type_has_thicker_lines(void)
     bench_close(&bench);
 }
 
-/* Above many tiles, too, where a zone is narrower than the words. */
-static void narrow_islands_say_what_they_believe(void)
+static void a_small_stage_shows_a_large_partition(void)
 {
     static const Screen small[] = {{1280, 720, 0}, {1024, 768, 0}};
     AppOptions options = {.source.seed = 1, .source.setting_count = 2};
     App app = {0};
     Error err = {{0}};
-    TextMetrics metrics = draw_metrics_plain();
     options.source.settings[0] = (ScriptSetting){"primaries", "100"};
     options.source.settings[1] = (ScriptSetting){"zones", "4"};
     CU_ASSERT_TRUE_FATAL(source_open_script(&app.source, "cut.lua", cut_script,
@@ -235,11 +180,9 @@ static void narrow_islands_say_what_they_believe(void)
     app_start(&app, &options);
     play_jump(&app, source_reach(&app.source, 8 * SIM_SEC));
     for (size_t i = 0; i < ARRAY_LENGTH(small); i++) {
-        uint32_t islands;
         look_at(&app, "cut.lua", &small[i]);
-        app.metrics = metrics;
-        flags_at_nodes(&app, &islands);
-        CU_ASSERT_EQUAL(islands, 2);
+        CU_ASSERT_PTR_NOT_NULL(diagram_find(&app.plan.still, OBJECT_PARTITION, HOST_NONE, NULL));
+        CU_ASSERT(still_has_text(&app.plan.still, "cut off"));
     }
     app_close(&app);
 }
@@ -253,7 +196,6 @@ void test_readable_suite(void)
     CU_add_test(suite, "sixty nodes", sixty_nodes_can_be_read_on_every_screen);
     CU_add_test(suite, "zones and moves", narrow_zones_and_slots_that_move_can_be_read);
     CU_add_test(suite, "operations in steps", operations_in_steps_can_be_read);
-    CU_add_test(suite, "flags after a cut", cut_marks_islands_and_not_every_node);
-    CU_add_test(suite, "narrow islands", narrow_islands_say_what_they_believe);
+    CU_add_test(suite, "a large partition", a_small_stage_shows_a_large_partition);
     CU_add_test(suite, "thicker lines", larger_type_has_thicker_lines);
 }

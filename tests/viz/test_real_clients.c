@@ -145,7 +145,8 @@ static void words_have_room_with_few_nodes_and_many(void)
             story_view_stage(&view, SIM_SEC);
             CU_ASSERT_EQUAL(texts_overlapping(&view.list, &view.metrics, row), 0);
             CU_ASSERT_EQUAL(texts_outside(&view.list, &view.metrics, view.layout.stage, row), 0);
-            CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"checkout\""), 1);
+            /* Above 12 nodes the figure names it too. */
+            CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"checkout\""), nodes[i] > 12 ? 2 : 1);
             story_view_close(&view);
         }
         story_close(&story);

@@ -215,26 +215,6 @@ static void lonely_nodes_know_only_themselves(void)
     stage_bench_deinit(&bench);
 }
 
-/* view.md §4: islands with a hatched strait when zones are cut off. */
-static void cut_zone_becomes_an_island_behind_a_strait(void)
-{
-    static const HostId island[] = {1, 3, 5, 7, 9, 11, 13};
-    StageBench bench;
-    stage_bench_init(&bench, 14, 2, full);
-    stage_bench_create(&bench, 7);
-    stage_bench_meet(&bench);
-    stage_bench_draw(&bench);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "hatch"), 0);
-    stage_bench_cut(&bench, island, ARRAY_LENGTH(island));
-
-    stage_bench_draw(&bench);
-
-    CU_ASSERT(shows(&bench, "z1"));
-    CU_ASSERT(shows(&bench, "z2"));
-    CU_ASSERT(draw_occurs(&bench.list, "hatch") > 0);
-    stage_bench_deinit(&bench);
-}
-
 /* What a crashed node has sent is not counted as blocked. */
 static void nothing_waits_for_the_dead(void)
 {
@@ -253,31 +233,6 @@ static void nothing_waits_for_the_dead(void)
 
     CU_ASSERT_EQUAL(draw_occurs(&bench.list, "blocked by the partition"), 0);
     stage_bench_deinit(&bench);
-}
-
-/* A number at every second node would say that the others have none. */
-static void all_small_nodes_have_a_number_or_none_has(void)
-{
-    uint32_t with = 0, without = 0;
-    for (float width = 440; width < 1000; width += 20) {
-        StageBench bench;
-        uint32_t numbers = 0;
-        stage_bench_init(&bench, 60, 3, (Rect){0, 48, width, 280});
-        stage_bench_create(&bench, 20);
-        stage_bench_meet(&bench);
-        stage_bench_draw(&bench);
-        for (uint32_t i = 0; i < bench.list.items.count; i++) {
-            const DrawItem *item = &bench.list.items.items[i];
-            if (item->kind != DRAW_TEXT) continue;
-            char first = bench.list.chars.items[item->first];
-            numbers += item->align == ALIGN_CENTER && first >= '0' && first <= '9';
-        }
-        CU_ASSERT(bench.plan.form != FORM_CAPSULES || numbers == 0 || numbers == 60);
-        with += numbers == 60;
-        without += numbers == 0;
-        stage_bench_deinit(&bench);
-    }
-    CU_ASSERT(with > 0 && without > 0);
 }
 
 static void split_brain_has_a_banner(void)
@@ -355,11 +310,7 @@ void test_stage_draw_suite(void)
     CU_add_test(suite, "an unnoticed death is told as such", unnoticed_death_is_told_as_such);
     CU_add_test(suite, "all that ails a machine is told", all_that_ails_a_machine_is_told);
     CU_add_test(suite, "unconnected nodes know only themselves", lonely_nodes_know_only_themselves);
-    CU_add_test(suite, "a cut zone becomes an island behind a strait",
-                cut_zone_becomes_an_island_behind_a_strait);
     CU_add_test(suite, "nothing waits for the dead", nothing_waits_for_the_dead);
-    CU_add_test(suite, "all small nodes have a number, or none has",
-                all_small_nodes_have_a_number_or_none_has);
     CU_add_test(suite, "a split brain has a banner", split_brain_has_a_banner);
     CU_add_test(suite, "a belief shows what one node knows", belief_shows_what_one_node_knows);
     CU_add_test(suite, "drawing is a function of model and ui",

@@ -20,8 +20,7 @@ void test_stage_figure_suite(void);
 
 static const char *figure_now(const Bench *bench)
 {
-    StageFigure figure = stage_choose_figure(&bench->app.model, &bench->app.ui);
-    return figure.is_shown ? figure_word(figure.kind) : "nodes";
+    return figure_word(stage_choose_figure(&bench->app.model, &bench->app.ui));
 }
 
 /* The whole sequence is compared, so a figure that flickers fails. */
@@ -44,8 +43,8 @@ static void figure_follows_what_happens(void)
         {SIX, "node {}:meet(c.n1)", "cluster gossip cluster"},
         {"local c = cluster { primaries = 3 }\n", "c.n1:addslots(0)", "gossip cluster"},
         {SIX, "c:rolling_restart()", "cluster"},
-        {THIRTY, "c.n1:kill()", "nodes"},
-        {THIRTY, "c:move_slot(5, c.n2, { pace = '200ms' })", "nodes migration nodes"},
+        {THIRTY, "c.n1:kill()", "cluster"},
+        {THIRTY, "c:move_slot(5, c.n2, { pace = '200ms' })", "cluster migration cluster"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;
@@ -202,7 +201,7 @@ static void a_refusal_by_all_nodes_is_said_once(void)
                   "cluster { primaries = 6 }:create() wait '3s'\n"
                   "for i = 1, 6 do find('n' .. i):call 'CLUSTER DELSLOTS 0' end wait '30s'\n",
                   25 * SIM_SEC);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "refuses"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.plan.still.list, "refuses"), 1);
     CU_ASSERT_TRUE(still_has_text(&bench.app.plan.still, "Every node refuses requests"));
     bench_close(&bench);
 }
@@ -251,6 +250,22 @@ static void header_offers_lesson_mode_if_there_are_beats(void)
     bench_close(&bench);
 }
 
+static void many_shards_have_hues_and_no_early_suspicion(void)
+{
+    Bench bench;
+    bench_open_at(&bench, THIRTY "wait '1s' for i = 1, 5 do c[i]:kill() end wait '1s'",
+                  2 * SIM_SEC);
+    ShardPalette palette = shard_palette(&bench.app.model, &bench.app.ui);
+    for (uint16_t shard = 0; shard < 15; shard++) {
+        Color fill, ink;
+        CU_ASSERT(shard_hue(&palette, shard, &fill, &ink));
+        CU_ASSERT_EQUAL(fill, palette.theme->shard[shard < 5 ? HUE_AFFECTED : HUE_PLAIN]);
+    }
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"P?\""), 0);
+    CU_ASSERT(draw_occurs(&bench.app.list, "\"down\"") >= 5);
+    bench_close(&bench);
+}
+
 void test_stage_figure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("stage: figures", NULL, NULL);
@@ -266,4 +281,5 @@ void test_stage_figure_suite(void)
     CU_ADD_TEST(suite, a_forgotten_replica_has_a_note);
     CU_ADD_TEST(suite, a_note_covers_the_border_of_two_zones);
     CU_ADD_TEST(suite, header_offers_lesson_mode_if_there_are_beats);
+    CU_ADD_TEST(suite, many_shards_have_hues_and_no_early_suspicion);
 }

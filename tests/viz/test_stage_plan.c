@@ -1,4 +1,4 @@
-/* test_stage_plan.c -- where nodes stand: apart, inside, and always at the same place. */
+/* test_stage_plan.c -- where nodes stand: apart, and inside the stage. */
 #include "tests/viz/stage_bench.h"
 
 #include <CUnit/CUnit.h>
@@ -31,13 +31,13 @@ static const char *fault_of(const StageBench *bench)
     if (plan->places.count != bench->model.hosts.count) return "not everybody has a place";
     for (uint32_t a = 0; a < plan->places.count; a++) {
         const HostPlace *place = &plan->places.items[a];
-        if (place->radius < 3) return "too small to be seen";
+        /* The smallest mark has 6 px in the figure. */
+        if (2 * place->radius / plan->fit.transform.scale < 5.99F) return "too small to be seen";
         if (!is_inside(bench->rect, place)) return "outside the stage";
         if (stage_host_at(plan, place->at) != a) return "the mouse finds another one";
         for (uint32_t b = a + 1; b < plan->places.count; b++) {
             const HostPlace *other = &plan->places.items[b];
             float room = place->radius + other->radius;
-            if (plan->form != 0) room *= 0.97f; /* tiles: the corners of squares are round */
             if (distance(place->at, other->at) < room) return "two overlap";
         }
     }
@@ -66,7 +66,7 @@ static uint32_t bad_plans(uint32_t hosts, uint32_t zones, uint32_t depth)
     return bad;
 }
 
-/* tokens §6: three forms by number of nodes, at any stage, with or without zones and shards. */
+/* Any number of nodes, at any stage, with or without zones and shards. */
 static void plans_keep_nodes_apart_and_inside(void)
 {
     static const uint32_t sizes[] = {1, 2, 3, 4, 5, 6, 7, 9, 10, 12, 13, 30, 60, 90, 120, 121, 300};
@@ -83,102 +83,25 @@ static void plans_keep_nodes_apart_and_inside(void)
     CU_ASSERT_EQUAL(bad, 0);
 }
 
-static void form_follows_the_number_of_nodes(void)
-{
-    static const struct {
-        uint32_t hosts;
-        int form;
-    } rows[] = {{1, 0}, {12, 0}, {13, 1}, {120, 1}, {121, 2}, {1000, 2}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        StageBench bench;
-        stage_bench_init(&bench, rows[i].hosts, 3, full);
-        stage_bench_plan(&bench);
-        CU_ASSERT_EQUAL(bench.plan.form, rows[i].form);
-        stage_bench_deinit(&bench);
-    }
-}
-
-static float largest_move(const StageBench *a, const StageBench *b)
-{
-    float most = 0;
-    for (uint32_t i = 0; i < a->plan.places.count; i++) {
-        float moved = distance(a->plan.places.items[i].at, b->plan.places.items[i].at);
-        if (moved > most) most = moved;
-    }
-    return most;
-}
-
-/* A large cluster is created where its nodes stood before. */
-static void creating_a_cluster_moves_nobody(void)
-{
-    static const struct {
-        uint32_t hosts, shards, zones;
-    } rows[] = {{60, 20, 3}, {60, 30, 0}, {300, 100, 3}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        StageBench before, after;
-        stage_bench_init(&before, rows[i].hosts, rows[i].zones, full);
-        stage_bench_init(&after, rows[i].hosts, rows[i].zones, full);
-        stage_bench_create(&after, rows[i].shards);
-
-        stage_bench_plan(&before);
-        stage_bench_plan(&after);
-
-        CU_ASSERT(largest_move(&before, &after) < 0.01f);
-        stage_bench_deinit(&before);
-        stage_bench_deinit(&after);
-    }
-}
-
-/* A failover swaps shapes in place: the heir stays outside, the founder keeps its seat. */
-static void failover_moves_nobody(void)
-{
-    StageBench before, after;
-    stage_bench_init(&before, 16, 0, full);
-    stage_bench_create(&before, 8);
-    stage_bench_init(&after, 16, 0, full);
-    stage_bench_create(&after, 8);
-    stage_bench_kill(&after, 0);
-    after.model.hosts.items[9].is_primary = true;
-    after.model.hosts.items[9].slot_count = 5461;
-    after.model.shards.items[0].owner = 9;
-    after.model.time += 60 * SIM_SEC;
-
-    stage_bench_plan(&before);
-    stage_bench_plan(&after);
-
-    CU_ASSERT(largest_move(&before, &after) < 0.01f);
-    stage_bench_deinit(&before);
-    stage_bench_deinit(&after);
-}
-
-/* view.md §4: islands drift up to 40 px, and stay apart and inside. */
-static void cut_moves_nobody_by_more_than_40_px(void)
+static void a_partition_keeps_nodes_apart_and_inside(void)
 {
     static const uint32_t sizes[] = {15, 60, 300};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         for (uint32_t zones = 0; zones <= 3; zones += 3) {
-            StageBench before, after;
+            StageBench bench;
             HostId island[100];
             uint32_t count = 0;
             for (uint32_t host = 2; host < sizes[i]; host += 3) island[count++] = (HostId)host;
-            stage_bench_init(&before, sizes[i], zones, full);
-            stage_bench_init(&after, sizes[i], zones, full);
-            stage_bench_create(&before, sizes[i] / 3);
-            stage_bench_create(&after, sizes[i] / 3);
-            stage_bench_cut(&after, island, count);
+            stage_bench_init(&bench, sizes[i], zones, full);
+            stage_bench_create(&bench, sizes[i] / 3);
+            stage_bench_cut(&bench, island, count);
 
-            stage_bench_plan(&before);
-            stage_bench_plan(&after);
+            stage_bench_plan(&bench);
 
-            float moved = largest_move(&before, &after);
-            CU_ASSERT(moved <= 40.01f);
-            const char *fault = fault_of(&after);
-            if (fault != NULL || moved > 40.01f)
-                printf("\n  %u nodes, %u zones: moved %.1f, %s", sizes[i], zones, (double)moved,
-                       fault ? fault : "apart");
+            const char *fault = fault_of(&bench);
+            if (fault) printf("\n  %u nodes, %u zones: %s", sizes[i], zones, fault);
             CU_ASSERT_PTR_NULL(fault);
-            stage_bench_deinit(&before);
-            stage_bench_deinit(&after);
+            stage_bench_deinit(&bench);
         }
     }
 }
@@ -202,11 +125,7 @@ void test_stage_plan_suite(void)
 {
     CU_pSuite suite = CU_add_suite("stage plan", NULL, NULL);
     CU_add_test(suite, "plans keep nodes apart and inside", plans_keep_nodes_apart_and_inside);
-    CU_add_test(suite, "form follows the number of nodes", form_follows_the_number_of_nodes);
-    CU_add_test(suite, "creating a cluster moves nobody", creating_a_cluster_moves_nobody);
-    CU_add_test(suite, "a failover moves nobody", failover_moves_nobody);
-    CU_add_test(suite, "a cut moves nobody by more than 40 px",
-                cut_moves_nobody_by_more_than_40_px);
+    CU_ADD_TEST(suite, a_partition_keeps_nodes_apart_and_inside);
     CU_add_test(suite, "the mouse finds the nearest node or none",
                 mouse_finds_the_nearest_node_or_none);
 }

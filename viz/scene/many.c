@@ -39,7 +39,7 @@ static bool is_at_once(const Model *model)
 const OperationModel *many_slots(const Model *model, const UiState *ui)
 {
     const OperationModel *operation = &model->operation;
-    if (operation->seq == 0 || !panel_is_truth(model, ui) || ui->beside) return NULL;
+    if (operation->seq == 0 || !panel_is_truth(model, ui)) return NULL;
     if (operation->atomic.is_there) return is_at_once(model) ? operation : NULL;
     if (operation->moved < 2 || ui->looks_closer) return NULL;
     if (operation->ended && model->time > operation->ended + MANY_STAYS) return NULL;
@@ -71,7 +71,7 @@ void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET
 MoveForm move_form(const Model *model, const UiState *ui)
 {
     const MigrationModel *migration = &model->migration;
-    if (migration->nodes.count == 0 || ui->beside) return MOVE_NONE;
+    if (migration->nodes.count == 0) return MOVE_NONE;
     bool goes_on = migration->ended == SIM_TIME_NEVER;
     if (!goes_on && model->time >= migration->ended + MIGRATION_PAUSE) return MOVE_NONE;
     bool are_many = many_slots(model, ui) || model->open_slots.count > MANY_SLOTS;

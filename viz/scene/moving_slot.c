@@ -42,7 +42,6 @@ bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out)
     bool is_quiet =
         migration->ended != SIM_TIME_NEVER && model->time >= migration->ended + MIGRATION_PAUSE;
     if (migration->nodes.count == 0 || is_quiet || !panel_is_truth(model, ui)) return false;
-    if (ui->beside) return false;
     if (many_slots(model, ui) || model->open_slots.count > MANY_SLOTS) return false;
     const OpenSlotModel *open = NULL;
     for (uint32_t i = 0; i < model->open_slots.count; i++) {

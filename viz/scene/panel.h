@@ -38,7 +38,7 @@ bool panel_is_belief(const Model *model, const UiState *ui);
 HostId panel_client(const Model *model, const UiState *ui);
 bool panel_is_truth(const Model *model, const UiState *ui); /* neither of these */
 
-#define FIGURE_NODES_MAX 12u /* more are capsules or tiles, unless slots move */
+#define FIGURE_NODES_MAX 12u /* for the figures of elections and gossip */
 bool panel_has_few_nodes(const Model *model);
 
 /* Names for people. */

@@ -24,7 +24,7 @@ const ProcedureModel *procedure_now(const Model *model)
 
 const ProcedureModel *procedure_shown(const Model *model, const UiState *ui)
 {
-    return panel_is_truth(model, ui) && !ui->beside ? procedure_now(model) : NULL;
+    return panel_is_truth(model, ui) ? procedure_now(model) : NULL;
 }
 
 uint32_t procedure_shards(const Model *model, uint16_t shards[2])
@@ -295,12 +295,19 @@ void procedure_sentence(const Model *model, uint32_t index, Text *out)
 
 /* ---- words of the trace ---- */
 
-void procedure_waits(const Model *model, Text *out)
+static StepWait last_wait(const Model *model)
 {
     TraceRecord record;
-    if (model->procedure.waits_seq == 0 || model->procedure.ended) return;
+    if (model->procedure.waits_seq == 0) return (StepWait){0};
     trace_get(model->trace, model->procedure.waits_seq, &record);
-    markup_narration(model, record.u.OPERATION_STEP.waits, out);
+    return steps_read_wait(record.u.OPERATION_STEP.waits);
+}
+
+StepWait procedure_waits(const Model *model, Text *out)
+{
+    StepWait wait = model->procedure.ended ? (StepWait){0} : last_wait(model);
+    if (wait.condition.size > 0) markup_narration(model, wait.condition, out);
+    return wait;
 }
 
 void procedure_why(const Model *model, Text *out)
@@ -311,19 +318,8 @@ void procedure_why(const Model *model, Text *out)
     markup_narration(model, record.u.OPERATION_ENDED.why, out);
 }
 
-static bool ends_with(TraceText text, const char *end)
-{
-    size_t size = strlen(end);
-    return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
-}
-
-/* Older traces have the second text. */
 bool procedure_stands(const Model *model)
 {
-    TraceRecord record;
-    if (model->procedure.waits_seq == 0) return false;
-    trace_get(model->trace, model->procedure.waits_seq, &record);
-    TraceText waits = record.u.OPERATION_STEP.waits;
-    return ends_with(waits, OPERATION_PAUSED) || ends_with(waits, "somebody lets it go on") ||
-           ends_with(waits, OPERATION_STOPS);
+    StepWait wait = last_wait(model);
+    return wait.is_paused || wait.then_stops;
 }

@@ -27,7 +27,7 @@ void procedure_step_words(const Model *model, uint32_t step, Text *first, Text *
 /* The same in one sentence, names of nodes in *bold*: "*n14* takes over from *n4*" */
 void procedure_sentence(const Model *model, uint32_t step, Text *out);
 /* What the step under way waits for, names in bold; "" nothing. And why it is over: what was in the way. */
-void procedure_waits(const Model *model, Text *out);
+StepWait procedure_waits(const Model *model, Text *out);
 void procedure_why(const Model *model, Text *out);
 
 bool procedure_restarts(const ProcedureModel *procedure); /* nodes, shard by shard */

@@ -108,12 +108,9 @@ typedef struct UiState {
     bool has_choice;
     uint16_t choice_from, choice_to; /* in any order */
     bool choosing, carrying;         /* the mouse does that now */
-    /* The run stands beside another future of it: everybody has the place that he has in this model, whatever
-     * happens. NULL: it is alone. */
-    const Model *beside;
-    const char *caption;    /* of the episode, with markup; NULL: none */
-    const char *other_view; /* that V opens; NULL: none */
-    const Ask *ask;         /* a question of the view with its answers; NULL: none is open */
+    const char *caption;             /* of the episode, with markup; NULL: none */
+    const char *other_view;          /* that V opens; NULL: none */
+    const Ask *ask; /* a question of the view with its answers; NULL: none is open */
 } UiState;
 
 /* Where the panels are (view tokens §5). */

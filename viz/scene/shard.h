@@ -1,7 +1,7 @@
 /* shard.h -- how a shard is called and coloured, the same on the stage, the slot map and in lists.
  *
- * View tokens §2: up to six shards have a hue each; with more all are neutral, but for three pinned
- * ones: those in trouble, and the one that is selected. While an operation works shard by shard, only the
+ * View tokens §2: up to six shards have a hue each; more are blue, or sky blue if they are pinned:
+ * those in trouble, and the one that is selected. While an operation works shard by shard, only the
  * one under way has its hue, and those in trouble. Letters up to 26 shards, numbers above. */
 #ifndef SCENE_SHARD_H
 #define SCENE_SHARD_H

@@ -318,6 +318,8 @@ ShardPalette figure_palette(const FigureInput *input, ThemeName theme)
 {
     const Model *model = input->model;
     ShardPalette palette = shard_palette(model, &(UiState){.theme = theme, .selected = HOST_NONE});
+    palette.by_position = false;
+    memset(palette.affected, 0, sizeof(palette.affected));
     if (palette.count <= SHARD_HUES || have_distinct_hues(input)) palette.all_have_hues = true;
     for (uint32_t host = 0; !palette.all_have_hues && host < model->hosts.count; host++) {
         if (bitset_has(input->named, host)) shard_pin(&palette, model_shard_of(model, host));

@@ -7,30 +7,42 @@
 
 #include <math.h>
 
-#define MARGIN_X   (FIGURE_BLEED + 8)
-#define MARGIN_Y   8.0f
-#define WIDTH_MAX  1400.0f
-#define HEIGHT_MAX 640.0f
-#define WIDTH_MIN  700.0f /* no figure fits into less: the text has to shrink then */
-#define HEIGHT_MIN 280.0f
+#define MARGIN_X       (FIGURE_BLEED + 8)
+#define MARGIN_Y       8.0f
+#define WIDTH_MAX      1400.0f
+#define HEIGHT_MAX     640.0f
+#define WIDTH_MIN      700.0f /* no figure fits into less: the text has to shrink then */
+#define HEIGHT_MIN     280.0f
+#define DENSE_SIZE_MIN ((Point){350, 200})
 
 static float scale_for(Rect room, float width, float height)
 {
     return fminf(room.w / (width + 2 * MARGIN_X), room.h / (height + 2 * MARGIN_Y));
 }
 
-FigureFit figure_fit(Rect room, bool is_projector)
+/* Text is legible from this scale on. No figure fits into less than `least`. */
+static FigureFit fit_into(Rect room, float legible, Point least)
 {
     Rect area = FIGURE_AREA;
     room.w = fmaxf(room.w, 1);
     room.h = fmaxf(room.h, 1);
-    float legible = type_least(is_projector) / TEXT_SIZE_SMALL;
     float scale = fmaxf(fminf(scale_for(room, area.w, area.h), 1), legible);
-    scale = fminf(scale, scale_for(room, WIDTH_MIN, HEIGHT_MIN));
+    scale = fminf(scale, scale_for(room, least.x, least.y));
     area.w = fminf(room.w / scale - 2 * MARGIN_X, WIDTH_MAX);
     area.h = fminf(room.h / scale - 2 * MARGIN_Y, HEIGHT_MAX);
     Point from = rect_center(area), to = rect_center(room);
     return (FigureFit){area, {scale, {to.x - from.x * scale, to.y - from.y * scale}}};
+}
+
+FigureFit figure_fit(Rect room, bool is_projector)
+{
+    return fit_into(room, type_least(is_projector) / TEXT_SIZE_SMALL,
+                    (Point){WIDTH_MIN, HEIGHT_MIN});
+}
+
+FigureFit figure_fit_dense(Rect room, bool is_projector)
+{
+    return fit_into(room, type_least(is_projector) / TEXT_SIZE_DENSE, DENSE_SIZE_MIN);
 }
 
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit)

@@ -13,6 +13,7 @@ typedef struct FigureFit {
 /* Fills `room`, margins included. A small room gives the figure a smaller area, not smaller text
  * than the dashboard's own. `is_projector` is Ui.projector. */
 FigureFit figure_fit(Rect room, bool is_projector);
+FigureFit figure_fit_dense(Rect room, bool is_projector); /* for text down to TEXT_SIZE_DENSE */
 /* Appends the still, scaled into its room. */
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit);
 

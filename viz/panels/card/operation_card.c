@@ -266,7 +266,7 @@ static void head_words(const Model *model, Text *out)
 static void draw_small_line(const Ui *draw, const Model *model, Rect line)
 {
     Text words = {0};
-    procedure_waits(model, &words);
+    if (procedure_waits(model, &words).then_stops) text_append(&words, "; then it stops");
     bool waits = words.size > 0;
     if (!waits) procedure_why(model, &words);
     RichStyle style = {.role = TYPE_BODY,

@@ -25,6 +25,7 @@
 #define TINY_ROOM        64 /* px a shard is wide below which labels are tiny */
 #define LABEL_CHIP       12
 #define FRAME_SIZE       12
+#define NAMED_OWNERS     26U  /* labels of more have no room for the node */
 #define SMALL_RANGE      5.0f /* px that a range has at least */
 #define SMALL_RANGES_MAX 64u  /* among more runs, enlarged ones would cover each other */
 
@@ -41,7 +42,10 @@ Color slots_cell_color(const SlotView *view, uint32_t slot)
     bool has_hue = shard_hue(&view->palette, shard, &fill, &ink);
     if (view->mark[slot] == MARK_CONTESTED) /* the half of the lower epoch; see mark.c */
         return color_mix(hue, theme->black, theme->name == THEME_LIGHT ? 0.72f : 0.62f);
-    return color_mix(hue, theme->panel, has_hue ? HUE_MIX : NEUTRAL_MIX);
+    return color_mix(hue, theme->panel,
+                     view->palette.by_position ? 0
+                     : has_hue                 ? HUE_MIX
+                                               : NEUTRAL_MIX);
 }
 
 static void draw_cells_of(const SlotView *view)
@@ -202,8 +206,11 @@ static void label_words(const SlotView *view, const SlotRun *run, MapLabel *labe
         snprintf(label->words, size, "%u–%u", run->first, run->last);
         label->is_danger = false;
     } else if (view->is_hilbert) {
-        const char *flag = run->mark == MARK_FAIL ? "F!" : run->mark == MARK_SUSPECT ? "P?" : "";
-        snprintf(label->words, size, "%s", flag);
+        const char *trouble = run->mark == MARK_FAIL ? " F!" : trouble_word(view, run);
+        snprintf(label->words, size, "%s",
+                 trouble[0]                           ? trouble + 1
+                 : view->owners.count <= NAMED_OWNERS ? host
+                                                      : "");
     } else {
         snprintf(label->words, size, "%s%s", host, trouble_word(view, run));
     }

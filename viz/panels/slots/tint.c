@@ -82,6 +82,9 @@ void slots_tint(SlotView *view)
         used[tint]++;
         if (!shard_hue(&view->palette, (uint16_t)i, &view->tints.items[i], &ink))
             view->tints.items[i] = view->palette.theme->neutral[tint];
+        else if (view->palette.by_position) /* neighbours differ in lightness */
+            view->tints.items[i] =
+                color_mix(view->tints.items[i], view->palette.theme->panel, 0.12F * (float)tint);
     }
     array_deinit(NULL, &neighbours.first);
     array_deinit(NULL, &neighbours.edges);

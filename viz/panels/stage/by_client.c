@@ -19,23 +19,11 @@ void stage_read_client_map(Stage *stage)
         if (host >= model->state.hosts.count) continue;
         for (uint32_t slot = map->items[i].first; slot < end; slot++) {
             bool is_old = model->holder_host[slot] != host;
-            stage->in_map[host].slots++;
-            stage->in_map[host].old += is_old;
+            stage->stale_slots[host] += is_old;
             if (is_old) stage->last_old = (uint16_t)slot;
             stage->old_slots += is_old;
         }
     }
-}
-
-HostLook stage_look_by_client(const Stage *stage, HostId host)
-{
-    uint32_t slots = stage->in_map[host].slots;
-    HostLook look = {.is_shown = true, .shard = SHARD_NONE, .freshness = 1};
-    look.is_unknown = slots == 0;
-    if (look.is_unknown) return look;
-    look.is_primary = look.has_slots = true;
-    if (host < stage->model->hosts.count) look.shard = stage->model->hosts.items[host].shard;
-    return look;
 }
 
 void stage_client_title(const Stage *stage, Text *head, Text *under)

@@ -103,20 +103,20 @@ static bool is_migration_recent(const Model *model, const UiState *ui)
     return false;
 }
 
-static StageFigure choose_migration(const Model *model, const UiState *ui)
+static FigureKind choose_migration(const Model *model, const UiState *ui)
 {
     const OperationModel *operation = &model->operation, *many = many_slots(model, ui);
     MovingSlot moving;
-    if (many && many->atomic.is_there) return (StageFigure){true, FIGURE_MIGRATION};
-    if (model->migration.nodes.count == 0 || !is_migration_recent(model, ui))
-        return (StageFigure){0};
+    if (many && many->atomic.is_there) return FIGURE_MIGRATION;
+    if (model->migration.nodes.count == 0 || !is_migration_recent(model, ui)) return FIGURE_CLUSTER;
     /* The plan tells from the start that many slots will move. */
     bool begins = operation->seq > 0 && operation->ended == 0 && operation->planned > MANY_SLOTS &&
                   operation->moved < 2 && !ui->looks_closer;
     if (many || begins || model->open_slots.count > MANY_SLOTS)
-        return (StageFigure){true, FIGURE_SLOTS};
-    if (moving_slot_find(model, ui, &moving)) return (StageFigure){true, FIGURE_MIGRATION};
-    return (StageFigure){0};
+        return model->shards.count > SHARD_HUES && !panel_has_few_nodes(model) ? FIGURE_CLUSTER
+                                                                               : FIGURE_SLOTS;
+    if (moving_slot_find(model, ui, &moving)) return FIGURE_MIGRATION;
+    return FIGURE_CLUSTER;
 }
 
 /* --- the mesh --- */
@@ -220,18 +220,18 @@ static bool needs_all_nodes(const UiState *ui)
     return ui->has_choice || (ui->dragging_wall && dragged > DRAG_DISTANCE);
 }
 
-StageFigure stage_choose_figure(const Model *model, const UiState *ui)
+FigureKind stage_choose_figure(const Model *model, const UiState *ui)
 {
-    StageFigure cluster = {panel_has_few_nodes(model) && !ui->beside, FIGURE_CLUSTER};
-    if (!ui->index || ui->beside || !panel_is_truth(model, ui)) return cluster;
-    if (stage_islands_count(model) > 1) return cluster;
-    StageFigure migration = choose_migration(model, ui);
-    if (!migration.is_shown && shows_mesh(model, ui)) return (StageFigure){true, FIGURE_GOSSIP};
-    if (needs_all_nodes(ui)) return cluster;
+    if (!ui->index || !panel_is_truth(model, ui)) return FIGURE_CLUSTER;
+    if (stage_islands_count(model) > 1) return FIGURE_CLUSTER;
+    FigureKind migration = choose_migration(model, ui);
+    if (migration == FIGURE_CLUSTER && shows_mesh(model, ui)) return FIGURE_GOSSIP;
+    if (needs_all_nodes(ui)) return FIGURE_CLUSTER;
     /* What happens to the keys of a crashed source or target matters more than its failover. */
-    bool is_open = migration.is_shown &&
+    bool is_open = migration != FIGURE_CLUSTER &&
                    (model->migration.ended == SIM_TIME_NEVER || model->operation.atomic.is_there);
-    if (!is_open && cluster.is_shown && !procedure_now(model) && is_one_failover(model, ui))
-        return (StageFigure){true, FIGURE_ELECTION};
-    return migration.is_shown ? migration : cluster;
+    if (!is_open && panel_has_few_nodes(model) && !procedure_now(model) &&
+        is_one_failover(model, ui))
+        return FIGURE_ELECTION;
+    return migration;
 }

@@ -1,10 +1,8 @@
-/* client.c -- simulated clients: how the last second went for each, and among many nodes a box with
- * a line to each node that has sent an error or a redirect (view tokens §8).
+/* client.c -- how the last second went for a simulated client; the box and the labels of a real one.
  *
  * All comes from what the clients got, so nothing is shown before the client knows it. */
 #include "viz/panels/stage/client.h"
 
-#include "sim/trace/record.h"
 #include "viz/scene/measured.h"
 
 #include "viz/ui/control.h"
@@ -16,32 +14,22 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WINDOW       SIM_SEC
-#define TALLIES_MAX  64u   /* pairs of client and node that are drawn */
-#define TALLY_PLACES 1024u /* at least twice as many */
-#define TOKEN        8.0f
-#define BOX_RADIUS   7.0f
-#define SILENT_MOST  (10 * SIM_SEC) /* after that it has probably ended */
-#define LOOKED_AT    20000u         /* events, for the last one of a client */
+#define WINDOW      SIM_SEC
+#define TOKEN       8.0f
+#define BOX_RADIUS  7.0f
+#define SILENT_MOST (10 * SIM_SEC) /* after that it has probably ended */
+#define LOOKED_AT   20000u         /* events, for the last one of a client */
 
-typedef struct Tally { /* of one client, in the last second; with one node or with all */
-    HostId client, to;
+typedef struct Tally { /* of one client, in the last second */
+    HostId client;
     uint32_t ok, redirects, errors;
-    const ClientEvent *rare; /* the last one that was none of the first kind; NULL none */
 } Tally;
-
-typedef struct Tallies {
-    uint16_t at[TALLY_PLACES]; /* by client and node: 1 + index of the tally; 0: none */
-    uint32_t count;
-    Tally items[TALLIES_MAX];
-} Tallies;
 
 static void count_event(Tally *tally, const ClientEvent *event)
 {
     if (event->operation.end == CLIENT_OK) tally->ok++;
     else if (event->operation.end == CLIENT_REDIRECT) tally->redirects++;
     else tally->errors++;
-    if (event->operation.end != CLIENT_OK) tally->rare = event;
 }
 
 /* The events of the last second; index of the first, and of the one after the last. */
@@ -56,7 +44,7 @@ static uint32_t window(const Stage *stage, uint32_t *end)
 
 static Tally tally_of(const Stage *stage, HostId client)
 {
-    Tally tally = {.client = client, .to = HOST_NONE};
+    Tally tally = {.client = client};
     uint32_t end;
     for (uint32_t i = window(stage, &end); i < end; i++) {
         const ClientEvent *event = &stage->state->index->clients.items[i];
@@ -98,107 +86,12 @@ static const ClientEvent *before_silence(const Stage *stage, HostId client)
     return NULL;
 }
 
-/* The tally of a client with a node; NULL: there are too many, or it is none to draw. */
-static Tally *tally_with(const Stage *stage, Tallies *tallies, HostId client, HostId to)
-{
-    uint32_t places = stage->map.hosts + stage->map.clients;
-    if (to >= stage->map.hosts || client >= places) return NULL;
-    uint32_t at = (client * 31u + to) % TALLY_PLACES;
-    for (; tallies->at[at] > 0; at = (at + 1) % TALLY_PLACES) {
-        Tally *tally = &tallies->items[tallies->at[at] - 1];
-        if (tally->client == client && tally->to == to) return tally;
-    }
-    if (tallies->count == TALLIES_MAX) return NULL;
-    tallies->items[tallies->count++] = (Tally){.client = client, .to = to};
-    tallies->at[at] = (uint16_t)tallies->count;
-    return &tallies->items[tallies->count - 1];
-}
-
-/* Errors and redirects by client and node, as many as are drawn. */
-static void collect(const Stage *stage, Tallies *tallies)
-{
-    uint32_t end;
-    tallies->count = 0;
-    memset(tallies->at, 0, sizeof(tallies->at));
-    bool is_own = stage_is_by_client(stage); /* it knows of itself alone, and a node of nobody */
-    if (stage->observer != HOST_NONE && !is_own) return;
-    for (uint32_t i = window(stage, &end); i < end; i++) {
-        const ClientEvent *event = &stage->state->index->clients.items[i];
-        if (event->operation.end == CLIENT_OK) continue;
-        if (is_own && event->client != stage->observer) continue;
-        Tally *tally = tally_with(stage, tallies, event->client, event->operation.to);
-        if (tally) count_event(tally, event);
-    }
-}
-
-/* One may have been there before a node. */
-HostId stage_next_client(const Stage *stage, uint32_t from)
-{
-    uint32_t end = stage->map.hosts + stage->map.clients;
-    while (from < end && stage->model->state.hosts.items[from].status != PROCESS_NEVER) from++;
-    if (from < end) return (HostId)from;
-    if (from < REAL_FIRST) from = REAL_FIRST;
-    return from < REAL_FIRST + stage->plan->program_count ? (HostId)from : HOST_NONE;
-}
-
 Rect stage_client_box(const Stage *stage, HostId client)
 {
-    if (real_is_program(client)) return stage->plan->programs[client - REAL_FIRST];
-    return stage->plan->places.items[client].body;
-}
-
-/* ---- lines ---- */
-
-static void draw_line_to(const Stage *stage, const Tally *tally)
-{
-    StagePath line = stage_client_path(stage, tally->client, tally->to);
-    Stroke stroke = tally->rare->operation.end == CLIENT_REDIRECT
-                        ? stroke_dashed(stage->theme->text2, 1.75f, 8, 6)
-                        : stroke_dashed(stage->theme->danger_text, 1.75f, 7, 5);
-    path_draw(stage, &line, line.from, line.to, stroke);
-}
-
-void stage_client_lines(const Stage *stage)
-{
-    Tallies tallies;
-    if (stage->map.steps.hides_clients) return;
-    collect(stage, &tallies);
-    for (uint32_t i = 0; i < tallies.count; i++) draw_line_to(stage, &tallies.items[i]);
+    return stage->plan->programs[client - REAL_FIRST];
 }
 
 /* ---- what went wrong ---- */
-
-/* "MOVED 1649: from now on", "ASK 324: only this once", the first word of an error. */
-static void rare_words(const Stage *stage, const ClientEvent *event, char *out, size_t size)
-{
-    TraceRecord record;
-    if (event->operation.is_workload) {
-        if (event->operation.end == CLIENT_LOST) snprintf(out, size, "no reply");
-        else snprintf(out, size, event->operation.is_read ? "read rejected" : "write rejected");
-        return;
-    }
-    trace_get(stage->model->trace, event->seq, &record);
-    TraceText reply = record.u.REQUEST_ENDED.reply;
-    bool is_error = reply.size > 0 && reply.chars[0] == '-';
-    char words[80];
-    snprintf(words, sizeof(words), "%.*s", (int)reply.size - is_error, reply.chars + is_error);
-    bool is_moved = strncmp(words, "MOVED ", 6) == 0, is_ask = strncmp(words, "ASK ", 4) == 0;
-    char *cut = is_error ? strchr(words, ' ') : NULL; /* after the word, or the slot */
-    if (cut && (is_moved || is_ask)) cut = strchr(cut + 1, ' ');
-    if (cut) *cut = '\0';
-    snprintf(out, size, "%s%s", words, is_moved ? ": permanent" : is_ask ? ": one request" : "");
-}
-
-/* The names of shards, above their capsules. */
-static bool covers_names(const Stage *stage, Rect rect)
-{
-    const StageMap *map = &stage->map;
-    for (uint32_t block = 0; map->form == FORM_CAPSULES && block < map->blocks; block++) {
-        float line = map->zones[0].y + (float)block * map->block_height - 9;
-        if (rect.y < line + 4 && rect_bottom(rect) > line - 14) return true;
-    }
-    return false;
-}
 
 /* Nodes, clients and other words are not covered. */
 static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
@@ -208,14 +101,13 @@ static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
     for (uint32_t i = 0; i < covered->count; i++) {
         if (rect_meets(covered->rects[i], rect)) return false;
     }
-    for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
-         i = stage_next_client(stage, i + 1u)) {
+    for (HostId i = REAL_FIRST; i < REAL_FIRST + stage->plan->program_count; i++) {
         if (rect_meets(stage_client_box(stage, i), rect)) return false;
     }
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
         if (rect_meets(stage->plan->places.items[i].body, rect)) return false;
     }
-    return inside && !covers_names(stage, rect) && !stage_covers_figure(stage, rect);
+    return inside && !stage_covers_figure(stage, rect);
 }
 
 /* A rect of that size on the line, as near to its middle as there is room; the token of an error
@@ -268,20 +160,10 @@ void client_draw_trouble(const Stage *stage, const StagePath *path, bool is_redi
     else draw_error(stage, rect, is_left, words);
 }
 
-static void draw_rare(const Stage *stage, const Tally *tally, StageWords *covered)
-{
-    char words[100];
-    StagePath line = stage_client_path(stage, tally->client, tally->to);
-    rare_words(stage, tally->rare, words, sizeof(words));
-    client_draw_trouble(stage, &line, tally->rare->operation.end == CLIENT_REDIRECT, words,
-                        covered);
-}
-
 /* No other client stands there. */
 static bool is_beside_free(const Stage *stage, HostId client, Rect rect)
 {
-    for (HostId i = stage_next_client(stage, 0); i != HOST_NONE;
-         i = stage_next_client(stage, i + 1u)) {
+    for (HostId i = REAL_FIRST; i < REAL_FIRST + stage->plan->program_count; i++) {
         if (i != client && rect_meets(stage_client_box(stage, i), rect)) return false;
     }
     return rect_right(rect) <= rect_right(stage->rect) - 4;
@@ -319,8 +201,6 @@ static void draw_lamp(const Stage *stage, Point at, const ClientLuck *luck)
     if (luck->errors > 0) {
         draw_disc(stage->list, at, 7, theme->danger, STROKE_NONE);
         icon_draw(stage->list, ICON_CROSS, at, 7, theme->danger_ink);
-    } else if (luck->waiting > 0) {
-        icon_draw(stage->list, ICON_PAUSE, at, 12, theme->danger_text);
     } else if (luck->redirects > 0) {
         draw_disc(stage->list, at, 6, COLOR_NONE, stroke_dashed(theme->text, 1.75f, 3, 2));
     } else if (luck->ok > 0) {
@@ -382,32 +262,7 @@ void client_draw_box(const Stage *stage, HostId client, ClientLuck luck, const C
     for (uint32_t i = CLIENT_PACES; i-- > 0;)
         if (label_width(ui, TYPE_TABLE, paces->words[i]) <= room) words = paces->words[i];
     label_in(ui, inside, ALIGN_RIGHT, 0, TYPE_TABLE,
-             luck.errors + luck.waiting > 0 ? theme->danger_text : theme->text2, words);
+             luck.errors > 0 ? theme->danger_text : theme->text2, words);
     inside.w -= label_width(ui, TYPE_TABLE, words) + 8;
     label_in(ui, inside, ALIGN_LEFT, 0, TYPE_BODY_STRONG, theme->text, name);
-}
-
-static void draw_box(const Stage *stage, HostId client)
-{
-    ClientPaces paces = {0};
-    Tally tally = tally_of(stage, client);
-    if (stage_client_pace(stage, client, paces.words[0]) || tally.rare)
-        memcpy(paces.words[1], paces.words[0], strcspn(paces.words[0], " ")); /* the number alone */
-    client_draw_box(stage, client,
-                    (ClientLuck){tally.ok, tally.redirects, tally.errors,
-                                 stage->model->state.hosts.items[client].observed.waiting},
-                    &paces);
-}
-
-void stage_clients(Stage *stage)
-{
-    Tallies tallies;
-    StageWords *covered = &stage->client_words;
-    if (stage->map.steps.hides_clients) return;
-    collect(stage, &tallies);
-    for (uint32_t i = 0; i < tallies.count; i++) draw_rare(stage, &tallies.items[i], covered);
-    for (HostId i = stage_next_client(stage, 0); i < REAL_FIRST;
-         i = stage_next_client(stage, i + 1u)) {
-        if (rect_right(stage_client_box(stage, i)) < rect_right(stage->rect)) draw_box(stage, i);
-    }
 }

@@ -1,4 +1,4 @@
-/* client.h -- how clients are drawn: machines of the run (client.c) and real ones (program.c). */
+/* client.h -- the boxes and labels of real clients, which program.c places. */
 #ifndef PANELS_STAGE_CLIENT_H
 #define PANELS_STAGE_CLIENT_H
 
@@ -7,7 +7,6 @@
 /* What a client got lately. */
 typedef struct ClientLuck {
     uint32_t ok, redirects, errors;
-    uint32_t waiting;
 } ClientLuck;
 
 #define CLIENT_PACES 3u

@@ -4,7 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/transition.h"
 #include "viz/figures/motion/figures.h"
-#include "viz/panels/pictures/pictures.h"
+#include "viz/scene/film.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/rect.h"
 
@@ -43,12 +43,19 @@ static bool shows_epochs(const Model *model, const RunIndex *index)
     return card_says(model, "epoch") || card_says(model, "Epoch");
 }
 
-static TraceText options_of(const Model *model, const RunIndex *index, FigureKind kind)
+/* Among many nodes, a running or recent migration has its own layout, unless the user needs all nodes. */
+static void write_options(const Model *model, const UiState *ui, const RunIndex *index,
+                          FigureKind kind, Text *rows)
 {
-    bool has_epochs = shows_epochs(model, index);
-    if (kind == FIGURE_GOSSIP)
-        return trace_text(has_epochs ? "show\tmesh\nshow\tepochs\n" : "show\tmesh\n");
-    return trace_text(has_epochs && kind == FIGURE_CLUSTER ? "show\tepochs\n" : "");
+    if (kind == FIGURE_GOSSIP) text_append(rows, "show\tmesh\n");
+    if ((kind == FIGURE_GOSSIP || kind == FIGURE_CLUSTER) && shows_epochs(model, index))
+        text_append(rows, "show\tepochs\n");
+    if (kind != FIGURE_CLUSTER || panel_has_few_nodes(model)) return;
+    text_append(rows, "show\tservice\n");
+    const SlotMigration *migration = migrations_last(&index->facts->migrations, model->state.seq);
+    if (!migration || !panel_is_truth(model, ui) || ui->has_choice || ui->dragging_wall) return;
+    if (migration->end.seq == 0 || model->time < migration->end.time + FIGURE_HOLD)
+        text_append(rows, "migration\t%llu\n", (unsigned long long)migration->begin.seq);
 }
 
 /* A crashed node that no running node knows belongs to no cluster any more. */
@@ -74,10 +81,12 @@ static void draw_still(Diagram *still, FigureKind kind, const Model *model, cons
     const RunIndex *index = ui->index ? ui->index : &empty_index;
     HostId observer = stage_observer(model, ui);
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(model, observer);
+    Text rows = {0};
+    write_options(model, ui, index, kind, &rows);
     FigureInput input = {.model = seen ? seen : model,
                          .index = index,
                          .kind = kind,
-                         .rows = options_of(model, index, kind),
+                         .rows = trace_text(text_chars(&rows)),
                          .area = area,
                          .is_question = ui->question_open};
     figure_input_follow(&input, model->state.step_seq);
@@ -89,12 +98,19 @@ static void draw_still(Diagram *still, FigureKind kind, const Model *model, cons
     ShardPalette palette = shard_palette(model, ui); /* the hues of the slot map */
     figure_draw_with(still, &input, metrics, &palette);
     model_seen_destroy(seen);
+    text_deinit(&rows);
+}
+
+static FigureFit fit_field(const StageMap *map, const UiState *ui, bool is_dense)
+{
+    Rect room = {map->field.x - 24, map->field.y, map->field.w + 32, map->field.h};
+    bool is_projector = panel_ui(NULL, ui, NULL).projector;
+    return is_dense ? figure_fit_dense(room, is_projector) : figure_fit(room, is_projector);
 }
 
 FigureFit stage_fit(const StageMap *map, const UiState *ui)
 {
-    Rect room = {map->field.x - 24, map->field.y, map->field.w + 32, map->field.h};
-    return figure_fit(room, panel_ui(NULL, ui, NULL).projector);
+    return fit_field(map, ui, map->has_many_nodes && map->figure == FIGURE_CLUSTER);
 }
 
 /* Sets is_changing and part. Returns the last moment before the change. */
@@ -122,15 +138,8 @@ void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rec
     StageMap map;
     model_seek(model, before);
     stage_map(&map, model, ui, stage);
-    draw_still(&plan->before, map.figure.kind, model, ui, stage_fit(&map, ui).area, metrics);
+    draw_still(&plan->before, map.figure, model, ui, stage_fit(&map, ui).area, metrics);
     model_seek_moment(model, now.seq, now.time);
-}
-
-static void draw_bare_still(Diagram *still, const Model *model, const UiState *ui, Rect area,
-                            const TextMetrics *metrics)
-{
-    if (picture_hides_nodes(model, ui)) picture_draw_still(still, model, ui, area, metrics);
-    else draw_still(still, stage_choose_figure(model, ui).kind, model, ui, area, metrics);
 }
 
 static void copy_figure(DrawList *list, const StagePlan *plan)
@@ -142,30 +151,20 @@ static void copy_figure(DrawList *list, const StagePlan *plan)
     draw_deinit(&frame);
 }
 
-void stage_draw_bare(DrawList *list, StagePlan *plan, Model *model, const UiState *ui,
-                     FigureFit fit, const TextMetrics *metrics)
-{
-    Moment now = {model->state.seq, model->time};
-    SimTime before = find_change(plan, model, ui);
-    if (plan->is_changing) {
-        model_seek(model, before);
-        draw_bare_still(&plan->before, model, ui, fit.area, metrics);
-        model_seek_moment(model, now.seq, now.time);
-    }
-    plan->fit = fit;
-    draw_bare_still(&plan->still, model, ui, fit.area, metrics);
-    copy_figure(list, plan);
-}
-
 void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model, const UiState *ui,
                        const TextMetrics *metrics)
 {
     plan->fit = stage_fit(map, ui);
-    draw_still(&plan->still, map->figure.kind, model, ui, plan->fit.area, metrics);
-    for (uint32_t host = 0; host < plan->places.count; host++) {
-        ObjectKind kind = stage_is_in_row(map, host) ? OBJECT_CLIENT : OBJECT_NODE;
-        const DiagramObject *object = diagram_find(&plan->still, kind, (HostId)host, NULL);
-        if (!object) continue;
+    draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
+    if (plan->still.is_dense && !map->has_many_nodes) { /* a few nodes did not fit either */
+        plan->fit = fit_field(map, ui, true);
+        plan->is_changing = false;
+        draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
+    }
+    for (uint32_t i = plan->still.objects.count; i-- > 0;) { /* the first object of a host counts */
+        const DiagramObject *object = &plan->still.objects.items[i];
+        HostId host = object->host;
+        if (!diagram_is_host(object) || host >= plan->places.count) continue;
         Rect body = transform_rect(plan->fit.transform, object->bounds);
         plan->places.items[host] = (HostPlace){rect_center(body), fminf(body.w, body.h) / 2, body};
     }
@@ -203,7 +202,6 @@ bool stage_covers_figure(const Stage *stage, Rect rect)
 {
     const Diagram *still = &stage->plan->still;
     Transform transform = stage->plan->fit.transform;
-    if (stage->map.form != FORM_FIGURE) return false;
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
         if (!rect_meets(rect, transform_rect(transform, object->bounds))) continue;

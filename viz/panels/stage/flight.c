@@ -1,7 +1,7 @@
 /* flight.c -- messages under way, where virtual time has brought them (view tokens §8).
  *
  * Rare ones are drawn one by one, or a sample of very many; pings and pongs as small discs while they can be told
- * apart, and counted otherwise. A message that nobody will deliver waits at the wall. What flew for
+ * apart, and counted otherwise. A message that will not arrive is only counted. What flew for
  * less than two frames is a line that flashes: a slow token would be a lie. */
 #include "viz/panels/stage/stage.h"
 
@@ -13,16 +13,14 @@
 #define COMMON_MAX     400u  /* pings and pongs drawn */
 #define RARE_MAX       200u  /* rare ones drawn */
 #define LOOKED_AT_MAX  4000u /* of more messages in flight, only a sample is looked at */
-#define COMMON_HOSTS   60u   /* up to so many nodes */
 #define SHOT_MS        32.0f /* two frames */
 #define FLASH_MS       90.0f
 #define FLASH_RECORDS  600u    /* looked at for flashes */
-#define FLASH_FAN      64u     /* the same among tiles, where every link may flash */
+#define FLASH_FAN      64u     /* the same among many nodes, where every link may flash */
 #define FLASHES_MS     2500.0f /* so long the legend speaks of them */
 #define CROWD          24u     /* rare ones under way at once */
 #define FAN_MAX        150u    /* long lines of rare messages; of more the trails get short */
 #define SHORT_TAIL     0.15f   /* of the way */
-#define WAIT_MS        1.0f    /* virtual: how long a lost message takes to its wall */
 #define FLY_DEFAULT_NS 500000u
 #define TOKEN_RADIUS   14.0f /* of the largest shapes */
 #define TOKEN_REACH    9.0f  /* px that a small one takes for the mouse */
@@ -56,14 +54,14 @@ static const FlightState *next_sampled(const Stage *stage, const FlightState *fl
 /* The node whose messages alone are shown, or HOST_NONE. */
 static HostId ego_of(const Stage *stage)
 {
-    if (stage->observer != HOST_NONE || stage->map.form == FORM_FIGURE) return stage->observer;
+    if (stage->observer != HOST_NONE || !stage->map.has_many_nodes) return stage->observer;
     return stage->state->selected;
 }
 
 /* The election figure has its own arrows for the votes. */
 static bool is_in_figure(const Stage *stage, unsigned kind)
 {
-    return stage->map.figure.kind == FIGURE_ELECTION &&
+    return stage->map.figure == FIGURE_ELECTION &&
            (kind == MSG_AUTH_REQUEST || kind == MSG_AUTH_ACK);
 }
 
@@ -71,6 +69,7 @@ static bool is_in_figure(const Stage *stage, unsigned kind)
 static bool concerns(const Stage *stage, HostId from, HostId to)
 {
     if (from >= stage->map.hosts || to >= stage->map.hosts || from == to) return false;
+    if (stage_is_client(stage->model, from) || stage_is_client(stage->model, to)) return false;
     if (!stage_has_place(stage, from) || !stage_has_place(stage, to)) return false;
     HostId ego = ego_of(stage);
     return ego == HOST_NONE || from == ego || to == ego;
@@ -86,12 +85,7 @@ static FlightView view_of(const Stage *stage, const FlightState *flight)
     float part = fminf(1, age / span);
     bool passes = state_reachable(&stage->model->state, flight->from, flight->to);
     view.is_waiting = flight->due == 0 && !passes;
-    float to = view.path.to;
-    if (view.is_waiting) {
-        to = fmaxf(view.path.from, path_blocked_at(stage, &view.path, flight->from) - 0.03f);
-        part = fminf(1, age / (WAIT_MS * 1e6f));
-    }
-    view.t = view.path.from + (to - view.path.from) * part;
+    view.t = view.path.from + (view.path.to - view.path.from) * part;
     view.tail = view.path.from;
     return view;
 }
@@ -105,27 +99,22 @@ static uint32_t fan_stride(const Stage *stage)
 static void draw_trail(const Stage *stage, const FlightView *view, MsgKind kind)
 {
     const Theme *theme = stage->theme;
-    bool is_tile = stage->is_crowded;
-    if (view->is_waiting) return;
-    if (view->is_common) {
-        if (stage->map.form == FORM_FIGURE) return;
-        path_draw(stage, &view->path, fmaxf(view->tail, view->t - 0.15f), view->t,
-                  stroke_solid(color_alpha(theme->text3, 0.7f), 1));
-        return;
-    }
-    if (kind == MSG_AUTH_REQUEST && is_tile) { /* the fan: where all of them go, or some of many */
+    bool is_crowded = stage->is_crowded;
+    if (view->is_common) return;
+    if (kind == MSG_AUTH_REQUEST &&
+        is_crowded) { /* the fan: where all of them go, or some of many */
         if (stage->rare_of_kind[kind] % fan_stride(stage) != 0) return;
         path_draw(stage, &view->path, view->path.from, view->path.to,
                   stroke_solid(color_alpha(theme->text, 0.10f), 0.8f));
         return;
     }
-    Stroke stroke = stroke_solid(theme->text, is_tile ? 1.3f : 2.5f);
-    if (is_tile) stroke.color = color_alpha(theme->text, 0.75f);
+    Stroke stroke = stroke_solid(theme->text, is_crowded ? 1.3f : 2.5f);
+    if (is_crowded) stroke.color = color_alpha(theme->text, 0.75f);
     if (kind == MSG_AUTH_REQUEST) {
         stroke = stroke_dashed(theme->text, 2, 1, 6);
         stroke.round_caps = true;
     }
-    if (kind == MSG_FAIL) stroke = stroke_solid(theme->danger_text, is_tile ? 1.3f : 1.75f);
+    if (kind == MSG_FAIL) stroke = stroke_solid(theme->danger_text, is_crowded ? 1.3f : 1.75f);
     float tail = view->tail;
     if (stage->rare_total > FAN_MAX) tail = fmaxf(tail, view->t - SHORT_TAIL);
     path_draw(stage, &view->path, tail, view->t, stroke);
@@ -150,9 +139,7 @@ static bool flash_record(const Stage *stage, const TraceRecord *record, float sp
     if (record->type != TRACE_MSG_RECEIVED || (unsigned)kind >= MSG_COUNT) return false;
     if (kind == MSG_REPL || kind == MSG_CALL || kind == MSG_REPLY) return false;
     if (is_in_figure(stage, kind)) return false;
-    bool is_rare = kind != MSG_PING && kind != MSG_PONG;
-    if (!is_rare && (stage->map.hosts > COMMON_HOSTS || stage->map.form == FORM_FIGURE))
-        return false;
+    if (kind == MSG_PING || kind == MSG_PONG) return false;
     if (!concerns(stage, from, record->host) || record->cause == 0) return false;
     trace_get(stage->model->trace, record->cause, &sent);
     if ((float)(record->time - sent.time) / 1e6f / speed > SHOT_MS) return false;
@@ -170,7 +157,7 @@ static void draw_flashes(Stage *stage)
     SimTime since = model->time > window ? model->time - window : 0;
     uint64_t last = model->state.seq;
     uint64_t first = trace_last_at(model->trace, since) + 1;
-    bool is_fan = stage->map.form == FORM_TILES && ego_of(stage) == HOST_NONE;
+    bool is_fan = stage->map.has_many_nodes && ego_of(stage) == HOST_NONE;
     uint64_t most = is_fan ? FLASH_FAN : FLASH_RECORDS;
     if (last > most && first < last - most) first = last - most;
     for (uint64_t seq = first; seq <= last; seq++) {
@@ -198,19 +185,8 @@ static bool is_drawn(const Stage *stage, const FlightState *flight, uint32_t sho
     if (flight->kind == MSG_CALL || flight->kind == MSG_REPLY) return false;
     if (is_for_nobody(stage, flight)) return false;
     if (!is_common(flight)) return shown < 2 * RARE_MAX; /* a sample may be larger than planned */
-    if (stage->map.hosts > COMMON_HOSTS && ego_of(stage) == HOST_NONE) return false;
+    if (stage->map.has_many_nodes && ego_of(stage) == HOST_NONE) return false;
     return shown < COMMON_MAX;
-}
-
-/* A believer cannot see what is kept from it; and what piles up at a strait is counted, not
- * drawn, where many nodes send it. A figure gets only the messages that will arrive. */
-static bool is_hidden(const Stage *stage, const FlightState *flight, const FlightView *view)
-{
-    bool has_ego = stage->state->selected != HOST_NONE;
-    bool is_counted = view->is_common || stage->is_crowded;
-    if (flight->due == 0 && stage->map.form == FORM_FIGURE) return true;
-    if (view->is_waiting && is_counted && !has_ego) return true;
-    return stage->observer != HOST_NONE && view->is_waiting && flight->to == stage->observer;
 }
 
 void stage_count_rare(Stage *stage)
@@ -223,7 +199,7 @@ void stage_count_rare(Stage *stage)
     if (ego_of(stage) == HOST_NONE && stage->rare_total / RARE_MAX > skipped)
         skipped = stage->rare_total / RARE_MAX;
     stage->flight_stride = skipped + 1;
-    stage->is_crowded = stage->map.form == FORM_TILES || stage->rare_total > CROWD;
+    stage->is_crowded = stage->rare_total > CROWD;
 }
 
 void stage_trails(Stage *stage)
@@ -233,14 +209,14 @@ void stage_trails(Stage *stage)
     uint32_t rare_shown = 0;
     for (const FlightState *flight = NULL; (flight = next_sampled(stage, flight));) {
         bool common = is_common(flight);
-        bool is_counted = flight->due > 0 || stage->map.form != FORM_FIGURE;
+        bool is_counted = flight->due > 0;
         if (common && is_counted && flight->kind != MSG_REPL) stage->common++;
         if (!is_drawn(stage, flight, common ? stage->common_shown : rare_shown) ||
             is_in_figure(stage, flight->kind))
             continue;
         FlightView view = view_of(stage, flight);
         if (view.is_waiting) stage->waiting++;
-        if (is_hidden(stage, flight, &view)) continue;
+        if (flight->due == 0) continue;
         if (common) stage->common_shown++;
         else stage->rare_of_kind[flight->kind]++;
         rare_shown += !common;
@@ -268,7 +244,7 @@ static void draw_tokens(const Stage *stage, float scale, bool rare)
     for (const FlightState *flight = NULL; (flight = next_sampled(stage, flight));) {
         if (is_common(flight) == rare || !is_drawn(stage, flight, shown)) continue;
         FlightView view = view_of(stage, flight);
-        if (is_hidden(stage, flight, &view)) continue;
+        if (flight->due == 0) continue;
         shown++;
         Point at = path_at(&view.path, view.t);
         if (!is_in_figure(stage, flight->kind))
@@ -280,8 +256,7 @@ static void draw_tokens(const Stage *stage, float scale, bool rare)
 
 void stage_tokens(const Stage *stage)
 {
-    float crowd = stage->map.form == FORM_TILES ? 0.4f * fminf(1, stage->map.pitch / 28) : 0.4f;
-    float scale = stage->is_crowded ? crowd : 0.7f;
+    float scale = stage->is_crowded ? 0.4f : 0.7f;
     draw_tokens(stage, 1, false);
     draw_tokens(stage, scale, true);
 }

@@ -18,6 +18,7 @@
 #define LINE_SIZE 28u /* bytes */
 #define NOTES_MAX 24u
 #define GAP       9.0f
+#define MARK_SIZE 22.0F /* a smaller node has no name, and gets no note */
 #define PADDING   3.0f
 #define LAG_LEAST (20 * STREAM_PING) /* bytes; fewer may be replication pings */
 #define LAG_SPAN  ((SimSpan)500 * SIM_MS)
@@ -92,7 +93,7 @@ static void note_acquaintances(const Stage *stage, HostId host, Note *note)
         known += belief->known && !(belief->flags & FLAG_HANDSHAKE);
     }
     for (uint32_t i = 0; i < stage->map.hosts; i++)
-        nodes += stage_has_place(stage, i) && !stage_is_in_row(&stage->map, i);
+        nodes += stage_has_place(stage, i) && !stage_is_client(stage->model, i);
     if (known < nodes) say(note, "knows %u of %u", known, nodes);
 }
 
@@ -115,7 +116,7 @@ static void note_real_request(const Stage *stage, HostId host, Note *note)
 /* Only the migration figure draws open slots. */
 static void note_open_slots(const Stage *stage, HostId host, Note *note)
 {
-    FigureKind kind = stage->map.figure.kind;
+    FigureKind kind = stage->map.figure;
     const OpenSlotStates *open = &stage->model->state.hosts.items[host].open_slots;
     if (open->count == 0 || kind == FIGURE_MIGRATION || kind == FIGURE_SLOTS) return;
     if (open->count > 1) say(note, "%u open slots", open->count);
@@ -159,7 +160,7 @@ static void note_client(const Stage *stage, HostId client, Note *note)
 /* The observer's own open slots; where a client's slot map is out of date. */
 static void note_in_lens(const Stage *stage, HostId host, Note *note)
 {
-    uint32_t stale = stage->in_map[host].old;
+    uint32_t stale = stage->stale_slots[host];
     note->is_harm = stale > 0;
     if (host == stage->observer) note_open_slots(stage, host, note);
     if (stale > 0) say(note, "%u stale slot%s", stale, stale == 1 ? "" : "s");
@@ -222,9 +223,12 @@ void stage_notes(const Stage *stage)
     for (uint32_t host = 0; host < stage->model->hosts.count; host++) {
         Note note = {0};
         if (!stage_has_place(stage, host)) continue;
+        bool is_mark =
+            stage->plan->places.items[host].body.h < MARK_SIZE * stage->plan->fit.transform.scale;
+        if (is_mark) continue;
         if (stage->observer != HOST_NONE) note_in_lens(stage, (HostId)host, &note);
-        else if (!stage_is_in_row(&stage->map, host)) note_node(stage, (HostId)host, &note);
-        else if (stage->map.figure.kind == FIGURE_CLUSTER) note_client(stage, (HostId)host, &note);
+        else if (!stage_is_client(stage->model, host)) note_node(stage, (HostId)host, &note);
+        else if (stage->map.figure == FIGURE_CLUSTER) note_client(stage, (HostId)host, &note);
         if (note.count > 0) draw_note(stage, &placed, stage->plan->places.items[host].body, &note);
     }
 }

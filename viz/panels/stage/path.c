@@ -5,9 +5,7 @@
 
 #include <math.h>
 
-#define ARC        0.32f /* control point above the chord, of its length: apex at half of it */
-#define SAMPLES    40u
-#define BLOCKED_AT 0.42f /* of the way, where no edge of a zone tells it */
+#define ARC 0.32f /* control point above the chord, of its length: apex at half of it */
 
 /* The point of the curve that belongs to two parameters (its blossom): for equal ones the point on
  * the curve, for two the control point of the part between them. */
@@ -36,30 +34,9 @@ StagePath stage_path(const Stage *stage, HostId a, HostId b)
     StagePath path = {.a = places[a].at, .b = places[b].at};
     float chord = hypotf(path.b.x - path.a.x, path.b.y - path.a.y), length = chord * 1.1f + 1;
     path.control = point_between(path.a, path.b, 0.5f);
-    if (stage->map.form != FORM_FIGURE)
-        path.control.y = fmaxf(path.control.y - ARC * chord, stage->rect.y + 8);
-    else if (stage->map.figure.kind != FIGURE_GOSSIP) /* below the nodes, away from the slot bar */
+    if (stage->map.figure != FIGURE_GOSSIP) /* below the nodes, away from the slot bar */
         path.control.y += ARC * fabsf(path.b.x - path.a.x);
     path.from = fminf((places[a].radius + 3) / length, 0.45f);
     path.to = 1 - fminf((places[b].radius + 3) / length, 0.45f);
     return path;
-}
-
-static bool is_on_island(const Stage *stage, uint16_t island, Point at)
-{
-    const StageMap *map = &stage->map;
-    for (uint32_t i = 0; i < map->zone_count; i++) {
-        if (map->zone_island[i] == island && rect_contains(map->zones[i], at)) return true;
-    }
-    return false;
-}
-
-float path_blocked_at(const Stage *stage, const StagePath *path, HostId from)
-{
-    if (!stage->map.zones_are_islands || !stage_is_cut(stage)) return BLOCKED_AT;
-    uint32_t inside = 1;
-    while (inside < SAMPLES && is_on_island(stage, stage->model->hosts.items[from].island,
-                                            path_at(path, (float)inside / SAMPLES)))
-        inside++;
-    return inside < SAMPLES ? fmaxf((float)(inside - 1) / SAMPLES, path->from + 0.02f) : BLOCKED_AT;
 }

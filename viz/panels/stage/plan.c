@@ -11,16 +11,9 @@ void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect sta
     StageMap map;
     stage_map(&map, model, ui, stage);
     array_clear(&plan->places);
-    for (uint32_t i = 0; i < map.hosts + map.clients; i++)
-        array_push(NULL, &plan->places, (HostPlace){0});
-    if (map.form == FORM_FIGURE) {
-        stage_plan_figure(plan, &map, model, ui, metrics);
-    } else {
-        stage_map_places(&map, plan->places.items);
-        stage_place_clients(&map, model, ui, plan->places.items);
-    }
+    for (uint32_t i = 0; i < map.hosts; i++) array_push(NULL, &plan->places, (HostPlace){0});
+    stage_plan_figure(plan, &map, model, ui, metrics);
     stage_place_programs(&map, model, ui, plan);
-    plan->form = (int)map.form;
 }
 
 void stage_plan_deinit(StagePlan *plan)

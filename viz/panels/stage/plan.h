@@ -7,12 +7,8 @@
 
 #define PROGRAMS_SHOWN 8u
 
-typedef struct StageFigure {
-    bool is_shown;
-    FigureKind kind;
-} StageFigure;
 /* The figure that fits the moment. It stays for some seconds after its last event. */
-StageFigure stage_choose_figure(const Model *model, const UiState *ui);
+FigureKind stage_choose_figure(const Model *model, const UiState *ui);
 
 /* Where every host stands on the stage, for drawing and for the mouse. */
 typedef struct HostPlace {
@@ -22,13 +18,12 @@ typedef struct HostPlace {
 } HostPlace;
 typedef struct StagePlan {
     ARRAY_OF(HostPlace) places; /* by HostId */
-    int form;                   /* 0 a figure, 1 capsules, 2 tiles */
     Diagram still;              /* of the figure */
     FigureFit fit;
     bool is_changing; /* from `before` to `still`, and `part` of that is over */
     Diagram before;
     float part;
-    uint32_t program_count; /* real clients have boxes among those of client machines (real.h) */
+    uint32_t program_count; /* real clients have boxes below the figure (real.h) */
     Rect programs[PROGRAMS_SHOWN];
 } StagePlan;
 void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect stage,
@@ -37,10 +32,6 @@ void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect sta
  * draws the still from before that span. The model ends where it was. */
 void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rect stage,
                            const TextMetrics *metrics);
-/* Appends only the figure that fits the moment, or the script's picture, for any number of nodes. It
- * leaves the still in the plan, and the model where it was. */
-void stage_draw_bare(DrawList *list, StagePlan *plan, Model *model, const UiState *ui,
-                     FigureFit fit, const TextMetrics *metrics);
 void stage_plan_deinit(StagePlan *plan);
 /* The host under a point, HOST_NONE. */
 HostId stage_host_at(const StagePlan *plan, Point at);

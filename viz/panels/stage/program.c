@@ -1,4 +1,4 @@
-/* program.c -- real clients (viz/scene/real.h): a box for each program, behind those of the machines of the run.
+/* program.c -- real clients (viz/scene/real.h): a box for each program.
  *
  * A line leads to a node only where there is trouble, or if the node or the program is selected. */
 #include "sim/trace/record.h"
@@ -37,7 +37,7 @@ static Trouble trouble_of(const RealNow *now)
 static bool find_line(const Stage *stage, uint32_t i, RealNow *now)
 {
     HostId chosen = stage->state->selected;
-    if (stage->observer != HOST_NONE || stage->map.steps.hides_clients) return false;
+    if (stage->observer != HOST_NONE) return false;
     if (!real_now(stage->model, stage->state, i, now)) return false;
     if (now->to >= stage->map.hosts || !is_there(stage, now->program)) return false;
     if (!stage_has_place(stage, now->to)) return false;
@@ -142,7 +142,7 @@ void stage_programs(Stage *stage)
         if (!is_there(stage, program)) continue;
         RealNow sum = real_sum(stage->model, stage->state, program);
         uint32_t bad = sum.errors + sum.lost, rest = sum.errors + sum.redirects;
-        ClientLuck luck = {sum.answers > rest ? sum.answers - rest : 0, sum.redirects, bad, 0};
+        ClientLuck luck = {sum.answers > rest ? sum.answers - rest : 0, sum.redirects, bad};
         for (uint32_t k = 0; k < CLIENT_PACES; k++)
             real_pace(&sum, k, paces.words[k], sizeof(paces.words[k]));
         client_draw_box(stage, program, luck, &paces);

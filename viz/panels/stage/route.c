@@ -36,8 +36,7 @@ static bool passes_boxes(const Stage *stage, const StagePath *path, HostId clien
         Point at = path_at(path, (float)i / SAMPLES);
         if (at.y > rect_bottom(own)) return true;
         if (at.y <= own.y) continue;
-        for (HostId other = stage_next_client(stage, 0); other != HOST_NONE;
-             other = stage_next_client(stage, other + 1u)) {
+        for (HostId other = REAL_FIRST; other < REAL_FIRST + stage->plan->program_count; other++) {
             if (other != client && rect_contains(stage_client_box(stage, other), at)) return true;
         }
     }
@@ -73,7 +72,7 @@ StagePath stage_client_path(const Stage *stage, HostId client, HostId to)
     Point a = {box.x + box.w / 2, box.y}, b = stage->plan->places.items[to].at;
     StagePath best = bent(stage, a, b, 0);
     uint32_t least = UINT32_MAX;
-    bool can_pass = stage->map.form != FORM_TILES; /* among tiles there is no way round */
+    bool can_pass = !stage->map.has_many_nodes; /* else there is no way round */
     for (uint32_t i = 0; i < ARRAY_LENGTH(bends) && can_pass && least > 0; i++) {
         StagePath path = bent(stage, a, b, bends[i]);
         uint32_t count = count_in_the_way(stage, &path, client, to);

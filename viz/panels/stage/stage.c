@@ -51,21 +51,16 @@ static Stage stage_of(DrawList *list, const Model *model, const UiState *ui, con
     stage_map(&stage.map, model, ui, rect);
     /* The plan may be of the frame before, when a host was just added. */
     if (stage.map.hosts > plan->places.count) stage.map.hosts = plan->places.count;
-    if (stage.map.hosts + stage.map.clients > plan->places.count)
-        stage.map.clients = plan->places.count - stage.map.hosts;
     stage_read_client_map(&stage);
-    HostPlace places[HOSTS_MAX];
-    if (stage.map.form != FORM_FIGURE)
-        stage_map_places(&stage.map, places); /* for the bands; nodes stand as planned */
     return stage;
 }
 
 /* Not while nodes change places, nor in the figures of moving slots. */
 static bool shows_messages(const Stage *stage)
 {
-    FigureKind kind = stage->map.figure.kind;
+    FigureKind kind = stage->map.figure;
     if (stage->plan->is_changing) return false;
-    return stage->map.form != FORM_FIGURE || (kind != FIGURE_MIGRATION && kind != FIGURE_SLOTS);
+    return kind != FIGURE_MIGRATION && kind != FIGURE_SLOTS;
 }
 
 uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan *plan, Rect rect,
@@ -96,23 +91,6 @@ static void draw_figure(Stage *stage)
     stage_tokens(stage);
 }
 
-static void draw_many_nodes(Stage *stage)
-{
-    stage_flags_inside(stage);
-    stage_islands(stage);
-    stage_capsules(stage);
-    stage_tints(stage);
-    stage_client_lines(stage);
-    stage_program_lines(stage);
-    if (stage->map.form == FORM_TILES) stage_small_nodes(stage);
-    stage_trails(stage);
-    if (stage->map.form == FORM_CAPSULES) stage_small_nodes(stage);
-    stage_tokens(stage);
-    stage_clients(stage);
-    stage_pills(stage);
-    stage_bands_words(stage);
-}
-
 void scene_stage(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
                  Rect rect, const TextMetrics *metrics)
 {
@@ -120,8 +98,7 @@ void scene_stage(DrawList *list, const Model *model, const UiState *ui, const St
     draw_rect(list, rect, 0, stage.theme->stage, STROKE_NONE);
     draw_clip(list, rect);
     stage.has_moving = moving_slot_find(model, ui, &stage.moving);
-    if (stage.map.form == FORM_FIGURE) draw_figure(&stage);
-    else draw_many_nodes(&stage);
+    draw_figure(&stage);
     stage_programs(&stage);
     stage_title(&stage);
     stage_steps(&stage);

@@ -1,11 +1,9 @@
 /* stage.h -- the stage of the view, inside: how it is divided, and what its layers share.
  *
  *   plan.c    where every host stands, for drawing and for the mouse
- *   map.c     the form of the stage and its room; zones and columns of many nodes
+ *   map.c     the room of the figure
  *   choice.c  which figure fits the moment; figure.c draws it; note.c adds words to its hosts
- *   many.c    places for 13 nodes and more; small.c draws them as capsules and tiles
- *   island.c  their zones and islands; quorum.c the headings; opinion.c what an island believes
- *   look.c    what is shown of one node, in truth or in a lens; by_client.c the Client lens
+ *   look.c    names and states of hosts; by_client.c the Client lens; quorum.c the voters
  *   flight.c  messages under way; token.c draws one; path.c the curve between two nodes
  *   title.c   what is going on; title_slots.c while slots move
  *   steps.c   a multi-step operation: its steps, and marks on nodes that restart
@@ -25,119 +23,44 @@
 #include "viz/ui/meter.h"
 #include "viz/ui/ui.h"
 
-typedef enum StageForm { FORM_FIGURE, FORM_CAPSULES, FORM_TILES } StageForm;
-
-#define CAPSULES_HOSTS_MAX 120u
-#define ZONES_MAX          12u   /* more zones are shown as one */
 #define TITLE_HEIGHT       84.0f /* of the lines at the top left, the banner included */
 #define LEGEND_HEIGHT      44.0f
 #define CLIENT_ROW         44.0f /* height of the row of clients */
 #define CLIENT_ROW_LOW     30.0f
-#define CLIENT_PITCH       168.0f
 #define CLIENT_PITCH_LEAST 124.0f
-#define PROGRAM_PITCH      232.0f /* of real clients among themselves: there is more to tell of them */
+#define PROGRAM_PITCH      232.0f /* at most */
 #define CLIENT_GAP         12.0f
 
 /* The room of an operation in steps. */
 typedef struct StepsRoom {
     const ProcedureModel *procedure; /* NULL: none is shown */
     float taken;                     /* 0 .. 1: nodes glide out of the way */
-    bool hides_clients;              /* among many nodes there is no room for them */
     Rect rail, boxes;                /* boxes: now, waits for, next; no height: there is no room */
 } StepsRoom;
 
-/* How the stage is divided. Depends on the hosts, their zones, the shards and the rect; `drift`
- * alone depends on the cut. */
+/* How the stage is divided. */
 typedef struct StageMap {
-    StageForm form;
-    StageFigure figure;
-    uint32_t hosts;
-    uint32_t clients; /* machines of clients, whose numbers follow those of the hosts */
-    uint32_t nodes;   /* hosts less those clients that have numbers among them */
-    uint64_t seatless[BITSET_WORDS_HOSTS]; /* these clients, a bit each */
-    uint32_t programs;                     /* real clients, behind them in the same row */
+    FigureKind figure;
+    uint32_t hosts;    /* nodes and simulated clients */
+    uint32_t programs; /* real clients, in a row below the figure */
     float client_pitch;
-    bool has_zones; /* the scenario names zones */
-    uint32_t zone_count;
-    const char *zone_names[ZONES_MAX];
-    uint16_t zone_of[HOSTS_MAX];
-    Rect zones[ZONES_MAX]; /* bands, drift included */
-    /* Seats: a shard has a column, its founder row 0 of it, the others the rows after. */
-    uint32_t columns, rows;
-    uint16_t column[HOSTS_MAX], row[HOSTS_MAX];
-    bool seats_known; /* false: guessed, nobody has slots yet */
-    bool is_low;
-    Rect field; /* where nodes may stand */
-    float radius;
-    float pitch;          /* capsules: between columns; tiles: between tiles */
-    uint32_t block_width; /* capsules: columns side by side, in so many blocks one below another */
-    uint32_t blocks;
-    float block_height;
-    float row_pitch; /* capsules: between rows of a band */
-    /* Islands that consist of whole neighbouring zones are drawn as bands with a strait between. */
-    bool zones_are_islands;
-    uint16_t zone_island[ZONES_MAX];
-    float drift; /* 0 together, 1 apart */
+    bool has_many_nodes, is_low;
+    Rect field; /* of the figure */
     StepsRoom steps;
 } StageMap;
-
-static inline bool stage_is_seatless(const StageMap *map, uint32_t host)
-{
-    return host < map->hosts && bitset_has(map->seatless, host);
-}
-
-/* A client: those that were there before a node have no seat among the nodes, all others come after. */
-static inline bool stage_is_in_row(const StageMap *map, uint32_t host)
-{
-    return host >= map->hosts || stage_is_seatless(map, host);
-}
 
 void stage_map(StageMap *map, const Model *model, const UiState *ui, Rect rect);
 /* steps.c: takes the room of an operation in steps off the field. */
 void stage_steps_divide(StageMap *map, const Model *model, const UiState *ui, Rect rect);
-/* Of capsules and tiles: fills map->hosts places. */
-void stage_map_places(StageMap *map, HostPlace *places);
-/* Clients stand in a row below (client_row.c). */
-void stage_place_clients(const StageMap *map, const Model *model, const UiState *ui,
-                         HostPlace *places);
+/* Real clients stand in a row below (client_row.c). */
 void stage_place_programs(const StageMap *map, const Model *model, const UiState *ui,
                           StagePlan *plan);
-void stage_place_capsules(StageMap *map, HostPlace *places);
-void stage_place_tiles(StageMap *map, HostPlace *places);
-
-/* What is shown of one host: in truth, or as the observer believes. */
-typedef struct HostLook {
-    bool is_shown;   /* false: no process was ever there */
-    bool is_unknown; /* the observer has never heard of it */
-    bool is_down;    /* dead; in a belief: held for failing */
-    bool is_frozen;
-    bool is_primary, has_slots;
-    bool says_fail;         /* its own cluster_state */
-    uint16_t shard, flag;   /* FLAG_FAIL, FLAG_PFAIL or 0 */
-    bool migrates, imports; /* has slots open towards or from another, as far as is shown */
-    float freshness;        /* 1 new .. 0 older than the node timeout */
-    bool has_hue;
-    bool restarts; /* by an operation in steps, which expects it to be down */
-    Color fill, ink, line;
-} HostLook;
-
-typedef struct InMap {   /* of one host, in the slot map of a client */
-    uint16_t slots, old; /* old: somebody else has them now */
-} InMap;
 
 #define STAGE_WORDS_MAX 12u
 typedef struct StageWords { /* where words stand that others must not cover */
     uint32_t count;
     Rect rects[STAGE_WORDS_MAX];
 } StageWords;
-
-/* Of the running nodes of one island, as sets of nodes. Who is flagged is suspected or failed. */
-typedef struct IslandOpinion {
-    uint64_t all_failed[NODE_SET_WORDS], all_flagged[NODE_SET_WORDS];
-    uint64_t any_failed[NODE_SET_WORDS], any_flagged[NODE_SET_WORDS];
-    uint32_t observers;
-} IslandOpinion;
-#define ISLANDS_SUMMED 2u /* opinions of more islands are summed up again where they are told */
 
 typedef struct Stage {
     Ui ui;
@@ -150,16 +73,13 @@ typedef struct Stage {
     Rect rect;
     StageMap map;
     ShardPalette palette;
-    HostId observer;         /* a node, or a client; HOST_NONE: truth */
-    InMap in_map[HOSTS_MAX]; /* of a client that is the observer */
-    uint32_t old_slots;      /* all of them, and the last one */
+    HostId observer;                 /* a node, or a client; HOST_NONE: truth */
+    uint16_t stale_slots[HOSTS_MAX]; /* by owner in the map of a client that is the observer */
+    uint32_t old_slots;              /* all of them, and the last one */
     uint16_t last_old;
     StageWords client_words; /* on the lines of clients; errors, redirections */
     bool has_moving;         /* one slot moves, and is shown: */
     MovingSlot moving;
-    bool has_flags_inside;           /* there is a cut: */
-    uint16_t flag_inside[HOSTS_MAX]; /* the worst that its own island believes of each host */
-    IslandOpinion opinions[ISLANDS_SUMMED];
     /* Of the messages under way, counted by stage_trails: */
     uint32_t rare_of_kind[MSG_COUNT];
     uint32_t flight_stride; /* one of so many messages in flight is looked at */
@@ -172,31 +92,26 @@ static inline bool stage_has_place(const Stage *stage, uint32_t host)
     return host < stage->plan->places.count && stage->plan->places.items[host].radius > 0;
 }
 
-static inline HostPlace stage_round_place(Point at, float radius)
+static inline bool stage_is_client(const Model *model, uint32_t host)
 {
-    return (HostPlace){at, radius, {at.x - radius, at.y - radius, 2 * radius, 2 * radius}};
+    return model->state.hosts.items[host].status == PROCESS_NEVER;
 }
 
 /* The node or client of the lens; HOST_NONE: the truth is shown. */
 HostId stage_observer(const Model *model, const UiState *ui);
-HostLook stage_look(const Stage *stage, HostId host);
+bool stage_restarts(const Stage *stage,
+                    HostId host); /* the present step of an operation restarts it */
 /* Name of a host; of a shard's owner; "n?" never happens: an unnamed host is its number. */
 const char *stage_host_name(const Stage *stage, HostId host);
-/* What has room in a small node: "8" of "n8"; of a name without a number the last three characters.
- */
-const char *stage_short_name(const char *name);
-/* "M", "I" or "MI": slots open at the node; NULL none. */
-const char *stage_move_letters(const HostLook *look);
 HostId stage_host_of(const Stage *stage, NodeId node);
 bool stage_is_running(const Stage *stage, HostId host); /* neither dead nor frozen */
 /* Does any running process but its own know the node of that host? A machine whose node was forgotten,
  * or left with its disk, is no part of the cluster. */
 bool stage_is_known(const Model *model, HostId host);
-/* by_client.c: is the observer a client? What it has in its map, how a node looks by that, and the
+/* by_client.c: is the observer a client? What it has in its map, and the
  * sentence that says whose view it is. */
 bool stage_is_by_client(const Stage *stage);
 void stage_read_client_map(Stage *stage);
-HostLook stage_look_by_client(const Stage *stage, HostId host);
 void stage_client_title(const Stage *stage, Text *head, Text *under);
 /* Has the observer a process, which alone can believe something? */
 bool stage_is_believer(const Stage *stage);
@@ -210,7 +125,7 @@ const char *stage_count_word(uint32_t count, char out[16]);
 uint32_t stage_islands_count(const Model *model);
 bool stage_is_cut(const Stage *stage);
 
-/* ---- islands ---- */
+/* ---- voters ---- */
 
 /* Voting primaries as one host believes: in reach, not heard, lost. Returns how many. */
 #define VOTERS_MAX 512u
@@ -220,13 +135,6 @@ uint32_t stage_votes(const Stage *stage, Voter voters[VOTERS_MAX]);
 /* Reached first, then asked, not heard, lost: the line then reads as a limit. Returns the reached.
  */
 uint32_t stage_sort_voters(Voter *voters, uint32_t count);
-
-/* Fills flag_inside and opinions. */
-void stage_flags_inside(Stage *stage);
-/* A line that says what an island believes of the nodes beyond the cut: "F! n4  P? n1". `at` is on
- * its baseline. Returns its width, 0 when there is nothing to say. */
-float stage_island_opinion(const Stage *stage, uint16_t island, Point at, float width,
-                           bool measure);
 
 /* ---- paths ---- */
 
@@ -239,8 +147,6 @@ StagePath stage_path(const Stage *stage, HostId a, HostId b);
 Point path_at(const StagePath *path, float t);
 /* Draws the part between two values of t. */
 void path_draw(const Stage *stage, const StagePath *path, float from, float to, Stroke stroke);
-/* How far a message gets that a partition blocks. */
-float path_blocked_at(const Stage *stage, const StagePath *path, HostId from);
 
 /* ---- figures ---- */
 
@@ -257,30 +163,18 @@ void stage_notes(const Stage *stage);
 
 /* ---- layers, bottom to top; each draws itself completely ---- */
 
-void stage_islands(const Stage *stage);      /* bands, straits */
-void stage_strait_words(const Stage *stage); /* how long it has been cut */
-void stage_bands_words(const Stage *stage);  /* names of zones or islands */
-void stage_tints(const Stage *stage);        /* islands that are not whole zones, many nodes */
-void stage_count_rare(Stage *stage);         /* how many rare messages fly: tokens get smaller */
-void stage_trails(Stage *stage);             /* behind the nodes; counts what is under way */
-void stage_steps(const Stage *stage);        /* of an operation: the rail; now, waits for, next */
+void stage_count_rare(Stage *stage);  /* how many rare messages fly: tokens get smaller */
+void stage_trails(Stage *stage);      /* behind the nodes; counts what is under way */
+void stage_steps(const Stage *stage); /* of an operation: the rail; now, waits for, next */
 /* On a node of that radius: a tick where it was restarted, a ring where it restarts now. */
 void stage_step_mark(const Stage *stage, HostId host, const HostPlace *place);
-void stage_tick(const Stage *stage, Point at, float radius);
-void stage_capsules(const Stage *stage); /* outlines and columns' names, below the nodes */
-void stage_small_nodes(const Stage *stage);
-void stage_client_lines(const Stage *stage);  /* to nodes that sent errors or redirects */
-void stage_clients(Stage *stage);             /* their boxes; words of what went wrong */
-void stage_program_lines(const Stage *stage); /* program.c: the same of real clients */
+void stage_program_lines(const Stage *stage); /* program.c: from real clients to nodes */
 void stage_programs(Stage *stage);
 Rect stage_client_box(const Stage *stage, HostId client);
-/* The first client from that number on, real ones (real.h) last; HOST_NONE: there is none. */
-HostId stage_next_client(const Stage *stage, uint32_t from);
 /* "20/s", "3 redir.", "1 error": what the last second was like; true: there were errors. */
 bool stage_client_pace(const Stage *stage, HostId client, char out[32]);
 /* From the box to a node, past the other nodes. */
 StagePath stage_client_path(const Stage *stage, HostId client, HostId to);
-void stage_pills(const Stage *stage); /* names of tiles that matter, above the tokens */
 void stage_tokens(const Stage *stage);
 void stage_title(const Stage *stage);
 void stage_legend(const Stage *stage);

@@ -32,8 +32,8 @@
 #define FLAT_FROM   470.0f
 #define TICK_PART   0.5f /* of a node's radius */
 #define TICK_MOST   9.0f
-#define TICK_LEAST  3.5f /* of a tile: a dot */
-#define TICK_SMALL  6.5f /* of a capsule's node */
+#define TICK_LEAST  3.5f /* of a mark: a dot */
+#define TICK_SMALL  6.5f /* of a named node */
 
 /* ---- room ---- */
 
@@ -235,12 +235,8 @@ static void fill_working(const Stage *stage, Box boxes[3])
     } else {
         text_append(&boxes[0].sentence, "All steps are done");
     }
-    procedure_waits(model, &boxes[1].sentence);
-    const char *stops = strstr(text_chars(&boxes[1].sentence), OPERATION_STOPS);
-    if (stops) { /* a low box has one line for the condition */
-        text_cut(&boxes[1].sentence, (uint32_t)(stops - boxes[1].sentence.chars));
+    if (procedure_waits(model, &boxes[1].sentence).then_stops)
         boxes[1].label = "Waiting until (then stops)";
-    }
     if (boxes[1].sentence.size == 0) text_append(&boxes[1].sentence, "not waiting");
     else about(&boxes[1].more, "about ", model_step_left(model));
     if (now + 1 < count) {
@@ -297,7 +293,7 @@ void stage_steps(const Stage *stage)
 
 /* ---- nodes ---- */
 
-void stage_tick(const Stage *stage, Point at, float radius)
+static void draw_tick(const Stage *stage, Point at, float radius)
 {
     draw_disc(stage->list, at, radius, stage->theme->invert, STROKE_NONE);
     icon_draw(stage->list, ICON_CHECK, at, radius * 1.3f, stage->theme->ink);
@@ -307,16 +303,16 @@ void stage_step_mark(const Stage *stage, HostId host, const HostPlace *place)
 {
     const ProcedureModel *procedure = stage->map.steps.procedure;
     if (!procedure || host >= HOSTS_MAX) return;
-    if (stage_look(stage, host).restarts) {
+    if (stage_restarts(stage, host)) {
         draw_rect(stage->list, rect_inset(place->body, -5, -5), place->radius + 5, COLOR_NONE,
                   stroke_solid(stage->theme->text, 2));
     } else if (bitset_has(procedure->restarted, host)) {
-        float least = stage->map.form == FORM_TILES ? TICK_LEAST : TICK_SMALL;
+        float least = place->radius < TICK_MOST ? TICK_LEAST : TICK_SMALL;
         float radius = fminf(TICK_MOST, fmaxf(least, TICK_PART * place->radius));
         Point at = {rect_right(place->body) - 0.1f * place->radius,
                     place->body.y + 0.1f * place->radius};
         draw_disc(stage->list, at, radius + 1.5f, stage->theme->stage, STROKE_NONE);
-        if (radius >= 6) stage_tick(stage, at, radius);
+        if (radius >= 6) draw_tick(stage, at, radius);
         else draw_disc(stage->list, at, radius, stage->theme->invert, STROKE_NONE);
     }
 }

@@ -19,6 +19,7 @@
 #define TITLE_BASE    34.0f
 #define LINE          22.0f
 #define METER_GAP     14.0f
+#define COUNTED_HOSTS 120U /* the links of more are estimated */
 #define BANNER_HEIGHT 48.0f
 
 /* "Six", at the beginning of a sentence. */
@@ -48,7 +49,7 @@ static void title_election(const Stage *stage, Title *title)
     } else {
         text_append(&title->under, "%s requests votes", name);
     }
-    if (stage->map.form == FORM_FIGURE && stage->map.figure.kind == FIGURE_ELECTION) return;
+    if (stage->map.figure == FIGURE_ELECTION) return;
     title->count = stage_votes(stage, title->voters);
     stage_sort_voters(title->voters, title->count);
     if (title->count > 0) title->meter = "Votes";
@@ -77,23 +78,10 @@ static void tell_majority(const Stage *stage, Title *title)
     title->warns = able != 1;
 }
 
-/* The island on which most voters reach each other; of two, the one with a majority. */
-static uint16_t best_island(const Model *model)
-{
-    uint16_t best = 0;
-    for (uint32_t i = 1; i < model->islands.count; i++) {
-        const Island *one = &model->islands.items[i], *other = &model->islands.items[best];
-        bool is_same = one->voters == other->voters;
-        if (one->voters > other->voters || (is_same && one->has_majority > other->has_majority))
-            best = (uint16_t)i;
-    }
-    return best;
-}
-
 static void title_cut(const Stage *stage, Title *title)
 {
     uint32_t shown = stage_islands_count(stage->model);
-    char room[16], seconds[24], name[ISLAND_NAME_SIZE];
+    char room[16], seconds[24];
     text_append(&title->head, "Network partition: %s islands", stage_count_word(shown, room));
     SimTime since = model_cut_since(stage->model);
     if (since != SIM_TIME_NEVER && since <= stage->model->time) {
@@ -101,17 +89,6 @@ static void title_cut(const Stage *stage, Title *title)
         text_append(&title->under, "for %s s; ", seconds);
     }
     tell_majority(stage, title);
-    if (stage->map.form == FORM_FIGURE) return;
-    /* Bands have no room for a meter: that of the island with most voters stands here. */
-    const Island *best = &stage->model->islands.items[best_island(stage->model)];
-    title->count = stage_voters(stage, best->observer, title->voters);
-    if (title->count == 0 || title->count > 60) return;
-    stage_sort_voters(title->voters, title->count);
-    model_island_name(stage->model, best->number, name);
-    snprintf(title->label, sizeof(title->label), "%s reaches", name);
-    title->meter = title->label;
-    snprintf(title->words, sizeof(title->words), "%u of %u voters, %u needed", best->voters,
-             best->size, sides_quorum(best->size));
 }
 
 /* The firewall that came last, when nothing else parts anybody; NULL. */
@@ -248,7 +225,7 @@ static uint32_t count_known(const Stage *stage, uint32_t *running, uint32_t *sha
         if (stage->model->hosts.items[i].is_apart) continue;
         (*running)++;
         *shaking += state->hosts.items[i].handshakes.count;
-        if (state->hosts.count > CAPSULES_HOSTS_MAX && *running > 1) continue;
+        if (state->hosts.count > COUNTED_HOSTS && *running > 1) continue;
         for (uint32_t j = 0; j < state->nodes.count && j < state->node_stride; j++) {
             const Belief *belief = state_belief(state, (HostId)i, (NodeId)j);
             if (stage->model->hosts.items[state->nodes.items[j].host].is_apart) continue;
@@ -256,7 +233,7 @@ static uint32_t count_known(const Stage *stage, uint32_t *running, uint32_t *sha
                      stage_is_present(stage, (NodeId)j);
         }
     }
-    return state->hosts.count > CAPSULES_HOSTS_MAX ? known * *running : known;
+    return state->hosts.count > COUNTED_HOSTS ? known * *running : known;
 }
 
 /* Before everybody knows everybody, and before there are slots. False: the cluster is past that. */
@@ -274,7 +251,7 @@ static bool title_birth(const Stage *stage, Title *title)
     } else if (!all_met) {
         append_count(&title->head, running);
         text_append(&title->head, " nodes meet");
-        bool is_guess = stage->model->state.hosts.count > CAPSULES_HOSTS_MAX;
+        bool is_guess = stage->model->state.hosts.count > COUNTED_HOSTS;
         text_append(&title->under, "%s%u of %u links established", is_guess ? "about " : "",
                     known - running, running * (running - 1));
     } else {
@@ -370,7 +347,7 @@ static void title_procedure(const Stage *stage, Title *title)
     HostId down = HOST_NONE;
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
         if (!is_down(stage, i) || !stage_is_known(stage->model, (HostId)i)) continue;
-        if (stage_look(stage, (HostId)i).restarts) continue;
+        if (stage_restarts(stage, (HostId)i)) continue;
         down = (HostId)i;
         count++;
     }
@@ -401,10 +378,13 @@ static void title_belief(const Stage *stage, Title *title)
     const char *name = stage_host_name(stage, stage->observer);
     uint32_t suspected = 0, failed = 0, known = 0;
     for (uint32_t i = 0; i < stage->map.hosts; i++) {
-        HostLook look = stage_look(stage, (HostId)i);
-        known += !look.is_unknown;
-        suspected += look.flag == FLAG_PFAIL;
-        failed += look.flag == FLAG_FAIL;
+        const TraceState *state = &stage->model->state;
+        NodeId node = state->hosts.items[i].node;
+        if (node >= state->node_stride || stage->observer >= state->host_stride) continue;
+        const Belief *belief = state_belief(state, stage->observer, node);
+        known += belief->known;
+        suspected += (belief->flags & (FLAG_FAIL | FLAG_PFAIL)) == FLAG_PFAIL;
+        failed += (belief->flags & FLAG_FAIL) != 0;
     }
     title->has_eye = true;
     text_append(&title->head, "What %s believes", name);

@@ -7,7 +7,6 @@
 typedef struct Title {
     Text head, under;
     const char *meter; /* label of the quorum meter; NULL: none */
-    char label[ISLAND_NAME_SIZE + 12];
     Voter voters[VOTERS_MAX];
     uint32_t count, needed;
     char words[48]; /* behind the meter */

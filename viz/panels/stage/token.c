@@ -94,38 +94,6 @@ static float legend_message(const Stage *stage, float x, float y, MsgKind kind)
            24;
 }
 
-static float legend_words(const Stage *stage, float x, float y, const char *words)
-{
-    Point at = {x, y + type_cap_middle(12)};
-    return label_draw(&stage->ui, at, ALIGN_LEFT, TYPE_LABEL, stage->theme->text3, words) + 24;
-}
-
-/* What the small shapes mean, while no rare message needs the line. */
-static float legend_shapes(const Stage *stage, float x, float y)
-{
-    const Theme *theme = stage->theme;
-    draw_rect(stage->list, (Rect){x, y - 7, 14, 14}, 4, theme->neutral[2], STROKE_NONE);
-    x += 22;
-    x += legend_words(stage, x, y, "primary");
-    draw_disc(stage->list, (Point){x + 7, y}, 6, COLOR_NONE, stroke_solid(theme->neutral[3], 2));
-    x += 22;
-    x += legend_words(stage, x, y, "replica");
-    if (stage->map.steps.procedure && procedure_restarts(stage->map.steps.procedure)) {
-        stage_tick(stage, (Point){x + 8, y}, 8);
-        x += 24;
-        x += legend_words(stage, x, y, "restarted");
-        draw_disc(stage->list, (Point){x + 8, y}, 8, COLOR_NONE, stroke_solid(theme->text, 1.75f));
-        x += 24;
-        x += legend_words(stage, x, y, "restarting");
-    } else if (stage->map.form == FORM_CAPSULES) {
-        draw_rect(stage->list, (Rect){x, y - 9, 12, 18}, 6, COLOR_NONE,
-                  stroke_solid(theme->line2, 1.25f));
-        x += 20;
-        x += legend_words(stage, x, y, "capsule: one shard");
-    }
-    return x;
-}
-
 static void append_counts(const Stage *stage, Text *words)
 {
     if (stage->flashes > 0) text_append(words, "flashing links: messages too fast to draw");
@@ -170,12 +138,9 @@ void stage_legend(const Stage *stage)
 {
     if (stage->map.is_low) return;
     float x = stage->rect.x + 28, y = stage->rect.y + stage->rect.h - LEGEND_HEIGHT / 2 + 2;
-    bool any = false;
     for (uint32_t kind = 0; kind < MSG_COUNT; kind++) {
         if (stage->rare_of_kind[kind] == 0 || styles[kind].letter[0] == '\0') continue;
         x += legend_message(stage, x, y, (MsgKind)kind);
-        any = true;
     }
-    if (!any && stage->map.form != FORM_FIGURE) x = legend_shapes(stage, x, y);
     legend_counts(stage, x, stage->rect.x + stage->rect.w - 8, y);
 }

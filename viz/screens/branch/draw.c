@@ -1,13 +1,11 @@
 /* draw.c -- the header, the two stages, and below each who serves the slots now. */
 #include "viz/screens/branch/screen.h"
 
-#include "sim/base/bitset.h"
 #include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
-#include "viz/ui/meter.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -15,9 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SIDE        34.0f /* of the number of a future */
-#define VOTERS_MOST 8u
-#define VOTER_PITCH 52.0f
+#define SIDE 34.0f /* of the number of a future */
 
 /* --- header --- */
 
@@ -157,162 +153,20 @@ static void draw_number(const Ui *ui, Rect square, uint32_t side)
     label_in(ui, square, ALIGN_CENTER, 0, TYPE_TITLE, side == 0 ? theme->ink : theme->text, digit);
 }
 
-/* Who has voted in the election under way; returns where it begins. */
-static float draw_votes(const Ui *ui, const Model *model, Rect head)
-{
-    const ElectionModel *election = &model->election;
-    Voter voters[VOTERS_MOST];
-    uint32_t count = 0;
-    float right = rect_right(head) - 18;
-    if (!election->active) return right;
-    for (uint32_t pass = 0; pass < 3; pass++) { /* those who have voted first, the lost ones last */
-        static const VoterState order[] = {VOTER_REACHED, VOTER_ASKED, VOTER_LOST};
-        for (uint32_t i = 0; i < model->hosts.count; i++) {
-            const HostModel *host = &model->hosts.items[i];
-            if (!host->is_primary || host->slot_count == 0) continue;
-            VoterState state = panel_vote(model, (HostId)i);
-            if (state != order[pass]) continue;
-            if (count == VOTERS_MOST) return right;
-            voters[count++] = (Voter){panel_host(model, (HostId)i), state};
-        }
-    }
-    char words[48];
-    snprintf(words, sizeof(words), "Votes for %s", panel_host(model, election->candidate));
-    float left = right - VOTER_PITCH * (float)count;
-    float begin = left - label_width(ui, TYPE_BODY, words) - 12;
-    if (begin < head.x + head.w * 0.5f) return right;
-    meter_quorum(ui, (Point){left, head.y + 20}, voters, count, election->needed);
-    label_draw(ui, (Point){left - 12, head.y + 36}, ALIGN_RIGHT, TYPE_BODY, ui->theme->text2,
-               words);
-    return begin;
-}
-
 static void draw_head(const BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout,
                       uint32_t i)
 {
     const Branch *side = &futures->sides[i];
     Rect panel = layout->panels[i];
     float margin = layout->is_full ? 18 : 10, size = layout->is_full ? SIDE : 26;
-    Rect head = {panel.x, panel.y, panel.w, layout->stages[i].y - panel.y};
     draw_number(
         ui, (Rect){panel.x + margin, panel.y + margin - (layout->is_full ? 0 : 2), size, size}, i);
     float x = panel.x + margin + size + 12;
-    bool has_votes = layout->is_full && layout->bars[i].h > 0; /* else a figure shows them */
-    float right = has_votes ? draw_votes(ui, &side->model, head) : rect_right(panel) - margin;
+    float right = rect_right(panel) - margin;
     label_cut(ui, (Point){x, panel.y + (layout->is_full ? 32 : 20)}, right - x - 8, TYPE_TITLE,
               ui->theme->text, side->title);
     label_cut(ui, (Point){x, panel.y + (layout->is_full ? 51 : 36)}, right - x - 8, TYPE_BODY,
               ui->theme->text2, side->under);
-}
-
-/* --- who serves the slots --- */
-
-typedef struct Part { /* a shard in the bar */
-    uint32_t slots, served;
-    HostId host; /* who takes writes for most of it; HOST_NONE: nobody */
-} Part;
-
-static bool is_unserved(const Part *part)
-{
-    return part->slots > 0 && part->host == HOST_NONE;
-}
-
-static void read_parts(const Model *model, Part *parts, uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++) parts[i] = (Part){.host = HOST_NONE};
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        uint16_t shard = model->owner_shard[slot];
-        if (shard >= count) continue;
-        parts[shard].slots++;
-        if (model->owner_host[slot] == HOST_NONE) continue;
-        parts[shard].served++;
-        parts[shard].host = model->owner_host[slot];
-    }
-}
-
-/* "n5", "no owner"; an owner that runs and takes no writes refuses them: cluster_state is fail. */
-static void part_words(const Model *model, uint16_t shard, const Part *part, char *out, size_t size)
-{
-    HostId owner = model->shards.items[shard].owner;
-    bool refuses = owner < model->state.hosts.count &&
-                   model->state.hosts.items[owner].status == PROCESS_RUNNING;
-    if (part->host != HOST_NONE)
-        snprintf(out, size, part->served < part->slots ? "%s, partly" : "%s",
-                 panel_host(model, part->host));
-    else if (refuses) snprintf(out, size, "%s rejects", panel_host(model, owner));
-    else snprintf(out, size, "no owner");
-}
-
-static void draw_part_words(const Ui *ui, Rect rect, const char *letter, const char *words,
-                            bool is_bad)
-{
-    const Theme *theme = ui->theme;
-    float name = label_width(ui, TYPE_BODY_STRONG, letter);
-    float width = name + 8 + label_width(ui, TYPE_BODY_STRONG, words) + 16;
-    bool has_words = width + 8 <= rect.w;
-    if (!has_words) width = name + 16;
-    if (width + 2 > rect.w) return;
-    Rect plate = {rect.x + (has_words ? 7 : (rect.w - width) / 2), rect.y + 3, width, rect.h - 6};
-    draw_rect(ui->list, plate, 3, theme->panel, STROKE_NONE);
-    Point at = {plate.x + 8, label_middle(ui, plate, TYPE_BODY_STRONG)};
-    Color ink = is_bad ? theme->danger_text : theme->text;
-    label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ink, letter);
-    at.x += name + 8;
-    if (has_words) label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ink, words);
-}
-
-/* Among many shards no letter has room in its part: what is wrong is said at the end. */
-static void draw_missing(const Ui *ui, Rect rect, const ShardPalette *palette, const Part *parts,
-                         uint32_t count)
-{
-    uint64_t missing[BITSET_WORDS(HOSTS_MAX)] = {0};
-    Text words = {0};
-    for (uint32_t i = 0; i < count; i++)
-        if (is_unserved(&parts[i])) bitset_add(missing, i);
-    if (bitset_count(missing, BITSET_WORDS(HOSTS_MAX)) > 0) {
-        text_append(&words, "not served: ");
-        branch_screen_shard_names(palette, missing, count, &words);
-        float width = label_width(ui, TYPE_BODY_STRONG, text_chars(&words)) + 16;
-        Rect plate = {rect_right(rect) - width - 7, rect.y + 3, width, rect.h - 6};
-        draw_rect(ui->list, plate, 3, ui->theme->panel, STROKE_NONE);
-        label_in(ui, plate, ALIGN_CENTER, 0, TYPE_BODY_STRONG, ui->theme->danger_text,
-                 text_chars(&words));
-    }
-    text_deinit(&words);
-}
-
-static void draw_bar(const BranchScreen *futures, const Ui *ui, Rect rect, const Model *model)
-{
-    const Theme *theme = ui->theme;
-    uint32_t count = model->shards.count;
-    ShardPalette palette = shard_palette(model, &futures->ui);
-    if (count == 0 || count > HOSTS_MAX) {
-        draw_rect(ui->list, rect, 3, theme->well, STROKE_NONE);
-        label_in(ui, rect, ALIGN_LEFT, 12, TYPE_BODY, theme->text2, "no slots are assigned");
-        return;
-    }
-    Part parts[HOSTS_MAX];
-    read_parts(model, parts, count);
-    bool has_letters = rect.w / (float)count > label_width(ui, TYPE_BODY_STRONG, "99") + 22;
-    float gap = rect.w / (float)count > 16 ? 3 : rect.w / (float)count > 4 ? 1 : 0;
-    Rect rest = rect;
-    for (uint32_t i = 0; i < count; i++) {
-        Rect part = rect_take_left(&rest, rect.w * (float)parts[i].slots / SLOT_COUNT);
-        if (parts[i].slots == 0) continue;
-        part.w = fmaxf(part.w - gap, 1);
-        char letter[SHARD_NAME_SIZE], words[48];
-        Color fill, ink;
-        bool is_bad = is_unserved(&parts[i]);
-        shard_hue(&palette, (uint16_t)i, &fill, &ink);
-        draw_rect(ui->list, part, gap > 2 ? 2 : 0,
-                  color_mix(fill, theme->panel, parts[i].host == HOST_NONE ? 0.55f : 0.3f),
-                  STROKE_NONE);
-        if (is_bad) draw_pattern(ui->list, part, 0, PATTERN_CROSS_HATCH, theme->well, 9, 1.8f);
-        shard_name(&palette, (uint16_t)i, letter);
-        part_words(model, (uint16_t)i, &parts[i], words, sizeof(words));
-        if (has_letters) draw_part_words(ui, part, letter, words, is_bad);
-    }
-    if (!has_letters) draw_missing(ui, rect, &palette, parts, count);
 }
 
 /* --- both sides --- */
@@ -329,11 +183,9 @@ void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchS
         if (state.selected >= side->model.state.hosts.count) state.selected = HOST_NONE;
         model_look_at(&side->model, state.selected);
         state.paused = false; /* tenths of a second are enough */
-        if (!state.beside)
-            stage_plan(&side->plan, &side->model, &state, layout->stages[i], ui->metrics);
+        stage_plan(&side->plan, &side->model, &state, layout->stages[i], ui->metrics);
         scene_stage(ui->list, &side->model, &state, &side->plan, layout->stages[i], ui->metrics);
         draw_head(futures, ui, layout, i);
-        if (layout->bars[i].h > 0) draw_bar(futures, ui, layout->bars[i], &side->model);
         Color edge = futures->chosen == i ? ui->theme->ghost : ui->theme->line;
         draw_rect(ui->list, panel, 10, COLOR_NONE, stroke_solid(edge, 1));
         ui_hit(ui, panel, (Action){BRANCH_SCREEN_SIDE, i});

@@ -18,15 +18,13 @@
 #define BELOW       0.274f /* part of the height for the numbers */
 #define BELOW_LEAST 230.0f
 #define HEAD        62.0f /* the name of a future, over its stage */
-#define BAR         26.0f
-#define BAR_MARGIN  18.0f
+#define PANEL_FOOT  18.0f
 #define TABLE_PART  0.55f
 
 #define SMALL_HEADER   48.0f
 #define SMALL_MARGIN   16.0f
 #define SMALL_TIMELINE 89.0f
 #define SMALL_HEAD     42.0f
-#define SMALL_BAR      22.0f
 #define SMALL_REASON   56.0f
 
 #define PAST_SHOWN 4u /* the past takes one part of the timeline, the futures so many */
@@ -129,13 +127,11 @@ void branch_screen_seek(BranchScreen *futures, SimTime time)
 
 /* --- where everything stands --- */
 
-static void divide_panel(BranchScreenLayout *layout, uint32_t i, float head, float bar,
-                         float margin)
+static void divide_panel(BranchScreenLayout *layout, uint32_t i, float head, float margin)
 {
     Rect rest = layout->panels[i];
     rect_take_top(&rest, head);
     rect_take_bottom(&rest, margin);
-    layout->bars[i] = rect_inset(rect_take_bottom(&rest, bar), margin, 0);
     layout->stages[i] = rest;
 }
 
@@ -148,7 +144,7 @@ static BranchScreenLayout layout_full(float w, float h)
     Rect both = {MARGIN, HEADER + GAP, w - 2 * MARGIN, layout.below.y - GAP - HEADER - GAP};
     for (uint32_t i = 0; i < 2; i++) {
         layout.panels[i] = rect_column(both, i, 2, PANEL_GAP);
-        divide_panel(&layout, i, HEAD, BAR, BAR_MARGIN);
+        divide_panel(&layout, i, HEAD, PANEL_FOOT);
     }
     Rect rest = rect_inset(layout.below, MARGIN, 0);
     layout.table = rect_take_left(&rest, rest.w * TABLE_PART - MARGIN);
@@ -168,27 +164,15 @@ static BranchScreenLayout layout_small(float w, float h)
                  layout.reason.y - SMALL_HEADER - GAP};
     for (uint32_t i = 0; i < 2; i++) {
         layout.panels[i] = rect_column(both, i, 2, GAP);
-        divide_panel(&layout, i, SMALL_HEAD, SMALL_BAR, 10);
+        divide_panel(&layout, i, SMALL_HEAD, 10);
     }
     return layout;
-}
-
-static bool has_figures(const BranchScreen *futures)
-{
-    return panel_has_few_nodes(&futures->sides[0].model) &&
-           panel_has_few_nodes(&futures->sides[1].model);
 }
 
 BranchScreenLayout branch_screen_layout(const BranchScreen *futures)
 {
     const UiState *ui = &futures->ui;
-    BranchScreenLayout layout =
-        ui->projector ? layout_small(ui->width, ui->height) : layout_full(ui->width, ui->height);
-    for (uint32_t i = 0; i < 2 && has_figures(futures); i++) { /* a figure has its own slot bar */
-        layout.stages[i].h += layout.bars[i].h;
-        layout.bars[i].h = 0;
-    }
-    return layout;
+    return ui->projector ? layout_small(ui->width, ui->height) : layout_full(ui->width, ui->height);
 }
 
 Ui branch_screen_ui(BranchScreen *futures, DrawList *list, const TextMetrics *metrics)
@@ -197,31 +181,6 @@ Ui branch_screen_ui(BranchScreen *futures, DrawList *list, const TextMetrics *me
     ui.hits = &futures->hits;
     if (!futures->ui.mouse_gone) ui.mouse = futures->ui.mouse;
     return ui;
-}
-
-/* Among many nodes, the branch with more hosts gives the places of both. */
-static void place_nodes(BranchScreen *futures, const BranchScreenLayout *layout,
-                        const TextMetrics *metrics)
-{
-    Branch *sides = futures->sides;
-    futures->ui.beside = NULL;
-    if (has_figures(futures)) return;
-    uint32_t more = sides[1].model.state.hosts.count > sides[0].model.state.hosts.count;
-    futures->ui.beside = &sides[more].model;
-    stage_plan(&sides[more].plan, &sides[more].model, &futures->ui, layout->stages[more], metrics);
-    const StagePlan *plan = &sides[more].plan;
-    StagePlan *other = &sides[!more].plan;
-    uint32_t count = sides[!more].model.state.hosts.count;
-    float shift = layout->stages[!more].x - layout->stages[more].x;
-    if (count > plan->places.count) count = plan->places.count;
-    array_clear(&other->places);
-    for (uint32_t i = 0; i < count; i++) {
-        HostPlace place = plan->places.items[i];
-        place.at.x += shift;
-        place.body.x += shift;
-        array_push(NULL, &other->places, place);
-    }
-    other->form = plan->form;
 }
 
 void branch_screen_say(BranchScreen *futures, const char *format, ...)
@@ -250,7 +209,6 @@ void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetric
     BranchScreenLayout layout = branch_screen_layout(futures);
     hit_clear(&futures->hits);
     Ui ui = branch_screen_ui(futures, list, metrics);
-    place_nodes(futures, &layout, metrics);
     draw_rect(list, (Rect){0, 0, futures->ui.width, futures->ui.height}, 0, ui.theme->stage,
               STROKE_NONE);
     branch_screen_draw_sides(futures, &ui, &layout);

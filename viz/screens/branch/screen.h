@@ -68,7 +68,7 @@ typedef struct BranchDifference { /* it happens in one of them only */
 
 typedef struct BranchScreenLayout {
     bool is_full; /* else small: no table */
-    Rect header, panels[2], stages[2], bars[2], below, table, reason, timeline;
+    Rect header, panels[2], stages[2], below, table, reason, timeline;
 } BranchScreenLayout;
 
 typedef struct BranchScreen {
