@@ -129,12 +129,13 @@ cli-docs: packages
 	@$(MAKE) $(SUB) programs
 	.ci/cli_docs.py $(OUT)
 
-# The film at the top of the README: the beats of lesson 13 in which a client follows ASK. Needs ffmpeg.
+# The pictures of the README: a film of lesson 13 in which a client follows ASK, and a reshard. Needs ffmpeg.
 .PHONY: readme-gif
 readme-gif: packages
 	@$(MAKE) $(SUB) programs
 	$(OUT)/slotscope render scenarios/lessons/13-a-slot-moves.lua --beat 9..10 --size 960x540 -o $(OUT)/migration.gif
 	cp $(OUT)/migration.gif docs/pictures/migration.gif
+	$(OUT)/slotscope render add-shards --beat 6 --size 1280x720 -o docs/pictures/reshard.png
 
 .PHONY: pictures
 pictures: packages

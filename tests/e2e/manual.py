@@ -2,7 +2,7 @@
 """Checks the manual: tests/e2e/manual.py BUILD, from the root of the project.
 
 Every relative link, anchor and source path must resolve, the README must stay short, and every
-command of the README and the tutorial must work. Those two pages follow these conventions:
+command of the README, the tutorial and the reshard page must work. Those pages follow these conventions:
 
 - Each line of a `sh` block is a command, and so is inline code that starts with `make ` or
   `build/slotscope `. It must exit with 0, or with N if it ends in `# exit status N`.
@@ -134,7 +134,7 @@ def check_page(page: Path, build: Path) -> Iterator[Check]:
     if page == ROOT / "README.md":
         words = len(page.read_text(encoding="utf-8").split())
         yield words <= README_WORDS_MAX, f"{words} words, more than {README_WORDS_MAX}"
-    if page in (ROOT / "README.md", ROOT / "docs/tutorial.md"):
+    if page in (ROOT / "README.md", ROOT / "docs/tutorial.md", ROOT / "docs/howto/reshard.md"):
         with tempfile.TemporaryDirectory() as work:
             yield from check_commands(page, build, Path(work))
 

@@ -382,7 +382,7 @@ static void play_start_screen(MonkeyTest *test)
     TextMetrics metrics = draw_metrics_plain();
     start_init(&start, 1, THEME_DARK, "");
     for (uint32_t i = 0; i < 3 * INPUTS; i++) {
-        if (i == INPUTS) start_show_incidents(&start);
+        if (i == INPUTS) start_show_shipped(&start, START_INCIDENTS);
         if (i == 2 * INPUTS) start_show_folder(&start, NULL);
         if (i % INPUTS == 0 && start_choose_free_play(&start) == DESTINATION_RUN)
             play_chosen_run(test, &start);

@@ -148,6 +148,17 @@ static void a_remote_opens_an_incident(void)
     end();
 }
 
+static void a_remote_opens_an_example(void)
+{
+    begin();
+    for (int i = 0; i < 4; i++) key(KEY_PAGE_UP);
+    key(KEY_PAGE_DOWN);
+
+    CU_ASSERT_EQUAL(key(KEY_PAGE_DOWN), DESTINATION_RUN);
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&desktop.start.path), "examples/add-shards"));
+    end();
+}
+
 static void a_click_hits_in_a_window_of_any_shape(void)
 {
     begin();
@@ -426,4 +437,5 @@ void test_start_suite(void)
     CU_add_test(suite, "an unwritable file is no error", an_unwritable_file_is_no_error);
     CU_add_test(suite, "two windows keep each others lessons",
                 two_windows_keep_each_others_lessons);
+    CU_ADD_TEST(suite, a_remote_opens_an_example);
 }

@@ -62,21 +62,22 @@ void start_show_course(Start *start, StartAction focus)
     start_screen_arrange(&start->screen, focus, 0);
 }
 
-void start_show_incidents(Start *start)
+void start_show_shipped(Start *start, StartPage page)
 {
+    const char *group = page == START_EXAMPLES ? "examples" : "incidents";
     StartScreen *screen = &start->screen;
     start_screen_clear_entries(screen);
     for (uint32_t i = 0; i < start->scenarios.count; i++) {
         const Scenario *scenario = &start->scenarios.items[i];
-        if (!is_in_group(scenario, "incidents")) continue;
-        StartEntry entry = {.kind = ENTRY_INCIDENT};
+        if (!is_in_group(scenario, group)) continue;
+        StartEntry entry = {.kind = ENTRY_SHIPPED};
         text_append(&entry.title, "%s", text_chars(&scenario->title));
         text_append(&entry.path, "%s", text_chars(&scenario->path));
         array_push(NULL, &screen->entries, entry);
     }
     if (screen->entries.count == 0)
-        error_set(&screen->message, "No incidents were found; reinstall Slotscope.");
-    screen->page = START_INCIDENTS;
+        error_set(&screen->message, "No %s were found; reinstall Slotscope.", group);
+    screen->page = page;
     start_screen_arrange(screen, START_ENTRY, 0);
 }
 

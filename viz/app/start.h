@@ -46,7 +46,7 @@ bool start_open_run(Start *start, App *app);
 Destination start_refuse(Start *start, const Error *err);
 
 void start_show_course(Start *start, StartAction focus);
-void start_show_incidents(Start *start);
+void start_show_shipped(Start *start, StartPage page); /* the examples or the incidents */
 
 /* start_files.c */
 /* Shows an absolute path in the file chooser; NULL: the one shown last, or the working folder. */

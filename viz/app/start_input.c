@@ -16,6 +16,7 @@ static void go_back(Start *start)
 {
     StartPage page = start->screen.page;
     start_show_course(start, page == START_FILES       ? START_SHOW_FILES
+                             : page == START_EXAMPLES  ? START_SHOW_EXAMPLES
                              : page == START_INCIDENTS ? START_SHOW_INCIDENTS
                                                        : START_CONTINUE);
 }
@@ -32,7 +33,8 @@ static Destination activate(Start *start)
     case START_LESSON: return start_choose_lesson(start, (uint32_t)control.argument, 0);
     case START_FREE_PLAY: return start_choose_free_play(start);
     case START_EXAM: return DESTINATION_EXAM;
-    case START_SHOW_INCIDENTS: start_show_incidents(start); break;
+    case START_SHOW_INCIDENTS: start_show_shipped(start, START_INCIDENTS); break;
+    case START_SHOW_EXAMPLES: start_show_shipped(start, START_EXAMPLES); break;
     case START_SHOW_FILES: start_show_folder(start, NULL); break;
     case START_BACK: go_back(start); break;
     case START_TURN_PAGE: turn_page(screen, (int)control.argument); break;

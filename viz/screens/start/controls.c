@@ -30,10 +30,10 @@ static void arrange_course(StartScreen *screen)
     for (uint32_t i = 0; i < COURSE_LESSONS; i++)
         hit_add(&screen->controls, cell(LESSON_ROW, i, COURSE_PART_LESSONS, COURSE_PARTS),
                 START_LESSON, i + 1);
-    add_button(screen, 0, START_FREE_PLAY, 0);
-    add_button(screen, 1, START_SHOW_INCIDENTS, 0);
-    add_button(screen, 2, START_EXAM, 0);
-    add_button(screen, 3, START_SHOW_FILES, 0);
+    static const StartAction buttons[] = {START_FREE_PLAY, START_SHOW_EXAMPLES,
+                                          START_SHOW_INCIDENTS, START_EXAM, START_SHOW_FILES};
+    for (uint32_t i = 0; i < ARRAY_LENGTH(buttons); i++)
+        hit_add(&screen->controls, cell(BUTTON_ROW, i, 1, ARRAY_LENGTH(buttons)), buttons[i], 0);
 }
 
 uint32_t start_screen_page_count(const StartScreen *screen)

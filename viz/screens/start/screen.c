@@ -68,6 +68,7 @@ static uint32_t done_count(const CourseProgress *progress)
 static void draw_heading(StartScreen *screen)
 {
     static const char *const titles[] = {[START_COURSE] = "Slotscope",
+                                         [START_EXAMPLES] = "Examples",
                                          [START_INCIDENTS] = "Incidents",
                                          [START_FILES] = "Open a file"};
     Diagram *diagram = &screen->diagram;
@@ -78,6 +79,9 @@ static void draw_heading(StartScreen *screen)
     switch (screen->page) {
     case START_COURSE:
         diagram_label(diagram, at, note, "How Redis Cluster works, in %u lessons", COURSE_LESSONS);
+        break;
+    case START_EXAMPLES:
+        diagram_label(diagram, at, note, "Short scenarios to watch, copy and change");
         break;
     case START_INCIDENTS:
         diagram_label(diagram, at, note, "Production problems, with their causes and remedies");
@@ -201,15 +205,15 @@ static void draw_entry(StartScreen *screen, Rect rect, const StartEntry *entry)
                                         [ENTRY_SCENARIO] = "scenario",
                                         [ENTRY_TRACE] = "trace",
                                         [ENTRY_OTHER] = "",
-                                        [ENTRY_INCIDENT] = ""};
+                                        [ENTRY_SHIPPED] = ""};
     Diagram *diagram = &screen->diagram;
     const Theme *colors = &diagram->colors;
     TextStyle note = {.size = TEXT_SIZE_SMALL,
                       .align = ALIGN_RIGHT,
                       .color = colors->text3,
                       .on = colors->raised};
-    TextStyle title = {.size = entry->kind == ENTRY_INCIDENT ? 24 : TEXT_SIZE_LABEL,
-                       .is_mono = entry->kind != ENTRY_INCIDENT,
+    TextStyle title = {.size = entry->kind == ENTRY_SHIPPED ? 24 : TEXT_SIZE_LABEL,
+                       .is_mono = entry->kind != ENTRY_SHIPPED,
                        .color = entry->kind == ENTRY_OTHER ? colors->text3 : colors->text,
                        .on = colors->raised,
                        .width =
@@ -247,6 +251,7 @@ static void draw_control(StartScreen *screen, const Hit *control)
     case START_LESSON: draw_lesson(screen, rect, (uint32_t)control->argument); break;
     case START_ENTRY: draw_entry(screen, rect, &screen->entries.items[control->argument]); break;
     case START_FREE_PLAY: exits_button(diagram, rect, "Free play"); break;
+    case START_SHOW_EXAMPLES: exits_button(diagram, rect, "Examples"); break;
     case START_SHOW_INCIDENTS: exits_button(diagram, rect, "Incidents"); break;
     case START_EXAM: exits_button(diagram, rect, "Exam"); break;
     case START_SHOW_FILES: exits_button(diagram, rect, "Open a file"); break;

@@ -1,4 +1,4 @@
-/* screen.h -- the start screen: the course with its progress, the incidents, and a file chooser.
+/* screen.h -- the start screen: the course with its progress, examples, incidents, and a file chooser.
  *
  * It has the grid and the type of lesson mode (docs/internals/figures.md). viz/app/start.c fills it
  * and handles the input. */
@@ -12,12 +12,13 @@
 #define START_GRID      ((Rect){0, 0, 1280, 720})
 #define START_PAGE_SIZE 14u /* entries of a list that are shown at once */
 
-typedef enum StartPage { START_COURSE, START_INCIDENTS, START_FILES } StartPage;
+typedef enum StartPage { START_COURSE, START_EXAMPLES, START_INCIDENTS, START_FILES } StartPage;
 
 typedef enum StartAction {
     START_CONTINUE = 1,
     START_LESSON, /* argument: its number */
     START_FREE_PLAY,
+    START_SHOW_EXAMPLES,
     START_SHOW_INCIDENTS,
     START_EXAM,
     START_SHOW_FILES,
@@ -40,7 +41,7 @@ typedef enum EntryKind {
     ENTRY_SCENARIO,
     ENTRY_TRACE,
     ENTRY_OTHER,
-    ENTRY_INCIDENT
+    ENTRY_SHIPPED /* an example or an incident */
 } EntryKind;
 
 typedef struct StartEntry {

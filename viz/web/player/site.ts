@@ -17,6 +17,8 @@ const EXAMPLES = [
   "examples/partition",
   "examples/crash",
   "examples/reshard",
+  "examples/add-shards",
+  "examples/rack-cut",
   "drills/outage",
   "drills/zones-60",
   "examples/library",

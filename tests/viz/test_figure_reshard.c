@@ -1,0 +1,248 @@
+/* test_figure_reshard.c -- migrations as facts, in the reshard layout, and in the steps of one slot. */
+#include "tests/support/depth.h"
+#include "tests/support/script_run.h"
+#include "tests/viz/figure_bench.h"
+#include "tests/viz/legible.h"
+#include "viz/figures/cluster/reshard.h"
+#include "viz/figures/migration/walk.h"
+#include "viz/figures/motion/figures.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+void test_figure_reshard_suite(void);
+
+#define CLUSTER(primaries)                                                                         \
+    "local c = cluster { primaries = " #primaries                                                  \
+    ", keys = 20000 } c:client { rate = 50 } wait '1s' "
+#define VALKEY "profile { name = 'valkey-9.1' } "
+#define SETSLOT                                                                                    \
+    CLUSTER(3)                                                                                     \
+    "local function set(node, slot, how, peer) "                                                   \
+    "  node:call('CLUSTER', 'SETSLOT', slot, how, peer:id()) end "                                 \
+    "local function open(slot) "                                                                   \
+    "  set(c.n2, slot, 'IMPORTING', c.n1) set(c.n1, slot, 'MIGRATING', c.n2) end "                 \
+    "local function move(slot) open(slot) "                                                        \
+    "  for _, key in ipairs(c.n1:call('CLUSTER', 'GETKEYSINSLOT', slot, 99)) do "                  \
+    "    c.n1:call('MIGRATE', c.n2.ip, 6379, key, 0, 1000) end "                                   \
+    "  set(c.n2, slot, 'NODE', c.n2) set(c.n1, slot, 'NODE', c.n2) end "
+
+typedef struct Play {
+    ScriptRun run;
+    Model model;
+    RunIndex index;
+    TextMetrics metrics;
+    Diagram still;
+    const SlotMigration *migration; /* the last one */
+    MigrationSlides slides;
+} Play;
+
+static void play_open(Play *play, ScriptRun run)
+{
+    CU_ASSERT_EQUAL_FATAL(run.status, SCRIPT_FINISHED);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    *play = (Play){.run = run, .metrics = draw_metrics_plain()};
+    model_init(&play->model, trace);
+    run_index_update(&play->index, trace);
+    play->migration = migrations_last(&play->index.facts->migrations, trace_count(trace));
+    CU_ASSERT_PTR_NOT_NULL_FATAL(play->migration);
+    migration_slides(&play->index, play->migration, (Moment){trace_count(trace), trace_end(trace)},
+                     &play->slides);
+}
+
+static void play_close(Play *play)
+{
+    diagram_deinit(&play->still);
+    run_index_deinit(&play->index);
+    model_deinit(&play->model);
+    script_run_close(&play->run);
+}
+
+static void draw(Play *play, FigureKind kind, Moment at, Rect area, ThemeName theme)
+{
+    model_seek_moment(&play->model, at.seq, at.time);
+    FigureInput input = {
+        .model = &play->model,
+        .index = &play->index,
+        .kind = kind,
+        .rows = trace_text(kind == FIGURE_CLUSTER ? play->slides.rows : play->slides.slot.rows),
+        .area = area,
+        .begin = play->slides.plan,
+        .end = at};
+    figure_draw(&play->still, &input, &play->metrics, theme);
+    Legible frame = {"reshard", &play->still.list, &play->metrics, .size_least = TEXT_SIZE_DENSE};
+    CU_ASSERT_EQUAL(legible_small(&frame) + legible_cut(&frame) + legible_covered(&frame), 0);
+}
+
+static void each_command_or_series_is_one_migration(void)
+{
+    static const struct {
+        const char *script, *list;
+    } rows[] = {
+        {CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 } c:move_slot(99, c.n3)",
+         "reshard 9/9 finished;move_slot 1/1 finished;"},
+        {CLUSTER(3) "c:move_slot(16383, c.n2, { dies_after = 9 }) wait '1s' c:fix()",
+         "move_slot 0/1 stopped;fix 1/0 finished;"},
+        {SETSLOT "move(1) wait '1s' move(2) wait '3s' move(3) open(4)",
+         "migration 2/0 finished;migration 1/0 running;"},
+        {SETSLOT
+         "move(1) open(2) c.n1:call('CLUSTER SAVECONFIG') c.n1:kill() c.n1:restart() wait '1s'",
+         "migration 1/0 stopped;"},
+        {SETSLOT "open(2) for i = 1, 2 do c[i]:call('CLUSTER SETSLOT 2 STABLE') end",
+         "migration 0/0 stopped;"},
+        {VALKEY CLUSTER(
+             3) "c:reshard { slots = 30, from = c.n1, to = c.n2, atomic = true } "
+                "c.n1:call('CLUSTER MIGRATESLOTS SLOTSRANGE 50 59 NODE ' .. c.n3:id()) wait '2s'",
+         "reshard 30/30 finished;migration 10/10 finished;"}};
+    static const char *const words[] = {"running", "finished", "stopped"};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Play play;
+        Text list = {0};
+        play_open(&play, script_run_whole(rows[i].script, 1));
+        for (const SlotMigration *one = play.index.facts->migrations.list.items;
+             one <= play.migration; one++)
+            text_append(&list, "%s %u/%u %s;", one->name, one->moves.count, one->planned,
+                        words[one->status]);
+        if (strcmp(text_chars(&list), rows[i].list) != 0)
+            printf("\n  row %zu: %s", i, text_chars(&list));
+        CU_ASSERT_STRING_EQUAL(text_chars(&list), rows[i].list);
+        text_deinit(&list);
+        play_close(&play);
+    }
+}
+
+static uint32_t recorded_moves(const Play *play, uint64_t until)
+{
+    return records_between(&play->index.records, TRACE_OPERATION_MOVED, play->slides.plan.seq,
+                           until)
+        .count;
+}
+
+static void check_objects(const Play *play, Rect frame)
+{
+    unsigned long moved = 0, planned = 0;
+    for (uint32_t i = 0; i < play->still.objects.count; i++) {
+        const DiagramObject *object = &play->still.objects.items[i];
+        Rect bounds = object->bounds;
+        char *rest;
+        CU_ASSERT(bounds.x >= frame.x && rect_right(bounds) <= rect_right(frame));
+        CU_ASSERT(bounds.y >= frame.y && rect_bottom(bounds) <= rect_bottom(frame));
+        if (object->kind != OBJECT_ARROW) continue;
+        moved += strtoul(object->value, &rest, 10);
+        planned += strtoul(rest + 1, NULL, 10);
+    }
+    CU_ASSERT_EQUAL(moved, recorded_moves(play, play->model.state.seq));
+    CU_ASSERT_EQUAL(planned, recorded_moves(play, play->index.seq));
+}
+
+/* The run must complete its last plan. */
+static void check_slides(ScriptRun run)
+{
+    const Rect areas[] = {{16, 8, 350, 452}, FIGURE_PORTRAIT, FIGURE_NARROW, {40, 60, 1200, 452}};
+    Play play;
+    play_open(&play, run);
+    const SlotWalk *walk = &play.slides.slot;
+    Moment moments[] = {play.slides.plan, play.slides.middle, play.slides.result};
+    CU_ASSERT(moments[0].seq < walk->steps[walk->shown].at.seq);
+    CU_ASSERT(walk->steps[walk->shown].at.seq < moments[1].seq && moments[1].seq < moments[2].seq);
+    for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
+        for (size_t k = 0; k < THEME_COUNT * ARRAY_LENGTH(areas); k++) {
+            draw(&play, FIGURE_CLUSTER, moments[i], areas[k / THEME_COUNT],
+                 (ThemeName)(k % THEME_COUNT));
+            check_objects(&play, figure_frame(areas[k / THEME_COUNT]));
+            CU_ASSERT(still_has_text(&play.still, "slots moved"));
+        }
+        for (uint32_t k = 0; k < play.migration->plan.count; k++) {
+            const PlannedRange *range = &play.migration->plan.items[k];
+            CU_ASSERT_PTR_NOT_NULL(diagram_find(&play.still, OBJECT_NODE, range->from, NULL));
+            CU_ASSERT_PTR_NOT_NULL(diagram_find(&play.still, OBJECT_NODE, range->to, NULL));
+        }
+    }
+    play_close(&play);
+}
+
+static void arrows_add_up_to_the_plan_and_fills_to_the_moves(void)
+{
+    static const char *const files[] = {"tests/scenarios/plain/scale-4-3.lua",
+                                        "tests/scenarios/plain/scale-12-16.lua",
+                                        "tests/scenarios/plain/fragments-6.lua"};
+    for (uint64_t seed = 1; seed <= test_depth(1, 5); seed++) {
+        for (size_t i = 0; i < ARRAY_LENGTH(files); i++)
+            check_slides(script_run_file(files[i], seed, NULL, 0));
+        check_slides(script_run_whole(CLUSTER(100) "c:scale { primaries = 99 }", seed));
+        check_slides(script_run_whole(CLUSTER(40) "c:scale { primaries = 45 }", seed));
+    }
+}
+
+static void a_slot_is_followed_through_its_true_steps(void)
+{
+    static const struct {
+        const char *script, *captions[5], *shown;
+    } rows[] = {
+        {CLUSTER(3) "c:reshard { slots = 40, from = c.n1, to = c.n2 }",
+         {"IMPORTING", "MIGRATING", "`MIGRATE`", "*n2* becomes the owner", "*n1* gives up"},
+         "MIGRATE n2"},
+        {VALKEY CLUSTER(3) "c:reshard { slots = 40, from = c.n1, to = c.n2, atomic = true }",
+         {"connect", "copies", "pauses writes", "owner of **40 slots**", "resumes"},
+         "Writes wait"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Play play;
+        Text event = {0}, effect = {0};
+        play_open(&play, script_run_whole(rows[i].script, 1));
+        const SlotWalk *walk = &play.slides.slot;
+        CU_ASSERT_EQUAL_FATAL(walk->count, 5);
+        for (uint32_t k = 0; k < walk->count; k++) {
+            draw(&play, FIGURE_MIGRATION, walk->steps[k].at, FIGURE_AREA, THEME_DARK);
+            slot_walk_caption(walk, &play.model, &event, &effect);
+            CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&event), rows[i].captions[k]));
+            CU_ASSERT_EQUAL(play.model.holder_host[walk->slot], k < 3 ? 0 : 1);
+            CU_ASSERT(k != walk->shown || still_has_text(&play.still, rows[i].shown));
+        }
+        text_deinit(&event);
+        text_deinit(&effect);
+        play_close(&play);
+    }
+}
+
+static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
+{
+    Play play;
+    SlotWalk walk;
+    play_open(&play, script_run_whole(SETSLOT "for slot = 700, 720 do move(slot) end", 1));
+    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT(still_has_text(&play.still, "21 slots moved") &&
+              !still_has_text(&play.still, "plan"));
+    CU_ASSERT(still_has_text(&play.still, "5,440 slots now") &&
+              still_has_text(&play.still, "before 5,461"));
+    Point at = rect_center(diagram_find(&play.still, OBJECT_SHAPE, 1, RESHARD_MOVING)->bounds);
+    CU_ASSERT_EQUAL(reshard_slot_at(&play.still, at), 710);
+    CU_ASSERT_EQUAL(reshard_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
+    CU_ASSERT(slot_walk_find(&play.index, play.migration, 710, &walk));
+    CU_ASSERT_FALSE(slot_walk_find(&play.index, play.migration, 721, &walk));
+    play_close(&play);
+}
+
+static void a_fault_brings_back_all_nodes(void)
+{
+    Play play;
+    play_open(&play, script_run_whole(SETSLOT "move(1) move(2) open(3) c.n1:kill() wait '1s'", 1));
+    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(&play.still, OBJECT_NODE, 2, NULL));
+    CU_ASSERT(still_has_text(&play.still, "from n1 to n2 stopped"));
+    CU_ASSERT(still_has_text(&play.still, "slot 3 is open"));
+    play_close(&play);
+}
+
+void test_figure_reshard_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("figure: reshard", NULL, NULL);
+    CU_ADD_TEST(suite, each_command_or_series_is_one_migration);
+    CU_ADD_TEST(suite, arrows_add_up_to_the_plan_and_fills_to_the_moves);
+    CU_ADD_TEST(suite, a_slot_is_followed_through_its_true_steps);
+    CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
+    CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
+}
