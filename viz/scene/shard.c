@@ -61,7 +61,9 @@ bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *
     if (palette->by_position && shard < HOSTS_MAX)
         hue = bitset_has(palette->affected, shard) ? HUE_AFFECTED : HUE_PLAIN;
     static const uint8_t target_hues[SHARD_TARGETS_MAX] = {2, HUE_AFFECTED, 3, 4};
-    for (uint32_t i = 0; i < palette->target_count; i++) {
+    bool has_many_targets = palette->target_count > SHARD_TARGETS_MAX;
+    if (has_many_targets && hue == HUE_AFFECTED) hue = target_hues[0];
+    for (uint32_t i = 0; !has_many_targets && i < palette->target_count; i++) {
         if (palette->targets[i] == shard) hue = target_hues[i];
     }
     if (hue < SHARD_HUES) {

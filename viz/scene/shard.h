@@ -25,7 +25,7 @@ typedef struct ShardPalette {
     bool by_position; /* instead of pins: shards have HUE_AFFECTED or HUE_PLAIN */
     uint64_t affected[BITSET_WORDS_HOSTS];
     uint16_t targets[SHARD_TARGETS_MAX]; /* of a migration: green, sky blue, yellow and purple */
-    uint32_t target_count;
+    uint32_t target_count; /* if there are more, they are the affected shards, and all green */
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);

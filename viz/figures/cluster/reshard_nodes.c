@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#define CHIP_SIZE  30.0F
+#define CHIP_SIZE  25.0F
 #define CARD_INSET 10.0F
 #define CARD_TEXT  180.0F /* the least room beside the node of a card */
 #define CARD_MAX   340.0F /* the width of a card with one node */
@@ -65,7 +65,7 @@ static void draw_members(const Reshard *self, const ReshardRow *row, uint32_t in
         Color hue = diagram_stroke(diagram, look.shard);
         diagram_object(diagram, OBJECT_NODE, look.host, look.name)->state = look.role;
         draw_rect(&diagram->list, rect_inset(rect, 1.5F, 1.5F),
-                  look.role == NODE_REPLICATES ? cell.x / 2 : 2,
+                  look.role == NODE_REPLICATES ? cell.x / 2 : cell.x / 12,
                   look.role == NODE_OWNS_SLOTS ? hue : COLOR_NONE, stroke_solid(hue, 1.5F));
     }
 }
@@ -81,10 +81,9 @@ static void draw_group(const Reshard *self, const ReshardRow *row, uint32_t inde
     CountText count = count_text(column->count);
     Point at = rect_center(rect_take_top(&room, 22));
     TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = room.w};
-    if (!reshard_label(self->diagram, at, style,
-                       reshard_format("%s %s: %s", count.chars,
-                                      row == &self->sources ? "sources" : "targets", phase)
-                           .chars) &&
+    FigureText title = reshard_count(column->count, row == &self->sources ? "source" : "target");
+    if (row->count > 1) title = reshard_format("%s %s", title.chars, phase);
+    if (!reshard_label(self->diagram, at, style, title.chars) &&
         !reshard_label(self->diagram, at, style, reshard_format("%s %s", count.chars, phase).chars))
         reshard_label(self->diagram, at, style, count.chars);
     draw_members(self, row, index, room);
@@ -193,11 +192,17 @@ static void draw_target(Reshard *self, uint32_t index, bool is_stacked)
     }
 }
 
-static void place_columns(ReshardRow *row, Rect rect, float gap)
+/* Beside groups, a single node gets its width and at most `more`. */
+static void place_columns(ReshardRow *row, Rect rect, float gap, float node, float more)
 {
+    float groups = 0, width = rect_column(rect, 0, row->count, gap).w;
+    for (uint32_t i = 0; i < row->count; i++) groups += row->columns[i].count > 1 ? 1.0F : 0.0F;
+    float single = groups == 0 ? width : fmaxf(fminf(width, node + more), node + 8);
+    if (groups > 0) width += (width - single) * ((float)row->count - groups) / groups;
     for (uint32_t i = 0; i < row->count; i++) {
         ReshardColumn *column = &row->columns[i];
-        column->rect = rect_column(rect, i, row->count, gap);
+        column->rect = rect_take_left(&rect, column->count > 1 ? width : single);
+        rect_take_left(&rect, gap);
         column->x = rect_center(column->rect).x;
         column->width = column->rect.w - 2 * CARD_INSET;
     }
@@ -215,8 +220,10 @@ Rect reshard_draw_nodes(Reshard *self, Rect room)
     float beside = (targets->is_grouped ? fmaxf(target, 130) : target) + CARD_TEXT + 2 * CARD_INSET;
     bool is_stacked = rect_column(room, 0, targets->count, gap).w < beside;
     float height = !is_stacked ? 88 : targets->is_grouped ? 124 : 114;
-    place_columns(sources, rect_take_top(&room, sources->is_grouped ? 66 : RESHARD_NODE_SIZE), gap);
-    place_columns(targets, rect_take_bottom(&room, height), gap);
+    place_columns(sources, rect_take_top(&room, sources->is_grouped ? 66 : RESHARD_NODE_SIZE), gap,
+                  widest_node(self, sources, RESHARD_NODE_SIZE), is_stacked ? 20 : NOTE_WIDTH);
+    place_columns(targets, rect_take_bottom(&room, height), gap, target,
+                  CARD_TEXT + 3 * CARD_INSET);
     for (uint32_t i = 0; i < sources->count + targets->count; i++) {
         if (i < sources->count) draw_source(self, i);
         else draw_target(self, i - sources->count, is_stacked);

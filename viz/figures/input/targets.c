@@ -13,7 +13,7 @@ void figure_color_targets(Diagram *diagram, const Model *model, const MigrationP
         if (palette.target_count < SHARD_TARGETS_MAX) palette.targets[palette.target_count] = shard;
         palette.target_count++;
     }
-    if (!palette.by_position || palette.target_count > SHARD_TARGETS_MAX) palette.target_count = 0;
+    if (!palette.by_position) palette.target_count = 0;
     palette.all_have_hues = !palette.by_position;
     diagram->palette = palette;
 }
