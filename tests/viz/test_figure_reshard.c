@@ -226,6 +226,19 @@ static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
     play_close(&play);
 }
 
+static void concurrent_migrations_are_drawn_together(void)
+{
+    Play play;
+    play_open(&play, script_run_whole(
+                         CLUSTER(4) "for i = 1, 3, 2 do c:reshard { slots = 50, "
+                                    "from = c[i], to = c[i + 1], background = true } end wait '2s'",
+                         1));
+    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT(still_has_text(&play.still, "100 of 100 slots moved"));
+    CU_ASSERT_EQUAL(still_count(&play.still, OBJECT_ARROW), 2);
+    play_close(&play);
+}
+
 static void a_fault_brings_back_all_nodes(void)
 {
     Play play;
@@ -244,5 +257,6 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, arrows_add_up_to_the_plan_and_fills_to_the_moves);
     CU_ADD_TEST(suite, a_slot_is_followed_through_its_true_steps);
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
+    CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
 }

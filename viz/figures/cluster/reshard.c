@@ -193,6 +193,9 @@ bool reshard_draw(Diagram *diagram, const FigureInput *input)
     const SlotMigration *first = migrations_last(migrations, seq);
     if (!first || first->begin.seq > input->model->state.seq || has_fault(input, first))
         return false;
+    while (first > migrations->list.items && first[-1].planned > 0 &&
+           migration_status(first - 1, first->begin) == MIGRATION_RUNNING)
+        first--;
     Reshard *self = mem_alloc(NULL, sizeof(*self));
     self->diagram = diagram;
     self->input = input;

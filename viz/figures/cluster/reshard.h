@@ -7,7 +7,7 @@
 /* The `name` of the objects that stand for moving slots. The `value` of an arrow is "MOVED/PLANNED". */
 #define RESHARD_MOVING "moving slots"
 
-/* Draws the migration of the option `migration`, together with all later ones. False without that option, during a
+/* Draws the migration of the option `migration`, with concurrent and later ones. False without that option, during a
  * fault, or if the area is too low; then nothing is drawn. */
 bool reshard_draw(Diagram *diagram, const FigureInput *input);
 /* The slot of the moving range or arrow under a point of that layout; -1 if there is none. */

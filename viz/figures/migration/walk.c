@@ -190,7 +190,9 @@ static Moment find_middle(const SlotMigration *migration, const MigrationSlides 
 {
     const MovedSlot *moves = migration->moves.items;
     uint32_t count = array_until(&migration->moves, slides->result.seq);
-    if (count == 0) return (Moment){0};
+    bool is_midway = count < migration->planned &&
+                     migration_status(migration, slides->result) == MIGRATION_RUNNING;
+    if (count == 0 || is_midway) return (Moment){0};
     uint32_t before_last = array_until(&migration->moves, moves[count - 1].seq - 1);
     uint32_t at = count * 54 / 100;
     if (before_last == 0) return (Moment){0};
@@ -237,11 +239,11 @@ static const StepText texts[] = {
                                  "It announces this to the other nodes."},
     [SLOT_STEP_SOURCE_CLOSES] = {"$S gives up **slot $N**.",
                                  "From now on it replies `MOVED`, which redirects clients to $T."},
-    [SLOT_STEP_CONNECT] = {"One move in detail: $S and $T connect to migrate **$C** atomically.",
+    [SLOT_STEP_CONNECT] = {"Atomic migration: $S and $T connect to move **$C** at once.",
                            "The owner is still $S."},
     [SLOT_STEP_COPY] = {"$S copies the keys of **$C** to $T, and then each new write.",
                         "It keeps all keys, so no request needs `ASK`."},
-    [SLOT_STEP_PAUSE] = {"One move in detail: $S has copied **$C** to $T, and pauses writes.",
+    [SLOT_STEP_PAUSE] = {"Atomic migration: $S has copied **$C** to $T, and pauses writes.",
                          "The owner changes when $T has the last write."},
     [SLOT_STEP_SWITCH] = {"$T becomes the owner of **$C** in one step.",
                           "Writes at $S wait until it learns of this."},

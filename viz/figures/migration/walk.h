@@ -47,7 +47,7 @@ void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Te
 typedef struct MigrationSlides {
     Moment plan;
     SlotWalk slot; /* count 0: there is none */
-    Moment middle; /* seq 0: there is none, as for a single slot */
+    Moment middle; /* seq 0: there is none, as for one slot, or if `result` is midway */
     Moment result;
     char rows[WALK_ROWS_SIZE];
 } MigrationSlides;
