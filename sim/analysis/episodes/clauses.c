@@ -121,6 +121,21 @@ static void describe_record(const Episodes *self, const RunEvent *event, Clause 
     clause->text = text_chars(text);
 }
 
+/* The first line of the error with which an operation has ended; false if there is none, or it is too long. */
+static bool read_error(const Episodes *self, const RunEvent *event, Clause *clause)
+{
+    TraceRecord record;
+    trace_get(self->trace, event->at.seq, &record);
+    if (record.type != TRACE_OPERATION_ENDED) return false;
+    TraceText why = record.u.OPERATION_ENDED.why;
+    uint32_t size = 0;
+    while (size < why.size && why.chars[size] != '\n') size++;
+    if (size > 0 && why.chars[size - 1] == '.') size--;
+    template_escape((TraceText){why.chars, size}, &clause->buffer);
+    clause->text = text_chars(&clause->buffer);
+    return size > 0 && size <= LINE_LENGTH;
+}
+
 static void describe_loss(const Episodes *self, IndexRange events, Clause *clause)
 {
     clause->n = clause->m;
@@ -154,8 +169,14 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
     case VERB_RESTORE:
     case VERB_PROGRAM: describe_record(self, last, clause); break;
     case VERB_MIGRATE:
-    case VERB_MIGRATED:
-    case VERB_INTERRUPT: describe_migrations(self, verb, events, at, clause); break;
+    case VERB_MIGRATED: describe_migrations(self, verb, events, at, clause); break;
+    case VERB_INTERRUPT:
+        if (read_error(self, last, clause)) clause->full = template_text(SENTENCE_INTERRUPT_REASON);
+        describe_migrations(self, verb, events, at, clause);
+        break;
+    case VERB_ERROR:
+        if (!read_error(self, last, clause)) clause->full = clause->brief;
+        break;
     case VERB_SERVED: describe_recovery(self, events, last, clause); break;
     case VERB_DISCARD: describe_loss(self, events, clause); break;
     case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;

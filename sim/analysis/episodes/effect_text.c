@@ -7,6 +7,7 @@
 #include "sim/analysis/facts/sides.h"
 
 #define RECENT       SIM_SEC
+#define START_DELAY  (2 * SIM_SEC)
 #define SLOW_REQUEST (5 * SIM_MS)
 
 typedef struct Effect {
@@ -156,7 +157,7 @@ static void say_unserved(const Effect *self)
                      .n = availability_percent(worst, SERVICE_WAITING) +
                           availability_percent(worst, SERVICE_REFUSED),
                      .text = serves_some_reads(self) ? "write" : "request",
-                     .state = template_text(state)};
+                     .state = template_text(clients > 0 ? state : SENTENCE_WOULD_FAIL)};
     Sentence sentence = SENTENCE_SOME_SERVED;
     if (clients > 0 && slots == SLOT_COUNT) sentence = SENTENCE_NONE_SERVED;
     else if (hosts_count(&self->harmed) < clients) sentence = SENTENCE_WORST_SERVED;
@@ -197,6 +198,19 @@ static bool awaits_timeout(const Effect *self)
     return awaits;
 }
 
+/* protocol.md §5.7 */
+static bool has_just_started(const Effect *self)
+{
+    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
+        const ServiceRange *range = &self->worst.ranges.items[i];
+        if (range->state >= SERVICE_WAITING &&
+            (range->result != RESULT_CLUSTERDOWN ||
+             self->time >= self->state->hosts.items[range->host].since + START_DELAY))
+            return false;
+    }
+    return true;
+}
+
 static void say_reason(const Effect *self)
 {
     const RunEvent *opener = groups_opener(self->episodes, self->group);
@@ -208,6 +222,8 @@ static void say_reason(const Effect *self)
             say_if_it_fits(self, SENTENCE_NO_RECOVERY, quorum);
     } else if (has_stale_map(self)) {
         say_if_it_fits(self, SENTENCE_STALE_MAP, (Clause){.who = self->harmed});
+    } else if (has_just_started(self)) {
+        say_if_it_fits(self, SENTENCE_JUST_STARTED, quorum);
     } else if (hosts_count(&self->majority) == 0) {
         if (quorum.m > 1) say_if_it_fits(self, SENTENCE_NO_QUORUM, quorum);
     } else if (is_last_verb(self, VERB_SUSPECT)) {
@@ -228,13 +244,16 @@ static bool has_just_failed(const Effect *self)
 static bool say_harm(const Effect *self)
 {
     bool is_unserved = unserved_slots(&self->worst) > 0;
+    uint32_t paused = availability_percent(&self->worst, SERVICE_PAUSED);
     if (is_unserved) say_unserved(self);
     if (self->at_risk > 0) say(self, SENTENCE_AT_RISK, (Clause){.n = self->at_risk});
     else if (is_unserved) say_reason(self);
     else if (self->worst.slots[SERVICE_AT_RISK] > 0)
         say(self, SENTENCE_RISKY_SLOTS,
             (Clause){.n = availability_percent(&self->worst, SERVICE_AT_RISK)});
-    else if (self->waiting > 0) say(self, SENTENCE_WAITING, (Clause){.n = self->waiting});
+    else if (self->waiting > 0)
+        say(self, paused > 0 ? SENTENCE_HELD : SENTENCE_WAITING,
+            (Clause){.n = self->waiting, .m = paused});
     else if (has_just_failed(self)) say(self, SENTENCE_FAILING, (Clause){0});
     else return false;
     return true;

@@ -9,7 +9,7 @@ Episodes *episodes_create(const Trace *trace)
     self->trace = trace;
     self->metrics = metrics_create_totals();
     self->facts = metrics_facts(self->metrics);
-    self->handover_due = SIM_TIME_NEVER;
+    for (uint32_t i = 0; i < TIMER_COUNT; i++) self->timers[i] = SIM_TIME_NEVER;
     groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
     episodes_update(self, self->now, false);
     return self;
@@ -44,11 +44,16 @@ static bool advance(Episodes *self, SimTime time)
     bool has_fired = false;
     if (time <= self->now.time) return false;
     self->instant = self->now.seq;
-    for (; self->explain_at <= time || self->handover_due <= time; has_fired = true) {
-        bool explains = self->explain_at < self->handover_due;
-        self->now.time = explains ? self->explain_at : self->handover_due;
-        if (explains) client_events_explain(self);
-        else node_events_expire_handovers(self);
+    for (;; has_fired = true) {
+        uint32_t next = 0;
+        for (uint32_t i = 1; i < TIMER_COUNT; i++)
+            if (self->timers[i] < self->timers[next]) next = i;
+        if (self->timers[next] > time) break;
+        self->now.time = self->timers[next];
+        self->timers[next] = SIM_TIME_NEVER;
+        if (next == TIMER_CONDITIONS) node_events_read_conditions(self);
+        else if (next == TIMER_HANDOVER) node_events_expire_handovers(self);
+        else client_events_explain(self);
     }
     self->now.time = time;
     return has_fired;

@@ -5,7 +5,9 @@
 
 #include "sim/base/utf8.h"
 
-#define VERBS_MAX 3U /* in one line */
+#define SUBJECT   "{who}"
+#define VERBS_MAX 4U
+#define ESSENTIAL 7U /* a verb of this weight stays even if the line gets too long */
 
 typedef struct VerbList {
     Verb items[VERB_COUNT]; /* in the order of their first events */
@@ -33,18 +35,21 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
     return list;
 }
 
-static void drop_lightest(VerbList *list)
+/* False: none is lighter than `limit`. */
+static bool drop_lightest(VerbList *list, uint32_t limit)
 {
     uint32_t at = 0;
     for (uint32_t i = 1; i < list->count; i++)
         if (template_verb(list->items[i])->weight <= template_verb(list->items[at])->weight) at = i;
+    if (template_verb(list->items[at])->weight >= limit) return false;
     memmove(list->items + at, list->items + at + 1, (--list->count - at) * sizeof(Verb));
+    return true;
 }
 
 Verb event_text_verb(const Episodes *self, IndexRange groups)
 {
     VerbList list = verbs_of(self, groups_events(self, groups, self->now));
-    while (groups.end > groups.first + 1 && list.count > 1) drop_lightest(&list);
+    while (groups.end > groups.first + 1 && list.count > 1) drop_lightest(&list, UINT32_MAX);
     return list.items[0];
 }
 
@@ -67,6 +72,7 @@ void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
     text_deinit(&clause.buffer);
 }
 
+/* Sentences with the same subject are joined. */
 static void append_verbs(const Episodes *self, const VerbList *list, IndexRange events, Moment at,
                          uint32_t names_max, Text *out)
 {
@@ -74,9 +80,19 @@ static void append_verbs(const Episodes *self, const VerbList *list, IndexRange 
     for (uint32_t i = 0; i < list->count; i++) {
         Clause clause = {.names_max = names_max};
         clause_of(self, list->items[i], events, at, &clause);
-        clause.is_pronoun = i > 0 && memcmp(&previous, &clause.who, sizeof(previous)) == 0;
-        previous = clause.who;
-        template_sentence(self, list->count == 1 ? clause.full : clause.brief, &clause, out);
+        const char *text = list->count == 1 ? clause.full : clause.brief;
+        bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
+        if (has_subject && hosts_count(&previous) > 0 &&
+            memcmp(&previous, &clause.who, sizeof(previous)) == 0) {
+            text_cut(out, out->size - 1);
+            text_append(out, ", then");
+            template_fill(self, text + strlen(SUBJECT), &clause, out);
+        } else {
+            template_sentence(self, text, &clause, out);
+        }
+        bool can_continue =
+            (has_subject || list->items[i] == VERB_SUSPECT) && clause.more_links == 0;
+        previous = can_continue ? clause.who : (HostBits){{0}};
         if (clause.times > 0) {
             text_cut(out, out->size - 1);
             template_fill(self, template_text(SENTENCE_REPEATED), &(Clause){.n = clause.times},
@@ -105,15 +121,16 @@ void event_text(const Episodes *self, IndexRange events, Moment at, Text *out)
         return;
     }
     VerbList list = verbs_of(self, events);
-    bool is_complete = events.end == events.first + 2 && first->verb == VERB_MIGRATE &&
-                       first[1].verb == VERB_MIGRATED && first[1].number == first->number;
-    if (is_complete) list.items[0] = VERB_MIGRATED;
-    while (list.count > VERBS_MAX) drop_lightest(&list);
-    for (uint32_t names_max = NAMES_MAX;; names_max = 2) {
+    bool is_over = events.end == events.first + 2 && first->verb == VERB_MIGRATE &&
+                   (first[1].verb == VERB_MIGRATED || first[1].verb == VERB_INTERRUPT) &&
+                   first[1].number == first->number;
+    if (is_over) list = (VerbList){{first[1].verb}, 1};
+    while (list.count > VERBS_MAX) drop_lightest(&list, UINT32_MAX);
+    append_verbs(self, &list, events, at, NAMES_MAX, out);
+    if (template_length(out) <= LINE_LENGTH) return;
+    do {
         text_clear(out);
-        append_verbs(self, &list, events, at, names_max, out);
-        if (template_length(out) <= LINE_LENGTH || (names_max < NAMES_MAX && list.count <= 2))
-            return;
-        if (names_max < NAMES_MAX) drop_lightest(&list);
-    }
+        append_verbs(self, &list, events, at, 2, out);
+    } while (template_length(out) > LINE_LENGTH && list.count > 2 &&
+             drop_lightest(&list, ESSENTIAL));
 }

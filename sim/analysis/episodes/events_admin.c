@@ -101,9 +101,12 @@ static void take_operation(Episodes *self, const TraceRecord *record)
             groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0);
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
-    } else if (record->type == TRACE_OPERATION_ENDED &&
-               record->u.OPERATION_ENDED.operation == self->creation) {
-        self->creation = 0;
+    } else if (record->type == TRACE_OPERATION_ENDED) {
+        const RunEvent *last = &self->events.items[self->events.count - 1];
+        if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
+        if (!record->u.OPERATION_ENDED.done &&
+            (last->verb != VERB_INTERRUPT || last->at.time != record->time))
+            groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, 0);
     }
 }
 

@@ -170,7 +170,7 @@ _Static_assert(CAUSE_OPEN_SLOT < 64, "a set of causes is one word");
 
 void client_events_explain(Episodes *self)
 {
-    self->explain_at = SIM_TIME_NEVER;
+
     if (self->formed == 0 || !has_outage(self) || self->now.seq > DIAGNOSIS_RECORDS_MAX ||
         self->explained_records > DIAGNOSES_RECORDS_MAX)
         return;

@@ -1,7 +1,13 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
 #include "sim/analysis/episodes/inside.h"
 
-#define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
+#define STATE_DELAY     (200 * SIM_MS) /* cluster_state follows its cause within this time */
+#define CONDITION_DELAY (10 * SIM_MS)  /* a shorter condition is no event */
+
+static void set_timer(Episodes *self, EpisodeTimer timer, SimTime due)
+{
+    if (due < self->timers[timer]) self->timers[timer] = due;
+}
 
 static void add(Episodes *self, Verb verb, HostId host)
 {
@@ -162,7 +168,7 @@ static void take_state(Episodes *self, const TraceRecord *record)
 }
 
 /* The pause of a handover, a shutdown or an atomic migration is planned. */
-static void take_condition(Episodes *self, const TraceRecord *record)
+static void read_condition(Episodes *self, HostId host)
 {
     static const struct {
         uint16_t flags;
@@ -172,21 +178,26 @@ static void take_condition(Episodes *self, const TraceRecord *record)
                 {CONDITION_NOREPLICAS, VERB_NOREPLICAS},
                 {CONDITION_BUSY | CONDITION_BLOCKED, VERB_BLOCK},
                 {CONDITION_WRITES_PAUSED | CONDITION_ALL_PAUSED, VERB_PAUSE}};
-    HostTrack *track = &self->hosts.items[record->host];
-    bool serves = track->role == HOST_OWNER ||
-                  !state_in_cluster(&self->facts->outline.hosts.items[record->host]);
+    const HostState *process = &self->facts->outline.hosts.items[host];
+    HostTrack *track = &self->hosts.items[host];
+    bool serves = track->role == HOST_OWNER || !state_in_cluster(process);
     bool is_planned = track->handover_at != SIM_TIME_NEVER || self->migrating.count > 0 ||
                       self->facts->faults.operations.count > 0;
     uint16_t before = track->conditions;
     track->conditions = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(rows) && serves; i++) {
-        if (!(record->u.SERVER_CONDITION.flags & rows[i].flags) ||
+        if (!(process->observed.condition & rows[i].flags) ||
             (rows[i].verb == VERB_PAUSE && is_planned))
             continue;
         track->conditions |= rows[i].flags;
-        if (!(before & rows[i].flags)) add(self, rows[i].verb, record->host);
+        if (!(before & rows[i].flags)) add(self, rows[i].verb, host);
     }
-    if (before && !track->conditions && serves) add(self, VERB_RESUME, record->host);
+    if (before && !track->conditions && serves) add(self, VERB_RESUME, host);
+}
+
+void node_events_read_conditions(Episodes *self)
+{
+    for (uint32_t i = 0; i < self->hosts.count; i++) read_condition(self, (HostId)i);
 }
 
 /* --- failovers --- */
@@ -198,21 +209,20 @@ static void begin_handover(Episodes *self, HostId replica)
     HostTrack *track = &self->hosts.items[primary];
     track->handover_at = self->now.time;
     track->successor = replica;
-    if (self->handover_due == SIM_TIME_NEVER)
-        self->handover_due = self->now.time + FAILOVER_MANUAL_TIMEOUT;
+    set_timer(self, TIMER_HANDOVER, self->now.time + FAILOVER_MANUAL_TIMEOUT);
     groups_add(self, VERB_HANDOVER, replica, primary,
                bitpool_members(self->facts->outline.slots, track->claim));
 }
 
 void node_events_expire_handovers(Episodes *self)
 {
-    self->handover_due = SIM_TIME_NEVER;
+
     for (uint32_t i = 0; i < self->hosts.count; i++) {
         HostTrack *track = &self->hosts.items[i];
         if (track->handover_at == SIM_TIME_NEVER) continue;
         SimTime due = track->handover_at + FAILOVER_MANUAL_TIMEOUT;
         if (due > self->now.time) {
-            if (due < self->handover_due) self->handover_due = due;
+            set_timer(self, TIMER_HANDOVER, due);
             continue;
         }
         track->handover_at = SIM_TIME_NEVER;
@@ -280,7 +290,9 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_CLEARED: take_clearing(self, record->u.CLEARED.peer); break;
     case TRACE_SELF_STATE: take_state(self, record); break;
     case TRACE_SELF_REPL: track->syncs = record->u.SELF_REPL.link >= REPL_SYNC; break;
-    case TRACE_SERVER_CONDITION: take_condition(self, record); break;
+    case TRACE_SERVER_CONDITION:
+        set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);
+        break;
     case TRACE_ROLE_CHANGED: take_role(self, record); break;
     case TRACE_WRITES_DISCARDED: take_discard(self, record); break;
     default: break;

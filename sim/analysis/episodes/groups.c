@@ -43,6 +43,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
         return last == EPISODE_HEALING || last == EPISODE_FAILOVER || is_soon;
     if (event->verb == VERB_MINORITY && last == EPISODE_DETECTION) return is_soon || repeats;
     if (kind == EPISODE_DETECTION && opener->verb == VERB_MINORITY && is_soon) return true;
+    if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAILOVER && is_soon) return true;
     if (event->verb == VERB_MIGRATED) return last == EPISODE_MIGRATION || is_soon;
     switch (kind) {
     case EPISODE_FAULT: return is_soon && (last == EPISODE_FAULT || opener->verb == VERB_PAUSE);
@@ -77,9 +78,12 @@ static void plan_explanation(Episodes *self, Verb verb)
 {
     EpisodeKind kind = template_verb(verb)->kind;
     if (verb == VERB_CAUSE || kind >= EPISODE_SAY) return;
-    self->explain_at = self->now.time + EXPLAIN_DELAY;
-    if (kind == EPISODE_FAULT) self->explain_at += 2 * node_timeout(self);
-    if (verb == VERB_SUSPECT || verb == VERB_MUTUAL) self->explain_at += node_timeout(self);
+    SimTime due = self->now.time + EXPLAIN_DELAY, *timer = &self->timers[TIMER_EXPLAIN];
+    bool is_progress = kind == EPISODE_DETECTION || kind == EPISODE_FAILOVER ||
+                       verb == VERB_COVERAGE || verb == VERB_MINORITY;
+    if (kind == EPISODE_FAULT) due += 2 * node_timeout(self);
+    if (verb == VERB_SUSPECT || verb == VERB_MUTUAL) due += node_timeout(self);
+    if (is_progress || *timer == SIM_TIME_NEVER || due > *timer) *timer = due;
 }
 
 void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number)

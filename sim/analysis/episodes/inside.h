@@ -108,6 +108,13 @@ typedef struct Explanation {
     bool needs_repair;
 } Explanation;
 
+typedef enum EpisodeTimer {
+    TIMER_CONDITIONS,
+    TIMER_HANDOVER,
+    TIMER_EXPLAIN,
+    TIMER_COUNT
+} EpisodeTimer;
+
 struct Episodes {
     const Trace *trace;
     Metrics *metrics;
@@ -125,9 +132,9 @@ struct Episodes {
     HostBits majority; /* the nodes that reach a quorum, if knows_majority */
     bool knows_majority;
     uint64_t formed; /* the record at which the first node has joined a cluster; 0: none has */
-    SimTime detected_until; /* silences that began before this have their detection */
-    uint64_t outage_verbs;  /* those that have had a group since the last fault or repair */
-    SimTime explain_at, handover_due;
+    SimTime detected_until;      /* silences that began before this have their detection */
+    uint64_t outage_verbs;       /* those that have had a group since the last fault or repair */
+    SimTime timers[TIMER_COUNT]; /* SIM_TIME_NEVER: not set */
     ARRAY_OF(Explanation) explanations;
     uint64_t explained_causes, explained_records;
     RunEvent forgetting; /* to be confirmed by a later instant; seq 0: none */
@@ -166,6 +173,7 @@ HostBits roles_majority(const TraceState *state); /* the running nodes that reac
 
 /* events_*.c. The facts have read the record; roles_take has not. */
 void node_events_take(Episodes *self, const TraceRecord *record);
+void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);
 void admin_events_take(Episodes *self, const TraceRecord *record);
 void client_events_take(Episodes *self, const TraceRecord *record);
@@ -190,9 +198,9 @@ typedef struct Clause {
     uint64_t n, m;
     SimSpan t;
     const char *text, *state;
-    Text buffer;     /* may hold `text` */
-    uint32_t times;  /* the events, if a host has several */
-    bool is_pronoun; /* the sentence before it has named `who` */
+    Text buffer;    /* may hold `text` */
+    uint32_t times; /* the events, if a host has several */
+
     bool is_paired, names_zones;
     uint32_t more_links; /* network faults that the sentence leaves out */
     uint32_t names_max;  /* 0: NAMES_MAX */

@@ -40,10 +40,22 @@ static bool is_cut_from_side(const Network *net, HostId client, uint32_t side)
     return true;
 }
 
+static bool is_within_a_side(const Network *net, const NetRuleState *rule)
+{
+    uint32_t sides = 0;
+    for (uint32_t i = 0; i < net->host_count; i++)
+        if (!bitset_has(net->outside.words, i) &&
+            (bitset_has(rule->from, i) || bitset_has(rule->to, i)))
+            sides |= 1U << net->side_of[i];
+    return sides != 3;
+}
+
 /* The smaller side is the subject. A client that reaches both sides is not named. */
 static void describe_two_sides(const Network *net, Clause *clause)
 {
     uint32_t small = net->weights[1] < net->weights[0];
+    for (uint32_t i = 0; i < net->rules.count; i++)
+        clause->more_links += is_within_a_side(net, &net->rules.items[i]);
     for (uint32_t i = 0; i < net->host_count; i++) {
         if (net->roles[i] == HOST_ABSENT) continue;
         bool is_client = net->roles[i] >= HOST_IDLE;

@@ -86,26 +86,27 @@ static bool append_open_slot(const Episodes *self, const TraceState *state, Text
 
 bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
 {
-    Clause down = {.seq = state->seq, .names_zones = true}, frozen = down, cut = down, other = down;
+    static const Sentence sentences[FAULT_NETWORK] = {
+        [FAULT_EXIT] = SENTENCE_STILL_DOWN,      [FAULT_FREEZE] = SENTENCE_STILL_FROZEN,
+        [FAULT_SLOW] = SENTENCE_STILL_SLOW,      [FAULT_DISK_FULL] = SENTENCE_STILL_FULL,
+        [FAULT_DISK_SLOW] = SENTENCE_STILL_DISK, [FAULT_CLOCK] = SENTENCE_STILL_CLOCK};
+    Clause clause = {.seq = state->seq, .names_zones = true, .n = state->rules.count};
     uint8_t roles[HOSTS_MAX];
     roles_at(self, state->seq, roles);
-    find_cut_off(state, roles, &cut.who);
-    for (uint32_t i = 0; i < self->facts->faults.all.count; i++) {
-        const Fault *fault = &self->facts->faults.all.items[i];
-        if (!fault_is_active(fault, state->seq) || fault->planned != PLANNED_NONE ||
-            (!fault->rule && roles[fault->host] == HOST_ABSENT))
-            continue;
-        if (fault->kind == FAULT_EXIT) bitset_add(down.who.words, fault->host);
-        if (fault->kind == FAULT_FREEZE) bitset_add(frozen.who.words, fault->host);
-        other.n++;
+    find_cut_off(state, roles, &clause.who);
+    if (append_if_any(self, SENTENCE_STILL_CUT, &clause, out)) return true;
+    for (uint32_t kind = FAULT_EXIT; kind < FAULT_NETWORK; kind++) {
+        for (uint32_t i = 0; i < self->facts->faults.all.count; i++) {
+            const Fault *fault = &self->facts->faults.all.items[i];
+            if ((uint32_t)fault->kind == kind && fault_is_active(fault, state->seq) &&
+                fault->planned == PLANNED_NONE && roles[fault->host] != HOST_ABSENT)
+                bitset_add(clause.who.words, fault->host);
+        }
+        if (append_if_any(self, sentences[kind], &clause, out)) return true;
     }
-    if (append_if_any(self, SENTENCE_STILL_CUT, &cut, out) ||
-        append_if_any(self, SENTENCE_STILL_DOWN, &down, out) ||
-        append_if_any(self, SENTENCE_STILL_FROZEN, &frozen, out) ||
-        append_open_slot(self, state, out))
-        return true;
-    if (other.n > 0) template_fill(self, template_text(SENTENCE_STILL_FAULTY), &other, out);
-    return other.n > 0;
+    if (clause.n == 0) return append_open_slot(self, state, out);
+    template_fill(self, template_text(SENTENCE_STILL_LINK), &clause, out);
+    return true;
 }
 
 static void append_cost(const Episodes *self, const ClientImpact *impact, Caption *out)
@@ -137,6 +138,9 @@ void state_text_end(Episodes *self, const TraceState *state, Caption *out)
                      &(Clause){.text = text_chars(&rest)}, &out->event);
     } else if (now.effect.size > 0) {
         template_sentence(self, "{text}", &(Clause){.text = text_chars(&now.effect)}, &out->event);
+        if (state_text_fault(self, state, &rest) &&
+            template_length(&out->event) + rest.size < LINE_LENGTH)
+            template_sentence(self, "{text}.", &(Clause){.text = text_chars(&rest)}, &out->event);
     } else {
         state_text_start(self, state, &out->event);
     }

@@ -1,8 +1,9 @@
 /* template.c -- fills in the texts of sentences.def.
  *
- * {who} and {other} are hosts: whole zones, up to four names, or else a count. {who+} also says which are primaries, and
- * {who-} has no markup. {n}, {m}, {t}, {text} and {state} are the other values of a Clause. {a/b} is `a` if {who} is
- * singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n} and {m}. */
+ * {who} and {other} are hosts: whole zones, up to four names, or else a count. {who+} also says which are primaries,
+ * {who-} has no markup, and {other&} repeats "from" before its clients. {n}, {m}, {t}, {text} and {state} are the other
+ * values of a Clause. {a/b} is `a` if {who} is singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n}
+ * and {m}. */
 #include "sim/analysis/episodes/inside.h"
 
 #include <string.h>
@@ -145,8 +146,9 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
     bool is_named = subject->zone_count == 0 && subject->node_count <= most;
     uint32_t items =
         is_named ? subject->node_count : subject->zone_count + (subject->zone_count == 0);
-    Listing list = {state, out, form == '-' ? "" : "*",
-                    items + (subject->client_count <= most ? subject->client_count : 1)};
+    uint32_t clients = subject->client_count <= most ? subject->client_count : 1;
+    bool is_one_list = items == 0 || (form != '&' && subject->zone_count <= 1);
+    Listing list = {state, out, form == '-' ? "" : "*", items + (is_one_list ? clients : 0)};
     if (is_named) {
         if (form == '+' && noun && items > 0 && subject->client_count == 0)
             text_append(out, "%s ", noun);
@@ -160,6 +162,10 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
         if (i == 0) text_append(out, subject->zone_count == 1 ? "zone " : "zones ");
         template_escape(trace_text(subject->zones[i]), out);
         end_item(&list);
+    }
+    if (!is_one_list && clients > 0) {
+        text_append(out, form == '&' ? " and from " : ", and ");
+        list.left = clients;
     }
     if (subject->client_count <= most) list_names(&list, subject->clients, subject->client_count);
     else text_append(out, "%s clients", count_text(subject->client_count).chars);
@@ -197,12 +203,12 @@ static void append_value(const TraceState *state, Slice braces, const Subject su
         else text_append(out, "%s s", impact_seconds(clause->t).chars);
     } else if (slice_is(braces, "text") || slice_is(braces, "state")) {
         text_append(out, "%s", braces.chars[0] == 't' ? clause->text : clause->state);
-    } else if (slice_is(braces, "other")) {
+    } else if (slice_is(braces, "other") || slice_is(braces, "other&")) {
         const Subject *other = &subjects[1];
         if (clause->names_zones && other->zone_count == 0 && other->node_count > most &&
             other->rest > 0 && other->rest == subjects[0].node_count)
             text_append(out, "the other ");
-        append_subject(state, other, most, '}', out);
+        append_subject(state, other, most, braces.chars[strlen("other")], out);
     } else {
         append_subject(state, &subjects[0], most, braces.chars[strlen("who")], out);
     }
@@ -221,9 +227,7 @@ void template_fill(const Episodes *self, const char *text, const Clause *clause,
             continue;
         }
         Slice braces = {at + 1, (uint32_t)strcspn(at + 1, "}")};
-        if (at == text && clause->is_pronoun && slice_is(braces, "who"))
-            text_append(out, is_plural(&subjects[0]) ? "they" : "it");
-        else if (!append_choice(braces, subjects, clause, out))
+        if (!append_choice(braces, subjects, clause, out))
             append_value(state, braces, subjects, clause, out);
         at += braces.size + 1;
     }

@@ -1,0 +1,237 @@
+/* test_episodes.c -- the episodes of a run: their order, their sentences, and that these are true. */
+#include "sim/analysis/episodes/episodes.h"
+#include "sim/base/count.h"
+#include "sim/trace/client_end.h"
+#include "sim/trace/pending.h"
+#include "tests/support/depth.h"
+#include "tests/support/stories.h"
+
+#include <CUnit/CUnit.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+void test_episodes_suite(void);
+
+#define HANGS   (400 * SIM_MS) /* WAITING_MIN and one sampling interval */
+#define MOMENTS 40U
+
+static Episodes *episodes_of(const Trace *trace)
+{
+    Episodes *episodes = episodes_create(trace);
+    episodes_update(episodes, (Moment){trace_count(trace), trace_end(trace)}, true);
+    return episodes;
+}
+
+/* One line for each episode, without markup. */
+static void append_story(const Trace *trace, Episodes *episodes, Text *out)
+{
+    TraceState state;
+    Caption caption = {0};
+    uint32_t count;
+    const Episode *list = episodes_list(episodes, &count);
+    state_init(&state, NULL);
+    for (uint32_t i = 0; i < count; i++) {
+        trace_state_at(trace, list[i].shown.seq, &state);
+        episodes_caption_of(episodes, i, &state, &caption);
+        CU_ASSERT_TRUE(caption.event.size > 0 && list[i].label[0] != '\0');
+        text_append(&caption.event, " %s\n", text_chars(&caption.effect));
+        for (const char *at = text_chars(&caption.event); *at; at++)
+            if (*at != '*') text_append_bytes(out, at, 1);
+    }
+    caption_deinit(&caption);
+    state_deinit(&state);
+}
+
+/* --- sentences --- */
+
+static const struct {
+    const char *options, *actions;
+    const char *parts; /* in this order, separated by | */
+} STORIES[] = {
+    {"", "c.n1:kill() wait '8s' c.n1:restart()",
+     "3 primaries share all 16,384 slots, with 3 replicas.|Primary n1 crashes. Requests for 33% of "
+     "the slots are refused|"
+     "n1 is suspected|n1 is marked FAIL|No request of shop|n5 wins the election and replaces "
+     "n1|shop is served again|"
+     "but n1 is still down|n1 restarts, then becomes a replica|every primary has a replica"},
+    {"", "isolate { c.n1, shop } wait '8s' heal()",
+     "n1 and shop are cut off from the other 5 nodes.|writes are at risk|The network heals|n1 "
+     "copies its new primary and discards|writes were lost"},
+    {"", "isolate(c.n5)",
+     "Replica n5 is cut off|Every request is served, but n1 has no working replica"},
+    {"", "isolate(shop)",
+     "shop is cut off from all 6 nodes. No request of shop|The outage has not ended"},
+    {"", "cut(c.n2, c.n3)",
+     "The link between n2 and n3 is cut. Every request is served|n2 and n3 are suspected"},
+    {"zones = { 'a', 'b', 'c' }", "isolate 'a'",
+     "Zone a, with 1 primary, is cut off from zones b and c and from shop."},
+    {"", "c.n1:kill() c.n5:kill()", "n1 and n5 crash|are suspected|replica|This needs a repair."},
+    {"", "c.n5:failover()",
+     "n1 hands its 5,461 slots over to n5, as planned. Writes to 33%|n1 now replicates n5|No "
+     "request failed."},
+    {"", "c.n1:freeze() c.n5:failover { takeover = true }",
+     "n1 freezes|`FAILOVER TAKEOVER`, n5 replaces n1 without an election"},
+    {"", "c.n1:call 'CONFIG SET maxmemory 1' wait '3s' c.n1:call 'CONFIG SET maxmemory 0'",
+     "n1 reaches `maxmemory`|Writes for 33% of the slots are refused|n1 accepts writes again"},
+    {"min_replicas_to_write = 1", "",
+     "with 3 replicas. Every request is served.\nAll slots are served"},
+    {"",
+     "local new = node {} c:add_node(new) wait '2s' c:reshard { slots = 10, from = c.n1, to = new "
+     "}",
+     "n7 joins the cluster|n1 gives 10 slots to n7.|but n7 has no working replica"},
+    {"", "c:del_node(c.n5) wait '2s' c.n5:kill()",
+     "n5 leaves the cluster. Every request is served.\nAll slots are served, but n1 has no"},
+    {"", "say 'Now {it} fails.' c.n4:kill() expect(false, 'no')",
+     "Now {it} fails.|Replica n4 crashes|1 expectation failed. All slots"},
+    {"", "for _ = 1, 20 do c.n4:freeze() wait '1.2s' c.n4:thaw() wait '1.2s' end",
+     "Replica n4 freezes|n4 resumes.|n4 freezes (19 times), then resumes (19 times)."},
+};
+
+static bool has_parts(const char *story, const char *parts)
+{
+    for (char part[160]; *parts && story; parts += strlen(part) + (parts[strlen(part)] == '|')) {
+        snprintf(part, sizeof(part), "%.*s", (int)strcspn(parts, "|"), parts);
+        story = strstr(story, part);
+        if (!story) printf("\n  missing: %s", part);
+    }
+    return story != NULL;
+}
+
+static void sentences_name_causes_before_effects(void)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(STORIES); i++) {
+        Text source = {0}, story = {0};
+        text_append(&source,
+                    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed "
+                    "= true, %s }\n"
+                    "local shop = c:client { name = 'shop', rate = 50 } wait '1s' %s wait '8s'",
+                    STORIES[i].options, STORIES[i].actions);
+        ScriptRun run = script_run_whole(text_chars(&source), 1);
+        const Trace *trace = sim_trace(script_sim(run.script));
+        Episodes *episodes = episodes_of(trace);
+
+        append_story(trace, episodes, &story);
+
+        if (!has_parts(text_chars(&story), STORIES[i].parts)) {
+            printf("\n%s", text_chars(&story));
+            CU_FAIL("the story lacks a part");
+        }
+        episodes_destroy(episodes);
+        script_run_close(&run);
+        text_deinit(&source);
+        text_deinit(&story);
+    }
+}
+
+/* --- random runs --- */
+
+/* The times in which a request hangs, from the records of their ends, which a caption cannot know. */
+static void find_hanging(const Trace *trace, Stretches *out)
+{
+    ClientParts parts = {0};
+    PendingRequests pending = {0};
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        ClientOperation operation;
+        trace_get(trace, seq, &record);
+        if (client_operation_ended(&parts, &record, &operation) && operation.took > HANGS)
+            stretches_add(out, record.time - operation.took + HANGS, record.time);
+    }
+    trace_pending(trace, &pending);
+    for (uint32_t i = 0; i < pending.count; i++)
+        if (pending.items[i].begun + HANGS < trace_end(trace))
+            stretches_add(out, pending.items[i].begun + HANGS, trace_end(trace) + 1);
+    array_deinit(NULL, &pending);
+}
+
+static bool is_before(Moment a, Moment b)
+{
+    return a.seq <= b.seq && a.time <= b.time;
+}
+
+static void check_list(const Trace *trace, Episodes *episodes, const char *story)
+{
+    uint32_t count;
+    uint64_t lost = impact_of_trace(trace, SIM_TIME_NEVER).discarded;
+    const Episode *list = episodes_list(episodes, &count);
+    CU_ASSERT_TRUE(count >= 2 && count <= EPISODES_MAX);
+    CU_ASSERT_TRUE(list[0].kind == EPISODE_START && list[count - 1].kind == EPISODE_END);
+    for (uint32_t i = 0; i + 1 < count; i++) {
+        CU_ASSERT_TRUE(is_before(list[i].begin, list[i].shown) &&
+                       is_before(list[i].shown, list[i].end));
+        CU_ASSERT_TRUE(is_before(list[i].end, list[i + 1].begin));
+    }
+    CU_ASSERT_TRUE(!strchr(story, '{') && !strstr(story, "(null)") && !strstr(story, "  ") &&
+                   !strstr(story, " ."));
+    char total[64];
+    snprintf(total, sizeof(total), " %s acknowledged write%s lost.\n", count_text(lost).chars,
+             lost == 1 ? " was" : "s were");
+    CU_ASSERT_EQUAL(strstr(story, total) != NULL, lost > 0);
+}
+
+typedef struct Coverage {
+    uint32_t reassuring, hanging;
+} Coverage;
+
+/* `growing` has read only the records up to each moment. */
+static void check_moments(const Trace *trace, Episodes *whole, Episodes *growing,
+                          Coverage *coverage)
+{
+    TraceState state;
+    Stretches hanging = {0};
+    Caption late = {0}, early = {0};
+    state_init(&state, NULL);
+    find_hanging(trace, &hanging);
+    for (uint32_t i = 1; i <= MOMENTS; i++) {
+        SimTime time = trace_end(trace) * i / MOMENTS;
+        trace_state_at(trace, trace_last_at(trace, time), &state);
+        episodes_update(growing, (Moment){state.seq, time}, i == MOMENTS);
+        episodes_caption_at(growing, &state, time, &early);
+        episodes_caption_at(whole, &state, time, &late);
+        CU_ASSERT_STRING_EQUAL(text_chars(&early.event), text_chars(&late.event));
+        CU_ASSERT_STRING_EQUAL(text_chars(&early.effect), text_chars(&late.effect));
+        bool reassures = strstr(text_chars(&late.effect), "Every request is served") != NULL;
+        bool hangs = stretches_within(&hanging, time, time + 1) > 0;
+        CU_ASSERT_FALSE(reassures && hangs);
+        coverage->reassuring += reassures;
+        coverage->hanging += hangs;
+    }
+    caption_deinit(&late);
+    caption_deinit(&early);
+    array_deinit(NULL, &hanging);
+    state_deinit(&state);
+}
+
+static void captions_of_random_runs_are_true(void)
+{
+    Coverage coverage = {0};
+    for (uint64_t seed = 1; seed <= test_depth(40, 400); seed++) {
+        unsigned failures = CU_get_number_of_failures();
+        ScriptRun run = story_run(seed);
+        const Trace *trace = sim_trace(script_sim(run.script));
+        Episodes *whole = episodes_of(trace), *growing = episodes_create(trace);
+        Text story = {0}, again = {0};
+        append_story(trace, whole, &story);
+        check_list(trace, whole, text_chars(&story));
+        check_moments(trace, whole, growing, &coverage);
+        append_story(trace, growing, &again);
+        CU_ASSERT_STRING_EQUAL(text_chars(&story), text_chars(&again));
+        if (CU_get_number_of_failures() > failures)
+            printf("\n  seed %" PRIu64 ":\n%s", seed, text_chars(&story));
+        text_deinit(&story);
+        text_deinit(&again);
+        episodes_destroy(whole);
+        episodes_destroy(growing);
+        script_run_close(&run);
+    }
+    CU_ASSERT_TRUE(coverage.reassuring > 100 && coverage.hanging > 100);
+}
+
+void test_episodes_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("episodes", NULL, NULL);
+    CU_add_test(suite, "sentences", sentences_name_causes_before_effects);
+    CU_add_test(suite, "random runs", captions_of_random_runs_are_true);
+}
