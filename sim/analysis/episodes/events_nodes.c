@@ -189,7 +189,9 @@ static void read_condition(Episodes *self, HostId host)
         if (!(process->observed.condition & rows[i].flags) ||
             (rows[i].verb == VERB_PAUSE && is_planned))
             continue;
-        track->conditions |= rows[i].flags;
+        /* At the start, no replica has acknowledged anything yet. */
+ if (rows[i].verb == VERB_NOREPLICAS && self->groups.count == 1 && (self->creation > 0 || self->now.time < SIM_SEC)) continue;
+track->conditions |= rows[i].flags;
         if (!(before & rows[i].flags)) add(self, rows[i].verb, host);
     }
     if (before && !track->conditions && serves) add(self, VERB_RESUME, host);

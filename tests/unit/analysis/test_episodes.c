@@ -81,7 +81,7 @@ static const struct {
      "local new = node {} c:add_node(new) wait '2s' c:reshard { slots = 10, from = c.n1, to = new "
      "}",
      "n7 joins the cluster|n1 gives 10 slots to n7.|but n7 has no working replica"},
-    {"", "c:del_node(c.n5) wait '2s' c.n5:kill()",
+    {"", "c:del_node(c.n5) wait '2s' find('n5'):kill()",
      "n5 leaves the cluster. Every request is served.\nAll slots are served, but n1 has no"},
     {"", "say 'Now {it} fails.' c.n4:kill() expect(false, 'no')",
      "Now {it} fails.|Replica n4 crashes|1 expectation failed. All slots"},
