@@ -80,7 +80,7 @@ static void count_failures(Episodes *self, uint64_t count)
 
 static void count_redirects(Episodes *self, uint64_t count)
 {
-    if (self->migrating.count > 0)
+    if (groups_last(self)->verbs & VERB_BIT(VERB_MIGRATE))
         add_sample(self, &self->redirects, last_of(&self->redirects).value + count);
 }
 

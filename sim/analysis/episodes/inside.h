@@ -145,7 +145,7 @@ struct Episodes {
     ClientParts client_parts;
     uint64_t failed;
     Samples failures;  /* their times, a few each second */
-    Samples redirects; /* running totals, during migrations */
+    Samples redirects; /* running totals, in the groups of migrations */
     Samples latencies; /* the highest of a group so far */
 };
 

@@ -160,7 +160,8 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
     }
     for (uint32_t i = 0; i < subject->zone_count; i++) {
         if (i == 0) text_append(out, subject->zone_count == 1 ? "zone " : "zones ");
-        template_escape(trace_text(subject->zones[i]), out);
+        const char *zone = subject->zones[i];
+        template_escape(trace_text(strncmp(zone, "zone ", 5) == 0 ? zone + 5 : zone), out);
         end_item(&list);
     }
     if (!is_one_list && clients > 0) {
