@@ -14,7 +14,7 @@ typedef struct Checker {
     const char *file;
     uint64_t seed;
     const char *state; /* of the beat, for reports */
-    uint32_t frames, failures;
+    uint32_t frames, probes, failures;
     ARRAY_OF(uint64_t) reported; /* hashes: a failure is printed once for each beat */
 } Checker;
 
@@ -38,6 +38,14 @@ void check_shapes(Checker *checker, const Diagram *still);
 /* truth.c. The model stands at the moment of the still. */
 void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
+
+/* bands.c: runs a scenario without beats to its end. Planned work must not look like harm. */
+void check_bands(Checker *checker, bool is_planned);
+const DiagramObject *band_around(const Diagram *still,
+                                 const DiagramObject *object); /* NULL: none */
+
+/* probes.c: each range, or in a large cluster one for each bar and state. `sim` is at the moment of the still. */
+void check_probes(Checker *checker, const Diagram *still, Sim *sim);
 
 /* faults.c */
 typedef struct FaultOptions {

@@ -7,6 +7,7 @@
  *   build/beats FILE --area portrait|narrow [--pictures PREFIX]
  *                                           only the figures, as a page lays them out on a phone. It can
  *                                           write the last frame of each beat. Also with --faults and --strip.
+ *   build/beats FILE --bands any|planned    the bands of the cluster figure at each episode instead
  *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
  *                                           after its open question; of a turn, the scenes of its solution.
@@ -236,12 +237,13 @@ int main(int argc, char **argv)
     static App app;
     static const char usage[] = "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
                                 "[--share K] [--pictures PREFIX]] "
+                                "[--bands any|planned] "
                                 "[--area portrait|narrow] [--times] [--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
     uint32_t seeds = 1, strip = 0;
     FaultOptions faults = {0};
-    const char *prefix = NULL;
+    const char *prefix = NULL, *bands = NULL;
     bool measures = false;
     Rect area = {0};
     for (int i = 2; i < argc; i += 2) {
@@ -251,6 +253,8 @@ int main(int argc, char **argv)
             seeds = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--faults") == 0) {
             faults.one_in = (uint32_t)strtoul(value, NULL, 10);
+        } else if (value && strcmp(argv[i], "--bands") == 0) {
+            bands = value;
         } else if (value && strcmp(argv[i], "--share") == 0) {
             faults.share = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--pictures") == 0) {
@@ -282,6 +286,11 @@ int main(int argc, char **argv)
     for (checker.seed = 1; checker.seed <= seeds; checker.seed++) {
         options.source.seed = checker.seed;
         if (!app_open(&app, argv[1], &options, &err)) return refuse(err.text);
+        if (bands) {
+            check_bands(&checker, strcmp(bands, "planned") == 0);
+            app_close(&app);
+            continue;
+        }
         app_resize(&app, (int)size.w, (int)size.h, 1);
         lesson_set_bare(&app, area);
         if (walkthrough_open(&app)) {
@@ -300,6 +309,7 @@ int main(int argc, char **argv)
         else if (!prefix) check_lesson(&checker);
         app_close(&app);
     }
+    if (bands) printf("%u probes\n", checker.probes);
     if (!prefix && !measures)
         printf("%s: %u frames, %u failures\n", text_file_name(argv[1]), checker.frames,
                checker.failures);

@@ -155,15 +155,15 @@ static void zones_are_rows_and_each_island_is_a_side(void)
     bench_close(&bench);
 }
 
-static void a_large_cluster_has_a_stack_that_counts_the_rest(void)
+static void a_large_cluster_is_drawn_whole(void)
 {
     Bench bench;
     bench_open(&bench, "local c = cluster { primaries = 30, replicas = 1, formed = true }\n"
                        "beat 'Watch *n20*.' c.n45:kill() wait '10ms'\n");
     const Diagram *still = still_of_beat(&bench, 1);
-    CU_ASSERT(still_count(still, OBJECT_NODE) == 6 &&
-              diagram_find(still, OBJECT_NODE, HOST_NONE, "n20"));
-    CU_ASSERT(still_has_text(still, "54 more nodes") && still_has_text(still, "1 crashed"));
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 60 && still_has_text(still, "60 nodes, 1 down"));
+    CU_ASSERT(still_has_text(still, "n20") && still_has_text(still, "n45") &&
+              !still_has_text(still, "n21"));
     bench_close(&bench);
 }
 
@@ -286,7 +286,7 @@ void test_figure_cluster_suite(void)
     CU_ADD_TEST(suite, a_request_stops_at_a_partition);
     CU_ADD_TEST(suite, a_blocked_port_is_named_on_request);
     CU_ADD_TEST(suite, zones_are_rows_and_each_island_is_a_side);
-    CU_ADD_TEST(suite, a_large_cluster_has_a_stack_that_counts_the_rest);
+    CU_ADD_TEST(suite, a_large_cluster_is_drawn_whole);
     CU_ADD_TEST(suite, clusters_have_their_own_bars_and_a_small_range_is_named);
     CU_ADD_TEST(suite, an_operation_shows_only_commands_that_change_the_cluster);
     CU_ADD_TEST(suite, a_node_with_scattered_slots_is_named_in_its_ranges);

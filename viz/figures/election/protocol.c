@@ -113,6 +113,9 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, const Failove
         uint16_t flag = failover_flag(model, viewer, node.host);
         float timer = has_timers ? timer_of(input, failover, node.host) : -1;
         if (failover->is_inside && !facts->is_primary) continue;
+        /* Bands have no room for more, and their marks without names have none at all. */
+        if (node.zoom > 0 || (diagram->is_dense && flag && node.host != failover->subject))
+            continue;
         if (flag) draw_flag(diagram, node.host, flag, node.bounds, room);
         else if (timer >= 0) draw_timer(diagram, node.host, node.bounds, timer);
         if (facts->deadline == DEADLINE_VOTES && !figure_lists(input, "hide", "votes"))
@@ -204,7 +207,7 @@ static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInp
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         HostId host = diagram->objects.items[i].host;
         if (diagram->objects.items[i].kind != OBJECT_NODE || host >= model->hosts.count ||
-            !model->hosts.items[host].is_primary)
+            !model->hosts.items[host].is_primary || diagram->objects.items[i].zoom > 0)
             continue;
         Arrow arrow = ballot_of(input, election, host);
         bool may_answer = is_open && figure_is_voter(model, host) &&

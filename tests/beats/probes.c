@@ -1,0 +1,91 @@
+/* probes.c -- real writes on a branch get what the slot bars show; see checks.h. */
+#include "tests/beats/checks.h"
+
+#include "sim/trace/file.h"
+#include "sim/world/branch.h"
+#include "tests/cluster/facts/probe.h"
+
+/* The client whose line is nearest above a bar, or else a running node of its band; HOST_NONE. */
+static HostId sender_of(const Diagram *still, const TraceState *state, const DiagramObject *range)
+{
+    const DiagramObject *band = band_around(still, range), *client = NULL;
+    HostId node = HOST_NONE;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (!diagram_is_host(object) || band_around(still, object) != band) continue;
+        if (object->kind == OBJECT_CLIENT && object->bounds.y < range->bounds.y) client = object;
+        bool is_on_side =
+            diagram_find(still, OBJECT_PARTITION, HOST_NONE, NULL) || state->rules.count == 0;
+        if (node == HOST_NONE && is_on_side && state_runs_node(&state->hosts.items[object->host]))
+            node = object->host;
+    }
+    return client ? client->host : node;
+}
+
+static HostId entry_of(const TraceState *state, SlotRequest request, HostId drawn)
+{
+    const ClientMap *map = &state->hosts.items[request.from].client_map;
+    HostId entry = HOST_NONE;
+    for (uint32_t i = 0; i < map->count && map->items[i].first <= request.slot; i++)
+        entry = map->items[i].host;
+    return entry == HOST_NONE ? drawn : entry;
+}
+
+/* Over such a link, a reply can come after the timeout of a probe. */
+static bool has_slow_link(const TraceState *state, HostId host)
+{
+    for (uint32_t i = 0; i < state->rules.count; i++) {
+        const NetRuleState *rule = &state->rules.items[i];
+        if ((rule->latency > BLOCKED_MIN / 4 || rule->loss_ppm > 0) &&
+            (bitset_has(rule->from, host) || bitset_has(rule->to, host)))
+            return true;
+    }
+    return false;
+}
+
+static bool shows(const DiagramObject *range, RequestResult result)
+{
+    if (result == RESULT_SERVED)
+        return range->state == RANGE_SERVED || range->state == RANGE_AT_RISK;
+    return result_is_wait(result) ? range->state == RANGE_WAITING || range->state == RANGE_PAUSED
+                                  : range->state == RANGE_REFUSED;
+}
+
+static void probe_range(Checker *checker, const Diagram *still, Sim *sim, const TraceState *state,
+                        const DiagramObject *range)
+{
+    SlotRequest request = {sender_of(still, state, range), range->last_slot, ACCESS_WRITE};
+    if (request.from == HOST_NONE || has_slow_link(state, range->host)) return;
+    HostId entry = entry_of(state, request, range->host);
+    SlotResult real = probe_send(sim, state, request, entry);
+    checker->probes++;
+    if (shows(range, real.result)) return;
+    if (shows(range, service_through(state, request, entry).result) &&
+        probe_becomes_true(sim, state, request, entry, real))
+        return;
+    report(checker, "slot %u is drawn as %s, but for %s its node %s", request.slot,
+           range_word((RangeState)range->state), state->hosts.items[request.from].name,
+           real.result < RESULT_COUNT ? service_predicate(real.result) : "fails");
+}
+
+void check_probes(Checker *checker, const Diagram *still, Sim *sim)
+{
+    SimImage *image = sim_save(sim);
+    TraceState state;
+    uint32_t probed = 0; /* the states of the present bar */
+    state_init(&state, NULL);
+    trace_state_at(sim_trace(sim), trace_count(sim_trace(sim)), &state);
+    for (uint32_t i = 1; i < still->objects.count; i++) {
+        const DiagramObject *range = &still->objects.items[i];
+        if (range->bounds.y != range[-1].bounds.y) probed = 0;
+        if (range->kind != OBJECT_RANGE || range->state < RANGE_SERVED || range->host == HOST_NONE)
+            continue;
+        if (state.hosts.count > 20 && probed & 1U << range->state) continue;
+        probed |= 1U << range->state;
+        sim_mark_branch(sim);
+        probe_range(checker, still, sim, &state, range);
+        sim_load(sim, image);
+    }
+    state_deinit(&state);
+    sim_image_destroy(image);
+}
