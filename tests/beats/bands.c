@@ -3,6 +3,7 @@
 
 #include "lua/eval/redis_script.h"
 #include "sim/analysis/episodes/episodes.h"
+#include "sim/trace/record.h"
 #include "sim/world/branch.h"
 #include "viz/draw/contrast.h"
 #include "viz/figures/cluster/figure.h"
@@ -187,9 +188,10 @@ static void check_episode(BandCheck *self, Model *model, const Episode *episode)
     model_seek(model, time);
     figure_input_follow(&self->input, 0);
     self->input.begin = episode->begin;
+    Error err;
     if (self->replay &&
-        !sim_replay_commands(self->replay, model->trace, &self->replayed, time, NULL))
-        report(self->checker, "the replay fails");
+        !sim_replay_commands(self->replay, model->trace, &self->replayed, time, &err))
+        report(self->checker, "the replay fails: %s", err.text);
     if (self->replay) sim_run_until(self->replay, time);
     for (size_t i = 0; i < THEME_COUNT * ARRAY_LENGTH(areas); i++) {
         self->checker->app->ui.theme = (ThemeName)(i % THEME_COUNT);
@@ -214,6 +216,10 @@ void check_bands(Checker *checker, bool is_planned)
     config.scripts = redis_script_engine();
     if (app->index.facts->outline.hosts.count <= PROBED_NODES)
         self.replay = sim_create(&config, NULL);
+    /* Commands refer to the numbers of records, so the replay must write the same ones. */
+    if (self.replay &&
+        records_between(&app->index.records, TRACE_REPLICA_BEHIND, 0, UINT64_MAX).count > 0)
+        sim_tell_lag(self.replay);
 
     Episodes *episodes = episodes_create(trace);
     uint32_t count;

@@ -5,8 +5,8 @@
 #include "sim/world/branch.h"
 #include "tests/cluster/facts/probe.h"
 
-/* The client whose line is nearest above a bar, or else a running node of its band; HOST_NONE. */
-static HostId sender_of(const Diagram *still, const TraceState *state, const DiagramObject *range)
+/* The client whose line is nearest above a bar, or else the first node of its band; HOST_NONE. */
+static HostId sender_of(const Diagram *still, const DiagramObject *range)
 {
     const DiagramObject *band = band_around(still, range), *client = NULL;
     HostId node = HOST_NONE;
@@ -14,12 +14,33 @@ static HostId sender_of(const Diagram *still, const TraceState *state, const Dia
         const DiagramObject *object = &still->objects.items[i];
         if (!diagram_is_host(object) || band_around(still, object) != band) continue;
         if (object->kind == OBJECT_CLIENT && object->bounds.y < range->bounds.y) client = object;
-        bool is_on_side =
-            diagram_find(still, OBJECT_PARTITION, HOST_NONE, NULL) || state->rules.count == 0;
-        if (node == HOST_NONE && is_on_side && state_runs_node(&state->hosts.items[object->host]))
-            node = object->host;
+        if (node == HOST_NONE && object->kind == OBJECT_NODE) node = object->host;
     }
     return client ? client->host : node;
+}
+
+/* A new client. In a partition, it reaches what that node reaches. */
+static HostId add_client_beside(Checker *checker, Sim *sim, HostId node)
+{
+    const Model *model = checker->model;
+    const NetRuleState *rules = model->state.rules.items;
+    Command add = {
+        .kind = CMD_CLIENT_ADD, .host = HOST_NONE, .u.add = {.name = "probe", .ip = 0x0A070001}};
+    Command cut = {.kind = CMD_RULE_ADD, .host = HOST_NONE, .u.rule = {.id = 9999, .cut = true}};
+    uint32_t client = 0, count = model->state.rules.count;
+    bool is_added = sim_submit(sim, &add, &client, NULL), is_cut = false;
+    bitset_add(cut.u.rule.from, client);
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        if (!rules_cut_path(rules, count, node, (HostId)i) &&
+            !rules_cut_path(rules, count, (HostId)i, node))
+            continue;
+        bitset_add(cut.u.rule.to, i);
+        is_cut |= state_in_cluster(&model->state.hosts.items[i]) &&
+                  model->hosts.items[i].island != model->hosts.items[node].island;
+    }
+    if (!is_added || (is_cut && !sim_submit(sim, &cut, &count, NULL)))
+        report(checker, "no client can be added");
+    return (HostId)client;
 }
 
 static HostId entry_of(const TraceState *state, SlotRequest request, HostId drawn)
@@ -54,10 +75,13 @@ static bool shows(const DiagramObject *range, RequestResult result)
 static void probe_range(Checker *checker, const Diagram *still, Sim *sim, const TraceState *state,
                         const DiagramObject *range)
 {
-    SlotRequest request = {sender_of(still, state, range), range->last_slot, ACCESS_WRITE};
+    SlotRequest request = {sender_of(still, range), range->last_slot, ACCESS_WRITE};
     if (request.from == HOST_NONE || has_slow_link(state, range->host)) return;
     HostId entry = entry_of(state, request, range->host);
-    SlotResult real = probe_send(sim, state, request, entry);
+    SlotRequest sent = request;
+    if (state->hosts.items[request.from].status != PROCESS_NEVER)
+        sent.from = add_client_beside(checker, sim, request.from);
+    SlotResult real = probe_send(sim, state, sent, entry);
     checker->probes++;
     if (shows(range, real.result)) return;
     if (shows(range, service_through(state, request, entry).result) &&

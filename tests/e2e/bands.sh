@@ -30,4 +30,4 @@ passes "$root/tests/beats/large.lua" --bands any --set primaries="$primaries"
 
 "$beats" "$root/tests/scenarios/plain/one-way-6.lua" --bands planned >out
 holds "the colour of harm is not found in a partition" grep -q 'colour of harm' out
-verdict
+verdict "bands"

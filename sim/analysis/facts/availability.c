@@ -47,7 +47,7 @@ static void read_entries(Survey *self, HostId from, HostId observer)
         for (uint32_t slot, end = 0; next_range(state, slots, &slot, &end);)
             while (slot < end) self->entry[slot++] = state->nodes.items[node].host;
     }
-    if (from == HOST_NONE) return;
+    if (from >= state->hosts.count) return;
     const ClientMap *map = &state->hosts.items[from].client_map;
     for (uint32_t i = 0; i < map->count; i++) {
         if (map->items[i].host == HOST_NONE) continue;

@@ -119,14 +119,16 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
     FigureText numbers =
         is_contiguous(segment) ? bands_text("%u" DASH "%u", range.first, range.last) : slots;
     labels[2] = bands_text("%s", word);
-    if (self->holder[range.first] == HOST_NONE &&
+    if (self->holder[range.first] == HOST_NONE && self->sides.items[0].observer != HOST_NONE &&
         (range.result != RESULT_REFUSED && range.state != SERVICE_WAITING)) {
         labels[0] = bands_text("%s: no owner", numbers.chars);
         labels[2] = bands_text("no owner");
-    } else if (self->detail == DETAIL_GROUPED || !name[0]) {
+    } else if (self->detail == DETAIL_GROUPED ||
+               (!name[0] && (range.state != SERVICE_SERVED || self->is_zoomed))) {
         labels[1] = bands_text("%s: %s", slots.chars, word);
     } else if (range.state != SERVICE_SERVED) {
         labels[1] = bands_text("%s %s", phrases[range.state], name);
+        if (range.result == RESULT_REFUSED) labels[1] = bands_text("%s is down", name);
         if (!is_main(self, segment)) labels[2] = bands_text("%s", name);
         if (self->detail == DETAIL_FULL)
             labels[0] = bands_text("%s: %s", numbers.chars, labels[1].chars);
@@ -138,7 +140,7 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
         labels[2] = bands_text("%s", count_text(segment->slots).chars);
     } else {
         if (self->bands[0].axis.h <= 0 && segment->rect.w >= 130) labels[1] = numbers;
-        if (self->rows == ROWS_ZONES && self->detail != DETAIL_MIXED)
+        if (self->detail == DETAIL_MIXED ? self->columns[0].width >= 36 : self->rows == ROWS_ZONES)
             labels[3] = bands_text("%s", name);
     }
 }
@@ -156,8 +158,11 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
                                                               : 18;
     style.weight = WEIGHT_SEMIBOLD;
     style.align = ALIGN_CENTER;
-    const char *label = bands_fitting(self, style, rect.w - (has_texture ? 16.0F : 10.0F), labels,
-                                      ARRAY_LENGTH(labels));
+    const char *label = bands_fitting(self, style,
+                                      rect.w - (has_texture   ? 16.0F
+                                                : rect.w < 50 ? 2.0F
+                                                              : 10.0F),
+                                      labels, ARRAY_LENGTH(labels));
     if (has_texture && label[0]) {
         float spare = rect.w - diagram_text_width(diagram, style, label);
         draw_rect(&diagram->list, rect_inset(rect, spare / 2 - 6, 0), 0, style.on, STROKE_NONE);

@@ -105,21 +105,28 @@ static FigureText names_text(const Block *block, uint32_t most)
 /* What is wrong with the nodes of a block, in a long and a short form. False: nothing. */
 static bool find_harm(const Bands *self, const Block *block, FigureText texts[2])
 {
-    uint32_t down = 0, frozen = 0, refusing = 0, cut = 0, orphans = 0;
+    uint32_t down = 0, frozen = 0, refusing = 0, cut = 0, orphans = 0, flagged = 0, failed = 0;
     for (uint32_t i = 0; i < block->count; i++) {
         const Member *member = block->items[i],
                      *primary = self->shards.items[member->shard].members;
         down += member->is_silent && member->look.is_down;
         frozen += member->look.is_frozen;
+        flagged += bands_shows_flag(member);
+        failed += bands_shows_flag(member) && member->flag == FLAG_FAIL;
         refusing += member->look.badge == BADGE_REFUSING;
         cut += member->side == 0 && primary->side > 0;
         orphans += primary->look.is_down && primary->is_silent;
     }
     uint32_t count = down > 0 ? down : frozen > 0 ? frozen : refusing;
     const char *word = down > 0 ? "down" : frozen > 0 ? "frozen" : "refusing";
-    if (count > 0) {
-        texts[0] = texts[1] =
-            count == block->count ? bands_text("%s", word) : bands_text("%u %s", count, word);
+    if (count > 0 || flagged > 0) {
+        FigureText flag =
+            failed > 0 ? bands_text("%u marked FAIL", failed) : bands_text("%u suspected", flagged);
+        texts[1] = count == 0              ? flag
+                   : count == block->count ? bands_text("%s", word)
+                                           : bands_text("%u %s", count, word);
+        texts[0] =
+            count > 0 && flagged > 0 ? bands_text("%s, %s", texts[1].chars, flag.chars) : texts[1];
         return true;
     }
     word = cut == block->count ? "cut off" : "down";

@@ -6,13 +6,14 @@
 
 #include <math.h>
 
-#define LANES         (BANDS_MAX * BAND_ROWS_MAX)
-#define MARK_LEAST    12.0F
-#define NODE_GAP      4.0F
-#define FUNNEL_LEAST  8.0F
-#define EXTRA_MAX     128.0F /* that all rows of a band get beyond their need, unless they are zones */
-#define FULL_COLUMN   280.0F /* has room for notes */
-#define ROW_NODES_MAX 8U     /* of one shard, on average */
+#define LANES           (BANDS_MAX * BAND_ROWS_MAX)
+#define MARK_LEAST      12.0F
+#define NODE_GAP        4.0F
+#define FUNNEL_LEAST    8.0F
+#define EXTRA_MAX       190.0F /* that all rows of a band get beyond their need, unless they are zones */
+#define SAMPLE_DISTANCE 7U     /* while nothing is affected, one shard in so many has names */
+#define FULL_COLUMN     280.0F /* has room for notes */
+#define ROW_NODES_MAX   8U     /* of one shard, on average */
 
 typedef struct Attempt {
     float size, mark;
@@ -29,6 +30,7 @@ static uint32_t lane_of(const NodePlace *place)
 static bool needs_name(const Bands *self, const BandShard *shard, const NodePlace *place)
 {
     if (self->detail != DETAIL_MIXED) return true;
+    if (self->is_calm) return place->column % SAMPLE_DISTANCE == 0;
     if (place->is_gap) return place->member == shard->members;
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }

@@ -168,6 +168,9 @@ static float draw_ballot(const Bands *self, const BandSide *side, Rect room)
     if (side->owners == 0 && side->replaced > 0 && !voters.has_quorum)
         texts[0] = side->replaced == 1 ? bands_text("its voter is replaced")
                                        : bands_text("its %u voters are replaced", side->replaced);
+    else if (side->replaced > 0 && !voters.has_quorum)
+        texts[0] = bands_text("%u of its %u voters replaced", side->replaced,
+                              side->replaced + side->owners);
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER};
     const char *text = bands_fitting(self, style, room.w - 18, texts, ARRAY_LENGTH(texts));

@@ -235,6 +235,7 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
     if (lane.h > 0) draw_title(self, column, lane);
     for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
         Rect rect = {lane.x, band->rows[row].y + 1, lane.w, band->rows[row].h - 4};
+        if (self->rows == ROWS_ZONES && rect.h > 70) rect_take_top(&rect, 4);
         if (self->rows == ROWS_ZONES) bands_draw_block(self, &blocks[row], rect, NULL);
         else if (row == 0) draw_roles(self, blocks, rect);
         array_deinit(NULL, &blocks[row]);

@@ -1,6 +1,16 @@
 /* band_key.c -- what the shapes and badges mean; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+void bands_draw_flag(Diagram *diagram, uint16_t flag, Point center)
+{
+    const Theme *colors = &diagram->colors;
+    draw_disc(&diagram->list, center, 10, colors->text, stroke_solid(diagram->background, 2));
+    diagram_text(diagram, center,
+                 (TextStyle){TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = ALIGN_CENTER,
+                             .color = colors->ink, .on = colors->text},
+                 flag == FLAG_FAIL ? "F" : "?");
+}
+
 static bool has_room(const Bands *self, Rect line)
 {
     const Band *band = self->bands;
@@ -38,22 +48,32 @@ void bands_draw_key(const Bands *self)
     Rect header = self->bands[0].header;
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
                  BAND_KEY_HEIGHT};
-    uint32_t badges = 0, roles = 0;
+    uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
     Point at;
     if (!has_room(self, line)) return;
     for (uint32_t i = 0; i < self->places.count; i++) {
         const NodePlace *place = &self->places.items[i];
         if (place->is_named) badges |= 1U << place->member->look.badge;
-        roles |= 1U << place->member->look.role;
+        if (place->is_named && bands_shows_flag(place->member)) flags |= place->member->flag;
+        roles[place->member->look.role] += !place->member->is_replaced;
     }
+    uint32_t primaries = roles[NODE_OWNS_SLOTS], replicas = roles[NODE_REPLICATES];
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "key");
-    if (roles & 1U << NODE_OWNS_SLOTS && add_entry(diagram, &line, "primary", &at))
+    if (primaries > 0 &&
+        add_entry(diagram, &line,
+                  bands_text("%u primar%s", primaries, primaries == 1 ? "y" : "ies").chars, &at))
         draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2, diagram->colors.text3,
                   STROKE_NONE);
-    if (roles & 1U << NODE_REPLICATES && add_entry(diagram, &line, "replica", &at))
+    if (replicas > 0 &&
+        add_entry(diagram, &line, bands_text("%u replica%s", replicas, plural_s(replicas)).chars,
+                  &at))
         draw_disc(&diagram->list, at, 6.5F, COLOR_NONE, stroke_solid(diagram->colors.text3, 2));
     for (Badge badge = BADGE_DOWN; badge <= BADGE_PROMOTED; badge++) {
         if (badges & 1U << badge && add_entry(diagram, &line, meanings[badge], &at))
             symbol_badge(diagram, badge, at, 8);
     }
+    if (flags & FLAG_PFAIL && add_entry(diagram, &line, "suspected", &at))
+        bands_draw_flag(diagram, FLAG_PFAIL, at);
+    if (flags & FLAG_FAIL && add_entry(diagram, &line, "marked FAIL", &at))
+        bands_draw_flag(diagram, FLAG_FAIL, at);
 }

@@ -213,14 +213,14 @@ static void read_migration(Bands *self)
     }
 }
 
-/* A minority suspects all others, so only the first side counts. */
+/* A minority suspects all others, so for a running node of the first side only that side counts. */
 static uint16_t flag_of(const Bands *self, const Member *member)
 {
     const TraceState *state = &self->model->state;
     HostId observer = self->sides.items[0].observer;
     NodeId node = bands_process(self, member)->node;
     if (figure_lists(self->input, "hide", "flags")) return 0;
-    if (self->model->is_belief || (member->is_silent && self->sides.count == 1))
+    if (self->model->is_belief || member->is_silent || member->side > 0)
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
     uint16_t flags = state_belief(state, observer, node)->flags;
@@ -240,7 +240,7 @@ static Badge badge_of(const Bands *self, const Member *member, RequestResult res
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
-/* A node that only replies CLUSTERDOWN is not affected, since usually all others do so too. */
+/* A node that only replies CLUSTERDOWN is not affected while most others do so too. */
 static void judge_member(const Bands *self, Member *member)
 {
     const HostState *process = bands_process(self, member);
@@ -252,11 +252,14 @@ static void judge_member(const Bands *self, Member *member)
     if (self->model->hosts.items[member->look.host].worst_flag)
         member->flag = flag_of(self, member);
     member->look.badge = badge_of(self, member, result);
-    member->is_affected |= member->side > 0 || member->is_replaced || member->is_demoted ||
-                           member->lost > 0 || process->open_slots.count > 0 ||
-                           bitset_has(self->input->named, member->look.host) ||
-                           (member->look.badge &&
-                            (member->look.badge != BADGE_REFUSING || result != RESULT_CLUSTERDOWN));
+    member->is_affected |=
+        member->side > 0 || member->is_replaced || member->is_demoted || member->lost > 0 ||
+        process->open_slots.count > 0 ||
+        (process->observed.at_risk > 0 && member->look.role == NODE_REPLICATES) ||
+        bitset_has(self->input->named, member->look.host) ||
+        (member->look.badge &&
+         (member->look.badge != BADGE_REFUSING || result != RESULT_CLUSTERDOWN ||
+          4 * self->model->states_fail < self->model->states_ok));
 }
 
 static ShardPhase phase_of(const BandShard *shard)
@@ -280,11 +283,13 @@ void bands_find_affected(Bands *self)
 {
     read_changes(self);
     read_migration(self);
+    self->is_calm = true;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
         member->is_affected |=
             self->shards.items[member->shard].slots == 0 && self->owning_shards > 0;
         judge_member(self, member);
+        self->is_calm &= !member->is_affected;
     }
     for (uint32_t i = 0; i < self->shards.count; i++) {
         BandShard *shard = &self->shards.items[i];

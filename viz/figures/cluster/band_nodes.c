@@ -44,7 +44,9 @@ static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lowe
                       const NodePlace *leader)
 {
     Diagram *diagram = self->diagram;
-    const NodePlace *replica = leader && lower->row <= leader->row ? upper : lower;
+    bool points_up =
+        leader ? lower->row <= leader->row : lower->member->look.role != NODE_REPLICATES;
+    const NodePlace *replica = points_up ? upper : lower;
     NodeLook look = replica->member->look;
     Point from = {rect_center(upper->rect).x, rect_bottom(upper->rect) + 3},
           to = {rect_center(lower->rect).x, lower->rect.y - 3};
@@ -55,7 +57,7 @@ static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lowe
         return;
     bool is_broken = !is_replicating(self, replica->member);
     if (self->rows == ROWS_ZONES && look.is_down) return;
-    if (self->rows == ROWS_ZONES && !is_broken && !hands_over &&
+    if (self->rows == ROWS_ZONES && leader && !is_broken && !hands_over &&
         (replica == upper || self->detail != DETAIL_FULL))
         return;
     array_push(NULL, &self->taken,
@@ -116,6 +118,9 @@ void bands_draw_columns(Bands *self)
         if (places[i].is_gap) draw_gap(self, &places[i]);
         else bands_draw_member(self, places[i].member, places[i].rect, places[i].is_named);
         Rect rect = places[i].rect;
+        if (places[i].is_named && bands_shows_flag(places[i].member) && !self->is_overview)
+            bands_draw_flag(self->diagram, places[i].member->flag,
+                            (Point){rect_right(rect) - 5, rect_bottom(rect) - 3});
         float badge = places[i].member->look.badge ? rect.h / 6 : 0;
         array_push(NULL, &self->taken,
                    (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});

@@ -103,6 +103,9 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
     const Model *model = self->model;
     const HostState *process = bands_process(self, member);
     const HostModel *facts = &model->hosts.items[member->look.host];
+    if (member->voted_for != HOST_NONE)
+        add(remarks, (Remark){bands_text("voted for %s", name_of(self, member->voted_for)),
+                              .is_minor = true});
     if (process->open_slots.count > 0 && !model->is_belief) {
         const OpenSlotState *open = process->open_slots.items;
         FigureText brief =
@@ -131,9 +134,6 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
                               .is_minor = true});
     if (process->repl == REPL_SYNC)
         add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
-    if (member->voted_for != HOST_NONE)
-        add(remarks, (Remark){bands_text("voted for %s", name_of(self, member->voted_for)),
-                              .is_minor = true});
 }
 
 static Remarks remarks_of(const Bands *self, const Member *member)

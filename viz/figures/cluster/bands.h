@@ -35,7 +35,7 @@ typedef struct Member {
     const Fault *fault; /* its exit, or else its last active fault; NULL */
     HostId predecessor; /* it has replaced that node, which still matters; HOST_NONE */
     HostId voted_for;
-    uint16_t flag; /* FLAG_FAIL, FLAG_PFAIL or 0, as the first side believes */
+    uint16_t flag; /* FLAG_FAIL, FLAG_PFAIL or 0 */
     uint64_t lost; /* acknowledged writes */
     bool is_affected, is_replaced, is_demoted, is_restarted;
     bool is_silent;    /* down or frozen, and not by plan */
@@ -137,6 +137,7 @@ typedef struct Bands {
     HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
     const char *main_client; /* the one whose states the shards have; NULL */
     Handover handover;
+    bool is_calm; /* no node is affected */
 
     Detail detail;
     RowKind rows;
@@ -168,6 +169,13 @@ static inline Member *bands_member(const Bands *self, uint32_t host)
 static inline bool band_has_client(const Band *band)
 {
     return band->vantages.count > 0 && band->vantages.items[0].client_count > 0;
+}
+
+/* The flag of a primary that is silent or cut off matters until it is replaced. */
+static inline bool bands_shows_flag(const Member *member)
+{
+    return member->flag && member->look.role == NODE_OWNS_SLOTS && !member->is_replaced &&
+           (member->is_silent || member->side > 0);
 }
 
 static inline const char *plural_s(uint64_t count)
@@ -241,6 +249,9 @@ Color bands_column_hue(const Bands *self, uint32_t column);
 void bands_draw_columns(Bands *self);
 
 /* --- band_key.c --- */
+
+void bands_draw_flag(Diagram *diagram, uint16_t flag,
+                     Point center); /* "?" for PFAIL, "F" for FAIL */
 
 void bands_draw_key(const Bands *self); /* if the nodes and notes have left room for it */
 

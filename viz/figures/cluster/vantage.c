@@ -8,7 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define IDLE_CLIENT   (3 * SIM_SEC) /* outside a lesson, a stopped client is drawn for so long */
+#define IDLE_CLIENT   (3 * SIM_SEC)   /* outside a lesson, a stopped client is drawn for so long */
+#define NEW_HOST      (HOSTS_MAX - 1) /* only a firewall against all hosts applies to it */
 #define RECENT_EVENTS 256U
 
 bool cluster_client_has_stopped(const FigureInput *input, HostId client)
@@ -63,11 +64,11 @@ static bool has_same_states(const Availability *a, const Availability *b)
 
 static Vantage *need_vantage(Vantages *all, const TraceState *state, HostId from, HostId observer)
 {
-    Vantage added = {.from = from, .signature = signature_of(state, from)};
+    Vantage added = {.signature = signature_of(state, from)};
     for (uint32_t i = 0; i < all->count; i++) {
         if (all->items[i].signature == added.signature) return &all->items[i];
     }
-    availability_from(&added.service, state, from, observer);
+    availability_from(&added.service, state, from == HOST_NONE ? NEW_HOST : from, observer);
     for (uint32_t i = 0; i < all->count; i++) {
         if (!has_same_states(&all->items[i].service, &added.service)) continue;
         availability_deinit(&added.service);

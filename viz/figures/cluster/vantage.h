@@ -11,7 +11,6 @@
 
 typedef struct Vantage {
     Availability service;
-    HostId from;        /* as for availability_from */
     uint64_t signature; /* of the slot map and the network rules of its last client */
     ClientLook clients[VANTAGE_NAMES];
     uint32_t client_count; /* 0: a client would get this */
@@ -19,7 +18,7 @@ typedef struct Vantage {
 
 typedef ARRAY_OF(Vantage) Vantages; /* the worst is first */
 
-/* Adds a client, or with another `from` only its place. */
+/* Adds a client, or only the place of a node. HOST_NONE is a place outside all cuts. */
 void vantages_add(Vantages *all, const FigureInput *input, HostId from, HostId observer);
 void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer);
 /* Keeps the worst ones, and returns the number of clients of the others. */

@@ -240,6 +240,7 @@ void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *f
 {
     Arrows arrows = {0};
     diagram_focus(diagram, true);
+    if (diagram_find(diagram, OBJECT_FUNNEL, HOST_NONE, "group")) return; /* groups leave no room */
     draw_marks(diagram, input, failover, room);
     if (failover->subject == HOST_NONE) return;
     if (!failover->is_inside && !figure_lists(input, "hide", "votes"))

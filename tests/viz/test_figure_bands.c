@@ -1,0 +1,155 @@
+/* test_figure_bands.c -- what the bands of the cluster figure say. tests/beats/bands.c checks their general rules. */
+#include "tests/viz/figure_bench.h"
+
+#include "viz/figures/cluster/figure.h"
+#include "viz/figures/motion/figures.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <string.h>
+
+void test_figure_bands_suite(void);
+
+#define CLUSTER(options) "local c = cluster { formed = true, node_timeout = '2s', " options " }\n"
+#define SHOP             "local shop = c:client { name = 'shop', rate = 50 } wait '500ms'\n"
+#define SIX              CLUSTER("primaries = 3, replicas = 1") SHOP
+#define MANY             CLUSTER("primaries = 7, replicas = 1") SHOP
+
+/* At the moment of the model, with everything since 0.5 s as the episode. */
+static const Diagram *draw(Bench *bench, const char *rows)
+{
+    App *app = &bench->app;
+    FigureInput input = {&app->model, &app->index, .kind = FIGURE_CLUSTER, .rows = trace_text(rows),
+                         .area = FIGURE_AREA};
+    figure_input_follow(&input, 0);
+    input.begin = (Moment){trace_last_at(app->source.trace, 499 * SIM_MS), 500 * SIM_MS};
+    figure_draw(&app->lesson.screen.motion.to, &input, &app->metrics, THEME_DARK);
+    return &app->lesson.screen.motion.to;
+}
+
+static const Diagram *open_at(Bench *bench, const char *script, SimTime time)
+{
+    bench_open(bench, script);
+    still_at(bench, FIGURE_CLUSTER, time);
+    return draw(bench, "show\tservice\n");
+}
+
+static void each_state_has_its_words(void)
+{
+    static const struct {
+        const char *script, *texts[3];
+    } rows[] = {
+        {MANY "isolate(c.n1)", {"1 node, cut off", "6 of 7 voters: a majority", "14% waiting"}},
+        {MANY "isolate(shop)", {"Cut off from every node", "100% waiting", "100% served"}},
+        {MANY "one_way(c.n2, c.n3)", {"14 nodes", "cut one way", "100% served"}},
+        {MANY "link(c.n2, nil, { latency = '9ms' })", {"all others", "latency +9 ms"}},
+        {MANY "c.n2:freeze() c.n3:slow(4)", {"frozen", "slowed", "14% waiting"}},
+        {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
+        {MANY "node {}:meet(c.n1)", {"15 nodes", "new"}},
+        {SIX "c.n2:call 'CONFIG SET maxmemory 1'", {"out of memory", "refused by n2"}},
+        {SIX "one_way(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 })",
+         {"only downwards", "shop reaches both sides", "33% at risk"}},
+        {SIX "cut(c:client { name = 'mail', rate = 9 }, c.n2)",
+         {"mail", "100% served", "33% waiting"}},
+        {SIX "c.n5:failover()", {"replaced n1", "voted for n5", "n1 learns and redirects"}},
+        {SIX "for i = 1, 6 do c[i]:call 'CLUSTER DELSLOTSRANGE 0 2999' end",
+         {"no owner", "100% refused"}},
+        {SIX "cluster { name = 'm', primaries = 4, formed = true }",
+         {"Cluster 1: 6 nodes", "4 of 4 voters"}},
+        {CLUSTER("primaries = 3") "firewall(c.n1, { port = 'client' })",
+         {"client port closed", "33% waiting"}},
+        {CLUSTER("primaries = 3, zones = { 'australia-southeast1-a', 'australia-southeast1-b' }"),
+         {"\xE2\x80\xA6"
+          "a",
+          "\xE2\x80\xA6"
+          "b"}}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Bench bench;
+        const Diagram *still = open_at(&bench, rows[i].script, SIM_SEC);
+        for (size_t k = 0; k < ARRAY_LENGTH(rows[i].texts) && rows[i].texts[k]; k++) {
+            if (!still_has_text(still, rows[i].texts[k]))
+                printf("row %zu lacks \"%s\"\n", i, rows[i].texts[k]);
+            CU_ASSERT(still_has_text(still, rows[i].texts[k]));
+        }
+        bench_close(&bench);
+    }
+}
+
+static void a_click_enlarges_a_group_or_a_range_and_the_totals_stay(void)
+{
+    Bench bench;
+    uint32_t of_group = 0, of_range = 0, worst = 0;
+    char rows[32];
+    const Diagram *still = open_at(
+        &bench, CLUSTER("primaries = 80") "for i = 1, 80, 4 do c[i]:kill() end", 10 * SIM_MS);
+    CU_ASSERT(cluster_zoom_default(still, &worst) && !cluster_zoom_title(still));
+    CU_ASSERT(cluster_zoom_at(
+        still, rect_center(diagram_find(still, OBJECT_NODE, HOST_NONE, "n2")->bounds), &of_group));
+    CU_ASSERT(cluster_zoom_at(
+        still, rect_center(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "slot order")->bounds),
+        &of_range));
+
+    const struct {
+        uint32_t zoom;
+        const char *title, *node;
+    } cases[] = {{worst, "12 of 20 in a group", "n45"},
+                 {of_group, "12 of 60 in a group", "n16"},
+                 {of_range, "45 of 80", "n40"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
+        snprintf(rows, sizeof(rows), "zoom\t%u\n", cases[i].zoom);
+        still = draw(&bench, rows);
+        CU_ASSERT(still_count(still, OBJECT_NODE) == 12 && still_has_text(still, cases[i].node));
+        CU_ASSERT(cluster_zoom_title(still) && strstr(cluster_zoom_title(still), cases[i].title));
+        CU_ASSERT(still_has_text(still, "80 nodes, 20 down") &&
+                  still_has_text(still, "25% refused"));
+    }
+    bench_close(&bench);
+}
+
+static void a_large_lesson_shows_the_losses_of_all_its_shards(void)
+{
+    Bench bench;
+    bench_open(
+        &bench,
+        CLUSTER(
+            "primaries = 6, replicas = 2, zones = { 'a', 'b', 'c' }") "local batch = c:client { "
+                                                                      "name = 'batch', zone = 'a', "
+                                                                      "rate = 50, keys = "
+                                                                      "'k{1..9999}', in_order = "
+                                                                      "true }\n"
+                                                                      "wait '1s' figure { "
+                                                                      "'cluster', c, batch } beat "
+                                                                      "'Cut.' isolate 'a' wait "
+                                                                      "'7s' heal() wait '10s'\n"
+                                                                      "beat('%d writes lost', "
+                                                                      "batch:ledger().lost)\n");
+    const Diagram *still = still_of_beat(&bench, 2);
+    FigureText sentence =
+        figure_text(beat_text(bench.app.source.trace, &bench.app.lesson.screen.beats.items[1]));
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 18 && still_has_text(still, "n1 and n4"));
+    CU_ASSERT(sentence.chars[0] != '0' && still_has_text(still, sentence.chars));
+    bench_close(&bench);
+}
+
+static void a_real_client_is_drawn_once_it_has_connected(void)
+{
+    Bench bench;
+    open_at(&bench, CLUSTER("primaries = 3"), SIM_SEC);
+    uint64_t now = bench.app.model.state.seq;
+    array_push(NULL, &bench.app.index.real.programs, (RealProgram){now, "redis-py"});
+    array_push(NULL, &bench.app.index.real.programs, (RealProgram){now + 1, "jedis"});
+    const Diagram *still = draw(&bench, "show\tservice\n");
+    CU_ASSERT(still_count(still, OBJECT_CLIENT) == 1 && still_has_text(still, "redis-py"));
+    bench_close(&bench);
+}
+
+void test_figure_bands_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
+    CU_ADD_TEST(suite, each_state_has_its_words);
+    CU_ADD_TEST(suite, a_click_enlarges_a_group_or_a_range_and_the_totals_stay);
+    CU_ADD_TEST(suite, a_large_lesson_shows_the_losses_of_all_its_shards);
+    CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);
+}
