@@ -103,10 +103,12 @@ static void each_command_or_series_is_one_migration(void)
         Play play;
         Text list = {0};
         play_open(&play, script_run_whole(rows[i].script, 1));
-        for (const SlotMigration *one = play.index.facts->migrations.list.items;
-             one <= play.migration; one++)
+        const Migrations *all = &play.index.facts->migrations;
+        for (uint32_t k = 0; k < all->list.count; k++) {
+            const SlotMigration *one = &all->list.items[k];
             text_append(&list, "%s %u/%u %s;", one->name, one->moves.count, one->planned,
                         words[one->status]);
+        }
         if (strcmp(text_chars(&list), rows[i].list) != 0)
             printf("\n  row %zu: %s", i, text_chars(&list));
         CU_ASSERT_STRING_EQUAL(text_chars(&list), rows[i].list);

@@ -113,7 +113,6 @@ static void theme_text_can_be_read_on_its_ground(void)
             {"danger text on panel", t->danger_text, t->panel, 4.5},
             {"danger text on its tint", t->danger_text, t->danger_bg, 4.5},
             {"text on the first hull", t->text, t->hull1, 12},
-            {"text on the second hull", t->text, t->hull2, 12},
         };
         for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
             double got = contrast(rows[i].ink, rows[i].ground);
@@ -179,7 +178,7 @@ static void theme_colors_are_opaque(void)
         const Color colors[] = {t->stage,     t->panel, t->raised, t->well,       t->line,
                                 t->line2,     t->ghost, t->text,   t->text2,      t->text3,
                                 t->invert,    t->ink,   t->danger, t->danger_ink, t->danger_text,
-                                t->danger_bg, t->hull1, t->hull2,  t->white,      t->black};
+                                t->danger_bg, t->hull1, t->white,  t->black};
         for (size_t i = 0; i < ARRAY_LENGTH(colors); i++) CU_ASSERT_EQUAL(colors[i] & 0xFF, 0xFF);
     }
 }

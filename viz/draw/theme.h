@@ -15,7 +15,7 @@ typedef struct Theme {
     Color text, text2, text3;
     Color invert, ink; /* chosen segment, scrub label, P? badge: fill and its text */
     Color danger, danger_ink, danger_text, danger_bg;
-    Color hull1, hull2;
+    Color hull1;
     Color shard[SHARD_HUES], shard_ink[SHARD_HUES];
     Color neutral[NEUTRAL_TINTS];
     /* What "towards white/black" mixes with (tokens §2, §7): the end that stands out, the end that

@@ -54,8 +54,6 @@ float control_filter(const Ui *ui, Point left_middle, const char *title, const c
 typedef enum BadgeKind {
     BADGE_SUSPECT, /* P? invert */
     BADGE_FAIL,    /* F! danger */
-    BADGE_MOVING,  /* M invert */
-    BADGE_NEUTRAL  /* raised, text */
 } BadgeKind;
 
 /* A letter flag, `height` px high (21 on nodes, 18 in lists; higher if its letters would be too small

@@ -58,17 +58,12 @@ static void badge_colors(const Theme *theme, BadgeKind kind, Color *fill, Color 
 {
     switch (kind) {
     case BADGE_SUSPECT:
-    case BADGE_MOVING:
         *fill = theme->invert;
         *ink = theme->ink;
         return;
     case BADGE_FAIL:
         *fill = theme->danger;
         *ink = theme->danger_ink;
-        return;
-    case BADGE_NEUTRAL:
-        *fill = theme->raised;
-        *ink = theme->text;
         return;
     }
     SIM_ASSERT(false);

@@ -152,7 +152,7 @@ static void draw_all(Reshard *self)
     bool is_narrow = figure_is_narrow(self->input);
     Color background = diagram->background;
     diagram->is_dense = true;
-    diagram->background = diagram->colors.panel;
+    diagram->background = diagram->colors.hull1;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "band");
     draw_rect(&diagram->list, figure_frame(room), 12, diagram->background, STROKE_NONE);
     draw_header(self, &room);

@@ -165,7 +165,7 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
     if (!is_portrait) draw_axis(diagram, axis);
     for (; bar.which < (self->has_plan ? BAR_COUNT : BAR_PLAN); bar.which++) {
         bool is_now = bar.which == BAR_NOW;
-        bar.rect = rect_take_top(room, !is_now ? 22 : is_portrait ? 30 : 38);
+        bar.rect = rect_take_top(room, !is_now ? 22.0F : is_portrait ? 30.0F : 38.0F);
         rect_take_top(room, 5);
         TextStyle style = {TEXT_SIZE_DENSE, .color = diagram->colors.text2};
         if (is_now) style = (TextStyle){20, .weight = WEIGHT_BOLD};

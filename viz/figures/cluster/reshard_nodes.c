@@ -186,7 +186,7 @@ static void draw_target(Reshard *self, uint32_t index, bool is_stacked)
     else diagram_node(self->diagram, look, rect_center(nodes), size);
     draw_progress(self, column, room);
     if (self->targets.count == 1 && spare > NOTE_WIDTH + 16) {
-        self->diagram->background = self->diagram->colors.panel;
+        self->diagram->background = self->diagram->colors.hull1;
         draw_totals(self, column->host,
                     (Point){rect_right(column->rect) + 16, rect_center(room).y});
     }
@@ -219,7 +219,7 @@ Rect reshard_draw_nodes(Reshard *self, Rect room)
     reshard_group(targets, (uint32_t)fminf(hues, room.w / fmaxf(112, target + 16)));
     float beside = (targets->is_grouped ? fmaxf(target, 130) : target) + CARD_TEXT + 2 * CARD_INSET;
     bool is_stacked = rect_column(room, 0, targets->count, gap).w < beside;
-    float height = !is_stacked ? 88 : targets->is_grouped ? 124 : 114;
+    float height = !is_stacked ? 88.0F : targets->is_grouped ? 124.0F : 114.0F;
     place_columns(sources, rect_take_top(&room, sources->is_grouped ? 66 : RESHARD_NODE_SIZE), gap,
                   widest_node(self, sources, RESHARD_NODE_SIZE), is_stacked ? 20 : NOTE_WIDTH);
     place_columns(targets, rect_take_bottom(&room, height), gap, target,
