@@ -134,8 +134,10 @@ static void check_objects(const Play *play, Rect frame)
         CU_ASSERT(bounds.x >= frame.x && rect_right(bounds) <= rect_right(frame));
         CU_ASSERT(bounds.y >= frame.y && rect_bottom(bounds) <= rect_bottom(frame));
         if (object->kind != OBJECT_ARROW) continue;
-        moved += strtoul(object->value, &rest, 10);
-        planned += strtoul(rest + 1, NULL, 10);
+        unsigned long fill = strtoul(object->value, &rest, 10), slots = strtoul(rest + 1, NULL, 10);
+        CU_ASSERT(fill <= slots);
+        moved += fill;
+        planned += slots;
     }
     CU_ASSERT_EQUAL(moved, recorded_moves(play, play->model.state.seq));
     CU_ASSERT_EQUAL(planned, recorded_moves(play, play->index.seq));
@@ -175,6 +177,7 @@ static void arrows_add_up_to_the_plan_and_fills_to_the_moves(void)
     for (uint64_t seed = 1; seed <= test_depth(1, 5); seed++) {
         for (size_t i = 0; i < ARRAY_LENGTH(files); i++)
             check_slides(script_run_file(files[i], seed, NULL, 0));
+        check_slides(script_run_whole(CLUSTER(9) "c:scale { primaries = 12 }", seed));
         check_slides(script_run_whole(CLUSTER(100) "c:scale { primaries = 99 }", seed));
         check_slides(script_run_whole(CLUSTER(40) "c:scale { primaries = 45 }", seed));
     }

@@ -26,6 +26,22 @@ static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, Ho
     return &progress->pairs.items[*cursor];
 }
 
+/* A slot outside the plan replaces one of the last slots of the plan. */
+static void balance_pairs(MigrationProgress *progress)
+{
+    PairProgress *pairs = progress->pairs.items;
+    for (uint32_t i = 0, last = progress->pairs.count; i < progress->pairs.count; i++) {
+        while (last > 0 && pairs[i].moved > pairs[i].planned) {
+            if (pairs[last - 1].planned <= pairs[last - 1].moved) {
+                last--;
+                continue;
+            }
+            pairs[last - 1].planned--;
+            pairs[i].planned++;
+        }
+    }
+}
+
 /* A slot that went to another target than planned counts for its real pair. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
@@ -49,10 +65,10 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         planned_pair[move->slot] = 0;
         pair->planned++;
     }
+    balance_pairs(progress);
     if (progress->moved != progress->planned) return;
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         PairProgress pair = progress->pairs.items[i];
-        pair.planned = pair.moved;
         if (pair.moved > 0) progress->pairs.items[kept++] = pair;
     }
     progress->pairs.count = kept;

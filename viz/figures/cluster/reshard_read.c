@@ -65,8 +65,10 @@ static void read_present_owners(Reshard *self)
     }
 }
 
+/* Of a complete plan, only the moves count. */
 static void apply_plan(Reshard *self, const SlotMigration *migration, ReshardBar bar)
 {
+    if (array_until(&migration->moves, self->input->model->state.seq) >= migration->planned) return;
     for (uint32_t i = 0; i < migration->plan.count; i++) {
         const PlannedRange *range = &migration->plan.items[i];
         bitset_add_range(self->moving, range->first, range->last + 1U);
