@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include <math.h>
+#include <stdio.h>
 
 #define LINE_HEIGHT  26.0F
 #define STRIP_HEIGHT 26.0F
@@ -107,6 +108,21 @@ static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotM
     return right;
 }
 
+/* What the open slot means for clients if its target is down. */
+static void draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, Rect room)
+{
+    const HostState *hosts = model->state.hosts.items;
+    OpenSlotModel open;
+    if (!model_slot_is_open(model, slot, HOST_NONE, &open) || !open.migrating) return;
+    if (open.target == HOST_NONE || hosts[open.target].status != PROCESS_DEAD) return;
+    if (observed_admission(&hosts[open.source], ACCESS_WRITE) != RESULT_SERVED) return;
+    char text[2 * OBJECT_TEXT_SIZE];
+    snprintf(text, sizeof(text), "For keys that it lacks, %s redirects (ASK) to %s, which is down.",
+             hosts[open.source].name, hosts[open.target].name);
+    reshard_label(diagram, (Point){room.x, rect_center(room).y},
+                  (TextStyle){18, .color = diagram->colors.danger_text, .width = room.w}, text);
+}
+
 /* The label stands at `x`, or at the end of the sentence's line if the strip has no room there. */
 static void draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
                            float x)
@@ -123,6 +139,8 @@ static void draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t 
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text.chars);
     draw_rect(&diagram->list, plate, 4, style.on, STROKE_NONE);
     diagram_text(diagram, rect_center(plate), style, text.chars);
+    rect_take_left(&row, rect_right(plate) + 10 - row.x);
+    draw_dead_end(diagram, input->model, (uint16_t)slot, row);
 }
 
 void reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height)
