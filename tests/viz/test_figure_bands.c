@@ -58,6 +58,10 @@ static void each_state_has_its_words(void)
          {"no owner", "100% refused"}},
         {SIX "cluster { name = 'm', primaries = 4, formed = true }",
          {"Cluster 1: 6 nodes", "4 of 4 voters"}},
+        {SIX "for m in ('abcd'):gmatch '.' do c = cluster { name = m, formed = true } end "
+             "isolate(c[1])",
+         {"Cluster 5", "1 node, cut off", "Other clusters"}},
+        {CLUSTER("primaries = 3, name = 'redis_cache_prod_'"), {"redis_cache_prod_3"}},
         {CLUSTER("primaries = 3") "firewall(c.n1, { port = 'client' })",
          {"client port closed", "33% waiting"}},
         {CLUSTER("primaries = 3, zones = { 'australia-southeast1-a', 'australia-southeast1-b' }"),

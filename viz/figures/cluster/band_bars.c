@@ -22,9 +22,8 @@ typedef ARRAY_OF(Segment) Segments;
 
 Color bands_column_hue(const Bands *self, uint32_t column)
 {
-    return diagram_fill(self->diagram, column < self->column_count
-                                           ? self->columns[column].shard->members->look.shard
-                                           : SHARD_NONE);
+    const BandShard *shard = column < self->column_count ? self->columns[column].shard : NULL;
+    return diagram_fill(self->diagram, shard ? shard->members->look.shard : SHARD_NONE);
 }
 
 /* In the order of the slots. Without a vantage, they only have owners. */
@@ -159,7 +158,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     style.weight = WEIGHT_SEMIBOLD;
     style.align = ALIGN_CENTER;
     const char *label = bands_fitting(self, style,
-                                      rect.w - (has_texture   ? 16.0F
+                                      rect.w - (has_texture   ? 26.0F
                                                 : rect.w < 50 ? 2.0F
                                                               : 10.0F),
                                       labels, ARRAY_LENGTH(labels));
@@ -212,12 +211,14 @@ static void draw_bar(const Bands *self, Segments *segments, Rect bar, bool is_di
 {
     bool is_gathered = bands_is_gathered(self);
     if (is_gathered) gather(self, segments, bar);
-    for (uint32_t i = 0; i < 2 * segments->count; i++) {
-        Segment *segment = &segments->items[i % segments->count];
-        if (!is_gathered)
-            segment->rect = range_rect(bar, segment->range.first, segment->range.last);
-        if ((segment->rect.w > RANGE_WIDTH_MIN) == (i < segments->count))
-            draw_segment(self, segment, is_dim);
+    for (uint32_t turn = 0; turn < 2; turn++) {
+        for (uint32_t i = 0; i < segments->count; i++) {
+            Segment *segment = &segments->items[i];
+            if (!is_gathered)
+                segment->rect = range_rect(bar, segment->range.first, segment->range.last);
+            if ((segment->rect.w > RANGE_WIDTH_MIN) == (turn == 0))
+                draw_segment(self, segment, is_dim);
+        }
     }
 }
 

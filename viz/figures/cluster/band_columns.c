@@ -104,7 +104,7 @@ static bool place_columns(Bands *self, const Attempt *attempt)
 static bool place_rows(Bands *self, const Attempt *attempt)
 {
     bool has_zones = self->rows == ROWS_ZONES;
-    float gap = attempt->size > 50 ? (has_zones ? 16 : 22) : 10;
+    float gap = attempt->size > 50 ? (has_zones ? 16.0F : 22.0F) : 10.0F;
     for (uint32_t i = 0; i < self->band_count; i++) {
         Band *band = &self->bands[i];
         band->body_need = FUNNEL_LEAST + 4;

@@ -10,7 +10,8 @@
 #define ENTRY_HEIGHT 34.0F
 #define ARROW_WIDTH  84.0F
 #define MORE_WIDTH   84.0F
-#define ENTRIES_MAX  12U /* that can have room */
+#define ENTRIES_MAX  12U    /* that can have room */
+#define LISTING_BAND 120.0F /* lower bands leave no room for the list */
 #define ARROWS_MAX   3U
 #define MARKED_MAX   3U /* nodes at the larger end of a link that get a badge */
 
@@ -146,13 +147,13 @@ static float width_of(const Bands *self, const FigureText *text)
 
 void bands_list_faults(Bands *self)
 {
-    if (self->is_overview) return;
+    if (self->is_overview || self->frame.h < LISTING_BAND * (float)self->band_count) return;
     add_conditions(self);
     add_keys(self);
     Point at = {0, 6};
     float bottom = self->frame.h < 400    ? 0
-                   : self->band_count > 1 ? 46
-                                          : 86; /* the last line begins here */
+                   : self->band_count > 1 ? 46.0F
+                                          : 86.0F; /* the last line begins here */
     for (uint32_t i = 0; i < self->faults.count && i < ENTRIES_MAX; i++) {
         FaultEntry *entry = &self->faults.items[i];
         find_words(self, entry);

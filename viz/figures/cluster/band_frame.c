@@ -58,7 +58,7 @@ static float bar_height(const Bands *self, const Band *band)
     if (!self->has_bar || (band != self->bands && band->vantages.count == 0)) return 0;
     if (self->crowding == CROWDING_MOST) return 10;
     if (!band_has_client(band) && (has_clients || band != self->bands)) return 14;
-    return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30 : 38;
+    return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30.0F : 38.0F;
 }
 
 /* Places what stands above the nodes, and returns its height. */
@@ -70,9 +70,9 @@ static float place_head(const Bands *self, Band *band, float top)
          is_roomy = self->crowding == CROWDING_NONE;
     bool is_least = self->crowding == CROWDING_MOST, is_gathered = bands_is_gathered(self);
     uint32_t bars = band->vantages.count < VANTAGES_MAX ? band->vantages.count : VANTAGES_MAX;
-    band->header = rect_take_top(&room, !is_roomy ? (is_least && !band_has_client(band) ? 30 : 36)
-                                        : self->band_count > 1 || self->is_narrow ? 42
-                                                                                  : 54);
+    float header = self->band_count > 1 || self->is_narrow ? 42 : 54;
+    if (!is_roomy) header = is_least && !band_has_client(band) ? 30 : 36;
+    band->header = rect_take_top(&room, header);
     band->second_line =
         rect_take_top(&room, self->is_narrow && band_has_client(band) && !is_least ? 36 : 0);
     room.x = self->left;

@@ -12,9 +12,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ZOOMED_SHARDS 12U
-#define NARROW_FRAME  720.0F /* below this, clients get a line of their own */
-#define CLUSTER_GAP   12.0F
+#define ZOOMED_SHARDS  12U
+#define NARROW_FRAME   720.0F /* below this, clients get a line of their own */
+#define CLUSTER_WIDTH  370.0F /* at least, for one of several */
+#define CLUSTER_HEIGHT 150.0F /* the same; twice that in a partition */
+#define CLUSTER_GAP    12.0F
 
 FigureText bands_text(const char *format, ...)
 {
@@ -191,10 +193,42 @@ static void destroy(Bands *self)
 
 /* --- all clusters --- */
 
+static uint32_t places_across(Rect frame)
+{
+    return (uint32_t)fmaxf(frame.w / CLUSTER_WIDTH, 1);
+}
+
+/* A bit for each cluster that gets a place of its own; the others share one. Those with a fault come first. */
+static uint64_t choose_clusters(const FigureInput *input, Rect frame, const uint8_t *group_of,
+                                uint32_t count)
+{
+    const Model *model = input->model;
+    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* plus 1 */
+    uint64_t troubled = 0, chosen = 0;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        uint8_t group = group_of[host];
+        uint16_t island = (uint16_t)(model->hosts.items[host].island + 1);
+        if (group >= CLUSTER_GROUPS_MAX) continue;
+        if (island_of[group] == 0) island_of[group] = island;
+        if (island != island_of[group] || model->state.hosts.items[host].status == PROCESS_DEAD)
+            bitset_add(&troubled, group);
+    }
+    uint32_t places = places_across(frame) * (uint32_t)(frame.h / CLUSTER_HEIGHT /
+                                                        (model->islands.count > 1 ? 2.0F : 1.0F));
+    uint32_t most = count <= 2 || count <= places ? count : places > 2 ? places - 1 : 1;
+    for (uint32_t turn = 0; turn < 2; turn++) {
+        for (uint32_t group = 0; group < count && group < CLUSTER_GROUPS_MAX; group++) {
+            if (bitset_count(&chosen, 1) < most && (turn == 1 || bitset_has(&troubled, group)))
+                bitset_add(&chosen, group);
+        }
+    }
+    return chosen;
+}
+
 /* Clusters stand side by side as far as the width allows. */
 static Rect frame_of(Rect frame, uint32_t index, uint32_t count)
 {
-    uint32_t most = (uint32_t)fmaxf(frame.w / 370, 1), rows = (count + most - 1) / most;
+    uint32_t most = places_across(frame), rows = (count + most - 1) / most;
     uint32_t across = (count + rows - 1) / rows, row = index / across;
     float height = floorf((frame.h + CLUSTER_GAP) / (float)rows);
     return rect_column(
@@ -211,17 +245,24 @@ void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_
     diagram->palette = figure_palette(input, diagram->colors.name);
     diagram->palette.by_position = !diagram->palette.all_have_hues;
     diagram->palette.pin_count = 0;
-    for (uint32_t group = 0; group < count; group++) {
+    uint64_t chosen = choose_clusters(input, frame, group_of, count);
+    uint32_t own = bitset_count(&chosen, 1), places = own + (own < count), place = 0;
+    for (uint32_t host = 0; host < input->model->hosts.count; host++) {
+        if (group_of[host] < count && !bitset_has(&chosen, group_of[host]))
+            group_of[host] = CLUSTER_GROUPS_MAX;
+    }
+    for (uint32_t group = 0; place < places; group++) {
+        if (group < CLUSTER_GROUPS_MAX && !bitset_has(&chosen, group)) continue;
         Bands *self = mem_alloc(NULL, sizeof(*self));
         self->diagram = diagram;
         self->input = input;
         self->model = input->model;
-        self->frame = frame_of(frame, group, count);
+        self->frame = frame_of(frame, place++, places);
         self->is_overview = is_overview;
         self->is_narrow = self->frame.w < NARROW_FRAME;
         if (count > 1)
             self->name = group < CLUSTER_GROUPS_MAX ? bands_text("Cluster %u", group + 1)
-                                                    : bands_text("Others");
+                                                    : bands_text("Other clusters");
         for (uint32_t host = 0; host < input->model->hosts.count; host++) {
             if (figure_has_actor(input, (HostId)host) && group_of[host] == group)
                 bitset_add(self->hosts, host);

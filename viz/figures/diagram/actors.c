@@ -92,7 +92,7 @@ static TextStyle name_style(const Diagram *diagram, NodeLook look, float size)
     if (look.name_size > 0) style.size = look.name_size;
     style.weight = WEIGHT_BOLD;
     style.align = ALIGN_CENTER;
-    style.width = fmaxf(size, NODE_SIZE) * 2 - 20;
+    style.width = diagram->is_dense ? 0 : fmaxf(size, NODE_SIZE) * 2 - 20;
     return style;
 }
 
