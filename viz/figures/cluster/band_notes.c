@@ -202,6 +202,8 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
     const char *texts[2];
     Rect rect = {.h = (float)lines * LINE_HEIGHT};
     TextAlign align;
+    Color behind =
+        color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F); /* a yellow funnel */
     for (uint32_t i = 0; i < lines; i++) {
         const Remark *remark = &remarks->items[i];
         bool leads = i == 0 && !remark->is_minor;
@@ -214,7 +216,7 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
                                 .color = remark->is_harm ? diagram->colors.danger_text
                                          : leads         ? COLOR_NONE
                                                          : diagram->colors.text2,
-                                .on = diagram_tinted(diagram)};
+                                .on = behind};
         rect.w = fmaxf(rect.w, diagram_text_width(diagram, styles[i], texts[i]));
     }
     if (!find_room(self, place, &rect, &align)) return false;

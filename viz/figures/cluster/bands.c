@@ -59,19 +59,30 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
     return false;
 }
 
-/* The first band carries the default and the title. */
+/* The first band of a cluster carries its default and its title. */
+static bool is_band(const DiagramObject *object)
+{
+    return object->kind == OBJECT_SHAPE && strcmp(object->name, "band") == 0;
+}
+
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom)
 {
-    const DiagramObject *band = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "band");
-    if (!band || band->first_slot == 0) return false;
-    *zoom = band->first_slot - 1U;
-    return true;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (!is_band(object) || object->first_slot == 0) continue;
+        *zoom = object->first_slot - 1U;
+        return true;
+    }
+    return false;
 }
 
 const char *cluster_zoom_title(const Diagram *still)
 {
-    const DiagramObject *band = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "band");
-    return band && band->value[0] ? band->value : NULL;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (is_band(object) && object->value[0]) return object->value;
+    }
+    return NULL;
 }
 
 static void clear_columns(Bands *self)
@@ -91,7 +102,7 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 {
     uint16_t chosen[HOSTS_MAX], center = self->shard_at[zoom % SLOT_COUNT];
     uint32_t total = 0, before = 0;
-    if (center == INDEX_NONE) return false;
+    if (center == INDEX_NONE || !self->has_bar) return false;
     bands_find_groups(self);
     for (uint32_t i = 0; i < self->owning_shards; i++) {
         if (zoom >= SLOT_COUNT && self->shards.items[i].column != self->shards.items[center].column)

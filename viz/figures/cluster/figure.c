@@ -91,6 +91,7 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     draw_title(&self);
     find_keys(&self);
     if (wants_bands(input) || !lay_out_with_requests(&self)) {
+        if (self.area.y > input->area.y) rect_take_top(&self.area, 8); /* below the title */
         bands_draw(diagram, input, figure_frame(self.area), false);
         return;
     }
