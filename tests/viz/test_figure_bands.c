@@ -62,6 +62,11 @@ static void each_state_has_its_words(void)
              "isolate(c[1])",
          {"Cluster 5", "1 node, cut off", "Other clusters"}},
         {CLUSTER("primaries = 3, name = 'redis_cache_prod_'"), {"redis_cache_prod_3"}},
+        {CLUSTER(
+             "primaries = 3, cluster_require_full_coverage = false") "for i = 1, 3 do c[i]:call "
+                                                                     "'CLUSTER DELSLOTS 7' end",
+         {"1 slot refused"}},
+        {SIX "c.n4:restart { profile = 'valkey-9.1' }", {"valkey-9.1", "redis-7.0"}},
         {CLUSTER("primaries = 3") "firewall(c.n1, { port = 'client' })",
          {"client port closed", "33% waiting"}},
         {CLUSTER("primaries = 3, zones = { 'australia-southeast1-a', 'australia-southeast1-b' }"),
@@ -137,6 +142,17 @@ static void a_large_lesson_shows_the_losses_of_all_its_shards(void)
     bench_close(&bench);
 }
 
+static void the_header_counts_restarted_and_removed_nodes(void)
+{
+    Bench bench;
+    CU_ASSERT(still_has_text(open_at(&bench, SIX "c:rolling_restart()", 60 * SIM_SEC),
+                             "6 nodes, 6 restarted"));
+    bench_close(&bench);
+    const char *shrinks = CLUSTER("primaries = 4") "c:scale { primaries = 3 }";
+    CU_ASSERT(still_has_text(open_at(&bench, shrinks, 60 * SIM_SEC), "3 nodes; 1 removed"));
+    bench_close(&bench);
+}
+
 static void a_real_client_is_drawn_once_it_has_connected(void)
 {
     Bench bench;
@@ -155,5 +171,6 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, each_state_has_its_words);
     CU_ADD_TEST(suite, a_click_enlarges_a_group_or_a_range_and_the_totals_stay);
     CU_ADD_TEST(suite, a_large_lesson_shows_the_losses_of_all_its_shards);
+    CU_ADD_TEST(suite, the_header_counts_restarted_and_removed_nodes);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);
 }

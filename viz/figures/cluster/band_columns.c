@@ -6,14 +6,15 @@
 
 #include <math.h>
 
-#define LANES           (BANDS_MAX * BAND_ROWS_MAX)
-#define MARK_LEAST      12.0F
-#define NODE_GAP        4.0F
-#define FUNNEL_LEAST    8.0F
-#define EXTRA_MAX       190.0F /* that all rows of a band get beyond their need, unless they are zones */
-#define SAMPLE_DISTANCE 7U     /* while nothing is affected, one shard in so many has names */
-#define FULL_COLUMN     280.0F /* has room for notes */
-#define ROW_NODES_MAX   8U     /* of one shard, on average */
+#define LANES              (BANDS_MAX * BAND_ROWS_MAX)
+#define MARK_LEAST         12.0F
+#define NODE_GAP           4.0F
+#define FUNNEL_LEAST       8.0F
+#define EXTRA_MAX          190.0F /* that all rows of a band get beyond their need, unless they are zones */
+#define SAMPLE_DISTANCE    7U     /* while nothing is affected, one shard in so many has names */
+#define MIXED_AFFECTED_MAX 24U    /* more are easier to read as groups */
+#define FULL_COLUMN        280.0F /* has room for notes */
+#define ROW_NODES_MAX      8U     /* of one shard, on average */
 
 typedef struct Attempt {
     float size, mark;
@@ -30,7 +31,7 @@ static uint32_t lane_of(const NodePlace *place)
 static bool needs_name(const Bands *self, const BandShard *shard, const NodePlace *place)
 {
     if (self->detail != DETAIL_MIXED) return true;
-    if (self->is_calm) return place->column % SAMPLE_DISTANCE == 0;
+    if (self->affected == 0) return place->column % SAMPLE_DISTANCE == 0;
     if (place->is_gap) return place->member == shard->members;
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
@@ -189,6 +190,7 @@ bool bands_fit_columns(Bands *self, Detail least, Crowding most)
 {
     if (!self->is_zoomed && self->members.count > ROW_NODES_MAX * BAND_COLUMNS_MAX) return false;
     for (Detail detail = DETAIL_NAMED; detail <= least; detail++) {
+        if (detail == DETAIL_MIXED && self->affected > MIXED_AFFECTED_MAX) break;
         self->detail = detail;
         if (try_rows(self, most)) return true;
     }

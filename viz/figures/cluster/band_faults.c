@@ -84,6 +84,10 @@ static void add_conditions(Bands *self)
         add_condition(self, member->look.host, member->look.badge, bands_condition(self, member));
         if (member->lost > 0) add_condition(self, member->look.host, BADGE_IMPAIRED, loss);
     }
+    for (uint32_t i = 0; i < self->members.count && self->model->versions.count > 1; i++) {
+        const Member *member = &self->members.items[i];
+        add_condition(self, member->look.host, BADGE_NONE, bands_version(self, member));
+    }
 }
 
 /* Nodes are too small for cards, so the list has the keys of a lesson, as their primaries store them. */
@@ -158,7 +162,10 @@ void bands_list_faults(Bands *self)
         FaultEntry *entry = &self->faults.items[i];
         find_words(self, entry);
         float width = 12 + width_of(self, &entry->names[0]) + width_of(self, &entry->names[1]) +
-                      (entry->rule ? ARROW_WIDTH : 28) + width_of(self, &entry->text);
+                      (entry->rule    ? ARROW_WIDTH
+                       : entry->badge ? 28.0F
+                                      : 0.0F) +
+                      width_of(self, &entry->text);
         float more = i + 1 < self->faults.count ? MORE_WIDTH : 0;
         if (at.x > 0 && at.x + width + more > self->frame.w) {
             if (at.y >= bottom) return;
@@ -295,9 +302,8 @@ static void draw_entry(const Bands *self, const FaultEntry *entry, Rect rect)
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "fault");
     draw_rect(&diagram->list, rect_inset(rect, 1, 1), 8, diagram->background,
               stroke_solid(color, 1.5F));
-    if (!entry->rule) {
-        if (entry->badge) symbol_badge(diagram, entry->badge, (Point){at.x + 9, at.y}, 10);
-        else symbol_key(diagram, (Rect){at.x, at.y - 7, 20, 14}, 5, color, STROKE_NONE);
+    if (entry->badge) {
+        symbol_badge(diagram, entry->badge, (Point){at.x + 9, at.y}, 10);
         at.x += 28;
     }
     float arrow = 0;

@@ -128,7 +128,7 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
 {
     uint32_t nodes = 0, down = 0;
     for (uint32_t i = band->first_side; i < band->first_side + band->side_count; i++) {
-        nodes += self->sides.items[i].nodes;
+        nodes += self->sides.items[i].nodes - self->sides.items[i].removed;
         down += self->sides.items[i].down;
     }
     FigureText count = bands_text("%s node%s", count_text(nodes).chars, plural_s(nodes));
@@ -145,10 +145,12 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
              is_cut_off = !is_first && bands_voters(self, self->sides.items).has_quorum;
         FigureText state = bands_text("%s", is_cut_off ? ", cut off" : "");
         if (down > 0) state = bands_text("%s, %s down", state.chars, count_text(down).chars);
+        const BandSide *side = &self->sides.items[band->first_side];
+        if (side->removed > 0) state = bands_text("%s; %u removed", state.chars, side->removed);
+        if (side->rolled > 0) state = bands_text("%s, %u restarted", state.chars, side->rolled);
         bool has_name = is_first && self->name.chars[0];
         titles[0] = bands_text("%s%s%s%s", has_name ? self->name.chars : "", has_name ? ": " : "",
-                               bands_side_name(self, &self->sides.items[band->first_side]).chars,
-                               state.chars);
+                               bands_side_name(self, side).chars, state.chars);
         titles[1] = bands_text("%s%s", has_name ? self->name.chars : count.chars, state.chars);
         titles[2] = has_name ? self->name : count;
     }

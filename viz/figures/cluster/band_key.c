@@ -68,6 +68,13 @@ void bands_draw_key(const Bands *self)
         add_entry(diagram, &line, bands_text("%u replica%s", replicas, plural_s(replicas)).chars,
                   &at))
         draw_disc(&diagram->list, at, 6.5F, COLOR_NONE, stroke_solid(diagram->colors.text3, 2));
+    if (diagram->palette.by_position &&
+        bitset_count(diagram->palette.affected, BITSET_WORDS_HOSTS) > 0 &&
+        add_entry(diagram, &line, "affected shard", &at))
+        draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2,
+                  diagram->colors.shard[HUE_AFFECTED], STROKE_NONE);
+    if (self->sides.items[0].rolled > 0 && add_entry(diagram, &line, "restarted", &at))
+        symbol_success(diagram, at, 8);
     for (Badge badge = BADGE_DOWN; badge <= BADGE_PROMOTED; badge++) {
         if (badges & 1U << badge && add_entry(diagram, &line, meanings[badge], &at))
             symbol_badge(diagram, badge, at, 8);

@@ -139,6 +139,10 @@ static void read_faults(Bands *self)
     }
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
+        const ProcedureModel *procedure = &self->model->procedure;
+        member->is_rolled =
+            (procedure->ended == 0 || procedure->ended >= self->input->begin.time) &&
+            bitset_has(procedure->restarted, member->look.host) && !member->look.is_down;
         member->is_silent = member->look.is_frozen ||
                             (member->look.is_down && !(member->fault && member->fault->planned));
     }
@@ -283,13 +287,12 @@ void bands_find_affected(Bands *self)
 {
     read_changes(self);
     read_migration(self);
-    self->is_calm = true;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
         member->is_affected |=
             self->shards.items[member->shard].slots == 0 && self->owning_shards > 0;
         judge_member(self, member);
-        self->is_calm &= !member->is_affected;
+        self->affected += member->is_affected;
     }
     for (uint32_t i = 0; i < self->shards.count; i++) {
         BandShard *shard = &self->shards.items[i];

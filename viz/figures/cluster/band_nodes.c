@@ -105,8 +105,27 @@ static void draw_connections(Bands *self, const NodePlace *first, const NodePlac
     }
 }
 
+/* Without hues and links, a replica would seem to belong to the primary beside it. */
+static void draw_dividers(const Bands *self)
+{
+    Diagram *diagram = self->diagram;
+    if (self->detail != DETAIL_NAMED || self->sides.count == 1 || !diagram->palette.by_position ||
+        (self->rows != ROWS_ZONES && self->rows != ROWS_SINGLE))
+        return;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "dividers");
+    for (const Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        for (uint32_t i = 1; i < self->column_count && band->side_count == 1; i++) {
+            Rect line = {roundf((self->columns[i - 1].x + self->columns[i].x) / 2), band->body.y, 1,
+                         band->body.h - 4};
+            draw_rect(&diagram->list, line, 0, color_alpha(diagram->colors.text, 0.2F),
+                      STROKE_NONE);
+        }
+    }
+}
+
 void bands_draw_columns(Bands *self)
 {
+    draw_dividers(self);
     const NodePlace *places = self->places.items;
     for (uint32_t first = 0, end = 0; first < self->places.count; first = end) {
         while (end < self->places.count && places[end].column == places[first].column &&
@@ -121,6 +140,9 @@ void bands_draw_columns(Bands *self)
         if (places[i].is_named && bands_shows_flag(places[i].member) && !self->is_overview)
             bands_draw_flag(self->diagram, places[i].member->flag,
                             (Point){rect_right(rect) - 5, rect_bottom(rect) - 3});
+        if (places[i].is_named && !places[i].is_gap && places[i].member->is_rolled &&
+            !places[i].member->flag)
+            symbol_success(self->diagram, (Point){rect_right(rect) - 5, rect_bottom(rect) - 4}, 9);
         float badge = places[i].member->look.badge ? rect.h / 6 : 0;
         array_push(NULL, &self->taken,
                    (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});

@@ -53,6 +53,14 @@ FigureText bands_condition(const Bands *self, const Member *member)
                       ms < 0 ? "behind" : "ahead");
 }
 
+FigureText bands_version(const Bands *self, const Member *member)
+{
+    uint8_t index = self->model->hosts.items[member->look.host].version;
+    bool is_known =
+        index < self->model->versions.count && !member->look.is_down && !self->model->is_belief;
+    return bands_text("%s", is_known ? self->model->versions.items[index].name.chars : "");
+}
+
 /* --- what to say --- */
 
 static void add(Remarks *remarks, Remark remark)
@@ -156,6 +164,8 @@ static Remarks remarks_of(const Bands *self, const Member *member)
                                .is_harm = true});
     if (self->has_bar && !state_in_cluster(bands_process(self, member)))
         add(&remarks, (Remark){{"standalone"}, .is_minor = true});
+    if (self->detail == DETAIL_FULL && self->model->versions.count > 1)
+        add(&remarks, (Remark){bands_version(self, member), .is_minor = !member->is_rolled});
     if (member->is_restarted && !member->look.is_down)
         add(&remarks, (Remark){.text = {"restarted"}});
     if (self->detail == DETAIL_FULL || remarks.count > 0) add_details(self, member, &remarks);

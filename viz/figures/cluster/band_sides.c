@@ -21,6 +21,8 @@ static bool observes_better(const Bands *self, HostId host, HostId than)
 static void count_member(const Bands *self, BandSide *side, const Member *member)
 {
     side->nodes++;
+    side->removed += member->fault && member->fault->planned == PLANNED_REMOVAL;
+    side->rolled += member->is_rolled;
     side->in_zone[member->zone]++;
     side->down += member->look.is_down && member->is_silent;
     if (!state_runs_node(bands_process(self, member))) return;
@@ -98,7 +100,8 @@ FigureText bands_side_name(const Bands *self, const BandSide *side)
                         (&self->sides.items[i] == side || self->sides.items[i].in_zone[zone] == 0);
     }
     if (!are_whole || count == 0)
-        return bands_text("%s node%s", count_text(side->nodes).chars, plural_s(side->nodes));
+        return bands_text("%s node%s", count_text(side->nodes - side->removed).chars,
+                          plural_s(side->nodes - side->removed));
     if (count > 2) return bands_text("%u zones", count);
     bool is_short = strlen(zones[0]) <= 2;
     return count == 1 ? bands_text("%s%s", is_short ? "Zone " : "", zones[0])

@@ -38,6 +38,7 @@ typedef struct Member {
     uint16_t flag; /* FLAG_FAIL, FLAG_PFAIL or 0 */
     uint64_t lost; /* acknowledged writes */
     bool is_affected, is_replaced, is_demoted, is_restarted;
+    bool is_rolled;    /* a rolling operation has restarted it */
     bool is_silent;    /* down or frozen, and not by plan */
     float least_width; /* with its name; 0: not measured yet */
 } Member;
@@ -68,7 +69,7 @@ typedef struct BandShard {
 typedef struct BandSide {
     uint16_t island;
     HostId first, observer; /* the latter runs; HOST_NONE */
-    uint32_t nodes, down, owners, replaced, clients;
+    uint32_t nodes, down, removed, rolled, owners, replaced, clients;
     uint32_t in_zone[BAND_ROWS_MAX];
 } BandSide;
 
@@ -105,7 +106,7 @@ typedef enum Crowding { CROWDING_NONE, CROWDING_SOME, CROWDING_MOST } Crowding;
 typedef struct FaultEntry {
     const NetRuleState *rule; /* NULL: a condition of the hosts in `ends[0]` */
     uint64_t ends[2][BITSET_WORDS_HOSTS];
-    Badge badge; /* BADGE_NONE without a rule: a watched key */
+    Badge badge; /* BADGE_NONE without a rule: no fault, but a version or a watched key */
     FigureText names[2], text;
     Rect rect; /* within the list; without width if there is no room */
 } FaultEntry;
@@ -137,7 +138,7 @@ typedef struct Bands {
     HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
     const char *main_client; /* the one whose states the shards have; NULL */
     Handover handover;
-    bool is_calm; /* no node is affected */
+    uint32_t affected; /* nodes */
 
     Detail detail;
     RowKind rows;
@@ -259,6 +260,8 @@ void bands_draw_key(const Bands *self); /* if the nodes and notes have left room
 
 FigureText bands_condition(const Bands *self,
                            const Member *member); /* of a process that exists: "frozen"; "" */
+FigureText bands_version(const Bands *self,
+                         const Member *member); /* "" if the run has had only one */
 void bands_find_handover(Bands *self);
 void bands_draw_notes(Bands *self);
 

@@ -158,8 +158,13 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
     if (vantage->client_count == 0)
         style = (TextStyle){form.size > 18 ? 18 : form.size, .color = colors->text2};
     char text[32];
-    snprintf(text, sizeof(text), "%u%% %s", availability_percent(&vantage->service, state),
-             range_word(range));
+    uint32_t slots = vantage->service.slots[state];
+    if (200 * slots < SLOT_COUNT) /* it would round to 0% */
+        snprintf(text, sizeof(text), "%u slot%s %s", slots, slots == 1 ? "" : "s",
+                 range_word(range));
+    else
+        snprintf(text, sizeof(text), "%u%% %s", availability_percent(&vantage->service, state),
+                 range_word(range));
     put_text(pen, style, text);
     if (!form.has_symbols) return;
     Rect symbol = {pen->at.x - 16, pen->at.y - 9, 18, 18};

@@ -112,7 +112,7 @@ DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float
     DiagramObject *object = draw_body(diagram, look, rect, radius, is_small ? 3 : 4);
     diagram_text(diagram, center, name_style(diagram, look, size), look.name);
     draw_badge(diagram, look, (Point){rect.x + size * 0.07f, rect.y + size * 0.07f},
-               is_small ? (size < 40 && diagram->is_dense ? 7 : 9) : 15);
+               is_small ? (size < 40 && diagram->is_dense ? 7.0F : 9.0F) : 15.0F);
     return object;
 }
 
