@@ -163,7 +163,7 @@ static void a_large_cluster_is_drawn_whole(void)
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT(still_count(still, OBJECT_NODE) == 60 && still_has_text(still, "60 nodes, 1 down"));
     CU_ASSERT(still_has_text(still, "n20") && still_has_text(still, "n45") &&
-              !still_has_text(still, "n21"));
+              !still_has_text(still, "n46"));
     bench_close(&bench);
 }
 
