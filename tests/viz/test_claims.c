@@ -360,7 +360,7 @@ static void ordinary_moves_are_played_at_their_pace(void)
 
 /* --- counters --- */
 
-/* The texts of the card and of the dock, one a line. */
+/* The texts of the dock, one a line. */
 static void read_panels(App *app, Text *out)
 {
     TextMetrics metrics = draw_metrics_plain();
@@ -369,8 +369,7 @@ static void read_panels(App *app, Text *out)
     text_clear(out);
     for (uint32_t i = 0; i < app->list.items.count; i++) {
         const DrawItem *item = &app->list.items.items[i];
-        if (item->kind != DRAW_TEXT || !(is_in(layout.card, item) || is_in(layout.dock, item)))
-            continue;
+        if (item->kind != DRAW_TEXT || !is_in(layout.dock, item)) continue;
         text_append(out, "%.*s\n", (int)item->count, app->list.chars.items + item->first);
     }
 }

@@ -1,11 +1,7 @@
 /* walkthrough.h -- plays a run without beats episode by episode (docs/internals/view.md).
  *
  * The run is simulated and read ahead of the moment that is shown, a little between two frames. A change by the user
- * therefore replays it up to that moment first.
- *
- *   walkthrough.c        steps, time and frames
- *   walkthrough_run.c    simulating, reading and changing the run
- *   walkthrough_input.c  keys and mouse */
+ * therefore replays it up to that moment first. */
 #ifndef APP_WALKTHROUGH_H
 #define APP_WALKTHROUGH_H
 

@@ -385,11 +385,6 @@ void narrator_read(Narrator *narrator)
     }
 }
 
-const TraceState *narrator_state(const Narrator *narrator)
-{
-    return &narrator->state;
-}
-
 void narrator_finish(Narrator *narrator)
 {
     narrator_read(narrator);

@@ -33,8 +33,6 @@ void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *
 void narrator_read(Narrator *narrator);
 /* The same for the next record, which the caller has decoded. */
 void narrator_take(Narrator *narrator, const TraceRecord *record);
-/* After what has been read. It is sure to have the hosts, nodes and network rules, but not all beliefs. */
-const TraceState *narrator_state(const Narrator *narrator);
 /* After the last record: whatever was held back. */
 void narrator_finish(Narrator *narrator);
 

@@ -1,4 +1,4 @@
-/* walkthrough.c -- the time bar of the walkthrough in a browser, for viz/web/player/time_bar.ts. Its figure and its text
+/* walkthrough.c -- the time bar of the walkthrough in a browser, for viz/web/player/time_bar.ts. Figure and text
  * are those of lesson mode (lesson.c). */
 #include "viz/web/web.h"
 

@@ -164,11 +164,9 @@ const Episode *episodes_list(const Episodes *self, uint32_t *count)
     return self->list.items;
 }
 
-uint32_t episodes_find(const Episodes *self, Moment moment)
+Moment episodes_begin_at(const Episodes *self, Moment moment)
 {
-    uint32_t at;
-    array_search(at, 1, self->list.count, !moment_is_after(self->list.items[at].begin, moment));
-    return at - 1;
+    return groups_opener(self, groups_find(self, moment))->at;
 }
 
 /* --- captions --- */

@@ -68,7 +68,8 @@ void episodes_update(Episodes *self, Moment until, bool has_ended);
 
 /* At least one, in order. Valid until the next update, which can merge earlier episodes. */
 const Episode *episodes_list(const Episodes *self, uint32_t *count);
-uint32_t episodes_find(const Episodes *self, Moment moment); /* the index of its episode */
+/* The begin of the episode of a moment, before episodes were merged. It depends on no later record. */
+Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 
 /* Replaces *out with the caption of a moment: `state`, at a `time` before the next record. It depends on no later
  * record. Fast enough for each frame. */

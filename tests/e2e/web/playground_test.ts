@@ -66,7 +66,7 @@ async function checkErrors(tab: Tab): Promise<void> {
   await shows(page, ".error-card", /has no "heel".*The run stops here, at 5\.0 s\./);
   await seek(page, 4.5);
   await shows(page, ".current-line", 'wait "5s"');
-  await shows(page, ".sentence", /n\d replaces n1/);
+  await shows(page, ".sentence", /n\d.* replaces .*n1/);
   await shows(page, ".chapters", /failover/i);
   await tab.picture("playground");
   await tab.checkAccessibility("the playground with an error");

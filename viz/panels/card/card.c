@@ -98,7 +98,7 @@ static void draw_narration(const Ui *draw, const Model *model, const UiState *ui
     Told told = what_is_told(model, ui);
     step_title(model, &told, &title);
     card_sentence(model, ui, &words);
-    if (words.size == 0 && ui->caption && !ui->question_open)
+    if (words.size == 0 && title.size == 0 && ui->caption && !ui->question_open)
         text_append(&words, "%s", ui->caption);
     float pad = full ? PADDING : PADDING_SMALL;
     float left = rect.x + pad, width = rect.w - 2 * pad;

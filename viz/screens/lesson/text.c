@@ -18,7 +18,7 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
 {
     LessonScreen *screen = state;
     NodeLook look;
-    if (size < GLYPH_TEXT_MIN ||
+    if (size < (screen->page.is_dense ? TEXT_SIZE_LABEL : GLYPH_TEXT_MIN) ||
         !figure_find_node(lesson_screen_source(screen)->model, (TraceText){chars, count}, &look))
         return 0;
     if (screen->is_export) look.name_size = size * EXPORTED_NAME;

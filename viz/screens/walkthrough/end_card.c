@@ -6,7 +6,7 @@
 
 typedef struct ResultCard {
     const char *title;
-    char value[32], detail[128];
+    char value[32], share[32], detail[128];
     bool is_harm;
     void (*draw_details)(Diagram *diagram, const WalkScreen *screen, Rect room);
 } ResultCard;
@@ -15,12 +15,20 @@ typedef struct ResultCard {
 
 static ResultCard outage_card(const ClientImpact *impact)
 {
-    ResultCard card = {impact->is_open ? "Outage, not ended" : "Outage", "unknown",
-                       "no workload was recorded", impact->outage > 0 || impact->is_open,
+    ResultCard card = {impact->is_open ? "Outage, not ended" : "Outage",
+                       "unknown",
+                       "",
+                       "no workload was recorded",
+                       impact->outage > 0 || impact->is_open,
                        end_draw_clients};
     if (!impact->has_requests) return card;
     if (card.is_harm) PRINT(card.value, "%s s", impact_seconds(impact->outage).chars);
     else PRINT(card.value, "none");
+    if (impact->failed > 0) {
+        double percent = 100.0 * (double)impact->failed / (double)impact->requests;
+        if (percent < 0.1) PRINT(card.share, "< 0.1%% failed");
+        else PRINT(card.share, "%.*f%% failed", percent < 10 || percent > 99, percent);
+    }
     PRINT(card.detail, "%s of %s requests failed%s", count_text(impact->failed).chars,
           count_text(impact->requests).chars, impact->pending > 0 ? " or hang" : "");
     return card;
@@ -28,7 +36,7 @@ static ResultCard outage_card(const ClientImpact *impact)
 
 static ResultCard loss_card(const ClientImpact *impact)
 {
-    ResultCard card = {"Lost writes", "unknown", "this trace does not record them",
+    ResultCard card = {"Lost writes",         "unknown",      "", "this trace does not record them",
                        impact->discarded > 0, end_draw_losses};
     if (!impact->knows_writes) return card;
     PRINT(card.value, "%s",
@@ -47,8 +55,8 @@ static ResultCard loss_card(const ClientImpact *impact)
 
 static ResultCard owner_card(const RunResult *result)
 {
-    ResultCard card = {"Slots with a new owner", "none", "no failover and no migration", false,
-                       end_draw_owners};
+    ResultCard card = {"Slots with a new owner",       "none", "",
+                       "no failover and no migration", false,  end_draw_owners};
     CountText migrated = count_text(result->migrated_slots);
     if (result->new_owner_slots > 0)
         PRINT(card.value, "%s", count_text(result->new_owner_slots).chars);
@@ -85,6 +93,7 @@ static void draw_card(Diagram *diagram, const WalkScreen *screen, const ResultCa
     float scale = fminf(room.h / 150, 1);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, card->title);
     draw_rect(&diagram->list, rect, 12, colors->panel, STROKE_NONE);
+    Point corner = {rect_right(room), room.y + 20 * scale};
     draw_line_of(
         diagram, rect_take_top(&room, 40 * scale),
         (TextStyle){.size = is_wide ? 22 : 18, .weight = WEIGHT_SEMIBOLD, .color = colors->text2},
@@ -95,6 +104,10 @@ static void draw_card(Diagram *diagram, const WalkScreen *screen, const ResultCa
                              .color = card->is_harm ? colors->danger_text : colors->text},
                  card->value);
     draw_line_of(diagram, rect_take_top(&room, 32 * scale), (TextStyle){.size = 19}, card->detail);
+    diagram_text(
+        diagram, corner,
+        (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = colors->danger_text},
+        card->share);
     rect_take_top(&room, 20);
     if (is_wide && room.h > 190) card->draw_details(diagram, screen, room);
 }

@@ -2,6 +2,7 @@
 #include "viz/screens/walkthrough/parts.h"
 
 #define HEADING_HEIGHT 54.0F
+#define HUE_NEW_OWNER  2 /* green */
 #define AXIS_HEIGHT    30.0F
 #define CROSS_PITCH    11.6F
 
@@ -108,7 +109,12 @@ void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
         hosts[0] = (HostId)host;
         writes[0] = lost;
     }
-    if (nodes == 0) return;
+    if (nodes == 0) {
+        if (metrics_has_discards(source->index->measure) &&
+            discards_at_risk(discards, source->model->time) == 0)
+            symbol_tick(diagram, rect_center(room), 44, diagram->colors.text3, 10);
+        return;
+    }
     uint32_t count = nodes > 1 ? 2 : 1;
     Rect body = row_of(room, 0, count).body;
     uint64_t capacity = (uint64_t)count_columns(body) * (uint64_t)((body.h - 12) / CROSS_PITCH);
@@ -132,11 +138,13 @@ void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 
 /* --- owners --- */
 
-static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool is_new, Rect rect)
+static void draw_owner(Diagram *diagram, const Model *model, HostId owner, Color highlight,
+                       Rect rect)
 {
+    bool is_new = highlight != COLOR_NONE;
     const Theme *colors = &diagram->colors;
     Color fill = diagram_fill(diagram, model_shard_of(model, owner));
-    if (is_new && diagram->palette.by_position) fill = colors->shard[HUE_AFFECTED];
+    if (is_new && diagram->palette.by_position) fill = highlight;
     TextStyle style = {.size = 18,
                        .weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                        .align = ALIGN_CENTER,
@@ -149,9 +157,9 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool 
         diagram_text(diagram, rect_center(rect), style, name);
 }
 
-/* Draws the ranges whose owner differs from `others`, or those whose owner does not. */
+/* Draws the ranges whose owner differs from `others`, or without a highlight the rest. */
 static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
-                        const HostId *others, bool are_new, Rect bar)
+                        const HostId *others, Color highlight, Rect bar)
 {
     float unit = bar.w / SLOT_COUNT;
     for (uint32_t first = 0, end = 0; first < SLOT_COUNT; first = end) {
@@ -159,11 +167,36 @@ static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owne
         while (end < SLOT_COUNT && owners[end] == owners[first] &&
                (owners[end] != others[end]) == is_new)
             end++;
-        if (is_new == are_new && owners[first] < model->hosts.count)
+        if (is_new == (highlight != COLOR_NONE) && owners[first] < model->hosts.count)
             draw_owner(
-                diagram, model, owners[first], is_new,
+                diagram, model, owners[first], highlight,
                 (Rect){bar.x + (float)first * unit, bar.y, (float)(end - first) * unit, bar.h});
     }
+}
+
+/* "n1, n8 and 6 more": as many owners of the changed slots as fit. */
+static void name_owners(Diagram *diagram, const Model *model, const HostId *owners,
+                        const HostId *others, DetailRow row)
+{
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    uint32_t unnamed = 0;
+    Text text = {0};
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        HostId owner = owners[slot];
+        if (owner == others[slot] || owner >= model->hosts.count || bitset_has(seen, owner))
+            continue;
+        const char *name = model->state.hosts.items[owner].name;
+        bitset_add(seen, owner);
+        if (unnamed > 0 || diagram_text_width(diagram, value_style, text_chars(&text)) +
+                                   diagram_text_width(diagram, value_style, name) >
+                               row.body.w * 0.38F)
+            unnamed++;
+        else text_append(&text, "%s%s", text.size > 0 ? ", " : "", name);
+    }
+    if (unnamed > 0 && text.size > 0) text_append(&text, " and %u more", unnamed);
+    else if (unnamed > 0) text_append(&text, "%u node%s", unnamed, unnamed == 1 ? "" : "s");
+    diagram_text(diagram, row.right, value_style, text_chars(&text));
+    text_deinit(&text);
 }
 
 void end_draw_owners(Diagram *diagram, const WalkScreen *screen, Rect room)
@@ -173,11 +206,12 @@ void end_draw_owners(Diagram *diagram, const WalkScreen *screen, Rect room)
     for (uint32_t i = 0; i < 2; i++) {
         DetailRow row = row_of(room, i, 2);
         diagram_label(diagram, row.left, heading_style, i == 0 ? "before" : "after");
+        name_owners(diagram, screen->lesson->source.model, owners[i], owners[1 - i], row);
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "owners");
-        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], false,
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], COLOR_NONE,
                     row.body);
-        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], true,
-                    row.body);
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i],
+                    diagram->colors.shard[i == 0 ? HUE_AFFECTED : HUE_NEW_OWNER], row.body);
     }
     draw_axis(diagram, room, "slot 0", "16383");
 }

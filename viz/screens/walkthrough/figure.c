@@ -31,7 +31,8 @@ static void choose_cluster(FigureInput *input, const WalkScreen *screen)
     if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
     input->kind = FIGURE_CLUSTER;
     input->rows = live_text(rows);
-    input->begin = moment_is_after(episode->begin, input->end) ? input->end : episode->begin;
+    input->begin =
+        screen->is_slide ? episode->begin : episodes_begin_at(screen->episodes, input->end);
     input->messages = input->end.seq;
 }
 

@@ -30,7 +30,9 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
         reached = slot->steps[slot->count - 1].at;
     }
     if (split(steps, reached, slides.middle)) reached = slides.middle;
-    split(steps, reached, slides.result);
+    /* Merged migrations have their slide at the end, with the sentence for all of them. */
+    bool is_late = migration->end.seq > 0 && moment_is_after(episode->shown, migration->end);
+    split(steps, reached, is_late ? episode->shown : slides.result);
 }
 
 void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex *index)
