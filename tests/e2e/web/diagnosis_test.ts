@@ -83,6 +83,7 @@ async function checkChanges(setup: Setup, tab: Tab, nodes: string): Promise<void
   await explainScript("is healthy");
   await compare(page, SIMULATED, explain(setup, "twin.lua", script));
   await seek(page, 10);
+  await press(page, "Back"); // from the end card
   await shows(page, ".sentence", /^5 nodes/);
   await page.getByLabel("Actions for n3").click();
   await page.getByRole("button", { name: "Crash", exact: true }).click();
@@ -100,7 +101,7 @@ async function checkChanges(setup: Setup, tab: Tab, nodes: string): Promise<void
   await shows(page, SIMULATED, "The run differs");
   await page.keyboard.press("Control+Enter");
   await seek(page, 20);
-  await shows(page, ".sentence", /^At 10\.0\ss: 5 nodes/);
+  await shows(page, ".sentence", /\bn3\b/);
   await explainScript("is down");
   await compare(page, PASTED, explain(setup, "pasted text", nodes));
 
