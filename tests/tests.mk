@@ -301,6 +301,7 @@ bench: unit-packages
 	@tests/bench/workloads.py $(OUT)/slotscope $(if $(BASE),--base "$(BASE)" "$$($(OLDER) slotscope)/slotscope") \
 	  $(if $(ONLY),--only "$(ONLY)") $(if $(LONG),--long) $(if $(N),--rounds "$(N)") $(if $(LIMIT),--limit "$(LIMIT)")
 	@$(foreach program,$(BENCH_PROGRAMS),printf '\n== %s\n' $(program) && $(program) &&) true
+	@$(if $(BENCH_PROGRAMS),tests/bench/walkthrough.sh $(OUT) $(LONG))
 	@$(if $(BENCH_PROGRAMS),for nodes in 300 $(if $(LONG),2000); do printf '\n== walkthrough of %s nodes\n' $$nodes && \
 	  $(OUT)/bench_play --walkthrough --small nodes=$$nodes || exit 1; done)
 

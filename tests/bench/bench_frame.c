@@ -53,19 +53,9 @@ static double median(double *values)
 
 /* --- the run --- */
 
-typedef enum Episode {
-    QUIET,
-    FAILURE,
-    CUT,
-    STORM,
-    JUMPS,
-    MOVES,
-    RESHARD,
-    LOAD,
-    EPISODE_COUNT
-} Episode;
+typedef enum Phase { QUIET, FAILURE, CUT, STORM, JUMPS, MOVES, RESHARD, LOAD, PHASE_COUNT } Phase;
 
-static const char *const episode_names[EPISODE_COUNT] = {
+static const char *const phase_names[PHASE_COUNT] = {
     [QUIET] = "quiet", [FAILURE] = "failure", [CUT] = "cut",         [STORM] = "storm",
     [JUMPS] = "jumps", [MOVES] = "moves",     [RESHARD] = "reshard", [LOAD] = "load"};
 
@@ -79,7 +69,7 @@ typedef struct Run {
     Source source; /* instead of it: a script */
     uint32_t nodes;
     SimSpan timeout;
-    SimTime begins[EPISODE_COUNT]; /* when the first frame of each is */
+    SimTime begins[PHASE_COUNT]; /* when the first frame of each is */
     SimTime end;
 } Run;
 
@@ -187,7 +177,7 @@ static const char load_text[] = "local c = cluster { primaries = setting('nodes'
                                 "end\n"
                                 "wait '4s'\n";
 
-static void make_script(Run *run, const char *text, Episode episode)
+static void make_script(Run *run, const char *text, Phase phase)
 {
     char nodes[16];
     Error err = {{0}};
@@ -198,29 +188,29 @@ static void make_script(Run *run, const char *text, Episode episode)
         exit(1);
     }
     run->end = source_reach(&run->source, SIM_TIME_MAX);
-    run->begins[episode] = run->end - 2 * SIM_SEC;
+    run->begins[phase] = run->end - 2 * SIM_SEC;
 }
 
 /* --- the frames --- */
 
 /* The moment shown next; the jumps are the same in every run of this program. */
-static SimTime moment_of(const Run *run, Episode episode, uint32_t frame)
+static SimTime moment_of(const Run *run, Phase phase, uint32_t frame)
 {
-    if (episode != JUMPS) return run->begins[episode] + frame * FRAME;
+    if (phase != JUMPS) return run->begins[phase] + frame * FRAME;
     return hash_u64(HASH_START, frame) % run->end;
 }
 
-/* The app reads a run as it would read a trace file. The first frame of an episode is not timed:
+/* The app reads a run as it would read a trace file. The first frame of a phase is not timed:
  * it goes there from somewhere else in the run. */
-static void frames(const Run *run, App *app, Painter *painter, Episode episode)
+static void frames(const Run *run, App *app, Painter *painter, Phase phase)
 {
     double models[FRAMES], lists[FRAMES], paints[FRAMES], wholes[FRAMES], worst = 0;
     TextMetrics metrics = painter_metrics(painter);
-    play_jump(app, moment_of(run, episode, 0));
+    play_jump(app, moment_of(run, phase, 0));
     app_frame(app, &metrics);
     painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
     for (uint32_t i = 0; i < FRAMES; i++) {
-        SimTime moment = moment_of(run, episode, i + 1);
+        SimTime moment = moment_of(run, phase, i + 1);
         double start = milliseconds();
         play_jump(app, moment);
         double moved = milliseconds();
@@ -236,13 +226,13 @@ static void frames(const Run *run, App *app, Painter *painter, Episode episode)
     }
     printf("N = %-5u %-9s %-8s model %6.2f   list %6.2f   paint %6.2f   frame %6.2f   slowest "
            "%6.2f\n",
-           run->nodes, tab_names[app->ui.dock], episode_names[episode], median(models),
-           median(lists), median(paints), median(wholes), worst);
+           run->nodes, tab_names[app->ui.dock], phase_names[phase], median(models), median(lists),
+           median(paints), median(wholes), worst);
     fflush(stdout);
 }
 
-/* All episodes from `first` to before `end`. */
-static void show(const Run *run, const Trace *trace, Episode first, Episode end)
+/* All phases from `first` to before `end`. */
+static void show(const Run *run, const Trace *trace, Phase first, Phase end)
 {
     bool is_move = first >= MOVES;
     const DockTab tabs[] = {is_move ? DOCK_METRICS : DOCK_INSPECTOR,
@@ -265,7 +255,7 @@ static void show(const Run *run, const Trace *trace, Episode first, Episode end)
     for (uint32_t i = first; i < end; i++) {
         for (uint32_t k = 0; k < 2; k++) {
             app.ui.dock = tabs[k];
-            frames(run, &app, painter, (Episode)i);
+            frames(run, &app, painter, (Phase)i);
         }
     }
     app_close(&app);
@@ -281,10 +271,10 @@ static void bench(uint32_t nodes)
         show(&run, sim_trace(run.fixture.sim), i ? MOVES : QUIET, i ? RESHARD : MOVES);
         fixture_close(&run.fixture);
     }
-    for (uint32_t i = RESHARD; i < EPISODE_COUNT; i++) {
+    for (uint32_t i = RESHARD; i < PHASE_COUNT; i++) {
         Run run = {.nodes = nodes};
-        make_script(&run, i == RESHARD ? reshard_text : load_text, (Episode)i);
-        show(&run, run.source.trace, (Episode)i, (Episode)(i + 1));
+        make_script(&run, i == RESHARD ? reshard_text : load_text, (Phase)i);
+        show(&run, run.source.trace, (Phase)i, (Phase)(i + 1));
         source_close(&run.source);
     }
 }

@@ -30,6 +30,7 @@ class Workload:
 
 
 TRACE = "zone-loss.trace"
+ZONE_CUT = "../../scenarios/plain/zone-cut-300.lua"
 WORKLOADS = [
     Workload("empty", "An empty scenario", "run empty.lua --quiet"),
     Workload("capacity", "Lesson 19's rebalances and saturated clients", "run capacity.lua --story"),
@@ -41,6 +42,8 @@ WORKLOADS = [
     Workload("rdb", f"Importing {RDB_KEYS:,} keys", f"run import.lua --quiet --rdb ../dump.rdb --set keys={RDB_KEYS}"),
     Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
+    Workload("zone-cut", "A third of 300 nodes is cut off for 35 s", f"run {ZONE_CUT}"),
+    Workload("slides", "The slides of that scenario", f"render {ZONE_CUT} -o slides.pdf"),
     Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --quiet --set nodes=96 --set timeout=5s --set time=300s"),
     Workload("create", "300 nodes are joined until they agree", "run create.lua --quiet"),
     Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),

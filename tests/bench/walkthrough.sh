@@ -1,0 +1,14 @@
+#!/bin/sh
+# The walkthrough at 300 nodes, and with a second argument at 2,000: its frames and its first picture.
+# Usage: walkthrough.sh BUILD_FOLDER [long]
+set -eu
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+for scenario in tests/scenarios/plain/zone-cut-300.lua ${2:+tests/bench/workloads/two-thousand.lua}; do
+    "$1/slotscope" run "$scenario" --quiet --trace "$work/stored.trace"
+    for input in "$scenario" "$work/stored.trace"; do
+        printf '\n== the walkthrough of %s\n' "${input##*/}"
+        "$1/bench_play" "$input" --walkthrough
+    done
+done
