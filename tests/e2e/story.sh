@@ -17,11 +17,16 @@ grep -qE "learns? that [0-9]+ slots|receives? CLUSTER" "$work/out" && fail "--st
 prints "The old primary comes back" "$work/out"
 prints "passed: the old primary is a replica now" "$work/out"
 prints "report  unserved" "$work/out"
-while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says what a run does not say: $line"; done <"$work/out"
+prints " s  Primary n1 crashes." "$work/out"
+prints "New owner  5,461 slots, after 1 failover" "$work/out"
+grep -q "crashes\.$\|^New owner" "$work/log" && fail "piped output has episodes"
+grep -vE '^ *[0-9]+\.[0-9] s  |^ {9}[^ ]|^New owner' "$work/out" >"$work/rest"
+while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says more than the episodes and a run: $line"; done <"$work/rest"
 refused "cannot be combined" run "$story" --story --log
 if available script "output on a terminal"; then
     on_a_terminal run "$story"
     grep -q "learn that 5461 slots belong" "$work/out" && fail "a terminal gets the log of events"
+    prints "Primary n1 crashes." "$work/out"
     prints "--log also prints the events of the nodes" "$work/out"
     on_a_terminal run "$story" --log
     prints "learn that 5461 slots belong" "$work/out"

@@ -5,6 +5,7 @@
 
 #include "sim/analysis/episodes/episodes.h"
 #include "sim/base/count.h"
+#include "sim/trace/file.h"
 #include "sim/trace/record.h"
 #include "viz/text/narrate_inside.h"
 
@@ -21,8 +22,7 @@ static void advance(Story *self, uint64_t seq)
     while (self->state.seq < seq) {
         TraceRecord record;
         trace_get(self->narrator->trace, self->state.seq + 1, &record);
-        bool is_folded = state_apply(&self->state, &record, NULL);
-        SIM_ASSERT(is_folded);
+        trace_fold(self->narrator->trace, &self->state, &record);
     }
 }
 
