@@ -1,6 +1,8 @@
 /* clauses.c -- the template and the values that describe all events of one verb. */
 #include "sim/analysis/episodes/inside.h"
 
+#include <stdio.h>
+
 static void use(Clause *clause, Sentence sentence)
 {
     clause->full = clause->brief = template_text(sentence);
@@ -121,7 +123,7 @@ static void describe_record(const Episodes *self, const RunEvent *event, Clause 
     clause->text = text_chars(text);
 }
 
-/* The first line of the error with which an operation has ended; false if there is none, or it is too long. */
+/* The start of the error with which an operation has ended; false if there is none, or it is too long. */
 static bool read_error(const Episodes *self, const RunEvent *event, Clause *clause)
 {
     TraceRecord record;
@@ -129,11 +131,26 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
     if (record.type != TRACE_OPERATION_ENDED) return false;
     TraceText why = record.u.OPERATION_ENDED.why;
     uint32_t size = 0;
-    while (size < why.size && why.chars[size] != '\n') size++;
+    char stop = why.size > LINE_LENGTH ? ':' : '\n';
+    while (why.size > 0 && (*why.chars == '*' || *why.chars == ' '))
+        why = (TraceText){why.chars + 1, why.size - 1};
+    while (size < why.size && why.chars[size] != '\n' && why.chars[size] != stop) size++;
     if (size > 0 && why.chars[size - 1] == '.') size--;
     template_escape((TraceText){why.chars, size}, &clause->buffer);
     clause->text = text_chars(&clause->buffer);
     return size > 0 && size <= LINE_LENGTH;
+}
+
+static void describe_error(const Episodes *self, const RunEvent *event, Clause *clause)
+{
+    TraceRecord begun = {0};
+    if (!read_error(self, event, clause)) clause->full = clause->brief;
+    if (event->number > 0 && event->number < event->at.seq)
+        trace_get(self->trace, event->number, &begun);
+    TraceText name =
+        begun.type == TRACE_OPERATION_BEGUN ? begun.u.OPERATION_BEGUN.name : trace_text("?");
+    snprintf(clause->name, sizeof(clause->name), "%.*s", (int)name.size, name.chars);
+    clause->state = clause->name;
 }
 
 static void describe_loss(const Episodes *self, IndexRange events, Clause *clause)
@@ -174,9 +191,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         if (read_error(self, last, clause)) clause->full = template_text(SENTENCE_INTERRUPT_REASON);
         describe_migrations(self, verb, events, at, clause);
         break;
-    case VERB_ERROR:
-        if (!read_error(self, last, clause)) clause->full = clause->brief;
-        break;
+    case VERB_ERROR: describe_error(self, last, clause); break;
     case VERB_SERVED: describe_recovery(self, events, last, clause); break;
     case VERB_DISCARD: describe_loss(self, events, clause); break;
     case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;

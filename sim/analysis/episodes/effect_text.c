@@ -6,8 +6,8 @@
 #include "sim/analysis/facts/availability.h"
 #include "sim/analysis/facts/sides.h"
 
-#define RECENT       SIM_SEC
-#define START_DELAY  (2 * SIM_SEC)
+#define RECENT SIM_SEC
+
 #define SLOW_REQUEST (5 * SIM_MS)
 
 typedef struct Effect {
@@ -161,7 +161,7 @@ static void say_unserved(const Effect *self)
     Sentence sentence = SENTENCE_SOME_SERVED;
     if (clients > 0 && slots == SLOT_COUNT) sentence = SENTENCE_NONE_SERVED;
     else if (hosts_count(&self->harmed) < clients) sentence = SENTENCE_WORST_SERVED;
-    else if (slots < SLOT_COUNT / 200) sentence = SENTENCE_FEW_SERVED;
+    else if (slots <= SLOT_COUNT / 200) sentence = SENTENCE_FEW_SERVED;
     if (sentence == SENTENCE_FEW_SERVED) clause.n = slots;
     say(self, sentence, clause);
 }
@@ -173,11 +173,11 @@ static Clause quorum_clause(const Effect *self)
     return (Clause){.n = sides_quorum(size), .m = size};
 }
 
-static bool is_last_verb(const Effect *self, Verb verb)
+static const RunEvent *last_event(const Effect *self)
 {
     IndexRange events = groups_events(self->episodes, (IndexRange){self->group, self->group + 1},
                                       (Moment){self->state->seq, self->time});
-    return self->episodes->events.items[events.end - 1].verb == verb;
+    return &self->episodes->events.items[events.end - 1];
 }
 
 /* Is a primary silent for the majority, while no node of that suspects it? */
@@ -198,17 +198,58 @@ static bool awaits_timeout(const Effect *self)
     return awaits;
 }
 
-/* protocol.md §5.7 */
-static bool has_just_started(const Effect *self)
+/* What decides the cluster_state of a node (protocol.md §5.6). */
+typedef struct OwnerTable {
+    bool has_failed_owner, is_complete, has_quorum;
+} OwnerTable;
+
+static OwnerTable owner_table(const TraceState *state, HostId host)
 {
+    uint32_t slots = 0, reachable = 0, flags = 0;
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        const Belief *belief = state_belief(state, host, (NodeId)node);
+        if (!sides_is_voter(belief)) continue;
+        slots += bitpool_members(state->slots, belief->slots);
+        reachable += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
+        flags |= belief->flags;
+    }
+    return (OwnerTable){flags & FLAG_FAIL, slots == SLOT_COUNT,
+                        reachable >= sides_quorum(state->hosts.items[host].size)};
+}
+
+/* Why nodes of the majority do not serve the client. */
+static void say_reason_of_majority(const Effect *self, const RunEvent *opener)
+{
+    bool is_unnoticed = true;
     for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
         const ServiceRange *range = &self->worst.ranges.items[i];
-        if (range->state >= SERVICE_WAITING &&
-            (range->result != RESULT_CLUSTERDOWN ||
-             self->time >= self->state->hosts.items[range->host].since + START_DELAY))
-            return false;
+        if (range->state < SERVICE_WAITING) continue;
+        bool has_majority =
+            range->host != HOST_NONE && bitset_has(self->majority.words, range->host);
+        is_unnoticed &= has_majority && range->result == RESULT_UNREACHABLE;
+        if (!has_majority || range->result != RESULT_CLUSTERDOWN || opener->verb == VERB_COVERAGE)
+            continue;
+        OwnerTable table = owner_table(self->state, range->host);
+        Clause clause = {0};
+        bitset_add(clause.who.words, range->host);
+        if (table.has_failed_owner) say_if_it_fits(self, SENTENCE_UNREPLACED, clause);
+        else if (table.is_complete && table.has_quorum)
+            say_if_it_fits(self, SENTENCE_REJOINING, clause);
+        return;
     }
-    return true;
+    if (is_unnoticed && groups_kind(self->episodes, self->group) == EPISODE_FAULT)
+        say_if_it_fits(self, SENTENCE_UNNOTICED, (Clause){0});
+}
+
+/* With full coverage, the state of a node fails right after it has marked an owner. */
+static bool serves_partially(const Effect *self)
+{
+    HostId observer = observer_for(self, HOST_NONE);
+    const RunEvent *last = last_event(self);
+    return observer != HOST_NONE && last->verb == VERB_MARK &&
+           self->time > last->at.time + STATE_DELAY && unserved_slots(&self->worst) < SLOT_COUNT &&
+           self->state->hosts.items[observer].state == STATE_OK &&
+           owner_table(self->state, observer).has_failed_owner;
 }
 
 static void say_reason(const Effect *self)
@@ -222,14 +263,16 @@ static void say_reason(const Effect *self)
             say_if_it_fits(self, SENTENCE_NO_RECOVERY, quorum);
     } else if (has_stale_map(self)) {
         say_if_it_fits(self, SENTENCE_STALE_MAP, (Clause){.who = self->harmed});
-    } else if (has_just_started(self)) {
-        say_if_it_fits(self, SENTENCE_JUST_STARTED, quorum);
+    } else if (serves_partially(self)) {
+        say_if_it_fits(self, SENTENCE_PARTIAL, quorum);
     } else if (hosts_count(&self->majority) == 0) {
         if (quorum.m > 1) say_if_it_fits(self, SENTENCE_NO_QUORUM, quorum);
-    } else if (is_last_verb(self, VERB_SUSPECT)) {
+    } else if (last_event(self)->verb == VERB_SUSPECT) {
         say_if_it_fits(self, SENTENCE_NEEDS_QUORUM, quorum);
     } else if (groups_kind(self->episodes, self->group) == EPISODE_FAULT && awaits_timeout(self)) {
         say_if_it_fits(self, SENTENCE_UNDETECTED, quorum);
+    } else {
+        say_reason_of_majority(self, opener);
     }
 }
 
@@ -246,7 +289,9 @@ static bool say_harm(const Effect *self)
     bool is_unserved = unserved_slots(&self->worst) > 0;
     uint32_t paused = availability_percent(&self->worst, SERVICE_PAUSED);
     if (is_unserved) say_unserved(self);
-    if (self->at_risk > 0) say(self, SENTENCE_AT_RISK, (Clause){.n = self->at_risk});
+    if (self->at_risk > 0)
+        say(self, hosts_count(&self->majority) > 0 ? SENTENCE_AT_RISK : SENTENCE_UNREPLICATED,
+            (Clause){.n = self->at_risk});
     else if (is_unserved) say_reason(self);
     else if (self->worst.slots[SERVICE_AT_RISK] > 0)
         say(self, SENTENCE_RISKY_SLOTS,
@@ -285,7 +330,7 @@ static void say_served(const Effect *self)
         sentence = SENTENCE_SERVED_BUT;
     clause.text = text_chars(&rest);
     say(self, sentence, clause);
-    if (is_last_verb(self, VERB_SUSPECT))
+    if (last_event(self)->verb == VERB_SUSPECT)
         say_if_it_fits(self, SENTENCE_NEEDS_QUORUM, quorum_clause(self));
     text_deinit(&rest);
 }

@@ -17,10 +17,11 @@ typedef struct VerbList {
 static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
     /* The first verb of a row says all that the second one does. */
-    static const Verb implied[][2] = {
-        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
-        {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
-        {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MUTUAL, VERB_SUSPECT}, {VERB_MIGRATE, VERB_MIGRATED}};
+    static const Verb implied[][2] = {{VERB_JOIN, VERB_NEW},         {VERB_MEET, VERB_NEW},
+                                      {VERB_LEAVE, VERB_FORGET},     {VERB_HEAL, VERB_RELINK},
+                                      {VERB_HANDOVER, VERB_SWAP},    {VERB_COVERAGE, VERB_MARK},
+                                      {VERB_SHUTDOWN, VERB_PAUSE},   {VERB_MUTUAL, VERB_SUSPECT},
+                                      {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
     for (uint32_t i = events.first; i < events.end; i++)

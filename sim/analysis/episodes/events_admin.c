@@ -106,7 +106,7 @@ static void take_operation(Episodes *self, const TraceRecord *record)
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
         if (!record->u.OPERATION_ENDED.done &&
             (last->verb != VERB_INTERRUPT || last->at.time != record->time))
-            groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, 0);
+            groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, record->u.OPERATION_ENDED.operation);
     }
 }
 

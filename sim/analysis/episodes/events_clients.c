@@ -19,15 +19,16 @@ static bool is_outage_open(const Episodes *self, HostId client)
     return since != SIM_TIME_NEVER;
 }
 
-/* The outline cannot follow a redirect, which ends in RESULT_NO_OWNER there. */
+/* Does each node of the map serve or redirect? In the outline, a MOVED ends in RESULT_NO_OWNER. */
 static bool map_works(const Episodes *self, HostId client)
 {
     const ClientMap *map = &self->hosts.items[client].map;
     for (uint32_t i = 0; i < map->count; i++) {
         SlotRequest request = {client, map->items[i].first, ACCESS_WRITE};
-        RequestResult result =
-            service_through(&self->facts->outline, request, map->items[i].host).result;
-        if (result != RESULT_SERVED && result != RESULT_NO_OWNER) return false;
+        SlotResult found = service_through(&self->facts->outline, request, map->items[i].host);
+        if (found.host == map->items[i].host && found.result != RESULT_SERVED &&
+            found.result != RESULT_NO_OWNER)
+            return false;
     }
     return true;
 }
@@ -152,16 +153,11 @@ static bool has_outage(const Episodes *self)
 /* Other events say these already, or they pass by themselves in a moment. */
 static bool is_news(CauseKind kind)
 {
-    static const CauseKind known[] = {CAUSE_TWO_OWNERS,
-                                      CAUSE_WRITES_PAUSED,
-                                      CAUSE_BUSY,
-                                      CAUSE_MEMORY_FULL,
-                                      CAUSE_DISK_FULL,
-                                      CAUSE_BUS_PORT_CLOSED,
-                                      CAUSE_CLIENT_PORT_CLOSED,
-                                      CAUSE_MIN_REPLICAS,
-                                      CAUSE_AWAITING_TIMEOUT,
-                                      CAUSE_ELECTION};
+    static const CauseKind known[] = {
+        CAUSE_TWO_OWNERS,         CAUSE_WRITES_PAUSED, CAUSE_BUSY,
+        CAUSE_MEMORY_FULL,        CAUSE_DISK_FULL,     CAUSE_BUS_PORT_CLOSED,
+        CAUSE_CLIENT_PORT_CLOSED, CAUSE_MIN_REPLICAS,  CAUSE_AWAITING_TIMEOUT,
+        CAUSE_ELECTION,           CAUSE_REJOIN_DELAY};
     for (size_t i = 0; i < ARRAY_LENGTH(known); i++)
         if (kind == known[i]) return false;
     return kind <= CAUSE_OPEN_SLOT;

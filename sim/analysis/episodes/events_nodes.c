@@ -1,8 +1,7 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
 #include "sim/analysis/episodes/inside.h"
 
-#define STATE_DELAY     (200 * SIM_MS) /* cluster_state follows its cause within this time */
-#define CONDITION_DELAY (10 * SIM_MS)  /* a shorter condition is no event */
+#define CONDITION_DELAY (10 * SIM_MS) /* a shorter condition is no event */
 
 static void set_timer(Episodes *self, EpisodeTimer timer, SimTime due)
 {
@@ -56,6 +55,14 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     groups_add(self, verb_of_fault(fault, record), fault->host, HOST_NONE, faults->all.count - 1);
 }
 
+/* A primary that has not been replaced serves whatever its disk has. */
+static Verb verb_of_restart(const Episodes *self, HostId host)
+{
+    const HostTrack *track = &self->hosts.items[host];
+    if (track->role != HOST_OWNER || !trace_has_observations(self->trace)) return VERB_RESTART;
+    return track->has_saved ? VERB_RELOAD : VERB_EMPTY;
+}
+
 static void end_fault(Episodes *self, const TraceRecord *record)
 {
     const FaultList *faults = &self->facts->faults;
@@ -65,7 +72,8 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     const Fault *fault = &faults->all.items[index - 1];
     Verb verb = fault->kind == FAULT_FREEZE ? VERB_THAW : VERB_RESTORE;
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
-    if (fault->kind == FAULT_EXIT) verb = fault->is_final ? VERB_WIPE : VERB_RESTART;
+    if (fault->kind == FAULT_EXIT)
+        verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
     groups_add(self, verb, fault->host, HOST_NONE, index - 1);
 }
 
@@ -159,7 +167,7 @@ static void take_state(Episodes *self, const TraceRecord *record)
     bool is_new = !(self->outage_verbs & VERB_BIT(verb));
     if (verb == VERB_COVERAGE) {
         if (is_new && !add_marked_owners(self)) return;
-    } else if (!has_client(self, record->host)) {
+    } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, record->host)) {
         return;
     } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
         add(self, verb, record->host);
@@ -189,9 +197,12 @@ static void read_condition(Episodes *self, HostId host)
         if (!(process->observed.condition & rows[i].flags) ||
             (rows[i].verb == VERB_PAUSE && is_planned))
             continue;
+
         /* At the start, no replica has acknowledged anything yet. */
- if (rows[i].verb == VERB_NOREPLICAS && self->groups.count == 1 && (self->creation > 0 || self->now.time < SIM_SEC)) continue;
-track->conditions |= rows[i].flags;
+        if (rows[i].verb == VERB_NOREPLICAS && self->groups.count == 1 &&
+            (self->creation > 0 || self->now.time < SIM_SEC))
+            continue;
+        track->conditions |= rows[i].flags;
         if (!(before & rows[i].flags)) add(self, rows[i].verb, host);
     }
     if (before && !track->conditions && serves) add(self, VERB_RESUME, host);
@@ -293,6 +304,7 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_SELF_STATE: take_state(self, record); break;
     case TRACE_SELF_REPL: track->syncs = record->u.SELF_REPL.link >= REPL_SYNC; break;
     case TRACE_SERVER_CONDITION:
+        track->has_saved = record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK;
         set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);
         break;
     case TRACE_ROLE_CHANGED: take_role(self, record); break;

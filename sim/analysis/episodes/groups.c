@@ -34,6 +34,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     SimSpan gap = event->at.time - self->events.items[self->events.count - 1].at.time;
     uint64_t verbs = groups_last(self)->verbs;
     bool repeats = verbs & VERB_BIT(event->verb), is_soon = age <= MERGE_TIME;
+    bool restarts =
+        event->verb == VERB_RESTART || event->verb == VERB_RELOAD || event->verb == VERB_EMPTY;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (age == 0 && kind != EPISODE_MIGRATION) return true;
     if (event->verb == VERB_ROLL) return continues_roll(self, opener, event);
@@ -44,6 +46,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     if (event->verb == VERB_MINORITY && last == EPISODE_DETECTION) return is_soon || repeats;
     if (kind == EPISODE_DETECTION && opener->verb == VERB_MINORITY && is_soon) return true;
     if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAILOVER && is_soon) return true;
+    if (event->verb == VERB_ERROR && opener->verb == VERB_FIX) return is_soon;
+    if (event->verb == VERB_MIGRATE) return repeats && self->migrating.count > 1;
     if (event->verb == VERB_MIGRATED) return last == EPISODE_MIGRATION || is_soon;
     switch (kind) {
     case EPISODE_FAULT: return is_soon && (last == EPISODE_FAULT || opener->verb == VERB_PAUSE);
@@ -61,8 +65,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     case EPISODE_JOIN:
         return last == EPISODE_JOIN && (repeats || is_soon || verbs == VERB_BIT(VERB_NEW));
     case EPISODE_HEALING:
-        return is_soon &&
-               (last == EPISODE_HEALING || (last == EPISODE_FAULT && event->verb == VERB_RESTART));
+        return is_soon && (last == EPISODE_HEALING || (last == EPISODE_FAULT && restarts));
     case EPISODE_LOSS: return repeats || (is_soon && last == EPISODE_FAULT);
     case EPISODE_START:
     case EPISODE_MIGRATION:

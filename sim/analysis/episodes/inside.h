@@ -24,6 +24,8 @@
 #include "sim/analysis/facts/run_facts.h"
 #include "sim/trace/record.h"
 
+#define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
+
 typedef enum Verb {
 #define VERB(NAME, ...) VERB_##NAME,
 #include "sim/analysis/episodes/sentences.def"
@@ -88,6 +90,7 @@ typedef struct HostTrack {
     Membership membership;
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
     bool is_ok, syncs; /* its cluster_state; it loads or has the data of its primary */
+    bool has_saved;    /* while it is down: its disk has data */
     HostId shard, primary;
     SlotsId first_claim, claim;
     uint64_t epoch;
@@ -199,6 +202,7 @@ typedef struct Clause {
     SimSpan t;
     const char *text, *state;
     Text buffer;    /* may hold `text` */
+    char name[32];  /* and this `state` */
     uint32_t times; /* the events, if a host has several */
 
     bool is_paired, names_zones;

@@ -1,4 +1,4 @@
-/* roles.c -- the role and the slots of each host. Unlike the outline, it remembers those of a process that has ended. */
+/* roles.c -- the role and the slots of each host. Unlike the outline, it keeps them after an exit. */
 #include "sim/analysis/episodes/inside.h"
 
 #include <string.h>

@@ -59,6 +59,16 @@ static const struct {
     {"", "isolate { c.n1, shop } wait '8s' heal()",
      "n1 and shop are cut off from the other 5 nodes.|writes are at risk|The network heals|n1 "
      "copies its new primary and discards|writes were lost"},
+    {"", "c.n1:restart()", "n1 crashes|restarts without any keys|A primary waits briefly"},
+    {"appendonly = true", "c.n1:restart()", "n1 crashes, then restarts from disk."},
+    {"", "firewall(c.n1, { port = 'client' })",
+     "client port of n1|The nodes see no reason to fail over."},
+    {"cluster_require_full_coverage = false", "c.n1:kill()", "marked FAIL|Full coverage is off"},
+    {"zones = { 'a', 'b', 'c' }", "isolate { c.n1, shop } isolate(c.n2)", "3 sides|n1, n2 and n3"},
+    {"",
+     "c:reshard { slots = 90, from = c.n1, to = c.n2, background = true } c:reshard { slots = 30, "
+     "from = c.n3, to = c.n2 }",
+     "In 2 migrations, n1 and n3 give 120 slots to n2."},
     {"", "isolate(c.n5)",
      "Replica n5 is cut off|Every request is served, but n1 has no working replica"},
     {"", "isolate(shop)",
