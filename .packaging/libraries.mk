@@ -103,7 +103,7 @@ LUA_CFLAGS += $(call source_includes,lua)
 # Lua's compiler runs during the build, so a cross build gives HOST_CC, the C compiler for this machine.
 HOST_CC ?= $(CC)
 LUAC := $(OUT)/libraries/luac
-$(OUT)/gen/api.inc: $(LUAC)
+$(OUT)/gen/api.inc build/web/gen/api.inc: $(LUAC)
 $(LUAC): $(SOURCE_STAMP)
 	@echo "compile $@"
 	$(Q)$(HOST_CC) -w -DLUA_USE_POSIX -o $@ $(SOURCE)/lua/src/luac.c $(addprefix $(SOURCE)/,$(FILES_lua)) -lm

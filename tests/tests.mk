@@ -110,7 +110,7 @@ tidy:
 	@.packaging/packages.sh lint tools
 	@.ci/new_files.sh "$(TIDY_FLAGS)" $(FILES)
 
-FORMAT_SRC = $(sort $(shell find sim viz lua tests -name '*.[ch]'))
+FORMAT_SRC = $(sort $(shell find sim viz lua tests .packaging -name '*.[ch]'))
 .PHONY: format format-check
 format:
 	@.packaging/packages.sh lint

@@ -1,20 +1,32 @@
-# api.mk -- compiles the modules of lua/api to bytecode for lua/host/api.c; included by the Makefile.
+# api.mk -- embeds the modules of lua/api in lua/host/api.c; included by the Makefile.
 #
-# The browser build uses the same bytecode. Lua 5.4 writes sizes as varints, so the format depends only on the byte
-# order and on the sizes of an instruction, an integer and a float; lua_load() checks all four.
+# Native programs get bytecode, which loads faster. The browser gets minified source, which compresses to half the size.
 LUAC ?= luac5.4
 API_SRC := $(sort $(filter-out %.d.lua,$(wildcard lua/api/*.lua lua/api/*/*.lua)))
 
-# One initializer for each module: its name for require(), its bytes and their number.
-$(OUT)/gen/api.inc: $(API_SRC) $(sort $(dir $(API_SRC)))
-	@mkdir -p $(@D)
-	@echo "compile lua/api"
-	@set -e; for file in $(API_SRC); do \
-	  $(LUAC) -o $@.luac $$file; \
-	  echo "{\"$$(echo $$file | sed 's|^lua/api/||; s|\.lua$$||; s|/|.|g')\","; \
-	  od -An -v -to1 $@.luac | sed 's/ /\\/g; s/.*/"&"/'; \
-	  echo ", $$(wc -c < $@.luac)},"; \
-	done > $@.new
-	@rm $@.luac; mv $@.new $@
+# One initializer for each module: its name for require(), its chunk name, its bytes and their number.
+# The argument is a command that converts $$file to $@.chunk.
+define embed_api
+@mkdir -p $(@D)
+@echo "compile lua/api to $@"
+@set -e; for file in $(API_SRC); do \
+  $(1); \
+  echo "{\"$$(echo $$file | sed 's|^lua/api/||; s|\.lua$$||; s|/|.|g')\", \"@$$file\","; \
+  od -An -v -to1 $@.chunk | sed 's/ /\\/g; s/.*/"&"/'; \
+  echo ", $$(wc -c < $@.chunk)},"; \
+done > $@.new
+@rm -f $@.chunk $@.luac; mv $@.new $@
+endef
+
+$(OUT)/gen/api.inc build/web/gen/api.inc: $(API_SRC) $(sort $(dir $(API_SRC))) lua/api/api.mk
+$(OUT)/gen/api.inc:
+	$(call embed_api,$(LUAC) -o $@.chunk $$file)
 $(OUT)/obj/lua/host/api.o: $(OUT)/gen/api.inc
 $(OUT)/obj/lua/host/api.o: EXTRA = $(LUA_CFLAGS) -I$(OUT)/gen -Wno-overlength-strings
+
+# The minified source must compile to the same bytecode, which includes the line numbers.
+build/web/gen/api.inc: $(OUT)/minify_lua
+	$(call embed_api,$(OUT)/minify_lua < $$file > $@.chunk; \
+	  $(LUAC) -o $@.luac - < $$file; $(LUAC) -o - - < $@.chunk | cmp - $@.luac >&2)
+$(OUT)/minify_lua: $(call obj,.packaging/minify_lua.c lua/stdlib/elementary.c $(call under,lua/syntax)) $(LIBSIM)
+	$(call link,)

@@ -1,4 +1,4 @@
-/* api.c -- loads the modules of lua/api, which lua/api/api.mk compiles to bytecode. */
+/* api.c -- loads the modules of lua/api, which lua/api/api.mk embeds as bytecode or as source. */
 #include "lua/host/host.h"
 
 #include "lua/host/try.h"
@@ -8,7 +8,8 @@
 #include <string.h>
 
 static const struct {
-    const char *name; /* "admin.cli" */
+    const char *name;       /* "admin.cli" */
+    const char *chunk_name; /* "@lua/api/admin/cli.lua" */
     const char *code;
     size_t size;
 } modules[] = {
@@ -25,7 +26,7 @@ static int l_require(lua_State *L)
     size_t i = 0;
     while (i < ARRAY_LENGTH(modules) && strcmp(modules[i].name, name) != 0) i++;
     if (i == ARRAY_LENGTH(modules)) return luaL_error(L, "module %s does not exist", name);
-    if (luaL_loadbufferx(L, modules[i].code, modules[i].size, name, "b") != LUA_OK)
+    if (luaL_loadbuffer(L, modules[i].code, modules[i].size, modules[i].chunk_name) != LUA_OK)
         return lua_error(L);
     lua_pushvalue(L, lua_upvalueindex(1));
     lua_setupvalue(L, -2, 1); /* _ENV */

@@ -12,7 +12,7 @@ WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARG
 WEB_LUA_FLAGS = $(call source_includes,lua)
 # Our code is compiled for size, which decides how soon a page opens. The libraries are compiled for speed.
 WEB_COMMON = -std=gnu17 -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
-WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) -I. -Ibuild/gen $(WEB_LUA_FLAGS) \
+WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) -I. -I$(WEB)/gen -Ibuild/gen $(WEB_LUA_FLAGS) \
   $(call source_includes,$(filter-out lua,$(WEB_LIBRARIES))) -MMD -MP
 WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
 # What the player calls of the runtime; our own functions are exported where they stand.
@@ -43,7 +43,7 @@ $(WEB)/obj/%.o: %.c $(WEB_STAMP)
 $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 # These do not run for each event of a simulation, so their size matters even more than their speed.
 $(WEB)/obj/viz/%.o $(WEB)/obj/sim/analysis/%.o $(WEB)/obj/sim/twin/%.o $(WEB)/obj/lua/%.o: WEB_FLAGS += -Oz
-$(WEB)/obj/lua/host/api.o: build/gen/api.inc
+$(WEB)/obj/lua/host/api.o: $(WEB)/gen/api.inc
 $(WEB)/obj/lua/exam/exam.o: build/gen/night.inc
 $(WEB)/obj/viz/scene/course.o: build/gen/lessons.inc
 
