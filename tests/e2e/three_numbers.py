@@ -56,7 +56,7 @@ def check(scenario: Path, work: Path) -> list[str]:
     story = run("run", scenario, "--story", "--trace", trace, "--measures", document)
     found = {"summary": numbers_in(story)}
     found["--measures"] = numbers_of(json.loads(document.read_text())["all"], "failed")
-    run("sweep", scenario, "--seeds", "1..1", "--jobs", 1, "-o", work / "sweep")
+    run("sweep", scenario, "--seeds", "1..1", "--jobs", 1, "--timeout", 900, "-o", work / "sweep")
     swept = json.loads((work / "sweep/results.jsonl").read_text())["measures"]
     found["sweep"] = numbers_of(swept)
     found["explain"] = numbers_in(run("explain", scenario, "--json", document))
