@@ -8,10 +8,11 @@ static void use(Clause *clause, Sentence sentence)
     clause->full = clause->brief = template_text(sentence);
 }
 
+/* Pairs are sorted; single hosts stay in the order of their events. */
 static void insert_pair(Clause *clause, const RunEvent *event)
 {
     uint64_t at = clause->n;
-    for (; at > 0 && clause->pairs[0][at - 1] > event->host; at--) {
+    for (; at > 0 && event->other != HOST_NONE && clause->pairs[0][at - 1] > event->host; at--) {
         clause->pairs[0][at] = clause->pairs[0][at - 1];
         clause->pairs[1][at] = clause->pairs[1][at - 1];
     }
@@ -35,8 +36,8 @@ static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange event
         if (event->number > clause->t) clause->t = event->number;
         last = event;
     }
-    clause->is_paired =
-        hosts_count(&clause->who) == clause->n && hosts_count(&clause->other) == clause->n;
+    clause->is_paired = hosts_count(&clause->who) == clause->n &&
+                        (hosts_count(&clause->other) == clause->n || verb == VERB_ROLL);
     return last;
 }
 
@@ -153,13 +154,12 @@ static void describe_error(const Episodes *self, const RunEvent *event, Clause *
     clause->state = clause->name;
 }
 
-static void describe_loss(const Episodes *self, IndexRange events, Clause *clause)
+static bool all_have_other(const Episodes *self, Verb verb, IndexRange events)
 {
-    clause->n = clause->m;
     for (uint32_t i = events.first; i < events.end; i++)
-        if (self->events.items[i].verb == VERB_DISCARD && self->events.items[i].other == HOST_NONE)
-            return;
-    clause->full = template_text(SENTENCE_DISCARD_SYNC);
+        if (self->events.items[i].verb == verb && self->events.items[i].other == HOST_NONE)
+            return false;
+    return true;
 }
 
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
@@ -193,10 +193,16 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         break;
     case VERB_ERROR: describe_error(self, last, clause); break;
     case VERB_SERVED: describe_recovery(self, events, last, clause); break;
-    case VERB_DISCARD: describe_loss(self, events, clause); break;
+    case VERB_DISCARD:
+        clause->n = clause->m;
+        if (all_have_other(self, verb, events)) clause->full = template_text(SENTENCE_DISCARD_SYNC);
+        break;
     case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;
     case VERB_SUSPECT:
-    case VERB_MUTUAL: clause->t = clause->m / (clause->n > 0 ? clause->n : 1); break;
+    case VERB_MUTUAL:
+        clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
+        if (all_have_other(self, verb, events)) clause->full = template_text(SENTENCE_SUSPECT_LINK);
+        break;
     case VERB_FORGET: break;
     default:
         if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))

@@ -8,6 +8,7 @@
 
 #define RECENT SIM_SEC
 
+#define START_DELAY  (2 * SIM_SEC) /* protocol.md §5.7 */
 #define SLOW_REQUEST (5 * SIM_MS)
 
 typedef struct Effect {
@@ -221,24 +222,29 @@ static OwnerTable owner_table(const TraceState *state, HostId host)
 static void say_reason_of_majority(const Effect *self, const RunEvent *opener)
 {
     bool is_unnoticed = true;
+    Clause unreached = {0};
     for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
         const ServiceRange *range = &self->worst.ranges.items[i];
         if (range->state < SERVICE_WAITING) continue;
         bool has_majority =
             range->host != HOST_NONE && bitset_has(self->majority.words, range->host);
         is_unnoticed &= has_majority && range->result == RESULT_UNREACHABLE;
+        if (is_unnoticed) bitset_add(unreached.who.words, range->host);
         if (!has_majority || range->result != RESULT_CLUSTERDOWN || opener->verb == VERB_COVERAGE)
             continue;
         OwnerTable table = owner_table(self->state, range->host);
         Clause clause = {0};
         bitset_add(clause.who.words, range->host);
-        if (table.has_failed_owner) say_if_it_fits(self, SENTENCE_UNREPLACED, clause);
+        SimTime started = self->state->hosts.items[range->host].since;
+        if (started > 0 && self->time < started + START_DELAY + STATE_DELAY)
+            say_if_it_fits(self, SENTENCE_JUST_STARTED, clause);
+        else if (table.has_failed_owner) say_if_it_fits(self, SENTENCE_UNREPLACED, clause);
         else if (table.is_complete && table.has_quorum)
             say_if_it_fits(self, SENTENCE_REJOINING, clause);
         return;
     }
-    if (is_unnoticed && groups_kind(self->episodes, self->group) == EPISODE_FAULT)
-        say_if_it_fits(self, SENTENCE_UNNOTICED, (Clause){0});
+    if (is_unnoticed && unserved_slots(&self->worst) < SLOT_COUNT)
+        say_if_it_fits(self, SENTENCE_UNNOTICED, unreached);
 }
 
 /* With full coverage, the state of a node fails right after it has marked an owner. */
@@ -325,7 +331,8 @@ static void say_served(const Effect *self)
     else if (has_clients && kind == EPISODE_FAULT && clause.t >= SLOW_REQUEST)
         sentence = SENTENCE_SERVED_SLOWLY;
     else if (kind == EPISODE_FAULT ? state_text_exposed(episodes, self->state, &rest)
-                                   : !is_planned && state_text_fault(episodes, self->state, &rest))
+                                   : !is_planned && kind != EPISODE_DETECTION &&
+                                         state_text_fault(episodes, self->state, &rest))
         sentence = SENTENCE_SERVED_BUT;
     clause.text = text_chars(&rest);
     say(self, sentence, clause);

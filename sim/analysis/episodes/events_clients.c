@@ -157,7 +157,7 @@ static bool is_news(CauseKind kind)
         CAUSE_TWO_OWNERS,         CAUSE_WRITES_PAUSED, CAUSE_BUSY,
         CAUSE_MEMORY_FULL,        CAUSE_DISK_FULL,     CAUSE_BUS_PORT_CLOSED,
         CAUSE_CLIENT_PORT_CLOSED, CAUSE_MIN_REPLICAS,  CAUSE_AWAITING_TIMEOUT,
-        CAUSE_ELECTION,           CAUSE_REJOIN_DELAY};
+        CAUSE_ELECTION,           CAUSE_STILL_MARKED,  CAUSE_REJOIN_DELAY};
     for (size_t i = 0; i < ARRAY_LENGTH(known); i++)
         if (kind == known[i]) return false;
     return kind <= CAUSE_OPEN_SLOT;

@@ -74,10 +74,16 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
+    if (verb == VERB_EMPTY) self->hosts.items[fault->host].emptied_at = record->time;
     groups_add(self, verb, fault->host, HOST_NONE, index - 1);
 }
 
 /* --- detection --- */
+
+static bool connects(const TraceState *state, HostId one, HostId other)
+{
+    return state_reachable(state, one, other) && state_reachable(state, other, one);
+}
 
 static const HostBits *majority_of(Episodes *self)
 {
@@ -107,7 +113,10 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
     if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(verb))) return;
     if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
-    groups_add(self, verb, host, HOST_NONE, record->u.SUSPECTED.silence);
+    bool is_partial =
+        bitset_has(self->majority.words, host) && !connects(outline, record->host, host);
+    groups_add(self, verb, host, is_partial ? record->host : HOST_NONE,
+               record->u.SUSPECTED.silence);
 }
 
 static void take_mark(Episodes *self, NodeId node)
@@ -147,7 +156,7 @@ static bool has_client(const Episodes *self, HostId host)
     bool has_any = false;
     for (uint32_t i = 0; i < self->hosts.count; i++) {
         if (self->hosts.items[i].role != HOST_CLIENT) continue;
-        if (state_reachable(&self->facts->outline, (HostId)i, host)) return true;
+        if (connects(&self->facts->outline, (HostId)i, host)) return true;
         has_any = true;
     }
     return !has_any;
@@ -281,6 +290,19 @@ static void take_discard(Episodes *self, const TraceRecord *record)
                record->u.WRITES_DISCARDED.count);
 }
 
+/* A replica that has outlived the data of its primary replaces its own at the next synchronization. */
+static void take_sync(Episodes *self, const TraceRecord *record)
+{
+    HostTrack *track = &self->hosts.items[record->host];
+    HostId primary = roles_host_of(&self->facts->outline, record->u.REPL_SYNCED.primary);
+    SimTime emptied_at = primary == HOST_NONE ? 0 : self->hosts.items[primary].emptied_at;
+    if (record->u.REPL_SYNCED.full && track->synced_at < emptied_at &&
+        self->facts->outline.hosts.items[record->host].since < emptied_at)
+        groups_add(self, VERB_ERASE, record->host, primary, 0);
+    track->synced_at = record->time;
+    track->emptied_at = 0;
+}
+
 void node_events_take(Episodes *self, const TraceRecord *record)
 {
     FailoverRequest request;
@@ -307,6 +329,7 @@ void node_events_take(Episodes *self, const TraceRecord *record)
         track->has_saved = record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK;
         set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);
         break;
+    case TRACE_REPL_SYNCED: take_sync(self, record); break;
     case TRACE_ROLE_CHANGED: take_role(self, record); break;
     case TRACE_WRITES_DISCARDED: take_discard(self, record); break;
     default: break;

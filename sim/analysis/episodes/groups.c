@@ -66,7 +66,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
         return last == EPISODE_JOIN && (repeats || is_soon || verbs == VERB_BIT(VERB_NEW));
     case EPISODE_HEALING:
         return is_soon && (last == EPISODE_HEALING || (last == EPISODE_FAULT && restarts));
-    case EPISODE_LOSS: return repeats || (is_soon && last == EPISODE_FAULT);
+    case EPISODE_LOSS:
+        return repeats || (is_soon && (last == EPISODE_FAULT || last == EPISODE_LOSS));
     case EPISODE_START:
     case EPISODE_MIGRATION:
     case EPISODE_SAY:

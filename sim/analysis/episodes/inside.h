@@ -89,8 +89,9 @@ typedef struct HostTrack {
     HostRole role;
     Membership membership;
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
-    bool is_ok, syncs; /* its cluster_state; it loads or has the data of its primary */
-    bool has_saved;    /* while it is down: its disk has data */
+    bool is_ok, syncs;             /* its cluster_state; it loads or has the data of its primary */
+    bool has_saved;                /* while it is down: its disk has data */
+    SimTime emptied_at, synced_at; /* it last restarted without its keys, or copied a primary */
     HostId shard, primary;
     SlotsId first_claim, claim;
     uint64_t epoch;
@@ -218,7 +219,7 @@ void template_sentence(const Episodes *self, const char *text, const Clause *cla
 void template_say(const Episodes *self, Sentence sentence, const Clause *clause, Text *out);
 void template_escape(TraceText plain, Text *out);
 uint32_t template_length(const Text *text); /* without markup */
-#define LINE_LENGTH 84U                     /* optional sentences stop here */
+#define LINE_LENGTH 90U                     /* optional sentences stop here */
 
 /* clauses.c, network.c. *clause is all zero; the caller releases its buffer. */
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause);

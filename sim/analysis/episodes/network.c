@@ -111,7 +111,7 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
     }
     if (verb == VERB_CUT) {
         clause->brief = template_text(SENTENCE_CUT_LINK);
-        if (nodes[0] > 0 && nodes[1] > 0) clause->full = template_text(SENTENCE_CUT_PARTIAL);
+
     } else if (verb == VERB_FIREWALL) {
         clause->text = rule.port == PORT_BUS ? "bus" : "client";
         if (!rule_is_for_all(&rule))

@@ -109,6 +109,23 @@ bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
     return true;
 }
 
+/* What the picture of the end does not show: a shard that lost its keys, or a plan that was not completed. */
+static bool append_aftermath(const Episodes *self, Text *out)
+{
+    Clause clause = {.seq = self->now.seq};
+    const SlotMigration *last = migrations_last(&self->facts->migrations, self->now.seq);
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        if (self->hosts.items[i].emptied_at > 0 && self->hosts.items[i].role == HOST_OWNER)
+            bitset_add(clause.who.words, i);
+    if (append_if_any(self, SENTENCE_EMPTIED, &clause, out)) return true;
+    if (!last || last->status != MIGRATION_STOPPED || last->moves.count >= last->planned)
+        return false;
+    clause.n = last->moves.count;
+    clause.m = last->planned;
+    template_fill(self, template_text(SENTENCE_UNFINISHED), &clause, out);
+    return true;
+}
+
 static void append_cost(const Episodes *self, const ClientImpact *impact, Caption *out)
 {
     Clause clause = {.t = impact->outage, .n = impact->failed}, lost = {.n = impact->discarded};
@@ -132,8 +149,8 @@ void state_text_end(Episodes *self, const TraceState *state, Caption *out)
     if (state->expect_failed > 0)
         template_say(self, SENTENCE_END_FAILED, &(Clause){.n = state->expect_failed}, &out->event);
     if (effect_text(self, state, self->now.time, &now)) {
-        bool has_rest =
-            state_text_fault(self, state, &rest) || state_text_exposed(self, state, &rest);
+        bool has_rest = append_aftermath(self, &rest) || state_text_fault(self, state, &rest) ||
+                        state_text_exposed(self, state, &rest);
         template_say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
                      &(Clause){.text = text_chars(&rest)}, &out->event);
     } else if (now.effect.size > 0) {

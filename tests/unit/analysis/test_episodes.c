@@ -59,10 +59,12 @@ static const struct {
     {"", "isolate { c.n1, shop } wait '8s' heal()",
      "n1 and shop are cut off from the other 5 nodes.|writes are at risk|The network heals|n1 "
      "copies its new primary and discards|writes were lost"},
-    {"", "c.n1:restart()", "n1 crashes|restarts without any keys|A primary waits briefly"},
+    {"", "c.n1:restart()",
+     "n1 crashes|restarts without any keys|n1 waits 2 s|n5 copies the emptied n1|but n1 restarted "
+     "without its keys"},
     {"appendonly = true", "c.n1:restart()", "n1 crashes, then restarts from disk."},
     {"", "firewall(c.n1, { port = 'client' })",
-     "client port of n1|The nodes see no reason to fail over."},
+     "client port of n1|The bus still reaches n1: no failover."},
     {"cluster_require_full_coverage = false", "c.n1:kill()", "marked FAIL|Full coverage is off"},
     {"zones = { 'a', 'b', 'c' }", "isolate { c.n1, shop } isolate(c.n2)", "3 sides|n1, n2 and n3"},
     {"",
@@ -74,7 +76,7 @@ static const struct {
     {"", "isolate(shop)",
      "shop is cut off from all 6 nodes. No request of shop|The outage has not ended"},
     {"", "cut(c.n2, c.n3)",
-     "The link between n2 and n3 is cut. Every request is served|n2 and n3 are suspected"},
+     "Primary n2 is cut off from n3. Every request is served|n2 and n3 are suspected, although"},
     {"zones = { 'a', 'b', 'c' }", "isolate 'a'",
      "Zone a, with 1 primary, is cut off from zones b and c and from shop."},
     {"", "c.n1:kill() c.n5:kill()", "n1 and n5 crash|are suspected|replica|This needs a repair."},
