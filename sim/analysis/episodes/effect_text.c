@@ -1,34 +1,11 @@
 /* effect_text.c -- the second line of a caption: what clients get at one moment.
  *
  * It reassures only if every slot is served from every client's place, no request waits, and none has just failed. */
-#include "sim/analysis/episodes/inside.h"
-
-#include "sim/analysis/facts/availability.h"
-#include "sim/analysis/facts/sides.h"
+#include "sim/analysis/episodes/effect.h"
 
 #define RECENT SIM_SEC
 
-#define START_DELAY  (2 * SIM_SEC) /* protocol.md §5.7 */
 #define SLOW_REQUEST (5 * SIM_MS)
-
-typedef struct Effect {
-    const Episodes *episodes;
-    const TraceState *state;
-    SimTime time;
-    Caption *out;
-    uint32_t group;
-    HostBits majority;
-    HostBits clients, harmed,
-        served; /* with a workload; those that get `worst`; those that get everything */
-    Availability worst;
-    uint64_t waiting, at_risk;
-    bool reads_replicas;
-} Effect;
-
-static uint32_t unserved_slots(const Availability *availability)
-{
-    return availability->slots[SERVICE_WAITING] + availability->slots[SERVICE_REFUSED];
-}
 
 static uint64_t harm_of(const Availability *availability)
 {
@@ -39,7 +16,7 @@ static uint64_t harm_of(const Availability *availability)
 }
 
 /* The node whose table a client would ask for: one that it reaches, on the majority side if possible. */
-static HostId observer_for(const Effect *self, HostId client)
+HostId effect_observer(const Effect *self, HostId client)
 {
     HostId best = HOST_NONE;
     uint32_t best_score = 0;
@@ -60,7 +37,7 @@ static void survey_client(Effect *self, HostId client, Availability *scratch)
 {
     uint64_t replica_read = self->episodes->hosts.items[client].replica_read;
     self->reads_replicas |= replica_read > 0 && replica_read <= self->state->seq;
-    availability_from(scratch, self->state, client, observer_for(self, client));
+    availability_from(scratch, self->state, client, effect_observer(self, client));
     bitset_add(self->clients.words, client);
     if (unserved_slots(scratch) == 0 && self->state->hosts.items[client].observed.waiting == 0)
         bitset_add(self->served.words, client);
@@ -86,7 +63,7 @@ static void survey(Effect *self)
         if (roles[i] == HOST_CLIENT) survey_client(self, (HostId)i, &scratch);
     }
     if (hosts_count(&self->clients) == 0) {
-        HostId observer = observer_for(self, HOST_NONE);
+        HostId observer = effect_observer(self, HOST_NONE);
         availability_from(&self->worst, self->state, observer, observer);
     }
     availability_deinit(&scratch);
@@ -98,13 +75,6 @@ static void say(const Effect *self, Sentence sentence, Clause clause)
     template_say(self->episodes, sentence, &clause, &self->out->effect);
 }
 
-static void say_if_it_fits(const Effect *self, Sentence sentence, Clause clause)
-{
-    uint32_t size = self->out->effect.size;
-    say(self, sentence, clause);
-    if (template_length(&self->out->effect) > LINE_LENGTH) text_cut(&self->out->effect, size);
-}
-
 static Sample sample_at(const Samples *samples, uint64_t seq)
 {
     uint32_t count = array_until(samples, seq);
@@ -112,12 +82,6 @@ static Sample sample_at(const Samples *samples, uint64_t seq)
 }
 
 /* --- harm --- */
-
-static HostId first_harmed(const Effect *self)
-{
-    uint32_t host = bitset_next(self->harmed.words, HOSTS_MAX, 0);
-    return host < HOSTS_MAX ? (HostId)host : HOST_NONE;
-}
 
 static bool serves_some_reads(const Effect *self)
 {
@@ -128,23 +92,6 @@ static bool serves_some_reads(const Effect *self)
             return true;
     }
     return self->reads_replicas;
-}
-
-/* Would the first and the last unserved range be served with a current slot map? */
-static bool has_stale_map(const Effect *self)
-{
-    uint16_t first = SLOT_COUNT, last = 0;
-    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
-        if (self->worst.ranges.items[i].state < SERVICE_WAITING) continue;
-        last = self->worst.ranges.items[i].first;
-        if (first == SLOT_COUNT) first = last;
-    }
-    HostId client = first_harmed(self);
-    return client != HOST_NONE &&
-           service_of_slot(self->state, (SlotRequest){client, first, ACCESS_WRITE}).result ==
-               RESULT_SERVED &&
-           service_of_slot(self->state, (SlotRequest){client, last, ACCESS_WRITE}).result ==
-               RESULT_SERVED;
 }
 
 static void say_unserved(const Effect *self)
@@ -167,121 +114,6 @@ static void say_unserved(const Effect *self)
     say(self, sentence, clause);
 }
 
-static Clause quorum_clause(const Effect *self)
-{
-    HostId observer = observer_for(self, HOST_NONE);
-    uint32_t size = observer == HOST_NONE ? 0 : self->state->hosts.items[observer].size;
-    return (Clause){.n = sides_quorum(size), .m = size};
-}
-
-static const RunEvent *last_event(const Effect *self)
-{
-    IndexRange events = groups_events(self->episodes, (IndexRange){self->group, self->group + 1},
-                                      (Moment){self->state->seq, self->time});
-    return &self->episodes->events.items[events.end - 1];
-}
-
-/* Is a primary silent for the majority, while no node of that suspects it? */
-static bool awaits_timeout(const Effect *self)
-{
-    HostId observer = observer_for(self, HOST_NONE);
-    bool awaits = false;
-    for (uint32_t i = 0; i < self->worst.ranges.count && observer != HOST_NONE; i++) {
-        const ServiceRange *range = &self->worst.ranges.items[i];
-        if (range->state < SERVICE_WAITING || range->host == HOST_NONE) continue;
-        const HostState *host = &self->state->hosts.items[range->host];
-        if (host->node == NODE_NONE ||
-            (state_runs_node(host) && state_reachable(self->state, range->host, observer)) ||
-            state_belief(self->state, observer, host->node)->flags & (FLAG_PFAIL | FLAG_FAIL))
-            return false;
-        awaits = true;
-    }
-    return awaits;
-}
-
-/* What decides the cluster_state of a node (protocol.md §5.6). */
-typedef struct OwnerTable {
-    bool has_failed_owner, is_complete, has_quorum;
-} OwnerTable;
-
-static OwnerTable owner_table(const TraceState *state, HostId host)
-{
-    uint32_t slots = 0, reachable = 0, flags = 0;
-    for (uint32_t node = 0; node < state->nodes.count; node++) {
-        const Belief *belief = state_belief(state, host, (NodeId)node);
-        if (!sides_is_voter(belief)) continue;
-        slots += bitpool_members(state->slots, belief->slots);
-        reachable += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
-        flags |= belief->flags;
-    }
-    return (OwnerTable){flags & FLAG_FAIL, slots == SLOT_COUNT,
-                        reachable >= sides_quorum(state->hosts.items[host].size)};
-}
-
-/* Why nodes of the majority do not serve the client. */
-static void say_reason_of_majority(const Effect *self, const RunEvent *opener)
-{
-    bool is_unnoticed = true;
-    Clause unreached = {0};
-    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
-        const ServiceRange *range = &self->worst.ranges.items[i];
-        if (range->state < SERVICE_WAITING) continue;
-        bool has_majority =
-            range->host != HOST_NONE && bitset_has(self->majority.words, range->host);
-        is_unnoticed &= has_majority && range->result == RESULT_UNREACHABLE;
-        if (is_unnoticed) bitset_add(unreached.who.words, range->host);
-        if (!has_majority || range->result != RESULT_CLUSTERDOWN || opener->verb == VERB_COVERAGE)
-            continue;
-        OwnerTable table = owner_table(self->state, range->host);
-        Clause clause = {0};
-        bitset_add(clause.who.words, range->host);
-        SimTime started = self->state->hosts.items[range->host].since;
-        if (started > 0 && self->time < started + START_DELAY + STATE_DELAY)
-            say_if_it_fits(self, SENTENCE_JUST_STARTED, clause);
-        else if (table.has_failed_owner) say_if_it_fits(self, SENTENCE_UNREPLACED, clause);
-        else if (table.is_complete && table.has_quorum)
-            say_if_it_fits(self, SENTENCE_REJOINING, clause);
-        return;
-    }
-    if (is_unnoticed && unserved_slots(&self->worst) < SLOT_COUNT)
-        say_if_it_fits(self, SENTENCE_UNNOTICED, unreached);
-}
-
-/* With full coverage, the state of a node fails right after it has marked an owner. */
-static bool serves_partially(const Effect *self)
-{
-    HostId observer = observer_for(self, HOST_NONE);
-    const RunEvent *last = last_event(self);
-    return observer != HOST_NONE && last->verb == VERB_MARK &&
-           self->time > last->at.time + STATE_DELAY && unserved_slots(&self->worst) < SLOT_COUNT &&
-           self->state->hosts.items[observer].state == STATE_OK &&
-           owner_table(self->state, observer).has_failed_owner;
-}
-
-static void say_reason(const Effect *self)
-{
-    const RunEvent *opener = groups_opener(self->episodes, self->group);
-    Clause quorum = quorum_clause(self);
-    if (hosts_count(&self->served) > 0) {
-        say_if_it_fits(self, SENTENCE_OTHERS_SERVED, (Clause){.who = self->served});
-    } else if (opener->verb == VERB_CAUSE) {
-        if (self->episodes->explanations.items[opener->number].needs_repair)
-            say_if_it_fits(self, SENTENCE_NO_RECOVERY, quorum);
-    } else if (has_stale_map(self)) {
-        say_if_it_fits(self, SENTENCE_STALE_MAP, (Clause){.who = self->harmed});
-    } else if (serves_partially(self)) {
-        say_if_it_fits(self, SENTENCE_PARTIAL, quorum);
-    } else if (hosts_count(&self->majority) == 0) {
-        if (quorum.m > 1) say_if_it_fits(self, SENTENCE_NO_QUORUM, quorum);
-    } else if (last_event(self)->verb == VERB_SUSPECT) {
-        say_if_it_fits(self, SENTENCE_NEEDS_QUORUM, quorum);
-    } else if (groups_kind(self->episodes, self->group) == EPISODE_FAULT && awaits_timeout(self)) {
-        say_if_it_fits(self, SENTENCE_UNDETECTED, quorum);
-    } else {
-        say_reason_of_majority(self, opener);
-    }
-}
-
 static bool has_just_failed(const Effect *self)
 {
     Sample failure = sample_at(&self->episodes->failures, self->state->seq);
@@ -298,7 +130,7 @@ static bool say_harm(const Effect *self)
     if (self->at_risk > 0)
         say(self, hosts_count(&self->majority) > 0 ? SENTENCE_AT_RISK : SENTENCE_UNREPLICATED,
             (Clause){.n = self->at_risk});
-    else if (is_unserved) say_reason(self);
+    else if (is_unserved) reason_of_outage(self);
     else if (self->worst.slots[SERVICE_AT_RISK] > 0)
         say(self, SENTENCE_RISKY_SLOTS,
             (Clause){.n = availability_percent(&self->worst, SERVICE_AT_RISK)});
@@ -336,8 +168,7 @@ static void say_served(const Effect *self)
         sentence = SENTENCE_SERVED_BUT;
     clause.text = text_chars(&rest);
     say(self, sentence, clause);
-    if (last_event(self)->verb == VERB_SUSPECT)
-        say_if_it_fits(self, SENTENCE_NEEDS_QUORUM, quorum_clause(self));
+    reason_of_service(self);
     text_deinit(&rest);
 }
 

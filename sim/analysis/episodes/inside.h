@@ -15,6 +15,7 @@
  *   network.c        the same for network faults
  *   event_text.c     labels, and the first line of a caption
  *   effect_text.c    the second line
+ *   reason_text.c    its reason
  *   state_text.c     the state of the cluster at the start and the end, and remaining faults */
 #ifndef ANALYSIS_EPISODES_INSIDE_H
 #define ANALYSIS_EPISODES_INSIDE_H
