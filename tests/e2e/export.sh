@@ -62,7 +62,7 @@ lacks recorded "This is a recording"
 # --- without beats ---
 wants 0 render crash --from 5 --until 12 -o crash.pdf
 page crash.pdf 1
-says page "crashes"
+says page "n1 crashes"
 pdftotext crash.pdf all
 says all "replaces"
 lacks all "F10|Paused"
@@ -148,9 +148,9 @@ holds "the cues do not cover the film in order" awk -v total="$seconds" '
     / --> / { if (ms($1) != end + 0 || ms($3) <= ms($1)) exit 1; end = ms($3) }
     END { if (end != int(total * 1000 + 0.5)) exit 1 }' short.vtt
 wants 0 render crash --beat 2 --size 320x240 -o episode.webm
-says episode.vtt "crashes"
+says episode.vtt "n1 crashes"
 wants 0 render crash --from 4.8 --until 5.4 --size 320x240 -o crash.webm
-says crash.vtt "crashes"
+says crash.vtt "n1 crashes"
 says crash.vtt "00:00:00.200 -->"
 
 echo WEBVTT >crash.vtt

@@ -195,7 +195,7 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->seen_to = app->seen_to;
     ui->other_view = lesson_is_available(app) ? "lesson"
                      : app->live.is_open      ? "free play"
-                                              : "story";
+                                              : "walkthrough";
     ui->caption = walkthrough_caption(app);
     ui->source_line = line_now(app);
     console_frame(app);

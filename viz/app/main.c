@@ -96,11 +96,11 @@ static bool show_beat(App *app, const Options *options, Error *err)
 {
     const LessonScreen *screen = &app->lesson.screen;
     if (walkthrough_open(app)) return show_step(app, options, err);
+    if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
+        return walkthrough_open(app) && show_step(app, options, err);
     if (options->beat_time != SIM_TIME_NEVER)
         return error_set(err, "--beat: %s is a lesson; give the number of a beat, or use --at",
                          options->file);
-    if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
-        return walkthrough_open(app) && show_step(app, options, err);
     if (options->last_beat > options->beat) lesson_complete(app);
     if (options->beat == CLI_END_CARD ||
         (options->last_beat <= screen->beats.count && screen->beats.count > 0))

@@ -70,6 +70,11 @@ void walkthrough_go_to(App *app, uint32_t step, bool is_final)
         app->ui.paused = false;
         return;
     }
+    if (is_final && step > last) {
+        text_clear(&app->live.screen.event);
+        text_append(&app->live.screen.event, "There is no beat %u: this run has %u.", step + 1,
+                    last + 1);
+    }
     if (step > last) step = last;
     jump_to(app, step, walk->screen.steps.items[step].shown);
     walk->screen.is_slide = true;

@@ -88,8 +88,7 @@ static bool records_beats(const Trace *trace)
 
 static bool lacks_beat(Page *page, const Trace *trace)
 {
-    if (!page->has_beats)
-        return false; /* the steps of a walkthrough are known only to the player */
+    if (!page->has_beats) return false; /* the player checks the beat of a walkthrough */
     while (page->beats.count < page->beat && page->scanned < trace_count(trace)) {
         TraceRecord record;
         trace_get(trace, ++page->scanned, &record);

@@ -24,6 +24,7 @@
 #define SLOW_PERMILLE 10 /* slower than this shows microseconds */
 #define HINT_SPACE    4
 #define HINT_GAP      12
+#define HINT_LONG     9u /* characters */
 
 /* What can be clicked: a key's button, a segment of who looks. */
 enum { ACTION_HEADER_KEY = 1, ACTION_HEADER_LENS = 2 };
@@ -171,7 +172,7 @@ static void draw_label(const Strip *strip, float x, const char *words)
 static void draw_hints(const Strip *strip, float x, float right)
 {
     static const char *const next_theme[THEME_COUNT] = {"light", "contrast", "dark"};
-    const struct {
+    struct {
         uint32_t key; /* a character or a HeaderKey */
         const char *name, *what;
     } hints[] = {{'v', "V", strip->state->other_view},
@@ -180,6 +181,12 @@ static void draw_hints(const Strip *strip, float x, float right)
                  {HEADER_KEY_SIZE, "F9", "size"}};
     const Ui *ui = &strip->ui;
     if (strip->state->is_export) return;
+    float end = x - HINT_GAP;
+    for (uint32_t i = 0; hints[0].what && i < ARRAY_LENGTH(hints); i++)
+        end += HINT_GAP + label_width(ui, TYPE_LABEL, hints[i].name) + HINT_SPACE +
+               label_width(ui, TYPE_LABEL, hints[i].what);
+    /* A long name must leave room for the other keys. */
+    if (hints[0].what && end > right && strlen(hints[0].what) > HINT_LONG) hints[0].what = "view";
     for (uint32_t i = strip->state->other_view ? 0 : 1; i < ARRAY_LENGTH(hints); i++) {
         float name = label_width(ui, TYPE_LABEL, hints[i].name) + HINT_SPACE;
         float width = name + label_width(ui, TYPE_LABEL, hints[i].what);

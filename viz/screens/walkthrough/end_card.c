@@ -27,6 +27,7 @@ static ResultCard outage_card(const ClientImpact *impact)
     if (impact->failed > 0) {
         double percent = 100.0 * (double)impact->failed / (double)impact->requests;
         if (percent < 0.1) PRINT(card.share, "< 0.1%% failed");
+        else if (percent > 99.9 && percent < 100) PRINT(card.share, "> 99.9%% failed");
         else PRINT(card.share, "%.*f%% failed", percent < 10 || percent > 99, percent);
     }
     PRINT(card.detail, "%s of %s requests failed%s", count_text(impact->failed).chars,

@@ -103,9 +103,9 @@ static void draw_tabs(WalkScreen *screen, Rect row, bool is_wide)
         if (chapter->has_label) {
             diagram_text(page, (Point){rect.x + PADDING, center.y}, style, episodes[i].label);
         } else if (is_wide &&
-                   diagram_text_width(page, style, count_text(i + 1).chars) + 4 < rect.w) {
+                   diagram_text_width(page, style, count_text(step + 1).chars) + 4 < rect.w) {
             style.align = ALIGN_CENTER;
-            diagram_text(page, center, style, count_text(i + 1).chars);
+            diagram_text(page, center, style, count_text(step + 1).chars);
         }
     }
 }
