@@ -45,6 +45,12 @@ static void each_state_has_its_words(void)
         {MANY "isolate(shop)", {"Cut off from every node", "100% waiting", "100% served"}},
         {MANY "one_way(c.n2, c.n3)", {"14 nodes", "cut one way", "100% served"}},
         {MANY "link(c.n2, nil, { latency = '9ms' })", {"all others", "latency +9 ms"}},
+        {SIX "c.n1:freeze() c.n5:failover()", {"n1 is asked to pause"}},
+        {CLUSTER("primaries = 70") "wait '500ms' c.n1:kill()",
+         {"Slots 0\xE2\x80\x93"
+          "233",
+          "69 shards, 16,150 slots"}},
+        {SIX "c.n2:kill() c.n2:restart { delete_data = true }", {"lacks "}},
         {MANY "c.n2:freeze() c.n3:slow(4)", {"frozen", "slowed", "14% waiting"}},
         {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
         {MANY "node {}:meet(c.n1)", {"15 nodes", "new"}},

@@ -31,8 +31,7 @@ static const char *fault_of(const StageBench *bench)
     if (plan->places.count != bench->model.hosts.count) return "not everybody has a place";
     for (uint32_t a = 0; a < plan->places.count; a++) {
         const HostPlace *place = &plan->places.items[a];
-        /* The smallest mark has 6 px in the figure. */
-        if (2 * place->radius / plan->fit.transform.scale < 5.99F) return "too small to be seen";
+        if (place->radius < 3) return "too small to be seen";
         if (!is_inside(bench->rect, place)) return "outside the stage";
         if (stage_host_at(plan, place->at) != a) return "the mouse finds another one";
         for (uint32_t b = a + 1; b < plan->places.count; b++) {

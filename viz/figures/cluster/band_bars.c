@@ -13,8 +13,8 @@
 typedef struct Segment {
     ServiceRange range; /* from the first of them to the last */
     uint32_t slots;
-    uint16_t
-        column;   /* column_count: they have no owner that is drawn; INDEX_NONE: outside the zoom */
+    /* column_count: they have no owner that is drawn; INDEX_NONE: outside the zoom */
+    uint16_t column;
     bool is_slow; /* served over a degraded link */
     Rect rect;
 } Segment;
@@ -148,6 +148,10 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
     } else if (self->detail == DETAIL_GROUPED ||
                (!name[0] && (range.state != SERVICE_SERVED || self->is_zoomed))) {
         labels[1] = bands_text("%s: %s", slots.chars, word);
+        const BandColumn *group = self->columns + segment->column;
+        if (segment->column < self->column_count && group->slots == segment->slots)
+            labels[0] = bands_text("%s shard%s, %s", count_text(group->shards).chars,
+                                   plural_s(group->shards), labels[1].chars);
     } else if (range.state != SERVICE_SERVED) {
         labels[1] = bands_text("%s %s", phrases[range.state], name);
         labels[3] = bands_text("%s", self->detail == DETAIL_NAMED ? name : "");
@@ -178,7 +182,9 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
         Rect room = rect_take_left(&rect, rect.w < 100 ? rect.w : 34);
         symbol_waiting(diagram, rect_center(room), fminf(room.w / 2, 11));
     }
-    if (rect.h < LABELLED_BAR || rect.w < (has_texture ? 56.0F : 30.0F)) return;
+    float texture =
+        is_main(self, segment) ? 26 : 16; /* a range without a funnel needs its owner's name */
+    if (rect.h < LABELLED_BAR || rect.w < (has_texture ? 2 * texture + 4 : 30.0F)) return;
     find_labels(self, segment, labels);
     style.size = self->is_narrow || self->column_count > 10   ? TEXT_SIZE_DENSE
                  : self->detail == DETAIL_FULL && rect.h > 30 ? 20
@@ -186,7 +192,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     style.weight = WEIGHT_SEMIBOLD;
     style.align = ALIGN_CENTER;
     const char *label = bands_fitting(self, style,
-                                      rect.w - (has_texture   ? 26.0F
+                                      rect.w - (has_texture   ? texture
                                                 : rect.w < 50 ? 2.0F
                                                               : 10.0F),
                                       labels, ARRAY_LENGTH(labels));

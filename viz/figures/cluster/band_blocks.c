@@ -23,7 +23,8 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
     }
     Color color = look.shard == SHARD_NONE ? colors->text3 : diagram_stroke(diagram, look.shard);
     Color fill = diagram_fill(diagram, look.shard);
-    if (look.badge == BADGE_IMPAIRED || look.badge == BADGE_SUSPECTED)
+    if (look.is_frozen || look.badge == BADGE_IMPAIRED || look.badge == BADGE_LOSS ||
+        look.badge == BADGE_SUSPECTED)
         fill = color = colors->danger_text;
     if (look.role == NODE_OWNS_SLOTS)
         draw_rect(&diagram->list, rect_inset(rect, 0.5F, 0.5F), rect.w > 10 ? 2 : 0, fill,
@@ -41,6 +42,11 @@ void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool 
     NodeLook look = member->look;
     if (is_named) {
         diagram_node(self->diagram, look, rect_center(rect), rect.h);
+        Point corner = {rect_center(rect).x - diagram_node_width(self->diagram, look, rect.h) / 2 +
+                            3,
+                        rect_bottom(rect) - 4};
+        if (member->is_refusing && look.badge != BADGE_REFUSING)
+            symbol_badge(self->diagram, BADGE_REFUSING, corner, rect.h / 5);
         return;
     }
     DiagramObject *object = diagram_object(self->diagram, OBJECT_NODE, look.host, look.name);
@@ -113,7 +119,7 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
         frozen += member->look.is_frozen;
         flagged += bands_shows_flag(member);
         failed += bands_shows_flag(member) && member->flag == FLAG_FAIL;
-        refusing += member->look.badge == BADGE_REFUSING;
+        refusing += member->is_refusing;
         cut += member->side == 0 && primary->side > 0;
         orphans += primary->look.is_down && primary->is_silent;
     }
@@ -235,7 +241,9 @@ static void draw_marks(const Bands *self, const Block *block, Rect rect)
                      bands_text("%s running", count_text(counted).chars).chars);
     }
     float pitch = mark_pitch(block->count - counted, rect),
-          size = pitch - (pitch > 3 ? fmaxf(floorf(pitch / 5), 1) : 0);
+          size = pitch - (pitch > BAND_MARK_PITCH ? floorf(pitch / 5)
+                          : pitch > 3             ? 1.0F
+                                                  : 0.0F);
     for (uint32_t i = 0, drawn = 0; i < block->count; i++) {
         if (counted > 0 && !block->items[i]->is_affected) continue;
         Rect cell = cell_of(rect, (Point){pitch, pitch}, drawn++);

@@ -82,7 +82,7 @@ static void add_conditions(Bands *self)
     for (uint32_t i = 0; i < self->members.count; i++) {
         const Member *member = &self->members.items[i];
         add_condition(self, member->look.host, member->look.badge, bands_condition(self, member));
-        if (member->lost > 0) add_condition(self, member->look.host, BADGE_IMPAIRED, loss);
+        if (member->lost > 0) add_condition(self, member->look.host, BADGE_LOSS, loss);
     }
     for (uint32_t i = 0; i < self->members.count && self->model->versions.count > 1; i++) {
         const Member *member = &self->members.items[i];
@@ -126,7 +126,6 @@ static void find_words(const Bands *self, FaultEntry *entry)
             entry->names[end] = bands_text("all others");
     }
     if (rule && rule->port != PORT_ANY) {
-
         entry->text = bands_text("%s port closed%s", rule->port == PORT_BUS ? "bus" : "client",
                                  rule->only_new ? " to new connections" : "");
     } else if (rule && rule->cut) {

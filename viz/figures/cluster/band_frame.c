@@ -107,6 +107,12 @@ bool bands_place(Bands *self)
         needs += band->body_need;
         weights += band->weight;
     }
+    /* A single band has its key below its nodes. */
+    bool has_key = self->band_count > 1 && self->detail != DETAIL_GROUPED && !self->is_overview &&
+                   !self->is_narrow && spare >= BAND_KEY_HEIGHT;
+    self->key =
+        rect_inset(rect_take_bottom(&room, has_key ? BAND_KEY_HEIGHT : 0), margin_of(self), 0);
+    spare -= self->key.h;
     for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
         float head = place_head(self, band, room.y);
         float body = band->body_need +
@@ -173,6 +179,8 @@ static float draw_ballot(const Bands *self, const BandSide *side, Rect room)
     else if (side->replaced > 0 && !voters.has_quorum)
         texts[0] = bands_text("%u of its %u voters replaced", side->replaced,
                               side->replaced + side->owners);
+    if (side->replaced > 0 && !voters.has_quorum) /* their successors count on another side */
+        texts[1] = bands_text("%u voter%s replaced", side->replaced, plural_s(side->replaced));
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER};
     const char *text = bands_fitting(self, style, room.w - 18, texts, ARRAY_LENGTH(texts));

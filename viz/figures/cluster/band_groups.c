@@ -49,6 +49,7 @@ static bool try_grouping(Bands *self, Grouping grouping, uint32_t most)
         BandColumn *column = &self->columns[shard->column];
         if (column->shards++ == 0) column->shard = shard;
         column->nodes += shard->count;
+        column->slots += shard->slots;
         column->phases |= 1U << shard->phase;
     }
     return true;
@@ -97,7 +98,17 @@ static uint32_t count_zones(const Bands *self, uint32_t side)
     return count;
 }
 
-static bool try_rows(Bands *self)
+/* The height of a body whose fullest zone has its marks at BAND_MARK_PITCH, with the funnels and captions. */
+static float spacious_height(const Bands *self, uint32_t side)
+{
+    float width = self->right - self->left - 3 * GROUP_GAP * (float)self->column_count, nodes = 0;
+    for (uint32_t i = 0; i < self->zone_count; i++)
+        nodes = fmaxf(nodes, (float)self->sides.items[side].in_zone[i]);
+    float lines = ceilf(nodes / fmaxf(floorf(width / BAND_MARK_PITCH), 1));
+    return lines > 2 ? 30 + (26 + lines * BAND_MARK_PITCH) * (float)count_zones(self, side) : 0;
+}
+
+static bool try_rows(Bands *self, bool is_spacious)
 {
     bool has_zones = self->rows == ROWS_ZONES;
     bands_set_margins(self);
@@ -108,6 +119,7 @@ static bool try_rows(Bands *self)
         float share = (float)self->sides.items[i].nodes / (float)self->members.count;
         band->weight = has_zones ? (float)count_zones(self, i) : sqrtf(share);
         band->body_need = 12 + (BLOCK_LEAST + 6) * (has_zones ? band->weight : 1.25F);
+        if (is_spacious) band->body_need = fmaxf(band->body_need, spacious_height(self, i));
     }
     bool fits = bands_place(self);
     place_groups(self);
@@ -130,12 +142,17 @@ bool bands_fit_groups(Bands *self, Crowding most)
 {
     self->detail = DETAIL_GROUPED;
     bands_find_groups(self);
+    self->rows = ROWS_ZONES;
+    for (self->crowding = CROWDING_NONE; self->zone_count > 0 && self->crowding < CROWDING_MOST;
+         self->crowding++) {
+        if (try_rows(self, true)) return true;
+    }
     for (RowKind rows = self->zone_count > 0 ? ROWS_ZONES : ROWS_ROLES; rows <= ROWS_ROLES;
          rows++) {
         for (Crowding crowding = CROWDING_NONE; crowding <= most; crowding++) {
             self->rows = rows;
             self->crowding = crowding;
-            if (try_rows(self)) return true;
+            if (try_rows(self, false)) return true;
         }
     }
     return false;
@@ -161,6 +178,9 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
     FigureText titles[] = {bands_text("%s shard%s%s", count.chars, plural_s(column->shards), words),
                            bands_text("%s%s", count.chars, words),
                            bands_text("%s shard%s", count.chars, plural_s(column->shards))};
+    const BandShard *shard = column->shard;
+    if (phase <= SHARD_IMPAIRED && shard->last_slot + 1U - shard->first_slot == column->slots)
+        titles[0] = bands_text("Slots %u\xE2\x80\x93%u", shard->first_slot, shard->last_slot);
     if (column->phases & 1U << SHARD_SPARE) {
         if (phase != SHARD_SPARE || self->owning_shards == 0) return;
         titles[0] = bands_text("%s", bands_spare_word(self));
@@ -235,7 +255,7 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
     if (lane.h > 0) draw_title(self, column, lane);
     for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
         Rect rect = {lane.x, band->rows[row].y + 1, lane.w, band->rows[row].h - 4};
-        if (self->rows == ROWS_ZONES && rect.h > 70) rect_take_top(&rect, 4);
+        if (self->rows == ROWS_ZONES && rect.h > 90) rect_take_top(&rect, 4);
         if (self->rows == ROWS_ZONES) bands_draw_block(self, &blocks[row], rect, NULL);
         else if (row == 0) draw_roles(self, blocks, rect);
         array_deinit(NULL, &blocks[row]);

@@ -39,21 +39,28 @@ static bool add_entry(Diagram *diagram, Rect *line, const char *text, Point *sym
 
 void bands_draw_key(const Bands *self)
 {
-    static const char *const meanings[] = {
-        [BADGE_DOWN] = "down",           [BADGE_REFUSING] = "refusing",
-        [BADGE_IMPAIRED] = "impaired",   [BADGE_LINK] = "faulty link",
-        [BADGE_SUSPECTED] = "suspected", [BADGE_PAUSED] = "paused or stopped",
-        [BADGE_PROMOTED] = "promoted"};
+    static const char *const meanings[] = {[BADGE_DOWN] = "down",
+                                           [BADGE_REFUSING] = "refusing",
+                                           [BADGE_IMPAIRED] = "impaired",
+                                           [BADGE_LINK] = "faulty link",
+                                           [BADGE_SUSPECTED] = "suspected",
+                                           [BADGE_PAUSED] = "paused",
+                                           [BADGE_STOPPED] = "stopped by plan",
+                                           [BADGE_FROZEN] = "frozen",
+                                           [BADGE_LOSS] = "lost writes",
+                                           [BADGE_PROMOTED] = "promoted"};
     Diagram *diagram = self->diagram;
     Rect header = self->bands[0].header;
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
                  BAND_KEY_HEIGHT};
     uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
     Point at;
-    if (!has_room(self, line)) return;
+    if (self->key.h > 0) line = self->key;
+    else if (!has_room(self, line)) return;
     for (uint32_t i = 0; i < self->places.count; i++) {
         const NodePlace *place = &self->places.items[i];
         if (place->is_named) badges |= 1U << place->member->look.badge;
+        if (place->is_named && place->member->is_refusing) badges |= 1U << BADGE_REFUSING;
         if (place->is_named && bands_shows_flag(place->member)) flags |= place->member->flag;
         roles[place->member->look.role] += !place->member->is_replaced;
     }
@@ -61,11 +68,17 @@ void bands_draw_key(const Bands *self)
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "key");
     if (primaries > 0 &&
         add_entry(diagram, &line,
-                  bands_text("%u primar%s", primaries, primaries == 1 ? "y" : "ies").chars, &at))
+                  self->band_count > 1
+                      ? "primary"
+                      : bands_text("%u primar%s", primaries, primaries == 1 ? "y" : "ies").chars,
+                  &at))
         draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2, diagram->colors.text3,
                   STROKE_NONE);
     if (replicas > 0 &&
-        add_entry(diagram, &line, bands_text("%u replica%s", replicas, plural_s(replicas)).chars,
+        add_entry(diagram, &line,
+                  self->band_count > 1
+                      ? "replica"
+                      : bands_text("%u replica%s", replicas, plural_s(replicas)).chars,
                   &at))
         draw_disc(&diagram->list, at, 6.5F, COLOR_NONE, stroke_solid(diagram->colors.text3, 2));
     if (diagram->palette.by_position &&

@@ -233,14 +233,16 @@ static uint16_t flag_of(const Bands *self, const Member *member)
 
 static Badge badge_of(const Bands *self, const Member *member, RequestResult result)
 {
-    if (member->look.is_down) return member->is_silent ? BADGE_DOWN : BADGE_PAUSED;
-    if (member->look.is_frozen || result == RESULT_NO_REPLY) return BADGE_IMPAIRED;
+    if (member->look.is_down) return member->is_silent ? BADGE_DOWN : BADGE_STOPPED;
+    if (member->look.is_frozen) return BADGE_FROZEN;
+    if (result == RESULT_NO_REPLY) return BADGE_IMPAIRED;
     if (result == RESULT_PAUSED) return BADGE_PAUSED;
     if (result != RESULT_SERVED && result != RESULT_CLUSTERDOWN) return BADGE_REFUSING;
     if (member->fault) return BADGE_IMPAIRED;
     if (member->predecessor != HOST_NONE) return BADGE_PROMOTED;
     if (member->look.badge) return member->look.badge;
     if (result == RESULT_CLUSTERDOWN) return BADGE_REFUSING;
+    if (member->lost > 0) return BADGE_LOSS;
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
@@ -256,6 +258,7 @@ static void judge_member(const Bands *self, Member *member)
     if (self->model->hosts.items[member->look.host].worst_flag)
         member->flag = flag_of(self, member);
     member->look.badge = badge_of(self, member, result);
+    member->is_refusing = member->look.badge == BADGE_REFUSING || result == RESULT_CLUSTERDOWN;
     member->is_affected |=
         member->side > 0 || member->is_replaced || member->is_demoted || member->lost > 0 ||
         process->open_slots.count > 0 ||
@@ -279,8 +282,8 @@ static ShardPhase phase_of(const BandShard *shard)
         return has_node ? SHARD_LEADERLESS : SHARD_STRANDED;
     if (primary->predecessor != HOST_NONE) return SHARD_FAILED_OVER;
     if (!primary->is_affected) return has_fault ? SHARD_WEAKENED : SHARD_STEADY;
-    return primary->look.badge && primary->look.badge < BADGE_SUSPECTED ? SHARD_IMPAIRED
-                                                                        : SHARD_CHANGING;
+    return primary->look.badge && primary->look.badge < BADGE_LOSS ? SHARD_IMPAIRED
+                                                                   : SHARD_CHANGING;
 }
 
 void bands_find_affected(Bands *self)

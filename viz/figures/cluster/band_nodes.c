@@ -1,6 +1,8 @@
 /* band_nodes.c -- the nodes, funnels and links of columns; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include "viz/figures/cluster/figure.h"
+
 #include <math.h>
 
 #define ARROW_LEAST 14.0F /* a shorter link has no head */
@@ -141,8 +143,11 @@ void bands_draw_columns(Bands *self)
             bands_draw_flag(self->diagram, places[i].member->flag,
                             (Point){rect_right(rect) - 5, rect_bottom(rect) - 3});
         if (places[i].is_named && !places[i].is_gap && places[i].member->is_rolled &&
-            !places[i].member->flag)
+            !places[i].member->flag) {
+            diagram_object(self->diagram, OBJECT_SHAPE, places[i].member->look.host,
+                           CLUSTER_RESTARTED);
             symbol_success(self->diagram, (Point){rect_right(rect) - 5, rect_bottom(rect) - 4}, 9);
+        }
         float badge = places[i].member->look.badge ? rect.h / 6 : 0;
         array_push(NULL, &self->taken,
                    (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});

@@ -21,6 +21,7 @@ typedef struct Remark {
 typedef struct Remarks {
     Remark items[2];
     uint32_t count;
+    bool is_wrapped; /* both lines are one remark */
 } Remarks;
 
 static const char *name_of(const Bands *self, HostId host)
@@ -36,10 +37,10 @@ FigureText bands_condition(const Bands *self, const Member *member)
         [RESULT_MISCONF] = "cannot save",  [RESULT_NOREPLICAS] = "too few replicas",
         [RESULT_LOADING] = "loading data", [RESULT_BUSY] = "busy with a script"};
     const HostState *process = bands_process(self, member);
+    if (member->look.is_frozen) return bands_text("frozen");
     if (member->look.badge != BADGE_IMPAIRED && member->look.badge != BADGE_REFUSING)
         return (FigureText){""};
     const char *result = results[observed_result(process, ACCESS_WRITE)];
-    if (member->look.is_frozen) return bands_text("frozen");
     if (process->disk_full) return bands_text("disk full");
     if (result) return bands_text("%s", result);
     if (process->slow_permille != 1000)
@@ -74,13 +75,15 @@ static Remark exit_remark(const Bands *self, const Member *member)
     const Fault *fault = member->fault;
     TraceRecord record;
     if (!fault || fault->kind != FAULT_EXIT) return (Remark){{"down"}, .is_harm = true};
+    if (fault->planned == PLANNED_REMOVAL && self->detail != DETAIL_FULL) return (Remark){0};
     if (fault->planned)
         return (Remark){.text = bands_text("%s", planned_stop_label(fault->planned))};
     trace_get(self->model->trace, fault->seq, &record);
     ExitReason reason = record.u.PROCESS_EXITED.reason;
-    const char *verb = reason == EXIT_KILLED  ? "crashed"
-                       : reason == EXIT_POWER ? "lost power"
-                                              : "stopped";
+    const char *verb = reason == EXIT_POWER      ? "lost power"
+                       : reason == EXIT_SHUTDOWN ? "stopped"
+                       : reason == EXIT_REFUSED  ? "failed to start"
+                                                 : "crashed";
     return (Remark){bands_text("%s at %.1f s", verb, (double)fault->from / SIM_SEC),
                     bands_text("%s", verb), .is_harm = true};
 }
@@ -94,7 +97,11 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
         add(remarks, (Remark){bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
                               bands_text("%s lost", lost.chars), .is_harm = true});
     add(remarks, (Remark){bands_condition(self, member), .is_harm = true});
-    if (at_risk > 0 && member != self->handover.from)
+    /* It has restarted without them, and only a replica still has them. */
+    if (at_risk > 0 && member->is_restarted && !member->is_silent &&
+        member == self->shards.items[member->shard].members && self->model->state.rules.count == 0)
+        add(remarks, (Remark){bands_text("lacks %s of its writes", risked.chars), .is_harm = true});
+    else if (at_risk > 0 && member != self->handover.from)
         add(remarks, (Remark){bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
                               bands_text("%s at risk", risked.chars), .is_harm = true});
     if (member->look.badge == BADGE_REFUSING && self->detail == DETAIL_FULL)
@@ -148,7 +155,7 @@ static Remarks remarks_of(const Bands *self, const Member *member)
 {
     Remarks remarks = {0};
     add_harm(self, member, &remarks);
-    if (member->look.badge == BADGE_PAUSED && !member->look.is_down) {
+    if (member->look.badge == BADGE_PAUSED) {
         bool reads = observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED;
         add(&remarks, (Remark){bands_text("pauses %s", reads ? "writes" : "all requests"),
                                .brief = {"paused"}});
@@ -216,7 +223,7 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
         color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F); /* a yellow funnel */
     for (uint32_t i = 0; i < lines; i++) {
         const Remark *remark = &remarks->items[i];
-        bool leads = i == 0 && !remark->is_minor;
+        bool leads = (i == 0 || remarks->is_wrapped) && !remark->is_minor;
         texts[i] =
             i >= brief_from && remark->brief.chars[0] ? remark->brief.chars : remark->text.chars;
         styles[i] = (TextStyle){self->detail != DETAIL_FULL ? TEXT_SIZE_DENSE
@@ -247,11 +254,11 @@ static Remarks wrapped(Remark remark)
 {
     const char *text = remark.text.chars;
     int size = (int)strlen(text), best = 0;
-    Remarks lines = {{remark, remark}, 2};
+    Remarks lines = {{remark, remark}, 2, true};
     for (int i = 0; i < size; i++) {
         if (text[i] == ' ' && abs(2 * i - size) < abs(2 * best - size)) best = i;
     }
-    if (best == 0) return (Remarks){{remark}, 1};
+    if (best == 0) return (Remarks){{remark}, 1, false};
     lines.items[0].text.chars[best] = '\0';
     lines.items[1].text = bands_text("%s", text + best + 1);
     return lines;
@@ -324,6 +331,8 @@ static void draw_steps(const Bands *self)
 {
     static const char *const verbs[BAND_STEPS] = {"pauses writes", "catches up",
                                                   "wins the election", "learns and redirects"};
+    static const char *const pending[BAND_STEPS] = {"is asked to pause", "catches up",
+                                                    "requests votes", "has yet to learn of it"};
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
     const Handover *handover = &self->handover;
@@ -342,7 +351,7 @@ static void draw_steps(const Bands *self)
         else diagram_text(diagram, (Point){at.x - 6, at.y}, style, count_text(i + 1).chars);
         const Member *actor = i == 1 || i == 2 ? handover->to : handover->from;
         diagram_text(diagram, (Point){at.x + 20, at.y}, style,
-                     bands_text("%s %s", actor->look.name, verbs[i]).chars);
+                     bands_text("%s %s", actor->look.name, is_now ? pending[i] : verbs[i]).chars);
     }
 }
 

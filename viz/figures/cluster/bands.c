@@ -119,9 +119,11 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
             add_column(self, &self->shards.items[chosen[first + i]]);
         if (!bands_fit_columns(self, DETAIL_NAMED, count > 3 ? CROWDING_SOME : CROWDING_MOST))
             continue;
-        *title =
-            bands_text("Shards %u\xE2\x80\x93%u of %s%s", first + 1, first + count,
-                       count_text(total).chars, total < self->owning_shards ? " in a group" : "");
+        FigureText shards = count == 1
+                                ? bands_text("Shard %u", first + 1)
+                                : bands_text("Shards %u\xE2\x80\x93%u", first + 1, first + count);
+        *title = bands_text("%s of %s%s", shards.chars, count_text(total).chars,
+                            total < self->owning_shards ? " in a group" : "");
         return true;
     }
     self->is_zoomed = false;

@@ -24,6 +24,7 @@
 #define BAND_ROWS_MAX    6U
 #define BAND_COLUMNS_MAX 64U
 #define BAND_NODE_LEAST  40.0F /* with a name */
+#define BAND_MARK_PITCH  10.0F /* at which a mark keeps 6 px on the smallest dashboard */
 #define BAND_KEY_HEIGHT  28.0F
 #define BAND_STEPS       4U /* of a handover */
 #define INDEX_NONE       0xFFFF
@@ -38,6 +39,7 @@ typedef struct Member {
     uint16_t flag; /* FLAG_FAIL, FLAG_PFAIL or 0 */
     uint64_t lost; /* acknowledged writes */
     bool is_affected, is_replaced, is_demoted, is_restarted;
+    bool is_refusing;  /* perhaps beside another badge */
     bool is_rolled;    /* a rolling operation has restarted it */
     bool is_silent;    /* down or frozen, and not by plan */
     float least_width; /* with its name; 0: not measured yet */
@@ -62,8 +64,8 @@ typedef struct BandShard {
     uint16_t column;                /* INDEX_NONE: outside the zoom */
     ShardPhase phase;
     ServiceState state; /* the worst on the first bar that has a client */
-    HostId
-        stale_entry; /* that client waits for this former owner, or is refused by it; HOST_NONE */
+    /* that client waits for this former owner, or is refused by it; HOST_NONE */
+    HostId stale_entry;
 } BandShard;
 
 typedef struct BandSide {
@@ -85,7 +87,7 @@ typedef struct Band {
 
 typedef struct BandColumn {
     const BandShard *shard; /* its first one */
-    uint32_t shards, nodes;
+    uint32_t shards, nodes, slots;
     uint32_t phases; /* a bit each */
     float x, width;  /* its middle */
 } BandColumn;
@@ -150,7 +152,7 @@ typedef struct Bands {
     ARRAY_OF(Rect) taken;       /* notes keep away from these */
     float left, right;          /* of the columns */
     float list_height, strip_height;
-    Rect steps;
+    Rect steps, key;
 } Bands;
 
 typedef ARRAY_OF(Member *) Block;
@@ -206,21 +208,21 @@ const char *bands_spare_word(const Bands *self);
 
 void bands_find_sides(Bands *self);
 VoterCount bands_voters(const Bands *self, const BandSide *side);
-FigureText bands_side_name(const Bands *self,
-                           const BandSide *side); /* "Zones b and c", "15 nodes" */
+/* "Zones b and c", "15 nodes". */
+FigureText bands_side_name(const Bands *self, const BandSide *side);
 
 /* --- band_frame.c --- */
 
-bool bands_is_gathered(
-    const Bands *self); /* the bar is in the order of the columns, not of the slots */
+/* The bar is in the order of the columns, not of the slots. */
+bool bands_is_gathered(const Bands *self);
 void bands_set_margins(Bands *self);
 bool bands_place(Bands *self); /* false: the bodies get less than they need */
 void bands_draw_frames(const Bands *self);
 
 /* --- band_columns.c --- */
 
-bool bands_fit_columns(Bands *self, Detail least,
-                       Crowding most); /* for `columns`; false: they do not fit */
+/* For `columns`; false: they do not fit. */
+bool bands_fit_columns(Bands *self, Detail least, Crowding most);
 
 /* --- band_groups.c --- */
 
@@ -231,8 +233,8 @@ void bands_draw_groups(const Bands *self, const Band *band);
 /* --- band_blocks.c --- */
 
 void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named);
-float bands_block_height(const Bands *self, const Block *block,
-                         float width); /* that it would like */
+/* That it would like. */
+float bands_block_height(const Bands *self, const Block *block, float width);
 /* Without a `title`, the caption counts the nodes by role. */
 void bands_draw_block(const Bands *self, const Block *block, Rect rect, const char *title);
 void bands_draw_shared(const Bands *self, const Band *band); /* a block for each of its sides */
@@ -251,17 +253,17 @@ void bands_draw_columns(Bands *self);
 
 /* --- band_key.c --- */
 
-void bands_draw_flag(Diagram *diagram, uint16_t flag,
-                     Point center); /* "?" for PFAIL, "F" for FAIL */
+/* "?" for PFAIL, "F" for FAIL. */
+void bands_draw_flag(Diagram *diagram, uint16_t flag, Point center);
 
 void bands_draw_key(const Bands *self); /* if the nodes and notes have left room for it */
 
 /* --- band_notes.c --- */
 
-FigureText bands_condition(const Bands *self,
-                           const Member *member); /* of a process that exists: "frozen"; "" */
-FigureText bands_version(const Bands *self,
-                         const Member *member); /* "" if the run has had only one */
+/* Of a process that exists: "frozen"; "". */
+FigureText bands_condition(const Bands *self, const Member *member);
+/* "" if the run has had only one. */
+FigureText bands_version(const Bands *self, const Member *member);
 void bands_find_handover(Bands *self);
 void bands_draw_notes(Bands *self);
 

@@ -11,10 +11,12 @@ Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record);
  * returns the place of a node, or NULL if it is only counted. */
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect);
 
+#define CLUSTER_RESTARTED "restarted" /* the name of the tick on a node */
+
 /* Values for the option `zoom`: for a point of a still, and for its worst shard. False: there is nothing to enlarge. */
 bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom);
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom);
-const char *
-cluster_zoom_title(const Diagram *still); /* "Shards 31-42 of 100"; NULL without a zoom */
+/* "Shards 31-42 of 100"; NULL without a zoom. */
+const char *cluster_zoom_title(const Diagram *still);
 
 #endif

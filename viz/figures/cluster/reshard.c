@@ -15,12 +15,12 @@
 
 FigureText reshard_format(const char *format, ...)
 {
-    FigureText text;
+    char text[2 * OBJECT_TEXT_SIZE];
     va_list arguments;
     va_start(arguments, format);
-    vsnprintf(text.chars, sizeof(text.chars), format, arguments);
+    vsnprintf(text, sizeof(text), format, arguments);
     va_end(arguments);
-    return text;
+    return figure_text(trace_text(text));
 }
 
 FigureText reshard_count(uint64_t count, const char *noun)

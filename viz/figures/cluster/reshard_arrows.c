@@ -4,12 +4,13 @@
 #include <math.h>
 #include <string.h>
 
-#define CURVE_STEPS 14U
-#define HEAD_HEIGHT 16.0F
-#define HEAD_BARB   6.0F
-#define WIDTH_MIN   3.0F
-#define WIDTH_MAX   30.0F
-#define FLOWS_MAX   (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
+#define CURVE_STEPS  14U
+#define HEAD_HEIGHT  16.0F
+#define HEAD_BARB    6.0F
+#define WIDTH_MIN    3.0F
+#define WIDTH_MAX    30.0F
+#define LABELLED_MIN 48.0F /* a label would hide a shorter arrow */
+#define FLOWS_MAX    (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
 
 typedef struct Flow {
     PairProgress sum;    /* with the hosts of its first pair */
@@ -175,7 +176,7 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
     const PairProgress *sum = &flow->sum;
-    if (slots_of(sum) == 0) return;
+    if (slots_of(sum) == 0 || flows->room.h < LABELLED_MIN) return;
     FigureText text = flows->count <= 4 && !figure_is_portrait(self->input)
                           ? reshard_count(slots_of(sum), "slot")
                           : reshard_format("%s", count_text(slots_of(sum)).chars);

@@ -34,6 +34,7 @@ static void draw_panel(const Reshard *self, const ReshardColumn *column)
 
 static uint32_t cells_in(Rect room, Point cell)
 {
+    if (room.w < cell.x || room.h < cell.y) return 0;
     return (uint32_t)(room.w / cell.x) * (uint32_t)(room.h / cell.y);
 }
 
@@ -72,7 +73,7 @@ static void draw_members(const Reshard *self, const ReshardRow *row, uint32_t in
 
 static void draw_group(const Reshard *self, const ReshardRow *row, uint32_t index, Rect room)
 {
-    static const char *const phases[] = {"done", "under way", "to come"};
+    static const char *const phases[] = {"done", "active", "pending"};
     const ReshardColumn *column = &row->columns[index];
     const char *phase = phases[column->phase];
     if (self->progress.status == MIGRATION_STOPPED && column->phase != RESHARD_DONE)
@@ -98,6 +99,20 @@ static uint32_t slots_of(const Reshard *self, ReshardBar bar, HostId host)
     return count;
 }
 
+/* A slot counts for its source until its move is complete, as it does in the header. */
+static uint32_t slots_now(const Reshard *self, HostId host)
+{
+    const SlotMigration *migration = self->last;
+    uint64_t seq = self->input->model->state.seq;
+    uint32_t count = slots_of(self, BAR_NOW, host), begun = array_until(&migration->transfers, seq);
+    if (self->progress.status != MIGRATION_RUNNING ||
+        begun != array_until(&migration->moves, seq) + 1)
+        return count;
+    const SlotTransfer *transfer = &migration->transfers.items[begun - 1];
+    if (!self->has_plan || self->owners[BAR_NOW][transfer->slot] != transfer->to) return count;
+    return count + (host == transfer->from) - (host == transfer->to);
+}
+
 static void draw_totals(const Reshard *self, HostId host, Point at)
 {
     Diagram *diagram = self->diagram;
@@ -107,7 +122,7 @@ static void draw_totals(const Reshard *self, HostId host, Point at)
         others = reshard_format("%s, plan %s", others.chars,
                                 count_text(slots_of(self, BAR_PLAN, host)).chars);
     diagram_label(diagram, (Point){at.x, at.y - 13}, (TextStyle){20, .weight = WEIGHT_BOLD},
-                  "%s now", reshard_count(slots_of(self, BAR_NOW, host), "slot").chars);
+                  "%s now", reshard_count(slots_now(self, host), "slot").chars);
     diagram_label(diagram, (Point){at.x, at.y + 13},
                   (TextStyle){17, .color = diagram->colors.text2}, "%s", others.chars);
 }
@@ -155,7 +170,7 @@ static void draw_progress(const Reshard *self, const ReshardColumn *column, Rect
                       diagram_stroke(diagram, self->shards[column->host]));
     FigureText keys = sum->moved > 0
                           ? reshard_count(sum->keys, "key")
-                          : reshard_format("%s", sum->is_active ? "under way" : "none yet");
+                          : reshard_format("%s", sum->is_active ? "in progress" : "none yet");
     style.weight = WEIGHT_MEDIUM;
     style.color = diagram->colors.text2;
     reshard_label(diagram, (Point){room.x, y + step}, style, keys.chars);

@@ -64,8 +64,8 @@ FigureText reshard_count(uint64_t count, const char *noun); /* "1 key", "3,125 k
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text);
 void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned, Color color);
 
-void reshard_draw_bars(const Reshard *self, Rect *room,
-                       float gutter);              /* from the top of the room */
+/* From the top of the room. */
+void reshard_draw_bars(const Reshard *self, Rect *room, float gutter);
 Rect reshard_draw_nodes(Reshard *self, Rect room); /* returns the room between the rows */
 void reshard_draw_arrows(const Reshard *self, Rect room);
 

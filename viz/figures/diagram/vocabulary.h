@@ -21,10 +21,13 @@ typedef enum Badge {
     BADGE_NONE,
     BADGE_DOWN,
     BADGE_REFUSING,
+    BADGE_FROZEN,
     BADGE_IMPAIRED, /* any other fault of the node */
     BADGE_LINK,     /* a fault of some of its links */
+    BADGE_LOSS,     /* of acknowledged writes */
     BADGE_SUSPECTED,
     BADGE_PAUSED,
+    BADGE_STOPPED, /* by plan */
     BADGE_PROMOTED
 } Badge;
 

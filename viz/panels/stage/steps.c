@@ -3,6 +3,7 @@
  * round the one that restarts. */
 #include "viz/panels/stage/stage.h"
 
+#include "viz/figures/cluster/figure.h"
 #include "sim/base/duration.h"
 #include "viz/scene/film.h"
 #include "viz/ui/icon.h"
@@ -306,7 +307,8 @@ void stage_step_mark(const Stage *stage, HostId host, const HostPlace *place)
     if (stage_restarts(stage, host)) {
         draw_rect(stage->list, rect_inset(place->body, -5, -5), place->radius + 5, COLOR_NONE,
                   stroke_solid(stage->theme->text, 2));
-    } else if (bitset_has(procedure->restarted, host)) {
+    } else if (bitset_has(procedure->restarted, host) &&
+               !diagram_find(&stage->plan->still, OBJECT_SHAPE, host, CLUSTER_RESTARTED)) {
         float least = place->radius < TICK_MOST ? TICK_LEAST : TICK_SMALL;
         float radius = fminf(TICK_MOST, fmaxf(least, TICK_PART * place->radius));
         Point at = {rect_right(place->body) - 0.1f * place->radius,
