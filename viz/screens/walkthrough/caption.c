@@ -101,7 +101,7 @@ static Prose fit(WalkScreen *screen, Rect room, float *height)
         *height = height_of(screen, prose, &screen->caption.event) +
                   height_of(screen, prose, &screen->caption.effect) +
                   height_of(screen, prose, &screen->note);
-    } while (*height > room.h && prose.size > (is_wide ? 22 : 18));
+    } while (*height > room.h && prose.size > (is_wide ? 22.0F : 18.0F));
     return prose;
 }
 

@@ -50,7 +50,7 @@ static bool is_end(const WalkScreen *screen)
 static WalkLayout wide_layout(const WalkScreen *screen)
 {
     bool has_buttons = !screen->lesson->is_export;
-    float buttons = !has_buttons ? 0 : is_end(screen) ? 420 : 204;
+    float buttons = !has_buttons ? 0 : is_end(screen) ? 420.0F : 204.0F;
     float play = has_buttons ? 60 : 0;
     return (WalkLayout){.header = {MARGIN, 12, CONTENT_WIDTH, 32},
                         .figure = {MARGIN, 60, CONTENT_WIDTH, 452},
