@@ -129,7 +129,7 @@ static void sequence_steps_through_its_messages(void)
     click_hit(&bench, DOCK_ACTION_HOST, vote.host);
     click_hit(&bench, DOCK_ACTION_HOST, vote.u.MSG_SENT.to);
     click_text(&bench, "Hide routine");
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"PING\""), 1); /* the card counts them */
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"PING\""), 0);
 
     click_text(&bench, "Earlier");
     CU_ASSERT_EQUAL(bench.app.time, request.time);
