@@ -77,6 +77,8 @@ def run_command(command: str, build: Path, work: Path) -> tuple[int, str]:
     env["XDG_STATE_HOME"] = os.devnull  # the user's progress in the course stays as it is
     if is_window:
         env["SDL_VIDEODRIVER"] = "dummy"
+    if command.startswith("build/slotscope page "):  # only `make test-web` builds the player, and tests pages with it
+        command += " --player ./"
     with subprocess.Popen(
         f"exec {command}", shell=True, cwd=work, env=env, text=True, start_new_session=is_window,
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
