@@ -52,11 +52,11 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     Color hue = diagram_fill(diagram, self->shards[owner]);
     if (bitset_has(self->moving, slot))
         return bar->is_fragmented ? diagram_stroke(diagram, self->shards[owner]) : hue;
-    if (diagram->palette.by_position && self->targets.host_count > SHARD_TARGETS_MAX)
-        hue = diagram->colors.shard[HUE_PLAIN];
+    /* Many targets share one hue, so only its brightness shows what they have received. */
+    bool shares_hue = diagram->palette.by_position && self->targets.host_count > SHARD_TARGETS_MAX;
     if (bar->is_fragmented)
         return color_mix(hue, diagram->colors.stage, diagram->palette.by_position ? 0.55F : 0.72F);
-    return bar->which == BAR_NOW ? hue : color_mix(hue, diagram->colors.stage, 0.5F);
+    return bar->which == BAR_NOW && !shares_hue ? hue : color_mix(hue, diagram->colors.stage, 0.5F);
 }
 
 static void draw_runs(const Bar *bar, bool moving)

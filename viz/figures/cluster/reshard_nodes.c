@@ -121,8 +121,12 @@ static void draw_totals(const Reshard *self, HostId host, Point at)
     if (self->has_plan)
         others = reshard_format("%s, plan %s", others.chars,
                                 count_text(slots_of(self, BAR_PLAN, host)).chars);
+    uint32_t slots = slots_now(self, host);
+    if (slots == 0 && self->sources.sums[host].moved > 0 &&
+        reshard_look(self, host).role == NODE_REPLICATES)
+        others = reshard_format("has become a replica");
     diagram_label(diagram, (Point){at.x, at.y - 13}, (TextStyle){20, .weight = WEIGHT_BOLD},
-                  "%s now", reshard_count(slots_now(self, host), "slot").chars);
+                  "%s now", reshard_count(slots, "slot").chars);
     diagram_label(diagram, (Point){at.x, at.y + 13},
                   (TextStyle){17, .color = diagram->colors.text2}, "%s", others.chars);
 }
