@@ -44,14 +44,18 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
     return used;
 }
 
-/* The longest labels give way to numbers first. */
+/* The longest labels give way to numbers first. Those of faults and losses count as a third of their width. */
 static void place_chapters(WalkScreen *screen, Rect room, float used)
 {
     Chapter *chapters = screen->chapters.items;
     float weights = 0;
+    uint32_t count;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
     for (int limit = 400; used > room.w && limit > 0; limit -= 4) {
         for (uint32_t i = screen->chapters.count; i-- > 0 && used > room.w;) {
-            if (!chapters[i].has_label || chapters[i].width < (float)limit) continue;
+            int factor =
+                episodes[i].kind == EPISODE_FAULT || episodes[i].kind == EPISODE_LOSS ? 3 : 1;
+            if (!chapters[i].has_label || chapters[i].width < (float)(factor * limit)) continue;
             used -= chapters[i].width - NUMBER_WIDTH;
             chapters[i] = (Chapter){.width = NUMBER_WIDTH, .span = chapters[i].span};
         }
