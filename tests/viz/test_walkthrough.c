@@ -119,6 +119,34 @@ static void a_crash_in_the_past_changes_the_run_and_is_undone(void)
     bench_close(&bench);
 }
 
+static void a_stored_trace_is_replayed_for_a_crash(void)
+{
+    ByteWriter file = {0};
+    AppOptions options = {.source.seed = 1};
+    Error err = {{0}};
+    open_run(crash);
+    work();
+    trace_write(app->source.trace, &file);
+    app_close(app);
+    *app = (App){0};
+    CU_ASSERT_TRUE_FATAL(
+        source_open_trace(&app->source, "crash.trace", (const char *)file.bytes, file.size, &err));
+    app_start(app, &options);
+    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    app_resize(app, 1280, 720, 1);
+    work();
+    CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 1);
+
+    walkthrough_seek(app, 15 * SIM_SEC);
+    click_on(LIVE_SELECT, 1);
+    click_on(LIVE_CRASH, HOST_NONE);
+    work();
+
+    CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
+    bytes_deinit(&file);
+    bench_close(&bench);
+}
+
 static void a_question_waits_and_hides_later_chapters(void)
 {
     open_run(CLUSTER "predict { 'Which?', choices = { 'A replica', 'None' }, answer = 1 } "
@@ -196,6 +224,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, each_episode_plays_for_four_to_eight_seconds);
     CU_ADD_TEST(suite, keys_step_and_dragging_scrubs);
     CU_ADD_TEST(suite, a_crash_in_the_past_changes_the_run_and_is_undone);
+    CU_add_test(suite, "a stored trace", a_stored_trace_is_replayed_for_a_crash);
     CU_ADD_TEST(suite, a_question_waits_and_hides_later_chapters);
     CU_ADD_TEST(suite, a_migration_has_four_steps_and_a_click_follows_a_slot);
     CU_ADD_TEST(suite, a_large_cluster_zooms);
