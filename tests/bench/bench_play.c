@@ -112,6 +112,7 @@ static void play(Player *player)
     /* A scenario does what it does at time 0 in the first turn in which time passes. */
     player->waited_ms += 1;
     frame(player, &wall, parts);
+    while (app->walk.screen.is_loading) frame(player, &wall, parts); /* those show no cluster */
     figure("seconds until the first picture", cpu_seconds(), 0);
     printf("ms of a frame: median and slowest; late: above %.1f\n", FRAME_MS);
     wall_start(&wall, app);
