@@ -60,6 +60,10 @@ has_pages trace.pdf "$(($(tr -cd '\f' <all | wc -c)))"
 lacks recorded "This is a recording"
 
 # --- without beats ---
+wants 0 render crash --level 0 --beat end -o unknown.pdf
+page unknown.pdf 1
+says page "unknown"
+lacks page "none|no failover"
 wants 0 render crash --from 5 --until 12 -o crash.pdf
 page crash.pdf 1
 says page "n1 crashes"

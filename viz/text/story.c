@@ -83,7 +83,7 @@ static void append_counted(Text *out, uint64_t count, const char *noun)
 static void print_owners(Printer *printer, RunResult result)
 {
     Text text = {0};
-    if (result.failovers == 0 && result.migrated_slots == 0) return;
+    if (!result.knows_owners || (result.failovers == 0 && result.migrated_slots == 0)) return;
     append_counted(&text, result.new_owner_slots, "slot");
     if (result.failovers > 0) {
         text_append(&text, ", after ");

@@ -232,6 +232,7 @@ static ClientImpact impact_so_far(Episodes *self)
 RunResult episodes_result(Episodes *self)
 {
     RunResult result = {.impact = impact_so_far(self),
+                        .knows_owners = trace_header(self->trace)->level > 0,
                         .failovers = self->facts->failovers.promotions.count};
     MigrationProgress progress = {0};
     size_t size = sizeof(HostId) * 2 * SLOT_COUNT;

@@ -50,6 +50,7 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
+    bool knows_owners; /* a trace of level 0 records no failover and no owner */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)

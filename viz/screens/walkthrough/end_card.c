@@ -58,6 +58,12 @@ static ResultCard owner_card(const RunResult *result)
 {
     ResultCard card = {"Slots with a new owner",       "none", "",
                        "no failover and no migration", false,  end_draw_owners};
+    if (!result->knows_owners) {
+        card.draw_details = NULL;
+        PRINT(card.value, "unknown");
+        PRINT(card.detail, "this trace does not record them");
+        return card;
+    }
     CountText migrated = count_text(result->migrated_slots);
     if (result->new_owner_slots > 0)
         PRINT(card.value, "%s", count_text(result->new_owner_slots).chars);
@@ -110,7 +116,7 @@ static void draw_card(Diagram *diagram, const WalkScreen *screen, const ResultCa
         (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = colors->danger_text},
         card->share);
     rect_take_top(&room, 20);
-    if (is_wide && room.h > 190) card->draw_details(diagram, screen, room);
+    if (is_wide && room.h > 190 && card->draw_details) card->draw_details(diagram, screen, room);
 }
 
 void walk_end_draw(Diagram *diagram, const WalkScreen *screen, Rect frame)
