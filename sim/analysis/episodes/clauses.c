@@ -203,6 +203,11 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
         if (all_have_other(self, verb, events)) clause->full = template_text(SENTENCE_SUSPECT_LINK);
         break;
+    case VERB_HANDOVER:
+        if (self->events.items[events.first].verb == VERB_ROLL)
+            clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
+        if (clause->n > hosts_count(&clause->who)) clause->times = (uint32_t)clause->n;
+        break;
     case VERB_FORGET: break;
     default:
         if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))

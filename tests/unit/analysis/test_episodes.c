@@ -71,6 +71,8 @@ static const struct {
      "c:reshard { slots = 90, from = c.n1, to = c.n2, background = true } c:reshard { slots = 30, "
      "from = c.n3, to = c.n2 }",
      "In 2 migrations, n1 and n3 give 120 slots to n2."},
+    {"", "c:rolling_restart()",
+     "n5 and n1 restart one at a time, as planned. Before its restart, n1 hands over to n5."},
     {"", "isolate(c.n5)",
      "Replica n5 is cut off|Every request is served, but n1 has no working replica"},
     {"", "isolate(shop)",
