@@ -29,4 +29,4 @@ build/web/gen/api.inc: $(OUT)/minify_lua
 	$(call embed_api,$(OUT)/minify_lua < $$file > $@.chunk; \
 	  $(LUAC) -o $@.luac - < $$file; $(LUAC) -o - - < $@.chunk | cmp - $@.luac >&2)
 $(OUT)/minify_lua: $(call obj,.packaging/minify_lua.c lua/stdlib/elementary.c $(call under,lua/syntax)) $(LIBSIM)
-	$(call link,)
+	$(call link,$(CJSON_PKG))
