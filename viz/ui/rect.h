@@ -43,4 +43,12 @@ static inline bool rect_meets(Rect a, Rect b)
            b.y < rect_bottom(a);
 }
 
+static inline bool rect_meets_any(Rect rect, const Rect *others, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (rect_meets(rect, others[i])) return true;
+    }
+    return false;
+}
+
 #endif
