@@ -106,6 +106,7 @@ bool host_omits_command(lua_State *L, const Command *command)
         host_is_paused(script, &script->tasks.items[script->current]))
         host_error(L, "the lesson is paused"); /* ends the task; see host_excuses_failure */
     if (command->kind != CMD_NOTE || !script->change.is_silent) return false;
+    if (command->u.note.type == TRACE_TERMINAL) return false;
     bool is_result = command->u.note.type == TRACE_EXPECT || command->u.note.type == TRACE_REPORT;
     return script->change.is_paused || !is_result;
 }

@@ -189,12 +189,13 @@ static int l_note(lua_State *L)
         const char *name;
         TraceType type;
     } kinds[] = {
-        {"title", TRACE_TITLE},     {"step", TRACE_STEP},       {"say", TRACE_SAY},
-        {"predict", TRACE_PREDICT}, {"expect", TRACE_EXPECT},   {"predicted", TRACE_PREDICTED},
-        {"report", TRACE_REPORT},   {"outcome", TRACE_OUTCOME}, {"picture", TRACE_PICTURE},
-        {"pace", TRACE_PACE},       {"beat", TRACE_BEAT},       {"backstage", TRACE_BACKSTAGE},
-        {"figure", TRACE_FIGURE},   {"reasons", TRACE_REASONS}, {"turn", TRACE_TURN},
-        {"scene", TRACE_SCENE},     {"verdict", TRACE_VERDICT}, {"takeaway", TRACE_TAKEAWAY}};
+        {"title", TRACE_TITLE},       {"step", TRACE_STEP},       {"say", TRACE_SAY},
+        {"predict", TRACE_PREDICT},   {"expect", TRACE_EXPECT},   {"predicted", TRACE_PREDICTED},
+        {"report", TRACE_REPORT},     {"outcome", TRACE_OUTCOME}, {"picture", TRACE_PICTURE},
+        {"pace", TRACE_PACE},         {"beat", TRACE_BEAT},       {"backstage", TRACE_BACKSTAGE},
+        {"figure", TRACE_FIGURE},     {"reasons", TRACE_REASONS}, {"turn", TRACE_TURN},
+        {"scene", TRACE_SCENE},       {"verdict", TRACE_VERDICT}, {"takeaway", TRACE_TAKEAWAY},
+        {"terminal", TRACE_TERMINAL}, {"lab", TRACE_LAB}};
     const char *name = luaL_checkstring(L, 1);
     Command command = {.kind = CMD_NOTE, .host = HOST_NONE};
     for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {

@@ -11,14 +11,16 @@
 
 bool trace_is_told(const TraceRecord *record)
 {
-    static const uint16_t types[] = {
-        TRACE_TITLE,          TRACE_STEP,         TRACE_SAY,          TRACE_PREDICT,
-        TRACE_OUTCOME,        TRACE_EXPECT,       TRACE_REPORT,       TRACE_PREDICTED,
-        TRACE_PICTURE,        TRACE_PACE,         TRACE_RESEEDED,     TRACE_RULES_SET,
-        TRACE_REPLICA_BEHIND, TRACE_REAL_CLIENTS, TRACE_BEAT,         TRACE_BACKSTAGE,
-        TRACE_FIGURE,         TRACE_REASONS,      TRACE_TURN,         TRACE_TAKEAWAY,
-        TRACE_SCENE,          TRACE_VERDICT,      TRACE_REAL_REPLIES, TRACE_REAL_ERRORS,
-        TRACE_REAL_OUTAGE,    TRACE_REAL_RETRIES, TRACE_SETTINGS};
+    static const uint16_t types[] = {TRACE_TITLE,          TRACE_STEP,         TRACE_SAY,
+                                     TRACE_PREDICT,        TRACE_OUTCOME,      TRACE_EXPECT,
+                                     TRACE_REPORT,         TRACE_PREDICTED,    TRACE_PICTURE,
+                                     TRACE_PACE,           TRACE_RESEEDED,     TRACE_RULES_SET,
+                                     TRACE_REPLICA_BEHIND, TRACE_REAL_CLIENTS, TRACE_BEAT,
+                                     TRACE_BACKSTAGE,      TRACE_FIGURE,       TRACE_REASONS,
+                                     TRACE_TURN,           TRACE_TAKEAWAY,     TRACE_SCENE,
+                                     TRACE_VERDICT,        TRACE_REAL_REPLIES, TRACE_REAL_ERRORS,
+                                     TRACE_REAL_OUTAGE,    TRACE_REAL_RETRIES, TRACE_SETTINGS,
+                                     TRACE_TERMINAL,       TRACE_LAB};
     for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
         if (record->type == types[i]) return true;
     return trace_type_is_watched(record->type) || trace_type_is_observation(record->type);

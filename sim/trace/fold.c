@@ -341,6 +341,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
     case TRACE_REAL_REPLIES: case TRACE_REAL_ERRORS: case TRACE_REAL_OUTAGE: case TRACE_REAL_RETRIES:
     case TRACE_TAKEAWAY: case TRACE_KEY_CHANGED: case TRACE_HEARTBEAT: case TRACE_LOAD_SAMPLED:
     case TRACE_MANUAL_FAILOVER: case TRACE_RESTARTED_EMPTY: case TRACE_SETTINGS:
+    case TRACE_TERMINAL: case TRACE_LAB:
         return true;
     case TRACE_TYPE_COUNT: break;
     }

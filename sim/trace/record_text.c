@@ -116,6 +116,8 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_MANUAL_FAILOVER] = "starts a manual failover{force? with FORCE:}{takeover? with TAKEOVER:}",
     [TRACE_RESTARTED_EMPTY] = "has restarted with its slots, but without its {keys} keys",
     [TRACE_SETTINGS] = "settings: {rows}",
+    [TRACE_TERMINAL] = "terminal {kind}: {text}",
+    [TRACE_LAB] = "lab {kind}: {rows}",
     [TRACE_COPY_REFUSED] = "cannot load the RDB file from {primary}, which has RDB version {version}"
         "{emptied?; it has deleted its keys:}",
     [TRACE_ATOMIC_MIGRATION] = "atomic migration {importing?from:to} {peer} of slots {slots}: {step}, {keys} keys",

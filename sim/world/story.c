@@ -21,6 +21,7 @@ bool allow_note(Sim *sim, const Command *command, Error *err)
     if (type == TRACE_BEAT || type == TRACE_BACKSTAGE) return true;
     if (type == TRACE_TURN || type == TRACE_SCENE || type == TRACE_VERDICT) return true;
     if (type == TRACE_TAKEAWAY || type == TRACE_SETTINGS) return true;
+    if (type == TRACE_TERMINAL || type == TRACE_LAB) return true;
     if (type == TRACE_FIGURE && command->u.note.number < FIGURE_COUNT) return true;
     if (type == TRACE_REASONS) return check_outcome(sim, (uint32_t)trace_count(sim->trace), err);
     return error_set(err, "record type %d is not one that a script can write", (int)type);
@@ -44,6 +45,9 @@ static void fill_lesson_record(const Sim *sim, const Command *command, TraceReco
     bool flag = command->u.note.number != 0;
     if (record->type == TRACE_TAKEAWAY) record->u.TAKEAWAY.rows = text;
     if (record->type == TRACE_SETTINGS) record->u.SETTINGS.rows = text;
+    if (record->type == TRACE_TERMINAL)
+        record->u.TERMINAL = (TraceTERMINAL){.kind = text, .text = text2};
+    if (record->type == TRACE_LAB) record->u.LAB = (TraceLAB){.kind = text, .rows = text2};
     if (record->type == TRACE_FIGURE) {
         record->u.FIGURE.kind = (FigureKind)command->u.note.number;
         record->u.FIGURE.rows = text;

@@ -54,6 +54,8 @@ static bool is_event(const TraceRecord *record)
     case TRACE_BACKSTAGE:
     case TRACE_FIGURE:
     case TRACE_SETTINGS:
+    case TRACE_TERMINAL:
+    case TRACE_LAB:
     case TRACE_TAKEAWAY: return false;
     default: return true;
     }
