@@ -21,8 +21,7 @@ static uint64_t work_done(Source *source)
     return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
 }
 
-/* One turn's share of the way to a time. */
-static void run_towards(Source *source, SimTime until)
+void live_run_towards(Source *source, SimTime until)
 {
     for (uint64_t limit = work_done(source) + WORK_A_TURN;
          source_end(source) < until && work_done(source) < limit; limit--)
@@ -59,7 +58,7 @@ void live_hosts(App *app, uint64_t *hosts)
 
 /* --- opening and closing --- */
 
-static void show_present(App *app)
+void live_show_present(App *app)
 {
     app->time = source_end(&app->source);
     run_index_update(&app->index, app->source.trace);
@@ -82,7 +81,7 @@ static void open_screen(App *app, bool is_free)
     screen->is_free = is_free;
     screen->has_card = !is_free;
     screen->is_stopped = screen->has_repairs = false;
-    show_present(app);
+    live_show_present(app);
 }
 
 void live_open_present(App *app)
@@ -129,7 +128,7 @@ bool live_prepare(App *app)
         source_close(replay);
         return false;
     }
-    if (time > 0) run_towards(replay, time - 1);
+    if (time > 0) live_run_towards(replay, time - 1);
     return source_end(replay) + 1 < time;
 }
 
@@ -259,7 +258,7 @@ void live_toggle_dashboard(App *app)
         app_message(app, "V returns to %s.", player->screen.is_free ? "free play" : "the card");
         return;
     }
-    show_present(app);
+    live_show_present(app);
     if (app->lesson.is_stale || player->change_count != app->source.by_hand.count) {
         LiveFigure *figure = &player->screen.figure;
         if (figure->since > app->model.state.seq) figure->since = app->model.state.seq;
@@ -316,8 +315,8 @@ static bool is_changing(const LiveScreen *screen)
 static void run_for(App *app, uint32_t wall_ms)
 {
     uint64_t shown = app->model.state.seq;
-    run_towards(&app->source, source_end(&app->source) + (SimSpan)wall_ms * SIM_MS);
-    show_present(app);
+    live_run_towards(&app->source, source_end(&app->source) + (SimSpan)wall_ms * SIM_MS);
+    live_show_present(app);
     live_report_news(app, shown);
     live_report_warnings(app);
 }

@@ -7,6 +7,7 @@
  *   live.c            the runs and time
  *   live_diagnosis.c  the diagnosis and its repairs
  *   live_actions.c    what the user can do to the cluster
+ *   live_terminal.c   the terminal beside the figure, also in a walkthrough
  *   live_input.c      keys and mouse, also in a beat */
 #ifndef APP_LIVE_H
 #define APP_LIVE_H
@@ -60,6 +61,10 @@ void live_return(App *app);
 void live_toggle_dashboard(App *app);
 void live_close(App *app);
 
+/* One turn's share of the way to a time. */
+void live_run_towards(Source *source, SimTime until);
+void live_show_present(App *app); /* moves the model to the end of the run */
+
 /* Draws the live screen and returns true, or returns false for a frame of the lesson. */
 bool live_frame(App *app);
 void live_add_menu(App *app); /* to either frame */
@@ -81,6 +86,13 @@ void live_update_diagnosis(App *app, uint32_t wall_ms, bool is_in_transition);
 void live_act(App *app, LiveCommand command);
 /* Reports an operation that has failed since the last call. */
 void live_report_warnings(App *app);
+
+/* live_terminal.c */
+bool live_has_terminal(const App *app);   /* on the screen that is shown */
+void live_bind_terminal(App *app);        /* before a frame */
+void live_add_terminal(App *app);         /* after it */
+void live_open_terminal(App *app);        /* in a beat, it pauses the lesson */
+void live_connect(App *app, HostId host); /* starts redis-cli */
 
 /* live_input.c: both return false if it is the lesson's. */
 bool live_activate(App *app, Hit hit);

@@ -19,6 +19,7 @@ typedef struct SourceOptions {
     ScriptSkippedFault spared; /* a fault that this future does not have */
     ScriptPause pause;
     ScriptWatchdog *watchdog;
+    bool has_learner;  /* the goals of a lab wait for the user */
     bool reads_lazily; /* of a trace, only SOURCE_FIRST_RECORDS are read when it is opened */
 } SourceOptions;
 

@@ -22,7 +22,8 @@ typedef struct Walkthrough {
     uint32_t event_ms; /* and the text about the user's action */
     bool has_jumped;   /* the next frame has no transition */
     bool is_dragging;
-    Moment resume; /* where a click on a slot has left the run */
+    bool has_opened_terminal; /* because the script uses it; that happens once */
+    Moment resume;            /* where a click on a slot has left the run */
 
     LiveCommand pending; /* waits for the replay */
     SimTime pending_at;

@@ -21,6 +21,9 @@ typedef enum ContentKind {
     CONTENT_BUTTON,
     CONTENT_SLIDER, /* at stop `argument` of `number`, which is called `value` */
     CONTENT_FIELD,  /* it holds `value` */
+    CONTENT_GOAL,   /* the name of goal `number` of a lab */
+    CONTENT_HINT,   /* `number` counts from 1 */
+    CONTENT_LINE,   /* `value` is a line to put into the terminal's prompt */
     CONTENT_BACK,
     CONTENT_NEXT,
     CONTENT_ALTERNATIVE, /* words for what is drawn; only for screen readers */
@@ -50,6 +53,7 @@ typedef struct Content {
     const char *state; /* beside the title, such as "Your turn"; NULL: none */
     char clock[OBJECT_TEXT_SIZE + 16];
     bool is_long; /* it needs a column beside the figure */
+    bool has_terminal;
 } Content;
 
 /* The item is valid until the next one is added. */

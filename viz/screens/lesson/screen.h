@@ -50,6 +50,7 @@ typedef struct LessonScreen {
     const char *failure;    /* why the script has failed; NULL: it has not */
     const char *file_name;
     CoursePlace course;
+    bool is_lab;    /* each beat stands for a goal, which the live screen shows */
     bool is_export; /* a slide or a film: it has no buttons, and does not ask for input */
     Rect bare_area; /* if it is not empty, a frame is only the figure; a browser shows the rest */
 

@@ -4,7 +4,7 @@
 
 #include "viz/screens/live/screen.h"
 
-#define NODE_MENU_ROWS 13u
+#define NODE_MENU_ROWS 14u
 
 typedef struct NodeMenuRow {
     LiveAction action;

@@ -1,6 +1,6 @@
 /* screen.h -- the live screen: a cluster that runs in real time, and its diagnosis.
  *
- * It is a paused lesson, or free play. It has the grid, the header and the buttons of the lesson
+ * It is a paused lesson, free play or a lab. It has the grid, the header and the buttons of the lesson
  * screen, and draws into its page and its hits. viz/app/live.c runs the cluster. */
 #ifndef LIVE_SCREEN_H
 #define LIVE_SCREEN_H
@@ -16,7 +16,8 @@ typedef enum LiveAction {
 #define USER_ACTION(NAME, ...) LIVE_##NAME,
 #include "viz/scene/actions.def"
 #undef USER_ACTION
-    LIVE_REPAIR, /* argument: its index */
+    LIVE_REPAIR,   /* argument: its index */
+    LIVE_TERMINAL, /* enters the lines that wait in the terminal */
     /* For the screen. */
     LIVE_OPEN, /* from the end card */
     LIVE_BACK,
@@ -25,6 +26,13 @@ typedef enum LiveAction {
     LIVE_TOGGLE_CLOCK,
     LIVE_NEXT_CAUSE,
     LIVE_NEXT_REPAIR,
+    LIVE_TOGGLE_TERMINAL,
+    /* For a lab. */
+    LIVE_HINT,
+    LIVE_USE_HINT, /* puts its line into the prompt */
+    LIVE_EVIDENCE,
+    LIVE_RESTART_GOAL,
+    LIVE_NEXT_GOAL,
     LIVE_NOTHING /* the background of the menu */
 } LiveAction;
 
@@ -47,8 +55,13 @@ typedef struct LiveFigure {
     uint32_t host_count; /* at that record; later hosts are always drawn */
     HostId subject;      /* the node that was changed last; its cluster is diagnosed */
     Diagram before, still;
-    uint64_t shape;              /* a hash of `still` without its traffic */
-    uint32_t change_ms, elapsed; /* of the transition from `before` */
+    uint64_t shape;                       /* a hash of `still` without its traffic */
+    uint32_t change_ms, elapsed;          /* of the transition from `before` */
+    struct LiveCommands *commands;        /* figure.c owns it */
+    const struct TerminalModel *terminal; /* NULL unless the terminal is shown */
+    HostId pointed;                       /* the node of the line that is pointed at; HOST_NONE */
+    uint64_t
+        revealed_since; /* only what commands after this record have revealed is drawn; 0: all is */
 } LiveFigure;
 
 typedef struct LiveScreen {
@@ -60,6 +73,9 @@ typedef struct LiveScreen {
     Text event;                         /* what the user did last, or why it was refused */
     bool is_free;                       /* it has the buttons of free play */
     bool has_card, has_lesson, has_walkthrough, is_stopped, is_still;
+    bool has_terminal;           /* beside the figure, also in a walkthrough */
+    Rect terminal_area;          /* its place in the last frame, on the grid; empty: none */
+    const struct LabScreen *lab; /* NULL unless a goal of a lab is shown */
 } LiveScreen;
 
 /* Appends the frame for a window of this size. The model of `lesson` is that of the live run. */
