@@ -40,10 +40,7 @@ const char *bands_fitting(const Bands *self, TextStyle style, float width, const
 
 bool bands_is_taken(const Bands *self, Rect rect)
 {
-    for (uint32_t i = 0; i < self->taken.count; i++) {
-        if (rect_meets(self->taken.items[i], rect)) return true;
-    }
-    return false;
+    return rect_meets_any(rect, self->taken.items, self->taken.count);
 }
 
 /* --- zoom --- */

@@ -18,9 +18,7 @@ typedef struct Labels {
 /* Takes a place, unless another label has a part of it. */
 static bool claim(Labels *labels, Rect rect)
 {
-    for (uint32_t i = 0; i < labels->count; i++) {
-        if (rect_meets(rect_inset(rect, -2, 0), labels->rects[i])) return false;
-    }
+    if (rect_meets_any(rect_inset(rect, -2, 0), labels->rects, labels->count)) return false;
     if (labels->count == RUNS_MAX) return false;
     labels->rects[labels->count++] = rect;
     return true;

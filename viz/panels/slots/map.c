@@ -349,14 +349,6 @@ static void make_way(const SlotView *view, Rect *rect)
     for (uint32_t i = 0; i < count; i++) step_aside(view, rect, rect_inset(frames[i].rect, -2, -2));
 }
 
-static bool meets_any(Rect rect, const Rect *taken, uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++) {
-        if (rect_meets(rect, taken[i])) return true;
-    }
-    return false;
-}
-
 /* A place where the label fits on the map and covers no other one. */
 static bool label_free(const SlotView *view, const SlotRun *run, const MapLabel *label,
                        const Rect *taken, uint32_t count, Rect *rect)
@@ -370,7 +362,7 @@ static bool label_free(const SlotView *view, const SlotRun *run, const MapLabel 
     if (rect->x < view->map.x || rect_right(*rect) > view->map.x + side || rect->y < view->map.y ||
         rect_bottom(*rect) > view->map.y + side)
         return false;
-    return !meets_any(*rect, taken, count);
+    return !rect_meets_any(*rect, taken, count);
 }
 
 /* The slot of a range that a name points to. In a range of several rows, it is far from the labels at the left. */
@@ -388,7 +380,7 @@ static void name_small_owner(const SlotView *view, SlotWords *words, HostId owne
     for (uint32_t i = 0; i < view->runs.count; i++) {
         const SlotRun *run = &view->runs.items[i];
         if (run->owner != owner ||
-            meets_any(slots_cell_frame(view, pointed_slot(run)), words->rects, words->count))
+            rect_meets_any(slots_cell_frame(view, pointed_slot(run)), words->rects, words->count))
             continue;
         if (!largest || run->last - run->first > largest->last - largest->first) largest = run;
     }

@@ -24,10 +24,7 @@ static bool is_free(const SlotWords *words, Rect map, Rect rect)
 {
     if (rect.x < map.x || rect_right(rect) > rect_right(map)) return false;
     if (rect.y < map.y || rect_bottom(rect) > rect_bottom(map)) return false;
-    for (uint32_t i = 0; i < words->count; i++) {
-        if (rect_meets(rect, words->rects[i])) return false;
-    }
-    return true;
+    return !rect_meets_any(rect, words->rects, words->count);
 }
 
 /* Would the line from the frame to a name above or below it go through another label? */

@@ -98,9 +98,7 @@ static bool is_free(const Stage *stage, const StageWords *covered, Rect rect)
 {
     bool inside = rect.x >= stage->rect.x + 4 && rect_right(rect) <= rect_right(stage->rect) - 4 &&
                   rect.y >= stage->rect.y;
-    for (uint32_t i = 0; i < covered->count; i++) {
-        if (rect_meets(covered->rects[i], rect)) return false;
-    }
+    if (rect_meets_any(rect, covered->rects, covered->count)) return false;
     for (HostId i = REAL_FIRST; i < REAL_FIRST + stage->plan->program_count; i++) {
         if (rect_meets(stage_client_box(stage, i), rect)) return false;
     }

@@ -179,9 +179,7 @@ static bool is_free(const Stage *stage, const Placed *placed, Rect rect)
     if (rect.x < stage->rect.x || rect_right(rect) > rect_right(stage->rect)) return false;
     if (rect.y < fmaxf(field.y - GAP, stage->rect.y) || rect_bottom(rect) > rect_bottom(field))
         return false;
-    for (uint32_t i = 0; i < placed->count; i++) {
-        if (rect_meets(placed->rects[i], rect)) return false;
-    }
+    if (rect_meets_any(rect, placed->rects, placed->count)) return false;
     return !stage_covers_figure(stage, rect);
 }
 

@@ -203,10 +203,7 @@ static bool is_free(const CurvePage *sheet, Rect rect)
     if (rect.x < chart.x || rect_right(rect) > rect_right(chart) || rect.y < chart.y - 16 ||
         rect_bottom(rect) > rect_bottom(chart))
         return false;
-    for (uint32_t i = 0; i < sheet->taken.count; i++) {
-        if (rect_meets(rect, sheet->taken.items[i])) return false;
-    }
-    return true;
+    return !rect_meets_any(rect, sheet->taken.items, sheet->taken.count);
 }
 
 /* Beside the step, as high as there is room; on the side of the larger part of the chart, else on the other one. */

@@ -129,9 +129,7 @@ static bool place_label(Plot *plot, Point center, TextStyle style, const char *t
     Rect rect = {fmaxf(fminf(center.x - width / 2, rect_right(area) - width), area.x - 8),
                  center.y - 11, width, 22};
     if (rect_bottom(rect) > rect_bottom(area)) return false;
-    for (uint32_t i = 0; i < plot->taken.count; i++) {
-        if (rect_meets(rect, plot->taken.items[i])) return false;
-    }
+    if (rect_meets_any(rect, plot->taken.items, plot->taken.count)) return false;
     array_push(NULL, &plot->taken, rect);
     diagram_object(plot->diagram, OBJECT_LABEL, HOST_NONE, text);
     draw_rect(&plot->diagram->list, rect, 6, style.on ? style.on : plot->diagram->colors.stage,
