@@ -15,7 +15,8 @@
 #define CARD_HEADER 56.0f  /* the contents of a card begin so far below its top */
 
 typedef enum NodeRole { NODE_OWNS_SLOTS, NODE_WITHOUT_SLOTS, NODE_REPLICATES } NodeRole;
-#define NODE_STATE_DOWN 0x100u /* added to the role in DiagramObject.state */
+#define NODE_STATE_DOWN    0x100u /* added to the role in DiagramObject.state */
+#define NODE_STATE_UNKNOWN 0x200U /* the same, while no command has revealed it */
 
 typedef enum Badge {
     BADGE_NONE,
@@ -172,9 +173,10 @@ typedef struct PillLook {
     const char *text;
     uint32_t number; /* 1 to 9; 0: none */
     TextAlign align;
-    Color color; /* COLOR_NONE: the text colour */
-    float size;  /* of the text; 0: 22 px */
-    float width; /* at most; 0: no limit */
+    Color color;  /* COLOR_NONE: the text colour */
+    float size;   /* of the text; 0: 22 px */
+    float width;  /* at most; 0: no limit */
+    float height; /* 0: PILL_HEIGHT */
 } PillLook;
 
 float diagram_pill_width(const Diagram *diagram, PillLook look);

@@ -15,6 +15,8 @@
 /* An area with all that may be drawn around it. */
 Rect figure_frame(Rect area);
 
+typedef struct FigureTerminal FigureTerminal; /* terminal.h */
+
 typedef struct FigureInput {
     const Model *model; /* at the moment to draw */
     const RunIndex *index;
@@ -29,6 +31,7 @@ typedef struct FigureInput {
         end; /* of the beat. A layout may allow for what comes until then, but must not show it. */
     uint64_t messages; /* messages after this record are drawn */
     bool is_question;  /* it is open: `end` is `begin`, and nothing may hint at the answer */
+    const FigureTerminal *terminal; /* NULL unless the figure stands beside one */
 
     /* Set by figure_input_prepare. */
     uint64_t actors[BITSET_WORDS_HOSTS];
