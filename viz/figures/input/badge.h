@@ -1,0 +1,18 @@
+/* badge.h -- a badge of the terminal in the vocabulary of figures. */
+#ifndef INPUT_BADGE_H
+#define INPUT_BADGE_H
+
+#include "viz/figures/diagram/vocabulary.h"
+#include "viz/terminal/text.h"
+
+static inline NodeLook figure_badge_look(const Model *model, TerminalBadge badge)
+{
+    NodeLook look = {.host = badge.host,
+                     .name = model->state.hosts.items[badge.host].name,
+                     .shard = badge.shard};
+    look.role = badge.shard == SHARD_NONE ? NODE_WITHOUT_SLOTS : NODE_OWNS_SLOTS;
+    if (badge.is_replica) look.role = NODE_REPLICATES;
+    return look;
+}
+
+#endif

@@ -1,0 +1,136 @@
+/* explain.c -- chooses the sentence for a row, and has those for redirects, errors and moving slots. The section
+ * decides, so a value that looks like an error gets none. The texts that are matched are those of the real programs. */
+#include "sim/base/scan.h"
+#include "viz/terminal/sentence.h"
+
+static const struct {
+    const char *start, *pattern;
+} errors[] = {
+    {"CROSSSLOT ", "The keys are in different slots; keys with the same `{tag}` share one."},
+    {"CLUSTERDOWN Hash slot not served", "@s knows no owner for the slot of this key."},
+    {"CLUSTERDOWN ", "@s considers the cluster down; `cluster nodes` shows what it knows."},
+    {"TRYAGAIN ", "The slot is migrating, and @s does not have all of these keys."},
+    {"READONLY ", "@s is a replica, and takes writes only from its primary."},
+    {"MASTERDOWN ", "@s has no link to its primary, and is set not to serve stale data."},
+    {"NOREPLICAS ", "@s has fewer good replicas than `min-replicas-to-write` requires."},
+    {"LOADING ", "@s is still loading its data."},
+    {"NOAUTH ", "@s requires a password: use `auth`, or start redis-cli with `-a`."},
+    {"WRONGPASS ", "@s does not accept this user and password."},
+    {"OOM ", "@s has reached `maxmemory`, and refuses commands that need more."},
+    {"MISCONF ", "@s cannot write to its disk, so it refuses writes."},
+    {"ERR Unknown node ", "@s knows no node with this ID; an ID has 40 characters."},
+};
+
+/* Counts from 0, and leaves out brackets and a final colon. */
+static Slice word_at(Slice line, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++) line = scan_from(line, scan_until(line, 0, " ") + 1);
+    line = scan_from(line, scan_starts(line, "["));
+    Slice word = {line.chars, scan_until(line, 0, " ]")};
+    word.size -= scan_ends(word, ":");
+    return word;
+}
+
+static TerminalBadge primary_at(const LineSentence *sentence, Slice address)
+{
+    TerminalBadge badge = terminal_primary_badge(
+        sentence->terminal, sentence->block, terminal_host_at(sentence->terminal->model, address));
+    /* The target of a migration has no shard before its first slot. */
+    if (badge.shard == SHARD_NONE)
+        badge.shard = terminal_badge(sentence->terminal, badge.host).shard;
+    return badge;
+}
+
+static void set_redirect(LineSentence *sentence, Slice slot, Slice address)
+{
+    HostId target = sentence->block->target;
+    sentence->value = slot;
+    sentence->node = target == HOST_NONE
+                         ? primary_at(sentence, address)
+                         : terminal_primary_badge(sentence->terminal, sentence->block, target);
+    if (target != HOST_NONE) sentence->other = sentence->speaker;
+}
+
+/* "-> Redirected to slot [10358] located at 127.0.0.1:7001" */
+static void explain_redirect(LineSentence *sentence)
+{
+    TerminalResult result = sentence->block->result;
+    set_redirect(sentence, word_at(sentence->line, 4), word_at(sentence->line, 7));
+    if (result == TERMINAL_RESULT_MOVED)
+        terminal_say(sentence, "@s says that @n owns slot @v (`MOVED`), so redis-cli goes there.");
+    else if (result == TERMINAL_RESULT_ASK)
+        terminal_say(sentence,
+                     "@s is migrating slot @v and lacks the key (`ASK`), so redis-cli asks @n.");
+    else terminal_say(sentence, "redis-cli follows a redirect for slot @v to @n.");
+}
+
+static void explain_error(LineSentence *sentence)
+{
+    static const char prefix[] = "(error) ";
+    Slice error =
+        scan_from(sentence->line, scan_starts(sentence->line, prefix) ? sizeof(prefix) - 1 : 0);
+    const char *pattern = "";
+    if (scan_starts(error, "MOVED "))
+        pattern = "@s says that @n owns slot @v; `redis-cli -c` would go there.";
+    else if (scan_starts(error, "ASK "))
+        pattern =
+            "@s is migrating slot @v and lacks the key; send `asking`, then the command, to @n.";
+    if (pattern[0] != '\0') set_redirect(sentence, word_at(error, 1), word_at(error, 2));
+    else if (sentence->block->result == TERMINAL_RESULT_REFUSED)
+        pattern = "@s accepts no connection; try another node.";
+    else if (sentence->block->result == TERMINAL_RESULT_CLOSED)
+        pattern = "The connection to @s ended without a reply.";
+    for (size_t i = 0; i < ARRAY_LENGTH(errors) && pattern[0] == '\0'; i++) {
+        if (scan_starts(error, errors[i].start)) pattern = errors[i].pattern;
+    }
+    terminal_say(sentence, pattern);
+}
+
+/* "Moving slot 700 from A to B: ..", and "Moving 1365 slots from A to B" */
+static void explain_move(LineSentence *sentence)
+{
+    Slice line = sentence->line;
+    int64_t count;
+    if (!scan_starts(line, "Moving ") || !slice_is(word_at(line, 5), "to")) return;
+    sentence->other = primary_at(sentence, word_at(line, 4));
+    sentence->node = primary_at(sentence, word_at(line, 6));
+    if (slice_integer(word_at(line, 1), &count)) {
+        sentence->count = (uint64_t)count;
+        terminal_say(sentence, "The tool moves @c slot@p from @o to @n.");
+    } else {
+        sentence->value = word_at(line, 2);
+        terminal_say(sentence, "Slot @v moves from @o to @n. Each dot is a key.");
+    }
+}
+
+bool terminal_explain(const TerminalModel *terminal, uint32_t index,
+                      TerminalExplanation *explanation)
+{
+    terminal_text_clear(&explanation->text);
+    explanation->host = explanation->other = HOST_NONE;
+    if (index >= terminal->row_count) return false;
+    RowPlace place = terminal_place(terminal, index);
+    LineSentence sentence = {.terminal = terminal,
+                             .block = place.block,
+                             .line = terminal_whole_line(terminal, place.lines.first),
+                             .speaker = terminal_badge(terminal, place.block->host),
+                             .node = NO_BADGE,
+                             .other = NO_BADGE,
+                             .text = &explanation->text};
+    if (place.is_fold || sentence.line.size == 0) return false;
+
+    BlockKind kind = place.block->kind;
+    if (kind == BLOCK_NODES) terminal_explain_node(&sentence);
+    else if (kind == BLOCK_INFO || kind == BLOCK_CLUSTER_INFO) terminal_explain_field(&sentence);
+    else if (kind == BLOCK_REDIRECT && scan_starts(sentence.line, "-> "))
+        explain_redirect(&sentence);
+    else if (kind == BLOCK_ERROR || kind == BLOCK_REDIRECT) explain_error(&sentence);
+    else if (kind == BLOCK_MOVES) explain_move(&sentence);
+    if (explanation->text.shown.size == 0) return false;
+
+    explanation->host = sentence.node.host != HOST_NONE || kind == BLOCK_NODES
+                            ? sentence.node.host
+                            : sentence.speaker.host;
+    explanation->other = sentence.other.host;
+    return true;
+}

@@ -1,0 +1,42 @@
+/* nodes.h -- the node that an ID, an address or a line of CLUSTER NODES stands for. For viz/terminal only. */
+#ifndef TERMINAL_NODES_H
+#define TERMINAL_NODES_H
+
+#include "sim/twin/twin.h"
+#include "viz/terminal/inside.h"
+
+#define NO_BADGE ((TerminalBadge){HOST_NONE, SHARD_NONE, false})
+#define ELLIPSIS "\xE2\x80\xA6"
+
+/* The address on which the server of a host listens; NULL for a client. */
+const AddrState *terminal_server_address(const Model *model, HostId host);
+/* The present ID of a host; empty if it has none. */
+Slice terminal_host_id(const Model *model, HostId host);
+/* The host that has or had the ID, or that has the address; HOST_NONE. */
+HostId terminal_host_with_id(const Model *model, Slice id);
+HostId terminal_host_at(const Model *model, Slice address);
+
+/* In its present role. */
+TerminalBadge terminal_badge(const TerminalModel *terminal, HostId host);
+/* As a primary at the time of a block. */
+TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const TerminalBlock *block,
+                                     HostId host);
+/* Appends a badge, which is not copied. */
+void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, TerminalText *text);
+void terminal_add_short_id(Slice id, TerminalStyle style, TerminalText *text);
+
+typedef struct ListedNode {
+    TwinNode node;
+    TerminalBadge badge;
+    uint32_t slot_count;
+    uint32_t open_count;
+    TwinMove open; /* the first open slot */
+    bool is_connected;
+    uint32_t flags_at, times_at, times_end; /* bytes of the line */
+} ListedNode;
+
+/* False unless it is a line of CLUSTER NODES. */
+bool terminal_listed_node(const TerminalModel *terminal, const TerminalBlock *block, Slice line,
+                          ListedNode *listed);
+
+#endif
