@@ -26,8 +26,9 @@ local MODULES = {
   { "measures" }, { "explain" },
 }
 -- These are loaded when one of their functions is first called, because most runs need few of them.
-local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" },
+local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
   { "real_clients", "real_clients", "drop_reply" } }
+local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
 local DEFERRED_METHODS = { -- of clusters
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
   { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale",
@@ -37,6 +38,7 @@ local DEFERRED_METHODS = { -- of clusters
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
+  lab = true, goal = true,
   beat = true, backstage = true, branch = true, figure = true, takeaway = true, about = true, knob = true, challenge = true,
   drop_message = true, delay_message = true, real_clients = true, drop_reply = true }
 
@@ -64,6 +66,8 @@ end
 for _, entry in ipairs(DEFERRED_GLOBALS) do
   for i = 2, #entry do builtins[entry[i]] = function(...) return require(entry[1])[entry[i]](...) end end
 end
+builtins.lab = {}
+for _, name in ipairs(LAB_FUNCTIONS) do builtins.lab[name] = function(...) return require("lab.goals")[name](...) end end
 local cluster_methods = require("hosts.registry").Cluster.methods
 for _, entry in ipairs(DEFERRED_METHODS) do
   for _, name in ipairs(entry) do
@@ -75,8 +79,9 @@ for _, entry in ipairs(DEFERRED_METHODS) do
 end
 for _, name in ipairs { "repair", "fault" } do core.after(name, function() require("drill")[name]() end) end
 
-for _, name in ipairs { "string", "table", "math", "utf8", "picture" } do
-  setmetatable(builtins[name], { __metatable = false, __index = function(library, key)
+for _, name in ipairs { "string", "table", "math", "utf8", "picture", "lab" } do
+  local call = name == "lab" and function(_, spec) return require("lab.goals").lab(spec) end or nil
+  setmetatable(builtins[name], { __metatable = false, __call = call, __index = function(library, key)
     local why = REMOVED[name .. "." .. tostring(key)]
     if why then fail("%s.%s is not available: %s", name, key, why) end
     fail("%s has no %s%s", name, shown(key), errors.hint(key, tables.names_of(library)))

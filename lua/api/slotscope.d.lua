@@ -243,6 +243,108 @@ function challenge(options) end
 ---@return string
 function about(value) end
 
+-- Labs
+
+---@class LabVerdict
+
+---@class LabRequest
+---@field node? Node
+---@field command string The first word, in upper case.
+---@field words string[]
+---@field reply? any
+---@field error string Empty if there was none.
+
+---A line that has finished, with the fields of its last request.
+---@class LabLine: LabRequest
+---@field text string
+---@field output string
+---@field tool? string The subcommand of `--cluster`.
+
+---What the learner has typed since the previous goal was met.
+---@class LabTyped
+---@field lines LabLine[]
+---@field last LabLine Its strings are empty before the first line.
+---@field requests LabRequest[]
+
+---@alias LabText string|fun(typed: LabTyped): string?
+---@alias LabCheck fun(typed: LabTyped): any, string?
+
+---@class LabSpec
+---@field [integer] string The short name of each goal.
+---@field rule? LabCheck Its verdict takes precedence over the check of every goal.
+
+---Declares a lab and the names of its goals.
+---@class Lab
+---@overload fun(spec: LabSpec)
+lab = {}
+
+---@class EvidenceSpec
+---@field [1] string Which line of output to select.
+---@field hints LabText[] The idea and the command.
+---@field solution LabText Command lines that print the line.
+---@field check fun(line: string): any
+---@field why? string
+
+---@class GoalSpec
+---@field [1]? string What to do.
+---@field hints? LabText[] The idea and the command.
+---@field solution? LabText Command lines; the third hint.
+---@field check? LabCheck Returns true or a verdict, and optionally the lines to type next.
+---@field why LabText Explains the result.
+---@field evidence? EvidenceSpec[] Lines to find first.
+---@field concealed? boolean The figure shows only what commands have revealed.
+
+---Shows the next goal of a lab, and waits until it is met.
+---@param spec GoalSpec
+function goal(spec) end
+
+---The verdict on a mistake that the learner can correct.
+---@param text string
+---@param ... any
+---@return LabVerdict
+function lab.miss(text, ...) end
+
+---The verdict on a correct step.
+---@param text string
+---@param ... any
+---@return LabVerdict
+function lab.progress(text, ...) end
+
+---The verdict while only time has to pass.
+---@param time DurationLike
+---@param text string
+---@param ... any
+---@return LabVerdict
+function lab.waiting(time, text, ...) end
+
+---The verdict on a dead end.
+---@param text string
+---@param ... any
+---@return LabVerdict
+function lab.failed(text, ...) end
+
+---Fails the next goal unless the condition holds.
+---@param condition any
+---@param text string
+---@param ... any
+function lab.assume(condition, text, ...) end
+
+---Reads a string from the memory of a node, by default the key's owner, without a request.
+---@param key string
+---@param node? Node
+---@return string?
+function lab.value(key, node) end
+
+---Continues after a goal that is met, as the learner does.
+function lab.continue() end
+
+---Selects a line of output, as the learner does.
+---@param line string
+function lab.evidence(line) end
+
+---Types the solution of the present goal.
+function lab.solve() end
+
 -- Pictures
 
 picture = {}

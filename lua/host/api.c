@@ -53,7 +53,7 @@ static void push_core(lua_State *L)
         core_invariant_functions, core_nemesis_functions, core_warnings_functions,
         core_lesson_functions,    core_try_functions,     core_explain_functions,
         core_text_functions,      core_poll_functions,    reply_functions,
-        core_control_functions,   core_audit_functions};
+        core_control_functions,   core_audit_functions,   core_lab_functions};
     lua_newtable(L);
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) luaL_setfuncs(L, parts[i], 0);
     sandbox_meter_core(L);

@@ -71,6 +71,7 @@ static void pause_lesson(Script *script, const char *sentence)
 
 void host_note_change(Script *script)
 {
+    if (script->is_lab) return; /* it expects changes */
     script->change.has_happened = true;
     if (!script_has_beats(script)) return;
     if (script->change.is_branch)

@@ -8,7 +8,9 @@
 
 void host_begin_lesson(Script *script)
 {
-    script->beat_estimate = beats_count((Slice){text_chars(&script->source), script->source.size});
+    Slice source = {text_chars(&script->source), script->source.size};
+    script->beat_estimate = beats_count(source);
+    script->is_lab = script->beat_estimate == 0 && beats_has_goals(source);
     if (script->beat_estimate == 0) return;
     if (script->options.has_level &&
         script->options.level == 0) { /* its beats wait for decisions */
@@ -22,11 +24,15 @@ void host_begin_lesson(Script *script)
 
 void host_note_settings(lua_State *L, TraceType next)
 {
-    Script *script = host_of(L);
     bool ends_motion = next == TRACE_BEAT || next == TRACE_PREDICT || next == TRACE_FIGURE ||
                        next == TRACE_BACKSTAGE || next == TRACE_TURN || next == TRACE_SCENE ||
                        next == TRACE_VERDICT || next == TRACE_TAKEAWAY;
-    if (!ends_motion || !script_has_beats(script)) return;
+    if (ends_motion && script_has_beats(host_of(L))) host_record_settings(L);
+}
+
+void host_record_settings(lua_State *L)
+{
+    Script *script = host_of(L);
     Text rows = {0};
     sim_changed_settings(script->sim, &rows);
     uint64_t hash = hash_bytes(HASH_START, text_chars(&rows), rows.size);

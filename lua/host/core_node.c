@@ -64,12 +64,12 @@ static int l_directives(lua_State *L)
     return 1;
 }
 
-/* The trace follows every ping of a small cluster; a large one is recorded at level 1 unless asked
+/* The trace follows every ping of a small cluster; a large one or a lab is recorded at level 1 unless asked
  * otherwise. */
 static void choose_level(Script *script, lua_Integer expected)
 {
     if (script->has_hosts || script->options.has_level) return;
-    sim_set_level(script->sim, expected > 24 ? 1 : 2);
+    sim_set_level(script->sim, expected > 24 || script->is_lab ? 1 : 2);
     sim_tell_lag(script->sim);
 }
 

@@ -13,6 +13,7 @@
  *   guest_script.c    a second script with a restricted API, for the exam
  *   skip_fault.c      a fault that this branch omits
  *   grade.c           exercises, for a whole class
+ *   lab.c             whether it is a lab, and has a learner
  *   try.c             a learner's try, on a branch
  *   warnings.c        problems that do not end the script
  *
@@ -181,9 +182,10 @@ struct Script {
         has_given_text; /* guest_script.c: its author must not see the contents of tables in messages */
     int table_text;     /* reference: the API's function that shows a table */
     bool reveals;       /* the source calls reveal: no answer is told by itself before the end */
-    uint32_t beat_estimate; /* lua/syntax/beats.h; 0: the script is not a lesson */
-    uint64_t settings_hash; /* of the last SETTINGS record */
-    int at_end;             /* reference: a function to call when every task has ended; 0 none */
+    uint32_t beat_estimate;   /* lua/syntax/beats.h; 0: the script is not a lesson */
+    bool is_lab, has_learner; /* lab.h */
+    uint64_t settings_hash;   /* of the last SETTINGS record */
+    int at_end;               /* reference: a function to call when every task has ended; 0 none */
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
     uint64_t verdict; /* try.h: the record with which this branch has ended */
@@ -273,6 +275,7 @@ void host_note_said(Script *script, const char *text);
 void host_begin_lesson(Script *script);
 /* Records the settings of a lesson if they have changed, and a note of this type ends a motion. */
 void host_note_settings(lua_State *L, TraceType next);
+void host_record_settings(lua_State *L); /* of any script, if they have changed */
 
 /* grade.c */
 void host_forget_exercises(Script *script);
@@ -300,6 +303,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_text_functions[], core_control_functions[], reply_functions[];
 /* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
+extern const luaL_Reg core_lab_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */

@@ -21,20 +21,35 @@ static bool is_call(const Tokens *tokens, uint32_t index)
            (after != NO_TOKEN && tokens->items[after].kind == KIND_VALUE);
 }
 
+/* 0 if the script may define this name itself. */
+static uint32_t count_builtin_calls(const Tokens *tokens, const char *name)
+{
+    uint32_t calls = 0;
+    for (uint32_t i = 0; i < tokens->count; i++) {
+        if (token_is(tokens, i, "_ENV")) return 0;
+        if (!token_is(tokens, i, name) || is_field(tokens, i)) continue;
+        if (!is_call(tokens, i)) return 0;
+        calls++;
+    }
+    return calls;
+}
+
 uint32_t beats_count(Slice source)
 {
     Tokens tokens = {0};
-    uint32_t beats = 0, questions = 0;
-    bool may_define = false;
     tokens_cut(source, &tokens);
-    for (uint32_t i = 0; i < tokens.count; i++) {
-        may_define |= token_is(&tokens, i, "_ENV");
-        if (token_is(&tokens, i, "predict"))
-            questions += !is_field(&tokens, i) && is_call(&tokens, i);
-        if (!token_is(&tokens, i, "beat") || is_field(&tokens, i)) continue;
-        beats++;
-        may_define |= !is_call(&tokens, i);
-    }
+    uint32_t count = count_builtin_calls(&tokens, "beat");
+    for (uint32_t i = 0; count > 0 && i < tokens.count; i++)
+        count += token_is(&tokens, i, "predict") && !is_field(&tokens, i) && is_call(&tokens, i);
     array_deinit(NULL, &tokens);
-    return beats == 0 || may_define ? 0 : beats + questions;
+    return count;
+}
+
+bool beats_has_goals(Slice source)
+{
+    Tokens tokens = {0};
+    tokens_cut(source, &tokens);
+    bool has_goals = count_builtin_calls(&tokens, "goal") > 0;
+    array_deinit(NULL, &tokens);
+    return has_goals;
 }

@@ -102,6 +102,7 @@ TraceText narrator_line_at(TraceText lines, uint32_t number);
 /* What `why` says of a choice of the PREDICT with this record number; empty if nothing. */
 TraceText narrator_reason(const Narrator *narrator, uint64_t question, uint32_t choice);
 
+void narrator_lab(Narrator *narrator, const TraceRecord *record); /* narrate_lab.c: of type LAB */
 /* narrate_lesson.c: true when the record needs no further narration. */
 bool narrator_lesson(Narrator *narrator, const TraceRecord *record);
 /* The takeaways. */

@@ -220,12 +220,13 @@ static bool is_hidden(const Narrator *narrator, const TraceSAY *say)
 bool narrator_lesson(Narrator *narrator, const TraceRecord *record)
 {
     LessonNarration *lesson = &narrator->lesson;
-    narrator->printer->is_lesson |= record->type == TRACE_BACKSTAGE;
+    narrator->printer->is_lesson |= record->type == TRACE_BACKSTAGE || record->type == TRACE_LAB;
     if (record->type == TRACE_TAKEAWAY) array_push(NULL, &lesson->takeaways, record->seq);
     if (!narrator->printer->is_lesson) return false;
     switch ((int)record->type) {
     case TRACE_BACKSTAGE: lesson->is_backstage = true; return true;
     case TRACE_BEAT: lesson->is_backstage = false; return true;
+    case TRACE_LAB: narrator_lab(narrator, record); return true;
     case TRACE_TURN:
     case TRACE_SCENE:
     case TRACE_VERDICT:

@@ -54,6 +54,7 @@ for _, module in ipairs { "lesson", "nemesis" } do
 end
 for _, method in pairs(registry.Cluster.methods) do assert(not pcall(method)) end -- a method without its cluster only raises an error
 for name, fn in pairs(picture) do real["picture." .. name] = fn end
+for name in pairs(lab) do real["lab." .. name] = api_require("lab.goals")[name] end
 local handles = { Node = c.n1, Cluster = c, Client = shop, Connection = c.n1:connect(), Fault = link(c.n1, c.n2, {}),
   Operation = c:check { background = true }, Question = predict { "?", choices = { "a", "b" }, answer = 1 } }
 for name, handle in pairs(handles) do

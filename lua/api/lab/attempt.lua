@@ -1,0 +1,149 @@
+-- One attempt at a goal: judges the state, records feedback and hints, and types the solution if no learner does.
+local core = require "core"
+local duration, errors, narration = require "base.duration", require "base.errors", require "narration"
+local hints, typed, verdicts = require "lab.hints", require "lab.typed", require "lab.verdicts"
+local session = require "terminal.session"
+
+local attempt = {}
+local SECOND = duration.SECOND
+attempt.POLL = SECOND // 20 -- for the actions of the learner
+local CHECK_PERIOD = SECOND // 4
+local WAIT_MARGIN = 70 * SECOND -- longer than the ban after CLUSTER FORGET
+local SOLUTION_TIMEOUT = 600 * SECOND
+
+---Records the rows unless they are those in force.
+---@param self table
+---@param kind string
+---@param rows string
+local function show(self, kind, rows)
+  if (self.shown[kind] or "") ~= rows then core.note("lab", 0, kind, rows) end
+  self.shown[kind] = rows
+end
+
+---@param self table
+---@param index integer
+local function begin_task(self, index)
+  local task = self.tasks[index]
+  self.index, self.task, self.shown, self.verdict, self.entered = index, task, {}, verdicts.of(), nil
+  show(self, "task", "text\t" .. task.text .. (task.is_evidence and "\nevidence\ttrue" or "") .. (task.is_concealed and "\nconcealed\ttrue" or ""))
+end
+
+---The rule of the whole lab comes first. A repair counts even if its evidence was skipped.
+---@param self table
+---@return table verdict
+local function judge(self)
+  local verdict = verdicts.of(self.rule(self.input))
+  if verdict.text then return verdict end
+  local last = self.tasks[#self.tasks]
+  if last.is_evidence then return verdicts.of(self.is_proven) end
+  verdict = verdicts.of(last.check(self.input))
+  if self.task.is_evidence and (verdict.kind == "open" or verdict.kind == "progress") then return verdicts.of() end
+  return verdict
+end
+
+---@param self table
+local function update_verdict(self)
+  local verdict = judge(self)
+  if verdict.kind ~= "waiting" then
+    self.wait = nil
+  elseif not self.wait or self.wait.text ~= verdict.text then
+    self.wait = { text = verdict.text, last = core.now() + verdict.span }
+  elseif core.now() > self.wait.last + WAIT_MARGIN then
+    verdict = verdicts.of(verdicts.miss "Waiting has not helped. Look at `CLUSTER NODES`, or use Restart goal.", "")
+  end
+  self.verdict = verdict
+end
+
+---@param self table
+local function show_state(self)
+  local verdict, wait = self.answer or self.verdict, self.wait
+  show(self, "hints", hints.rows(self.task, self.verdict, self.input))
+  show(self, "feedback", verdict.text and "text\t" .. verdict.text .. (verdict.kind == "miss" and "" or "\ngood\ttrue") or "")
+  show(self, "wait", self.verdict.kind == "waiting" and "until\t" .. wait.last + (core.now() > wait.last and WAIT_MARGIN or 0) or "")
+end
+
+---@param self table
+---@param line string
+---@return table verdict
+local function judge_evidence(self, line)
+  for i = #self.input.lines, self.earlier_lines + 1, -1 do
+    if self.input.lines[i].output:find(line, 1, true) then
+      local result = self.task.check(line) or verdicts.miss "This line does not show it. Try another line, or another command."
+      return verdicts.of(type(result) == "string" or result) -- the result of line:match
+    end
+  end
+  return verdicts.miss "Select a line that a command has printed during this goal."
+end
+
+---@param self table
+local function take_evidence(self)
+  local line = self.selected:match "%S.*%S" or self.selected
+  self.selected = nil
+  if not self.task.is_evidence then return end
+  self.answer = judge_evidence(self, line)
+  if self.answer.kind ~= "met" then return end
+  self.answer = verdicts.progress(hints.resolve(self.task.why, self.input) or "Correct.")
+  if self.index < #self.tasks then begin_task(self, self.index + 1) else self.is_proven = true end
+end
+
+---Enters the solution, unless it is the one that was entered last.
+---@param self table
+local function solve(self)
+  local lines = hints.solution(self.task, self.verdict, self.input)
+  local text = table.concat(lines, "\n")
+  if text == self.entered then return end
+  self.entered = text
+  if text == "" then return end
+  local output = require("init").terminal(table.concat(hints.from_prompt(lines), "\n"))
+  typed.update(self.input, self.skipped)
+  self.answer = nil
+  for line in (self.task.is_evidence and output or ""):gmatch "[^\r\n]+" do
+    if not self.selected and judge_evidence(self, line).kind == "met" then self.selected = line end
+  end
+end
+
+---@param self table
+local function fail_unsolved(self)
+  errors.fail("goal %s: its solution has not met it after %s; %s", errors.shown(self.name), duration.from_ns(SOLUTION_TIMEOUT),
+    self.verdict.text and "the check says: " .. self.verdict.text
+    or "correct solution or check (the last output was " .. errors.shown(self.input.last.output:sub(-200):match "([^\n]*)%s*$") .. ")")
+end
+
+---Judges only between commands, because a tool passes through states that mean nothing.
+---@param self table
+---@param has_new_line boolean
+local function refresh(self, has_new_line)
+  local prompt, kind = session.prompt()
+  if has_new_line then self.answer = nil end
+  if self.selected then take_evidence(self) end
+  if prompt and kind ~= "question" then update_verdict(self) else self.verdict = verdicts.of(nil, self.verdict.lines) end
+end
+
+---Returns when the goal is met or has failed. Meanwhile the caller may set `selected`, a line of evidence, and `solves_since`.
+---@param self table { name, tasks, why, rule, skipped = entries of the history that belong to earlier goals }
+---@return boolean is_met
+---@return string text the explanation, or the reason of the failure
+function attempt.run(self)
+  self.input, self.earlier_lines = typed.new(), #session.history - self.skipped
+  begin_task(self, 1)
+  show_state(self)
+  local next_check, next_entry = 0, core.now() + SECOND
+  while true do
+    local has_new_line = typed.update(self.input, self.skipped)
+    if has_new_line or self.selected or core.now() >= next_check then
+      refresh(self, has_new_line)
+      if self.verdict.kind == "met" then return true, narration.cell(hints.resolve(self.why, self.input), "goal: why") end
+      if self.verdict.kind == "failed" then return false, self.verdict.text end
+      show_state(self)
+      next_check = core.now() + CHECK_PERIOD
+    end
+    if self.solves_since and core.now() >= next_entry then
+      if core.now() > self.solves_since + SOLUTION_TIMEOUT then fail_unsolved(self) end
+      solve(self)
+      next_check, next_entry = 0, core.now() + SECOND
+    end
+    core.sleep(attempt.POLL)
+  end
+end
+
+return attempt

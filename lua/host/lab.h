@@ -1,0 +1,21 @@
+/* lab.h -- labs: scenarios whose goals a learner meets in the terminal (docs/howto/labs.md).
+ *
+ * Goals, hints and feedback are LAB records (docs/reference/trace.md). The learner's actions are expected, so they never
+ * interrupt a lab or excuse its errors. */
+#ifndef HOST_LAB_H
+#define HOST_LAB_H
+
+#include "lua/host/script.h"
+
+/* The lines for script_do. They do nothing unless the lab waits for them. */
+#define LAB_CONTINUE "lab.continue()" /* after a goal is met */
+#define LAB_EVIDENCE "lab.evidence"   /* to be called with one unabridged line of output */
+#define LAB_SOLVE    "lab.solve()"    /* types the solution of the present goal */
+
+/* Does its source call the built-in `goal`? Known from script_create on. */
+bool script_is_lab(const Script *script);
+/* Makes each goal wait for the learner; otherwise the lab types its own solution. Call it before the first script_run,
+ * also for a replay. It has no effect on other scripts. */
+void script_attach_learner(Script *script);
+
+#endif

@@ -1,0 +1,36 @@
+/* narrate_lab.c -- a lab as prose: its goals, the feedback and the explanations. Hints are left out. */
+#include "viz/text/narrate_inside.h"
+
+#include "sim/trace/picture.h"
+#include "sim/trace/record.h"
+
+void narrator_lab(Narrator *narrator, const TraceRecord *record)
+{
+    static const struct {
+        const char *kind, *label;
+        Style style;
+    } paragraphs[] = {{"task", "Task: ", STYLE_VOTE},
+                      {"feedback", "", STYLE_PLAIN},
+                      {"met", "Done: ", STYLE_GOOD},
+                      {"failed", "Failed: ", STYLE_BAD}};
+    const TraceLAB *lab = &record->u.LAB;
+    PictureRow row;
+    Text text = {0};
+    if (!picture_row(lab->rows, 0, &row) || row.count < 2) return;
+    bool is_goal = trace_text_equal(lab->kind, trace_text("goal"));
+    text_append(&text, "%s%.*s", is_goal ? "Goal " : "", (int)row.cells[1].size,
+                row.cells[1].chars);
+    if (is_goal) {
+        narrator_flush(narrator);
+        narrator_begin(narrator, BLOCK_STEP);
+        printer_rule(narrator->printer, text_chars(&text));
+    }
+    for (size_t i = 0; i < ARRAY_LENGTH(paragraphs); i++) {
+        if (!trace_text_equal(lab->kind, trace_text(paragraphs[i].kind))) continue;
+        narrator_flush(narrator);
+        narrator_begin(narrator, BLOCK_SAY);
+        printer_prose(narrator->printer, paragraphs[i].label, paragraphs[i].style,
+                      text_chars(&text), STYLE_PLAIN);
+    }
+    text_deinit(&text);
+}
