@@ -118,6 +118,7 @@ static void the_course_lists_every_lesson_once(void)
 {
     glob_t found;
     CU_ASSERT_EQUAL_FATAL(glob("scenarios/lessons/*.lua", 0, NULL, &found), 0);
+    CU_ASSERT_EQUAL_FATAL(glob("scenarios/labs/*.lua", GLOB_APPEND, NULL, &found), 0);
     CU_ASSERT_EQUAL(found.gl_pathc, course_get()->count);
     for (size_t i = 0; i < found.gl_pathc; i++) CU_ASSERT(course_number(found.gl_pathv[i]) > 0);
     CU_ASSERT_EQUAL(course_next(4), 7);

@@ -30,7 +30,7 @@ void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progre
     for (uint32_t i = 0; i < start->scenarios.count; i++) {
         const Scenario *scenario = &start->scenarios.items[i];
         uint32_t number = course_number(text_chars(&scenario->path));
-        if (number == 0 || !is_in_group(scenario, "lessons")) continue;
+        if (scenario_position(scenario) == course_get()->count) continue;
         start->lessons[number] = scenario;
         start->screen.titles[number] = text_chars(&scenario->title);
     }

@@ -8,9 +8,20 @@
 #include <stdio.h>
 #include <string.h>
 
+static bool is_lab_of_course(const Scenario *scenario)
+{
+    uint32_t position = scenario_position(scenario);
+    return position < course_get()->count && course_get()->lessons[position].is_lab;
+}
+
+static const char *group_of(const Scenario *scenario)
+{
+    return is_lab_of_course(scenario) ? "lessons" : text_chars(&scenario->group);
+}
+
 static bool is_in_same_group(const Scenario *a, const Scenario *b)
 {
-    return strcmp(text_chars(&a->group), text_chars(&b->group)) == 0;
+    return strcmp(group_of(a), group_of(b)) == 0;
 }
 
 /* The heading of the chapter that begins with this scenario, if one does. */
@@ -38,8 +49,8 @@ static uint32_t print_group(const Scenarios *scenarios, uint32_t first)
     for (uint32_t i = first; i < end; i++) {
         const char *name = text_chars(&items[i].name);
         print_chapter(&items[i]);
-        report_print(stdout, "  %s%*s  %s", name, (int)(width - utf8_length(slice_of(name))), "",
-                     text_chars(&items[i].title));
+        report_print(stdout, "  %s%*s  %s%s", name, (int)(width - utf8_length(slice_of(name))), "",
+                     is_lab_of_course(&items[i]) ? "Lab: " : "", text_chars(&items[i].title));
         /* Neither the number of a lesson nor its title says what its file is called. */
         if (scenario_position(&items[i]) < course_get()->count)
             report_print(stdout, "  (%s)", text_file_name(items[i].path.chars));

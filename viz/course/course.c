@@ -19,12 +19,14 @@ static void add_chapter(Course *course, const char *title)
     course->chapters[index] = (CourseChapter){title, (char)('A' + index), course->count, 0};
 }
 
-static void add_lesson(Course *course, const char *file)
+static void add_lesson(Course *course, const char *path)
 {
+    const char *file = text_file_name(path);
     uint32_t number = (uint32_t)strtoul(file, NULL, 10), chapter = course->chapter_count - 1;
     SIM_ASSERT(course->chapter_count > 0 && course->count < COURSE_NUMBER_MAX);
     SIM_ASSERT(number > 0 && number <= COURSE_NUMBER_MAX);
-    course->lessons[course->count++] = (CourseLesson){file, number, chapter};
+    course->lessons[course->count++] =
+        (CourseLesson){file, number, chapter, strncmp(path, "labs/", 5) == 0};
     course->chapters[chapter].count++;
 }
 
@@ -36,7 +38,7 @@ const Course *course_get(void)
         const char *line = lines[i];
         if (strncmp(line, "# ", 2) == 0) course.title = line + 2;
         else if (strncmp(line, "## ", 3) == 0) add_chapter(&course, line + 3);
-        else if (line[0] != '\0') add_lesson(&course, text_file_name(line));
+        else if (line[0] != '\0') add_lesson(&course, line);
     }
     return &course;
 }

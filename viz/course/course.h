@@ -1,9 +1,10 @@
-/* course.h -- the course of scenarios/course.txt: its title, its chapters, and the order of its lessons.
+/* course.h -- the course of scenarios/course.txt: its title, its chapters, and the order of its lessons and labs.
  *
  * A lesson's number begins its file name. It identifies the lesson, and says nothing about the order. */
 #ifndef COURSE_COURSE_H
 #define COURSE_COURSE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #define COURSE_NUMBER_MAX   99u
@@ -13,6 +14,7 @@ typedef struct CourseLesson {
     const char *file; /* without its folder */
     uint32_t number;
     uint32_t chapter; /* an index */
+    bool is_lab;      /* its folder is labs */
 } CourseLesson;
 
 typedef struct CourseChapter {

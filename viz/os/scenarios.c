@@ -377,8 +377,11 @@ static void choose_name(Scenario *scenario)
 
 uint32_t scenario_position(const Scenario *scenario)
 {
-    bool is_lesson = strcmp(text_chars(&scenario->group), "lessons") == 0;
-    return course_position(is_lesson ? course_number(scenario->path.chars) : 0);
+    const Course *course = course_get();
+    uint32_t position = course_position(course_number(scenario->path.chars));
+    if (position == course->count) return position;
+    const char *group = course->lessons[position].is_lab ? "labs" : "lessons";
+    return strcmp(text_chars(&scenario->group), group) == 0 ? position : course->count;
 }
 
 /* By position in the course, group and file name; 0 for copies of one scenario in two places. */

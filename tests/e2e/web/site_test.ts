@@ -41,7 +41,8 @@ async function testHost(setup: Setup, site: string): Promise<void> {
   try {
     await page.goto(`${server.origin}/autumn/course/`);
     await leads(page, "Start: Why a cluster?");
-    assert.equal(await page.locator(".course li").count(), readdirSync(join(site, "../../scenarios/lessons")).length);
+    const scripts = ["lessons", "labs"].flatMap((folder) => readdirSync(join(site, "../../scenarios", folder)));
+    assert.equal(await page.locator(".course li").count(), scripts.length);
     assert.ok(!server.requests.some(({ path }) => path.endsWith("player.js")), "the start screen loads the simulator");
     await page.getByRole("link", { name: "Moving one slot #13" }).tap();
     await isAt(page, 1);

@@ -3,7 +3,7 @@
 // No scenario runs beyond its first moment here.
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import type { RunData } from "./session";
 import { readCourse } from "./site_course";
 import { examPage } from "./site_exam";
@@ -49,7 +49,8 @@ function readScenarios(scripts: string[], guides: string): (Scenario & { page: s
   return scripts.map((script) => {
     const name = basename(script, ".lua"),
       page = pageOf(script, "--guide", `${name}-guide.html`);
-    return { name, title: runOf(page).title, guide: join(guides, `${name}.md`), page };
+    const isLab = basename(dirname(script)) === "labs";
+    return { name, isLab, title: (isLab ? "Lab: " : "") + runOf(page).title, guide: join(guides, `${name}.md`), page };
   });
 }
 

@@ -2,6 +2,7 @@
 
 /** A lesson or an incident. */
 export interface Scenario {
+  isLab: boolean;
   name: string; // of its page, without .html
   title: string;
   guide: string; // the path of its Markdown file

@@ -65,7 +65,7 @@ export function writeManual(site: string, scenarios: Scenario[]): void {
       folder = dirname(path);
     const kind = folder.endsWith("incidents") ? "incident" : "lesson",
       play = scenario
-        ? `\n<p><a class="pill primary" href="${escaped(scenario.name)}.html">Play the ${kind}</a></p>`
+        ? `\n<p><a class="pill primary" href="${escaped(scenario.name)}.html">${scenario.isLab ? "Start the lab" : `Play the ${kind}`}</a></p>`
         : "";
     const html = withScrolling(withAnchors(marked.parse(source, { async: false })))
       .replace(/<img src="([^"]*)"/g, (_, link: string) => `<img src="${copy(join(folder, link))}"`)

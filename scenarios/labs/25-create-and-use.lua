@@ -1,0 +1,219 @@
+-- Lab 25: create a cluster from six empty nodes, store keys in it, and crash a primary.
+-- Guide: docs/guide/25-create-and-use.md
+title "Create and use a cluster"
+
+local c = cluster { primaries = 3, replicas = 1, ip = "127.0.0.1", port = 7000, node_timeout = "5s", appendonly = "yes" }
+local MIA, ZOE = slot_of "cart:mia", slot_of "cart:zoe"
+local CREATE = "redis-cli --cluster create 127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 127.0.0.1:7004 127.0.0.1:7005"
+  .. " --cluster-replicas 1"
+
+lab { "Create", "Store a key", "Follow MOVED", "Two keys at once", "Survive a crash" }
+
+local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
+
+local function first_node(condition)
+  for _, node in ipairs(c.nodes) do
+    if condition(node) then return node end
+  end
+end
+
+local function stopped_node(except) return first_node(function(node) return node ~= except and node:status() ~= "running" end) end
+
+local function ask_to_start(node)
+  local line = (node:status() == "frozen" and "pkill -CONT -f %d" or "redis-server %d/redis.conf"):format(node.port)
+  return lab.miss("%s is not running, and this goal needs it. Bring it back with `%s`.", node, line), line
+end
+
+-- The first range of slots that no primary claims.
+local function unassigned()
+  local ends, first, last = {}, 0, 16383
+  for _, node in ipairs(c:primaries()) do
+    for from, to in node:nodes():match "myself[^\n]-connected([^\n[]*)":gmatch "(%d+)%-?(%d*)" do
+      ends[tonumber(from)] = tonumber(to) or tonumber(from)
+    end
+  end
+  while ends[first] do first = ends[first] + 1 end
+  for from in pairs(ends) do
+    if from > first then last = math.min(last, from - 1) end
+  end
+  if first <= last then return first, last end
+end
+
+local function is_spare(node)
+  local primary = node:primary()
+  return node:slots() == 0 and (not primary or primary:slots() == 0 or #c:replicas_of(primary) > 1)
+end
+
+-- What three shards still lack, and the line that adds it; nothing if they are complete.
+local function missing_part()
+  if stopped_node() then return ask_to_start(stopped_node()) end
+  local primaries, first, last = c:primaries(), unassigned()
+  local empty = first_node(function(node) return node:role() == "primary" and node:slots() == 0 end)
+  if #primaries > 3 then return lab.failed("%d nodes own slots, so too few are left as replicas. The tool needs `--cluster-replicas 1`.", #primaries) end
+  if #primaries < 3 and not (first and empty) then return lab.failed "The slots must be divided among three primaries, and there are fewer." end
+  local outsider = first_node(function(node) return not (node:sees(c.n1) and c.n1:sees(node)) end)
+  if outsider then
+    return lab.progress("%s and n1 do not know each other yet. `CLUSTER MEET` introduces them.", outsider),
+      cli(outsider, "cluster meet 127.0.0.1 7000\nsleep 2")
+  end
+  if first then
+    return lab.progress("Slots %d to %d have no owner yet. `CLUSTER ADDSLOTSRANGE` assigns them.", first, last),
+      cli(primaries[3] or empty, "cluster addslotsrange %d %d", first, first + (last - first) // math.max(1, 3 - #primaries))
+  end
+  for _, primary in ipairs(primaries) do
+    local spare = #c:replicas_of(primary) == 0 and first_node(is_spare)
+    if spare and spare:sees(primary) then
+      return lab.progress("%s has no replica yet. Send `CLUSTER REPLICATE` with its ID to %s.", primary, spare),
+        cli(spare, "cluster replicate %s", primary:id())
+    end
+  end
+  if not c:converged() then return lab.waiting("4s", "The nodes are exchanging heartbeats until they all agree.") end
+end
+
+-- Feedback for a goal that stores keys: the cluster comes first, then the last reply.
+local function obstacle(last)
+  local verdict, line = missing_part()
+  if verdict then return verdict, line end
+  local slot, port = last.error:match "^MOVED (%d+) .*:(%d+)$"
+  if slot then return lab.progress("%s does not own slot %s, and did nothing. Repeat the command on port %s, or use `redis-cli -c`.", last.node, slot, port) end
+end
+
+local function wrong_value(last, key, value)
+  if last.command == "SET" and last.error == "" and last.words[2] ~= key then
+    return lab.miss("That stored another key. The shop looks for exactly `%s`, in lower case.", key)
+  end
+  if (lab.value(key) or value) ~= value then return lab.miss("`%s` exists, but its value must be `%s`. Set it again.", key, value) end
+  return obstacle(last)
+end
+
+goal {
+  "Six empty nodes run on 127.0.0.1, ports 7000 to 7005. Make them a cluster of three primaries, each with one replica.",
+  hints = { "The nodes must meet, divide the 16,384 slots, and pair up. `redis-cli --cluster` does all three; try `redis-cli --cluster help`.",
+    "Use `redis-cli --cluster create` with all six addresses, such as `127.0.0.1:7000`, and `--cluster-replicas 1`. Then answer `yes`." },
+  solution = CREATE .. "\nyes",
+  check = function(typed)
+    if stopped_node() or first_node(function(node) return node:slots() > 0 or node:info().cluster_known_nodes > 1 end) then
+      local verdict, line = missing_part()
+      return verdict or true, line
+    end
+    if typed.last.error:find "^CLUSTERDOWN" then return lab.miss "No node owns a slot yet, so none accepts a key. Create the cluster first." end
+    if typed.last.tool == "create" then
+      return lab.miss "Nothing was created. The tool needs all six addresses as `IP:PORT`, and the whole word `yes` as your answer."
+    end
+  end,
+  why = "Each of the 16,384 slots has one owner, and every node knows all owners. There is no coordinator: the nodes keep each other informed.",
+}
+
+goal {
+  "Store Mia's cart: set the key `cart:mia` to `tea`.",
+  hints = { "A client connects to one node, and sends it ordinary Redis commands.", "Connect with `redis-cli -p 7000`, then use `SET key value`." },
+  solution = "redis-cli -c -p 7000 set cart:mia tea",
+  check = function(typed)
+    if lab.value "cart:mia" == "tea" then return true end
+    return wrong_value(typed.last, "cart:mia", "tea")
+  end,
+  why = function() return ("`cart:mia` hashes to slot %d, which %s owns. Only that primary and its replica store the key."):format(MIA, c:owner(MIA)) end,
+}
+
+local entry = c:owner(ZOE) == c.n1 and c.n2 or c.n1
+goal {
+  ("Ask %s, on port %d, to set `cart:zoe` to `mug`. Follow its reply until the key is stored."):format(entry, entry.port),
+  hints = { "A node never forwards a command. `MOVED` names the key's slot, and the address of its owner.",
+    "Repeat the `SET` on the port that `MOVED` names. Or start `redis-cli` with `-c`, which follows redirects for you." },
+  solution = function() return ("redis-cli -c -p %d set cart:zoe mug"):format(c:owner(ZOE) == entry and 7002 or entry.port) end,
+  check = function(typed)
+    if lab.value "cart:zoe" ~= "mug" then return wrong_value(typed.last, "cart:zoe", "mug") end
+    for _, request in ipairs(typed.requests) do
+      if request.error:find("^MOVED " .. ZOE) then return true end
+    end
+    if stopped_node() then return ask_to_start(stopped_node()) end
+    return lab.miss("The key is stored, but this goal has seen no redirect. Send the command to port %d.", entry.port)
+  end,
+  why = function()
+    return ("Slot %d belongs to %s, so other nodes reply `MOVED`. The client repeats the command there; a library also remembers the owner."):format(ZOE, c:owner(ZOE))
+  end,
+}
+
+local shared_slot
+goal {
+  "Store Zoe's name and her cart with a single `MSET`. Try the keys `user:zoe` and `cart:zoe`, and change their names if you must.",
+  hints = { "All keys of a command must be in one slot. If a key has a part in braces, its hash tag, only that part is hashed.",
+    "Use `MSET key value key value`, with the same tag, such as `{zoe}`, in both keys." },
+  solution = "redis-cli -c -p 7000 mset user:{zoe} Zoe cart:{zoe} mug",
+  check = function(typed)
+    for _, request in ipairs(typed.requests) do
+      local a, b = request.words[2], request.words[4]
+      if request.command == "MSET" and request.error == "" and b and a ~= b and lab.value(a) and lab.value(b) then
+        shared_slot = slot_of(a)
+        return true
+      end
+    end
+    local last, verdict, line = typed.last, obstacle(typed.last)
+    if verdict then return verdict, line end
+    if last.command == "MSET" and last.error:find "^CROSSSLOT" then
+      if #last.words ~= 5 then return lab.miss "These keys are in different slots. Use two keys, each followed by one value." end
+      local a, b = slot_of(last.words[2]), slot_of(last.words[4])
+      return lab.miss("The keys are in slots %d and %d. A command needs one slot%s. Give both the same hash tag, in braces.",
+        a, b, c:owner(a) == c:owner(b) and ", even if one node owns both" or "")
+    end
+    if last.command == "MSET" or last.command == "SET" then return lab.miss "Store two different keys in one command: `MSET key value key value`." end
+  end,
+  why = function() return ("Both keys are in slot %d. Keys with the same hash tag share a slot, so they stay on one node even when slots move."):format(shared_slot) end,
+}
+
+-- A replica can replace its primary only after it has received data from it.
+local function is_replicated(primary)
+  local replica = c:replicas_of(primary)[1]
+  return replica and lab.value("cart:mia", replica) and replica:offset() > 0
+end
+wait_until(function() return c:owner(MIA) and is_replicated(c:owner(MIA)) end, "20s")
+lab.assume(c:owner(MIA), "The owner of `cart:mia` has stopped too early.")
+
+local victim, early_requests = c:owner(MIA), 0
+
+local function before_crash()
+  local verdict, line = missing_part()
+  if stopped_node() then return lab.miss("%s is down, but `cart:mia` belongs to %s. First undo that with `%s`.", stopped_node(), victim, line), line end
+  if verdict then return verdict, line end
+  if not lab.value "cart:mia" then return lab.miss "`cart:mia` is gone. Set it to `tea` again first.", cli(victim, "set cart:mia tea") end
+  if not is_replicated(victim) then return lab.waiting("10s", "The replica of %s is still copying its data.", victim) end
+end
+
+local function after_failover(typed, owner)
+  for i = early_requests + 1, #typed.requests do
+    local request = typed.requests[i]
+    if request.node == owner and request.command:find "GET" and request.words[2] == "cart:mia" and request.reply then return true end
+  end
+  if not lab.value "cart:mia" then return lab.failed("%s has taken over, but it does not have `cart:mia`.", owner) end
+  local line = cli(owner, "get cart:mia")
+  if #typed.requests > early_requests and typed.last.node == victim then
+    return lab.miss("%s is down, so it cannot even redirect you. Connect to a running node, such as port %d.", victim, owner.port), line
+  end
+  if typed.last.error:find "^MOVED" then return lab.progress("The slot has a new owner. Ask it on port %d, or use `redis-cli -c`.", owner.port), line end
+  return lab.progress("%s has replaced %s. Now connect to a running node, and read `cart:mia`.", owner, victim), line
+end
+
+goal {
+  "Crash the primary that owns `cart:mia` with `DEBUG SEGFAULT`, and leave it down. Then `GET` the cart from its successor.",
+  hints = { ("`cart:mia` is in slot %d. When its owner has been silent for the node timeout, the other primaries can elect its replica."):format(MIA),
+    function() return ("Send `DEBUG SEGFAULT` to port %d. After the failover, connect to another port with `redis-cli -c`, and use `GET`."):format(victim.port) end },
+  solution = function() return cli(victim, "debug segfault") end,
+  check = function(typed)
+    local owner = c:owner(MIA)
+    if victim:status() == "running" then
+      victim, early_requests = owner or victim, #typed.requests
+      return before_crash()
+    end
+    if owner and owner ~= victim and owner:state() == "ok" then return after_failover(typed, owner) end
+    early_requests = #typed.requests
+    if stopped_node(victim) then return ask_to_start(victim) end
+    return lab.waiting("10s", "%s is silent. After the node timeout of 5 s, the other primaries can declare it failed and elect its replica.", victim)
+  end,
+  why = function()
+    return ("As the replica of %s, %s already had a copy of the cart. The slot was unavailable from the crash until the failover."):format(victim, c:owner(MIA))
+  end,
+}
+
+takeaway { "The client finds the owner.", "A node replies MOVED for a slot that it does not own. redis-cli follows with -c.", "cart:zoe", c:owner(ZOE) }
+takeaway { "One command, one slot.", "Give keys the same hash tag if you use them together.", "user:{zoe}", "cart:{zoe}" }
+takeaway { "Know more than one address.", "A replica replaces a crashed primary, but only a running node can redirect you to it.", victim, c:owner(MIA) }

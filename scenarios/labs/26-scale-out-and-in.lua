@@ -1,0 +1,200 @@
+-- Lab 26: add a shard to a cluster and remove another one, while a client keeps sending requests.
+-- Guide: docs/guide/26-scale-out-and-in.md
+title "Scale out and in"
+
+local c = cluster { primaries = 3, replicas = 1, formed = true, ip = "127.0.0.1", port = 7000, node_timeout = "5s" }
+local n7 = node { ip = "127.0.0.1", port = 7006, node_timeout = "5s" }
+local n8 = node { ip = "127.0.0.1", port = 7007, node_timeout = "5s" }
+local shop = c:client { name = "shop", rate = 5, keys = "order:{1..300}", mix = { set = 1, get = 1 } }
+local DATA = { ["cart:mia"] = "tea", ["stock:mug"] = "500", ["user:zoe"] = "Zoe", ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["user:mia"] = "Mia" }
+local TOLERANCE = 150 -- slots; rebalance ignores differences below 2%
+
+local all = cluster { nodes = { c.n1, c.n2, c.n3, c.n4, c.n5, c.n6, n7, n8 } }
+local needed, members, owners = all.nodes, c.nodes, c:primaries() -- these must run, stay in the cluster, and keep slots
+
+local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
+local function tool(command, ...) return "redis-cli --cluster " .. command:format(...) end
+
+local function those(nodes, condition)
+  local found = {}
+  for _, node in ipairs(nodes) do
+    if condition(node) then found[#found + 1] = node end
+  end
+  return found
+end
+
+local function rule()
+  local stopped = those(needed, function(node) return node:status() ~= "running" end)[1]
+  if shop.failed > 0 then
+    return lab.failed("A request of the shop has failed%s. Every slot needs a running owner at all times.", stopped and " while " .. stopped.name .. " was down" or "")
+  end
+  if stopped then
+    local line = (stopped:status() == "frozen" and "pkill -CONT -f %d" or "redis-server %d/redis.conf"):format(stopped.port)
+    return lab.miss("%s is not running, and this goal needs it. Bring it back with `%s`.", stopped, line), line
+  end
+  for _, node in ipairs(members) do
+    if not node:sees(node == c.n1 and c.n3 or c.n1) then return lab.failed("%s has left the cluster, but it is still needed.", node) end
+  end
+  for _, node in ipairs(all:running()) do
+    local slot = node:role() == "primary" and node:nodes():match "%[(%d+)%-[<>]"
+    if slot then return lab.miss("Slot %s is still open, so the tool moves no others. `--cluster fix` closes it.", slot), tool "fix 127.0.0.1:7000" end
+  end
+  for key in pairs(DATA) do
+    if not lab.value(key) then return lab.failed("The shop can no longer read `%s`. A slot must move with its keys, while its owner still runs.", key) end
+  end
+  for _, node in ipairs(owners) do
+    if node:slots() == 0 then return lab.failed("%s has lost all its slots, but it must remain a primary.", node) end
+  end
+end
+
+lab { "Add a primary", "Give it a replica", "Move a quarter", "Empty n2", "Remove two nodes", rule = rule }
+
+for key, value in pairs(DATA) do shop:set(key, value) end
+
+-- True once all members have the same view of the node; the tool refuses to work before that.
+local function agreed(node)
+  for _, member in ipairs(members) do
+    local belief = member:sees(node)
+    if not (belief and node:sees(member) and belief.follows == node:primary() and belief.slots == node:slots() and node:state() == "ok") then
+      return lab.waiting("4s", "Heartbeats are spreading the change to all nodes.")
+    end
+  end
+  return true
+end
+
+local function has_met(node) return node:info().cluster_known_nodes > 1 end
+
+local function not_added(node, last)
+  if node:slots() > 0 then return lab.failed("%s has claimed slots that already have an owner. A new node must join empty.", node) end
+  if last.tool == "add-node" then
+    return lab.miss("%s has not joined. `add-node` takes the new address first, `127.0.0.1:%d`, and then that of a member.", node, node.port)
+  end
+end
+
+goal {
+  "Add the empty node n7, 127.0.0.1:7006, to the cluster as a primary. In this lab, no request of the shop may fail.",
+  hints = { "A new node needs to meet only one member, such as 127.0.0.1:7000. Gossip introduces it to the others.",
+    "Use `redis-cli --cluster add-node NEW MEMBER`, with two addresses." },
+  solution = tool "add-node 127.0.0.1:7006 127.0.0.1:7000",
+  check = function(typed)
+    if n7:role() == "replica" then return lab.failed "n7 has joined as a replica, which cannot receive slots. Add it without `--cluster-slave`." end
+    if not has_met(n7) then return not_added(n7, typed.last) end
+    if n7:sees(n8) and n7:info().cluster_known_nodes == 2 and not n8:sees(c.n1) then
+      return lab.miss "n7 knows only n8, which is not a member. Introduce it to one with `CLUSTER MEET`.", cli(n7, "cluster meet 127.0.0.1 7000")
+    end
+    return agreed(n7)
+  end,
+  why = "n7 met one member, and gossip did the rest. Joining brings it no slots and no requests: a cluster never rebalances by itself.",
+}
+members[#members + 1] = n7
+
+goal {
+  "Before n7 gets any data, make the empty node n8, 127.0.0.1:7007, its replica.",
+  hints = { "A replica names its primary by node ID. `CLUSTER NODES` lists the IDs, and a click on a node inserts its ID.",
+    "Use `add-node` again, with `--cluster-slave --cluster-master-id ID`. A node that has already joined needs `CLUSTER REPLICATE ID`." },
+  solution = function() return tool("add-node 127.0.0.1:7007 127.0.0.1:7000 --cluster-slave --cluster-master-id %s", n7:id()) end,
+  check = function(typed)
+    if n7:role() == "replica" then return lab.failed "n7 has become a replica itself. `CLUSTER REPLICATE` goes to n8, with the ID of n7." end
+    if n8:primary() == n7 then return agreed(n8) end
+    if n8:slots() > 0 then return lab.failed "n8 owns slots, so it cannot become a replica." end
+    if n8:sees(n7) then
+      local role = n8:primary() and "a replica of " .. n8:primary().name or "an empty primary"
+      return lab.miss("n8 has joined, but as %s. Send it `CLUSTER REPLICATE` with the ID of n7.", role), cli(n8, "cluster replicate %s", n7:id())
+    end
+    if has_met(n8) then return lab.waiting("4s", "n8 is meeting the other nodes.") end
+    if n7:slots() > 0 then return lab.miss "n7 already owns slots, and has the only copy of their keys. Add its replica now." end
+    return not_added(n8, typed.last)
+  end,
+  why = "n8 now copies every key that n7 receives. Without a replica, a crash of n7 would leave its slots without an owner, and stop the cluster.",
+}
+members[#members + 1] = n8
+
+goal {
+  "Give n7 a quarter of the slots, about 4,096. The shop stays open, and none of its requests may fail.",
+  hints = { "Slots move with their keys while the cluster serves them. `--cluster reshard` asks what to move, and `--cluster rebalance` computes it.",
+    "Run `redis-cli --cluster reshard 127.0.0.1:7000`. Answer `4096`, the ID of n7, `all` and `yes`." },
+  solution = tool "rebalance 127.0.0.1:7000 --cluster-use-empty-masters",
+  check = function(typed)
+    local slots = n7:slots()
+    if n7:role() == "replica" then return lab.failed "n7 has become a replica, which cannot receive slots." end
+    if math.abs(slots - 4096) <= TOLERANCE then return agreed(n7) end
+    if slots > 4096 then return lab.miss("n7 owns %d slots, %d too many. `--cluster rebalance` evens out the shares.", slots, slots - 4096) end
+    if slots > 0 then return lab.progress("n7 owns %d of its 4,096 slots. Move %d more.", slots, 4096 - slots) end
+    if typed.last.tool == "rebalance" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
+    if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
+  end,
+  why = "No request failed, because every slot had an owner throughout. When the shop asks a former owner, it gets a redirect and updates its slot map.",
+}
+
+owners = { c.n1, c.n3, n7 }
+local old_replica = those(all:replicas_of(c.n2), function(node) return node ~= n8 end)[1]
+lab.assume(old_replica, "n2 no longer has its replica.")
+
+goal {
+  "The machine of n2, port 7001, will be retired. Move all its slots away, so that n1, n3 and n7 own about 5,461 each.",
+  hints = { "`--cluster rebalance` gives each primary a share in proportion to its weight, which is 1 by default.",
+    "Use `redis-cli --cluster rebalance 127.0.0.1:7000 --cluster-weight ID=0`, with the ID of n2." },
+  solution = function() return tool("rebalance 127.0.0.1:7000 --cluster-weight %s=0", c.n2:id()) end,
+  check = function(typed)
+    if c.n2:slots() > 0 then
+      if typed.last.tool == "del-node" then return lab.miss "`del-node` refuses a node that owns slots, because their keys would be lost. Move the slots first." end
+      if typed.last.tool == "rebalance" then return lab.miss "n2 keeps a share unless its weight is 0: add `--cluster-weight ID=0`, with its ID." end
+      return typed.last.tool == "reshard" and lab.progress("n2 still owns %d slots.", c.n2:slots())
+    end
+    if #all:primaries() > 3 then return lab.failed "The slots of n2 have gone to a fourth primary. They must go to n1, n3 and n7." end
+    local verdict = agreed(c.n2)
+    if verdict == true and those(owners, function(node) return math.abs(node:slots() - 5461) > TOLERANCE end)[1] then
+      return lab.miss("n2 is empty, but n1, n3 and n7 own %d, %d and %d slots. Even them out.", c.n1:slots(), c.n3:slots(), n7:slots()),
+        tool "rebalance 127.0.0.1:7000"
+    end
+    return verdict
+  end,
+  why = function()
+    if not c.n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
+    return ("n2 became a replica of %s, which took its last slot. It can now leave without an outage, but it is still a member."):format(c.n2:primary())
+  end,
+}
+
+members = those(members, function(node) return node ~= c.n2 and node ~= old_replica end)
+needed = members
+
+local function removal(node)
+  local listing = those(members, function(member) return member:sees(node) end)
+  if #listing == 0 then return end
+  local forget = tool("call 127.0.0.1:7000 cluster forget %s", node:id())
+  if node:status() ~= "running" or not has_met(node) then
+    return lab.miss("%s still lists %s: stopping or resetting a node does not remove it. Every member needs `CLUSTER FORGET`.", listing[1], node), forget
+  end
+  if #listing < #members then
+    return lab.miss("%s still lists %s. Unless all members forget it within 60 s, gossip brings it back.", listing[1], node),
+      cli(node, "cluster reset\n") .. forget
+  end
+  return nil, tool("del-node 127.0.0.1:7000 %s", node:id())
+end
+
+local last_listed = now()
+goal {
+  ("Remove n2 and its former replica %s from the cluster. Two minutes later, no other node may list them."):format(old_replica),
+  hints = { "Each node has its own list of members. All must forget a node within 60 s, or gossip brings it back.",
+    "Use `redis-cli --cluster del-node 127.0.0.1:7000 ID`, once for each of the two nodes." },
+  solution = tool("del-node 127.0.0.1:7000 %s", old_replica:id()),
+  check = function()
+    local verdict, line = removal(old_replica)
+    local n2_verdict, n2_line = removal(c.n2)
+    if not line and not n2_line then
+      return now() - last_listed >= "2min" or lab.waiting("2min", "No member lists them now. Two minutes pass, to see whether gossip brings them back.")
+    end
+    last_listed = now()
+    if verdict then return verdict, line end
+    if n2_verdict then return n2_verdict, n2_line end
+    return not (line and n2_line) and lab.progress("One is gone. Now remove %s.", line and old_replica or c.n2), line or n2_line
+  end,
+  why = function()
+    return ("`CLUSTER FORGET` bans a node for only 60 s, but no member was left to gossip about these two. All %d requests of the shop succeeded.")
+      :format(shop.acked + shop.answered)
+  end,
+}
+
+takeaway { "Join, replicate, then move.", "A new primary gets no slots by itself. Give it a replica before you give it data.", n7, n8 }
+takeaway { "Slots move under load.", "Clients follow redirects, so resharding needs no downtime.", shop, n7 }
+takeaway { "Empty a node, then remove it.", "del-node makes every member forget the node. Stopping it does not.", c.n2, old_replica }

@@ -1,0 +1,338 @@
+-- Lab 27: find five faults in the output of CLUSTER NODES, INFO and the logs, and repair them without losing a key.
+-- Guide: docs/guide/27-read-and-repair.md
+title "Read and repair"
+
+-- With the validity factor 0, a replica stays eligible however long the learner reads.
+local c = cluster { primaries = 3, replicas = 1, formed = true, ip = "127.0.0.1", port = 7000, node_timeout = "5s",
+  cluster_replica_validity_factor = 0 }
+local SLOT, SLOT_KEYS = slot_of "cart:mia", { "cart:mia", "order:16858", "order:69553", "order:78512" }
+local KEYS = { "cart:zoe", "stock:tea", "stock:mug", table.unpack(SLOT_KEYS) } -- some in each shard
+local VALUES = { ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["stock:mug"] = "500", ["cart:mia"] = "tea" }
+local crashed = {} -- the nodes that the present goal has stopped
+
+local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
+local function pick(nodes) return table.remove(nodes, math.random(#nodes)) end
+
+local function first_node(condition)
+  for _, node in ipairs(c.nodes) do
+    if condition(node) then return node end
+  end
+end
+
+local function rule()
+  for _, key in ipairs(KEYS) do
+    if not first_node(function(node) return lab.value(key, node) end) then
+      local restarted = first_node(function(node) return crashed[node] and node:slots() > 0 end)
+      if restarted then return lab.failed("%s came back as a primary without data, and its replica copied that: `%s` is lost. Promote the replica first.", restarted, key) end
+      return lab.failed("No node has `%s` any more. A node drops its keys when it stops, or when another node takes their slot.", key)
+    end
+  end
+  local stopped = first_node(function(node) return node:status() ~= "running" and not crashed[node] end)
+  if not stopped then return end
+  if stopped:status() == "dead" and first_node(function(node) return node:primary() == stopped end) then
+    return lab.failed("You have stopped the primary %s, which adds an outage to the fault.", stopped)
+  end
+  local line = (stopped:status() == "frozen" and "pkill -CONT -f %d" or "redis-server %d/redis.conf"):format(stopped.port)
+  return lab.miss("%s is not running, and this goal needs it. Bring it back with `%s`.", stopped, line), line
+end
+
+lab { "Who took over?", "A stuck reshard", "A stale copy", "No failover", "No majority", rule = rule }
+
+-- True once clients can read every key.
+local function serving()
+  if #c:primaries() ~= 3 then return lab.failed "The cluster no longer has three primaries with slots." end
+  for _, key in ipairs(KEYS) do
+    if not lab.value(key) then return lab.waiting("10s", "The owner of `%s` does not have that key. Watch what happens to the other copy.", key) end
+  end
+  return select(2, c:states()) == 0 or lab.waiting("5s", "Every slot has an owner. The nodes are about to accept requests again.")
+end
+
+local function is_healthy()
+  for _, primary in ipairs(c:primaries()) do
+    local replica = c:replicas_of(primary)[1]
+    if not replica or replica:replication() ~= "connected" or replica:offset() == 0 then return false end
+  end
+  return #c:primaries() == 3 and c:converged()
+end
+
+-- Each fault begins in three complete shards, however the last one was repaired.
+local function restore()
+  for _, node in ipairs(c.nodes) do
+    if node:status() ~= "running" then node:restart() end
+    node:call("CONFIG", "SET", "cluster-replica-no-failover", "no", "masterauth", "")
+  end
+  crashed = {}
+  for _ = 1, 5 do
+    if wait_until(is_healthy, "20s") then break end
+    for _, node in ipairs(c.nodes) do
+      local alone = first_node(function(other) return other:slots() > 0 and #c:replicas_of(other) == 0 end)
+      for _, other in ipairs(c.nodes) do
+        if not node:sees(other) then node:call("CLUSTER", "MEET", other.ip, other.port) end
+      end
+      if alone and node:slots() == 0 and (not node:primary() or #c:replicas_of(node:primary()) > 1) then node:call("CLUSTER", "REPLICATE", alone:id()) end
+    end
+  end
+  lab.assume(is_healthy(), "The cluster no longer has three primaries with a working replica each.")
+end
+
+local function crash(primary)
+  local replica = c:replicas_of(primary)[1]
+  primary:kill()
+  primary:delete_data()
+  crashed[primary] = true
+  return primary, replica
+end
+
+-- The node that a line of CLUSTER NODES or of --cluster check describes.
+local function subject(line)
+  local id = line:match "^[MS]: (%x+)" or line:match "(%x+) [%d.]+:%d+@"
+  return first_node(function(node) return node:id() == id end)
+end
+
+for _, key in ipairs(KEYS) do c:owner(slot_of(key)):call("SET", key, VALUES[key] or "paid") end
+restore()
+
+do -- A failover that is already over.
+  local old, new = crash(pick(c:primaries()))
+  local voters = c:primaries()
+  wait_until(function() return new:role() == "primary" end, "60s")
+  wait "1s"
+  restore()
+  goal {
+    concealed = true,
+    evidence = {
+      { "This cluster, on ports 7000 to 7005, had a failover last night. Run `CLUSTER NODES`, and select the line of the node that was promoted.",
+        hints = { "The winner of an election gets a new epoch, higher than all others.",
+          "In `redis-cli -p 7000 cluster nodes`, the epoch stands before `connected`. Find the `master` with the highest." },
+        solution = cli(c.n1, "cluster nodes | grep :%d", new.port),
+        check = function(line)
+          local node = subject(line)
+          if node == new or line:find "election won" then return true end
+          if node and node:primary() then return lab.miss("%s is a replica (`slave`). The promoted node is a `master` now.", node) end
+          return node and lab.miss("%s is a primary, but another one has a higher epoch: the number before `connected`.", node)
+        end,
+        why = ("Yes: %s has the highest epoch, %d, so it won the latest election."):format(new, new:epoch()) },
+      { ("Which node did %s replace? It has restarted since. Select its line."):format(new),
+        hints = { "An old primary that returns becomes a replica of its successor.",
+          ("Find the line in which the ID of %s, `%s`, follows `slave`."):format(new, new:id():sub(1, 6)) },
+        solution = cli(c.n1, "cluster nodes | grep :%d", old.port),
+        check = function(line)
+          local node = subject(line)
+          if node then return node == old or lab.miss("Not %s. The old primary has come back as a replica of %s.", node, new) end
+          return line:find(old:id()) and line:lower():find "fail"
+        end,
+        why = ("Yes: %s found its slots taken, and became a replica of %s."):format(old, new) },
+      { ("Who voted for %s? Select a log line that records a vote. Each node has a log, such as `7000/redis.log`."):format(new),
+        hints = { "Only primaries vote, and each logs its own vote. The log calls it a failover authorization.",
+          ("Use `cat` or `grep auth` on the log of %s or %s, the other two primaries."):format(voters[1], voters[2]) },
+        solution = ("grep granted %d/redis.log"):format(voters[1].port),
+        check = function(line)
+          if line:find("auth granted to " .. new:id()) then return true end
+          if line:find "election" then return lab.miss "This is the candidate's side. A vote is in the log of the primary that gave it." end
+          return line:find(old:id()) and lab.miss("This line is about %s. A vote names the ID of %s.", old, new)
+        end },
+    },
+    why = ("%s and %s, two of the three primaries, voted for %s to replace %s. `CLUSTER NODES` shows the result; the logs show when and how.")
+      :format(voters[1], voters[2], new, old),
+  }
+end
+
+restore()
+do -- A migration that has moved one of four keys.
+  local source, target = c:owner(SLOT), nil
+  repeat target = pick(c:primaries()) until target ~= source
+  target:setslot(SLOT, "importing", source)
+  source:setslot(SLOT, "migrating", target)
+  source:migrate(target, "cart:mia")
+
+  local function is_marked(node) return node:role() == "primary" and node:nodes():find("[" .. SLOT .. "-", 1, true) end
+  local function keys_on(node)
+    local keys = {}
+    for _, key in ipairs(SLOT_KEYS) do keys[#keys + 1] = lab.value(key, node) and key end
+    return keys
+  end
+
+  goal {
+    concealed = true,
+    evidence = {
+      { "A colleague's reshard was interrupted, and the tool now refuses to move slots. Select a line that shows what was left unfinished.",
+        hints = { "A migration marks its slot on the source and on the target. Each shows the mark only on its own line of `CLUSTER NODES`.",
+          "`redis-cli --cluster check 127.0.0.1:7000` asks every node." },
+        solution = cli(source, "cluster nodes | grep myself"),
+        check = function(line)
+          if line:find("%[" .. SLOT .. "%-[<>]") or line:find(" " .. SLOT .. "%.?$") then return true end
+          return subject(line) and lab.miss "This line has no mark. A node shows only its own marks, so ask each primary, or use `--cluster check`."
+        end,
+        why = ("Yes: slot %d is open. It is migrating from %s to %s, and each has some of its keys."):format(SLOT, source, target) },
+    },
+    ("Close slot %d, so that one primary owns it and has all four of its keys."):format(SLOT),
+    hints = { "The keys must be on one node before the marks go. Otherwise clients cannot reach some of them.",
+      "`redis-cli --cluster fix`, with the address of any node, finishes the migration." },
+    solution = "redis-cli --cluster fix 127.0.0.1:7000",
+    check = function()
+      local owner, marked = c:owner(SLOT), first_node(is_marked)
+      if not owner then return lab.failed("Slot %d has no owner now.", SLOT) end
+      local other = first_node(function(node) return node ~= owner and node:role() == "primary" and keys_on(node)[1] end)
+      if not other and not marked then return serving() end
+      if not other then return lab.progress("%s has all keys, but %s still marks the slot.", owner, marked), cli(marked, "cluster setslot %d stable", SLOT) end
+      if is_marked(owner) and is_marked(other) then
+        if #keys_on(other) == 1 then return false end
+        -- fix can lose keys once the target has more of them than the source.
+        local rest = table.concat(keys_on(owner), " ")
+        if rest == "" then return lab.progress("%s has all keys. Now assign the slot to it.", other), cli(other, "cluster setslot %d node %s", SLOT, other:id()) end
+        return lab.progress("%s still has keys of the slot.", owner), cli(owner, "migrate 127.0.0.1 %d \"\" 0 5000 replace keys %s", other.port, rest)
+      end
+      return lab.miss("Removing a mark moves no key: `%s` is still on %s, where clients cannot reach it. Open the slot again.", keys_on(other)[1], other),
+        cli(other, "cluster setslot %d importing %s\n", SLOT, owner:id()) .. cli(owner, "cluster setslot %d migrating %s", SLOT, other:id())
+    end,
+    why = function()
+      return ("%s owns slot %d and has all its keys. The tool drives a migration, not the nodes, so an open slot never closes by itself."):format(c:owner(SLOT), SLOT)
+    end,
+  }
+end
+
+restore()
+do -- A replica that cannot log in to its primary.
+  local replica = pick(c:replicas())
+  local primary = replica:primary()
+  replica:admin "CONFIG SET masterauth old-secret"
+  replica:admin "CLIENT KILL TYPE master"
+  wait "3s"
+  goal {
+    concealed = true,
+    evidence = {
+      { "Every node reports `cluster_state:ok`, but one replica receives no writes. Select a line that proves it.",
+        hints = { "`CLUSTER NODES` describes the cluster bus. Replication has its own connection, which only `INFO replication` and `ROLE` describe.",
+          "Send `INFO replication` to each replica, and read `master_link_status`." },
+        solution = cli(replica, "info replication | grep link_status"),
+        check = function(line)
+          if line:find "link_status:down" or line:find "link_down_since" or line:find "Unable to AUTH" then return true end
+          if line:find "link_status:up" then return lab.miss "This replica is connected to its primary. Ask the other two." end
+          if line:find "connected_slaves:0" then return lab.miss "On a primary, that is suspicious; on a replica, it is normal. Find the replica's `master_link_status`." end
+          return subject(line) and lab.miss "`connected` refers to the cluster bus here, not to replication. Ask the replicas for `INFO replication`."
+        end,
+        why = ("Yes: %s has no replication link to %s, although it still answers heartbeats."):format(replica, primary) },
+    },
+    ("Make %s replicate %s again. Its log, `%d/redis.log`, has the cause. This cluster must work without a password."):format(replica, primary, replica.port),
+    hints = { ("Read `tail %d/redis.log`: the replica sends a password, but its primary has none."):format(replica.port),
+      "That password is the replica's setting `masterauth`. Make it empty with `CONFIG SET`." },
+    solution = cli(replica, "config set masterauth \"\""),
+    check = function(typed)
+      if replica:role() == "primary" then return lab.failed("%s is no longer a replica. Promoting a stale copy discards the writes that it has missed.", replica) end
+      if replica:primary() ~= primary then
+        return lab.miss("%s must replicate %s, which has no other replica.", replica, primary), cli(replica, "cluster replicate %s", primary:id())
+      end
+      for _, request in ipairs(typed.requests) do
+        if request.reply == "OK" and table.concat(request.words, " "):lower():find "^config set requirepass ." then
+          return lab.failed("%s now demands a password, which its clients do not have. Change the replica's `masterauth` instead.", request.node)
+        end
+      end
+      if replica:replication() == "connected" then return serving() end
+      local last = typed.last
+      local password = last.reply == "OK" and table.concat(last.words, " "):lower():match "^config set %a+auth (.*)"
+      if password and last.node ~= replica then return lab.miss("`CONFIG SET` changes only the node that gets it. Send it to %s, on port %d.", replica, replica.port) end
+      if password and password ~= "" then return lab.miss("%s has no password, so it rejects any. Set an empty string: `\"\"`.", primary) end
+      return (password or replica:replication() == "sync") and lab.waiting("5s", "%s is connecting to its primary again.", replica)
+    end,
+    why = "The replica no longer sends a password, and has caught up. `cluster_state:ok` says nothing about replication, so monitor `master_link_status` too.",
+  }
+end
+
+-- The option of the last line, if that was CLUSTER FAILOVER: "", "force" or "takeover".
+local function failover_option(last) return table.concat(last.words, " "):lower():match "^cluster failover ?(.*)" end
+
+local function refused_failover(last, replica)
+  if not failover_option(last) then return end
+  if not (last.node and crashed[last.node:primary() or last.node] and last.node:role() == "replica") then
+    return lab.miss("`CLUSTER FAILOVER` goes to the replica that is to be promoted, such as %s on port %d.", replica, replica.port)
+  end
+  if failover_option(last) == "" then return lab.miss "A plain `CLUSTER FAILOVER` needs the primary's help, and that primary is down. It takes an option." end
+end
+
+restore()
+do -- A crash, with a replica that is configured not to replace its primary.
+  local primary = pick(c:primaries())
+  c:replicas_of(primary)[1]:admin "CONFIG SET cluster-replica-no-failover yes"
+  wait "5s"
+  local _, replica = crash(primary)
+  local witness = c:primaries()[1]
+  wait "12s"
+  goal {
+    concealed = true,
+    evidence = {
+      { "Clients get `CLUSTERDOWN`. A primary has crashed, but no failover follows. Select the line that shows why.",
+        hints = { "Find the failed primary, then look at the flags of its replica.", ("Ask a running node: `%s`."):format(cli(witness, "cluster nodes")) },
+        solution = cli(witness, "cluster nodes | grep :%d", replica.port),
+        check = function(line)
+          if line:find "nofailover" then return true end
+          return subject(line) == primary and lab.miss("That is the crashed primary, %s. Why does its replica not take over? Read the replica's flags.", primary)
+        end,
+        why = ("Yes: `nofailover` means that %s has `cluster-replica-no-failover yes`, so it starts no election."):format(replica) },
+    },
+    ("Make the cluster serve all slots again, without losing a key. %s has no data on its disk."):format(primary),
+    hints = { ("%s has the only copy of the keys. You can order it to start an election, without the help of its primary."):format(replica),
+      ("Send `CLUSTER FAILOVER FORCE` to %s, on port %d."):format(replica, replica.port) },
+    solution = cli(replica, "cluster failover force"),
+    check = function(typed)
+      if replica:slots() > 0 or primary:slots() > 0 then return serving() end
+      if replica:primary() ~= primary then return lab.failed("%s is no longer a replica of %s, so it cannot replace it.", replica, primary) end
+      if not replica:nodes():find "myself,slave,nofailover" or typed.last.node == replica and failover_option(typed.last) == "force" then
+        return lab.waiting("3s", "%s is asking the primaries for their votes.", replica)
+      end
+      return refused_failover(typed.last, replica)
+    end,
+    why = ("%s serves the slots from its copy. With two of three primaries running, an election can succeed, so `FORCE` is enough and `TAKEOVER` a needless risk.")
+      :format(replica),
+  }
+end
+
+restore()
+do -- Two of the three primaries crash at once.
+  local a, replica_a = crash(pick(c:primaries()))
+  local b, replica_b = crash(pick(c:primaries()))
+  local witness = c:primaries()[1]
+  wait "12s"
+
+  local function confirmation(node, text, why)
+    return { text:format(node), why = why,
+      hints = { "`fail?` means only that a node is silent. Behind a partition, it could still serve clients.",
+        ("Connect to it yourself: send `PING` to port %d."):format(node.port) },
+      solution = cli(node, "ping"),
+      check = function(line)
+        if line:find(node.port .. ": Connection refused") then return true end
+        return lab.miss("This does not show that %s has stopped. Try to connect to its port, %d.", node, node.port)
+      end }
+  end
+
+  goal {
+    concealed = true,
+    evidence = {
+      { "`CLUSTERDOWN` again, and no failover, although every replica is allowed to start one. Select a line that shows where it is stuck.",
+        hints = { "An election needs the flag `fail`, and that needs reports from a majority of the primaries.",
+          ("Run `%s`, and look for a suspicion that is not confirmed."):format(cli(witness, "cluster nodes")) },
+        solution = cli(witness, "cluster nodes | grep fail"),
+        check = function(line)
+          if line:find "fail%?" or line:find "slots_pfail:[1-9]" then return true end
+          return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
+        end,
+        why = ("Yes: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
+      confirmation(a, "Before you override the majority, make sure that %s is down, and not only cut off. Select the line that proves it.",
+        "Yes: its machine answers, and no process listens on that port."),
+      confirmation(b, "Now prove the same for %s.", "Both are down, so neither can accept writes beside a successor."),
+    },
+    ("Make the cluster serve all slots again, without losing a key. %s and %s have no data on their disks."):format(a, b),
+    hints = { "One replica must take its primary's slots without an election. Then two of three primaries run, and can elect the other.",
+      ("Send `CLUSTER FAILOVER TAKEOVER` to %s, on port %d."):format(replica_a, replica_a.port) },
+    solution = cli(replica_a, "cluster failover takeover"),
+    check = function(typed)
+      if #c:primaries() >= 3 then return serving() end
+      if #c:primaries() == 2 then return lab.waiting("10s", "Two of three primaries run now. That is a majority, which can elect the other replica.") end
+      local verdict = refused_failover(typed.last, replica_a)
+      return verdict or failover_option(typed.last) == "force" and lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness)
+    end,
+    why = "One `TAKEOVER` restores the majority, which can elect the second replica. It skips the vote, so use it only when the old primary is certainly down.",
+  }
+  takeaway { "Ask more than one node.", "Open slots, replication links and votes are visible only on the nodes involved.", witness, replica_a, replica_b }
+  takeaway { "Promote before you restart.", "A primary that returns without data makes its replica erase the last copy.", a, replica_a }
+  takeaway { "FORCE before TAKEOVER.", "FORCE still needs a majority. TAKEOVER does not, so first confirm that the primary is down.", b, replica_b }
+end
