@@ -159,7 +159,7 @@ static void console_shows_the_talk_from_both_sides(void)
     HostId shop = shop_asks(&story, 1, "GET a", "-MOVED 15495 10.0.0.3:6379");
     story_request(&story, shop, 2, "GET a", "$blue");
     story_view_open(&view, story.trace, 1920, 1080);
-    view.ui.dock = DOCK_CONSOLE;
+    view.ui.dock = DOCK_REQUESTS;
     view.ui.selected = shop;
     story_view_draw(&view, scene_dock, SIM_SEC);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"n2 10.0.0.2:6379> \""), 1);

@@ -68,7 +68,7 @@ static void dock_follows_the_story_until_somebody_chooses(void)
     on->ui.dock_follows = true;
     fixture_call(&view.fixture, 2, "GET hello");
     view_draw(&view, DOCK_INSPECTOR);
-    CU_ASSERT_EQUAL(scene_dock_tab(&on->model, &on->ui), DOCK_CONSOLE);
+    CU_ASSERT_EQUAL(scene_dock_tab(&on->model, &on->ui), DOCK_REQUESTS);
     CU_ASSERT_EQUAL(draw_occurs(&on->list, "\"GET hello\""), 1);
 
     fixture_kill(&view.fixture, 0, false);
@@ -266,7 +266,7 @@ static void console_shows_calls_of_the_selected_node_only(void)
     fixture_call(&view.fixture, 1, "CLUSTER NONSENSE");
     view.view.ui.selected = 1;
 
-    view_draw(&view, DOCK_CONSOLE);
+    view_draw(&view, DOCK_REQUESTS);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "CLUSTER NONSENSE"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "CLUSTER MYID"), 0);

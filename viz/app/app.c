@@ -133,7 +133,6 @@ void app_close(App *app)
     stage_plan_deinit(&app->plan);
     array_deinit(NULL, &app->answers);
     array_deinit(NULL, &app->tallies);
-    console_close(app);
     tabs_forget_run(app);
     source_close(&app->source);
 }
@@ -198,7 +197,6 @@ void app_frame(App *app, const TextMetrics *metrics)
                                               : "walkthrough";
     ui->caption = walkthrough_caption(app);
     ui->source_line = line_now(app);
-    console_frame(app);
     tabs_frame(app);
     /* Not every step that a script names is taken: at the end the run itself knows better. */
     bool goes_on = app->source.script && app->source.status == SCRIPT_RUNNING;

@@ -7,7 +7,6 @@
 #define APP_APP_H
 
 #include "viz/app/branch.h"
-#include "viz/app/console.h"
 #include "viz/app/lesson.h"
 #include "viz/app/live.h"
 #include "viz/app/question.h"
@@ -17,6 +16,9 @@
 #include "viz/panels/stage/plan.h"
 
 #include <stdio.h>
+
+typedef struct AppTerminal AppTerminal; /* viz/app/terminal_state.h */
+typedef struct LabPlayer LabPlayer;     /* viz/app/lab.h */
 
 typedef struct App {
     Source source;
@@ -45,7 +47,7 @@ typedef struct App {
     const char *want_select; /* nodes named on the command line, until they exist */
     bool want_dock;          /* --tab is given, and no frame of the dashboard was drawn yet */
     const char *want_as;
-    Console console;
+    AppTerminal *terminal;
     Tabs tabs;
     TextMetrics metrics; /* of the last frame, for the mouse */
     DrawList list;
@@ -60,6 +62,7 @@ typedef struct App {
     LessonPlayer lesson;
     LivePlayer live;
     Walkthrough walk;
+    LabPlayer *lab; /* NULL: the run is not a lab */
     bool
         leads_back; /* Esc without anything to close ends this run: a sweep or the start screen is behind it */
     bool dirty, quit;

@@ -20,16 +20,11 @@ void hand_log(const App *app, SimTime time, const char *line)
     text_deinit(&shown);
 }
 
-/* The Lua line that does the same; a connection made has the number that it got. */
+/* The Lua line that does the same. */
 static void tell_lua(const App *app, const HandCommand *hand, Text *line)
 {
-    Command command = hand->command;
-    if (hand->is_line) {
-        text_append(line, "%s", hand->text);
-        return;
-    }
-    if (command.kind == CMD_CONNECT) command.u.number = hand->number;
-    script_command_lua(app->source.script, &command, line);
+    if (hand->is_line) text_append(line, "%s", hand->text);
+    else script_command_lua(app->source.script, &hand->command, line);
 }
 
 void hand_take_run(App *app, SimTime time)
@@ -50,7 +45,6 @@ void hand_take_run(App *app, SimTime time)
     app->lesson.is_stale = true;
     source_close(&app->live.replay);
     app->move_seq = 0;
-    console_new_run(app);
     tabs_forget_run(app);
     app->seen_to = 0;
     app->ui.live = app->source.script != NULL;
@@ -127,11 +121,6 @@ bool hand_do(App *app, const char *line)
     return report(app, source_do(&app->source, line, &err), &err);
 }
 
-static bool is_connect(const Source *source, uint32_t i)
-{
-    return source->by_hand.items[i].command.kind == CMD_CONNECT;
-}
-
 void hand_undo(App *app)
 {
     Error err = {{0}};
@@ -149,9 +138,6 @@ void hand_undo(App *app)
     const HandCommand *last = &app->source.by_hand.items[kept];
     SimTime time = last->time;
     tell_lua(app, last, &line);
-    /* With the first line typed at a node goes the connection made for it. */
-    if (kept > 0 && is_connect(&app->source, kept - 1))
-        time = app->source.by_hand.items[--kept].time;
     if (source_again(&app->source, time, kept, &err)) {
         take_new_run(app);
         app->ui.paused = true;

@@ -239,9 +239,6 @@ static bool view_key(App *app, const Input *input)
     case KEY_F10: app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT); return true;
     case 'v': lesson_toggle_dashboard(app); return true;
     case 'q': app->quit = true; return true;
-    case KEY_RETURN:
-        if (console_is_shown(app)) console_take_focus(app);
-        return true;
     default: return false;
     }
 }
@@ -262,7 +259,6 @@ static bool digit_key(App *app, const Input *input)
     else if (digit >= 1 && digit <= 3 && procedure_press(app, digit)) return true;
     else if (digit >= 1 && digit <= 3) set_lens(app, (Lens)(digit - 1));
     else keys_show_tab(app, tab_of(digit), (input->modifiers & MODIFIER_SHIFT) != 0);
-    if (digit == 9 && console_is_shown(app)) console_take_focus(app);
     return true;
 }
 
@@ -297,16 +293,47 @@ void keys_click(App *app, uint32_t key)
     else keys_press(app, &(Input){.kind = INPUT_KEY, .key = key});
 }
 
+bool keys_edit_op(const Input *input, EditOp *op)
+{
+    static const struct {
+        uint32_t key, modifiers;
+        EditOp op;
+    } rows[] = {
+        {KEY_LEFT, 0, EDIT_LEFT},
+        {KEY_RIGHT, 0, EDIT_RIGHT},
+        {KEY_HOME, 0, EDIT_START},
+        {KEY_END, 0, EDIT_END},
+        {KEY_BACKSPACE, 0, EDIT_CUT_BEFORE},
+        {KEY_DELETE, 0, EDIT_CUT_AFTER},
+        {'b', MODIFIER_CTRL, EDIT_LEFT},
+        {'f', MODIFIER_CTRL, EDIT_RIGHT},
+        {'a', MODIFIER_CTRL, EDIT_START},
+        {'e', MODIFIER_CTRL, EDIT_END},
+        {'h', MODIFIER_CTRL, EDIT_CUT_BEFORE},
+        {'d', MODIFIER_CTRL, EDIT_CUT_AFTER},
+        {'w', MODIFIER_CTRL, EDIT_CUT_WORD},
+        {'u', MODIFIER_CTRL, EDIT_CUT_TO_START},
+        {'k', MODIFIER_CTRL, EDIT_CUT_TO_END},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        if (rows[i].key != input->key) continue;
+        if (rows[i].modifiers != (input->modifiers & MODIFIER_CTRL)) continue;
+        *op = rows[i].op;
+        return true;
+    }
+    return false;
+}
+
 bool keys_are_typing(const App *app)
 {
-    return console_has_focus(app) || tab_events_has_focus(app);
+    return tab_events_has_focus(app);
 }
 
 void keys_press(App *app, const Input *input)
 {
     app->ui.message[0] = '\0';
     app->dirty = true;
-    if (remark_key(app, input) || console_key(app, input) || tab_events_key(app, input)) return;
+    if (remark_key(app, input) || tab_events_key(app, input)) return;
     if (app->ui.menu_open && menu_key(app, input->key)) return;
     if (input->modifiers & MODIFIER_CTRL) {
         if (input->key == 'z') hand_undo(app);
@@ -347,9 +374,7 @@ Input keys_typed(const Input *input)
 
 void keys_type(App *app, const Input *input)
 {
-    if (remark_text(app, input->text) || console_text(app, input->text) ||
-        tab_events_text(app, input->text))
-        return;
+    if (remark_text(app, input->text) || tab_events_text(app, input->text)) return;
     Input press = keys_typed(input);
     if (press.key != KEY_NONE) keys_press(app, &press);
 }

@@ -10,9 +10,10 @@ typedef struct App App; /* viz/app/app.h */
 /* keys.c, mouse.c */
 void app_input(App *app, const Input *input);
 void keys_press(App *app, const Input *input);
-void keys_type(App *app, const Input *input); /* text: for the prompt, or a key */
+void keys_type(App *app, const Input *input); /* text: for a field, or a key */
 Input keys_typed(const Input *input);         /* the key that a text stands for */
-bool keys_are_typing(const App *app);         /* the prompt or the event filter has the focus */
+bool keys_are_typing(const App *app);         /* the terminal or the event filter has the focus */
+bool keys_edit_op(const Input *input, EditOp *op); /* what a key does in a line that is typed */
 void mouse_input(App *app, const Input *input);
 void mouse_look(App *app); /* before a frame: nodes move away from a mouse that stands still */
 /* What a button or a row of the menu does: that of its key. */

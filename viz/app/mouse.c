@@ -104,8 +104,6 @@ static void dock_click(App *app, const Input *input, const Layout *layout)
     if (tab < 0) tabs_click(app, input->at);
     ui->dock = tab >= 0 ? (DockTab)tab : shown;
     ui->dock_follows = false;
-    if (tab == DOCK_CONSOLE) console_take_focus(app);
-    else if (tab < 0) console_click(app, input->at);
 }
 
 /* A click chooses a node or a message; beside them begins a wall. */
@@ -168,7 +166,7 @@ static void left_down(App *app, const Input *input, const Layout *layout)
 static void on_down(App *app, const Input *input, const Layout *layout)
 {
     app->ui.message[0] = '\0';
-    app->console.focus = app->tabs.ui.events.has_focus = false; /* a click takes it back */
+    app->tabs.ui.events.has_focus = false; /* a click takes it back */
     if (app->ui.show_keys) app->ui.show_keys = false;
     else if (app->ui.menu_open) menu_click(app, input);
     else if (input->button == BUTTON_LEFT) left_down(app, input, layout);
@@ -250,10 +248,10 @@ static void on_wheel(App *app, const Input *input, const Layout *layout)
         if (input->by.y == 0 || tabs_wheel(app, input->by.y < 0 ? 1 : -1)) return;
         if (ui->dock == DOCK_SOURCE && ui->dock_first == 0 && ui->source_line > 0)
             ui->dock_first = ui->source_line;
-        bool is_newest_last = ui->dock == DOCK_COMMANDS || ui->dock == DOCK_LOG;
+        bool is_newest_last =
+            ui->dock == DOCK_COMMANDS || ui->dock == DOCK_LOG || ui->dock == DOCK_REQUESTS;
         bool is_down = is_newest_last ? input->by.y > 0 : input->by.y < 0;
-        if (ui->dock == DOCK_CONSOLE) console_scroll(app, input->by.y > 0 ? 3 : -3);
-        else if (is_down) ui->dock_first += 3; /* of commands the newest stand below */
+        if (is_down) ui->dock_first += 3; /* of commands the newest stand below */
         else ui->dock_first = ui->dock_first > 3 ? ui->dock_first - 3 : 0;
     } else if (inside(layout->timeline, input->at)) {
         SimTime middle = time_at(app, layout, input->at);

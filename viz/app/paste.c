@@ -24,8 +24,7 @@ void app_paste(App *app, const char *text)
                      : app->what_if.is_open ? (ask->is_typing ? &ask->line : NULL)
                      : app->branches        ? NULL
                      : app->ui.remark       ? &app->remark
-                     : tab_events_line(app) ? tab_events_line(app)
-                                            : console_line(app);
+                                            : tab_events_line(app);
     if (!line) return;
     pasted_normalize(text, &plain);
     const char *why = refusal(line, &plain);

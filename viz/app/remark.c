@@ -25,7 +25,7 @@ bool remark_key(App *app, const Input *input)
 {
     EditOp op;
     if (!app->ui.remark) return false;
-    if (console_edit_op(input, &op)) edit_do(&app->remark, op);
+    if (keys_edit_op(input, &op)) edit_do(&app->remark, op);
     if (input->key != KEY_RETURN && input->key != KEY_ESCAPE) return true;
     app->ui.remark = NULL;
     if (input->key == KEY_RETURN && app->remark.size > 0) say(app);

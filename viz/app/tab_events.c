@@ -1,6 +1,7 @@
 /* tab_events.c -- the filter, the search and the input of the Events tab; see tabs.h. */
 #include "viz/app/app.h"
 
+#include "viz/app/keys.h"
 #include "sim/trace/record.h"
 #include "viz/scene/traffic.h"
 
@@ -215,7 +216,7 @@ bool tab_events_key(App *app, const Input *input)
     else if (key == KEY_UP || key == KEY_DOWN) step(app, key == KEY_UP ? -1 : 1);
     else if (key == KEY_PAGE_UP || key == KEY_PAGE_DOWN)
         tab_events_scroll(app, key == KEY_PAGE_UP ? -PAGE_ROWS : PAGE_ROWS);
-    else if (console_edit_op(input, &op)) edit_do(line, op);
+    else if (keys_edit_op(input, &op)) edit_do(line, op);
     return true;
 }
 

@@ -77,8 +77,7 @@ static void act(App *app, Hit hit)
     TabsUi *ui = &app->tabs.ui;
     switch ((DockAction)hit.action) {
     case DOCK_ACTION_TAB:
-    case DOCK_ACTION_BRANCH:
-    case DOCK_ACTION_END: break; /* mouse.c and console.c handle these */
+    case DOCK_ACTION_TERMINAL: break; /* mouse.c handles these */
     case DOCK_ACTION_ROUTINE:
         ui->hides_routine = !ui->hides_routine;
         forget_searches(&app->tabs);

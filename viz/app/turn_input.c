@@ -44,7 +44,7 @@ static bool edit_field(App *app, const Input *input)
     }
     if (input->kind == INPUT_TEXT && (is_editing || strcmp(input->text, " ") != 0))
         edit_insert(&turn->field, input->text);
-    else if (is_key && console_edit_op(input, &op) && (is_editing || op >= EDIT_CUT_BEFORE))
+    else if (is_key && keys_edit_op(input, &op) && (is_editing || op >= EDIT_CUT_BEFORE))
         edit_do(&turn->field, op);
     else return false;
     if (turn->field.size != size) turn_take_text(app);

@@ -3,6 +3,8 @@
 #include "sim/base/quote.h"
 #include "sim/config/rules.h"
 #include "viz/app/app.h"
+
+#include "viz/app/keys.h"
 #include "viz/scene/panel.h"
 
 #include <stdarg.h>
@@ -278,7 +280,7 @@ static void typing_key(App *app, const Input *input)
     if (input->kind == INPUT_TEXT) edit_insert(&ask->line, input->text);
     else if (input->key == KEY_ESCAPE) ask->is_typing = false;
     else if (input->key == KEY_RETURN) typed(app);
-    else if (console_edit_op(input, &op)) edit_do(&ask->line, op);
+    else if (keys_edit_op(input, &op)) edit_do(&ask->line, op);
 }
 
 static void choosing_key(App *app, uint32_t key)

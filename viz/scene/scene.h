@@ -22,6 +22,7 @@ typedef enum DockTab {
     DOCK_SEQUENCE,
     DOCK_EVENTS,
     DOCK_LOG,
+    DOCK_REQUESTS, /* a second page of DOCK_CONSOLE, without a title in the bar */
     DOCK_COUNT
 } DockTab;
 typedef enum SlotLayout { SLOTS_AUTO, SLOTS_TAPE, SLOTS_HILBERT } SlotLayout;
@@ -38,8 +39,7 @@ typedef struct Film {
     } slow[FILM_SLOW_MAX];
 } Film;
 
-typedef struct ConsoleUi ConsoleUi; /* viz/panels/dock/console.h */
-typedef struct TabsUi TabsUi;       /* viz/panels/dock/tabs.h */
+typedef struct TabsUi TabsUi; /* viz/panels/dock/tabs.h */
 
 /* What the person at the screen has chosen; everything else comes from the trace. */
 typedef struct UiState {
@@ -95,15 +95,14 @@ typedef struct UiState {
     bool mouse_gone;             /* no hover label: the mouse is outside */
     SimTime marks[UI_MARKS_MAX]; /* bookmarks */
     uint32_t mark_count;
-    /* The prompt of the Console tab; NULL: it only shows what was asked. */
-    const ConsoleUi *console;
-    const TabsUi *tabs;     /* the state of Why?, Sequence and Events; NULL: they are empty */
-    bool question_void;     /* a fault by hand has made the answer of the question worthless */
-    bool at_end;            /* the script or trace has ended here */
-    const uint16_t *hands;  /* how many hands went up for each choice; NULL: nobody has counted */
-    const EditLine *remark; /* being typed; NULL: none */
-    int hands_at;           /* the choice whose hands are being typed, 1..; 0 none */
-    float card_more;        /* so much higher is the small card, for a question with many words */
+    const DrawList *terminal; /* the contents of the Console tab; NULL: it is empty */
+    const TabsUi *tabs;       /* the state of Why?, Sequence and Events; NULL: they are empty */
+    bool question_void;       /* a fault by hand has made the answer of the question worthless */
+    bool at_end;              /* the script or trace has ended here */
+    const uint16_t *hands;    /* how many hands went up for each choice; NULL: nobody has counted */
+    const EditLine *remark;   /* being typed; NULL: none */
+    int hands_at;             /* the choice whose hands are being typed, 1..; 0 none */
+    float card_more;          /* so much higher is the small card, for a question with many words */
     /* Slots chosen by hand, for another node: from where the choice began to where it ended. */
     bool has_choice;
     uint16_t choice_from, choice_to; /* in any order */

@@ -1,6 +1,7 @@
 /* dock.c -- the dock: its tab bar, and what its tabs share. */
 #include "viz/panels/dock/dock.h"
 
+#include "viz/draw/transform.h"
 #include "viz/scene/panel.h"
 #include "viz/scene/real.h"
 #include "viz/ui/control.h"
@@ -16,12 +17,11 @@
 #define OVER_MARGIN_SMALL 4.0f /* in the small form */
 #define CAPTION_WIDTH     190.0f
 
-static const char *const titles[DOCK_COUNT] = {
-    [DOCK_INSPECTOR] = "Inspector", [DOCK_WHY] = "Why?",
-    [DOCK_AGREEMENT] = "Agreement", [DOCK_METRICS] = "Metrics",
-    [DOCK_CONSOLE] = "Console",     [DOCK_SOURCE] = "Source",
-    [DOCK_COMMANDS] = "Commands",   [DOCK_SEQUENCE] = "Sequence",
-    [DOCK_EVENTS] = "Events",       [DOCK_LOG] = "Log"};
+static const char *const titles[] = {[DOCK_INSPECTOR] = "Inspector", [DOCK_WHY] = "Why?",
+                                     [DOCK_AGREEMENT] = "Agreement", [DOCK_METRICS] = "Metrics",
+                                     [DOCK_CONSOLE] = "Console",     [DOCK_SOURCE] = "Source",
+                                     [DOCK_COMMANDS] = "Commands",   [DOCK_SEQUENCE] = "Sequence",
+                                     [DOCK_EVENTS] = "Events",       [DOCK_LOG] = "Log"};
 
 const char *dock_faction_letter(uint32_t faction)
 {
@@ -72,6 +72,7 @@ void dock_caption(const Scene *scene, Text *out)
     case DOCK_INSPECTOR:
     case DOCK_WHY:
     case DOCK_LOG:
+    case DOCK_REQUESTS:
     case DOCK_CONSOLE: address_caption(scene, out); break;
     case DOCK_AGREEMENT:
         if (factions > 0) text_append(out, "%u faction%s", factions, factions == 1 ? "" : "s");
@@ -92,7 +93,8 @@ void dock_caption(const Scene *scene, Text *out)
 
 static float draw_tabs(const Ui *draw, Rect bar, DockTab chosen)
 {
-    return control_tabs(draw, bar, CAPTION_WIDTH, titles, DOCK_COUNT, chosen, DOCK_ACTION_TAB);
+    return control_tabs(draw, bar, CAPTION_WIDTH, titles, ARRAY_LENGTH(titles),
+                        chosen == DOCK_REQUESTS ? DOCK_CONSOLE : chosen, DOCK_ACTION_TAB);
 }
 
 static void draw_caption(const Scene *scene, Rect bar, float left)
@@ -112,6 +114,13 @@ static void draw_caption(const Scene *scene, Rect bar, float left)
     text_deinit(&caption);
 }
 
+static void draw_terminal(DrawList *list, const DrawList *terminal)
+{
+    if (!terminal) return;
+    draw_copy(list, terminal, 0, terminal->items.count, TRANSFORM_NONE, 1);
+    list->caret = terminal->caret;
+}
+
 void dock_draw(const Scene *scene, Rect rect)
 {
     ui_panel(&scene->draw, rect);
@@ -124,7 +133,8 @@ void dock_draw(const Scene *scene, Rect rect)
     case DOCK_WHY: dock_why(scene, rest); break;
     case DOCK_AGREEMENT: dock_agreement(scene, rest); break;
     case DOCK_METRICS: dock_metrics(scene, rest); break;
-    case DOCK_CONSOLE: dock_console(scene, rest); break;
+    case DOCK_CONSOLE: draw_terminal(scene->draw.list, scene->ui->terminal); break;
+    case DOCK_REQUESTS: dock_requests(scene, rest); break;
     case DOCK_SOURCE: dock_source(scene, rest); break;
     case DOCK_COMMANDS: dock_commands(scene, rest); break;
     case DOCK_SEQUENCE:
@@ -143,8 +153,9 @@ void dock_draw(const Scene *scene, Rect rect)
 
 bool scene_dock_is_tall(const UiState *ui)
 {
-    return !ui->dock_follows && (ui->dock == DOCK_WHY || ui->dock == DOCK_SEQUENCE ||
-                                 ui->dock == DOCK_EVENTS || ui->dock == DOCK_LOG);
+    return !ui->dock_follows &&
+           (ui->dock == DOCK_WHY || ui->dock == DOCK_SEQUENCE || ui->dock == DOCK_EVENTS ||
+            ui->dock == DOCK_LOG || ui->dock == DOCK_CONSOLE);
 }
 
 Rect scene_dock_rect(const UiState *ui, const Layout *layout)
@@ -155,8 +166,7 @@ Rect scene_dock_rect(const UiState *ui, const Layout *layout)
         float top = layout->header.h + margin, bottom = layout->timeline.y - margin;
         return (Rect){margin, top, ui->width - 2 * margin, bottom - top};
     }
-    if (!layout->full) return (Rect){0};
-    if (!scene_dock_is_tall(ui)) return dock;
+    if (!layout->full || !scene_dock_is_tall(ui)) return dock;
     return (Rect){dock.x, layout->slots.y, dock.w, rect_bottom(dock) - layout->slots.y};
 }
 
@@ -177,6 +187,7 @@ static void draw_followed(const Ui *draw, const Model *model, const UiState *ui,
 void scene_dock(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                 const TextMetrics *metrics)
 {
+    if (!layout->full && layout->dock.w > 0) draw_terminal(list, ui->terminal);
     if (!layout->full || ui->dock_over) return; /* hidden, or drawn by the overlay */
     Ui draw = panel_ui_with_hits(list, NULL, ui, metrics);
     draw_followed(&draw, model, ui, scene_dock_rect(ui, layout));

@@ -30,7 +30,7 @@ void dock_service(const Scene *scene, Rect rect);
 #define DOCK_PAGE_ROWS 3u /* one turn of the wheel: all clients, each of them, the cluster's side */
 void dock_service_caption(const Scene *scene, Text *out);
 void dock_measures(const Scene *scene, Rect rect); /* each client, node and slot */
-void dock_console(const Scene *scene, Rect rect);  /* console.c */
+void dock_requests(const Scene *scene, Rect rect); /* requests.c */
 void dock_source(const Scene *scene, Rect rect);   /* source.c */
 void dock_commands(const Scene *scene, Rect rect); /* commands.c */
 void dock_sequence(const Scene *scene, Rect rect); /* sequence.c */

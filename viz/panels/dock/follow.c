@@ -115,7 +115,7 @@ static DockStory story_now(const Model *model, const UiState *ui)
     HostId asked = !request ? HOST_NONE : request->to != HOST_NONE ? request->to : request->host;
     if (!panel_is_running(model, asked)) asked = first_running(model);
     if (request && is_recent(model->time, request->time, TALK_LASTS))
-        return (DockStory){DOCK_CONSOLE, asked, "last request:"};
+        return (DockStory){DOCK_REQUESTS, asked, "last request:"};
     if (has_reason(model, index)) return (DockStory){DOCK_WHY, HOST_NONE, NULL};
     HostId heir = find_heir(model), program = real_busiest(model, ui);
     if (heir == HOST_NONE && program != HOST_NONE)

@@ -69,8 +69,7 @@ struct TabsUi {
 /* The actions of hits in the dock, with their arguments. */
 typedef enum DockAction {
     DOCK_ACTION_TAB = 1, /* a DockTab */
-    DOCK_ACTION_BRANCH,  /* this and the next: ConsoleHit */
-    DOCK_ACTION_END,
+    DOCK_ACTION_TERMINAL,
     DOCK_ACTION_ROUTINE,
     DOCK_ACTION_HOST,    /* a HostId to add to the selection, or to remove */
     DOCK_ACTION_MESSAGE, /* its MSG_SENT */

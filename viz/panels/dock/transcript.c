@@ -8,11 +8,12 @@
 #include "viz/draw/letters.h"
 #include "viz/scene/panel.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#define ROWS_MAX    1000U /* the newest */
+#define REPLY_LINES 100U
 #define KEPT_BYTES  400u  /* of a reply in the trace (sim/world/calls.c) */
 #define PENDING_MAX 4096u /* replies read whose questions come further up */
 
@@ -30,11 +31,6 @@ typedef struct Builder {
     ARRAY_OF(Pending) pending;
 } Builder;
 
-uint32_t transcript_wrap(const char *chars, uint32_t size, uint32_t columns)
-{
-    return letters_fit(chars, size, columns);
-}
-
 /* --- rows --- */
 
 /* One line, wrapped into as many rows as it needs. Bytes that no terminal shows become dots. */
@@ -44,7 +40,7 @@ static void add_line(Builder *builder, RowInk ink, SimTime time, uint32_t prompt
     Text *text = &builder->transcript->chars;
     uint32_t at = 0;
     do {
-        uint32_t part = transcript_wrap(chars + at, size - at, builder->columns);
+        uint32_t part = letters_fit(chars + at, size - at, builder->columns);
         TranscriptRow row = {.first = text->size, .size = part, .ink = ink, .time = time};
         row.prompt = at == 0 ? prompt : 0;
         for (uint32_t i = 0; i < part; i++) {
@@ -65,8 +61,7 @@ static void add_lines(Builder *builder, RowInk ink, const char *chars, uint32_t 
         const char *end = memchr(chars + at, '\n', size - at);
         uint32_t part = end ? (uint32_t)(end - chars) - at : size - at;
         uint32_t shown = part > 0 && chars[at + part - 1] == '\r' ? part - 1 : part;
-        if (lines++ < CONSOLE_REPLY_LINES)
-            add_line(builder, ink, SIM_TIME_NEVER, 0, chars + at, shown);
+        if (lines++ < REPLY_LINES) add_line(builder, ink, SIM_TIME_NEVER, 0, chars + at, shown);
         at += part + 1;
     }
 }
@@ -128,38 +123,14 @@ static bool add_failure(Builder *builder, TraceText reply, HostId host)
     return true;
 }
 
-static const ConsoleReply *known_reply(const UiState *ui, uint32_t call)
-{
-    if (!ui->console) return NULL;
-    const ConsoleReplies *replies = &ui->console->replies;
-    uint32_t at;
-    array_search(at, 0, replies->count, replies->items[at].call < call);
-    bool found = at < replies->count && replies->items[at].call == call;
-    return found ? &replies->items[at] : NULL;
-}
-
-static void add_reply(Builder *builder, TraceText command, uint64_t seq, const ConsoleReply *known)
+static void add_reply(Builder *builder, TraceText command, uint64_t seq)
 {
     TraceRecord record;
     trace_get(builder->model->trace, seq, &record);
     bool is_request = record.type == TRACE_REQUEST_ENDED;
     TraceText reply = is_request ? record.u.REQUEST_ENDED.reply : record.u.CALL_REPLIED.reply;
     HostId host = is_request ? record.u.REQUEST_ENDED.to : record.host;
-    if (known && known->end == CONSOLE_END_GIVEN_UP) {
-        add_sentence(builder, ROW_FAINT, "^C");
-    } else if (known && known->end == CONSOLE_END_SILENT) {
-        return;
-    } else if (add_failure(builder, reply, host)) {
-        return;
-    } else if (known && known->is_known) {
-        bool is_error = known->text.size > 7 && memcmp(known->text.chars, "(error)", 7) == 0;
-        add_lines(builder, is_error ? ROW_ERROR : ROW_REPLY, text_chars(&known->text),
-                  known->text.size);
-        if (known->more_lines > 0)
-            add_sentence(builder, ROW_FAINT, "... and %" PRIu32 " more lines", known->more_lines);
-    } else if (reply.size > 0) {
-        add_recorded(builder, command, reply);
-    }
+    if (!add_failure(builder, reply, host) && reply.size > 0) add_recorded(builder, command, reply);
 }
 
 /* --- calls --- */
@@ -184,18 +155,16 @@ static void add_call(Builder *builder, const TraceRecord *record)
     HostId host = is_request ? record->u.REQUEST_SENT.to : record->host;
     TraceText command = is_request ? record->u.REQUEST_SENT.command : record->u.CALL_SENT.command;
     uint64_t replied = take_pending(builder, call);
-    const ConsoleReply *known = known_reply(builder->ui, call);
-    if (known && known->end == CONSOLE_END_SENT_AGAIN) return;
     HostId selected = builder->ui->selected;
     if (is_request && selected != record->host)
         text_append(&line, "%s at ", panel_host(builder->model, record->host));
     if (selected != host) text_append(&line, "%s ", panel_host(builder->model, host));
     panel_address(builder->model, host, &line);
-    text_append(&line, known && known->in_multi ? "(TX)> " : "> ");
+    text_append(&line, "> ");
     uint32_t prompt = line.size;
     text_append_bytes(&line, command.chars, command.size);
     add_line(builder, ROW_PROMPT, record->time, prompt, text_chars(&line), line.size);
-    if (replied) add_reply(builder, command, replied, known);
+    if (replied) add_reply(builder, command, replied);
     text_deinit(&line);
     take_block(builder);
 }
@@ -225,11 +194,9 @@ void transcript_build(Transcript *transcript, const Model *model, const UiState 
     Builder builder = {.transcript = transcript, .model = model, .ui = ui};
     builder.columns = columns > 8 ? columns : 8;
     const RunIndex *index = ui->index;
-    uint64_t cleared = ui->console ? ui->console->cleared : 0;
     uint32_t i = index ? array_until(&index->calls, model->state.seq) : 0;
-    while (i-- > 0 && transcript->rows.count < CONSOLE_ROWS_MAX) {
+    while (i-- > 0 && transcript->rows.count < ROWS_MAX) {
         const IndexEntry *entry = &index->calls.items[i];
-        if (entry->seq <= cleared) break;
         bool fits =
             ui->selected == HOST_NONE || entry->host == ui->selected || entry->to == ui->selected;
         if (fits) add_entry(&builder, entry);

@@ -1,10 +1,10 @@
-/* transcript.h -- what was asked of a node and answered, as rows of a terminal; private to the
- * console. */
+/* transcript.h -- what was asked of a node and answered, as rows of a terminal; private to
+ * requests.c. */
 #ifndef PANELS_DOCK_TRANSCRIPT_H
 #define PANELS_DOCK_TRANSCRIPT_H
 
 #include "sim/base/resp.h"
-#include "viz/panels/dock/console.h"
+#include "viz/scene/scene.h"
 
 typedef enum RowInk { ROW_PROMPT, ROW_REPLY, ROW_ERROR, ROW_FAINT } RowInk;
 
@@ -29,8 +29,5 @@ void transcript_deinit(Transcript *transcript);
  * its end: an array has the elements that are there. Texts point into `reply`, which is not empty.
  */
 void transcript_read_plain(TraceText reply, RespValues *values);
-
-/* How many bytes of `chars` make the next row of so many characters, at least one. */
-uint32_t transcript_wrap(const char *chars, uint32_t size, uint32_t columns);
 
 #endif

@@ -1,0 +1,68 @@
+/* terminal.h -- the terminal of a run, for the window and the page (docs/internals/view.md §25).
+ *
+ * What it shows is read from the trace (viz/terminal). What the user enters becomes a line of Lua, and so a user
+ * action like any other.
+ *
+ *   terminal.c        its state, and a frame
+ *   terminal_run.c    entering lines
+ *   terminal_keys.c   the keyboard and the clipboard
+ *   terminal_mouse.c  the mouse */
+#ifndef APP_TERMINAL_H
+#define APP_TERMINAL_H
+
+#include "viz/draw/transform.h"
+#include "viz/scene/shard.h"
+#include "viz/sdl/input.h"
+
+#define APP_TERMINAL_TEXT_MAX 65536u /* bytes that can be entered at once */
+#define APP_TERMINAL_NO_ROW   UINT32_MAX
+
+typedef struct App App;                     /* viz/app/app.h */
+typedef struct TerminalModel TerminalModel; /* viz/terminal/terminal.h */
+typedef struct TerminalOptions TerminalOptions;
+
+/* terminal.c */
+void app_terminal_create(App *app);
+void app_terminal_destroy(App *app);
+void app_terminal_forget_run(App *app);      /* app->source is another run */
+TerminalModel *app_terminal_model(App *app); /* read up to the moment that is shown */
+TerminalOptions *app_terminal_options(App *app);
+
+/* Whether the live screen and the walkthrough have it beside the figure. The dashboard has it in a tab. */
+bool app_terminal_is_open(const App *app);
+void app_terminal_open(App *app); /* with the focus */
+void app_terminal_close(App *app);
+bool app_terminal_has_focus(const App *app); /* keys are text then, and not shortcuts */
+void app_terminal_focus(App *app, bool has_focus);
+
+/* The row of the model that is explained, or APP_TERMINAL_NO_ROW, and its node, or HOST_NONE. */
+void app_terminal_point(App *app, uint32_t row);
+uint32_t app_terminal_pointed_row(App *app);
+HostId app_terminal_pointed_host(App *app);
+/* Whether a click on a node inserts it into the line, and does not open its menu. */
+bool app_terminal_click_inserts(App *app, bool has_line);
+/* Inserts its ID at the cursor, or its address where the line needs one. False if the host is not a server. */
+bool app_terminal_insert_id(App *app, HostId host);
+void app_terminal_set_line(App *app, const char *text); /* at the prompt, which takes the focus */
+
+/* Appends the panel to app->list. `rect` is on the grid of the screen. It takes input only while frames draw it. */
+void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPalette *palette);
+
+/* terminal_run.c */
+/* Enters one or more lines at the moment that is shown. On false, app_terminal_notice has the reason. */
+bool app_terminal_submit(App *app, const char *text);
+void app_terminal_interrupt(App *app); /* Ctrl+C */
+void app_terminal_end_input(App *app); /* Ctrl+D */
+/* Lines that wait for a replay, or "". They are echoed behind the prompt meanwhile. */
+const char *app_terminal_pending(const App *app);
+/* Carries out LIVE_TERMINAL: enters those lines at the end of the run. */
+void app_terminal_flush(App *app);
+const char *app_terminal_notice(const App *app); /* plain text, or "" */
+
+/* terminal_keys.c: each returns false if the input is not for the terminal. */
+bool app_terminal_input(App *app, const Input *input);
+bool app_terminal_paste(App *app, const char *text);
+/* Appends what the user has copied since the last call. */
+bool app_terminal_take_copied(App *app, Text *text);
+
+#endif
