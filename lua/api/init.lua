@@ -27,7 +27,7 @@ local MODULES = {
 }
 -- These are loaded when one of their functions is first called, because most runs need few of them.
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
-  { "real_clients", "real_clients", "drop_reply" } }
+  { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" } }
 local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
 local DEFERRED_METHODS = { -- of clusters
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
@@ -40,7 +40,7 @@ local DEFERRED_METHODS = { -- of clusters
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
   lab = true, goal = true,
   beat = true, backstage = true, branch = true, figure = true, takeaway = true, about = true, knob = true, challenge = true,
-  drop_message = true, delay_message = true, real_clients = true, drop_reply = true }
+  drop_message = true, delay_message = true, real_clients = true, drop_reply = true, terminal = true }
 
 local UNAVAILABLE = {
   os = "scenarios cannot access the operating system; now() returns the virtual time",

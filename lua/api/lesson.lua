@@ -161,8 +161,6 @@ local function actors_of(kind, options)
   return hosts, nodes
 end
 
-local is_sampling = false -- heartbeats or load are being recorded
-
 ---@param kind table
 ---@param nodes integer[]
 ---@param cells table<string, any[]>
@@ -170,8 +168,8 @@ local function watch(kind, nodes, cells)
   local keys = tables.filter(cells.keys or {}, function(key) return not key:find "{%d+%.%.%d+}" end)
   local slot = kind.watch == "slot" and (cells.slot and cells.slot[1] or cells.keys and cells.keys[1] and keyslot.slot_of(cells.keys[1])) or nil
   local heartbeats, load = kind.watch == "heartbeats", kind.watch == "load"
-  if keys[1] or slot or heartbeats or load or is_sampling then core.watch(table.concat(keys, "\n"), slot, nodes, heartbeats, load) end
-  is_sampling = heartbeats or load
+  if keys[1] or slot or heartbeats or load or registry.is_sampling then core.watch(table.concat(keys, "\n"), slot, nodes, heartbeats, load) end
+  registry.is_sampling = heartbeats or load
 end
 
 ---Appends what the node's disk holds now: its data file, which of the keys are in it, and the number of slots in nodes.conf.

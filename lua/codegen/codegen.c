@@ -189,6 +189,7 @@ static void draft_deinit(ScriptWriter *writer)
     array_deinit(NULL, &writer->moves);
     array_deinit(NULL, &writer->zone_links);
     array_deinit(NULL, &writer->zones);
+    array_deinit(NULL, &writer->typed_conns);
 }
 
 bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngine *scripts,

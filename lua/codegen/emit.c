@@ -184,6 +184,10 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     Command command;
     recording_command(&writer->recording, index, &command, &texts);
     writer->now = command.time;
+    if (typed_skips(writer, index, &command)) {
+        text_deinit(&texts);
+        return;
+    }
     switch (command.kind) {
     case CMD_HOST_ADD: emit_nodes(writer, index); break;
     case CMD_NET_PROFILE:

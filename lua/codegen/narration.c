@@ -148,6 +148,11 @@ void emit_note(ScriptWriter *writer, uint32_t index, const Command *command)
     if (type == TRACE_SETTINGS) return;                /* the beats record them again */
     if (type == TRACE_PREDICTED) return;               /* the audience predicts anew */
     if (type == TRACE_BACKSTAGE && index == 0) return; /* every lesson begins with it */
+    if (type == TRACE_LAB) return; /* a trace does not store the checks of goals */
+    if (type == TRACE_TERMINAL) {
+        emit_typed(writer, index, command);
+        return;
+    }
     if (type == TRACE_OUTCOME) {
         tell_reveal(writer, index, command);
         return;

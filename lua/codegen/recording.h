@@ -8,7 +8,7 @@
  *   request.c   what a request is about      external.c   clients outside, request by request
  *   traffic.c   an application's requests    moves.c     slots that went by the hands of redis-cli
  *   like.c      clusters that are like a real one
- *   lesson.c    beat, figure, takeaway, ...
+ *   lesson.c    beat, figure, takeaway, ...    terminal.c  typed lines
  *   recording.c reads commands and records    codegen.c    the whole text, with its waits
  *   connections.c  numbers of connections    resimulate.c  replies that a trace does not store */
 #ifndef CODEGEN_RECORDING_H

@@ -55,8 +55,9 @@ typedef struct ScriptWriter {
     /* Qualities of paths that wait for the cluster whose options they are. */
     NetProfile link;
     bool has_link;
-    ARRAY_OF(uint32_t) zone_links; /* commands */
-    ARRAY_OF(WriterZone) zones;    /* of all nodes so far */
+    ARRAY_OF(uint32_t) zone_links;  /* commands */
+    ARRAY_OF(WriterZone) zones;     /* of all nodes so far */
+    ARRAY_OF(uint32_t) typed_conns; /* open connections of the terminal */
 } ScriptWriter;
 
 /* Begins a line at this time: what is appended to draft->text until writer_end is its text. */
@@ -92,6 +93,9 @@ void line_lesson(ScriptWriter *writer, uint32_t index, const Command *command);
 /* If the command after `index` is a note of this TraceType: decodes it, and marks it as written. */
 bool narration_take_next(ScriptWriter *writer, uint32_t index, uint32_t type, Command *next,
                          Text *texts);
+/* Whether a typed line has caused this command, which is then not written. */
+bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command);
+void emit_typed(ScriptWriter *writer, uint32_t index, const Command *command); /* a TERMINAL note */
 void emit_external(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_call(ScriptWriter *writer, uint32_t index, const Command *command);
 /* "c:reshard { slots = "100-199", to = c.n4", open for more options; of one slot "c:move_slot(100, c.n4" */

@@ -3,7 +3,7 @@
 #include "lua/host/host.h"
 
 #include "sim/analysis/branch/losses.h"
-#include "sim/base/resp.h"
+#include "sim/base/resp_output.h"
 #include "sim/world/credentials.h"
 #include "sim/world/databases.h"
 #include "sim/world/messages.h"
@@ -11,7 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-typedef enum ReplyForm { FORM_VALUE, FORM_CLI } ReplyForm;
+#define OUTPUT_MAX       (8U << 20)  /* bytes of a reply that the terminal gets as text */
+#define OUTPUT_VALUE_MAX (64U << 10) /* and as a value */
+
+typedef enum ReplyForm { FORM_VALUE, FORM_CLI, FORM_TERMINAL, FORM_PIPE, FORM_COUNT } ReplyForm;
 
 /* --- replies as Lua values: nil inside an array is false, maps are tables by their keys --- */
 
@@ -60,6 +63,21 @@ static void push_value(lua_State *L, const RespValues *values, uint32_t index)
     }
 }
 
+/* Pushes the value of a reply (nil if it is large), its output, and whether that was cut. */
+static void push_output(lua_State *L, RespValues *values, uint32_t size, ReplyForm form)
+{
+    Text *text = host_scratch(L);
+    Slice *root = &values->items[0].text;
+    if (root->size > OUTPUT_MAX) root->size = OUTPUT_MAX + 1;
+    resp_cli_output(host_text(L, 2), values, form == FORM_PIPE ? RESP_TO_PIPE : RESP_TO_TERMINAL,
+                    text);
+    if (root->size > OUTPUT_VALUE_MAX) root->size = OUTPUT_VALUE_MAX;
+    if (size <= OUTPUT_VALUE_MAX || values->items[0].kind == RESP_ERROR) push_value(L, values, 0);
+    else lua_pushnil(L);
+    lua_pushlstring(L, text_chars(text), text->size < OUTPUT_MAX ? text->size : OUTPUT_MAX);
+    lua_pushboolean(L, text->size > OUTPUT_MAX);
+}
+
 /* Pushes "done" or "error" and the reply; returns how many values. */
 static int push_reply(lua_State *L, uint32_t call, ReplyForm form)
 {
@@ -72,16 +90,19 @@ static int push_reply(lua_State *L, uint32_t call, ReplyForm form)
         return 1;
     }
     bool is_error = values.items[0].kind == RESP_ERROR;
-    lua_pushstring(L, is_error && form == FORM_VALUE ? "error" : "done");
+    int top = lua_gettop(L);
+    lua_pushstring(L, is_error && form != FORM_CLI ? "error" : "done");
     if (form == FORM_CLI) {
         resp_cli_reply(lua_tostring(L, 2), &values, &text); /* the arguments of l_call are here */
         lua_pushlstring(L, text_chars(&text), text.size);
-    } else {
+    } else if (form == FORM_VALUE) {
         push_value(L, &values, 0);
+    } else {
+        push_output(L, &values, used, form);
     }
     text_deinit(&text);
     array_deinit(NULL, &values);
-    return 2;
+    return lua_gettop(L) - top;
 }
 
 /* --- calls --- */
@@ -104,16 +125,22 @@ static int push_outcome(lua_State *L, uint32_t call, ReplyForm form)
 static int after_call(lua_State *L, int status, lua_KContext context)
 {
     (void)status;
-    uint32_t call = (uint32_t)(context >> 1);
-    int values = push_outcome(L, call, context & 1 ? FORM_CLI : FORM_VALUE);
+    uint32_t call = (uint32_t)(context / FORM_COUNT);
+    int values = push_outcome(L, call, (ReplyForm)(context % FORM_COUNT));
     sim_forget_call(host_of(L)->sim, call);
     return values;
+}
+
+static ReplyForm form_of(lua_State *L, int arg)
+{
+    if (lua_type(L, arg) != LUA_TSTRING) return lua_toboolean(L, arg) ? FORM_CLI : FORM_VALUE;
+    return slice_is(host_text(L, arg), "raw") ? FORM_PIPE : FORM_TERMINAL;
 }
 
 /* core.call(limit, line, host, connection, cli, trusted, workload): waits for the reply, at most so
  * long; on a connection of its own when that is nil, or by the library of a workload. Returns "done"
  * and the reply, "error" and its text, "refused", "lost" or "late"; with cli true "done" and what
- * redis-cli prints. */
+ * redis-cli prints. With cli "terminal" or "raw", the status is followed by the results of push_output. */
 static int l_call(lua_State *L)
 {
     Script *script = host_of(L);
@@ -138,7 +165,7 @@ static int l_call(lua_State *L)
     task->time = limit;
     task->call = call;
     task->order = ++script->orders;
-    lua_KContext context = ((lua_KContext)call << 1) | (lua_toboolean(L, 5) ? 1 : 0);
+    lua_KContext context = (lua_KContext)call * FORM_COUNT + (lua_KContext)form_of(L, 5);
     return lua_yieldk(L, 0, context, after_call);
 }
 

@@ -35,7 +35,7 @@ static bool is_traffic(TraceType type)
         TRACE_WRITE_ENDED, TRACE_READ_ENDED,     TRACE_WRITES_ENDED, TRACE_REDIRECTED,
         TRACE_CLIENT_MAP,  TRACE_CONN_OPENED,    TRACE_CONN_ENDED,   TRACE_LOGGED,
         TRACE_SAY,         TRACE_STEP,           TRACE_TITLE,        TRACE_EXPECT,
-        TRACE_REPORT,      TRACE_REPLICA_BEHIND, TRACE_REAL_REPLIES};
+        TRACE_REPORT,      TRACE_REPLICA_BEHIND, TRACE_REAL_REPLIES, TRACE_TERMINAL};
     for (size_t i = 0; i < ARRAY_LENGTH(types); i++)
         if (types[i] == type) return true;
     return trace_type_level(type) > 1 || trace_type_is_watched(type);

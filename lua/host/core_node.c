@@ -639,7 +639,7 @@ static int l_text(lua_State *L)
     return 1;
 }
 
-/* core.log(host) -> its log so far */
+/* core.log(host [, lines to skip]) -> its log so far, and the number of all its lines */
 static int l_log(lua_State *L)
 {
     Error err = {{0}};
@@ -648,10 +648,11 @@ static int l_log(lua_State *L)
     if (!sim_keep_logs(sim, &err))
         return host_error(L, "log: the run cannot be replayed for its logs: %s", err.text);
     const ServerLog *log = sim_host_log(sim, host);
-    Slice lines = log ? serverlog_since(log, 0) : slice_of("");
+    Slice lines = log ? serverlog_since(log, (uint64_t)luaL_optinteger(L, 2, 0)) : slice_of("");
     host_charge_query(L, lines.size, STEPS_MAX / 4 / HOSTS_MAX);
     lua_pushlstring(L, lines.chars, lines.size);
-    return 1;
+    lua_pushinteger(L, log ? (lua_Integer)serverlog_count(log) : 0);
+    return 2;
 }
 
 /* core.first_cluster(handle): the one that lines given by hand call c */

@@ -26,6 +26,7 @@
  *   core_lesson.c     beats and figures        reply.c         replies as redis-cli prints them
  *   core_explain.c    the diagnosis            core_state.c    single values of the nodes' state
  *   core_text.c       texts with many parts    core_audit.c    the writes of real clients
+ *   core_terminal.c   the task, command lines and patterns of the terminal
  *
  * A task, which scripts call a process, is a coroutine that waits for a time, for something to
  * happen, or for the reply of a call. At one virtual time all events of the simulator come first,
@@ -70,7 +71,7 @@ typedef enum WaitKind {
 } WaitKind;
 
 /* Who a task runs for: the script goes on until all but the background ones have ended. */
-typedef enum TaskKind { TASK_MAIN, TASK_SPAWNED, TASK_BACKGROUND } TaskKind;
+typedef enum TaskKind { TASK_MAIN, TASK_SPAWNED, TASK_BACKGROUND, TASK_TERMINAL } TaskKind;
 
 typedef struct Task {
     lua_State *thread;
@@ -82,9 +83,11 @@ typedef struct Task {
     uint32_t call;
     uint64_t second; /* the last one in which it waited, and how often in it */
     uint32_t waits;
-    int arguments;       /* values on its stack for the first resume */
-    int line;            /* of the script, where it was made: the place of errors that have none */
-    bool by_hand;        /* a line given by hand made it: it outlives the script */
+    int arguments; /* values on its stack for the first resume */
+    int line;      /* of the script, where it was made: the place of errors that have none */
+    bool by_hand;  /* a line given by hand made it: it outlives the script */
+    bool
+        acts_for_script; /* the terminal runs a line of the script, which is no change by the user */
     uint32_t operations; /* of redis-cli or another operator, that it is in the middle of */
     Poll poll;
 } Task;
@@ -300,7 +303,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_measure_functions[], core_twin_functions[], core_drill_functions[], core_grade_functions[],
     core_invariant_functions[], core_nemesis_functions[], core_warnings_functions[],
     core_lesson_functions[], core_try_functions[], core_explain_functions[], core_poll_functions[],
-    core_text_functions[], core_control_functions[], reply_functions[];
+    core_text_functions[], core_control_functions[], core_terminal_functions[], reply_functions[];
 /* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[];

@@ -4,6 +4,7 @@
 #include "lua/syntax/autocorrect.h"
 #include "sim/base/scan.h"
 #include "sim/twin/settings.h"
+#include "sim/world/terminal.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -104,10 +105,24 @@ Slice host_text(lua_State *L, int arg)
     return (Slice){chars, (uint32_t)size};
 }
 
+static bool is_typed(lua_State *L, const Command *command)
+{
+    const Script *script = host_of(L);
+    return L != script->L && script->current < script->tasks.count &&
+           script->tasks.items[script->current].kind == TASK_TERMINAL &&
+           command->kind != CMD_NOTE && command->text2.size == 0;
+}
+
 bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err)
 {
     host_charge(L, COMMAND_STEPS + command->text.size);
     Script *script = host_of(L);
+    Command typed;
+    if (is_typed(L, command)) {
+        typed = *command;
+        typed.text2 = slice_of(COMMAND_TYPED);
+        command = &typed;
+    }
     if (script->by_hand) return script_submit(script, command, number, err);
     if (host_omits_command(L, command) || host_skips_fault(script, command)) return true;
     return sim_submit(script->sim, command, number, err);

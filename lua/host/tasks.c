@@ -258,7 +258,7 @@ static void resume(Script *script, uint32_t index)
     if (!script->round.is_suspended) script->steps = 0;
     script->round.is_suspended = false;
     script->is_inside = true;
-    script->by_hand = task->by_hand;
+    script->by_hand = task->by_hand && !task->acts_for_script;
     poll_begin_turn(task);
     int status = lua_resume(thread, NULL, arguments, &results);
     if (!script->round.is_suspended) poll_end_turn(script, &script->tasks.items[index]);
@@ -442,6 +442,14 @@ static bool is_finished(const Script *script)
     return true;
 }
 
+/* The terminal has none at a prompt, or with a blocked command that the finished script has left. */
+static bool has_work(const Script *script)
+{
+    const Task *task = script->tasks.items;
+    if (script->tasks.count != 1 || task->kind != TASK_TERMINAL) return script->tasks.count > 0;
+    return task->time != SIM_TIME_NEVER && (!task->acts_for_script || script_is_changed(script));
+}
+
 static bool begin_function(Script *script, int *reference)
 {
     lua_rawgeti(script->L, LUA_REGISTRYINDEX, *reference);
@@ -513,7 +521,7 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
         if (is_ending && begin_end(script)) continue;
         if (is_ending) host_end_script(script);
         bool is_over = is_ending || script->change.is_paused;
-        if (script->tasks.count == 0) return SCRIPT_FINISHED;
+        if (!has_work(script)) return SCRIPT_FINISHED;
         if (!noticed && sim_now(script->sim) >= until)
             return is_over ? SCRIPT_FINISHED : SCRIPT_RUNNING;
         if (!run_events(script, until)) return SCRIPT_RUNNING;

@@ -8,6 +8,9 @@ static void write_chunk(const Script *script, const char *line, Text *chunk)
 {
     if (script->cluster && script->cluster_name[0])
         text_append(chunk, "local %s = ... ", script->cluster_name);
+    /* The view enters typed lines in this form, also if the scenario has its own `terminal`. */
+    if (strncmp(line, "terminal(", 9) == 0)
+        text_append(chunk, "local terminal = select(2, ...).terminal ");
     text_append(chunk, "%s", line);
 }
 
@@ -44,7 +47,10 @@ static int call_chunk(lua_State *L)
     if (luaL_loadbufferx(L, chunk->chars, chunk->size, "=command", "t") != LUA_OK)
         return lua_error(L);
     lua_rawgeti(L, LUA_REGISTRYINDEX, host_of(L)->cluster);
-    lua_call(L, 1, 0);
+    api_push_require(L);
+    lua_pushliteral(L, "init");
+    lua_call(L, 1, 1); /* the built-in globals */
+    lua_call(L, 2, 0);
     return 0;
 }
 

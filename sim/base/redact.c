@@ -1,6 +1,7 @@
 /* redact.c -- see redact.h. */
 #include "sim/base/redact.h"
 
+#include "sim/base/redact_typed.h"
 #include "sim/base/resp.h"
 #include "sim/base/scan.h"
 
@@ -249,4 +250,13 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
         return;
     }
     redact_text(out, (Scanner){.text = word, .is_script = true});
+}
+
+bool redact_typed(Text *out, Slice line)
+{
+    uint32_t start = out->size;
+    if (redact_request(out, line)) return true;
+    text_cut(out, start);
+    redact_text(out, (Scanner){.text = line, .is_script = true});
+    return !slice_equal(line, (Slice){text_chars(out) + start, out->size - start});
 }

@@ -1,6 +1,6 @@
 /* resp_cli.c -- replies as redis-cli prints them on a terminal (redis-cli.c: cliFormatReplyTTY,
  * cliFormatReplyRaw). */
-#include "sim/base/resp.h"
+#include "sim/base/resp_output.h"
 
 #include "sim/base/assert.h"
 
@@ -156,8 +156,9 @@ static void append_raw(Text *out, const RespValues *values, uint32_t index)
     case RESP_SET:
     case RESP_PUSH:
         for (uint32_t i = 0, child = index + 1; i < children; i++) {
-            if (i > 0) text_append(out, "\n");
+            if (i > 0) text_append(out, value->kind == RESP_MAP && i % 2 == 1 ? " " : "\n");
             append_raw(out, values, child);
+            if (values->items[child].kind == RESP_ERROR) text_append(out, "\n");
             child = values->items[child].next;
         }
         break;
@@ -170,20 +171,32 @@ static void append_raw(Text *out, const RespValues *values, uint32_t index)
     }
 }
 
-void resp_cli_reply(const char *line, const RespValues *values, Text *out)
+static bool is_verbatim(Slice line)
 {
     Slices words = {0};
     Text scratch = {0};
-    Slice chars = {line, (uint32_t)strlen(line)};
-    bool is_split = resp_split_line(chars, &words, &scratch, NULL);
-    if (is_split && is_raw(&words)) {
-        append_raw(out, values, 0);
-        text_append(out, "\n");
-    } else {
-        resp_cli_text(values, out);
-    }
+    bool is = resp_split_line(line, &words, &scratch, NULL) && is_raw(&words);
     array_deinit(NULL, &words);
     text_deinit(&scratch);
+    return is;
+}
+
+void resp_cli_reply(const char *line, const RespValues *values, Text *out)
+{
+    resp_cli_output(slice_of(line), values, RESP_TO_TERMINAL, out);
+    if (values->items[0].kind != RESP_ERROR && is_verbatim(slice_of(line))) text_append(out, "\n");
+}
+
+void resp_cli_output(Slice line, const RespValues *values, RespOutput output, Text *out)
+{
+    bool verbatim = is_verbatim(line);
+    if (!verbatim && output == RESP_TO_TERMINAL) {
+        resp_cli_text(values, out);
+        return;
+    }
+    append_raw(out, values, 0);
+    if (values->items[0].kind == RESP_ERROR) text_append(out, "\n");
+    if (!verbatim) text_append(out, "\n");
 }
 
 /* --- texts in which a script shows what redis-cli prints --- */

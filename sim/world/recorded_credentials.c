@@ -1,9 +1,10 @@
 /* recorded_credentials.c -- see recorded_credentials.h. */
 #include "sim/world/recorded_credentials.h"
 
-#include "sim/base/redact.h"
+#include "sim/base/redact_typed.h"
 #include "sim/base/resp.h"
 #include "sim/config/conffile.h"
+#include "sim/trace/record.h"
 #include "sim/world/command.h"
 
 /* A request of which only the beginning has arrived. */
@@ -80,6 +81,10 @@ static bool search_command(Search *search, const Command *command)
 {
     CommandKind kind = command->kind;
     if (kind == CMD_HOST_ADD || kind == CMD_WRITE_CONF) return search_conf(search, command->text);
+    if (kind == CMD_NOTE && command->u.note.type == TRACE_TERMINAL) {
+        text_clear(&search->scratch);
+        return slice_is(command->text, "input") && redact_typed(&search->scratch, command->text2);
+    }
     if (kind == CMD_GATE_SEND) return search_stream(search, command->u.number, command->text);
     return (kind == CMD_CALL || kind == CMD_CONN_CALL || kind == CMD_CLIENT_CALL) &&
            search_line(search, command->text);

@@ -55,6 +55,8 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->requests);
     array_deinit(NULL, &narrator->lesson.choices);
     array_deinit(NULL, &narrator->lesson.takeaways);
+    text_deinit(&narrator->terminal.prompt);
+    text_deinit(&narrator->terminal.line);
     faults_deinit(&narrator->faults);
     migrations_deinit(&narrator->migrations);
     state_deinit(&narrator->state);
@@ -388,6 +390,7 @@ void narrator_read(Narrator *narrator)
 void narrator_finish(Narrator *narrator)
 {
     narrator_read(narrator);
+    narrator_end_terminal_line(narrator);
     narrator_flush(narrator);
     narrator_answer(narrator);
     narrator_end_lesson(narrator);

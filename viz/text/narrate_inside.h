@@ -17,6 +17,7 @@ typedef enum BlockKind {
     BLOCK_STEP,
     BLOCK_SAY,
     BLOCK_ASK,
+    BLOCK_TERMINAL,
     BLOCK_EVENTS
 } BlockKind;
 
@@ -33,6 +34,13 @@ typedef struct LessonNarration {
     ARRAY_OF(ReaderChoice) choices;
     ARRAY_OF(uint64_t) takeaways; /* records, for the end */
 } LessonNarration;
+
+typedef struct TerminalNarration {
+    Text prompt, line;      /* the last prompt, and output that lacks its line feed */
+    bool is_note, is_error; /* the section */
+    bool has_password;      /* the last input; an error may repeat it */
+    bool is_calling;        /* the transcript already shows the present requests */
+} TerminalNarration;
 
 struct Narrator {
     const Trace *trace;
@@ -56,6 +64,7 @@ struct Narrator {
     bool is_story_only;
     ARRAY_OF(FailoverRequest) requests; /* by host: its last CLUSTER FAILOVER */
     BlockKind block;
+    TerminalNarration terminal;
     LessonNarration lesson; /* used if Printer.is_lesson */
 };
 
@@ -107,6 +116,10 @@ void narrator_lab(Narrator *narrator, const TraceRecord *record); /* narrate_lab
 bool narrator_lesson(Narrator *narrator, const TraceRecord *record);
 /* The takeaways. */
 void narrator_end_lesson(Narrator *narrator);
+
+/* narrate_terminal.c: true when the record needs no further narration. */
+bool narrator_terminal(Narrator *narrator, const TraceRecord *record);
+void narrator_end_terminal_line(Narrator *narrator);
 
 /* Begins a block: an empty line if the one before was of another kind. */
 void narrator_begin(Narrator *narrator, BlockKind block);

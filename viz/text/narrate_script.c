@@ -160,6 +160,7 @@ static void tell_report(Narrator *narrator, const TraceRecord *record)
 bool narrator_story(Narrator *narrator, const TraceRecord *record)
 {
     if (narrator_lesson(narrator, record)) return true;
+    if (narrator_terminal(narrator, record)) return true;
     bool is_outcome = record->type == TRACE_OUTCOME;
     if ((record->type < TRACE_TITLE || record->type > TRACE_COMMAND) && !is_outcome) return false;
     if (record->type == TRACE_COMMAND) return true;

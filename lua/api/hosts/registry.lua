@@ -21,6 +21,7 @@ registry.zone_lists = {} -- result of c:zone(name) -> { name, count }; as a side
 registry.members = {} -- cluster -> { nodes = list, names = name -> node, replicas = for create }
 registry.cluster_count = 0
 registry.first_cluster = nil -- the cluster of drills and of interactive commands
+registry.is_sampling = false -- a figure watches heartbeats or load, which the next core.watch would end
 
 registry.Cluster = object.class("cluster")
 

@@ -28,7 +28,7 @@ function node_methods.conf(self) return core.text("conf", registry.self_host(sel
 
 ---@param self Node
 ---@return string
-function node_methods.log(self) return core.log(registry.self_host(self, "log")) end
+function node_methods.log(self) return (core.log(registry.self_host(self, "log"))) end
 
 ---@param self Node
 ---@return table<string, string|number>

@@ -1,0 +1,177 @@
+-- redis-cli and valkey-cli: one command, or a prompt (redis-cli.c: noninteractive, repl).
+local core = require "core"
+local duration, errors = require "base.duration", require "base.errors"
+local resp, tables = require "base.resp", require "base.tables"
+local addresses, client, limits = require "terminal.addresses", require "terminal.client", require "terminal.limits"
+local options, words = require "terminal.options", require "terminal.words"
+local format = string.format
+
+local cli = {}
+local WARNING = "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n"
+local HELP = [[
+This is the prompt of redis-cli. Examples:
+  set greeting hello
+  cluster nodes
+  cluster help
+connect HOST PORT changes the node.
+exit returns to the shell.]]
+local SUBSCRIPTIONS = { SUBSCRIBE = true, PSUBSCRIBE = true, SSUBSCRIBE = true }
+local MESSAGE_TIME = 1000 -- ns to print one, so that a burst does not use up the steps of one moment
+
+local function print_messages(state)
+  local process = state.process
+  while not process.is_interrupted and not process.is_closed() do
+    local status, message = core.next_message(state.conn)
+    if status == "none" then
+      core.pause(duration.SECOND)
+    elseif status == "overflow" then
+      process.note("%d messages came too fast and were dropped.", message)
+    elseif status == "done" then
+      message = tables.map(message, function(part) return type(part) == "string" and errors.shortened(part, limits.piece_bytes) or part or "" end)
+      process.write((state.format == "raw" and table.concat(message, "\n") or tostring(core.marked(message, resp.Reply))) .. "\n")
+      core.sleep(MESSAGE_TIME)
+    else
+      return process.warn(client.CLOSED)
+    end
+  end
+end
+
+-- A call has one reply, so each channel gets a request of its own, unless the server will refuse the command.
+local function subscriptions_of(request)
+  local list = {}
+  for i = 2, #request.words do
+    list[i - 1] = client.request { request.words[1], request.words[i] }
+    if list[i - 1].slot ~= request.slot or i > limits.repeats then return { request } end
+  end
+  return list
+end
+
+local function subscribe(state, request)
+  local process = state.process
+  process.section "plain"
+  if state.format ~= "raw" then process.write "Reading messages... (press Ctrl-C to quit)\n" end
+  for _, each in ipairs(subscriptions_of(request)) do
+    local reply = client.send(state, each)
+    if not reply or reply.error then return reply end
+  end
+  process.block(print_messages, state)
+  client.disconnect(state)
+  if not state.is_interactive or not process.is_interrupted then return nil end
+  process.is_interrupted = false -- Ctrl-C ends only the subscription
+  client.connect(state)
+end
+
+-- Returns the last reply; nil after a failure.
+local function issue(state, arguments, count)
+  local process, request, reply = state.process, client.request(arguments), {}
+  if request.name == "HELP" or request.name == "?" then return reply, process.note(HELP) end
+  if SUBSCRIPTIONS[request.name] and #arguments > 1 and not state.in_multi then return subscribe(state, request) end
+  if count > limits.repeats then return process.note("This terminal repeats a command at most %d times.", limits.repeats) end
+  for _ = 1, count < 0 and limits.repeats or count do
+    reply = client.send(state, request)
+    if not reply or process.is_closed() then return reply end
+    if state.options.interval then process.sleep(state.options.interval) end
+  end
+  if count < 0 then process.note("Stopped after %d repetitions.", limits.repeats) end
+  if request.name == "MONITOR" and not reply.error then
+    process.note "This terminal does not show the stream of MONITOR; INFO commandstats counts the commands of a node."
+    client.connect(state)
+  end
+  return reply
+end
+
+-- The note for a line that was meant for the shell, or that still has a placeholder.
+local function advice_for(state, line, arguments, reply)
+  local shell = require "terminal.shell" -- which requires this module
+  local program, filter = state.options.program, line:match "^.*|(.*)"
+  if state.is_interactive and (shell.is_program(line) or arguments[1] == "--cluster") then
+    return format("This is the prompt of %s, and that line is for the shell; type exit first.", program)
+  end
+  if state.is_interactive and filter and (reply.error or tables.index_of(arguments, "|")) and shell.is_program(filter) then
+    return format("Only the shell has pipes; type exit, and then put %s %s before this line.", program, addresses.example(state.node).options)
+  end
+  if not reply.error then return nil end
+  local option = not state.is_interactive and tables.find(arguments, function(word) return word:find "^%-[chpa]$" end)
+  if option then return format("Options such as %s must come before the command.", option) end
+  return words.placeholder(line, line:find("<", 1, true) or 1)
+end
+
+local function issue_typed(state, line, arguments, count)
+  local process, start = state.process, core.now()
+  local reply = issue(state, arguments, count)
+  local elapsed = (core.now() - start) / duration.SECOND
+  process.section "plain"
+  if state.is_interactive and elapsed >= 0.5 and state.format ~= "raw" then process.write(format("(%.2fs)\n", elapsed)) end
+  local advice = advice_for(state, line, arguments, reply or {})
+  if advice then process.note(advice) end
+  return reply
+end
+
+local function prompt_of(state)
+  if not state.conn then return "not connected> " end
+  return format("%s%s%s> ", addresses.text(state.host, state.port), state.selected ~= 0 and format("[%d]", state.selected) or "",
+    state.in_multi and "(TX)" or "")
+end
+
+-- True if the line ends the program.
+local function interpret(state, line)
+  local process, arguments = state.process, core.split_line(line)
+  if not arguments then
+    process.warn "Invalid argument(s)\n"
+    return process.note "A quote is not closed, or no space follows it."
+  end
+  if #arguments == 0 then return false end
+  local name = arguments[1]:lower()
+  local count = #arguments > 1 and name:find "^[+-]?%d+$" and tonumber(table.remove(arguments, 1)) or 1
+  if name == "quit" or name == "exit" then return true end
+  if count <= 0 then
+    process.warn(format("Invalid %s repeat command option value.\n", state.options.program))
+  elseif name == "clear" and #arguments == 1 then
+    process.record "clear"
+  elseif name == "connect" and #arguments == 3 then
+    state.host, state.port = arguments[2], options.port(arguments[3]) or 0
+    client.connect(state)
+  else
+    issue_typed(state, line, arguments, count)
+  end
+end
+
+local function converse(state)
+  local process, command = state.process, state.options.command
+  if not state.is_interactive then return issue_typed(state, table.concat(command, " "), command, state.options.repeats or 1) and 0 or 1 end
+  client.connect(state)
+  while true do
+    local typed = process.read(prompt_of(state), "cli")
+    if not typed then return 0 end
+    local line = words.corrected(typed)
+    if line ~= typed then process.note(words.CORRECTED) end
+    local after_prompt = line:sub(1, 60):match "^%s*[%w.]+:%d+> ()" or line:sub(1, 60):match "^%s*redis [%w.]+:%d+> ()"
+    if interpret(state, line:sub(after_prompt or 1)) then return 0 end
+  end
+end
+
+---@param process table
+---@param arguments string[]
+---@return integer? status
+function cli.run(process, arguments)
+  local parsed, problem, real = options.parse(arguments)
+  if not parsed then
+    if real then process.warn(real .. "\n") end
+    process.note(problem)
+    return 1
+  end
+  if parsed.help and not parsed.tool then return process.note((options.HELP:gsub("redis%-cli", parsed.program))) end
+  if parsed.password and not parsed.omits_warning then process.warn(WARNING) end
+  if parsed.tool then
+    local tool_words = parsed.help and { "help" } or parsed.tool
+    process.tool = tool_words[1]
+    return require("terminal.tool").run(process, tool_words, parsed)
+  end
+  local state = client.new(process, parsed)
+  local ok, result = pcall(converse, state)
+  client.disconnect(state)
+  if not ok then error(result, 0) end
+  return result
+end
+
+return cli

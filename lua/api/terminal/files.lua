@@ -1,0 +1,86 @@
+-- The files of the nodes. Each node has a folder, named by its port or its name; no file of the host is ever read.
+local core = require "core"
+local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
+local registry = require "hosts.registry"
+local addresses, transcript = require "terminal.addresses", require "terminal.transcript"
+local refuse = require("terminal.process").refuse
+
+local files = {}
+local FOLLOW_INTERVAL = 100 * duration.MILLISECOND
+local NAMES = { "nodes.conf", "redis.conf", "redis.log" }
+
+---Reads 7000/redis.conf, ./n1/valkey.log, /var/log/redis-7000.log and the like.
+---@param path string
+---@return string? folder
+---@return string? name one of NAMES
+function files.split(path)
+  local stem, extension = path:sub(-100):match "^(.*)%.(%a+)$"
+  if extension ~= "log" and extension ~= "conf" then return nil end
+  local folder, base = stem:match "([^/]*)/([^/]*)$"
+  base = base or stem
+  if base ~= "redis" and base ~= "valkey" and base ~= "nodes" then folder = base:match "^%a+[-_](.+)" or base end
+  if not folder or not folder:find "^[%w_\x80-\xff]+$" then return nil end
+  return folder, extension == "log" and "redis.log" or base:find "^nodes" and "nodes.conf" or "redis.conf"
+end
+
+---@param folder string?
+---@return Node?
+function files.owner(folder)
+  local nodes = folder and addresses.in_folder(folder) or {}
+  if #nodes > 1 then refuse("%d nodes have port %s; use the name of one as the folder, as in %s/redis.conf.", #nodes, folder, nodes[1]) end
+  return nodes[1]
+end
+
+---@param process table
+---@param arguments string[]
+function files.list(process, arguments)
+  local path, names = arguments[#arguments], NAMES
+  if #arguments == 1 or path:find "^%-" or path == "." then
+    names = tables.map(addresses.nodes(), addresses.folder)
+  elseif not files.owner(path:sub(-100):match "([^/]+)/?$") then
+    refuse("There is no folder %s; ls lists one for each node.", errors.shown(path))
+  end
+  process.write(table.concat(names, process.is_piped and "\n" or "  ") .. "\n")
+end
+
+local function follow(process, host, position)
+  while not process.is_closed() do
+    local text
+    text, position = core.log(host, position)
+    process.write(text)
+    if not process.is_closed() then process.sleep(FOLLOW_INTERVAL) end
+  end
+end
+
+---Writes the file of the first filter into the pipe.
+---@param process table
+---@param program string
+---@param filter table
+---@return boolean exists
+function files.read(process, program, filter)
+  local example = addresses.example().folder .. "/redis.log"
+  if #filter.files ~= 1 then refuse("%s reads one file, such as %s, or the output of a command before |.", program, example) end
+  local folder, name = files.split(filter.files[1])
+  local node = files.owner(folder)
+  if not node then
+    process.warn(("%s: %s: No such file or directory\n"):format(program, filter.files[1]))
+    process.note("Each node has a folder with redis.log, redis.conf and nodes.conf, as in %s.", example)
+    return false
+  end
+  local host = registry.node_hosts[node]
+  transcript.remember("files", { node = node, name = name }, 0)
+  if name ~= "redis.log" then
+    process.write(name == "nodes.conf" and node:conf() or core.redis_conf(host))
+    return true
+  end
+  local text, position = core.log(host, 0)
+  process.section("log", host)
+  process.write(text)
+  if filter.follows then
+    filter.finish()
+    process.block(follow, process, host, position)
+  end
+  return true
+end
+
+return files

@@ -1,0 +1,21 @@
+-- What one typed line may cost (docs/reference/terminal.md). These keep the terminal below the limits of a scenario.
+local KIB, MIB = 1 << 10, 1 << 20
+
+return {
+  input_bytes = 64 * KIB, -- of one text, and of a command with its continuation lines
+  queued_lines = 1000,
+  queued_bytes = 256 * KIB,
+  stages = 8, -- of a pipeline
+  repeats = 1000,
+  redirects = 100,
+  watched_keys = 32,
+  sleep_seconds = 3600,
+  new_servers = 100,
+  directives = 100, -- in the arguments of redis-server
+  output_bytes = 4 * MIB, -- of one line
+  run_output_bytes = 64 * MIB, -- after these, a line prints at most `piece_bytes`
+  piece_bytes = 64 * KIB, -- of a record, a line in a pipe, a Pub/Sub message, and the output in the history
+  kept_lines = 10000, -- by tail and grep -B
+  filter_work = 200000000, -- of a pipeline, in steps of a regular expression
+  history_bytes = 2 * MIB,
+}

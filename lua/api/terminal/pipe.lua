@@ -1,0 +1,84 @@
+-- Passes the output of a command through filters, line by line. Each line keeps its section.
+local duration = require "base.duration"
+local limits, transcript = require "terminal.limits", require "terminal.transcript"
+
+local pipe = {}
+local LINE_WORK = 100 -- of one line in one filter
+local TURN_WORK = 500000 -- after which virtual time passes: the view stays responsive, and the steps are counted anew
+
+-- The end of the pipe, which joins lines of one section into one record.
+local function new_sink()
+  local sink, lines, section = {}, {}, nil
+  function sink.flush()
+    if #lines > 0 then transcript.write(section, table.concat(lines, "\n") .. "\n") end
+    lines = {}
+  end
+  function sink.take(line, kind)
+    if kind ~= section then sink.flush() end
+    lines[#lines + 1], section = line, kind
+  end
+  return sink
+end
+
+---@param process table
+---@param filters table[] of terminal/filters.lua
+---@return table
+function pipe.new(process, filters)
+  local self, sink = { is_closed = false }, new_sink()
+  local work, next_turn, rest, rest_section = 0, TURN_WORK, "", nil
+
+  -- False when the pipeline has used up its work.
+  local function charge(amount)
+    work = work + amount
+    if work > limits.filter_work then
+      self.is_closed = true
+      return false
+    end
+    if work < next_turn then return true end
+    next_turn = work + TURN_WORK
+    sink.flush()
+    process.sleep(duration.MILLISECOND)
+    return true
+  end
+
+  local take = sink.take
+  for i = #filters, 1, -1 do
+    local filter = filters[i]
+    filter.emit, filter.charge = take, charge
+    take = function(line, section)
+      if charge(LINE_WORK + #line) and not filter.is_done then filter.take(line, section) end
+      if filter.is_done then self.is_closed = true end
+    end
+  end
+
+  function self.write(section, text)
+    local at = 1
+    text, rest, rest_section = rest .. text, "", section
+    while not process.is_closed() do
+      local stop = text:find("\n", at, true)
+      local line = text:sub(at, math.min((stop or #text + 1) - 1, at + limits.piece_bytes - 1))
+      if not stop then
+        rest = line
+        break
+      end
+      take(line, section)
+      at = stop + 1
+    end
+    sink.flush()
+  end
+
+  -- Returns the exit status of the last filter.
+  function self.close()
+    local status
+    if rest ~= "" then take(rest, rest_section) end
+    for _, filter in ipairs(filters) do status = work <= limits.filter_work and filter.finish and filter.finish() or 0 end
+    sink.flush()
+    if work <= limits.filter_work then return status end
+    process.note "The filters have stopped at their limit of work; use a simpler pattern, or a command with less output."
+    return 2
+  end
+
+  return self
+end
+
+return pipe

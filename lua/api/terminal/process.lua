@@ -1,0 +1,74 @@
+-- What a command gets from the terminal: its input, its output, time and Ctrl-C.
+local core = require "core"
+local transcript = require "terminal.transcript"
+
+local processes = {}
+
+---Ends the command with a note.
+---@param text string a format
+---@param ... any
+---@return any never
+function processes.refuse(text, ...) error({ refusal = text:format(...) }, 0) end
+
+---@param read fun(prompt: string, kind: string): string?
+---@return table process
+function processes.new(read)
+  local process = { is_interrupted = false, is_piped = false, record = transcript.record }
+  local section, handlers = "plain", {}
+
+  function process.check_interrupt()
+    if process.is_interrupted then error({ failure = core.operation_killed }, 0) end
+  end
+
+  function process.on_interrupt(handler) handlers[#handlers + 1] = handler end
+
+  function process.interrupt()
+    process.is_interrupted = true
+    while #handlers > 0 do table.remove(handlers)() end
+  end
+
+  function process.section(...) section = table.concat({ ... }, "\t") end
+
+  function process.write(text)
+    if process.is_interrupted then return end
+    (process.pipe or transcript).write(section, text)
+  end
+
+  -- Standard error, which bypasses a pipe.
+  function process.warn(text)
+    if not process.is_interrupted then transcript.write("error", text) end
+  end
+
+  function process.note(text, ...) transcript.note(select("#", ...) > 0 and text:format(...) or text) end
+
+  -- Whether further output would be discarded. An endless command then ends, as it would by SIGPIPE.
+  function process.is_closed() return transcript.is_full() or process.is_piped and process.pipe.is_closed end
+
+  function process.read(prompt, kind)
+    process.check_interrupt()
+    local line = read(prompt, kind or "question")
+    section = "plain"
+    process.check_interrupt()
+    return line
+  end
+
+  function process.sleep(ns)
+    process.check_interrupt()
+    core.sleep(ns)
+    process.check_interrupt()
+  end
+
+  -- Calls a function that may wait for ever, so that a scenario can stop waiting for it.
+  function process.block(fn, ...)
+    process.check_interrupt()
+    local outer = process.blocked_since
+    process.blocked_since = outer or core.now()
+    local results = table.pack(fn(...))
+    process.blocked_since = outer
+    return table.unpack(results, 1, results.n)
+  end
+
+  return process
+end
+
+return processes

@@ -1,0 +1,171 @@
+-- The terminal of a run: the global `terminal`, the queue of typed lines, and the task that executes them.
+--
+--   words, shell      a line of the shell, and its commands    options, cli, client   redis-cli
+--   pipe, filters     grep, head, tail and wc                  tool                   redis-cli --cluster
+--   servers, files    processes of nodes, and their files      addresses              the node that a word means
+--   process           input and output of one command          transcript, limits     records and history
+local core = require "core"
+local check, errors, resp = require "base.check", require "base.errors", require "base.resp"
+local nodes, registry, tables = require "hosts.nodes", require "hosts.registry", require "base.tables"
+local limits, processes = require "terminal.limits", require "terminal.process"
+local shell, transcript = require "terminal.shell", require "terminal.transcript"
+local fail, shown = errors.fail, errors.shown
+
+local session = { history = transcript.history }
+local INTERRUPT, END_OF_INPUT = "^C", "^D"
+local LINE_TIME = 1000 -- ns; the steps of a scenario are limited for each moment, so no two lines share one
+
+local queue, queued_bytes = {}, 0 -- inputs: { line, is_users, node, waiters }
+local current -- the input that runs
+local worker, process
+local prompt, prompt_kind = shell.PROMPT, "shell" ---@type string?, string?
+local status, tool -- of the command that has just ended
+local implicit_node -- that redis-cli was started for, because of a bare command
+
+---@return string? prompt nil while a command runs
+---@return string? kind "shell", "cli" or "question"
+function session.prompt() return prompt, prompt_kind end
+
+local function complete(input)
+  input.is_done = true
+  for _, task in ipairs(input.waiters or {}) do core.wake(task) end
+end
+
+-- The line that must come first, so that a bare Redis command reaches the selected node.
+local function line_before(input)
+  local node = input.node
+  if prompt == shell.PROMPT then implicit_node = nil end
+  if implicit_node and shell.is_program(input.line) then return "exit" end
+  if not node or node == implicit_node or not shell.is_request(input.line) then return nil end
+  if prompt ~= shell.PROMPT and not implicit_node then return nil end
+  local line = implicit_node and "connect %s %d" or "redis-cli -h %s -p %d"
+  implicit_node = node
+  return line:format(node.ip, node.port)
+end
+
+local function take_input()
+  local line = line_before(queue[1])
+  if line then return { line = line, is_users = queue[1].is_users } end
+  queued_bytes = queued_bytes - #queue[1].line
+  return table.remove(queue, 1)
+end
+
+-- Ends the present line with a prompt, and waits for the next one. nil after Ctrl-C and Ctrl-D.
+local function read(text, kind)
+  if current then
+    core.sleep(LINE_TIME)
+    if process.is_interrupted then return nil end
+    current.status = status
+    current.output, current.notes = transcript.finish(status, tool or process.tool)
+    transcript.prompt(text)
+    complete(current)
+  end
+  current, status, tool, prompt, prompt_kind = nil, nil, nil, text, kind
+  while #queue == 0 and not process.is_interrupted do core.park() end
+  if process.is_interrupted then return nil end
+  current = take_input()
+  prompt, prompt_kind = nil, nil
+  core.act_for_user(current.is_users)
+  transcript.begin(current.line)
+  transcript.record("input", current.line)
+  return current.line ~= END_OF_INPUT and current.line or nil
+end
+
+local function work()
+  while true do
+    status = shell.run(process)
+    tool, process = process.tool or tool, processes.new(read)
+  end
+end
+
+local function interrupt()
+  for _, input in ipairs(queue) do complete(input) end
+  queue, queued_bytes = {}, 0
+  if not current then
+    current, prompt, prompt_kind = { line = INTERRUPT }, nil, nil
+    transcript.begin(INTERRUPT)
+  end
+  transcript.interrupt()
+  process.interrupt()
+  return current
+end
+
+local function enter(line, node)
+  if not worker then
+    process = processes.new(read)
+    worker = core.spawn_terminal(work)
+  end
+  if prompt or line == INTERRUPT then core.wake(worker) end
+  if line == INTERRUPT then return interrupt() end
+  queue[#queue + 1], queued_bytes = { line = line, is_users = core.is_user(), node = node }, queued_bytes + #line
+  return queue[#queue]
+end
+
+-- False if a command has blocked for too long.
+local function await(input)
+  input.waiters = input.waiters or {}
+  table.insert(input.waiters, core.task())
+  while not input.is_done do
+    local left = resp.TIMEOUT - (process.blocked_since and not process.is_interrupted and core.now() - process.blocked_since or 0)
+    if left <= 0 then break end
+    core.sleep(left)
+  end
+  tables.remove(input.waiters, core.task())
+  return input.is_done
+end
+
+local function lines_of(text)
+  if text == INTERRUPT then return { text } end
+  if #text > limits.input_bytes or queued_bytes + #text > limits.queued_bytes then return nil end
+  local lines = {}
+  for line in (text:gsub("\r\n?", "\n"):gsub("\n[ \t]*$", "") .. "\n"):gmatch "([^\n]*)\n" do
+    if #queue + #lines == limits.queued_lines then return nil end
+    lines[#lines + 1] = line:match "^%s*(%^[CD])%s*$" or line
+  end
+  return lines
+end
+
+local function refuse_text()
+  local note = ("This input was ignored: the terminal takes %d KiB and %d lines at a time."):format(limits.input_bytes >> 10, limits.queued_lines)
+  transcript.note(note)
+  if prompt then transcript.prompt(prompt) end
+  return "", shell.REFUSED, note .. "\n"
+end
+
+local function run_lines(lines, node)
+  local outputs, notes, bytes, input = {}, {}, 0, nil
+  for i, line in ipairs(lines) do
+    input = enter(line, node)
+    if not await(input) and lines[i + 1] ~= INTERRUPT then
+      transcript.note "The command has blocked for 60 s, so the scenario presses Ctrl-C."
+      input = enter(INTERRUPT)
+      await(input)
+    end
+    outputs[i], notes[i] = bytes < limits.output_bytes and input.output or "", input.notes or ""
+    bytes = bytes + #outputs[i]
+  end
+  return table.concat(outputs), input.status, table.concat(notes)
+end
+
+---@param text string
+---@param options TerminalOptions?
+---@return string? output
+---@return integer? status
+---@return string? notes
+function session.terminal(text, options)
+  if type(text) ~= "string" then fail("terminal expects command lines, as in terminal \"redis-cli -h n1 ping\", not %s", shown(text)) end
+  options = options or {}
+  check.options(options, { background = "boolean", action = "boolean", node = "any" }, "terminal")
+  local node = options.node ---@type any
+  if type(node) == "string" then node = nodes.find(node) end
+  if node then registry.host_of(node, "terminal: node") end
+  local lines = lines_of(text)
+  if not lines then return refuse_text() end
+  if options.action then return transcript.record("action", text) end
+  if not options.background then return run_lines(lines, node) end
+  local last
+  for _, line in ipairs(lines) do last = enter(line, node) end
+  if not core.is_user() then core.spawn(false, await, last) end -- the scenario lasts until the lines are done
+end
+
+return session
