@@ -154,7 +154,7 @@ static bool append_node(const Model *model, HostId host, Operand operand, Text *
 static void add_node(Completion *completion, HostId host, Slice text)
 {
     Operand operand = completion->next.operand;
-    TerminalText label = {0};
+    StyledText label = {0};
     if (operand <= OPERAND_WEIGHT) terminal_add_short_id(text, TERMINAL_OUTPUT, &label);
     else terminal_text_add(&label, TERMINAL_OUTPUT, text);
     Slice shown = slice_of(text_chars(&label.shown));

@@ -66,7 +66,7 @@ TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const Termin
     return (TerminalBadge){host, model_shard_at(terminal->model, host, block->seq), false};
 }
 
-void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, TerminalText *text)
+void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, StyledText *text)
 {
     const HostState *host = &terminal->model->state.hosts.items[badge.host];
     char name[sizeof(host->name)];
@@ -74,7 +74,7 @@ void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, Term
     terminal_text_substitute(text, TERMINAL_BADGE, slice_of(name), slice_of(""))->badge = badge;
 }
 
-void terminal_add_short_id(Slice id, TerminalStyle style, TerminalText *text)
+void terminal_add_short_id(Slice id, TerminalStyle style, StyledText *text)
 {
     char shown[SHORT_ID_SIZE + sizeof(ELLIPSIS)];
     snprintf(shown, sizeof(shown), "%.*s" ELLIPSIS, SHORT_ID_SIZE, id.chars);

@@ -22,8 +22,8 @@ TerminalBadge terminal_badge(const TerminalModel *terminal, HostId host);
 TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const TerminalBlock *block,
                                      HostId host);
 /* Appends a badge, which is not copied. */
-void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, TerminalText *text);
-void terminal_add_short_id(Slice id, TerminalStyle style, TerminalText *text);
+void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, StyledText *text);
+void terminal_add_short_id(Slice id, TerminalStyle style, StyledText *text);
 
 typedef struct ListedNode {
     TwinNode node;

@@ -24,7 +24,7 @@ static Slice between(Slice text, uint32_t from, uint32_t to)
 
 /* Abridges the node IDs. Outside a node list, which has its badges in the margin, a badge follows each. */
 static void add_with_ids(const TerminalModel *terminal, BlockKind kind, Slice bytes,
-                         TerminalText *text)
+                         StyledText *text)
 {
     TerminalStyle style = style_of(kind);
     uint32_t from = 0;
@@ -62,7 +62,7 @@ static void add_node_line(const TerminalModel *terminal, const ListedNode *liste
 }
 
 /* Of "1:M 14 Nov 2023 22:13:20.000 * ...", the process and the date are abridged. Returns the rest. */
-static Slice add_log_date(Slice line, TerminalText *text)
+static Slice add_log_date(Slice line, StyledText *text)
 {
     uint32_t end = 0;
     for (int i = 0; i < 4; i++) end = scan_until(line, end + 1, " ");
@@ -116,7 +116,7 @@ void terminal_row(const TerminalModel *terminal, uint32_t index, TerminalRow *ro
 
 /* --- copying --- */
 
-static void copy_lines(const TerminalModel *terminal, LineRange lines, TerminalText *scratch,
+static void copy_lines(const TerminalModel *terminal, LineRange lines, StyledText *scratch,
                        Text *out)
 {
     for (uint32_t i = lines.first; i < lines.end; i++) {

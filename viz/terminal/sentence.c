@@ -8,7 +8,7 @@
 
 static void add_node(const LineSentence *sentence, TerminalBadge badge)
 {
-    TerminalText *text = sentence->text;
+    StyledText *text = sentence->text;
     if (badge.host != HOST_NONE) terminal_add_badge(sentence->terminal, badge, text);
     else
         terminal_text_add(text, TERMINAL_PROSE,

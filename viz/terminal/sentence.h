@@ -16,7 +16,7 @@ typedef struct LineSentence {
     TerminalBadge other;   /* @o */
     Slice value;           /* @v: any bytes */
     uint64_t count;        /* @c; @p is the "s" of its plural */
-    TerminalText *text;
+    StyledText *text;
 } LineSentence;
 
 /* Appends a pattern, in which words of the output stand in `backticks`. */

@@ -206,7 +206,7 @@ void terminal_remember(TerminalModel *terminal, Slice line)
 {
     HistoryEntry entry = {.seq = terminal->reader.seq, .context = terminal->reader.context};
     if (line.size > HISTORY_LINE_MAX || scan_over(line, 0, " \t") == line.size) return;
-    TerminalText printable = {0};
+    StyledText printable = {0};
     terminal_text_add(&printable, TERMINAL_INPUT, line);
     text_append_bytes(&entry.line, printable.shown.chars, printable.shown.size);
     terminal_text_deinit(&printable);

@@ -63,7 +63,7 @@ typedef enum TerminalRowKind {
 typedef struct TerminalRow { /* all zero before its first use; release `text` after the last */
     TerminalRowKind kind;
     uint32_t id; /* stays the same when a fold above it opens or closes */
-    TerminalText text;
+    StyledText text;
     TerminalBadge badge; /* in the margin */
     uint32_t
         wrap_at; /* the byte of text.shown at which a row that is too wide breaks best; 0: any space */
@@ -86,7 +86,7 @@ void terminal_copy(const TerminalModel *terminal, TerminalPosition from, Termina
 
 typedef struct
     TerminalExplanation { /* all zero before its first use; release `text` after the last */
-    TerminalText text;
+    StyledText text;
     HostId host;  /* the node to highlight; HOST_NONE */
     HostId other; /* its primary, or the other end of a redirect or a migration; HOST_NONE */
 } TerminalExplanation;

@@ -7,21 +7,21 @@
 
 #define TAB "        "
 
-void terminal_text_clear(TerminalText *text)
+void terminal_text_clear(StyledText *text)
 {
     text_clear(&text->shown);
     text_clear(&text->full);
     array_clear(&text->spans);
 }
 
-void terminal_text_deinit(TerminalText *text)
+void terminal_text_deinit(StyledText *text)
 {
     text_deinit(&text->shown);
     text_deinit(&text->full);
     array_deinit(NULL, &text->spans);
 }
 
-TerminalSpan *terminal_text_substitute(TerminalText *text, TerminalStyle style, Slice shown,
+TerminalSpan *terminal_text_substitute(StyledText *text, TerminalStyle style, Slice shown,
                                        Slice full)
 {
     TerminalSpan span = {style,           text->shown.size, shown.size,
@@ -33,7 +33,7 @@ TerminalSpan *terminal_text_substitute(TerminalText *text, TerminalStyle style, 
 }
 
 /* Extends the last span if it has the same style and no substitute. */
-static void add_printable(TerminalText *text, TerminalStyle style, Slice chars)
+static void add_printable(StyledText *text, TerminalStyle style, Slice chars)
 {
     if (chars.size == 0) return;
     TerminalSpan *added = terminal_text_substitute(text, style, chars, chars);
@@ -53,7 +53,7 @@ static bool is_invisible(uint32_t code)
            (code >= 0x2060 && code <= 0x2069) || code == 0xFEFF;
 }
 
-static void add_invisible(TerminalText *text, TerminalStyle style, char byte)
+static void add_invisible(StyledText *text, TerminalStyle style, char byte)
 {
     if (byte == '\t') {
         uint32_t column = utf8_length((Slice){text_chars(&text->shown), text->shown.size});
@@ -65,7 +65,7 @@ static void add_invisible(TerminalText *text, TerminalStyle style, char byte)
     add_printable(text, TERMINAL_ESCAPE, slice_of(escape));
 }
 
-void terminal_text_add(TerminalText *text, TerminalStyle style, Slice bytes)
+void terminal_text_add(StyledText *text, TerminalStyle style, Slice bytes)
 {
     uint32_t from = 0;
     for (uint32_t at = 0; at < bytes.size;) {
@@ -82,7 +82,7 @@ void terminal_text_add(TerminalText *text, TerminalStyle style, Slice bytes)
         add_printable(text, style, (Slice){bytes.chars + from, bytes.size - from});
 }
 
-Slice terminal_text_selected(const TerminalText *text, uint32_t from, uint32_t to)
+Slice terminal_text_selected(const StyledText *text, uint32_t from, uint32_t to)
 {
     uint32_t first = UINT32_MAX, end = 0;
     for (uint32_t i = 0; i < text->spans.count && from < to; i++) {
@@ -98,7 +98,7 @@ Slice terminal_text_selected(const TerminalText *text, uint32_t from, uint32_t t
 
 void terminal_printable(Slice bytes, char *out, uint32_t capacity)
 {
-    TerminalText text = {0};
+    StyledText text = {0};
     terminal_text_add(&text, TERMINAL_OUTPUT, (Slice){bytes.chars, utf8_prefix(bytes, capacity)});
     Slice shown = {text_chars(&text.shown), text.shown.size};
     snprintf(out, capacity, "%.*s", (int)utf8_prefix(shown, capacity - 1), shown.chars);

@@ -29,27 +29,27 @@ typedef struct TerminalBadge {
 
 typedef struct TerminalSpan {
     TerminalStyle style;
-    uint32_t first, size; /* bytes of TerminalText.shown */
+    uint32_t first, size; /* bytes of StyledText.shown */
     uint32_t full_first,
         full_size; /* of .full. If the sizes differ, the span is copied as a whole or not at all. */
     TerminalBadge badge; /* TERMINAL_BADGE only */
 } TerminalSpan;
 
-typedef struct TerminalText {     /* all zero is empty */
+typedef struct StyledText {       /* all zero is empty */
     Text shown;                   /* with abridged IDs and times, and the names of badges */
     Text full;                    /* what is copied */
     ARRAY_OF(TerminalSpan) spans; /* cover both texts, in order */
-} TerminalText;
+} StyledText;
 
-void terminal_text_clear(TerminalText *text);
-void terminal_text_deinit(TerminalText *text);
+void terminal_text_clear(StyledText *text);
+void terminal_text_deinit(StyledText *text);
 /* Appends any bytes. Tabs become spaces; other invisible characters and invalid UTF-8 become TERMINAL_ESCAPE. */
-void terminal_text_add(TerminalText *text, TerminalStyle style, Slice bytes);
+void terminal_text_add(StyledText *text, TerminalStyle style, Slice bytes);
 /* Appends a span that shows one printable text and is copied as another. */
-TerminalSpan *terminal_text_substitute(TerminalText *text, TerminalStyle style, Slice shown,
+TerminalSpan *terminal_text_substitute(StyledText *text, TerminalStyle style, Slice shown,
                                        Slice full);
 /* The part of `full` that the bytes of `shown` from `from` up to `to` stand for. */
-Slice terminal_text_selected(const TerminalText *text, uint32_t from, uint32_t to);
+Slice terminal_text_selected(const StyledText *text, uint32_t from, uint32_t to);
 
 /* Copies bytes as terminal_text_add shows them, cut between two characters if they do not fit. */
 void terminal_printable(Slice bytes, char *out, uint32_t capacity);
