@@ -17,6 +17,8 @@ bool hand_stand_here(App *app);
 bool hand_act(App *app, const Command *command, uint32_t *number);
 /* The same for a line of Lua that is more than one command. */
 bool hand_do(App *app, const char *line);
+/* The same for lines of the terminal. Commands without redis-cli go to `host`, unless it is HOST_NONE. */
+bool hand_enter(App *app, Slice lines, HostId host);
 void hand_log(const App *app, SimTime time, const char *line);
 void hand_undo(App *app);
 /* app->source is another run: nothing of the old one may be remembered. Shows it at `time`. */

@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/terminal.h"
 #include "viz/course/course.h"
 #include "viz/scene/panel.h"
 #include "viz/screens/run/screen.h"
@@ -82,6 +83,7 @@ void app_resize(App *app, int width, int height, float scale)
 void app_start(App *app, const AppOptions *options)
 {
     model_init(&app->model, app->source.trace);
+    app_terminal_create(app);
     app->ui.selected = app->ui.hovered = app->ui.menu_host = HOST_NONE;
     app->ui.hovered_slot = -1;
     app->ui.mouse_gone = true;
@@ -133,6 +135,7 @@ void app_close(App *app)
     stage_plan_deinit(&app->plan);
     array_deinit(NULL, &app->answers);
     array_deinit(NULL, &app->tallies);
+    app_terminal_destroy(app);
     tabs_forget_run(app);
     source_close(&app->source);
 }
@@ -183,7 +186,8 @@ void app_frame(App *app, const TextMetrics *metrics)
     }
     ui->ask = app->what_if.is_open ? &app->what_if.ask : NULL;
     obey_names(app);
-    if (app->want_dock && !app_layout(app).full) ui->dock_over = true; /* it has no other place */
+    if (app->want_dock && app_layout(app).dock.w <= 0)
+        ui->dock_over = true; /* it has no other place */
     app->want_dock = false;
     model_look_at(&app->model, ui->selected);
     mouse_look(app);
@@ -197,6 +201,7 @@ void app_frame(App *app, const TextMetrics *metrics)
                                               : "walkthrough";
     ui->caption = walkthrough_caption(app);
     ui->source_line = line_now(app);
+    app_terminal_draw_tab(app);
     tabs_frame(app);
     /* Not every step that a script names is taken: at the end the run itself knows better. */
     bool goes_on = app->source.script && app->source.status == SCRIPT_RUNNING;

@@ -7,6 +7,7 @@
 
 #include "sim/base/quote.h"
 #include "viz/app/actions.h"
+#include "viz/app/terminal.h"
 
 #include <stdio.h>
 
@@ -45,6 +46,7 @@ void hand_take_run(App *app, SimTime time)
     app->lesson.is_stale = true;
     source_close(&app->live.replay);
     app->move_seq = 0;
+    app_terminal_forget_run(app);
     tabs_forget_run(app);
     app->seen_to = 0;
     app->ui.live = app->source.script != NULL;
@@ -119,6 +121,22 @@ bool hand_do(App *app, const char *line)
 {
     Error err = {{0}};
     return report(app, source_do(&app->source, line, &err), &err);
+}
+
+bool hand_enter(App *app, Slice lines, HostId host)
+{
+    Text lua = {0};
+    text_append(&lua, "terminal(");
+    quote_lua(&lua, lines);
+    text_append(&lua, ", { background = true");
+    if (host != HOST_NONE) {
+        text_append(&lua, ", node = ");
+        quote_lua(&lua, slice_of(app->model.state.hosts.items[host].name));
+    }
+    text_append(&lua, " })");
+    bool is_done = hand_do(app, text_chars(&lua));
+    text_deinit(&lua);
+    return is_done;
 }
 
 void hand_undo(App *app)

@@ -3,6 +3,7 @@
 #include "viz/app/actions.h"
 #include "viz/app/app.h"
 #include "viz/app/keys.h"
+#include "viz/app/terminal.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/scene/heat.h"
 #include "viz/scene/panel.h"
@@ -195,6 +196,7 @@ static bool arrow_key(App *app, const Input *input)
 static void escape(App *app)
 {
     UiState *ui = &app->ui;
+    if (!ui->show_keys && app_terminal_close_tab(app)) return;
     bool is_plain = !ui->show_keys && !ui->dock_over && !ui->has_choice && !ui->slot_by_key &&
                     !ui->chosen_message && ui->selected == HOST_NONE;
     if (is_plain && app->leads_back) app->quit = true;
@@ -239,6 +241,10 @@ static bool view_key(App *app, const Input *input)
     case KEY_F10: app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT); return true;
     case 'v': lesson_toggle_dashboard(app); return true;
     case 'q': app->quit = true; return true;
+    case KEY_RETURN:
+        if (tabs_is_shown(app, DOCK_REQUESTS)) app_terminal_open_tab(app, false);
+        else if (tabs_is_shown(app, DOCK_CONSOLE)) app_terminal_focus(app, true);
+        return true;
     default: return false;
     }
 }
@@ -258,6 +264,7 @@ static bool digit_key(App *app, const Input *input)
     if (app->ui.question_open && digit >= 1 && digit <= 5) play_answer(app, digit);
     else if (digit >= 1 && digit <= 3 && procedure_press(app, digit)) return true;
     else if (digit >= 1 && digit <= 3) set_lens(app, (Lens)(digit - 1));
+    else if (digit == 9) app_terminal_open_tab(app, (input->modifiers & MODIFIER_SHIFT) != 0);
     else keys_show_tab(app, tab_of(digit), (input->modifiers & MODIFIER_SHIFT) != 0);
     return true;
 }
@@ -326,7 +333,7 @@ bool keys_edit_op(const Input *input, EditOp *op)
 
 bool keys_are_typing(const App *app)
 {
-    return tab_events_has_focus(app);
+    return app_terminal_has_focus(app) || tab_events_has_focus(app);
 }
 
 void keys_press(App *app, const Input *input)

@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "sim/world/recorded_credentials.h"
 #include "viz/app/keys.h"
+#include "viz/app/terminal.h"
 #include "viz/app/navigation.h"
 #include "viz/app/serve.h"
 #include "viz/os/files.h"
@@ -50,11 +51,10 @@ static void take_next_size(App *app, Window *window)
 static void give_input(RunLoop *run, const Input *input)
 {
     App *app = run->app;
+    Text text = {0};
     if (input->kind == INPUT_KEY && input->key == KEY_PASTE) {
-        Text text = {0};
         window_paste(&text);
         app_paste(app, text_chars(&text));
-        text_deinit(&text);
     } else if (input->kind == INPUT_DROP) {
         run->has_drop = run->navigation != NULL;
     } else if (run->navigation) {
@@ -62,6 +62,8 @@ static void give_input(RunLoop *run, const Input *input)
     } else {
         app_input(app, input);
     }
+    if (app_terminal_take_copied(app, &text)) window_copy(text_chars(&text));
+    text_deinit(&text);
     if (app->wants_size) take_next_size(app, run->loop->window);
 }
 

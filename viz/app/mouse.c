@@ -3,6 +3,7 @@
 
 #include "viz/app/actions.h"
 #include "viz/app/keys.h"
+#include "viz/app/terminal.h"
 #include "viz/panels/card/card.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/panels/slots/panel.h"
@@ -102,8 +103,11 @@ static void dock_click(App *app, const Input *input, const Layout *layout)
     int tab = scene_dock_tab_at(ui, layout, &app->metrics, input->at);
     if (tab >= 0 && tab != (int)shown) ui->dock_first = 0;
     if (tab < 0) tabs_click(app, input->at);
+    if (tab < 0 && shown == DOCK_REQUESTS && tabs_is_shown(app, DOCK_CONSOLE))
+        return; /* its button */
     ui->dock = tab >= 0 ? (DockTab)tab : shown;
     ui->dock_follows = false;
+    if (tab == DOCK_CONSOLE) app_terminal_open_tab(app, false);
 }
 
 /* A click chooses a node or a message; beside them begins a wall. */
@@ -319,6 +323,7 @@ static void give_input(App *app, const Input *input)
 
 void app_input(App *app, const Input *input)
 {
+    if (app_terminal_input(app, input)) return;
     if (app->lesson.is_shown) {
         lesson_input(app, input);
         return;

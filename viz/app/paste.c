@@ -1,8 +1,9 @@
-/* paste.c -- text from the clipboard, for the console, a remark, the event filter or a what-if line.
- * Pasting never sends anything, and never acts as keys. */
+/* paste.c -- text from the clipboard, for the terminal, a remark, the event filter or a what-if line.
+ * Pasting never acts as keys. */
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/terminal.h"
 #include "viz/ui/pasted.h"
 
 #include <stdio.h>
@@ -18,6 +19,7 @@ static const char *refusal(const EditLine *line, const Text *text)
 
 void app_paste(App *app, const char *text)
 {
+    if (app_terminal_paste(app, text)) return;
     Ask *ask = &app->what_if.ask;
     Text plain = {0};
     EditLine *line = app->lesson.is_shown   ? turn_field(app)

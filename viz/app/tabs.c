@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/actions.h"
+#include "viz/app/terminal.h"
 #include "viz/panels/dock/dock.h"
 
 #define WHEEL_ROWS 3
@@ -76,8 +77,8 @@ static void act(App *app, Hit hit)
 {
     TabsUi *ui = &app->tabs.ui;
     switch ((DockAction)hit.action) {
-    case DOCK_ACTION_TAB:
-    case DOCK_ACTION_TERMINAL: break; /* mouse.c handles these */
+    case DOCK_ACTION_TAB: break; /* mouse.c handles it */
+    case DOCK_ACTION_TERMINAL: app_terminal_open_tab(app, false); break;
     case DOCK_ACTION_ROUTINE:
         ui->hides_routine = !ui->hides_routine;
         forget_searches(&app->tabs);

@@ -3,7 +3,8 @@
  * What it shows is read from the trace (viz/terminal). What the user enters becomes a line of Lua, and so a user
  * action like any other.
  *
- *   terminal.c        its state, and a frame
+ *   terminal.c        its state
+ *   terminal_frame.c  what the panel shows
  *   terminal_run.c    entering lines
  *   terminal_keys.c   the keyboard and the clipboard
  *   terminal_mouse.c  the mouse */
@@ -32,6 +33,9 @@ TerminalOptions *app_terminal_options(App *app);
 bool app_terminal_is_open(const App *app);
 void app_terminal_open(App *app); /* with the focus */
 void app_terminal_close(App *app);
+void app_terminal_open_tab(App *app, bool is_enlarged);
+bool app_terminal_close_tab(
+    App *app); /* false unless it stands beside the stage of the small layout */
 bool app_terminal_has_focus(const App *app); /* keys are text then, and not shortcuts */
 void app_terminal_focus(App *app, bool has_focus);
 
@@ -45,15 +49,17 @@ bool app_terminal_click_inserts(App *app, bool has_line);
 bool app_terminal_insert_id(App *app, HostId host);
 void app_terminal_set_line(App *app, const char *text); /* at the prompt, which takes the focus */
 
-/* Appends the panel to app->list. `rect` is on the grid of the screen. It takes input only while frames draw it. */
+/* terminal_frame.c */
+/* Appends the panel to app->list. `rect` is on the grid of the screen. */
 void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPalette *palette);
+void app_terminal_draw_tab(App *app); /* fills app->ui.terminal */
 
 /* terminal_run.c */
 /* Enters one or more lines at the moment that is shown. On false, app_terminal_notice has the reason. */
 bool app_terminal_submit(App *app, const char *text);
 void app_terminal_interrupt(App *app); /* Ctrl+C */
 void app_terminal_end_input(App *app); /* Ctrl+D */
-/* Lines that wait for a replay, or "". They are echoed behind the prompt meanwhile. */
+/* Lines that wait for a replay, each with its line feed, or "". The view echoes them meanwhile. */
 const char *app_terminal_pending(const App *app);
 /* Carries out LIVE_TERMINAL: enters those lines at the end of the run. */
 void app_terminal_flush(App *app);

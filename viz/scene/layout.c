@@ -91,6 +91,7 @@ static Layout layout_full(const UiState *ui, uint32_t lane_count)
 #define SMALL_MAP_PART    0.38f
 #define SMALL_MARGIN      24 /* device px */
 #define SMALL_STAGE_WIDTH 590
+#define SMALL_TERMINAL    0.56F /* of the width */
 
 /* On a low screen a question with many words takes its room from the timeline first, as far as one
  * lane: time stands then, and the nodes must stay large. */
@@ -99,6 +100,18 @@ static uint32_t lanes_beside_question(const UiState *ui, uint32_t lanes)
     if (ui->height >= SMALL_HEIGHT_LOW) return lanes;
     uint32_t wanted = (uint32_t)ceilf(ui->card_more / SMALL_LANE);
     return wanted < lanes ? lanes - wanted : 1;
+}
+
+/* The terminal takes the place of the slot map and a part of the stage. The card lies below both. */
+static void add_terminal(Layout *layout, const UiState *ui)
+{
+    float margin = layout->card.x;
+    layout->card.w = ui->width - 2 * margin;
+    layout->stage.w = ui->width - margin;
+    layout->dock =
+        rect_inset(rect_take_right(&layout->stage, floorf(ui->width * SMALL_TERMINAL)), 0, 5);
+    layout->slots = (Rect){2 * ui->width, 2 * ui->height, 0, 0};
+    layout->map = (Point){layout->slots.x, layout->slots.y};
 }
 
 static Layout layout_small(const UiState *ui, uint32_t lane_count)
@@ -125,7 +138,7 @@ static Layout layout_small(const UiState *ui, uint32_t lane_count)
     layout.card = (Rect){margin, layout.timeline.y - SMALL_CARD_BELOW - card,
                          layout.map.x - 2 * margin, card};
     layout.stage = (Rect){0, SMALL_HEADER, layout.map.x - margin, layout.card.y - SMALL_HEADER};
-    layout.dock = (Rect){0};
+    if (ui->dock == DOCK_CONSOLE && !ui->dock_follows && !ui->dock_over) add_terminal(&layout, ui);
     return layout;
 }
 

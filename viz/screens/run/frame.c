@@ -72,7 +72,7 @@ void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePla
     scene_picture(list, model, ui, layout.stage, metrics);
     draw_unclip(list);
     if (ui->is_bare) return;
-    if (!layout.full || ui->dock_over || !scene_dock_is_tall(ui))
+    if (layout.dock.w <= 0 || ui->dock_over || !scene_dock_is_tall(ui))
         scene_slots(list, model, ui, &layout, metrics);
     scene_dock(list, model, ui, &layout, metrics);
     scene_card(list, model, ui, &layout, metrics);

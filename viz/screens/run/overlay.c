@@ -384,11 +384,11 @@ static const KeyRow right_keys[] = {
     {"F1 Esc", "this help; close"},
     {"Q", "quit"},
     {"Delete", "drop the message (Shift: delay it)"},
-    {NULL, "Console, at the selected node"},
-    {"9 Enter", "focus the prompt; Esc or Tab leaves"},
-    {"Up Down", "command history"},
-    {"Ctrl A E W U K", "start, end; delete word, left, right"},
-    {"Ctrl C", "cancel the command or the line"},
+    {NULL, "Terminal, in the Console tab"},
+    {"9 Enter", "type commands; Esc leaves"},
+    {"Up Down Tab", "history (Shift: explain a row); complete"},
+    {"Ctrl C V", "copy or interrupt; paste"},
+    {"Ctrl D L O", "end redis-cli; clear; full IDs"},
     {"PgUp PgDn", "scroll (also with the wheel)"},
 };
 

@@ -1,0 +1,244 @@
+/* terminal.c -- see terminal.h. */
+#include "viz/app/terminal_state.h"
+
+#include "sim/trace/record.h"
+#include "viz/app/keys.h"
+#include "viz/panels/dock/dock.h"
+#include "viz/terminal/complete.h"
+
+void app_terminal_create(App *app)
+{
+    app->terminal = mem_alloc(NULL, sizeof(*app->terminal));
+    app->terminal->model = terminal_create();
+    app->terminal->to_window = TRANSFORM_NONE;
+    app_terminal_forget_run(app);
+}
+
+void app_terminal_destroy(App *app)
+{
+    AppTerminal *self = app->terminal;
+    if (!self) return;
+    terminal_destroy(self->model);
+    terminal_panel_deinit(&self->panel);
+    terminal_text_deinit(&self->echo);
+    terminal_text_deinit(&self->choices);
+    text_deinit(&self->pending);
+    text_deinit(&self->notice);
+    text_deinit(&self->copied);
+    draw_deinit(&self->list);
+    mem_free(NULL, self, sizeof(*self));
+    app->terminal = NULL;
+}
+
+void app_terminal_forget_run(App *app)
+{
+    terminal_reset(app->terminal->model);
+    app->terminal->panel.cleared = 0;
+    app_terminal_unmark(app);
+    app_terminal_show_end(app);
+}
+
+TerminalModel *app_terminal_model(App *app)
+{
+    AppTerminal *self = app->terminal;
+    run_index_update(&app->index, app->source.trace);
+    self->options.conceals_roles = app->live.screen.figure.revealed_since != 0;
+    terminal_update(self->model, &app->model, &app->index.records, self->options);
+    return self->model;
+}
+
+TerminalStatus app_terminal_status(App *app)
+{
+    return terminal_status(app_terminal_model(app));
+}
+
+TerminalOptions *app_terminal_options(App *app)
+{
+    return &app->terminal->options;
+}
+
+/* --- presence and focus --- */
+
+bool app_terminal_is_open(const App *app)
+{
+    return app->terminal->is_open;
+}
+
+void app_terminal_open(App *app)
+{
+    app->terminal->is_open = true;
+    app_terminal_focus(app, true);
+}
+
+void app_terminal_close(App *app)
+{
+    app->terminal->is_open = false;
+    app_terminal_focus(app, false);
+    app_terminal_unmark(app);
+}
+
+void app_terminal_open_tab(App *app, bool is_enlarged)
+{
+    UiState *ui = &app->ui;
+    if (app_terminal_is_read_only(app) &&
+        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0 &&
+        scene_dock_tab(&app->model, ui) != DOCK_REQUESTS) {
+        keys_show_tab(app, DOCK_REQUESTS, is_enlarged);
+        return;
+    }
+    ui->dock_over = is_enlarged && !(ui->dock_over && ui->dock == DOCK_CONSOLE);
+    ui->dock = DOCK_CONSOLE;
+    ui->dock_follows = false;
+    app_terminal_focus(app, true);
+}
+
+bool app_terminal_close_tab(App *app)
+{
+    if (app_layout(app).full || !tabs_is_shown(app, DOCK_CONSOLE)) return false;
+    app->ui.dock = DOCK_INSPECTOR;
+    app->ui.dock_over = false;
+    return true;
+}
+
+static bool is_shown(const App *app)
+{
+    return app->lesson.is_shown ? app->terminal->is_open && (app->live.is_open || app->walk.is_open)
+                                : tabs_is_shown(app, DOCK_CONSOLE);
+}
+
+bool app_terminal_takes_input(const App *app)
+{
+    const LessonScreen *lesson = &app->lesson.screen;
+    const UiState *ui = &app->ui;
+    if (!is_shown(app)) return false;
+    if (!app->lesson.is_shown)
+        return !ui->is_bare && !ui->show_keys && !ui->menu_open && !ui->remark &&
+               !app->what_if.is_open;
+    return !lesson_screen_is_bare(lesson) && !lesson->is_blank && !lesson->shows_keys &&
+           !app->live.menu.is_open;
+}
+
+/* The other screens turn a trace into a scenario when the user changes it. */
+bool app_terminal_is_read_only(const App *app)
+{
+    return !app->lesson.is_shown && !app->source.script;
+}
+
+bool app_terminal_is_past(const App *app)
+{
+    return !app->lesson.is_shown && app->time < app->seen_to;
+}
+
+bool app_terminal_has_focus(const App *app)
+{
+    return app->terminal->has_focus && is_shown(app) && !app_terminal_is_read_only(app) &&
+           !app->ui.question_open;
+}
+
+void app_terminal_focus(App *app, bool has_focus)
+{
+    app->terminal->has_focus = has_focus;
+    app->dirty = true;
+}
+
+/* --- rows --- */
+
+void app_terminal_point(App *app, uint32_t row)
+{
+    app->terminal->chosen = row;
+    app->terminal->hovered = TERMINAL_NO_ROW;
+    app->dirty = true;
+}
+
+uint32_t app_terminal_pointed_row(App *app)
+{
+    const AppTerminal *self = app->terminal;
+    uint32_t row = self->hovered != TERMINAL_NO_ROW ? self->hovered : self->chosen;
+    return row < app_terminal_status(app).row_count ? row : TERMINAL_NO_ROW;
+}
+
+HostId app_terminal_pointed_host(App *app)
+{
+    TerminalExplanation explanation = {0};
+    bool exists =
+        terminal_explain(app->terminal->model, app_terminal_pointed_row(app), &explanation);
+    terminal_text_deinit(&explanation.text);
+    return exists ? explanation.host : HOST_NONE;
+}
+
+bool app_terminal_can_point(App *app, uint32_t row)
+{
+    TerminalRow *read = &app->terminal->panel.row;
+    if (row >= app_terminal_status(app).row_count) return false;
+    terminal_row(app->terminal->model, row, read);
+    return read->has_explanation || read->kind == TERMINAL_ROW_FOLDED ||
+           read->kind == TERMINAL_ROW_UNFOLDED;
+}
+
+void app_terminal_unmark(App *app)
+{
+    app->terminal->panel.head = app->terminal->panel.anchor;
+    app_terminal_point(app, TERMINAL_NO_ROW);
+}
+
+void app_terminal_show_end(App *app)
+{
+    app->terminal->panel.is_scrolled = false;
+    app->terminal->entered = TERMINAL_NO_ROW;
+    app->dirty = true;
+}
+
+void app_terminal_clear_footer(App *app)
+{
+    text_clear(&app->terminal->notice);
+    terminal_text_clear(&app->terminal->choices);
+    app->dirty = true;
+}
+
+void app_terminal_toggle_full(App *app)
+{
+    app->terminal->options.shows_full = !app->terminal->options.shows_full;
+    app_terminal_unmark(app);
+}
+
+bool app_terminal_toggle_fold(App *app, uint32_t row)
+{
+    TerminalPanel *panel = &app->terminal->panel;
+    if (row >= app_terminal_status(app).row_count ||
+        !terminal_toggle_fold(app->terminal->model, row))
+        return false;
+    if (row < panel->cleared) panel->cleared = 0;
+    panel->head = panel->anchor;
+    panel->is_scrolled = true; /* the label stays in its place */
+    return true;
+}
+
+/* --- the line --- */
+
+bool app_terminal_click_inserts(App *app, bool has_line)
+{
+    return has_line || (app->lab && app->lesson.is_shown) ||
+           app_terminal_status(app).context == TERMINAL_IN_QUESTION;
+}
+
+bool app_terminal_insert_id(App *app, HostId host)
+{
+    EditLine *line = &app->terminal->line;
+    Text word = {0};
+    bool is_server = terminal_node_word(app_terminal_model(app), (Slice){line->chars, line->cursor},
+                                        host, &word);
+    if (is_server) {
+        edit_insert(line, text_chars(&word));
+        app_terminal_focus(app, true);
+    }
+    text_deinit(&word);
+    return is_server;
+}
+
+void app_terminal_set_line(App *app, const char *text)
+{
+    edit_set(&app->terminal->line, text);
+    app->terminal->history_back = 0;
+    app_terminal_show_end(app);
+    app_terminal_focus(app, true);
+}

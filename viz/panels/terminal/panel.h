@@ -1,0 +1,81 @@
+/* panel.h -- the terminal in the window (docs/internals/view.md §25). Lengths are px of the grid of the figures.
+ *
+ * Only the visible rows are styled and wrapped, so a frame costs the same for any length of the output.
+ *
+ *   panel.c  header, prompt and footer
+ *   rows.c   the rows: scrolling, selection, and what lies under a point
+ *   flow.c   one styled text */
+#ifndef PANELS_TERMINAL_PANEL_H
+#define PANELS_TERMINAL_PANEL_H
+
+#include "viz/figures/diagram/diagram.h"
+#include "viz/terminal/terminal.h"
+#include "viz/ui/hit.h"
+
+#define TERMINAL_TEXT_SIZE   TEXT_SIZE_DENSE
+#define TERMINAL_LINE_HEIGHT 26.0F
+
+typedef enum TerminalLink {
+    TERMINAL_LINK_FULL = 1,
+    TERMINAL_LINK_INTERRUPT,
+    TERMINAL_LINK_REQUESTS,
+    TERMINAL_LINK_CLOSE,
+    TERMINAL_LINK_END
+} TerminalLink;
+
+/* A line of a wrapped row. */
+typedef struct TerminalPlace {
+    uint32_t row, line;
+} TerminalPlace;
+
+/* A line on the screen. */
+typedef struct TerminalLine {
+    uint32_t row, from, to;
+    Rect box;
+} TerminalLine;
+
+typedef struct TerminalPanel {
+    /* What the user has chosen. */
+    bool is_scrolled; /* else the last row is visible */
+    TerminalPlace top;
+    int scroll;                    /* lines by which the next frame moves down */
+    uint32_t cleared;              /* earlier rows are seen only by scrolling */
+    TerminalPosition anchor, head; /* of the selection; they are equal without one */
+
+    /* The last frame. */
+    Diagram page;
+    HitList links;
+    ARRAY_OF(TerminalLine) lines;
+    uint32_t room;   /* for so many lines */
+    TerminalRow row; /* scratch */
+} TerminalPanel;
+
+typedef struct TerminalScene {
+    const TerminalModel *terminal;
+    const Model *model;
+    const TextMetrics *metrics;
+    const ShardPalette *palette;
+    const StyledText *echo; /* a line that was entered, and is not a row yet */
+    const char *prompt;     /* NULL: nothing can be typed */
+    const EditLine *line;
+    const StyledText *footer;
+    uint32_t highlighted; /* a row, or TERMINAL_NO_ROW */
+    bool footer_is_hint, has_focus, is_running, shows_full, has_requests, has_close;
+} TerminalScene;
+
+/* Draws into panel->page. */
+void terminal_panel_draw(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
+void terminal_panel_deinit(TerminalPanel *panel);
+
+/* rows.c */
+/* Returns the y below the last row. */
+float terminal_panel_draw_rows(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
+/* The line of the last frame at the height of a point, or the nearest one. NULL if there are none. */
+const TerminalLine *terminal_panel_line_near(const TerminalPanel *panel, Point at);
+/* The character of that line under the point. */
+TerminalPosition terminal_panel_position(TerminalPanel *panel, const TerminalModel *terminal,
+                                         Point at);
+bool terminal_panel_has_selection(const TerminalPanel *panel);
+void terminal_panel_show_from(TerminalPanel *panel, uint32_t row);
+
+#endif
