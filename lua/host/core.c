@@ -6,6 +6,7 @@
 #include "sim/base/keyslot.h"
 #include "sim/cluster/effect.h"
 #include "sim/config/rule.h"
+#include "sim/plan/create_steps.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/record.h"
 
@@ -380,26 +381,20 @@ static int l_rules(lua_State *L)
     return 1;
 }
 
-/* core.plan({ips}, replicas) -> list of {primary = index or nil, first, last, epoch}; nil and a
- * sentence */
-static int l_plan(lua_State *L)
+static uint32_t read_ips(lua_State *L, CreateNode *nodes)
 {
-    CreateNode nodes[HOSTS_MAX];
-    Error err = {{0}};
     lua_Integer count = luaL_len(L, 1);
     luaL_argcheck(L, count <= HOSTS_MAX, 1, "too many nodes");
-    memset(nodes, 0, sizeof(nodes));
     for (lua_Integer i = 0; i < count; i++) {
         lua_rawgeti(L, 1, i + 1);
         nodes[i].ip = (uint32_t)lua_tointeger(L, -1);
         lua_pop(L, 1);
     }
-    if (!plan_create(nodes, (uint32_t)count, (uint32_t)luaL_checkinteger(L, 2), &host_of(L)->rng,
-                     &err)) {
-        lua_pushnil(L);
-        lua_pushstring(L, err.text);
-        return 2;
-    }
+    return (uint32_t)count;
+}
+
+static void push_plan(lua_State *L, const CreateNode *nodes, uint32_t count)
+{
     lua_createtable(L, (int)count, 0);
     for (lua_Integer i = 0; i < count; i++) {
         lua_createtable(L, 0, 4);
@@ -416,7 +411,39 @@ static int l_plan(lua_State *L)
         lua_setfield(L, -2, "epoch");
         lua_rawseti(L, -2, i + 1);
     }
+}
+
+/* core.plan({ips}, replicas) -> list of {primary = index or nil, first, last, epoch}; nil and a
+ * sentence */
+static int l_plan(lua_State *L)
+{
+    CreateNode nodes[HOSTS_MAX] = {{0}};
+    Error err = {{0}};
+    uint32_t count = read_ips(L, nodes);
+    if (!plan_create(nodes, count, (uint32_t)luaL_checkinteger(L, 2), &host_of(L)->rng, &err)) {
+        lua_pushnil(L);
+        lua_pushstring(L, err.text);
+        return 2;
+    }
+    push_plan(L, nodes, count);
     return 1;
+}
+
+/* core.plan_steps({ips}, replicas) -> the first allocation and its Affinity, then the final one and
+ * its Affinity */
+static int l_plan_steps(lua_State *L)
+{
+    CreateNode nodes[HOSTS_MAX] = {{0}};
+    uint32_t count = read_ips(L, nodes);
+    lua_Integer replicas = luaL_checkinteger(L, 2);
+    luaL_argcheck(L, replicas >= 0 && replicas < count, 2, "no primary remains");
+    plan_allocate(nodes, count, (uint32_t)replicas);
+    push_plan(L, nodes, count);
+    lua_pushinteger(L, plan_affinity(nodes, count));
+    plan_spread(nodes, count, &host_of(L)->rng);
+    push_plan(L, nodes, count);
+    lua_pushinteger(L, plan_affinity(nodes, count));
+    return 4;
 }
 
 /* Numbers of a list; they count from 1 in Lua and from 0 in plans. */
@@ -557,6 +584,7 @@ const luaL_Reg core_functions[] = {
     {"reseed", l_reseed},
     {"rules", l_rules},
     {"plan", l_plan},
+    {"plan_steps", l_plan_steps},
     {"plan_reshard", l_plan_reshard},
     {"plan_rebalance", l_plan_rebalance},
     {"places", l_places},

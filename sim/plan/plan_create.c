@@ -6,6 +6,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/ids.h"
+#include "sim/plan/create_steps.h"
 
 #include <stdbool.h>
 #include <stdlib.h>
@@ -100,6 +101,13 @@ static uint32_t badness(const CreateNode *nodes, uint32_t count)
     return score;
 }
 
+Affinity plan_affinity(const CreateNode *nodes, uint32_t count)
+{
+    uint32_t score = badness(nodes, count);
+    if (score >= SCORE_SAME_HOST) return AFFINITY_WITH_PRIMARY;
+    return score > 0 ? AFFINITY_AMONG_REPLICAS : AFFINITY_NONE;
+}
+
 static bool shares_addresses(const CreateNode *nodes, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
@@ -112,7 +120,7 @@ static bool shares_addresses(const CreateNode *nodes, uint32_t count)
 
 /* Random swaps of two replicas' primaries, kept unless the score gets worse. Nothing to better:
  * nothing is swapped. */
-static void spread(CreateNode *nodes, uint32_t count, Rng *rng)
+void plan_spread(CreateNode *nodes, uint32_t count, Rng *rng)
 {
     uint32_t replicas[HOSTS_MAX] = {0}, replica_count = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -139,7 +147,6 @@ static void spread(CreateNode *nodes, uint32_t count, Rng *rng)
 
 bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng, Error *err)
 {
-    uint32_t order[HOSTS_MAX];
     if (count > HOSTS_MAX)
         return error_set(err, "%u nodes are too many; %d are allowed", count, HOSTS_MAX);
     uint32_t primaries = count / (replicas + 1);
@@ -150,6 +157,15 @@ bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng,
                          "replicas per node.",
                          count, replicas);
     }
+    plan_allocate(nodes, count, replicas);
+    plan_spread(nodes, count, rng);
+    return true;
+}
+
+void plan_allocate(CreateNode *nodes, uint32_t count, uint32_t replicas)
+{
+    uint32_t order[HOSTS_MAX], primaries = count / (replicas + 1);
+    SIM_ASSERT(primaries > 0);
     interleave(nodes, count, order);
     for (uint32_t i = 0; i < count; i++) {
         nodes[i].is_primary = false;
@@ -159,6 +175,4 @@ bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng,
     }
     give_slots(nodes, order, primaries);
     if (count > primaries) give_replicas(nodes, order, primaries, count, replicas);
-    spread(nodes, count, rng);
-    return true;
 }

@@ -129,7 +129,10 @@ RebalanceResult plan_rebalance(uint32_t *owner, const RebalanceNode *nodes, uint
         total += scales[i].balance;
         result.is_needed |= is_beyond(slots, expected, threshold);
     }
-    if (result.is_needed) {
+    /* Rounding can leave every node with one slot too many, and so without a target. */
+    bool has_target = false;
+    for (uint32_t i = 0; i < count; i++) has_target |= scales[i].balance <= 0;
+    if (result.is_needed && has_target) {
         even_out(scales, count, total);
         qsort(scales, count, sizeof(*scales), by_balance);
         level(owner, scales, count, moves);

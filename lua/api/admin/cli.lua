@@ -10,22 +10,42 @@ local format, put, cluster_methods = string.format, operation.put, registry.Clus
 local admin = {}
 local REPLY_TIMEOUT = 600 * duration.SECOND -- redis-cli has no timeout
 
+---@param state table
+---@param node Node
+---@return string address as it was typed, if it was
+function admin.address(state, node) return state.console and state.console.addresses[node] or node.ip .. ":" .. node.port end
+
 ---A member as redis-cli keeps it: its node, its connection, and what it reports about itself.
 ---@param state table
 ---@param node Node
 ---@return table member
 function admin.connect(state, node)
-  machines.await_boot(node)
-  local conn = core.connect(registry.node_hosts[node], nil, true)
+  local host, login = registry.node_hosts[node], state.login -- a typed address may have no host
+  if not state.console then machines.await_boot(node) end
+  local conn = host and core.connect(host, nil, not state.console)
   state.conns[#state.conns + 1] = conn
-  return { node = node, conn = conn, address = node.ip .. ":" .. node.port, id = "", flags = "", slots = 0, ranges = {}, migrating = {},
-    importing = {}, replicas = 0, login = state.login or credentials.of(node, "admin") }
+  if login == nil then login = credentials.of(node, "admin") end
+  return { node = node, conn = conn, address = admin.address(state, node), id = "", flags = "", slots = 0, ranges = {}, migrating = {},
+    importing = {}, replicas = 0, login = login }
 end
 
 ---@param state table
 ---@param member table
 ---@param err string
-function admin.print_error(state, member, err) put(state, "Node %s replied with error:\n%s\n", member.address, err) end
+function admin.print_error(state, member, err)
+  operation.section(state, "error")
+  put(state, "Node %s replied with error:\n%s\n", member.address, err)
+  operation.section(state, "plain")
+end
+
+---@param state table
+---@param member table
+---@return string line
+function admin.print_refusal(state, member)
+  local line = format("Could not connect to Redis at %s: Connection refused", member.address)
+  if state.console then state.console.print_refusal(member) else put(state, "%s\n", line) end
+  return line
+end
 
 ---Sends AUTH. Returns nil, or the status of the call if the node did not reply.
 ---@param state table
@@ -54,12 +74,13 @@ function admin.ask(state, member, line, timeout)
   if state.dies_after and state.sent >= state.dies_after then operation.kill(state) end
   if state.over then error({ failure = state.err }, 0) end
   if state.unseen ~= "" then operation.flush(state) end
+  if not member.conn then return nil, resp.failures.refused, true end
   state.sent = state.sent + 1
   local status, reply = member.login and log_in(state, member, timeout or REPLY_TIMEOUT), ""
   if not status and not state.over then status, reply = core.call(timeout or REPLY_TIMEOUT, line, nil, member.conn) end
   if state.over then error({ failure = state.err }, 0) end
   if status == "done" then return reply end
-  if status == "error" and reply:find "^NOPERM" then -- no caller can do without the command
+  if status == "error" and reply:find "^NOPERM" and not state.console then -- no method can do without the command
     admin.print_error(state, member, reply)
     operation.stop(format("%s replied \"%s\"", member.node.name, reply))
   end
@@ -109,7 +130,10 @@ end
 function admin.load_member(state, member)
   local text, err = admin.ask(state, member, "CLUSTER NODES")
   if not text then return nil, err end
-  for _, line in ipairs(core.lines_with(text, "myself")) do admin.parse_member(member, line) end
+  for _, line in ipairs(core.lines_with(text, "myself")) do
+    admin.parse_member(member, line)
+    member.bus_port = line:match "@(%d+)"
+  end
   return text
 end
 
@@ -131,12 +155,15 @@ local function load_peer(state, line)
     local member = admin.connect(state, node)
     if core.parse_ip(ip) == "name" then member.address = ip .. ":" .. port end
     local _, err, unreachable = admin.load_member(state, member)
-    if unreachable then put(state, "Could not connect to Redis at %s: Connection refused\n", member.address)
+    if unreachable then admin.print_refusal(state, member)
     elseif err then put(state, "[ERR] Unable to load info for node %s\n", member.address) end
     ok = not err and not (flags:find "noaddr" or (flags .. ","):find "fail,")
     if ok then state.members[#state.members + 1] = member end
   end
-  if not ok and not flags:find "slave" then state.unreachable = state.unreachable + 1 end
+  if ok then return end
+  state.skipped[#state.skipped + 1] = { node = node, address = ip .. ":" .. port }
+  admin.parse_member(state.skipped[#state.skipped], line)
+  if not flags:find "slave" then state.unreachable = state.unreachable + 1 end
 end
 
 ---@param state table
@@ -150,9 +177,9 @@ end
 ---@param state table
 ---@param member table
 function admin.load_from(state, member)
-  state.members, state.unreachable, state.problems = { member }, 0, {}
+  state.members, state.skipped, state.unreachable, state.problems = { member }, {}, 0, {}
   local _, err, unreachable = admin.ask(state, member, "INFO")
-  if unreachable then operation.abort(state, "Could not connect to Redis at %s: Connection refused", member.address) end
+  if unreachable then operation.stop(admin.print_refusal(state, member)) end
   local text = not err and admin.load_member(state, member)
   if not text then operation.abort(state, "[ERR] Node %s %s", member.address, err or "did not reply to CLUSTER NODES") end
   for line in text:gmatch "[^\n]+" do
@@ -289,7 +316,11 @@ end
 ---@return integer open_slots
 function admin.check(state, quiet, repair)
   put(state, ">>> Performing Cluster Check (using node %s)\n", state.members[1].address)
-  for _, member in ipairs(quiet and {} or state.members) do put(state, admin.member_text(member)) end
+  if not quiet then
+    operation.section(state, "check")
+    for _, member in ipairs(state.members) do put(state, admin.member_text(member)) end
+    operation.section(state, "plain")
+  end
   if admin.agree(state) then put(state, "[OK] All nodes agree about slots configuration.\n")
   else operation.problem(state, "[ERR] Nodes don't agree about configuration!") end
   put(state, ">>> Check for open slots...\n")

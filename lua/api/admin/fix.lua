@@ -1,4 +1,4 @@
--- c:fix(): repairs open and uncovered slots as redis-cli --cluster fix does (docs/protocol.md §9.14), answering yes to its prompts.
+-- c:fix(): repairs open and uncovered slots as redis-cli --cluster fix does (docs/protocol.md §9.14). The method answers yes to its prompts.
 local core = require "core"
 local duration, object, tables = require "base.duration", require "base.object", require "base.tables"
 local registry = require "hosts.registry"
@@ -10,7 +10,7 @@ local cluster_methods = registry.Cluster.methods
 local fix = {}
 local SETTLE_TIMEOUT = 10 * duration.SECOND
 local function how(state, more)
-  more.pipeline, more.fix, more.replace = 10, true, state.replace
+  more.pipeline, more.fix, more.replace = state.pipeline or 10, true, state.replace
   return more
 end
 
@@ -32,7 +32,8 @@ local function refuse_unreachable(state, what)
   local text = format("*** Fixing %s with %d unreachable masters is dangerous: redis-cli will assume that slots about masters that are not " ..
     "reachable are not covered, and will try to reassign them to the reachable nodes. This can cause data loss and is rarely what you want " ..
     "to do. If you really want to proceed use the --cluster-fix-with-unreachable-masters option.", what, state.unreachable)
-  put(state, text .. "\n")
+  operation.section(state, "error")
+  put(state, "%s\n", state.console and state.console.worded(text) or text)
   error({ failure = text, exits = true }, 0)
 end
 
@@ -163,6 +164,7 @@ end
 
 local function fix_open(state, slot)
   refuse_unreachable(state, "open slots")
+  operation.begin(state)
   put(state, ">>> Fixing open slot %d\n", slot)
   local owners = find_owners(state, slot)
   local owner = #owners == 1 and owners[1] or nil
@@ -207,6 +209,7 @@ local kinds = {
   { "The following uncovered slots have no keys across the cluster:", "Fix these slots by covering with a random node?",
     function(state, slot, _, turn)
       local primaries = admin.primaries(state)
+      if #primaries == 0 then operation.abort(state, "[ERR] Can't select a slot owner. Impossible to fix.") end
       cover(state, slot, primaries[(turn - 1) % #primaries + 1])
     end },
   { "The following uncovered slots have keys in just one node:", "Fix these slots by covering with those nodes?",
@@ -216,6 +219,12 @@ local kinds = {
 
 local function holders_of(state, slot)
   return tables.filter(admin.primaries(state), function(member) return lists_keys(state, member, slot, 1) end)
+end
+
+local function confirm(state, question)
+  if state.console then return state.console.confirm(question) end
+  put(state, "%s (type 'yes' to accept): yes\n", question)
+  return true
 end
 
 local function fix_holes(state, owner)
@@ -232,11 +241,25 @@ local function fix_holes(state, owner)
   for i, group in ipairs(groups) do
     if #group > 0 then
       local text, question, repair = table.unpack(kinds[i])
-      put(state, "%s\n%s\n%s (type 'yes' to accept): yes\n", text, admin.ranges_text(tables.ranges(group)), question)
-      for turn, slot in ipairs(group) do repair(state, slot, holders[slot], turn) end
-      state.fixed.uncovered = state.fixed.uncovered + #group
+      put(state, "%s\n%s\n", text, admin.ranges_text(tables.ranges(group)))
+      if confirm(state, question) then
+        operation.begin(state)
+        for turn, slot in ipairs(group) do repair(state, slot, holders[slot], turn) end
+        state.fixed.uncovered = state.fixed.uncovered + #group
+      else
+        state.is_declined = true
+      end
     end
   end
+end
+
+---Checks the loaded cluster and repairs it. `state.fixed` counts the repaired slots.
+---@param state table
+---@param quiet boolean?
+---@return boolean was_healthy
+function fix.check(state, quiet)
+  state.fixed = { open = 0, uncovered = 0 }
+  return (admin.check(state, quiet, { open_slot = fix_open, holes = fix_holes }))
 end
 
 -- Whether all reachable nodes report the same owners. The last change may still be propagating.
@@ -268,9 +291,8 @@ function fix.repair(state)
   if agree(view) and is_whole(view) then return end
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
   if is_whole(view) then return end
-  state.fixed = { open = 0, uncovered = 0 }
   admin.load(state, state.nodes)
-  admin.check(state, true, { open_slot = fix_open, holes = fix_holes })
+  fix.check(state, true)
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
 end
 
@@ -283,10 +305,10 @@ function cluster_methods.fix(self, options)
   local nodes = registry.nodes_of(self, "fix")
   options = operation.check_options(options or {}, { unreachable = "boolean", replace = "boolean" }, "fix")
   return operation.run("fix", options, function(state)
-    state.fixed, state.with_unreachable, state.replace = { open = 0, uncovered = 0 }, options.unreachable, options.replace
+    state.with_unreachable, state.replace = options.unreachable, options.replace
     admin.load(state, nodes)
     admin.info(state)
-    admin.check(state, false, { open_slot = fix_open, holes = fix_holes })
+    fix.check(state)
     return object.strict(state.fixed, "the result of fix")
   end)
 end

@@ -8,6 +8,8 @@ local admin, operation = require "admin.cli", require "admin.operation"
 local fail, format, put, ask, try = errors.fail, string.format, operation.put, admin.ask, admin.try
 local cluster_methods = registry.Cluster.methods
 
+local membership = {}
+membership.ADDING, membership.REMOVING = ">>> Adding node %s to cluster %s\n", ">>> Removing node %s from cluster %s\n"
 local JOIN_TIMEOUT = 600 * duration.SECOND -- redis-cli has no timeout
 
 local function must_be_empty(state, member)
@@ -18,14 +20,28 @@ local function must_be_empty(state, member)
     "key in database 0.", member.address)
 end
 
-local function meet_new(state, node)
+---Connects to a node that must be empty.
+---@param state table
+---@param node Node
+---@param is_added boolean?
+---@return table member
+function membership.load_empty(state, node, is_added)
   local member = admin.connect(state, node)
   local _, err, unreachable = ask(state, member, "INFO")
-  if unreachable then operation.abort(state, "Could not connect to Redis at %s: Connection refused", member.address) end
+  if unreachable then
+    local refusal = admin.print_refusal(state, member)
+    if is_added and state.console then operation.abort(state, "[ERR] Sorry, can't connect to node %s", member.address) end
+    operation.stop(refusal)
+  end
   if not err then _, err = admin.load_member(state, member) end
   if err then operation.abort(state, "[ERR] Node %s %s", member.address, err) end
   must_be_empty(state, member)
   return member
+end
+
+local function meet_first(state, member)
+  local first = state.members[1]
+  try(state, member, format("CLUSTER MEET %s %d%s", first.node.ip, first.node.port, state.console and " " .. first.bus_port or ""))
 end
 
 -- Prints which cluster bus links the members report as down.
@@ -73,20 +89,18 @@ local function await_known(state, nodes)
   core.warn(state.line, state.method .. " is incomplete", "the nodes do not all know each other after 10 min")
 end
 
--- Like redis-cli, takes the replicas in turn from the nodes after the primaries, the first of them last.
-local function print_allocation(state, plan)
+---Like redis-cli, takes the replicas in turn from the nodes after the primaries, the first of them last.
+---@param state table
+---@param plan table[]
+---@param replicas integer?
+function membership.print_allocation(state, plan, replicas)
   local primaries, rest, given = {}, {}, {}
-  put(state, ">>> Performing hash slots allocation on %d nodes...\n", #plan)
-  for i, part in ipairs(plan) do
-    if part.first then
-      put(state, "Master[%d] -> Slots %d - %d\n", #primaries, part.first, part.last)
-      primaries[#primaries + 1] = i
-    else
-      rest[#rest + 1] = i
-    end
-  end
+  put(state, ">>> Performing hash slots allocation on %d %s...\n", #plan, state.is_valkey and "node(s)" or "nodes")
+  for i, part in ipairs(plan) do table.insert(part.first and primaries or rest, i) end
+  if state.console then tables.sort(primaries, function(a, b) return plan[a].first < plan[b].first end) end
+  for rank, i in ipairs(primaries) do put(state, "Master[%d] -> Slots %d - %d\n", rank - 1, plan[i].first, plan[i].last) end
   rest[#rest + 1] = table.remove(rest, 1)
-  local even = #rest // #primaries
+  local even = replicas or #rest // #primaries
   for round = 1, 2 do -- the second round assigns the remainder
     if round == 2 and #rest > even * #primaries then put(state, "Adding extra replicas...\n") end
     for _, primary in ipairs(primaries) do
@@ -101,7 +115,9 @@ local function print_allocation(state, plan)
   end
 end
 
-local function print_members(state, plan)
+---@param state table
+---@param plan table[]
+function membership.print_members(state, plan)
   for i, part in ipairs(plan) do
     local member = state.members[i]
     if part.first then
@@ -113,12 +129,12 @@ local function print_members(state, plan)
   end
 end
 
-local function create(state, nodes, plan)
-  state.members = {}
-  for i, each in ipairs(nodes) do state.members[i] = meet_new(state, each) end
+---Makes a cluster of the members, and checks it.
+---@param state table
+---@param plan table[]
+function membership.form(state, plan)
   local all = state.members
-  print_allocation(state, plan)
-  print_members(state, plan)
+  operation.begin(state)
   for i, part in ipairs(plan) do
     -- REPLICATE fails while the primary is unknown; it is repeated below.
     if part.first then try(state, all[i], "CLUSTER ADDSLOTS " .. core.slots_between(part.first, part.last))
@@ -128,13 +144,21 @@ local function create(state, nodes, plan)
   -- The reply is ignored: a node keeps an epoch from an earlier cluster.
   for i, part in ipairs(plan) do ask(state, all[i], format("CLUSTER SET-CONFIG-EPOCH %d", part.epoch)) end
   put(state, ">>> Sending CLUSTER MEET messages to join the cluster\n")
-  for i = 2, #nodes do try(state, all[i], format("CLUSTER MEET %s %d", nodes[1].ip, nodes[1].port)) end
+  for i = 2, #all do meet_first(state, all[i]) end
   wait_for_join(state)
   for i, part in ipairs(plan) do
     if part.primary then try(state, all[i], "CLUSTER REPLICATE " .. all[part.primary].id) end
   end
   admin.load_from(state, all[1])
   admin.check(state)
+end
+
+local function create(state, nodes, plan)
+  state.members = {}
+  for i, each in ipairs(nodes) do state.members[i] = membership.load_empty(state, each) end
+  membership.print_allocation(state, plan)
+  membership.print_members(state, plan)
+  membership.form(state, plan)
   await_known(state, nodes)
   return true
 end
@@ -187,27 +211,41 @@ local function primary_for(state, wanted)
     put(state, "Automatically selected master %s\n", member.address)
     return member
   end
-  return admin.member_with(state, wanted:id()) or operation.abort(state, "[ERR] No such master ID %s", wanted:id())
+  return admin.member_with(state, wanted:lower()) or operation.abort(state, "[ERR] No such master ID %s", wanted)
 end
 
-local function add(state, nodes, node, replica_of)
-  put(state, ">>> Adding node %s:%d to cluster %s:%d\n", node.ip, node.port, nodes[1].ip, nodes[1].port)
-  admin.load_healthy(state, nodes)
+---Updates the scenario's list of the nodes of a cluster.
+---@param cluster Cluster
+---@param node Node
+---@param is_member boolean
+function membership.set_listed(cluster, node, is_member)
+  local own = registry.members[cluster]
+  if is_member == (tables.index_of(own.nodes, node) ~= nil) then return end
+  if is_member then own.nodes[#own.nodes + 1] = node else tables.remove(own.nodes, node) end
+  own.names[node.name] = is_member and node or nil
+  clusters.set_member(cluster, node, is_member)
+end
+
+---Adds a node to the loaded cluster.
+---@param state table
+---@param node Node
+---@param replica_of string|boolean|nil the ID of its primary, or true for the one with the fewest replicas
+function membership.add(state, node, replica_of)
   local primary = replica_of and primary_for(state, replica_of)
-  local member, first = meet_new(state, node), state.members[1].node
+  local member = membership.load_empty(state, node, true)
+  operation.begin(state)
   state.members[#state.members + 1] = member
   if not primary then send_functions(state, member) end
   put(state, ">>> Send CLUSTER MEET to node %s to make it join the cluster.\n", member.address)
-  try(state, member, format("CLUSTER MEET %s %d", first.ip, first.port))
+  meet_first(state, member)
   if primary then
     wait_for_join(state)
     put(state, ">>> Configure node as replica of %s.\n", primary.address)
     try(state, member, "CLUSTER REPLICATE " .. primary.id)
-    local advice = credentials.replication_advice(node, primary.node)
+    local advice = state.console and "" or credentials.replication_advice(node, primary.node)
     if advice ~= "" then core.warn(state.line, format("%s cannot replicate %s", node, primary.node), advice:sub(3)) end
   end
   put(state, "[OK] New node added correctly.\n")
-  return node
 end
 
 ---@param self Cluster
@@ -224,21 +262,25 @@ function cluster_methods.add_node(self, node, options)
   if tables.index_of(nodes, node) then fail("add_node: %s is already a member of the cluster", node.name) end
   servers.check_default_profile(node)
   return operation.run("add_node", options, function(state)
-    add(state, nodes, node, options.replica_of)
-    nodes[#nodes + 1], registry.members[self].names[node.name] = node, node
-    clusters.set_member(self, node, true)
+    local primary = options.replica_of
+    put(state, membership.ADDING, admin.address(state, node), admin.address(state, nodes[1]))
+    admin.load_healthy(state, nodes)
+    membership.add(state, node, primary == true or primary and primary:id())
+    membership.set_listed(self, node, true)
     await_known(state, nodes)
     return node
   end)
 end
 
-local function delete(state, nodes, node)
-  local id = node:id()
-  local through = admin.first_running(nodes, node) or node
-  put(state, ">>> Removing node %s from cluster %s:%d\n", id, through.ip, through.port)
-  admin.load(state, nodes, node)
-  local member = admin.member_with(state, id) or operation.abort(state, "[ERR] No such node ID %s", id)
+---Removes a node from the loaded cluster. valkey-cli also removes one that is unreachable.
+---@param state table
+---@param id string
+---@return Node?
+function membership.delete(state, id)
+  local skipped = state.is_valkey and tables.find(state.skipped, function(each) return each.id == id end)
+  local member = admin.member_with(state, id) or skipped or operation.abort(state, "[ERR] No such node ID %s", id)
   if member.slots > 0 then operation.abort(state, "[ERR] Node %s is not empty! Reshard data away and try again.", member.address) end
+  operation.begin(state)
   put(state, ">>> Sending CLUSTER FORGET messages to the cluster...\n")
   for _, each in ipairs(state.members) do
     if each.follows == id then
@@ -248,9 +290,19 @@ local function delete(state, nodes, node)
     end
     if each ~= member then try(state, each, "CLUSTER FORGET " .. id) end
   end
-  put(state, ">>> Sending CLUSTER RESET SOFT to the deleted node.\n")
-  try(state, member, "CLUSTER RESET SOFT")
-  return node
+  for _, each in ipairs(state.is_valkey and state.skipped or {}) do
+    if each ~= member then
+      put(state, ">>> Skipping unreachable node %s. It may need manual reconfiguration when it comes back online.\n", each.address)
+    end
+  end
+  if skipped then
+    put(state, ">>> WARNING: Could not connect to node %s, unable to send CLUSTER RESET.\n", member.address)
+  else
+    put(state, ">>> Sending CLUSTER RESET SOFT to the deleted node.\n")
+    try(state, member, "CLUSTER RESET SOFT")
+  end
+  if state.is_valkey then put(state, "[OK] Node %s removed from the cluster.\n", id) end
+  return member.node
 end
 
 ---@param self Cluster
@@ -263,13 +315,15 @@ function cluster_methods.del_node(self, node, options)
   local nodes = registry.nodes_of(self, "del_node")
   registry.host_of(node, "del_node: the node")
   options = operation.check_options(options or {}, {}, "del_node")
-  local place = tables.index_of(nodes, node)
-  if not place then fail("del_node: %s is not a member of the cluster", node.name) end
+  if not tables.index_of(nodes, node) then fail("del_node: %s is not a member of the cluster", node.name) end
   return operation.run("del_node", options, function(state)
-    delete(state, nodes, node)
-    table.remove(nodes, place)
-    registry.members[self].names[node.name] = nil
-    clusters.set_member(self, node, false)
+    local id = node:id()
+    put(state, membership.REMOVING, id, admin.address(state, admin.first_running(nodes, node) or node))
+    admin.load(state, nodes, node)
+    membership.delete(state, id)
+    membership.set_listed(self, node, false)
     return node
   end)
 end
+
+return membership

@@ -16,14 +16,17 @@ function migration.sum_databases(state, member, visit)
   return databases.sum(member.node, function(line) try(state, member, line) end, visit)
 end
 
+-- A typed reshard or rebalance reports an error in the format `state.move_error`.
 local function paced(state, member, line)
   if state.pace then core.sleep(state.pace) end
-  return try(state, member, line)
+  if not state.move_error then return try(state, member, line) end
+  local reply, err = ask(state, member, line)
+  return reply or operation.abort(state, state.move_error, err)
 end
 
 local function migrate(state, from, to, names, database, replace)
   if state.pace then core.sleep(state.pace) end
-  return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace, database))
+  return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace, database, state.timeout_ms))
 end
 
 -- The keys exist on the target. Equal values are replaced; different ones only with the option `replace`.
@@ -41,7 +44,8 @@ local function must_replace(state, from, to, names, database, how)
     if #differ > 0 then
       operation.abort(state, "*** Found %d key(s) in both source node and target node having different values.\n    Source node: %s\n" ..
         "    Target node: %s\n    Keys(s):\n    - %s\nPlease fix the above key(s) manually and try again or relaunch the command \n" ..
-        "with --cluster-replace option to force key overriding.", #differ, from.address, to.address, table.concat(differ, "\n    - "))
+        "with --cluster-replace option to force key overriding.%s", #differ, from.address, to.address, table.concat(differ, "\n    - "),
+        state.console and not how.quiet and "\n" or "")
     end
   end
   put(state, "*** Replacing target keys...\n")
@@ -79,6 +83,8 @@ local function move_keys(state, from, to, slot, database, how)
     if not reply then
       put(state, "\n")
       admin.print_error(state, from, err)
+      if state.console and not how.quiet then put(state, "\n") end
+      if state.move_error then operation.abort(state, state.move_error, err) end
       operation.stop(format("%s replied \"%s\" to MIGRATE%s", from.node.name, err, state.login and "" or credentials.migrate_advice(to.node)))
     end
     keys = keys + #names
@@ -107,7 +113,7 @@ function migration.move(state, from, to, slot, how)
   local digits = format("%d", slot)
   local setslot = "CLUSTER SETSLOT " .. digits
   if not how.quiet then
-    put(state, "Moving slot " .. digits .. " from " .. from.address .. " to " .. to.address .. ": ")
+    put(state, "Moving slot " .. digits .. " from " .. from.address .. " to " .. to.address .. (state.is_valkey and "" or ": "))
   end
   if not how.cold then
     paced(state, to, setslot .. " IMPORTING " .. from.id)

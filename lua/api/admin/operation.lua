@@ -1,4 +1,5 @@
 -- Runs an operation, in the foreground or the background: its handle, its output, its errors and its trace records.
+-- An operation that was typed in the terminal has `state.console` (lua/api/terminal/tool_console.lua).
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local object, scheduler = require "base.object", require "base.scheduler"
@@ -120,9 +121,18 @@ end
 ---@param text string
 ---@param ... any
 function operation.put(state, text, ...)
-  if select("#", ...) > 0 then text = format(text, ...) end
+  local console = state.console
+  if select("#", ...) > 0 then text = format(console and console.worded(text) or text, ...) end
+  if console then console.write(text) end
   state.printed[#state.printed + 1] = text
   if state.show then state.unseen = state.unseen .. text end
+end
+
+---Names the kind of the following output for the terminal.
+---@param state table
+---@param ... any
+function operation.section(state, ...)
+  if state.console then state.console.section(...) end
 end
 
 ---Prints a problem of the cluster; redis-cli counts these lines.
@@ -131,7 +141,9 @@ end
 ---@param ... any
 function operation.problem(state, text, ...)
   state.problems[#state.problems + 1] = format(text, ...)
+  operation.section(state, "error")
   operation.put(state, "%s\n", state.problems[#state.problems])
+  operation.section(state, "plain")
 end
 
 ---Prints the reason and ends the operation.
@@ -140,7 +152,9 @@ end
 ---@param ... any
 ---@return any never
 function operation.abort(state, text, ...)
+  operation.section(state, "error")
   operation.put(state, text .. "\n", ...)
+  operation.section(state, "plain")
   error({ failure = select("#", ...) > 0 and format(text, ...) or text }, 0)
 end
 
@@ -184,9 +198,16 @@ function operation.plan_text(state, moves, name)
   return table.concat(words, " ")
 end
 
+---Records the start, once. A typed operation starts only with its first change, after its checks and questions.
+---@param state table
+function operation.begin(state)
+  if state.name and not state.number then state.number = core.operation(0, 0, state.name) end
+end
+
 ---@param state table
 ---@param moves integer[]
 function operation.record_plan(state, moves)
+  operation.begin(state)
   core.operation(1, state.number, operation.plan_text(state, moves, function(member) return registry.node_hosts[member.node] end))
 end
 
@@ -200,7 +221,7 @@ function operation.record_move(state, slot, from, to, keys)
 end
 
 local function run(state, work)
-  if state.name then state.number = core.operation(0, 0, state.name) end
+  if not state.console then operation.begin(state) end
   local ok, result, err = pcall(work, state) ---@type boolean, any, any
   operation.disconnect(state)
   operation.flush(state)
@@ -210,7 +231,8 @@ local function run(state, work)
   end
   if not state.over then -- else it was killed deliberately
     state.over, state.result, state.err = true, result, err
-    if result == nil and err and not state.raises then core.warn(state.line, state.method .. " failed", err, state.name ~= nil, state.show) end
+    local is_reported = state.raises or state.console
+    if result == nil and err and not is_reported then core.warn(state.line, state.method .. " failed", err, state.name ~= nil, state.show) end
   end
   if state.number then core.operation(3, state.number, state.err or "", 0, 0, 0, 0, state.result ~= nil) end
 end
@@ -237,8 +259,10 @@ function operation.run(method, options, work, only_reads)
   local state = { name = name, printed = {}, unseen = "", problems = {}, conns = {}, sent = 0, over = false, waits_for = "", show = options.show,
     dies_after = options.dies_after, pace = options.pace and duration.to_ns(options.pace, "pace") }
   state.method, state.line, state.login = method, core.caller(), credentials.given(options, method)
+  if options.console then state.console, state.login = options.console, state.login or false end
   if name then latest = state end
   function state.again()
+    if state.console then fail("this operation was started in the terminal; enter its command again") end
     return operation.run(method, { background = true, show = options.show, pace = options.pace, user = options.user, password = options.password },
       work, only_reads)
   end

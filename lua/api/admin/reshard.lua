@@ -1,12 +1,16 @@
 -- move_slot, reshard and rebalance, and the forecast of their duration (docs/protocol.md §9.9 and §9.10).
 local core = require "core"
 local check, duration = require "base.check", require "base.duration"
-local errors, object = require "base.errors", require "base.object"
+local errors, object, tables = require "base.errors", require "base.object", require "base.tables"
 local registry = require "hosts.registry"
 local atomic, balance, admin = require "admin.atomic", require "admin.balance", require "admin.cli"
 local migration, operation = require "admin.migrate", require "admin.operation"
-local fail, shown, put, try = errors.fail, errors.shown, operation.put, admin.try
+local fail, shown, format, put, try = errors.fail, errors.shown, string.format, operation.put, admin.try
 local cluster_methods = registry.Cluster.methods
+
+local resharding = {}
+local UNKNOWN_PRIMARY = "*** The specified node (%s) is not known or not a master, please retry."
+resharding.TARGET_AS_SOURCE = "*** It is not possible to use the target node as source node."
 
 local move_options = { pipeline = "number", pace = "any", replace = "boolean", plan = "boolean", atomic = "boolean" }
 local function read_move_options(options, allowed, method)
@@ -78,8 +82,12 @@ local function forecast(state, moves, how)
     moves = operation.plan_text(state, moves, function(member) return member.node.name end) }, "a forecast")
 end
 
--- `moves` is a flat list of triples: slot, index of the source, index of the target.
-local function execute(state, moves, how, after)
+---@param state table
+---@param moves integer[] a flat list of triples: slot, index of the source, index of the target
+---@param how table
+---@param after fun(index: integer)? called after each move
+---@return table result
+function resharding.execute(state, moves, how, after)
   if how.plan then return forecast(state, moves, how) end
   local start, keys = core.now(), 0
   operation.record_plan(state, moves)
@@ -91,11 +99,20 @@ local function execute(state, moves, how, after)
   return object.strict({ slots = #moves // 3, keys = keys, took = duration.from_ns(core.now() - start) }, "the result of the operation")
 end
 
+---@param state table
+---@param id string
+---@return integer index of that primary among the members
+function resharding.primary_with(state, id)
+  local member = admin.member_with(state, id:lower())
+  if not member or member.is_replica then operation.abort(state, UNKNOWN_PRIMARY, id) end
+  return assert(tables.index_of(state.members, member))
+end
+
 local function position_of(state, node, method)
   for i, member in ipairs(state.members) do
     if member.node == node and not member.is_replica then return i end
   end
-  operation.abort(state, "*** The specified node (%s) is not known or not a master, please retry.", node and node:id() or method)
+  operation.abort(state, UNKNOWN_PRIMARY, node and node:id() or method)
 end
 local function owner_places(state)
   local owner, places, list = admin.owners(state), {}, {}
@@ -121,15 +138,53 @@ function cluster_methods.move_slot(self, slot, to, options)
     admin.load_healthy(state, nodes, "resharding")
     local from, target = owner_places(state)[slot + 1], position_of(state, to, "move_slot")
     if from == target then operation.abort(state, "slot %d is already on %s", slot, to.name) end
-    return execute(state, { slot, from, target }, how)
+    return resharding.execute(state, { slot, from, target }, how)
   end, options.plan)
+end
+
+local function plan_lines(state, moves)
+  local lines, first = {}, 1
+  for i = 1, #moves, 3 do
+    local id = state.members[moves[i + 1]].id
+    if not state.is_valkey then
+      lines[#lines + 1] = format("    Moving slot %d from %s\n", moves[i], id)
+    elseif moves[i + 3] ~= moves[i] + 1 or moves[i + 4] ~= moves[i + 1] then
+      lines[#lines + 1], first = format("    Moving slot range %d-%d from %s\n", moves[first], moves[i], id), i + 3
+    end
+  end
+  return table.concat(lines)
 end
 
 local function print_plan(state, slots, sources, target, moves)
   put(state, "\nReady to move %d slots.\n  Source nodes:\n", slots)
   for _, source in ipairs(sources) do put(state, admin.member_text(state.members[source], 4)) end
   put(state, "  Destination node:\n" .. admin.member_text(state.members[target], 4) .. "  Resharding plan:\n")
-  for i = 1, #moves, 3 do put(state, "    Moving slot %d from %s\n", moves[i], state.members[moves[i + 1]].id) end
+  operation.section(state, "plan", #moves // 3)
+  put(state, plan_lines(state, moves))
+  operation.section(state, "plain")
+end
+
+---@param state table
+---@param target integer
+---@return integer[] indices
+function resharding.other_primaries(state, target)
+  local sources = {}
+  for i, member in ipairs(state.members) do
+    if not member.is_replica and i ~= target then sources[#sources + 1] = i end
+  end
+  return sources
+end
+
+---Plans a reshard, and prints the plan. Nodes are indices of members.
+---@param state table
+---@param slots integer
+---@param sources integer[]
+---@param target integer
+---@return integer[] moves
+function resharding.plan(state, slots, sources, target)
+  local moves = core.plan_reshard(owner_places(state), sources, target, slots)
+  print_plan(state, slots, sources, target, moves)
+  return moves
 end
 
 -- The moves for a range of slots, grouped by source so that each is emptied in one pass.
@@ -185,19 +240,15 @@ function cluster_methods.reshard(self, options)
       local moves, owners = plan_range(owner_places(state), first, last, target)
       if #moves == 0 then operation.abort(state, "slots %s are already on %s", options.slots, options.to.name) end
       print_plan(state, #moves // 3, owners, target, moves)
-      return execute(state, moves, how)
+      return resharding.execute(state, moves, how)
     end
     for _, each in ipairs(from or {}) do
       local place = position_of(state, each, "reshard")
-      if place == target then operation.abort(state, "*** It is not possible to use the target node as source node.") end
+      if place == target then operation.abort(state, resharding.TARGET_AS_SOURCE) end
       sources[#sources + 1] = place
     end
-    for i, member in ipairs(from and {} or state.members) do
-      if not member.is_replica and i ~= target then sources[#sources + 1] = i end
-    end
-    local moves = core.plan_reshard(owner_places(state), sources, target, slots)
-    print_plan(state, slots, sources, target, moves)
-    return execute(state, moves, how)
+    if not from then sources = resharding.other_primaries(state, target) end
+    return resharding.execute(state, resharding.plan(state, slots, sources, target), how)
   end, options.plan)
 end
 
@@ -209,6 +260,37 @@ local function groups_of(moves)
     counts[first] = (counts[first] or 0) + 1
   end
   return counts
+end
+
+---Plans a rebalance, and prints its first lines.
+---@param state table
+---@param weights table<Node, number>
+---@param options { threshold: number?, use_empty: boolean? }
+---@return integer[] moves
+---@return fun(index: integer) print_progress
+function resharding.plan_rebalance(state, weights, options)
+  local taking, shares, total, threshold = {}, {}, 0, options.threshold or 2
+  for i, member in ipairs(state.members) do
+    if not member.is_replica and (member.slots > 0 or options.use_empty) then
+      taking[#taking + 1], shares[#shares + 1] = i, weights[member.node] or 1
+      total = total + shares[#shares]
+    end
+  end
+  if total == 0 then operation.abort(state, "All weights are 0; give at least one primary a greater weight.") end
+  local moves = core.plan_rebalance(owner_places(state), taking, shares, threshold)
+  local groups = groups_of(moves)
+  if #moves == 0 then put(state, "*** No rebalancing needed! All nodes are within the %.2f%% threshold.\n", threshold)
+  else put(state, ">>> Rebalancing across %d nodes. Total weight = %.2f\n", #taking, total) end
+  local function announce(i)
+    if groups[i] then
+      put(state, "Moving %d slots from %s to %s\n", groups[i], state.members[moves[i + 1]].address, state.members[moves[i + 2]].address)
+    end
+  end
+  announce(1)
+  return moves, function(i)
+    put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#")
+    announce(i + 3)
+  end
 end
 
 ---@param self Cluster
@@ -230,26 +312,9 @@ function cluster_methods.rebalance(self, options)
   if options.by and options.by ~= "slots" then return balance.rebalance(self, options) end
   return operation.run("rebalance", options, function(state)
     admin.load_healthy(state, nodes, "rebalancing", true)
-    local taking, shares, total, threshold = {}, {}, 0, options.threshold or 2
-    for i, member in ipairs(state.members) do
-      if not member.is_replica and (member.slots > 0 or options.use_empty) then
-        taking[#taking + 1], shares[#shares + 1] = i, weights[member.node] or 1
-        total = total + shares[#shares]
-      end
-    end
-    local moves = core.plan_rebalance(owner_places(state), taking, shares, threshold)
-    local groups = groups_of(moves)
-    if #moves == 0 then put(state, "*** No rebalancing needed! All nodes are within the %.2f%% threshold.\n", threshold)
-    else put(state, ">>> Rebalancing across %d nodes. Total weight = %.2f\n", #taking, total) end
-    local function announce(i)
-      if groups[i] then
-        put(state, "Moving %d slots from %s to %s\n", groups[i], state.members[moves[i + 1]].address, state.members[moves[i + 2]].address)
-      end
-    end
-    announce(1)
-    return execute(state, moves, how, function(i)
-      put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#")
-      announce(i + 3)
-    end)
+    local moves, after = resharding.plan_rebalance(state, weights, options)
+    return resharding.execute(state, moves, how, after)
   end, options.plan)
 end
+
+return resharding

@@ -44,15 +44,16 @@ end
 ---The MIGRATE that redis-cli sends.
 ---@param target table
 ---@param keys string[] quoted
----@param login Credentials? nil: the target's own
+---@param login Credentials|false|nil false: none; nil: the target's own
 ---@param replace boolean?
 ---@param database integer? default 0
+---@param timeout_ms integer? default 60000
 ---@return string
-function credentials.migrate_line(target, keys, login, replace, database)
-  login = login or credentials.of(target, "migrate") or nil
+function credentials.migrate_line(target, keys, login, replace, database, timeout_ms)
+  if login == nil then login = credentials.of(target, "migrate") end
   local auth = login and credentials.auth_line(login):gsub("^AUTH", login.user and "AUTH2" or "AUTH") .. " " or ""
-  return format("MIGRATE %s %d \"\" %d 60000 %s%sKEYS %s", target.ip, target.port, database or 0, replace and "REPLACE " or "", auth,
-    table.concat(keys, " "))
+  return format("MIGRATE %s %d \"\" %d %d %s%sKEYS %s", target.ip, target.port, database or 0, timeout_ms or 60000,
+    replace and "REPLACE " or "", auth, table.concat(keys, " "))
 end
 
 ---What to do when a MIGRATE without given credentials has failed; "" when credentials are not the cause.

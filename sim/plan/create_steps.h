@@ -1,0 +1,18 @@
+/* create_steps.h -- the two steps of plan_create(), for callers that print both (protocol.md §9.11). */
+#ifndef PLAN_CREATE_STEPS_H
+#define PLAN_CREATE_STEPS_H
+
+#include "sim/plan/plan.h"
+
+/* The worst way in which nodes of one shard share a host. */
+typedef enum Affinity { AFFINITY_NONE, AFFINITY_AMONG_REPLICAS, AFFINITY_WITH_PRIMARY } Affinity;
+
+/* Assigns slots and replicas. There must be enough nodes for one primary. */
+void plan_allocate(CreateNode *nodes, uint32_t count, uint32_t replicas);
+
+/* Swaps replicas at random to reduce the affinity. */
+void plan_spread(CreateNode *nodes, uint32_t count, Rng *rng);
+
+Affinity plan_affinity(const CreateNode *nodes, uint32_t count);
+
+#endif
