@@ -265,7 +265,7 @@ function cluster_methods.add_node(self, node, options)
     local primary = options.replica_of
     put(state, membership.ADDING, admin.address(state, node), admin.address(state, nodes[1]))
     admin.load_healthy(state, nodes)
-    membership.add(state, node, primary == true or primary and primary:id())
+    membership.add(state, node, primary == true or primary and tostring(primary:id()))
     membership.set_listed(self, node, true)
     await_known(state, nodes)
     return node

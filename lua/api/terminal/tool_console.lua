@@ -25,15 +25,12 @@ function consoles.new(process, program, subcommand)
 
   function console.print_refusal(member)
     local host, port = member.address:match "^(.*):(.*)$"
-    process.section "error"
     process.warn(addresses.refusal(program, host, tonumber(port)))
     if console.addresses[member.node] then process.note("%s", addresses.advice(host, tonumber(port))) end
-    process.section "plain"
   end
 
   -- Ends the operation with a message of the real tool on standard error.
   function console.reject(text)
-    process.section "error"
     process.warn(text .. "\n")
     operation.stop(text)
   end
