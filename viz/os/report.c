@@ -27,7 +27,7 @@ void report_credentials(const char *path)
                  strcmp(path, "-") == 0 ? "the output" : path);
 }
 
-__attribute__((format(printf, 3, 0))) static void print_quoted(FILE *stream, StyledText kind,
+__attribute__((format(printf, 3, 0))) static void print_quoted(FILE *stream, TerminalText kind,
                                                                const char *format, va_list args)
 {
     Text raw = {0}, quoted = {0};
