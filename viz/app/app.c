@@ -196,9 +196,10 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->index = &app->index;
     ui->known_to = source_end(&app->source);
     ui->seen_to = app->seen_to;
-    ui->other_view = lesson_is_available(app) ? "lesson"
-                     : app->live.is_open      ? "free play"
-                                              : "walkthrough";
+    ui->other_view = app->lab                   ? "lab"
+                     : lesson_is_available(app) ? "lesson"
+                     : app->live.is_open        ? "free play"
+                                                : "walkthrough";
     ui->caption = walkthrough_caption(app);
     ui->source_line = line_now(app);
     app_terminal_draw_tab(app);

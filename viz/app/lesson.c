@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
+#include "viz/app/lab.h"
 
 #define SLICE           ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
 #define RECORDS_A_TURN  20000u                 /* of running ahead, so that input is not delayed */
@@ -15,7 +16,7 @@
 bool lesson_is_available(const App *app)
 {
     if (app->ui.is_served || app->lesson.lacks_beats) return false;
-    if (app->source.script) return script_has_beats(app->source.script);
+    if (app->source.script) return script_has_beats(app->source.script) || lab_is_available(app);
     return records_between(&app->index.records, TRACE_BEAT, 0, UINT64_MAX).count > 0;
 }
 
@@ -127,6 +128,10 @@ void lesson_go_to(App *app, uint32_t beat)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
+    if (app->lab) {
+        lab_go_to(app, beat);
+        return;
+    }
     need_beat(app, beat);
     screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
     if (screen->source.shows_other_branch) lesson_screen_switch_branch(screen);
@@ -145,6 +150,11 @@ bool lesson_show(App *app, uint32_t beat)
     LessonScreen *screen = &app->lesson.screen;
     live_return(app);
     if (!lesson_is_available(app)) return false;
+    if (lab_is_available(app)) {
+        if (!lab_open(app)) return false;
+        lab_go_to(app, beat);
+        return true;
+    }
     attach(app);
     need_beat(app, 0);
     if (screen->beats.count == 0 && !screen->failure) {
@@ -161,6 +171,7 @@ bool lesson_show(App *app, uint32_t beat)
 void lesson_finish_beat(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
+    if (app->lab) lab_solve(app);
     if (screen->beat < screen->beats.count && lesson_screen_shot(screen).is_open)
         lesson_answer(app, CHOICE_SKIPPED);
     turn_complete(app);
@@ -213,7 +224,7 @@ void lesson_toggle_dashboard(App *app)
     } else if (was_opened) {
         screen->elapsed = elapsed;
         if (lesson_screen_has_turn(screen)) lesson_finish_beat(app);
-    } else {
+    } else if (!app->lab) {
         while (!screen->is_complete &&
                screen->beats.items[screen->beats.count - 1].end.time < now.time)
             run_slice(app);
@@ -228,9 +239,11 @@ void lesson_frame(App *app)
     LessonScreen *screen = &app->lesson.screen;
     if (screen->source.theme != app->ui.theme) screen->is_planned = false;
     screen->source.theme = app->ui.theme;
+    live_bind_terminal(app);
     if (walkthrough_is_shown(app) && !screen->is_blank) walkthrough_frame(app);
     else if (!live_frame(app))
         lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
+    live_add_terminal(app);
     live_add_menu(app);
     app->time = app->model.time;
 }

@@ -3,12 +3,19 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
+#include "viz/app/lab.h"
 #include "viz/app/live_news.h"
+#include "viz/app/live_run.h"
+#include "viz/app/terminal.h"
+#include "viz/terminal/terminal.h"
 
 #include <string.h>
 
 #define SLICE       ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
 #define WORK_A_TURN 4000u /* events, records and slices, so that input is not delayed */
+
+#define WAIT_DECAY_MS                                                                              \
+    1500u /* the rest of a wait shrinks to 1/e in this wall time: two minutes take 7 s */
 
 struct LessonRun {
     Source source;
@@ -76,7 +83,8 @@ static void open_screen(App *app, bool is_free)
     player->change_count = 0;
     script_warnings(app->source.script, &player->warning_count);
     text_clear(&screen->event);
-    screen->has_lesson = player->lesson != NULL;
+    screen->has_lesson = player->lesson || app->lab;
+    screen->figure.revealed_since = 0;
     screen->has_walkthrough = app->walk.is_open;
     screen->is_free = is_free;
     screen->has_card = !is_free;
@@ -98,8 +106,10 @@ void live_open_present(App *app)
 bool live_open_free_play(App *app, bool is_shown)
 {
     Source *source = &app->source;
-    if (!source->script || app->ui.is_served || script_has_beats(source->script) ||
-        strcmp(text_file_name(source->name), FREE_PLAY_FILE) != 0)
+    const char *file = text_file_name(source->name);
+    bool is_empty = strcmp(file, EMPTY_NODES_FILE) == 0;
+    if (!source->script || app->ui.is_served || lesson_is_available(app) ||
+        (!is_empty && strcmp(file, FREE_PLAY_FILE) != 0))
         return false;
     SimTime shown = app->time;
     SimTime end = source_reach(source, SIM_TIME_MAX);
@@ -107,6 +117,8 @@ bool live_open_free_play(App *app, bool is_shown)
     source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC); /* it starts on a whole second */
     live_open_present(app);
     app->lesson.is_shown = is_shown;
+    app_terminal_open(app);
+    app_terminal_focus(app, is_shown);
     if (!is_shown) play_jump(app, shown);
     return true;
 }
@@ -114,6 +126,7 @@ bool live_open_free_play(App *app, bool is_shown)
 bool live_can_pause(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;
+    if (app->lab) return false;
     return app->walk.is_open || (lesson->beats.count > 0 && !lesson_screen_has_turn(lesson));
 }
 
@@ -178,6 +191,19 @@ static void pause_lesson(App *app, bool is_free)
     live_diagnose(app);
 }
 
+static bool opens_terminal(LiveAction action)
+{
+    return action == LIVE_TOGGLE_TERMINAL || action == LIVE_CONNECT || action == LIVE_TERMINAL;
+}
+
+static void carry_out(App *app, LiveCommand command)
+{
+    if (opens_terminal(command.action)) app_terminal_open(app);
+    else live_act(app, command);
+    if (command.action == LIVE_CONNECT) live_connect(app, command.host);
+    if (command.action == LIVE_TERMINAL) app_terminal_flush(app);
+}
+
 static void run_pending(App *app)
 {
     LivePlayer *player = &app->live;
@@ -191,15 +217,18 @@ static void run_pending(App *app)
         return;
     }
     player->menu.is_open = false;
-    pause_lesson(app, command.action == LIVE_OPEN);
-    if (command.action != LIVE_OPEN) live_act(app, command);
+    pause_lesson(app, command.action == LIVE_OPEN || opens_terminal(command.action));
+    if (command.action != LIVE_OPEN) carry_out(app, command);
 }
 
 void live_command(App *app, LiveCommand command)
 {
-    if (app->live.is_open) {
+    if (lab_is_preparing(app)) return;
+    if (app->live.is_open || (app->walk.is_open && command.action == LIVE_CONNECT)) {
         app->live.menu.is_open = false;
-        live_act(app, command);
+        carry_out(app, command);
+    } else if (app->lab) {
+        live_open_present(app);
     } else if (app->walk.is_open) {
         walkthrough_command(app, command);
     } else if (live_can_pause(app)) {
@@ -208,6 +237,19 @@ void live_command(App *app, LiveCommand command)
         app->dirty = true;
         run_pending(app);
     }
+}
+
+void live_replace_run(App *app, const Source *source, const Model *model, const RunIndex *index)
+{
+    source_close(&app->source);
+    app->source = *source;
+    hand_take_run(app, 0);
+    model_deinit(&app->model);
+    run_index_deinit(&app->index);
+    app->model = *model;
+    app->index = *index;
+    app->time = app->model.time;
+    app->ui.message[0] = '\0';
 }
 
 void live_return(App *app)
@@ -220,16 +262,10 @@ void live_return(App *app)
         walkthrough_open(app);
         walkthrough_go_to(app, UINT32_MAX, false);
     }
+    if (app->lab && !lab_is_shown(app)) player->is_open = false;
     if (!player->lesson) return;
-    source_close(&app->source);
-    app->source = player->lesson->source;
-    hand_take_run(app, 0);
-    model_deinit(&app->model);
-    run_index_deinit(&app->index);
-    app->model = player->lesson->model;
-    app->index = player->lesson->index;
-    app->time = app->model.time;
-    app->ui.message[0] = '\0';
+    app_terminal_close(app);
+    live_replace_run(app, &player->lesson->source, &player->lesson->model, &player->lesson->index);
     app->lesson.is_stale = app->lesson.screen.is_planned = player->is_open = false;
     mem_free(NULL, player->lesson, sizeof(*player->lesson));
     player->lesson = NULL;
@@ -239,6 +275,7 @@ void live_close(App *app)
 {
     app->walk.is_open = false;
     live_return(app);
+    lab_close(app);
     source_close(&app->live.replay);
     live_screen_deinit(&app->live.screen);
     diagram_deinit(&app->live.menu.page);
@@ -249,16 +286,21 @@ void live_toggle_dashboard(App *app)
 {
     LivePlayer *player = &app->live;
     player->menu.is_open = false;
+    if (app->lesson.is_shown && lab_conceals(app)) return;
     app->lesson.is_shown = !app->lesson.is_shown;
     if (!app->lesson.is_shown) {
         player->change_count = app->source.by_hand.count;
         app->lesson.is_stale = false;
         app->ui.paused = true;
         play_settle(app);
-        app_message(app, "V returns to %s.", player->screen.is_free ? "free play" : "the card");
+        app_message(app, "V returns to %s.",
+                    lab_is_shown(app)        ? "the lab"
+                    : player->screen.is_free ? "free play"
+                                             : "the card");
         return;
     }
     live_show_present(app);
+    if (app->lab) lab_read_again(app);
     if (app->lesson.is_stale || player->change_count != app->source.by_hand.count) {
         LiveFigure *figure = &player->screen.figure;
         if (figure->since > app->model.state.seq) figure->since = app->model.state.seq;
@@ -285,6 +327,7 @@ bool live_frame(App *app)
     app->lesson.screen.is_preparing = player->pending.action == LIVE_OPEN;
     if (!player->is_open || app->lesson.screen.is_blank) return false;
     player->screen.is_still = app->lesson.is_still;
+    if (lab_is_shown(app)) lab_bind_screen(app);
     live_screen_frame(&app->list, &player->screen, &app->lesson.screen, app->ui.width,
                       app->ui.height);
     return true;
@@ -312,11 +355,22 @@ static bool is_changing(const LiveScreen *screen)
     return screen->figure.elapsed < screen->figure.change_ms;
 }
 
+bool live_run_for(App *app, uint32_t wall_ms, SimTime waits_until)
+{
+    SimTime sleeps_until = terminal_status(app_terminal_model(app)).sleeps_until;
+    SimTime until = source_end(&app->source) + (SimSpan)wall_ms * SIM_MS;
+    if (sleeps_until > waits_until) waits_until = sleeps_until;
+    bool is_fast = waits_until > until;
+    if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
+    live_run_towards(&app->source, until);
+    live_show_present(app);
+    return is_fast;
+}
+
 static void run_for(App *app, uint32_t wall_ms)
 {
     uint64_t shown = app->model.state.seq;
-    live_run_towards(&app->source, source_end(&app->source) + (SimSpan)wall_ms * SIM_MS);
-    live_show_present(app);
+    live_run_for(app, wall_ms, 0);
     live_report_news(app, shown);
     live_report_warnings(app);
 }
@@ -339,6 +393,10 @@ void live_pass_time(App *app, uint32_t wall_ms)
     if (wall_ms == 0 || !live_is_busy(app)) return;
     app->dirty = true;
     if (is_changing(screen)) screen->figure.elapsed += wall_ms;
+    if (lab_is_shown(app)) {
+        lab_pass_time(app, wall_ms);
+        return;
+    }
     if (!screen->is_stopped) run_for(app, wall_ms);
     live_update_diagnosis(app, wall_ms, is_changing(screen));
 }
@@ -347,10 +405,10 @@ bool live_is_busy(App *app)
 {
     const LivePlayer *player = &app->live;
     const LessonScreen *lesson = &app->lesson.screen;
+    bool runs = lab_is_shown(app) ? lab_is_busy(app) : !player->screen.is_stopped;
     if (player->is_open)
         return !lesson->is_blank && !lesson->shows_keys &&
-               (!player->screen.is_stopped || is_changing(&player->screen) ||
-                live_needs_repairs(&player->screen));
+               (runs || is_changing(&player->screen) || live_needs_repairs(&player->screen));
     const Source *replay = &player->replay;
     bool is_prepared = replay->script && source_end(replay) + 1 >= app->model.time;
     return player->pending.action != 0 || (!is_prepared && !player->problem.text[0]);

@@ -3,6 +3,8 @@
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/lab.h"
+#include "viz/app/terminal.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -73,7 +75,15 @@ static bool press_in_menu(App *app, uint32_t key)
 static void act(App *app, LiveAction action, int64_t argument)
 {
     LiveScreen *screen = &app->live.screen;
+    if (lab_is_shown(app)) {
+        lab_act(app, action);
+        return;
+    }
     switch ((int)action) {
+    case LIVE_TOGGLE_TERMINAL:
+        if (live_has_terminal(app)) app_terminal_close(app);
+        else live_open_terminal(app);
+        break;
     case LIVE_SELECT: select_host(app, (HostId)argument); break;
     case LIVE_BACK: live_return(app); break;
     case LIVE_PLAY_ON:
@@ -100,6 +110,12 @@ static bool press_action(App *app, uint32_t key)
     return true;
 }
 
+/* These keys do not concern the beat, so they work as in the lesson. */
+static bool is_lesson_key(uint32_t key)
+{
+    return key == KEY_F1 || key == KEY_F10 || (key < 128 && strchr("vb.mlq?", (int)key));
+}
+
 static bool press_on_screen(App *app, uint32_t key)
 {
     static const struct {
@@ -113,8 +129,7 @@ static bool press_on_screen(App *app, uint32_t key)
     }
     if (key >= '1' && key <= '9' && app->live.screen.has_card) act(app, LIVE_REPAIR, key - '1');
     press_action(app, key);
-    /* These keys do not concern the beat, so they work as in the lesson. */
-    return key != KEY_F1 && key != KEY_F10 && !(key < 128 && strchr("vb.mlq?", (int)key));
+    return !is_lesson_key(key);
 }
 
 static bool press(App *app, const Input *input)
@@ -123,6 +138,16 @@ static bool press(App *app, const Input *input)
     const LessonScreen *lesson = &app->lesson.screen;
     uint32_t key = input->kind == INPUT_TEXT ? keys_typed(input).key : input->key;
     if (key == KEY_NONE || key == KEY_F5 || key == KEY_F11) return false;
+    if (lab_is_shown(app)) {
+        lab_press(app, key);
+        return !is_lesson_key(key) || key == 'l' ||
+               key == 'q'; /* a stray letter must not end the lab */
+    }
+    if (key == 't') {
+        if (input->modifiers & MODIFIER_SHIFT) app_terminal_close(app);
+        else live_open_terminal(app);
+        return true;
+    }
     if (key == KEY_TAB &&
         (player->is_open || app->walk.is_open || lesson->beat < lesson->beats.count)) {
         select_next(app, (input->modifiers & MODIFIER_SHIFT) != 0);
@@ -144,7 +169,11 @@ bool live_activate(App *app, Hit hit)
     if (hit.action == LIVE_SELECT && had_menu && hit.argument == player->menu.host) return true;
     if (hit.action >= LIVE_SELECT) act(app, (LiveAction)hit.action, hit.argument);
     else if (hit.action == LESSON_GO_TO) live_return(app);
-    return hit.action >= LIVE_SELECT || (player->is_open && hit.action != LESSON_DASHBOARD);
+    if (lab_is_shown(app) && !lesson_screen_is_bare(&app->lesson.screen) &&
+        hit.action != LESSON_DASHBOARD)
+        app_terminal_focus(app, true);
+    return hit.action >= LIVE_SELECT || (player->is_open && hit.action != LESSON_DASHBOARD &&
+                                         hit.action != LESSON_MORE_SETTINGS);
 }
 
 static void hover(App *app, Point at)

@@ -143,7 +143,7 @@ static int run(Options *options)
     options->app.source.reads_lazily =
         !options->render && !options->wants_dashboard && !options->has_beat;
     if (!app_open(&app, options->file, &options->app, &err)) return loop_refuse(err.text);
-    app.log = stdout;
+    if (!options->render || options->has_fork) app.log = stdout;
     if (app.source.file) warnings_print_trace(options, options->file);
     int status = options->has_beat && !show_beat(&app, options, &err) ? loop_refuse(err.text)
                  : options->render                                    ? render_run(&app, options)

@@ -53,6 +53,7 @@ Painter *render_begin(App *app, const Options *options, Error *err)
     app_resize(app, options->width, options->height, scale);
     app->metrics = painter_metrics(painter);
     app->lesson.screen.is_planned = false;
+    if (app->lab) app->lesson.is_still = true;
     app->ui.is_export = app->lesson.screen.is_export = options->pictures.format != RENDER_PNG;
     return painter;
 }

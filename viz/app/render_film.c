@@ -103,7 +103,8 @@ static bool show(Recorder *recorder, uint32_t ms)
 static void read_lesson(Recorder *recorder)
 {
     text_clear(&recorder->cue);
-    subtitles_of_lesson(&recorder->app->lesson.screen, &recorder->cue);
+    subtitles_of_lesson(&recorder->app->lesson.screen, recorder->app->live.screen.lab,
+                        &recorder->cue);
 }
 
 /* The motion, and then the time to read, of which up to half may have passed before the motion. */

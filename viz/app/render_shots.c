@@ -3,6 +3,7 @@
 
 #include "sim/base/duration.h"
 #include "sim/trace/record.h"
+#include "viz/app/lab.h"
 #include "viz/scene/markup.h"
 
 #include <stdlib.h>
@@ -89,10 +90,23 @@ static bool walk_turn(App *app, ShotVisitor *visit, void *state)
     return visit(state);
 }
 
+static bool walk_goal(App *app, ShotVisitor *visit, void *state)
+{
+    lab_finish_preparing(app);
+    if (lab_is_shown(app) &&
+        app->lab->screen.state.phase == LAB_MET) { /* in an earlier pass of a film */
+        lab_restart_goal(app);
+        lab_finish_preparing(app);
+    }
+    if (lab_is_shown(app) && !visit(state)) return false;
+    lab_solve(app);
+    return visit(state);
+}
+
 bool shots_check_try(const App *app, Error *err)
 {
-    const char *failure = app->lesson.turn.failure.text;
-    return !failure[0] || error_set(err, "%s", failure);
+    const char *failure = app->lab ? app->lesson.screen.failure : app->lesson.turn.failure.text;
+    return !failure || !failure[0] || error_set(err, "%s", failure);
 }
 
 bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state, Error *err)
@@ -102,7 +116,9 @@ bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state, Erro
     array_clear(&screen->predictions);
     for (uint32_t beat = range.first; ok && beat <= range.last; beat++) {
         lesson_go_to(app, beat);
-        ok = lesson_screen_has_turn(screen) ? walk_turn(app, visit, state) : visit(state);
+        ok = app->lab                         ? walk_goal(app, visit, state)
+             : lesson_screen_has_turn(screen) ? walk_turn(app, visit, state)
+                                              : visit(state);
         ok = ok && shots_check_try(app, err);
         if (!ok || beat >= screen->beats.count || !lesson_screen_shot(screen).is_open) continue;
         lesson_answer(app, CHOICE_SKIPPED);

@@ -1,6 +1,6 @@
 /* render_shots.h -- what slides and films show, in order.
  *
- * A lesson is a sequence of shots: a sentence is one, and a question, a turn or a case of an exercise
+ * A lesson is a sequence of shots: a sentence is one, and a question, a turn, a goal or a case of an exercise
  * is two, before and after its answer. A run in the dashboard is a sequence of moments. */
 #ifndef APP_RENDER_SHOTS_H
 #define APP_RENDER_SHOTS_H
@@ -23,7 +23,7 @@ bool shots_check_script(const App *app, const Options *options, Error *err);
 /* Called with the lesson screen at the beginning of a shot; false stops the walk. */
 typedef bool ShotVisitor(void *state);
 bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state, Error *err);
-/* False if the script has failed in a try. */
+/* False if the script has failed in a try, or in a goal of a lab. */
 bool shots_check_try(const App *app, Error *err);
 
 /* --- the dashboard --- */

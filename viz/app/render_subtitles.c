@@ -84,8 +84,9 @@ static void append_item(const ContentItem *item, bool follows_option, Text *out)
 
 static bool is_control(const ContentItem *item)
 {
-    return item->kind == CONTENT_BUTTON || item->kind == CONTENT_BACK ||
-           item->kind == CONTENT_NEXT || (item->kind == CONTENT_FIELD && item->value.size == 0);
+    return item->kind == CONTENT_BUTTON || item->kind == CONTENT_GOAL ||
+           item->kind == CONTENT_BACK || item->kind == CONTENT_NEXT ||
+           (item->kind == CONTENT_FIELD && item->value.size == 0);
 }
 
 /* Whether an earlier cue has had it, or the cue after the motion will. */
@@ -101,11 +102,12 @@ static bool is_repeated(LessonScreen *screen, const ContentItem *item)
     return is_option(item) && item->mark == CONTENT_UNMARKED && (is_solution || !item->action);
 }
 
-void subtitles_of_lesson(LessonScreen *screen, Text *out)
+void subtitles_of_lesson(LessonScreen *screen, const LabScreen *lab, Text *out)
 {
     Content content = {0};
     bool follows_option = false;
-    lesson_screen_content(screen, &content);
+    if (lab) lab_screen_content(lab, screen, &content);
+    else lesson_screen_content(screen, &content);
     for (uint32_t i = 0; i < content.items.count; i++) {
         const ContentItem *item = &content.items.items[i];
         if (is_control(item) || is_repeated(screen, item) ||

@@ -2,7 +2,7 @@
 #ifndef APP_RENDER_SUBTITLES_H
 #define APP_RENDER_SUBTITLES_H
 
-#include "viz/screens/lesson/screen.h"
+#include "viz/screens/live/lab.h"
 
 /* All zero is empty. */
 typedef struct Subtitles {
@@ -18,7 +18,7 @@ void subtitles_deinit(Subtitles *subtitles);
 bool subtitles_are_own(const char *head);
 
 /* Appends what the lesson screen says now, without its controls. */
-void subtitles_of_lesson(LessonScreen *screen, Text *out);
+void subtitles_of_lesson(LessonScreen *screen, const LabScreen *lab, Text *out);
 /* How long a viewer needs for this text. */
 uint32_t subtitles_reading_ms(const Text *text);
 

@@ -1,6 +1,7 @@
 /* source.c -- a script that is run as far as needed, or a trace file that is complete. */
 #include "viz/app/app.h"
 
+#include "lua/host/lab.h"
 #include "lua/host/script_slice.h"
 #include "lua/run/unused_settings.h"
 #include "lua/syntax/source_text.h"
@@ -67,6 +68,7 @@ static bool start_script(Source *source, Error *err)
     Slice text = {source->text, (uint32_t)source->text_size};
     Script *script = runner_open(source->name, text, RUN_RECORDED, options, err);
     if (!script) return false;
+    if (source->options.has_learner) script_attach_learner(script);
     script_destroy(source->script);
     source->script = script;
     source->trace = sim_trace(script_sim(script));

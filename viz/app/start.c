@@ -20,6 +20,14 @@ static bool is_in_group(const Scenario *scenario, const char *group)
     return strcmp(text_chars(&scenario->group), group) == 0;
 }
 
+static void mark_as_lab(Text *title)
+{
+    Text marked = {0};
+    text_append(&marked, "Lab: %s", text_chars(title));
+    text_deinit(title);
+    *title = marked;
+}
+
 void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progress_path)
 {
     *start = (Start){.screen = {.theme = theme, .progress = progress_file_read(progress_path)},
@@ -28,9 +36,10 @@ void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progre
     text_append(&start->progress_path, "%s", progress_path);
     scenarios_list(&start->scenarios);
     for (uint32_t i = 0; i < start->scenarios.count; i++) {
-        const Scenario *scenario = &start->scenarios.items[i];
+        Scenario *scenario = &start->scenarios.items[i];
         uint32_t number = course_number(text_chars(&scenario->path));
         if (scenario_position(scenario) == course_get()->count) continue;
+        if (course_get()->lessons[course_position(number)].is_lab) mark_as_lab(&scenario->title);
         start->lessons[number] = scenario;
         start->screen.titles[number] = text_chars(&scenario->title);
     }
@@ -120,13 +129,13 @@ Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat)
     return DESTINATION_RUN;
 }
 
-Destination start_choose_free_play(Start *start)
+Destination start_choose_free_play(Start *start, const char *file)
 {
     for (uint32_t i = 0; i < start->scenarios.count; i++) {
         const char *path = text_chars(&start->scenarios.items[i].path);
-        if (strcmp(text_file_name(path), FREE_PLAY_FILE) == 0) return choose(start, path);
+        if (strcmp(text_file_name(path), file) == 0) return choose(start, path);
     }
-    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", FREE_PLAY_FILE);
+    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", file);
     return DESTINATION_START;
 }
 

@@ -38,7 +38,7 @@ void start_frame(Start *start, float width, float height, const TextMetrics *met
 
 /* These three return DESTINATION_START, with a message on the screen, if it cannot be opened. */
 Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat);
-Destination start_choose_free_play(Start *start);
+Destination start_choose_free_play(Start *start, const char *file);
 Destination start_choose_file(Start *start, const char *path);
 /* Opens what was chosen. False, with a message on the screen, if it cannot be read. */
 bool start_open_run(Start *start, App *app);

@@ -3,6 +3,7 @@
 #include "viz/app/start.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/live_run.h"
 #include "viz/draw/transform.h"
 #include "viz/ui/rect.h"
 
@@ -59,7 +60,8 @@ static Destination activate(Start *start)
     case START_CONTINUE:
         return start_choose_lesson(start, start_screen_current_lesson(screen), progress->beat);
     case START_LESSON: return start_choose_lesson(start, (uint32_t)control.argument, 0);
-    case START_FREE_PLAY: return start_choose_free_play(start);
+    case START_FREE_PLAY: return start_choose_free_play(start, FREE_PLAY_FILE);
+    case START_EMPTY_NODES: return start_choose_free_play(start, EMPTY_NODES_FILE);
     case START_EXAM: return DESTINATION_EXAM;
     case START_SHOW_INCIDENTS: start_show_shipped(start, START_INCIDENTS); break;
     case START_SHOW_EXAMPLES: start_show_shipped(start, START_EXAMPLES); break;

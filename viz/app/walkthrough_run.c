@@ -5,7 +5,9 @@
 #include "sim/trace/peer_runs.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
+#include "viz/app/terminal.h"
 #include "viz/scene/markup.h"
+#include "viz/terminal/terminal.h"
 
 #define WORK_MS        8U   /* of wall time between two frames */
 #define READ_WORK_MS   3U   /* for a stored trace, which is read faster than it plays */
@@ -44,6 +46,19 @@ static bool is_simulated(const App *app)
            !app->walk.pending.action && source_end(source) >= app->walk.run_until;
 }
 
+/* Without the focus, so that the keys of the walkthrough keep working. */
+static void open_terminal_of_script(App *app)
+{
+    if (app->walk.has_opened_terminal || !walkthrough_is_shown(app) ||
+        app->source.by_hand.count > 0 ||
+        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0)
+        return;
+    app->walk.has_opened_terminal = true;
+    if (app_terminal_is_open(app)) return;
+    app_terminal_open(app);
+    app_terminal_focus(app, false);
+}
+
 void walkthrough_read_to(App *app, Moment moment)
 {
     Walkthrough *walk = &app->walk;
@@ -58,6 +73,7 @@ void walkthrough_read_to(App *app, Moment moment)
     if (!screen->episodes) screen->episodes = episodes_create(app->source.trace);
     if (app->index.limit > 0 && app->index.limit < moment.seq) app->index.limit = moment.seq;
     run_index_update(&app->index, app->source.trace);
+    open_terminal_of_script(app);
     episodes_update(screen->episodes, moment, has_ended);
     walk->read = moment;
     walk->has_ended = has_ended;
@@ -140,6 +156,16 @@ static void refuse(App *app, const char *reason)
     markup_escape(reason, &app->live.screen.event);
 }
 
+/* A prompt reply is shown at once, even in slow motion. A longer command needs the run to play. */
+static void enter_lines(App *app, bool was_paused)
+{
+    app->ui.paused = true;
+    app_terminal_flush(app);
+    walkthrough_read_to(app, end_of(&app->source));
+    walkthrough_seek(app, SIM_TIME_MAX);
+    app->ui.paused = was_paused && !terminal_status(app_terminal_model(app)).is_running;
+}
+
 static void carry_out(App *app)
 {
     Walkthrough *walk = &app->walk;
@@ -152,8 +178,10 @@ static void carry_out(App *app)
     walk->pending.action = 0;
     walk->event_ms = 0;
     script_warnings(source->script, &app->live.warning_count);
+    bool was_paused = app->ui.paused;
     app->ui.paused = (int)command.action == WALK_UNDO;
     if (command.action == LIVE_OPEN) live_open_present(app);
+    else if (command.action == LIVE_TERMINAL) enter_lines(app, was_paused);
     else if (!app->ui.paused) live_act(app, command);
     uint32_t count = source->by_hand.count;
     walk->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;

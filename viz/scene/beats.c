@@ -153,9 +153,9 @@ TraceText beat_text(const Trace *trace, const Beat *beat)
     TraceRecord record;
     trace_get(trace, beat->question ? beat->question : beat->begin.seq, &record);
     return beat->question             ? record.u.PREDICT.question
-           : beat->kind == BEAT_TURN  ? trace_text("")
            : beat->kind == BEAT_SCENE ? record.u.SCENE.caption
-                                      : record.u.SAY.text;
+           : record.type == TRACE_SAY ? record.u.SAY.text
+                                      : trace_text("");
 }
 
 bool beats_change_after(const RecordLists *records, uint64_t seq)

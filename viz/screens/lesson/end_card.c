@@ -257,10 +257,12 @@ static void draw_buttons(LessonScreen *screen)
 
 static FigureText lead_of(const LessonScreen *screen)
 {
-    FigureText lead = {"End of the lesson"};
+    const char *kind = screen->is_lab ? "lab" : "lesson";
+    FigureText lead;
     if (screen->failure) lead = (FigureText){"The script has stopped with an error"};
     else if (screen->course.number > 0)
-        snprintf(lead.chars, sizeof(lead.chars), "End of lesson %u", screen->course.number);
+        snprintf(lead.chars, sizeof(lead.chars), "End of %s %u", kind, screen->course.number);
+    else snprintf(lead.chars, sizeof(lead.chars), "End of the %s", kind);
     return lead;
 }
 

@@ -9,18 +9,23 @@
 #include <math.h>
 #include <stdio.h>
 
-#define MIDDLE      40.0f
-#define CLOCK_RIGHT 1062.0f
-#define CLOCK_WIDTH 112.0f
-#define LONG_BEAT   (2 * SIM_SEC)
-#define TITLE_WIDTH 560.0f
+#define MIDDLE       40.0f
+#define CLOCK_RIGHT  1062.0f
+#define TERMINAL_KEY ((Rect){946, 24, 136, 34})
+#define CLOCK_WIDTH  112.0f
+#define LONG_BEAT    (2 * SIM_SEC)
+#define TITLE_WIDTH  560.0f
+#define STATE_WIDTH  250.0f /* with the place before it */
 
 FigureText lesson_screen_title(const LessonScreen *screen)
 {
     TraceRecord record;
     Records titles = records_between(&screen->source.index->records, TRACE_TITLE, 0, UINT64_MAX);
-    if (records_take_first(&titles, &record)) return figure_text(record.u.TITLE.text);
-    return figure_text(trace_text(screen->file_name));
+    FigureText title = figure_text(
+        records_take_first(&titles, &record) ? record.u.TITLE.text : trace_text(screen->file_name));
+    char prefixed[sizeof(title.chars) + 8];
+    snprintf(prefixed, sizeof(prefixed), "%s%s", screen->is_lab ? "Lab: " : "", title.chars);
+    return figure_text(trace_text(prefixed));
 }
 
 FigureText lesson_screen_place(const LessonScreen *screen)
@@ -30,7 +35,8 @@ FigureText lesson_screen_place(const LessonScreen *screen)
     bool has_beat = beat <= screen->beats.count;
     if (number > 0 && has_beat) snprintf(place.chars, sizeof(place.chars), "#%u.%u", number, beat);
     else if (number > 0) snprintf(place.chars, sizeof(place.chars), "#%u", number);
-    else if (has_beat) snprintf(place.chars, sizeof(place.chars), "Beat %u", beat);
+    else if (has_beat)
+        snprintf(place.chars, sizeof(place.chars), "%s %u", screen->is_lab ? "Goal" : "Beat", beat);
     return place;
 }
 
@@ -137,11 +143,12 @@ static float draw_word(Diagram *page, float x, TextStyle style, const char *text
     return x + diagram_text_width(page, style, text) + 12;
 }
 
-static float draw_title(LessonScreen *screen, const char *state)
+static float draw_title(LessonScreen *screen, const char *state, float width)
 {
     Diagram *page = &screen->page;
     TextStyle style = style_of(screen, ALIGN_LEFT), bold = style, faint = style;
     bold.weight = WEIGHT_BOLD;
+    bold.width = width;
     faint.color = page->colors.text3;
     float x = draw_word(page, MARGIN, bold, lesson_screen_title(screen).chars);
     x = draw_word(page, x, faint, lesson_screen_place(screen).chars);
@@ -177,7 +184,7 @@ void header_draw(LessonScreen *screen)
     bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
     char note[OBJECT_TEXT_SIZE + 16] = "";
     draw_progress(screen);
-    float left = draw_title(screen, state_of(screen)) + 4;
+    float left = draw_title(screen, state_of(screen), TITLE_WIDTH) + 4;
     float right = screen->is_export ? MARGIN + CONTENT_WIDTH : CLOCK_RIGHT - 20;
     if (describe_failure(screen, note, sizeof(note))) {
         TextStyle style = style_of(screen, ALIGN_RIGHT);
@@ -192,15 +199,38 @@ void header_draw(LessonScreen *screen)
     draw_dashboard_key(screen);
 }
 
-Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock)
+static void draw_terminal_key(LessonScreen *screen, uint32_t action)
+{
+    TextStyle style = {TEXT_SIZE_SMALL, .color = screen->page.colors.text3};
+    keycap_draw(screen, (Point){TERMINAL_KEY.x + 20, MIDDLE}, "T", COLOR_NONE);
+    diagram_text(&screen->page, (Point){TERMINAL_KEY.x + 46, MIDDLE}, style, "Terminal");
+    hit_add(&screen->hits, TERMINAL_KEY, action, 0);
+}
+
+Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock,
+                        uint32_t terminal_action)
 {
     TextStyle style = style_of(screen, ALIGN_RIGHT);
     style.is_mono = true;
+    float right = TERMINAL_KEY.x - 16, width = diagram_text_width(&screen->page, style, clock);
     if (state) draw_progress(screen);
     else diagram_object(&screen->page, OBJECT_SHAPE, HOST_NONE, "header");
-    draw_title(screen, state);
-    diagram_text(&screen->page, (Point){CLOCK_RIGHT, MIDDLE}, style, clock);
+    draw_title(screen, state,
+               fminf(TITLE_WIDTH, right - width - MARGIN - (state ? STATE_WIDTH : 0)));
+    diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
+    draw_terminal_key(screen, terminal_action);
     draw_dashboard_key(screen);
-    float width = diagram_text_width(&screen->page, style, clock);
-    return (Rect){CLOCK_RIGHT - width - 8, 24, width + 16, 34};
+    return (Rect){right - width - 8, 24, width + 16, 34};
+}
+
+void header_draw_lab(LessonScreen *screen, const char *clock, bool has_dashboard)
+{
+    TextStyle style = style_of(screen, ALIGN_RIGHT);
+    draw_progress(screen);
+    float left = draw_title(screen, NULL, TITLE_WIDTH) + 4;
+    Rect room = {left, MIDDLE - 14,
+                 CLOCK_RIGHT - diagram_text_width(&screen->page, style, clock) - left, 28};
+    settings_strip_draw(screen, &room);
+    diagram_text(&screen->page, (Point){CLOCK_RIGHT + 12, MIDDLE}, style, clock);
+    if (has_dashboard && !screen->is_export) draw_dashboard_key(screen);
 }

@@ -15,6 +15,7 @@ static const KeyHelp rows[] = {
     {"A", "Count hands: a number and Return for each choice"},
     {"Click, Tab", "Select a node"},
     {NULL, NULL},
+    {"T", "Pause the lesson, and open a terminal"},
     {"V", "The dashboard at this moment, and back"},
     {"B, full stop; M", "Blank screen; motion on or off"},
     {"L", "All lessons"},

@@ -48,7 +48,9 @@ void content_add_navigation(const LessonScreen *screen, Content *content, const 
 void header_draw(LessonScreen *screen);
 /* The header of a lesson in a `state` such as "paused"; with NULL, of a run that has no beats.
  * Returns the place of the clock. */
-Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock);
+Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock,
+                        uint32_t terminal_action);
+void header_draw_lab(LessonScreen *screen, const char *clock, bool has_dashboard);
 void header_content(LessonScreen *screen, Content *content);
 
 /* question.c: returns the top of what it has drawn. */

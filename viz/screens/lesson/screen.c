@@ -50,7 +50,7 @@ static bool has_next_scene(const LessonScreen *screen)
 /* A scene does not wait for a key, so it stays for as long as its caption takes to read. */
 uint32_t lesson_screen_duration(LessonScreen *screen)
 {
-    if (screen->beat >= screen->beats.count) return 0;
+    if (screen->beat >= screen->beats.count || screen->is_lab) return 0;
     plan(screen);
     const MotionSource *source = lesson_screen_source(screen);
     const Beat *beat = &source->beats->items[screen->motion.shot.beat];

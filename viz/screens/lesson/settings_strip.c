@@ -87,15 +87,19 @@ static uint64_t held_since(Records records, const PictureRow *setting)
     return since;
 }
 
-static void add_setting(Reader *reader, const PictureRow *row)
+static bool read_hosts(const PictureRow *row, uint64_t *hosts)
 {
-    uint64_t hosts[BITSET_WORDS_HOSTS];
     Text text = {0};
     text_append_bytes(&text, row->cells[2].chars, row->cells[2].size);
     bool is_valid = text_parse_ranges(text_chars(&text), hosts, HOSTS_MAX, NULL);
     text_deinit(&text);
-    Group group = group_of(&reader->input, hosts);
-    if (!is_valid || group.count == 0) return;
+    return is_valid;
+}
+
+static void add_setting(Reader *reader, const PictureRow *row, Group group)
+{
+    Text text = {0};
+    if (group.count == 0) return;
     FigureText name = figure_text(row->cells[0]), value = figure_text(row->cells[1]);
     char *dash = strchr(value.chars, '-');
     bool is_version = dash && strcmp(name.chars, "version") == 0;
@@ -146,7 +150,9 @@ static void read_figure(Reader reader)
     if (!records_take_last(&records, &record)) return;
     figure_input_prepare(&reader.input);
     for (uint32_t i = 0; picture_row(record.u.SETTINGS.rows, i, &row); i++) {
-        if (row.count == 3) add_setting(&reader, &row);
+        uint64_t hosts[BITSET_WORDS_HOSTS];
+        if (row.count == 3 && read_hosts(&row, hosts))
+            add_setting(&reader, &row, group_of(&reader.input, hosts));
     }
     const TraceState *state = &reader.input.model->state;
     for (uint32_t i = 0; i < state->rules.count; i++) add_link(&reader, &state->rules.items[i]);
@@ -190,8 +196,32 @@ static void add_side(Reader *reader, const StripChips *own, const StripChips *ot
     }
 }
 
+/* What all nodes have at the first goal. Any other setting could be a fault that the learner has to find. */
+static void read_lab(const RunIndex *index, StripChips *chips)
+{
+    Records records = records_between(&index->records, TRACE_SETTINGS, 0, UINT64_MAX);
+    Reader reader = {.chips = chips};
+    TraceRecord record;
+    PictureRow row;
+    uint32_t most = 0;
+    if (!records_take_first(&records, &record)) return;
+    for (uint32_t i = 0; picture_row(record.u.SETTINGS.rows, i, &row); i++) {
+        uint64_t hosts[BITSET_WORDS_HOSTS];
+        if (row.count != 3 || !read_hosts(&row, hosts)) continue;
+        uint32_t count = bitset_count(hosts, BITSET_WORDS_HOSTS);
+        if (count < most) continue;
+        if (count > most) array_clear(chips);
+        most = count;
+        add_setting(&reader, &row, (Group){.count = count});
+    }
+}
+
 void settings_strip_read(const LessonScreen *screen, StripChips *chips)
 {
+    if (screen->is_lab) {
+        read_lab(screen->source.index, chips);
+        return;
+    }
     const MotionSource *source = lesson_screen_source(screen);
     Shot shot = screen->motion.shot;
     const Beat *beat = &source->beats->items[shot.beat];

@@ -40,6 +40,11 @@ typedef struct Card {
     Rect rest;
 } Card;
 
+static Rect area_of(const LiveScreen *live)
+{
+    return live->has_terminal ? LIVE_STACKED_CARD : LIVE_CARD;
+}
+
 static const char *without_causes(const LiveScreen *live)
 {
     return live->diagnosis.outlook == OUTLOOK_HEALTHY ? "There is no fault."
@@ -247,7 +252,7 @@ static void add_repairs(Card *card)
 /* Returns whether it fits. */
 static bool lay_out(Card *card)
 {
-    card->rest = rect_inset(LIVE_CARD, PADDING, 12);
+    card->rest = rect_inset(area_of(card->live), PADDING, 12);
     if (card->omission < OMIT_IMPACT) add_impact(card);
     if (card->omission < OMIT_CAUSES) add_causes(card);
     add_repairs(card);
@@ -306,7 +311,7 @@ void live_card_draw(const LiveScreen *live, LessonScreen *lesson)
     Card card = {.live = live, .lesson = lesson};
     Color behind = page->background;
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "card");
-    draw_rect(&page->list, LIVE_CARD, 16, page->colors.panel,
+    draw_rect(&page->list, area_of(live), 16, page->colors.panel,
               stroke_solid(page->colors.line2, 1.5f));
     page->background = page->colors.panel;
     choose_layout(&card);

@@ -102,6 +102,7 @@ void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure)
             !user_action_is_enabled(action, model, NULL, host))
             continue;
         if (action == USER_JOIN_SIDE) add_side_rows(menu, model);
+        else if (action == USER_CONNECT) add_row(menu, model, action, host);
         else if (action == USER_FAIL_OVER) add_failover_row(menu, model);
         else if (action != USER_REPLICATE) add_row(menu, model, action, HOST_NONE);
         else if (can_reconfigure && runs(model, host) && !figure_is_voter(model, host))

@@ -66,8 +66,9 @@ static void arrange_course(StartScreen *screen)
         row.h = pitch - 1;
         hit_add(&screen->controls, row, START_LESSON, course->lessons[i].number);
     }
-    static const StartAction buttons[] = {START_FREE_PLAY, START_SHOW_EXAMPLES,
-                                          START_SHOW_INCIDENTS, START_EXAM, START_SHOW_FILES};
+    static const StartAction buttons[] = {START_FREE_PLAY,     START_EMPTY_NODES,
+                                          START_SHOW_EXAMPLES, START_SHOW_INCIDENTS,
+                                          START_EXAM,          START_SHOW_FILES};
     for (uint32_t i = 0; i < ARRAY_LENGTH(buttons); i++)
         hit_add(&screen->controls, cell(BUTTON_ROW, i, 1, ARRAY_LENGTH(buttons)), buttons[i], 0);
 }

@@ -158,6 +158,7 @@ static void draw_control(StartScreen *screen, const Hit *control)
     case START_LESSON: break; /* chapters.c */
     case START_ENTRY: draw_entry(screen, rect, &screen->entries.items[control->argument]); break;
     case START_FREE_PLAY: exits_button(diagram, rect, "Free play"); break;
+    case START_EMPTY_NODES: exits_button(diagram, rect, "Empty nodes"); break;
     case START_SHOW_EXAMPLES: exits_button(diagram, rect, "Examples"); break;
     case START_SHOW_INCIDENTS: exits_button(diagram, rect, "Incidents"); break;
     case START_EXAM: exits_button(diagram, rect, "Exam"); break;

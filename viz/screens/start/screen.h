@@ -20,6 +20,7 @@ typedef enum StartAction {
     START_CONTINUE = 1,
     START_LESSON, /* argument: its number */
     START_FREE_PLAY,
+    START_EMPTY_NODES,
     START_SHOW_EXAMPLES,
     START_SHOW_INCIDENTS,
     START_EXAM,

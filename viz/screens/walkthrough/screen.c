@@ -2,6 +2,7 @@
 #include "viz/screens/walkthrough/parts.h"
 
 #include "viz/figures/cluster/figure.h"
+#include "viz/figures/input/areas.h"
 
 #define PHONE             ((Rect){0, 0, 390, 664})
 #define FIGURE_HEIGHT_MIN 420.0F /* a lower figure is scaled down instead */
@@ -20,6 +21,7 @@ static const KeyHelp keys[] = {
     {"Click, +; -", "Zoom in, or follow a moving slot; return"},
     {"Click, Tab", "Select a node"},
     {NULL, NULL},
+    {"T; Esc; Shift+T", "Type in the terminal; leave it; close it"},
     {"Z", "Undo your last change"},
     {"V", "The dashboard at this moment, and back"},
     {"B; M", "Blank screen; motion on or off"},
@@ -52,13 +54,14 @@ static WalkLayout wide_layout(const WalkScreen *screen)
     bool has_buttons = !screen->lesson->is_export;
     float buttons = !has_buttons ? 0 : is_end(screen) ? 420.0F : 204.0F;
     float play = has_buttons ? 60 : 0;
-    return (WalkLayout){.header = {MARGIN, 12, CONTENT_WIDTH, 32},
-                        .figure = {MARGIN, 60, CONTENT_WIDTH, 452},
-                        .caption = {MARGIN, 525, CONTENT_WIDTH - buttons, 91},
-                        .bar = {MARGIN + play, 622, CONTENT_WIDTH + 8 - play, 90},
-                        .choices = {MARGIN, 622, CONTENT_WIDTH, 80},
-                        .buttons = {MARGIN, 542, CONTENT_WIDTH, BUTTON_HEIGHT},
-                        .play = {63, 654}};
+    return (WalkLayout){
+        .header = {MARGIN, 12, CONTENT_WIDTH, 32},
+        .figure = {MARGIN, 60, screen->live->has_terminal ? FIGURE_TERMINAL.w : CONTENT_WIDTH, 452},
+        .caption = {MARGIN, 525, CONTENT_WIDTH - buttons, 91},
+        .bar = {MARGIN + play, 622, CONTENT_WIDTH + 8 - play, 90},
+        .choices = {MARGIN, 622, CONTENT_WIDTH, 80},
+        .buttons = {MARGIN, 542, CONTENT_WIDTH, BUTTON_HEIGHT},
+        .play = {63, 654}};
 }
 
 static WalkLayout phone_layout(const WalkScreen *screen)
@@ -135,6 +138,8 @@ static void draw_header(WalkScreen *screen, const WalkLayout *layout)
     if (lesson->is_export) take_label(page, &row, style, text);
     else if (!layout->is_phone)
         take_key(lesson, &row, style, (KeyHelp){"V", "Dashboard"}, LESSON_DASHBOARD);
+    if (!lesson->is_export && !layout->is_phone)
+        take_key(lesson, &row, style, (KeyHelp){"T", "Terminal"}, LIVE_TOGGLE_TERMINAL);
     describe_clock(screen, text, sizeof(text));
     take_label(page, &row, (TextStyle){.size = style.size, .is_mono = true}, text);
     if (!layout->is_phone) take_label(page, &row, style, describe_speed(screen).chars);
@@ -220,6 +225,9 @@ static void draw_parts(WalkScreen *screen, const WalkLayout *layout)
     Rect area =
         walk_figure_draw(screen, (Rect){room.x, room.y, room.w, fmaxf(room.h, FIGURE_HEIGHT_MIN)});
     lesson->to_room = transform_fit(figure_frame(area), figure_frame(room));
+    if (screen->live->has_terminal)
+        screen->live->terminal_area =
+            (Rect){LIVE_TERMINAL_AREA.x, room.y, LIVE_TERMINAL_AREA.w, room.h};
     begin_page(screen, &screen->live->figure.still.palette);
     draw_header(screen, layout);
     walk_caption_draw(screen, layout->caption);
@@ -287,6 +295,7 @@ void walk_screen_content(WalkScreen *screen, Content *content)
     walk_caption_content(screen, content);
     if (is_end(screen)) walk_end_content(screen, content);
     else time_bar_content(screen, content);
+    live_terminal_content(screen->live, content);
     if (screen->can_undo) content_add_button(content, "Undo", WALK_UNDO, 0);
     if (zoom_title(screen)) content_add_button(content, "Zoom out", WALK_ZOOM_OUT, 0);
     else if (cluster_zoom_default(&screen->live->figure.still, &zoom))

@@ -1,0 +1,69 @@
+/* lab_input.c -- the buttons and keys of a lab; see lab.h. */
+#include "viz/app/lab.h"
+
+#include "lua/host/lab.h"
+#include "sim/base/quote.h"
+#include "viz/app/actions.h"
+#include "viz/app/terminal.h"
+#include "viz/terminal/terminal.h"
+
+#include <string.h>
+
+static void use_hint(App *app)
+{
+    const LabState *state = &app->lab->screen.state;
+    TraceText line = lab_state_row(state, state->hints, "line", 0);
+    Text text = {0};
+    text_append_bytes(&text, line.chars, line.size);
+    app_terminal_set_line(app, text_chars(&text));
+    text_deinit(&text);
+}
+
+static void submit_evidence(App *app)
+{
+    uint32_t row = app_terminal_pointed_row(app);
+    Text line = {0}, lua = {0};
+    if (row == APP_TERMINAL_NO_ROW || !lab_state_wants_evidence(&app->lab->screen.state)) return;
+    terminal_copy(app_terminal_model(app), (TerminalPosition){row, 0},
+                  (TerminalPosition){row, UINT32_MAX}, &line);
+    text_append(&lua, LAB_EVIDENCE "(");
+    quote_lua(&lua, (Slice){text_chars(&line), (uint32_t)strcspn(text_chars(&line), "\n")});
+    text_append(&lua, ")");
+    hand_do(app, text_chars(&lua));
+    app_terminal_point(app, APP_TERMINAL_NO_ROW);
+    text_deinit(&line);
+    text_deinit(&lua);
+}
+
+bool lab_enter(App *app)
+{
+    if (!lab_is_shown(app) || !app->lesson.is_shown || lab_is_preparing(app)) return false;
+    const LabState *state = &app->lab->screen.state;
+    if (state->phase != LAB_MET) return false;
+    if (state->goal + 1 == state->goal_count) app->lesson.has_reached_end = true;
+    app_terminal_point(app, APP_TERMINAL_NO_ROW);
+    lab_go_to(app, state->goal + 1);
+    return true;
+}
+
+void lab_act(App *app, LiveAction action)
+{
+    LabScreen *screen = &app->lab->screen;
+    uint32_t hints = lab_state_row_count(&screen->state, screen->state.hints, "hint");
+    if (screen->is_preparing) return;
+    switch ((int)action) {
+    case LIVE_HINT: screen->hint = screen->hint < hints ? screen->hint + 1 : 0; break;
+    case LIVE_USE_HINT: use_hint(app); break;
+    case LIVE_EVIDENCE: submit_evidence(app); break;
+    case LIVE_RESTART_GOAL: lab_restart_goal(app); break;
+    case LIVE_NEXT_GOAL: lab_enter(app); break;
+    default: break;
+    }
+}
+
+void lab_press(App *app, uint32_t key)
+{
+    if (key == 'h') lab_act(app, LIVE_HINT);
+    if (key == KEY_PAGE_DOWN || key == KEY_RIGHT) lab_enter(app);
+    if (key == 't' || (key == KEY_RETURN && !lab_enter(app))) app_terminal_focus(app, true);
+}

@@ -1,0 +1,54 @@
+/* live_terminal.c -- the terminal beside the figure of the live screen and of a walkthrough; see live.h. */
+#include "viz/app/app.h"
+
+#include "viz/app/terminal.h"
+#include "viz/terminal/terminal.h"
+
+bool live_has_terminal(const App *app)
+{
+    if (!app->lesson.is_shown || !app_terminal_is_open(app)) return false;
+    bool is_upright = app->ui.height > app->ui.width && !lesson_screen_is_bare(&app->lesson.screen);
+    return app->live.is_open || (app->walk.is_open && !is_upright);
+}
+
+void live_bind_terminal(App *app)
+{
+    LiveScreen *screen = &app->live.screen;
+    screen->has_terminal = live_has_terminal(app);
+    screen->terminal_area = (Rect){0};
+    screen->figure.terminal = screen->has_terminal ? app_terminal_model(app) : NULL;
+    screen->figure.pointed = screen->has_terminal ? app_terminal_pointed_host(app) : HOST_NONE;
+}
+
+void live_add_terminal(App *app)
+{
+    const LiveScreen *screen = &app->live.screen;
+    if (screen->terminal_area.w <= 0) return;
+    app_terminal_draw(app, screen->terminal_area,
+                      transform_fit(LESSON_GRID, (Rect){0, 0, app->ui.width, app->ui.height}),
+                      &screen->figure.still.palette);
+}
+
+void live_open_terminal(App *app)
+{
+    app->live.menu.is_open = false;
+    if (app->live.is_open || app->walk.is_open) app_terminal_open(app);
+    else live_command(app, (LiveCommand){LIVE_TOGGLE_TERMINAL, HOST_NONE, 0});
+}
+
+/* A command that runs or asks is not interrupted: the line then waits in the prompt. */
+void live_connect(App *app, HostId host)
+{
+    const TraceState *state = &app->model.state;
+    if (host >= state->hosts.count) return;
+    const AddrState *address = &state->addrs.items[state->hosts.items[host].addr];
+    TerminalStatus status = terminal_status(app_terminal_model(app));
+    bool is_busy = status.is_running || status.context == TERMINAL_IN_QUESTION;
+    Text lines = {0};
+    if (!is_busy && status.context == TERMINAL_IN_CLI) text_append(&lines, "quit\n");
+    text_append(&lines, "redis-cli -h %s -p %u", addr_ip(address).chars, address->port);
+    live_open_terminal(app);
+    if (is_busy) app_terminal_set_line(app, text_chars(&lines));
+    else app_terminal_submit(app, text_chars(&lines));
+    text_deinit(&lines);
+}

@@ -1,0 +1,23 @@
+/* lab.h -- a goal of a lab on the live screen. The goal that is shown is the beat of the lesson screen.
+ * viz/app/lab.c plays it. */
+#ifndef LIVE_LAB_H
+#define LIVE_LAB_H
+
+#include "viz/screens/live/lab_state.h"
+#include "viz/screens/live/screen.h"
+
+typedef struct LabScreen {
+    LabState state;
+    bool is_preparing; /* the run is on its way to the goal, and the model does not follow it */
+    bool is_resting, is_fast; /* the clock */
+    uint32_t hint;            /* that is shown, from 1; 0: none */
+    bool has_line;            /* a line of the terminal is selected */
+} LabScreen;
+
+/* lab_content.c */
+void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Content *content);
+
+/* lab_draw.c: everything except the figure and the terminal. Returns the room of the terminal. */
+Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson);
+
+#endif

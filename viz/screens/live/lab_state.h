@@ -1,0 +1,31 @@
+/* lab_state.h -- where a lab stands, from its LAB records (docs/reference/trace.md). */
+#ifndef LIVE_LAB_STATE_H
+#define LIVE_LAB_STATE_H
+
+#include "viz/scene/record_lists.h"
+
+#define LAB_GOALS_MAX 8u
+
+typedef enum LabPhase { LAB_PREPARING, LAB_WORKING, LAB_FAILED, LAB_MET, LAB_ENDED } LabPhase;
+
+typedef struct LabState { /* all zero before the first record */
+    const Trace *trace;
+    LabPhase phase;
+    uint32_t goal, goal_count; /* `goal` is an index */
+    SimTime met_at[LAB_GOALS_MAX];
+    SimTime waits_until; /* the goal only needs time to pass; 0: it does not */
+
+    /* The records in force; 0: none. `verdict` is the feedback, the failure or the explanation. */
+    uint64_t begin, start, task, hints, verdict;
+    uint64_t last;
+} LabState;
+
+/* Reads the records that have been added since the last call. */
+void lab_state_update(LabState *state, const RecordLists *records);
+/* The value of row `index` among those with this name; empty if there are fewer, or if `record` is 0. */
+TraceText lab_state_row(const LabState *state, uint64_t record, const char *name, uint32_t index);
+uint32_t lab_state_row_count(const LabState *state, uint64_t record, const char *name);
+bool lab_state_wants_evidence(const LabState *state);
+bool lab_state_is_concealed(const LabState *state);
+
+#endif
