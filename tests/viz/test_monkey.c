@@ -384,7 +384,7 @@ static void play_start_screen(MonkeyTest *test)
     for (uint32_t i = 0; i < 3 * INPUTS; i++) {
         if (i == INPUTS) start_show_shipped(&start, START_INCIDENTS);
         if (i == 2 * INPUTS) start_show_folder(&start, NULL);
-        if (i % INPUTS == 0 && start_choose_free_play(&start) == DESTINATION_RUN)
+        if (i % INPUTS == 0 && start_choose_free_play(&start, FREE_PLAY_FILE) == DESTINATION_RUN)
             play_chosen_run(test, &start);
         Input input = monkey_next(monkey, &start.screen.controls);
         start_input(&start, &input);

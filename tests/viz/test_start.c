@@ -377,10 +377,32 @@ static void a_lesson_without_beats_ends_with_the_next_one(void)
     end();
 }
 
+static void a_lab_saves_its_goal_and_its_end(void)
+{
+    begin();
+    CU_ASSERT_TRUE(shows("Lab: Create and use a cluster"));
+    open_as(25,
+            "cluster { primaries = 3 } lab { 'A', 'B' } for _ = 1, 2 do\n"
+            "goal { 'Do.', hints = { 'a', 'b' }, solution = 'help', why = 'Done.',\n"
+            "  check = function() return true end } end",
+            0);
+    for (uint32_t goal = 0; goal < 2; goal++) {
+        CU_ASSERT_EQUAL(progress_file_read(desktop.progress).beat, goal);
+        for (int i = 0; i < 3; i++) lesson_pass_time(&desktop.app, 100);
+        run_key(KEY_RETURN);
+    }
+
+    CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[25]);
+    CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN), DESTINATION_RUN);
+    CU_ASSERT_EQUAL(chosen_lesson(), course_next(25));
+    close_run();
+    end();
+}
+
 static void free_play_keeps_running_and_is_no_lesson(void)
 {
     begin();
-    start_choose_free_play(&desktop.start);
+    start_choose_free_play(&desktop.start, FREE_PLAY_FILE);
     CU_ASSERT_TRUE_FATAL(start_open_run(&desktop.start, &desktop.app));
     app_resize(&desktop.app, 1280, 720, 1);
     desktop.navigation = navigation_begin(&desktop.start, &desktop.app);
@@ -389,6 +411,7 @@ static void free_play_keeps_running_and_is_no_lesson(void)
 
     CU_ASSERT_EQUAL(desktop.app.source.status, SCRIPT_FINISHED);
     CU_ASSERT(desktop.app.live.is_open && desktop.app.time > 5 * SIM_SEC);
+    CU_ASSERT_EQUAL(run_key(KEY_ESCAPE), DESTINATION_SAME); /* leaves the terminal */
     CU_ASSERT_EQUAL(run_key('l'), DESTINATION_START);
     CU_ASSERT_NOT_EQUAL(access(desktop.progress, F_OK), 0);
     close_run();
@@ -469,6 +492,7 @@ void test_start_suite(void)
                 page_down_finishes_a_lesson_and_opens_the_next);
     CU_add_test(suite, "a lesson without beats ends with the next one",
                 a_lesson_without_beats_ends_with_the_next_one);
+    CU_add_test(suite, "a lab saves its goal and its end", a_lab_saves_its_goal_and_its_end);
     CU_add_test(suite, "free play keeps running and is no lesson",
                 free_play_keeps_running_and_is_no_lesson);
     CU_add_test(suite, "the progress file follows xdg", the_progress_file_follows_xdg);

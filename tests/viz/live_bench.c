@@ -1,0 +1,88 @@
+/* live_bench.c -- see live_bench.h. */
+#include "tests/viz/live_bench.h"
+
+#include "tests/viz/legible.h"
+#include "viz/app/lab.h"
+#include "viz/app/terminal.h"
+#include "viz/terminal/terminal.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+
+void live_bench_open(Bench *bench, const char *path)
+{
+    Error err = {{0}};
+    *bench = (Bench){0};
+    CU_ASSERT_TRUE_FATAL(app_open(&bench->app, path, &(AppOptions){.source.seed = 1}, &err));
+    app_resize(&bench->app, 1280, 720, 1);
+}
+
+static void take_turn(App *app)
+{
+    if (walkthrough_is_shown(app)) walkthrough_pass_time(app, 100, NULL);
+    else lesson_pass_time(app, 100);
+}
+
+void live_bench_pass(Bench *bench, uint32_t wall_ms)
+{
+    App *app = &bench->app;
+    while (lab_is_preparing(app) || app->live.pending.action || app->walk.pending.action)
+        take_turn(app);
+    for (uint32_t passed = 0; passed < wall_ms; passed += 100) take_turn(app);
+    frame(bench);
+}
+
+bool live_bench_offers(Bench *bench, uint32_t action)
+{
+    frame(bench);
+    return hit_find(&bench->app.lesson.screen.hits, action, 0) != NULL;
+}
+
+void live_bench_click(Bench *bench, uint32_t action, int64_t argument)
+{
+    frame(bench);
+    const Hit *hit = hit_find(&bench->app.lesson.screen.hits, action, argument);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    if (hit) click(bench, rect_center(hit->rect), BUTTON_LEFT);
+}
+
+void live_bench_enter(Bench *bench, const char *line)
+{
+    type(bench, line);
+    press(bench, KEY_RETURN);
+    live_bench_pass(bench, 300);
+}
+
+static bool take_has(Text *text, const char *words)
+{
+    bool is_found = strstr(text_chars(text), words) != NULL;
+    text_deinit(text);
+    return is_found;
+}
+
+bool live_bench_draws(Bench *bench, const char *words)
+{
+    Text dump = {0};
+    frame(bench);
+    draw_dump(&bench->app.list, &dump);
+    return take_has(&dump, words);
+}
+
+bool live_bench_has_output(Bench *bench, const char *words)
+{
+    Text all = {0};
+    terminal_copy(app_terminal_model(&bench->app), (TerminalPosition){0},
+                  (TerminalPosition){UINT32_MAX, UINT32_MAX}, &all);
+    return take_has(&all, words);
+}
+
+bool live_bench_is_legible(Bench *bench)
+{
+    App *app = &bench->app;
+    Legible drawn = {
+        .row = app->source.name, .list = &app->list, .metrics = &app->metrics, .size_least = 11.5f};
+    frame(bench);
+    return legible_small(&drawn) + legible_cut(&drawn) + legible_covered(&drawn) == 0;
+}

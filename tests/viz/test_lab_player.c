@@ -1,0 +1,258 @@
+/* test_lab_player.c -- a lab in the window, through keys and clicks. */
+#include "tests/viz/live_bench.h"
+
+#include "tests/support/depth.h"
+#include "viz/app/lab.h"
+#include "viz/app/terminal.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+
+void test_lab_player_suite(void);
+
+static const char script[] =
+    "local c = cluster { primaries = 3, formed = true, ip = '127.0.0.1', port = 7000 }\n"
+    "lab { 'One', 'Two', 'Three' }\n"
+    "for _, key in ipairs { 'first', 'second' } do\n"
+    "  goal { 'Store-' .. key, hints = { 'Idea.', 'Command.' }, why = 'Explanation.',\n"
+    "    solution = 'redis-cli -c -p 7000 set ' .. key .. ' 1', check = function()\n"
+    "      local value = lab.value(key)\n"
+    "      if value == 'near' then return lab.miss 'Almost.' end\n"
+    "      if value == 'fatal' then return lab.failed 'Ruined.' end\n"
+    "      if value == 'bug' then error 'Mistake' end\n"
+    "      return value == '1' end }\n"
+    "end\n"
+    "c.n2:call 'CONFIG SET cluster-replica-no-failover yes'\n"
+    "goal { concealed = true, why = 'Proven.', evidence = { { 'Find.', hints = { 'A.', 'B.' },\n"
+    "  solution = 'redis-cli -p 7000 cluster nodes',\n"
+    "  check = function(line) return line:find(c.n2:id()) ~= nil end } } }\n"
+    "takeaway { 'Remember.', 'This.', c.n1, 'first' }\n";
+
+static Bench bench;
+static App *const app = &bench.app;
+
+static void open_goal(uint32_t goal)
+{
+    bench_open(&bench, script);
+    app->lesson.is_still = true;
+    CU_ASSERT_TRUE_FATAL(lesson_show(app, goal));
+    live_bench_pass(&bench, 0);
+    CU_ASSERT_PTR_NULL_FATAL(app->lesson.screen.failure);
+}
+
+static bool draws(const char *words)
+{
+    return live_bench_draws(&bench, words);
+}
+
+static void choose(uint32_t action)
+{
+    live_bench_click(&bench, action, 0);
+    live_bench_pass(&bench, 200);
+}
+
+static void click_on_text(const char *words)
+{
+    const DrawList *list = &app->list;
+    for (uint32_t i = list->items.count; i-- > 0;) {
+        const DrawItem *item = &list->items.items[i];
+        if (item->kind != DRAW_TEXT) continue;
+        char text[256];
+        snprintf(text, sizeof(text), "%.*s", (int)item->count, list->chars.items + item->first);
+        if (!strstr(text, words)) continue;
+        click(&bench, (Point){item->rect.x + 4, item->rect.y - 4}, BUTTON_LEFT);
+        return;
+    }
+    CU_FAIL("the text is not drawn");
+}
+
+static void a_met_goal_stays_until_the_learner_continues(void)
+{
+    open_goal(0);
+    live_bench_pass(&bench, 3000);
+    CU_ASSERT_FALSE(live_bench_offers(&bench, LIVE_NEXT_GOAL));
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set first near");
+    CU_ASSERT(draws("Almost."));
+
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set first 1");
+    live_bench_pass(&bench, 5000);
+
+    CU_ASSERT(draws("Explanation.") && !draws("Almost."));
+    live_bench_enter(&bench, "");
+    CU_ASSERT(draws("Store-second") && !draws("Explanation."));
+    bench_close(&bench);
+}
+
+static void the_third_hint_puts_its_line_into_the_prompt(void)
+{
+    open_goal(0);
+    choose(LIVE_HINT);
+    CU_ASSERT(draws("Idea.") && !draws("Command."));
+    choose(LIVE_HINT);
+    CU_ASSERT(draws("Command.") && !live_bench_offers(&bench, LIVE_USE_HINT));
+    choose(LIVE_HINT);
+
+    choose(LIVE_USE_HINT);
+
+    CU_ASSERT_FALSE(live_bench_has_output(&bench, "set first"));
+    live_bench_enter(&bench, "");
+    choose(LIVE_NEXT_GOAL);
+    CU_ASSERT(draws("Store-second") && !live_bench_offers(&bench, LIVE_USE_HINT));
+    bench_close(&bench);
+}
+
+static void a_restart_restores_cluster_and_transcript_at_once(void)
+{
+    open_goal(0);
+    live_bench_enter(&bench, "redis-cli -c -p 7001 set first 1");
+    choose(LIVE_NEXT_GOAL);
+    for (int i = 0; i < 2; i++) {
+        live_bench_enter(&bench, "redis-cli -c -p 7000 set second fatal");
+        CU_ASSERT(draws("Ruined.") && !live_bench_offers(&bench, LIVE_HINT));
+
+        live_bench_click(&bench, LIVE_RESTART_GOAL, 0);
+
+        CU_ASSERT(draws("Store-second") && !draws("Ruined."));
+        CU_ASSERT(live_bench_has_output(&bench, "7001 set first 1"));
+        live_bench_enter(&bench, "redis-cli -c -p 7000 get second");
+        CU_ASSERT(live_bench_has_output(&bench, "(nil)") &&
+                  !live_bench_has_output(&bench, "fatal"));
+    }
+    bench_close(&bench);
+}
+
+static void a_link_leads_to_any_goal(void)
+{
+    open_goal(1);
+    CU_ASSERT(draws("Store-second") && live_bench_has_output(&bench, "set first 1"));
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set second fatal");
+
+    lesson_show(app, 3);
+    live_bench_pass(&bench, 0);
+    CU_ASSERT(draws("Remember."));
+    CU_ASSERT_FALSE(app->lesson.has_reached_end);
+
+    lesson_show(app, 0);
+    live_bench_pass(&bench, 3000);
+    CU_ASSERT(draws("Store-first") && !live_bench_has_output(&bench, "set first"));
+    bench_close(&bench);
+}
+
+static void only_the_terminal_reveals_a_concealed_fault(void)
+{
+    open_goal(2);
+    press(&bench, KEY_ESCAPE);
+    live_bench_click(&bench, LIVE_SELECT, 1);
+    press(&bench, KEY_ESCAPE);
+    press(&bench, KEY_TAB);
+    type(&bench, "wv");
+
+    CU_ASSERT(app->lesson.is_shown && !app->live.menu.is_open && !app->live.screen.has_card);
+    CU_ASSERT(app->live.screen.figure.revealed_since > 0);
+    CU_ASSERT(draws("Redis 7.0") && !draws("no-failover") && !draws("Dashboard"));
+    bench_close(&bench);
+}
+
+static void a_line_is_evidence_and_the_end_card_follows(void)
+{
+    open_goal(2);
+    live_bench_enter(&bench, "redis-cli -p 7000 cluster nodes");
+    CU_ASSERT_FALSE(live_bench_offers(&bench, LIVE_EVIDENCE));
+    click_on_text("@17002");
+    choose(LIVE_EVIDENCE);
+    CU_ASSERT_FALSE(draws("Proven."));
+
+    click_on_text("@17001");
+    choose(LIVE_EVIDENCE);
+
+    CU_ASSERT(draws("Proven.") && app->live.screen.figure.revealed_since == 0);
+    choose(LIVE_NEXT_GOAL);
+    CU_ASSERT(draws("End of the lab") && draws("Remember.") && app->lesson.has_reached_end);
+    choose(LESSON_PLAY);
+    live_bench_enter(&bench, "redis-cli -c -p 7000 incrby first 41");
+    CU_ASSERT(live_bench_has_output(&bench, "(integer) 42"));
+    choose(LIVE_BACK);
+    CU_ASSERT(draws("Remember."));
+    bench_close(&bench);
+}
+
+static void sleep_passes_faster_and_an_idle_clock_rests(void)
+{
+    open_goal(0);
+    live_bench_enter(&bench, "sleep 60");
+    live_bench_pass(&bench, 6000);
+    CU_ASSERT(app->time > 60 * SIM_SEC && app->time < 62 * SIM_SEC);
+
+    live_bench_pass(&bench, 3600000);
+    CU_ASSERT(app->time < 92 * SIM_SEC && !lesson_is_busy(app) && draws("paused until you type"));
+
+    live_bench_enter(&bench, "sleep 80000");
+    live_bench_pass(&bench, 3600000);
+    CU_ASSERT(app->time > 600 * SIM_SEC && app->time < 720 * SIM_SEC && !lesson_is_busy(app));
+
+    press_with(&bench, 'c', MODIFIER_CTRL);
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set first 1");
+    CU_ASSERT(draws("Explanation."));
+    bench_close(&bench);
+}
+
+static void an_undo_in_the_dashboard_reopens_the_goal(void)
+{
+    open_goal(1);
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set second 1");
+    choose(LESSON_DASHBOARD);
+
+    press_with(&bench, 'z', MODIFIER_CTRL);
+    type(&bench, "v");
+
+    CU_ASSERT(draws("Store-second") && !draws("Explanation."));
+    bench_close(&bench);
+}
+
+static void an_error_of_the_script_is_shown(void)
+{
+    open_goal(0);
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set first bug");
+    CU_ASSERT(draws("Mistake") && !app->lesson.has_reached_end);
+    bench_close(&bench);
+}
+
+static void the_goals_of_the_course_are_legible(void)
+{
+    static const char *const paths[] = {"scenarios/labs/25-create-and-use.lua",
+                                        "scenarios/labs/27-read-and-repair.lua",
+                                        "scenarios/labs/26-scale-out-and-in.lua"};
+    for (size_t i = 0; i < test_depth(2, 3); i++) {
+        live_bench_open(&bench, paths[i]);
+        app->lesson.is_still = true;
+        lesson_show(app, 0);
+        live_bench_pass(&bench, 0);
+        while (lab_is_shown(app)) {
+            for (int hint = 0; hint < 3; hint++) {
+                choose(LIVE_HINT);
+                CU_ASSERT(live_bench_is_legible(&bench));
+            }
+            lesson_finish_beat(app);
+            CU_ASSERT(live_bench_is_legible(&bench));
+            choose(LIVE_NEXT_GOAL);
+        }
+        CU_ASSERT(app->lesson.has_reached_end && live_bench_is_legible(&bench));
+        bench_close(&bench);
+    }
+}
+
+void test_lab_player_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("a lab in the window", NULL, NULL);
+    CU_ADD_TEST(suite, a_met_goal_stays_until_the_learner_continues);
+    CU_ADD_TEST(suite, the_third_hint_puts_its_line_into_the_prompt);
+    CU_ADD_TEST(suite, a_restart_restores_cluster_and_transcript_at_once);
+    CU_ADD_TEST(suite, a_link_leads_to_any_goal);
+    CU_ADD_TEST(suite, only_the_terminal_reveals_a_concealed_fault);
+    CU_ADD_TEST(suite, a_line_is_evidence_and_the_end_card_follows);
+    CU_ADD_TEST(suite, sleep_passes_faster_and_an_idle_clock_rests);
+    CU_ADD_TEST(suite, an_undo_in_the_dashboard_reopens_the_goal);
+    CU_ADD_TEST(suite, an_error_of_the_script_is_shown);
+    CU_ADD_TEST(suite, the_goals_of_the_course_are_legible);
+}

@@ -1,0 +1,123 @@
+/* test_live_terminal.c -- the terminal beside the figure of free play, a paused lesson and a walkthrough. */
+#include "tests/viz/live_bench.h"
+
+#include <CUnit/CUnit.h>
+
+void test_live_terminal_suite(void);
+
+#define CLUSTER                                                                                    \
+    "local c = cluster { primaries = 3, formed = true, ip = '127.0.0.1', port = 7000 }\n"
+
+static Bench bench;
+static App *const app = &bench.app;
+
+static void open_free_play(const char *path)
+{
+    live_bench_open(&bench, path);
+    app->lesson.is_still = true;
+    CU_ASSERT_TRUE_FATAL(live_open_free_play(app, true));
+}
+
+static void open_walkthrough(const char *script, SimTime time)
+{
+    bench_open(&bench, script);
+    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    walkthrough_complete(app);
+    walkthrough_seek(app, time);
+    app->ui.paused = true;
+    frame(&bench);
+}
+
+static void connect_to(HostId host)
+{
+    live_bench_click(&bench, LIVE_SELECT, host);
+    live_bench_click(&bench, LIVE_CONNECT, host);
+    live_bench_pass(&bench, 200);
+}
+
+static void free_play_shows_terminal_and_card_together(void)
+{
+    open_free_play("scenarios/drills/free-play.lua");
+    live_bench_click(&bench, LIVE_TOGGLE_CARD, 0);
+
+    live_bench_enter(&bench, "pkill -9 -f n1");
+    live_bench_enter(&bench, "pkill -9 -f n2");
+    live_bench_pass(&bench, 9000);
+
+    CU_ASSERT(live_bench_draws(&bench, "pkill -9 -f n2") && live_bench_offers(&bench, LIVE_REPAIR));
+    CU_ASSERT(live_bench_is_legible(&bench));
+    live_bench_click(&bench, LIVE_TOGGLE_TERMINAL, 0);
+    CU_ASSERT_FALSE(live_bench_draws(&bench, "pkill"));
+    bench_close(&bench);
+}
+
+static void empty_nodes_say_how_to_begin(void)
+{
+    open_free_play("scenarios/drills/empty-nodes.lua");
+    CU_ASSERT(live_bench_draws(&bench, "Form a cluster"));
+
+    live_bench_enter(&bench, "redis-cli -p 7000 cluster addslots 1");
+
+    CU_ASSERT_FALSE(live_bench_draws(&bench, "Form a cluster"));
+    bench_close(&bench);
+}
+
+static void a_node_of_a_lesson_connects_redis_cli(void)
+{
+    bench_open(&bench, CLUSTER "wait '3s' beat 'One.' wait '1s' beat 'Two.'");
+    lesson_show(app, 0);
+    lesson_finish_beat(app);
+
+    connect_to(1);
+    live_bench_enter(&bench, "ping");
+    connect_to(2);
+    live_bench_enter(&bench, "ping");
+
+    CU_ASSERT(live_bench_has_output(&bench, "7001> ping\nPONG"));
+    CU_ASSERT(live_bench_has_output(&bench, "7002> ping\nPONG"));
+    live_bench_click(&bench, LIVE_BACK, 0);
+    CU_ASSERT(live_bench_draws(&bench, "One.") && !live_has_terminal(app));
+    type(&bench, "t");
+    live_bench_pass(&bench, 0);
+    CU_ASSERT(live_has_terminal(app) && !live_bench_has_output(&bench, "PONG"));
+    bench_close(&bench);
+}
+
+static void a_line_acts_at_the_moment_of_the_walkthrough(void)
+{
+    open_walkthrough(CLUSTER "wait '4s' c.n1:kill() wait '2s'", 3 * SIM_SEC);
+    CU_ASSERT_FALSE(live_has_terminal(app));
+
+    type(&bench, "t");
+    live_bench_enter(&bench, "redis-cli -p 7000 ping");
+
+    CU_ASSERT(live_bench_draws(&bench, "PONG") && app->ui.paused && app->time < 3100 * SIM_MS);
+    CU_ASSERT(live_bench_is_legible(&bench));
+    walkthrough_complete(app);
+    walkthrough_go_to(app, UINT32_MAX, true);
+    CU_ASSERT(live_bench_is_legible(&bench));
+    live_bench_enter(&bench, "redis-cli -p 7000 ping");
+    CU_ASSERT(live_bench_has_output(&bench, "refused"));
+    bench_close(&bench);
+}
+
+static void a_script_opens_the_terminal_without_taking_the_keys(void)
+{
+    open_walkthrough(CLUSTER "wait '1s' terminal 'redis-cli -p 7000 ping' wait '1s'", 0);
+    CU_ASSERT(live_has_terminal(app) && !live_bench_draws(&bench, "PONG"));
+
+    press(&bench, KEY_END);
+
+    CU_ASSERT(live_bench_draws(&bench, "PONG"));
+    bench_close(&bench);
+}
+
+void test_live_terminal_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("the terminal beside the figure", NULL, NULL);
+    CU_ADD_TEST(suite, free_play_shows_terminal_and_card_together);
+    CU_ADD_TEST(suite, empty_nodes_say_how_to_begin);
+    CU_ADD_TEST(suite, a_node_of_a_lesson_connects_redis_cli);
+    CU_ADD_TEST(suite, a_line_acts_at_the_moment_of_the_walkthrough);
+    CU_ADD_TEST(suite, a_script_opens_the_terminal_without_taking_the_keys);
+}
