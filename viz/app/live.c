@@ -281,6 +281,30 @@ void live_close(App *app)
     diagram_deinit(&app->live.menu.page);
 }
 
+/* The run may be another one. */
+static void report_change(App *app, const char *sentence)
+{
+    LivePlayer *player = &app->live;
+    LiveFigure *figure = &player->screen.figure;
+    if (figure->since > app->model.state.seq) figure->since = app->model.state.seq;
+    player->last_action = 0;
+    player->findings = 0;
+    text_clear(&player->screen.event);
+    text_append(&player->screen.event, "%s", sentence);
+    script_warnings(app->source.script, &player->warning_count);
+}
+
+bool live_undo(App *app)
+{
+    uint32_t count = app->source.by_hand.count;
+    hand_undo(app);
+    if (app->source.by_hand.count == count) return false;
+    live_show_present(app);
+    report_change(app, "You undid your last action.");
+    live_diagnose(app);
+    return true;
+}
+
 /* The dashboard may go back in time and change the run; the live screen shows its present. */
 void live_toggle_dashboard(App *app)
 {
@@ -301,15 +325,8 @@ void live_toggle_dashboard(App *app)
     }
     live_show_present(app);
     if (app->lab) lab_read_again(app);
-    if (app->lesson.is_stale || player->change_count != app->source.by_hand.count) {
-        LiveFigure *figure = &player->screen.figure;
-        if (figure->since > app->model.state.seq) figure->since = app->model.state.seq;
-        player->last_action = 0;
-        player->findings = 0;
-        text_clear(&player->screen.event);
-        text_append(&player->screen.event, "You changed the run in the dashboard.");
-        script_warnings(app->source.script, &player->warning_count);
-    }
+    if (app->lesson.is_stale || player->change_count != app->source.by_hand.count)
+        report_change(app, "You changed the run in the dashboard.");
     live_diagnose(app);
 }
 

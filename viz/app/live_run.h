@@ -9,6 +9,8 @@
 /* Lets wall time pass, and shows the present. Time passes faster during a `sleep` of the terminal, and up to
  * `waits_until`; returns whether it did. */
 bool live_run_for(App *app, uint32_t wall_ms, SimTime waits_until);
+/* Takes back the last action on the live screen. On false, app->ui.message has the reason. */
+bool live_undo(App *app);
 /* Closes the run of the App, and takes over another one with its model and index. */
 void live_replace_run(App *app, const Source *source, const Model *model, const RunIndex *index);
 

@@ -280,7 +280,7 @@ bool source_ignores_setting(const Source *source, uint32_t index, Error *warning
 static bool keep_text(HandCommand *hand, Error *err)
 {
     Slice text = hand->command.text;
-    hand->text = calloc(text.size + 1u, 1); /* the console reads its lines as texts with a NUL */
+    hand->text = calloc(text.size + 1u, 1); /* a line of Lua needs the NUL */
     if (!hand->text) return error_set(err, "a line of %u bytes is too large", text.size);
     if (text.size > 0) memcpy(hand->text, text.chars, text.size);
     hand->command.text = (Slice){hand->text, text.size};

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/keys.h"
+#include "viz/app/lab.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/terminal/complete.h"
 
@@ -102,8 +103,7 @@ bool app_terminal_close_tab(App *app)
 
 static bool is_shown(const App *app)
 {
-    return app->lesson.is_shown ? app->terminal->is_open && (app->live.is_open || app->walk.is_open)
-                                : tabs_is_shown(app, DOCK_CONSOLE);
+    return app->lesson.is_shown ? live_has_terminal(app) : tabs_is_shown(app, DOCK_CONSOLE);
 }
 
 bool app_terminal_takes_input(const App *app)
@@ -217,7 +217,7 @@ bool app_terminal_toggle_fold(App *app, uint32_t row)
 
 bool app_terminal_click_inserts(App *app, bool has_line)
 {
-    return has_line || (app->lab && app->lesson.is_shown) ||
+    return has_line || (lab_is_shown(app) && app->lesson.is_shown) ||
            app_terminal_status(app).context == TERMINAL_IN_QUESTION;
 }
 

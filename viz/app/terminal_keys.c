@@ -2,6 +2,7 @@
 #include "viz/app/terminal_state.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/lab.h"
 #include "viz/terminal/complete.h"
 #include "viz/ui/pasted.h"
 
@@ -20,7 +21,9 @@ static void clear_line(AppTerminal *self)
 static void press_enter(App *app)
 {
     AppTerminal *self = app->terminal;
-    if (self->line.size == 0 && app_terminal_toggle_fold(app, self->chosen)) return;
+    if (self->line.size == 0 &&
+        (app_terminal_toggle_fold(app, self->chosen) || (app->lesson.is_shown && lab_enter(app))))
+        return;
     if (app_terminal_submit(app, self->line.chars)) clear_line(self);
 }
 

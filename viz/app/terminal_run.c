@@ -2,6 +2,8 @@
 #include "viz/app/terminal_state.h"
 
 #include "viz/app/actions.h"
+#include "viz/app/lab.h"
+#include "viz/app/live_run.h"
 
 #include <string.h>
 
@@ -24,7 +26,8 @@ const char *app_terminal_notice(const App *app)
 
 static bool is_replaying(const App *app)
 {
-    return app->walk.pending.action == LIVE_TERMINAL || app->live.pending.action == LIVE_TERMINAL;
+    return app->walk.pending.action == LIVE_TERMINAL || app->live.pending.action == LIVE_TERMINAL ||
+           lab_is_preparing(app);
 }
 
 const char *app_terminal_pending(const App *app)
@@ -137,5 +140,7 @@ void app_terminal_undo(App *app)
 {
     if (!app->lesson.is_shown) hand_undo(app);
     else if (walkthrough_is_shown(app)) lesson_activate(app, (Hit){.action = WALK_UNDO});
-    else if (app->lab) app_terminal_refuse(app, "A lab has no undo. Restart the goal instead.");
+    else if (lab_is_shown(app))
+        app_terminal_refuse(app, "A lab has no undo. Restart the goal instead.");
+    else if (!live_undo(app)) app_terminal_refuse(app, app->ui.message);
 }
