@@ -127,9 +127,10 @@ end
 ---@param member table
 ---@return string? nodes
 ---@return string? error
+---@return boolean? unreachable
 function admin.load_member(state, member)
-  local text, err = admin.ask(state, member, "CLUSTER NODES")
-  if not text then return nil, err end
+  local text, err, unreachable = admin.ask(state, member, "CLUSTER NODES")
+  if not text then return nil, err, unreachable end
   for _, line in ipairs(core.lines_with(text, "myself")) do
     admin.parse_member(member, line)
     member.bus_port = line:match "@(%d+)"

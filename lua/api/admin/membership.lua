@@ -99,7 +99,7 @@ function membership.print_allocation(state, plan, replicas)
   for i, part in ipairs(plan) do table.insert(part.first and primaries or rest, i) end
   if state.console then tables.sort(primaries, function(a, b) return plan[a].first < plan[b].first end) end
   for rank, i in ipairs(primaries) do put(state, "Master[%d] -> Slots %d - %d\n", rank - 1, plan[i].first, plan[i].last) end
-  rest[#rest + 1] = table.remove(rest, 1)
+  if rest[1] then table.insert(rest, table.remove(rest, 1)) end
   local even = replicas or #rest // #primaries
   for round = 1, 2 do -- the second round assigns the remainder
     if round == 2 and #rest > even * #primaries then put(state, "Adding extra replicas...\n") end
