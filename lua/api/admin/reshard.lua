@@ -142,14 +142,17 @@ function cluster_methods.move_slot(self, slot, to, options)
   end, options.plan)
 end
 
+-- redis-cli prints a line for each slot, and valkey-cli one for each source.
 local function plan_lines(state, moves)
-  local lines, first = {}, 1
+  local lines, slots = {}, {}
   for i = 1, #moves, 3 do
     local id = state.members[moves[i + 1]].id
+    slots[#slots + 1] = moves[i]
     if not state.is_valkey then
       lines[#lines + 1] = format("    Moving slot %d from %s\n", moves[i], id)
-    elseif moves[i + 3] ~= moves[i] + 1 or moves[i + 4] ~= moves[i + 1] then
-      lines[#lines + 1], first = format("    Moving slot range %d-%d from %s\n", moves[first], moves[i], id), i + 3
+    elseif moves[i + 4] ~= moves[i + 1] then
+      local ranges = tables.map(tables.ranges(slots), function(range) return format("%d-%d", range[1], range[2]) end)
+      lines[#lines + 1], slots = format("    Moving slot range %s from %s\n", table.concat(ranges, " "), id), {}
     end
   end
   return table.concat(lines)

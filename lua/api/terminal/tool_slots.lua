@@ -60,7 +60,7 @@ function tool_slots.reshard(state, arguments)
   local moves = resharding.plan(state, slots, sources, target)
   if not arguments.yes and not console.accepts "Do you want to proceed with the proposed reshard plan (yes/no)? " then return false end
   if #moves == 0 then return true end
-  state.move_error = MOVE_ERROR
+  state.move_error, console.ignores_failure = MOVE_ERROR, state.is_valkey
   console.section "moves"
   resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace },
     state.is_valkey and function() put(state, "#") end or nil)
