@@ -1,5 +1,5 @@
-/* seen.c -- the model as one node or client believes it to be; see model.h. */
-#include "viz/model/model.h"
+/* seen.c -- the model as one node or client believes it to be; see model.h and revealed.h. */
+#include "viz/model/revealed.h"
 
 #include <string.h>
 
@@ -87,6 +87,32 @@ Model *model_seen_create(const Model *truth, HostId observer)
     if (process->status == PROCESS_NEVER) read_slot_map(&process->client_map, seen);
     else if (has_beliefs && observer < truth->state.host_stride)
         read_beliefs(truth, observer, seen);
+    memcpy(seen->owner_host, seen->holder_host, sizeof(seen->owner_host));
+    return seen;
+}
+
+Model *model_revealed_create(const Model *truth, const Revealed *revealed)
+{
+    Model *seen = mem_alloc(NULL, sizeof(*seen));
+    copy_without_faults(truth, HOST_NONE, seen);
+    for (uint32_t i = 0; i < seen->hosts.count; i++) {
+        const RevealedNode *node = &revealed->nodes[i];
+        HostModel *host = &seen->hosts.items[i];
+        uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
+        for (uint32_t slot = 0; node->are_slots_known && slot < SLOT_COUNT; slot++) {
+            if (revealed->owners[slot] == i) bitset_add(slots, slot);
+        }
+        give_slots(seen, (HostId)i, slots);
+        if (host->slot_count == 0) host->shard = SHARD_NONE;
+        if (node->process == REVEALED_DOWN) seen->state.hosts.items[i].status = PROCESS_DEAD;
+    }
+    for (uint32_t i = 0; i < seen->hosts.count; i++) {
+        HostModel *host = &seen->hosts.items[i];
+        if (!(revealed->nodes[i].flags & FLAG_REPLICA)) continue;
+        host->is_primary = false;
+        host->primary = revealed->nodes[i].primary;
+        host->shard = model_shard_of(seen, state_host_of(&seen->state, host->primary));
+    }
     memcpy(seen->owner_host, seen->holder_host, sizeof(seen->owner_host));
     return seen;
 }

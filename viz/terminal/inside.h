@@ -4,6 +4,7 @@
  *   event.c          the fields of a record
  *   read.c           records as lines, in blocks of one kind
  *   hops.c           the requests and replies of the last line
+ *   reveal.c         what the output has shown of the cluster
  *   folds.c          which lines are rows
  *   rows.c           a row as spans (text.c), and copying
  *   nodes.c          the node that an ID, an address or a line of CLUSTER NODES stands for

@@ -4,6 +4,8 @@
  * claims are unreachable. */
 #include "viz/figures/cluster/runs.h"
 
+#include "viz/figures/input/terminal.h"
+
 #include <math.h>
 #include <stdio.h>
 
@@ -122,9 +124,29 @@ static bool has_room_for_numbers(const Cluster *self, const Side *side, const Ba
     return true;
 }
 
+/* Beside the terminal, slots without an owner are no harm while the cluster is being created or revealed. */
+static bool draw_vacant_range(const Cluster *self, SlotRun run, Rect rect)
+{
+    const FigureTerminal *terminal = self->input->terminal;
+    if (!terminal || run.owner != HOST_NONE ||
+        (!terminal->revealed && self->model->shards.count > 0))
+        return false;
+    RangeLook look = {HOST_NONE,  run.first,     run.last,
+                      SHARD_NONE, RANGE_PLANNED, "16,384 slots without an owner",
+                      true,       ALIGN_CENTER};
+    if (terminal->revealed)
+        look.label = run.last - run.first > SLOT_COUNT / 2 ? "slot owners unknown" : "unknown";
+    diagram_focus(self->diagram, true);
+    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "vacant"); /* arrows pass behind it */
+    draw_rect(&self->diagram->list, rect, 0, self->diagram->colors.panel, STROKE_NONE);
+    diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
+    return true;
+}
+
 static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool has_numbers)
 {
     Rect rect = range_rect(side->bar, run.first, run.last);
+    if (draw_vacant_range(self, run, rect)) return;
     char label[OBJECT_TEXT_SIZE];
     RangeLook look = {
         run.owner, run.first, run.last,         model_shard_of(self->model, run.owner),

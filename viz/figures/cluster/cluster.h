@@ -3,7 +3,7 @@
  * The figure has one *side* for each island and cluster. A side has clients, a slot bar, and a
  * column for each shard, with its primary in the first row and its other nodes in the second. In a
  * portrait area the sides are *vertical*: they stand below each other. What does not fit
- * this layout is drawn as bands (bands.h).
+ * this layout is drawn as bands (bands.h). Beside the terminal it is compact (compact.h).
  *
  *   members.c   which nodes and clients are drawn, on which side and in which column
  *   writes.c    writes that exist on one side of a cut only
@@ -277,6 +277,8 @@ bool cluster_link_is_up(const Cluster *self, HostId replica);
 void cluster_draw_nodes(const Cluster *self);
 
 /* --- flags.c --- */
+
+uint16_t cluster_flag_of(const Cluster *self, HostId host); /* FLAG_FAIL, FLAG_PFAIL or 0 */
 
 /* Whether the flag or the badge of some node lies on a rect. */
 bool cluster_mark_covers(const Cluster *self, Rect rect);

@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/bands.h"
-#include "viz/figures/cluster/cluster.h"
+#include "viz/figures/cluster/compact.h"
 #include "viz/figures/cluster/disk.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
@@ -97,8 +97,12 @@ static bool wants_bands(const FigureInput *input)
 
 void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    if (reshard_draw(diagram, input)) return;
     Cluster self = cluster_of(diagram, input, input->area);
+    if (input->terminal) {
+        compact_draw(&self);
+        return;
+    }
+    if (reshard_draw(diagram, input)) return;
     draw_title(&self);
     if (disk_figure_draw(diagram, input, self.area)) return;
     find_keys(&self);

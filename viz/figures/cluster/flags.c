@@ -12,7 +12,7 @@ typedef struct NodeFlag {
 
 /* A minority suspects all other nodes, so its opinion counts only for the nodes of its own island.
  * The same holds for a node that has just returned from there, and is still marked FAIL. */
-static uint16_t flag_of(const Cluster *self, HostId host)
+uint16_t cluster_flag_of(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
     const HostModel *facts = cluster_facts(self, host);
@@ -57,7 +57,7 @@ static Point flag_place(const Cluster *self, const NodeBox *node, float width)
 
 static bool find_flag(const Cluster *self, const NodeBox *node, NodeFlag *found)
 {
-    uint16_t flag = flag_of(self, node->look.host);
+    uint16_t flag = cluster_flag_of(self, node->look.host);
     if (flag == 0 || cluster_hides(self, "flags")) return false;
     found->kind = flag == FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
     found->text = flag == FLAG_FAIL ? "FAIL" : "PFAIL";

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/metrics/impact.h"
 #include "viz/figures/cluster/vantage.h"
+#include "viz/figures/input/outcomes.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -113,25 +114,19 @@ static void put_drained(const Reshard *self, Rect *row)
     }
 }
 
-/* What clients have got since the migration began. The trace does not count the redirects of real clients. */
+/* What clients have got since the migration began. */
 static void draw_requests(const Reshard *self, Rect row)
 {
     const RunIndex *index = self->input->index;
     const Model *model = self->input->model;
-    Moment begin = self->first->begin;
     if (array_until(&index->clients, model->state.seq) == 0) return;
-    SimSpan tick = metrics_tick(index->measure);
-    MetricsRow got = {0};
-    if (model->time / tick * tick > begin.time)
-        got = metrics_row(index->measure, METRIC_ALL, 0, begin.time, model->time / tick * tick);
-    uint32_t redirects = array_until(&index->redirects, model->state.seq) -
-                         array_until(&index->redirects, begin.seq);
+    Outcomes got = outcomes_since(self->input, self->first->begin);
     const Theme *colors = &self->diagram->colors;
     TextStyle style = {figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 18, .align = ALIGN_RIGHT,
                        .width = row.w,
-                       .color = got.failed > got.pending ? colors->danger_text : colors->text2};
-    FigureText text = reshard_format("%s, %s", reshard_count(redirects, "redirect").chars,
-                                     reshard_count(got.failed - got.pending, "error").chars);
+                       .color = got.errors > 0 ? colors->danger_text : colors->text2};
+    FigureText text = reshard_format("%s, %s", reshard_count(got.redirects, "redirect").chars,
+                                     reshard_count(got.errors, "error").chars);
     reshard_label(self->diagram, (Point){rect_right(row), rect_center(row).y}, style, text.chars);
 }
 

@@ -186,7 +186,8 @@ static bool are_funnels_clear(const Cluster *self, const Side *side, const Bar *
         Rect range = range_rect(side->bar, run->first, run->last), mouth = run->mouth;
         if (mouth.w <= 0) continue;
         float gap = fmaxf(mouth.x - rect_right(range), range.x - rect_right(mouth));
-        bool is_slanted = gap > mouth.y - rect_bottom(range) - BEND_HEIGHT;
+        bool is_slanted =
+            gap > mouth.y - rect_bottom(range) - (self->input->terminal ? 0 : BEND_HEIGHT);
         if (mouth.x < taken - 1 || is_slanted) return false;
         if (mouth.h > 0 && meets_other_node(self, run)) return false;
         taken = rect_right(mouth);

@@ -26,11 +26,12 @@ static void describe_node(const Model *model, const DiagramObject *node, Text *o
     bool is_server = node->host < model->state.hosts.count &&
                      !state_in_cluster(&model->state.hosts.items[node->host]);
     text_append(out, "%s %s", node->name,
-                node->state & NODE_STATE_DOWN    ? "is down"
-                : node->state == NODE_REPLICATES ? "is a replica"
-                : is_server                      ? "is a server"
-                : node->state == NODE_OWNS_SLOTS ? "is a primary"
-                                                 : "has no slots");
+                node->state & NODE_STATE_DOWN      ? "is down"
+                : node->state & NODE_STATE_UNKNOWN ? "is not revealed"
+                : node->state == NODE_REPLICATES   ? "is a replica"
+                : is_server                        ? "is a server"
+                : node->state == NODE_OWNS_SLOTS   ? "is a primary"
+                                                   : "has no slots");
 }
 
 static void describe_key(const Model *model, const DiagramObject *key, Text *out)

@@ -105,9 +105,14 @@ static float left_of(Point at, TextAlign align, float width)
     return at.x - (align == ALIGN_CENTER ? width / 2 : align == ALIGN_RIGHT ? width : 0);
 }
 
+static float pill_scale(PillLook look)
+{
+    return look.height > 0 ? look.height / PILL_HEIGHT : 1;
+}
+
 static float pill_padding(PillLook look)
 {
-    return look.number ? 56 : 32;
+    return (look.number ? 56.0F : 32.0F) * pill_scale(look);
 }
 
 static TextStyle pill_style(PillLook look)
@@ -128,7 +133,8 @@ DiagramObject *diagram_pill(Diagram *diagram, PillLook look, Point at)
     const Theme *colors = &diagram->colors;
     DiagramObject *object = diagram_object(diagram, OBJECT_PILL, HOST_NONE, look.text);
     float width = diagram_pill_width(diagram, look);
-    Rect rect = {left_of(at, look.align, width), at.y - PILL_HEIGHT / 2, width, PILL_HEIGHT};
+    float scale = pill_scale(look), height = PILL_HEIGHT * scale;
+    Rect rect = {left_of(at, look.align, width), at.y - height / 2, width, height};
     object->id = hash_u64(object->id, look.message);
     object->state = look.kind;
     object->entrance = look.message ? ENTRANCE_TRAVEL : ENTRANCE_FADE;
@@ -141,21 +147,22 @@ DiagramObject *diagram_pill(Diagram *diagram, PillLook look, Point at)
     style.color = look.kind == PILL_ERROR ? colors->danger_ink : is_solid ? colors->ink : color;
     Stroke stroke = stroke_solid(color, 2.5f);
     if (look.kind == PILL_ASK) stroke.dash = (Dash){7, 5, 0};
-    draw_rect(&diagram->list, rect, PILL_HEIGHT / 2, style.on, stroke);
+    draw_rect(&diagram->list, rect, height / 2, style.on, stroke);
     if (look.number) {
         char digit[12];
-        Point center = {rect.x + 20, at.y};
+        Point center = {rect.x + 20 * scale, at.y};
         snprintf(digit, sizeof(digit), "%u", look.number);
-        draw_disc(&diagram->list, center, 13.5f, style.color, STROKE_NONE);
+        draw_disc(&diagram->list, center, 13.5f * scale, style.color, STROKE_NONE);
         diagram_text(diagram, center,
-                     (TextStyle){.size = TEXT_SIZE_SMALL,
+                     (TextStyle){.size = fmaxf(roundf(TEXT_SIZE_SMALL * scale), TEXT_SIZE_DENSE),
                                  .weight = WEIGHT_BOLD,
                                  .align = ALIGN_CENTER,
                                  .color = style.on,
                                  .on = style.color},
                      digit);
     }
-    diagram_text(diagram, (Point){rect.x + (look.number ? 42.0f : 16.0f), at.y}, style, look.text);
+    diagram_text(diagram, (Point){rect.x + (look.number ? 42.0f : 16.0f) * scale, at.y}, style,
+                 look.text);
     return object;
 }
 

@@ -23,7 +23,8 @@ static bool has_lanes(const FigureInput *input)
 void slots_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     Rect area = figure_title(diagram, input, NULL);
-    if (figure_lists(input, "show", "remainders"))
+    if (input->terminal) slots_draw_compact_lanes(diagram, input);
+    else if (figure_lists(input, "show", "remainders"))
         slots_draw_remainders(diagram, input, area, slots_beat_progress(input));
     else if (figure_lists(input, "show", "maps")) slots_draw_maps(diagram, input, area);
     else if (has_lanes(input)) slots_draw_lanes(diagram, input, area);

@@ -50,6 +50,15 @@ void moves_draw(Diagram *diagram, const LaneLayout *layout);
 /* The x coordinates, ascending, at which arrows pass above a strip. Returns their number. */
 uint32_t moves_crossings(const LaneLayout *layout, Rect strip, float xs[MOVES_MAX]);
 
+/* Stripes where slots will leave, and an outline where they will arrive. */
+void moves_draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target);
+/* Between the same slots in two lanes. */
+void moves_draw_arrow(Diagram *diagram, Rect from, Rect to, ArrowStyle style);
+
+/* --- compact_lanes.c --- */
+
+void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input);
+
 /* --- maps.c --- */
 
 void slots_draw_maps(Diagram *diagram, const FigureInput *input, Rect area);

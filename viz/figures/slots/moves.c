@@ -104,8 +104,7 @@ void moves_draw_trails(Diagram *diagram, const LaneLayout *layout)
     }
 }
 
-/* Stripes where slots will leave, and an outline where they will arrive. */
-static void draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target)
+void moves_draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target)
 {
     uint16_t shard = slots_shard(layout->input->model, target);
     Rect from = lane_strip(layout, run.host), to = lane_strip(layout, target);
@@ -115,7 +114,7 @@ static void draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run
     if (between(from, to).h > 0) draw_outline(diagram, to, run, shard);
 }
 
-static void draw_arrow(Diagram *diagram, Rect from, Rect to, ArrowStyle style)
+void moves_draw_arrow(Diagram *diagram, Rect from, Rect to, ArrowStyle style)
 {
     Rect space = rect_inset(between(from, to), 0, 3);
     Point top = {rect_center(space).x, space.y}, bottom = {top.x, rect_bottom(space)};
@@ -186,8 +185,8 @@ static void draw_open_slots(Diagram *diagram, const LaneLayout *layout)
         const OpenSlotModel *open = &model->open_slots.items[i];
         bool is_planned = operation && bitset_has(operation->planned_slots, open->slot);
         if (is_planned || open->source == HOST_NONE || open->target == HOST_NONE) continue;
-        draw_pending(diagram, layout, (SlotRun){open->slot, open->slot, open->source},
-                     open->target);
+        moves_draw_pending(diagram, layout, (SlotRun){open->slot, open->slot, open->source},
+                           open->target);
         if (operation || i > 0) continue;
         float x = slots_x(layout->bar, open->slot);
         if (layout->is_portrait)
@@ -206,11 +205,11 @@ void moves_draw(Diagram *diagram, const LaneLayout *layout)
         const Piece *piece = &pieces.items[i];
         bool is_moving = is_under_way(operation, piece) && operation->ended == 0;
         if (piece->moved < piece->total)
-            draw_pending(diagram, layout, piece->remaining, piece->range.to);
+            moves_draw_pending(diagram, layout, piece->remaining, piece->range.to);
         if (has_arrow(&pieces, piece))
-            draw_arrow(diagram, piece->from, piece->to,
-                       (ArrowStyle){.color = is_moving ? COLOR_NONE : diagram->colors.text3,
-                                    .is_dashed = !is_moving && piece->moved < piece->total});
+            moves_draw_arrow(diagram, piece->from, piece->to,
+                             (ArrowStyle){.color = is_moving ? COLOR_NONE : diagram->colors.text3,
+                                          .is_dashed = !is_moving && piece->moved < piece->total});
     }
     if (pieces.count > 0) draw_captions(diagram, layout, &pieces);
     draw_open_slots(diagram, layout);

@@ -10,6 +10,7 @@
 #include "viz/draw/transform.h"
 #include "viz/figures/diagram/transition.h"
 #include "viz/figures/motion/figures.h"
+#include "viz/screens/live/commands.h"
 
 #include <string.h>
 
@@ -31,10 +32,17 @@ static bool keeps_row(const PictureRow *row, FigureKind kind)
     return strcmp(name.chars, "actor") == 0 || strcmp(name.chars, "cluster") == 0;
 }
 
+static void forget_commands(LiveFigure *figure)
+{
+    if (figure->commands) mem_free(NULL, figure->commands, sizeof(*figure->commands));
+    figure->commands = NULL;
+}
+
 void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
 {
     TraceRecord chosen = {0};
     PictureRow row;
+    forget_commands(figure);
     text_clear(&figure->rows);
     text_append(&figure->rows, "hide\toperator\n"); /* the text says what the user did */
     figure->subject = HOST_NONE;
@@ -150,17 +158,27 @@ void live_figure_show(DrawList *list, LiveScreen *live, const MotionSource *sour
                       const FigureInput *input)
 {
     LiveFigure *figure = &live->figure;
-    bool is_changing = figure->elapsed < figure->change_ms;
+    bool has_terminal =
+        input->kind == FIGURE_CLUSTER && (figure->terminal || figure->revealed_since > 0);
+    bool is_animated = !live->is_still && source->model->hosts.count <= ANIMATED_HOSTS;
+    uint32_t message_ms = has_terminal ? live_commands_advance(figure, is_animated) : 0;
+    bool is_changing = message_ms == 0 && figure->elapsed < figure->change_ms;
     if (!is_changing) {
         Diagram spare = figure->before;
         figure->before = figure->still;
         figure->still = spare;
     }
     ShardPalette palette = figure_palette(input, source->theme);
-    figure_draw_with(&figure->still, input, source->metrics, &palette);
+    FigureInput shown = *input;
+    Model *revealed = has_terminal ? live_commands_apply(figure, &shown) : NULL;
+    figure_draw_with(&figure->still, &shown, source->metrics, &palette);
+    model_seen_destroy(revealed);
     uint64_t shape = shape_of(&figure->still);
-    if (shape != figure->shape && !is_changing && !live->is_still &&
-        figure->before.objects.count > 0 && source->model->hosts.count <= ANIMATED_HOSTS) {
+    if (message_ms > 0) {
+        figure->change_ms = message_ms;
+        figure->elapsed = 0;
+    } else if (shape != figure->shape && !is_changing && is_animated &&
+               figure->before.objects.count > 0) {
         TransitionTime time = transition_time(&figure->before, &figure->still);
         figure->change_ms = time.travel + time.change;
         figure->elapsed = 0;
@@ -174,6 +192,7 @@ void live_figure_show(DrawList *list, LiveScreen *live, const MotionSource *sour
 
 void live_figure_deinit(LiveFigure *figure)
 {
+    forget_commands(figure);
     text_deinit(&figure->rows);
     diagram_deinit(&figure->before);
     diagram_deinit(&figure->still);

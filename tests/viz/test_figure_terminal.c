@@ -1,0 +1,281 @@
+/* test_figure_terminal.c -- the figure beside the terminal, after real commands. */
+#include "tests/support/script_run.h"
+#include "tests/viz/figure_bench.h"
+#include "tests/viz/legible.h"
+#include "viz/figures/diagram/describe.h"
+#include "viz/figures/input/areas.h"
+#include "viz/figures/input/terminal.h"
+#include "viz/screens/live/parts.h"
+#include "viz/terminal/terminal.h"
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdio.h>
+#include <string.h>
+
+void test_figure_terminal_suite(void);
+
+/* Each `mark` is a moment to draw. */
+#define HELPERS                                                                                    \
+    "local function mark() report('mark', 1) end "                                                 \
+    "local function cli(line) terminal('redis-cli ' .. line) mark() end "
+#define LOCAL "ip = '127.0.0.1', port = 7000, node_timeout = '2s'"
+#define CLUSTER                                                                                    \
+    HELPERS "local c = cluster { primaries = 3, replicas = 1, formed = true, " LOCAL " } wait "    \
+                                                                                     "'3s' "
+
+typedef struct Play {
+    ScriptRun run;
+    Model model;
+    RunIndex index;
+    TextMetrics metrics;
+    TerminalModel *terminal;
+    LiveScreen live;
+    Records marks;
+} Play;
+
+static void play_open(Play *play, const char *source)
+{
+    *play = (Play){script_run_whole(source, 1), .metrics = draw_metrics_plain(),
+                   .terminal = terminal_create()};
+    const Trace *trace = sim_trace(script_sim(play->run.script));
+    model_init(&play->model, trace);
+    run_index_update(&play->index, trace);
+    play->marks = records_between(&play->index.records, TRACE_REPORT, 0, UINT64_MAX);
+    live_figure_begin(&play->live.figure, &play->model, 0);
+    play->live.figure.terminal = play->terminal;
+    play->live.figure.pointed = HOST_NONE;
+    play->live.is_still = true;
+}
+
+static void play_close(Play *play)
+{
+    live_screen_deinit(&play->live);
+    terminal_destroy(play->terminal);
+    run_index_deinit(&play->index);
+    model_deinit(&play->model);
+    script_run_close(&play->run);
+}
+
+static const Diagram *draw(Play *play, Rect area)
+{
+    DrawList list = {0};
+    MotionSource source = {&play->model, &play->index, .metrics = &play->metrics, .area = area};
+    const Diagram *still = &play->live.figure.still;
+    live_figure_draw(&list, &play->live, &source);
+    draw_deinit(&list);
+    Legible frame = {"terminal", &still->list, &play->metrics, .size_least = TEXT_SIZE_DENSE};
+    CU_ASSERT_EQUAL(legible_small(&frame) + legible_cut(&frame) + legible_covered(&frame), 0);
+    Rect room = rect_inset(figure_frame(area), -1, -1);
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        Rect box = still->objects.items[i].bounds;
+        CU_ASSERT(rect_contains(room, (Point){box.x, box.y}) &&
+                  rect_contains(room, (Point){rect_right(box), rect_bottom(box)}));
+    }
+    return still;
+}
+
+/* Checks the next mark in all areas, and returns the largest still. */
+static const Diagram *next(Play *play)
+{
+    TraceRecord mark;
+    CU_ASSERT_TRUE_FATAL(records_take_first(&play->marks, &mark));
+    model_seek_record(&play->model, mark.seq);
+terminal_update(play->terminal, &play->model, &play->index.records, (TerminalOptions){0});
+    draw(play, FIGURE_TERMINAL_ROW);
+    draw(play, FIGURE_TERMINAL_PHONE);
+    return draw(play, FIGURE_TERMINAL);
+}
+
+static bool has_label(const Diagram *still, HostId host, const char *text)
+{
+    return diagram_find(still, OBJECT_LABEL, host, text) != NULL;
+}
+
+static bool has_pill(const Diagram *still, const char *text)
+{
+    return diagram_find(still, OBJECT_PILL, HOST_NONE, text) != NULL;
+}
+
+static bool describes(const Play *play, const char *part)
+{
+    Text text = {0};
+    diagram_describe(&play->live.figure.still, &play->model, &text);
+    bool has_part = strstr(text_chars(&text), part) != NULL;
+    text_deinit(&text);
+    return has_part;
+}
+
+/* The host of the node or range at which the first arrow ends. */
+static HostId first_target(const Diagram *still)
+{
+    const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
+    for (uint32_t i = 0; arrow && i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        Point end = still->paths.items[arrow->path_first + arrow->path_count - 1];
+        if ((object->kind == OBJECT_NODE || object->kind == OBJECT_RANGE) &&
+            rect_contains(rect_inset(object->bounds, -5, -5), end))
+            return object->host;
+    }
+    return HOST_NONE;
+}
+
+static void a_command_leads_from_any_node_to_the_owner(void)
+{
+    static const char *const keys[] = {"b", "c", "a"}, *const moves[] = {"MOVED n1", "MOVED n2",
+                                                                         "MOVED n3"};
+    Play play;
+    play_open(&play, CLUSTER
+              "for port = 7000, 7005 do for _, key in ipairs { 'b', 'c', 'a' } do "
+              "cli(('-c -p %d set %s %d'):format(port, key, port)) end end cli '-p 7002 del a'");
+    for (HostId host = 0; host < 6; host++) {
+        for (HostId owner = 0; owner < 3; owner++) {
+            const Diagram *still = next(&play);
+            CU_ASSERT_EQUAL(first_target(still), host);
+            CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), host == owner ? 2 : 4);
+            CU_ASSERT_EQUAL(has_pill(still, moves[owner]), host != owner);
+            CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, owner, keys[owner]));
+        }
+    }
+    CU_ASSERT_PTR_NULL(diagram_find(next(&play), OBJECT_KEY, HOST_NONE, "a"));
+    play_close(&play);
+}
+
+static void messages_appear_in_turn_and_stay(void)
+{
+    Play play;
+    play_open(&play, CLUSTER "mark() cli '-c -p 7000 set a 1' wait '6s' mark()");
+    LiveFigure *figure = &play.live.figure;
+    next(&play);
+    play.live.is_still = false;
+    const Diagram *still = next(&play);
+    for (uint32_t shown = 0; shown <= 4; shown++) {
+        CU_ASSERT_EQUAL(still_count(still, OBJECT_PILL), shown);
+        CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), shown == 4);
+        CU_ASSERT(figure->elapsed < figure->change_ms);
+        figure->elapsed = figure->change_ms;
+        draw(&play, FIGURE_TERMINAL);
+    }
+    CU_ASSERT_EQUAL(figure->elapsed, figure->change_ms);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_PILL), 4);
+    play_close(&play);
+}
+
+static void only_a_reply_has_an_arrow_back(void)
+{
+    static const char *const ends[] = {"CROSSSLOT", "refused", "no reply yet"};
+    Play play;
+    play_open(&play, CLUSTER
+              "cli '-p 7000 mset b 1 c 2' c.n2:kill() cli '-p 7001 ping' "
+              "terminal('redis-cli -p 7000 blpop b 0', { background = true }) wait '1s' mark()");
+    for (size_t i = 0; i < ARRAY_LENGTH(ends); i++) {
+        const Diagram *still = next(&play);
+        CU_ASSERT(has_pill(still, ends[i]));
+        CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), i == 0 ? 2 : 1);
+    }
+    play_close(&play);
+}
+
+static void a_node_shows_how_far_it_has_joined(void)
+{
+    Play play;
+    play_open(
+        &play, HELPERS
+        "local c = cluster { primaries = 4, " LOCAL " } wait '1s' mark() "
+        "cli '--cluster create 127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002 --cluster-yes' "
+        "terminal 'redis-cli --cluster add-node 127.0.0.1:7003 127.0.0.1:7000' wait '4s' mark() "
+        "cli('--cluster del-node 127.0.0.1:7000 ' .. c.n4:id())");
+    CU_ASSERT(still_has_text(next(&play), "do not know each other"));
+    CU_ASSERT(has_label(next(&play), 3, "not joined"));
+    CU_ASSERT(has_label(next(&play), 3, "no slots"));
+    CU_ASSERT(has_label(next(&play), 3, "removed"));
+    CU_ASSERT(has_label(draw(&play, FIGURE_TERMINAL_ROW), 3, "7003"));
+    play_close(&play);
+}
+
+static void any_cluster_shows_the_addressed_and_the_pointed_node(void)
+{
+    static const uint32_t shapes[][2] = {{3, 0}, {4, 1}, {3, 2}, {6, 1}, {20, 1}};
+    for (size_t i = 0; i < ARRAY_LENGTH(shapes); i++) {
+        char source[512];
+        Play play;
+        snprintf(source, sizeof(source),
+                 HELPERS "local c = cluster { primaries = %u, replicas = %u, formed = true } "
+                         "wait '3s' cli '-c -h 10.0.0.1 get a' isolate(c.n2) mark()",
+                 shapes[i][0], shapes[i][1]);
+        play_open(&play, source);
+        play.live.figure.pointed = (HostId)(shapes[i][0] * (1 + shapes[i][1]) - 1);
+        for (uint32_t cuts = 0; cuts < 2; cuts++) {
+            const Diagram *still = next(&play);
+            CU_ASSERT_EQUAL(first_target(still), 0);
+            CU_ASSERT(still_has_text(still, "0.1"));
+            CU_ASSERT_EQUAL(still_count(still, OBJECT_PARTITION), cuts);
+            CU_ASSERT_PTR_NOT_NULL(
+                diagram_find(still, OBJECT_SHAPE, play.live.figure.pointed, FIGURE_POINTED));
+        }
+        play_close(&play);
+    }
+}
+
+static void lanes_replace_the_cluster_while_slots_move(void)
+{
+    Play play;
+    char text[64];
+    play_open(
+        &play, CLUSTER
+        "c:client { rate = 50 } wait '1s' "
+        "terminal('redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 200 --cluster-yes '"
+        " .. '--cluster-from all --cluster-to ' .. c.n3:id(), { background = true }) "
+        "wait '20ms' mark() wait '5s' mark()");
+    const Diagram *still = next(&play);
+    uint32_t moved =
+        records_between(&play.index.records, TRACE_OPERATION_MOVED, 0, play.model.state.seq).count;
+    snprintf(text, sizeof(text), "%u of 200 slots moved", moved);
+    CU_ASSERT(moved > 0 && moved < 200);
+    CU_ASSERT(has_label(still, HOST_NONE, text));
+    CU_ASSERT(still_has_text(still, ", 0 errors, 0 lost"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 3);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_NODE), 6);
+    CU_ASSERT(has_label(still, 2, "5,661 slots"));
+    play_close(&play);
+}
+
+static void a_concealed_cluster_shows_only_what_was_printed(void)
+{
+    Play play;
+    play_open(
+        &play, CLUSTER
+        "c.n1:kill() wait '6s' terminal 'redis-cli -p 7001 cluster nodes' mark() "
+        "cli '-p 7001 cluster nodes | grep myself' cli '-p 7001 cluster nodes' cli '-p 7000 ping' "
+        "c.n1:start() wait '8s' mark() cli '-p 7000 info replication'");
+    play.live.figure.revealed_since = play.marks.seqs[0];
+    const Diagram *still = next(&play);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_RANGE) + still_count(still, OBJECT_LINK), 0);
+    CU_ASSERT(describes(&play, "n1 is not revealed"));
+    CU_ASSERT_FALSE(describes(&play, "down") || describes(&play, "primary") ||
+                    describes(&play, "FAIL"));
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 1);
+    CU_ASSERT(describes(&play, "n2 is a primary") && describes(&play, "n1 is not revealed"));
+    CU_ASSERT(has_label(next(&play), 0, "FAIL"));
+    CU_ASSERT_FALSE(describes(&play, "n1 is down") || describes(&play, "link up"));
+    for (int restarts = 0; restarts < 2; restarts++) {
+        next(&play);
+        CU_ASSERT(describes(&play, "n1 is down"));
+    }
+    next(&play);
+    CU_ASSERT(describes(&play, "n1 is a replica"));
+    play_close(&play);
+}
+
+void test_figure_terminal_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("figure: beside the terminal", NULL, NULL);
+    CU_ADD_TEST(suite, a_command_leads_from_any_node_to_the_owner);
+    CU_ADD_TEST(suite, messages_appear_in_turn_and_stay);
+    CU_ADD_TEST(suite, only_a_reply_has_an_arrow_back);
+    CU_ADD_TEST(suite, a_node_shows_how_far_it_has_joined);
+    CU_ADD_TEST(suite, any_cluster_shows_the_addressed_and_the_pointed_node);
+    CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
+    CU_ADD_TEST(suite, a_concealed_cluster_shows_only_what_was_printed);
+}

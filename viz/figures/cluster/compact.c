@@ -1,0 +1,180 @@
+/* compact.c -- the choice of a form, and those for little room and for large clusters; see compact.h. */
+#include "viz/figures/cluster/compact.h"
+
+#include "viz/figures/cluster/bands.h"
+#include "viz/figures/input/areas.h"
+#include "viz/figures/input/outcomes.h"
+
+#include <math.h>
+
+#define ROW_NODE     34.0F
+#define ROW_PITCH    (ROW_NODE + COMPACT_LINE + 3)
+#define ROW_CELL     48.0F  /* at least */
+#define BANDS_HEIGHT 300.0F /* they keep so much if the command has arrows */
+#define CONCEALED    "Only what your commands have shown"
+
+static void draw_caption(Diagram *diagram, Rect row, const char *text)
+{
+    diagram_focus(diagram, true);
+    diagram_label(
+        diagram, rect_center(row),
+        (TextStyle){18, .align = ALIGN_CENTER, .color = diagram->colors.text2, .width = row.w},
+        "%s", text);
+}
+
+/* --- up to twelve nodes --- */
+
+static void draw_command(const Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    HostId hosts[COMPACT_HOPS];
+    Landing landings[COMPACT_HOPS] = {0};
+    bool has_arrows = self->command.h >= COMMAND_LOW;
+    for (uint32_t i = compact_hop_hosts(cluster, hosts); has_arrows && i-- > 0;) {
+        const NodeBox *node = cluster_node(cluster, hosts[i]);
+        if (node) landings[i] = compact_landing(self, node);
+        else has_arrows = false;
+    }
+    if (has_arrows) compact_draw_hops(cluster, self->command, landings);
+    else compact_draw_hop_pills(cluster, self->command);
+}
+
+static void draw_footer(const Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    if (cluster->input->terminal->revealed) draw_caption(cluster->diagram, self->footer, CONCEALED);
+    else if (!self->is_unformed) outcomes_draw(cluster->diagram, cluster->input, self->footer);
+    else
+        draw_caption(cluster->diagram, self->footer,
+                     cluster->node_count == 1 ? "An empty node"
+                                              : "Empty nodes that do not know each other");
+}
+
+static void draw_columns(const Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    draw_command(self);
+    for (const Side *side = cluster->sides; side < cluster->sides + cluster->side_count; side++) {
+        Rect gap = {side->rect.x - COMPACT_SIDE_GAP, side->rect.y, COMPACT_SIDE_GAP,
+                    side->rect.h - 6};
+        diagram_focus(cluster->diagram, true);
+        if (side > cluster->sides && side->island != side[-1].island)
+            diagram_partition(cluster->diagram, rect_inset(gap, 5, 0));
+        if (cluster->has_bar) cluster_draw_bar(cluster, side);
+    }
+    cluster_draw_cuts(cluster);
+    compact_draw_nodes(self);
+    if (self->footer.h > 0) draw_footer(self);
+}
+
+/* --- only nodes --- */
+
+/* Of more nodes than `places`, the pointed one and the first ones, with a place left for the count of the others. */
+static uint32_t choose_nodes(const FigureInput *input, uint32_t places, HostId *hosts,
+                             uint32_t *others)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < input->model->hosts.count; i++) {
+        if (figure_has_actor(input, (HostId)i) && !figure_is_client(input, (HostId)i))
+            hosts[count++] = (HostId)i;
+    }
+    *others = count > places ? count - places + 1 : 0;
+    count -= *others;
+    HostId pointed = input->terminal->pointed;
+    if (*others > 0 && count > 0 && pointed != HOST_NONE && pointed > hosts[count - 1])
+        hosts[count - 1] = pointed;
+    return count;
+}
+
+static void draw_headline(const Cluster *cluster, Rect row)
+{
+    const FigureTerminal *terminal = cluster->input->terminal;
+    const OperationModel *operation = &cluster->model->operation;
+    if (!terminal->revealed && terminal->command.count == 0 && operation->planned > 0 &&
+        operation->ended == 0)
+        draw_caption(cluster->diagram, row,
+                     bands_text("%s of %s slots moved", count_text(operation->moved).chars,
+                                count_text(operation->planned).chars)
+                         .chars);
+    else if (figure_message_count(&terminal->command) > 0) compact_draw_hop_pills(cluster, row);
+    else if (terminal->revealed) draw_caption(cluster->diagram, row, CONCEALED);
+}
+
+static void draw_rows(const Cluster *cluster)
+{
+    Diagram *diagram = cluster->diagram;
+    Rect room = cluster->area;
+    HostId hosts[HOSTS_MAX];
+    float width = ROW_CELL;
+    if (room.h >= COMMAND_PILLS + ROW_PITCH)
+        draw_headline(cluster, rect_take_top(&room, COMMAND_PILLS));
+    uint32_t others, count = choose_nodes(cluster->input, HOSTS_MAX, hosts, &others);
+    for (uint32_t i = 0; i < count; i++)
+        width = fmaxf(
+            width,
+            diagram_node_width(diagram, figure_node_look(cluster->model, hosts[i]), ROW_NODE) + 6);
+    uint32_t across = (uint32_t)fmaxf(fminf(room.w / width, (float)count), 1);
+    count = choose_nodes(cluster->input, across * (uint32_t)fmaxf(room.h / ROW_PITCH, 1), hosts,
+                         &others);
+    for (uint32_t i = 0; i < count + (others > 0); i++) {
+        uint32_t row = i / across;
+        Rect cell = rect_column(room, i % across, across, 0);
+        Point at = {rect_center(cell).x, room.y + ROW_PITCH * (float)row + ROW_NODE / 2 + 1};
+        TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_CENTER};
+        if (i == count) {
+            diagram_label(diagram, at, style, "+%u", others);
+            break;
+        }
+        compact_draw_node(cluster, hosts[i], at, ROW_NODE);
+        style.width = cell.w - 3;
+        figure_draw_address(diagram, cluster->input, hosts[i],
+                            (Point){at.x, at.y + ROW_PITCH / 2 + 2}, style);
+    }
+}
+
+/* --- any number of nodes --- */
+
+/* The nodes of the command are repeated above the bands, where they may be only marks. */
+static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hosts, uint32_t count)
+{
+    Rect command = rect_take_top(room, COMMAND_LOW), row = rect_take_top(room, ROW_NODE);
+    Landing landings[COMPACT_HOPS] = {0};
+    for (uint32_t i = 0; i < count; i++) {
+        Rect cell = rect_column(row, i, COMPACT_HOPS, 8);
+        NodeLook look = figure_node_look(cluster->model, hosts[i]);
+        Rect node = rect_take_left(&cell, diagram_node_width(cluster->diagram, look, ROW_NODE));
+        landings[i] = (Landing){rect_center(node).x, node};
+        compact_draw_node(cluster, hosts[i], rect_center(node), ROW_NODE)->id += 1;
+        figure_draw_address(cluster->diagram, cluster->input, hosts[i],
+                            (Point){cell.x + 10, rect_center(cell).y},
+                            (TextStyle){TEXT_SIZE_DENSE, .width = fmaxf(cell.w - 10, 1)});
+    }
+    compact_draw_hops(cluster, command, landings);
+}
+
+/* The command is drawn last, with the palette that the bands have chosen. */
+static void draw_bands(const Cluster *cluster)
+{
+    Rect room = cluster->area, top = room;
+    HostId hosts[COMPACT_HOPS];
+    uint32_t count = compact_hop_hosts(cluster, hosts);
+    bool has_arrows = room.h >= BANDS_HEIGHT + COMMAND_LOW + ROW_NODE;
+    if (count > 0)
+        rect_take_top(&room, has_arrows ? COMMAND_LOW + ROW_NODE + 16 : COMMAND_PILLS + 8);
+    bands_draw(cluster->diagram, cluster->input, figure_frame(room), false);
+    cluster->diagram->background = cluster->diagram->colors.stage;
+    if (count > 0 && has_arrows) draw_addressed(cluster, &top, hosts, count);
+    else compact_draw_hop_pills(cluster, rect_take_top(&top, COMMAND_PILLS));
+}
+
+void compact_draw(Cluster *cluster)
+{
+    Compact self = {.cluster = cluster};
+    bool is_low = cluster->area.h < FIGURE_ROW_LIMIT;
+    cluster->is_overview = true; /* it draws clients and notes itself */
+    cluster->diagram->is_dense = true;
+    if (!is_low && compact_lay_out(&self)) draw_columns(&self);
+    else if (is_low || cluster->input->terminal->revealed) draw_rows(cluster);
+    else draw_bands(cluster);
+    figure_draw_pointed(cluster->diagram, cluster->input);
+}

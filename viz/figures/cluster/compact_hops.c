@@ -1,0 +1,319 @@
+/* compact_hops.c -- redis-cli, and the messages of its command; see compact.h.
+ *
+ * Arrows leave from the base of redis-cli if it stands above their node, and otherwise from its side. It stands at
+ * the right, unless the pills have more room with another place. */
+#include "viz/figures/cluster/compact.h"
+
+#include "viz/figures/cluster/bands.h"
+
+#include <math.h>
+
+#define MESSAGES_MAX (2 * COMPACT_HOPS)
+#define HALF_PAIR    9.0F /* from the middle of two arrows to each */
+#define PILL_SMALL   28.0F
+#define PILL_LARGE   34.0F
+#define PILL_WIDTH   250.0F /* at most */
+#define LANE_LEAST   40.0F
+#define SIDEWAYS     26.0F /* with less room beside a node, the arrows are slanted */
+#define CLIENT_STEP  8.0F
+#define COST_OVERLAP 1000.0F
+#define COST_MOVE    3.5F /* of redis-cli; a pill costs the rank of its place */
+
+typedef struct Message {
+    FigureText text;
+    PillLook look;  /* without its text */
+    uint32_t order; /* it is drawn once so many messages are shown */
+    bool has_arrow;
+    Route route; /* from redis-cli, also for a reply */
+    Rect pill;
+} Message;
+
+typedef struct Plan {
+    Message messages[MESSAGES_MAX]; /* requests and replies alternate */
+    uint32_t count;
+    Rect room, screen;
+    float pill_height, cost;
+} Plan;
+
+/* --- messages --- */
+
+static uint32_t first_hop(const TerminalHops *command)
+{
+    return command->count > COMPACT_HOPS ? command->count - COMPACT_HOPS : 0;
+}
+
+uint32_t compact_hop_hosts(const Cluster *cluster, HostId hosts[COMPACT_HOPS])
+{
+    const TerminalHops *command = &cluster->input->terminal->command;
+    uint32_t first = first_hop(command);
+    hosts[0] = command->tool_host;
+    if (command->count == 0) return figure_message_count(command);
+    for (uint32_t i = first; i < command->count; i++) hosts[i - first] = command->hops[i].host;
+    return command->count - first;
+}
+
+static Message reply_of(const Cluster *cluster, const TerminalHop *hop, uint32_t number)
+{
+    Message reply = {bands_text("%s", hop->reply[0] ? hop->reply : "reply"),
+                     {hop->reply_seq, PILL_REPLY, .number = number},
+                     number,
+                     .has_arrow = true};
+    switch (hop->result) {
+    case TERMINAL_RESULT_OK: break;
+    case TERMINAL_RESULT_ERROR: reply.look.kind = PILL_ERROR; break;
+    case TERMINAL_RESULT_MOVED:
+    case TERMINAL_RESULT_ASK:
+        if (hop->result == TERMINAL_RESULT_ASK) reply.look.kind = PILL_ASK;
+        reply.text =
+            bands_text("%s %s", hop->result == TERMINAL_RESULT_ASK ? "ASK" : "MOVED",
+                       hop->target == HOST_NONE ? "" : cluster_process(cluster, hop->target)->name);
+        break;
+    case TERMINAL_RESULT_REFUSED:
+    case TERMINAL_RESULT_CLOSED:
+        reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "refused" : "closed");
+        reply.look.kind = PILL_ERROR;
+        reply.has_arrow = false;
+        break;
+    case TERMINAL_RESULT_PENDING:
+        return (Message){
+            bands_text(cluster->input->terminal->command.is_running ? "no reply yet" : "no reply"),
+            {.kind = PILL_ASK, .color = cluster->diagram->colors.text2},
+            .order = number - 1};
+    }
+    return reply;
+}
+
+static PillLook look_of(const Message *message)
+{
+    PillLook look = message->look;
+    look.text = message->text.chars;
+    return look;
+}
+
+static Plan read_messages(const Cluster *cluster, Rect room)
+{
+    const TerminalHops *command = &cluster->input->terminal->command;
+    bool is_large = room.h >= COMMAND_HIGH;
+    Plan plan = {.room = room, .pill_height = is_large ? PILL_LARGE : PILL_SMALL};
+    diagram_focus(cluster->diagram, true);
+    if (command->count == 0 && figure_message_count(command) > 0)
+        plan.messages[plan.count++] = (Message){bands_text("--cluster %s", command->tool),
+                                                {.message = command->tool_seq},
+                                                1,
+                                                .has_arrow = true};
+    for (uint32_t i = first_hop(command); i < command->count; i++) {
+        const TerminalHop *hop = &command->hops[i];
+        plan.messages[plan.count++] =
+            (Message){bands_text("%s", hop->name[0] ? hop->name : "connect"),
+                      {hop->request_seq, .number = 2 * i + 1},
+                      2 * i + 1,
+                      .has_arrow = true};
+        plan.messages[plan.count++] = reply_of(cluster, hop, 2 * i + 2);
+    }
+    for (Message *message = plan.messages; message < plan.messages + plan.count; message++) {
+        message->look.size = is_large ? 18 : TEXT_SIZE_DENSE;
+        message->look.height = message->pill.h = plan.pill_height;
+        message->look.width = PILL_WIDTH;
+        message->pill.w = diagram_pill_width(cluster->diagram, look_of(message));
+    }
+    return plan;
+}
+
+/* --- routes --- */
+
+/* Rows 0 and 1 are the lanes beside redis-cli; the others lie below it. */
+static float row_y(const Plan *plan, uint32_t row)
+{
+    return plan->room.y + plan->pill_height / 2 + (plan->pill_height + 4) * (float)row;
+}
+
+static void add_point(Route *route, float x, float y)
+{
+    route->points[route->count++] = (Point){x, y};
+}
+
+static void land(Route *route, Landing landing, float x)
+{
+    Rect target = landing.target;
+    Point center = rect_center(target);
+    float way = center.x > landing.x ? 1.0F : -1.0F,
+          gap = fabsf(center.x - landing.x) - target.w / 2;
+    float edge = center.x - way * (target.w / 2 + 1),
+          lead = way * (x - landing.x); /* the nearer arrow turns first */
+    if (gap < 0) {
+        add_point(route, x, target.y - 3);
+    } else if (gap >= SIDEWAYS) {
+        add_point(route, x, center.y - lead);
+        add_point(route, edge, center.y - lead);
+    } else {
+        Point end = {edge + way * (target.h * 0.13F + lead * 0.7F),
+                     target.y + target.h * 0.11F - lead * 0.7F};
+        add_point(route, x, end.y - fabsf(end.x - x));
+        add_point(route, end.x, end.y);
+    }
+}
+
+static void route_message(Plan *plan, uint32_t index, Landing landing)
+{
+    Route *route = &plan->messages[index].route;
+    float offset = landing.x - rect_center(plan->screen).x,
+          beyond = fabsf(offset) - plan->screen.w / 2;
+    bool is_below = beyond <= -HALF_PAIR;
+    float way = !is_below && offset > 0 ? 1.0F : -1.0F;
+    float x = landing.x + (plan->count == 1 ? 0 : index % 2 == 0 ? way : -way) * HALF_PAIR;
+    if (is_below) {
+        add_point(route, x, rect_bottom(plan->screen) + 9);
+    } else {
+        float y = row_y(plan, index % 2);
+        add_point(route, rect_center(plan->screen).x + way * (plan->screen.w / 2 + 5), y);
+        add_point(route, x, y);
+        if (beyond < LANE_LEAST) plan->cost += COST_OVERLAP;
+        if (index >= 2 &&
+            point_distance(route->points[0], plan->messages[index - 2].route.points[0]) < 1)
+            plan->cost += COST_OVERLAP;
+    }
+    land(route, landing, x);
+}
+
+/* --- pills --- */
+
+static Rect segment_of(const Route *route, uint32_t index)
+{
+    Point a = route->points[index], b = route->points[index + 1];
+    return (Rect){fminf(a.x, b.x), fminf(a.y, b.y), fabsf(b.x - a.x), fabsf(b.y - a.y)};
+}
+
+static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
+{
+    Rect room = rect_inset(plan->room, -FIGURE_BLEED / 2, 0);
+    if (pill.x < room.x || rect_right(pill) > rect_right(room) ||
+        rect_bottom(pill) > rect_bottom(room))
+        return 100 * COST_OVERLAP;
+    float cost = rect_meets(pill, rect_inset(plan->screen, -18, -6)) ? 10 * COST_OVERLAP : 0;
+    for (uint32_t i = 0; i < plan->count; i++) {
+        const Message *other = &plan->messages[i];
+        if (i < index && rect_meets(rect_inset(pill, -4, 0), other->pill))
+            cost += 10 * COST_OVERLAP;
+        for (uint32_t k = 0; i != index && k + 1 < other->route.count; k++) {
+            if (rect_meets(rect_inset(pill, -5, -2), segment_of(&other->route, k)))
+                cost += COST_OVERLAP / 2;
+        }
+    }
+    return cost;
+}
+
+/* On its lane if it has one, or else beside the two arrows. */
+static void place_pill(Plan *plan, uint32_t index, float x)
+{
+    Message *message = &plan->messages[index];
+    Rect lane = segment_of(&message->route, 0);
+    float width = message->pill.w, own = message->route.points[1].x > x ? 1.0F : -1.0F;
+    float reach = own * (HALF_PAIR + 10 + width / 2), best = INFINITY;
+    float outward = x > message->route.points[0].x ? 1.0F : -1.0F, y = row_y(plan, index % 2);
+    float lower = (rect_bottom(plan->screen) + rect_bottom(plan->room)) / 2 + 2;
+    const Point places[] = {
+        {message->route.points[0].x + outward * fmaxf(lane.w / 2, width / 2 + 18), y},
+        {x + outward * fabsf(reach), y},
+        {x + reach, lower},
+        {x + reach, row_y(plan, 2)},
+        {x - reach, row_y(plan, 2)},
+        {x + reach, row_y(plan, 3)},
+        {x - reach, row_y(plan, 3)},
+        {plan->room.x + width / 2, lower},
+        {rect_right(plan->room) - width / 2, lower}};
+    for (size_t i = lane.w > 0 ? 0 : 2; i < ARRAY_LENGTH(places); i++) {
+        Rect pill = {places[i].x - width / 2, places[i].y - plan->pill_height / 2, width,
+                     plan->pill_height};
+        float cost = overlap_cost(plan, index, pill) + (i == 1  ? 4.0F
+                                                        : i > 6 ? COST_OVERLAP / 4
+                                                                : (float)i);
+        if (cost >= best) continue;
+        best = cost;
+        message->pill = pill;
+    }
+    plan->cost += best;
+}
+
+static Plan best_plan(const Plan *empty, float width, const Landing *landings)
+{
+    Plan best = *empty;
+    float home = rect_right(empty->room) - width - 6;
+    uint32_t steps = (uint32_t)(fmaxf(home - empty->room.x + FIGURE_BLEED / 2, 0) / CLIENT_STEP);
+    for (uint32_t step = 0; step <= steps; step++) {
+        Plan plan = *empty;
+        plan.screen = (Rect){home - CLIENT_STEP * (float)step, plan.room.y + 2, width,
+                             2 * plan.pill_height - 4};
+        plan.cost = step > 0 ? COST_MOVE + (float)step / 10 : 0;
+        for (uint32_t i = 0; i < plan.count; i++) route_message(&plan, i, landings[i / 2]);
+        for (uint32_t i = 0; i < plan.count; i++) place_pill(&plan, i, landings[i / 2].x);
+        if (step == 0 || plan.cost < best.cost) best = plan;
+    }
+    return best;
+}
+
+/* --- drawing --- */
+
+static void draw_arrow(Diagram *diagram, const Message *message)
+{
+    Route route = message->route;
+    PillKind kind = message->look.kind;
+    for (uint32_t i = 0; kind != PILL_REQUEST && i < route.count; i++)
+        route.points[i] = message->route.points[route.count - 1 - i];
+    diagram_arrow(
+        diagram, message->look.message, route.points, route.count,
+        (ArrowStyle){.color = kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE,
+                     .is_dashed = kind == PILL_ASK});
+}
+
+void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landings)
+{
+    Diagram *diagram = cluster->diagram;
+    ClientLook client = figure_client_look(cluster->model, HOST_NONE);
+    Plan plan = read_messages(cluster, room);
+    HostId hosts[COMPACT_HOPS];
+    if (compact_hop_hosts(cluster, hosts) == 2 &&
+        fabsf(landings[0].x - landings[1].x) < 3 * HALF_PAIR) {
+        plan.messages[0] =
+            plan.messages[2]; /* the same way twice: the later hop replaces the earlier one */
+        plan.messages[1] = plan.messages[3];
+        plan.count = 2;
+        landings++;
+    }
+    plan = best_plan(&plan, diagram_client_width(diagram, client), landings);
+    while (plan.count > 0 && plan.messages[plan.count - 1].order > cluster->input->terminal->shown)
+        plan.count--;
+    diagram_client(diagram, client, plan.screen);
+    for (uint32_t i = 0; i < plan.count; i++) {
+        if (plan.messages[i].has_arrow) draw_arrow(diagram, &plan.messages[i]);
+    }
+    for (const Message *message = plan.messages; message < plan.messages + plan.count; message++)
+        diagram_pill(diagram, look_of(message),
+                     (Point){message->pill.x, rect_center(message->pill).y});
+}
+
+void compact_draw_hop_pills(const Cluster *cluster, Rect row)
+{
+    Diagram *diagram = cluster->diagram;
+    Plan plan = read_messages(cluster, row);
+    HostId hosts[COMPACT_HOPS];
+    float nodes[COMPACT_HOPS] = {0}, total = 0, y = row_y(&plan, 0) - 2;
+    uint32_t hops = compact_hop_hosts(cluster, hosts);
+    for (uint32_t i = 0; i < hops; i++) {
+        nodes[i] =
+            diagram_node_width(diagram, figure_node_look(cluster->model, hosts[i]), PILL_SMALL) +
+            10;
+        total += nodes[i];
+    }
+    for (uint32_t i = 0; i < plan.count; i++) total += plan.messages[i].pill.w + 2;
+    for (uint32_t i = hops > 1 && total > row.w ? 2 : 0; i < plan.count; i++) {
+        PillLook look = look_of(&plan.messages[i]);
+        if (plan.messages[i].order > cluster->input->terminal->shown) break;
+        look.width = fmaxf(fminf(look.width, row.w), 1);
+        diagram_focus(diagram, true);
+        rect_take_left(&row, diagram_pill(diagram, look, (Point){row.x, y})->bounds.w +
+                                 (i % 2 ? 8.0F : 0));
+        if (i % 2 == 1) continue;
+        Point center = {rect_center(rect_take_left(&row, nodes[i / 2])).x, y};
+        compact_draw_node(cluster, hosts[i / 2], center, PILL_SMALL)->id += look.message;
+    }
+}

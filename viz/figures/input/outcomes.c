@@ -1,0 +1,96 @@
+/* outcomes.c -- see outcomes.h. */
+#include "viz/figures/input/outcomes.h"
+
+#include "sim/analysis/metrics/metrics.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define MARKS         12U
+#define MARK_SPAN     ((SimSpan)250 * SIM_MS)
+#define MARK_RADIUS   10.0F
+#define RECENT_EVENTS 256U
+#define CLIENT_WIDTH  110.0F /* at most */
+
+Outcomes outcomes_since(const FigureInput *input, Moment since)
+{
+    const RunIndex *index = input->index;
+    const Model *model = input->model;
+    SimSpan tick = metrics_tick(index->measure);
+    SimTime end = model->time / tick * tick;
+    MetricsRow got = {0};
+    if (end > since.time) got = metrics_row(index->measure, METRIC_ALL, 0, since.time, end);
+    return (Outcomes){.redirects = array_until(&index->redirects, model->state.seq) -
+                                   array_until(&index->redirects, since.seq),
+                      .errors = got.failed - got.pending,
+                      .lost = got.discarded};
+}
+
+/* Counts the clients with the latest operations of workloads. */
+static uint32_t find_clients(const FigureInput *input, HostId *first)
+{
+    uint64_t clients[BITSET_WORDS_HOSTS] = {0};
+    uint32_t end = array_until(&input->index->clients, input->model->state.seq);
+    for (uint32_t i = end; i-- > 0 && end - i <= RECENT_EVENTS;) {
+        const ClientEvent *event = &input->index->clients.items[i];
+        if (event->operation.is_workload && event->client < input->model->hosts.count)
+            bitset_add(clients, event->client);
+    }
+    *first = (HostId)bitset_next(clients, HOSTS_MAX, 0);
+    return bitset_count(clients, BITSET_WORDS_HOSTS);
+}
+
+bool outcomes_exist(const FigureInput *input)
+{
+    HostId first;
+    return find_clients(input, &first) > 0;
+}
+
+/* A cross if a request has failed in that span, and a dot if none has ended. */
+static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
+{
+    uint64_t now = input->model->time / MARK_SPAN, first = now > MARKS ? now - MARKS : 0;
+    bool has_ended[MARKS + 1] = {0}, has_failed[MARKS + 1] = {0};
+    uint32_t end,
+        begin = run_index_clients(input->index, input->model->state.seq, first * MARK_SPAN, &end);
+    for (uint32_t i = begin; i < end; i++) {
+        const ClientEvent *event = &input->index->clients.items[i];
+        uint64_t mark = event->time / MARK_SPAN - first;
+        if (mark > MARKS) continue;
+        has_ended[mark] = true;
+        if (event->operation.end != CLIENT_OK) has_failed[mark] = true;
+    }
+    row.w = fminf(row.w, MARKS * 28.0F);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "outcomes");
+    for (uint32_t i = 0; i < MARKS; i++) {
+        Point at = {rect_column(row, i, MARKS, 0).x + MARK_RADIUS, rect_center(row).y};
+        if (has_failed[i]) symbol_error(diagram, at, MARK_RADIUS);
+        else if (has_ended[i]) symbol_success(diagram, at, MARK_RADIUS);
+        else draw_disc(&diagram->list, at, 3, diagram->colors.text3, STROKE_NONE);
+    }
+}
+
+void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
+{
+    HostId first;
+    uint32_t count = find_clients(input, &first);
+    ClientLook look = figure_client_look(input->model, first);
+    char name[24], lost[48] = "";
+    snprintf(name, sizeof(name), "%u clients", count);
+    if (count > 1) look.name = name;
+    diagram_focus(diagram, true);
+    Rect place =
+        rect_take_left(&row, fminf(diagram_client_width(diagram, look) + 8, CLIENT_WIDTH) + 24);
+    diagram_client(diagram, look, (Rect){place.x + 6, place.y + 1, place.w - 24, place.h - 7});
+    if (row.h >= OUTCOMES_HEIGHT) draw_marks(diagram, input, rect_take_top(&row, row.h / 2 + 2));
+    Outcomes got = outcomes_since(input, (Moment){0});
+    if (model_has_observations(input->model))
+        snprintf(lost, sizeof(lost), ", %s lost", count_text(got.lost).chars);
+    TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w,
+                       .color = got.errors + got.lost > 0 ? diagram->colors.danger_text
+                                                          : diagram->colors.text2};
+    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s redirect%s, %s error%s%s",
+                  count_text(got.redirects).chars, got.redirects == 1 ? "" : "s",
+                  count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
+}

@@ -1,0 +1,152 @@
+/* compact_lanes.c -- the lanes beside the terminal, while an operation moves slots; see lanes.h. */
+#include "viz/figures/slots/lanes.h"
+
+#include "viz/figures/input/outcomes.h"
+#include "viz/figures/input/terminal.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define HIGH_AREA   400.0F
+#define PITCH_LEAST 44.0F
+#define PITCH_MOST  92.0F
+#define OUTLINES    128U /* of a more fragmented plan, only the ranges show the progress */
+
+static float node_size(const LaneLayout *layout)
+{
+    return fminf(56, layout->pitch - 8);
+}
+
+static TextStyle label_style(const LaneLayout *layout)
+{
+    return (TextStyle){.size = layout->pitch >= 64 ? 18 : TEXT_SIZE_DENSE};
+}
+
+static void lay_out(LaneLayout *layout, const Diagram *diagram, Rect room)
+{
+    const FigureInput *input = layout->input;
+    uint64_t wanted[BITSET_WORDS_HOSTS] = {0};
+    layout->bar = rect_take_top(&room, layout->area.h >= HIGH_AREA ? 32 : 26);
+    layout->caption_y = rect_center(rect_take_bottom(&room, 22)).y;
+    rect_take_top(&room, layout->area.h >= HIGH_AREA ? 18 : 8);
+    slots_choose_owners(&layout->owners, input, wanted, (uint32_t)fmaxf(room.h / PITCH_LEAST, 2));
+    layout->count = layout->owners.count + (layout->owners.others > 0);
+    layout->pitch = floorf(fminf(room.h / fmaxf((float)layout->count, 1), PITCH_MOST));
+    float left = 56;
+    for (uint32_t i = 0; i < layout->owners.count; i++)
+        left = fmaxf(left, diagram_node_width(
+                               diagram, figure_node_look(input->model, layout->owners.hosts[i]),
+                               node_size(layout)));
+    layout->label_x = room.x + left / 2;
+    rect_take_left(&layout->bar, left + 14);
+    layout->first = (Rect){layout->bar.x, room.y, layout->bar.w, fminf(32, layout->pitch - 26)};
+}
+
+static void draw_ranges(Diagram *diagram, const LaneLayout *layout)
+{
+    const Model *model = layout->input->model;
+    SlotRuns runs;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "lanes");
+    for (uint32_t lane = 0; lane < layout->count; lane++)
+        draw_rect(&diagram->list, lane_strip_at(layout, lane), 0, diagram->colors.panel,
+                  STROKE_NONE);
+    slots_runs(&runs, model->holder_host);
+    for (const SlotRun *run = runs.items; run < runs.items + runs.count; run++) {
+        if (run->host == HOST_NONE) continue;
+        diagram_range(diagram, slots_range_look(model, *run),
+                      range_rect(lane_strip(layout, run->host), run->first, run->last))
+            ->id += 1;
+    }
+}
+
+/* Outlines where slots will arrive, and an arrow for the next one. Returns that slot; SLOT_COUNT: none is left. */
+static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
+{
+    const OperationModel *operation = &layout->input->model->operation;
+    uint32_t next = SLOT_COUNT;
+    for (uint32_t i = 0, count = 0;
+         operation->ended == 0 && i < operation->plan.count && count < OUTLINES; i++) {
+        PlannedRange range = operation->plan.items[i];
+        SlotRun rest = slots_remaining(operation, range);
+        if (rest.first > rest.last) continue;
+        moves_draw_pending(diagram, layout, rest, range.to);
+        if (count++ > 0) continue;
+        next = rest.first;
+        if (lane_of(layout, range.from) != lane_of(layout, range.to))
+            moves_draw_arrow(diagram,
+                             range_rect(lane_strip(layout, range.from), rest.first, rest.first),
+                             range_rect(lane_strip(layout, range.to), rest.first, rest.first),
+                             (ArrowStyle){.background = diagram->background});
+    }
+    return next;
+}
+
+/* The address and the count stand at the end of the lane that the arrow is far from. */
+static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane, bool is_left)
+{
+    const FigureInput *input = layout->input;
+    Rect strip = lane_strip_at(layout, lane);
+    TextStyle style = label_style(layout);
+    Point center = {layout->label_x, strip.y + node_size(layout) / 2};
+    if (lane == layout->owners.count) {
+        style.align = ALIGN_CENTER;
+        diagram_label(diagram, (Point){center.x, rect_center(strip).y}, style, "+%u",
+                      layout->owners.others);
+        return;
+    }
+    HostId host = layout->owners.hosts[lane];
+    uint16_t slots = layout->owners.slots[host];
+    char count[48];
+    snprintf(count, sizeof(count), "%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s");
+    Point at = {is_left ? strip.x : rect_center(strip).x + 8,
+                rect_bottom(strip) + style.size / 2 + 4};
+    diagram_node(diagram, figure_node_look(input->model, host), center, node_size(layout));
+    figure_draw_address(diagram, input, host, at,
+                        (TextStyle){TEXT_SIZE_DENSE, .width = fmaxf(strip.w / 2 - 116, 48)});
+    style.align = ALIGN_RIGHT;
+    figure_draw_plate(diagram, host, (Point){at.x + strip.w / 2 - 10, at.y}, style, count);
+}
+
+static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
+{
+    const OperationModel *operation = &layout->input->model->operation;
+    char slot[24];
+    diagram_label(diagram, (Point){rect_right(layout->bar), layout->caption_y},
+                  (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_RIGHT},
+                  "%s of %s slots moved", count_text(operation->moved).chars,
+                  count_text(operation->planned).chars);
+    if (next == SLOT_COUNT || operation->atomic.is_there) return;
+    snprintf(slot, sizeof(slot), "slot %u", next);
+    figure_draw_plate(diagram, HOST_NONE, (Point){layout->area.x + 3, layout->caption_y},
+                      (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .is_mono = true,
+                                  .color = diagram->colors.ink, .on = diagram->colors.text},
+                      slot);
+}
+
+void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
+{
+    const Model *model = input->model;
+    LaneLayout layout = {.input = input, .area = input->area};
+    Rect room = input->area;
+    bool is_high = room.h >= HIGH_AREA;
+    diagram->is_dense = true;
+    if (!diagram->palette.all_have_hues) {
+        shard_pin(&diagram->palette, slots_shard(model, model->migration.target));
+        shard_pin(&diagram->palette, slots_shard(model, model->migration.source));
+    }
+    if (outcomes_exist(input)) {
+        outcomes_draw(diagram, input, rect_take_top(&room, is_high ? 56 : 30));
+        rect_take_top(&room, is_high ? 20 : 6);
+    }
+    lay_out(&layout, diagram, room);
+    diagram_label(diagram, (Point){layout.label_x, rect_center(layout.bar).y},
+                  (TextStyle){18, .align = ALIGN_CENTER, .color = diagram->colors.text2}, "all");
+    slots_draw_owner_bar(diagram, input, &layout.owners, layout.bar);
+    draw_ranges(diagram, &layout);
+    uint32_t next = draw_plan(diagram, &layout);
+    for (uint32_t lane = 0; lane < layout.count; lane++)
+        draw_owner(diagram, &layout, lane, next >= SLOT_COUNT / 2);
+    draw_progress(diagram, &layout, next);
+    figure_draw_pointed(diagram, input);
+}

@@ -1,0 +1,84 @@
+/* commands.c -- see commands.h. */
+#include "viz/screens/live/commands.h"
+
+#include "viz/figures/input/areas.h"
+#include "viz/terminal/terminal.h"
+
+#define CLEAR_MS    180U /* the previous command fades, and redis-cli takes its place */
+#define MESSAGE_MS  480U
+#define RESULT_SPAN SIM_SEC /* the lanes stay for so long after the last slot */
+
+/* An answer to a question of --cluster continues its command. */
+static uint64_t identity_of(const TerminalHops *command)
+{
+    return command->tool[0] ? command->tool_seq : command->input_seq;
+}
+
+uint32_t live_commands_advance(LiveFigure *figure, bool is_animated)
+{
+    if (!figure->commands) {
+        figure->commands = mem_alloc(NULL, sizeof(*figure->commands));
+        is_animated = false;
+    }
+    FigureTerminal *terminal = &figure->commands->terminal;
+    TerminalHops command = {0};
+    if (figure->terminal) command = *terminal_status(figure->terminal).hops;
+    if (command.input_seq < figure->revealed_since)
+        command = (TerminalHops){.tool_host = HOST_NONE};
+    bool is_new = identity_of(&command) != identity_of(&terminal->command);
+    uint32_t count = figure_message_count(&command);
+    terminal->command = command;
+    if (!is_animated) {
+        terminal->shown = count;
+        return 0;
+    }
+    if (is_new) {
+        terminal->shown = 0;
+        return CLEAR_MS;
+    }
+    if (figure->elapsed < figure->change_ms || terminal->shown >= count) return 0;
+    terminal->shown++;
+    return MESSAGE_MS;
+}
+
+/* The lanes show neither a partition nor a later command. */
+static bool shows_lanes(const FigureInput *input)
+{
+    const Model *model = input->model;
+    const OperationModel *operation = &model->operation;
+    const TerminalHops *command = &input->terminal->command;
+    if (operation->planned == 0 || input->area.h < FIGURE_ROW_LIMIT || model->islands.count > 1)
+        return false;
+    if (operation->ended == 0) return command->count == 0 || command->input_seq < operation->seq;
+    return operation->done && command->count == 0 && model->time < operation->ended + RESULT_SPAN;
+}
+
+/* A replica shares the focus with its primary, which its line names. */
+static void focus_on(FigureInput *input, HostId host)
+{
+    HostId primary = figure_host_of(input->model, input->model->hosts.items[host].primary);
+    input->names_node = true;
+    bitset_add(input->named, host);
+    if (primary != HOST_NONE) bitset_add(input->active, primary);
+}
+
+Model *live_commands_apply(LiveFigure *figure, FigureInput *input)
+{
+    LiveCommands *commands = figure->commands;
+    FigureTerminal *terminal = &commands->terminal;
+    Model *seen = NULL;
+    input->terminal = terminal;
+    terminal->pointed = figure_has_actor(input, figure->pointed) ? figure->pointed : HOST_NONE;
+    terminal->revealed = NULL;
+    if (figure->revealed_since > 0) {
+        reveal_update(&commands->reader, input->model, &input->index->records,
+                      figure->revealed_since);
+        terminal->revealed = &commands->reader.facts;
+        input->model = seen = model_revealed_create(input->model, terminal->revealed);
+    } else if (shows_lanes(input)) {
+        input->kind = FIGURE_SLOTS;
+    }
+    if (terminal->pointed != HOST_NONE && input->kind == FIGURE_CLUSTER)
+        focus_on(input, terminal->pointed);
+    return seen;
+}

@@ -1,0 +1,177 @@
+/* reveal.c -- see reveal.h.
+ *
+ * The output decides which facts count, so a line that `grep` has removed reveals nothing. Their values come from the
+ * state of the replying node at that record. */
+#include "viz/terminal/reveal.h"
+
+#include "sim/trace/record.h"
+#include "viz/terminal/event.h"
+#include "viz/terminal/hops.h"
+
+#include <string.h>
+
+#define ROLE_FLAGS   (FLAG_PRIMARY | FLAG_REPLICA)
+#define ALL_FLAGS    (ROLE_FLAGS | FLAG_PFAIL | FLAG_FAIL | FLAG_NOFAILOVER)
+#define CHECK_PREFIX 3U /* "M: " or "S: " */
+
+typedef struct Reading {
+    RevealReader *reader;
+    const Model *model;
+    const RecordLists *records;
+    TraceState state; /* at the last record that needed it */
+} Reading;
+
+/* False if the source has no node table at that record. */
+static bool load_state(Reading *self, const TraceRecord *record)
+{
+    const TraceState *state = &self->state;
+    HostId source = self->reader->source;
+    if (state->seq == 0 || state->time != record->time)
+        trace_state_at(self->model->trace, record->seq, &self->state);
+    return source < state->hosts.count && state_own_entry(state, source)->known;
+}
+
+static void reveal_role(RevealedNode *node, const Belief *entry, uint16_t flags)
+{
+    if (node->primary != entry->primary) node->link = REVEALED_NOTHING;
+    node->primary = entry->primary;
+    node->flags = (uint16_t)((node->flags & ~flags) | (entry->flags & flags));
+}
+
+static void reveal_own_role(Reading *self)
+{
+    HostId source = self->reader->source;
+    reveal_role(&self->reader->facts.nodes[source], state_own_entry(&self->state, source),
+                ROLE_FLAGS);
+}
+
+static void reveal_link(Reading *self)
+{
+    HostId source = self->reader->source;
+    reveal_own_role(self);
+    self->reader->facts.nodes[source].link =
+        self->state.hosts.items[source].repl == REPL_CONNECTED ? REVEALED_UP : REVEALED_DOWN;
+}
+
+/* Returns the host of the node; HOST_NONE if the source does not list its present identity. */
+static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
+{
+    const TraceState *state = &self->state;
+    Revealed *facts = &self->reader->facts;
+    const Belief *entry = state_belief(state, self->reader->source, node);
+    HostId host = state_host_of(state, node);
+    if (!entry->known || host >= state->hosts.count || state->hosts.items[host].node != node)
+        return HOST_NONE;
+    const uint64_t *slots = bitpool_words(state->slots, entry->slots);
+    reveal_role(&facts->nodes[host], entry, flags);
+    facts->nodes[host].are_slots_known = true;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (bitset_has(slots, slot)) facts->owners[slot] = host;
+        else if (facts->owners[slot] == host) facts->owners[slot] = HOST_NONE;
+    }
+    return host;
+}
+
+static bool has_at(Slice line, uint32_t at, const char *text)
+{
+    size_t size = strlen(text);
+    return at + size <= line.size && memcmp(line.chars + at, text, size) == 0;
+}
+
+/* A node lists only its own open slots. The tool asks each node, and prints no flags. */
+static void read_node_line(Reading *self, Slice line)
+{
+    const TraceState *state = &self->state;
+    bool is_check = self->reader->section == REVEAL_CHECK;
+    const char *quote = memchr(line.chars, '"', line.size); /* of CLUSTER REPLICAS */
+    uint32_t at = is_check ? CHECK_PREFIX : quote ? (uint32_t)(quote - line.chars) + 1 : 0;
+    for (uint32_t i = 0; i < state->nodes.count; i++) {
+        if (!has_at(line, at, state->nodes.items[i].id)) continue;
+        HostId host = reveal_entry(self, (NodeId)i, is_check ? ROLE_FLAGS : ALL_FLAGS);
+        if (host == HOST_NONE || (!is_check && host != self->reader->source)) return;
+        RevealedNode *node = &self->reader->facts.nodes[host];
+        const OpenSlotStates *open = &state->hosts.items[host].open_slots;
+        node->process = REVEALED_UP;
+        node->has_open_slot = open->count > 0;
+        if (node->has_open_slot) node->open_slot = open->items[0];
+    }
+}
+
+static void read_output(Reading *self, Slice text)
+{
+    for (uint32_t at = 0; at < text.size;) {
+        const char *begin = text.chars + at, *end = memchr(begin, '\n', text.size - at);
+        Slice line = {begin, end ? (uint32_t)(end - begin) : text.size - at};
+        if (self->reader->section != REVEAL_INFO) read_node_line(self, line);
+        else if (has_at(line, 0, "role:")) reveal_own_role(self);
+        else if (has_at(line, 0, "master_link_status:")) reveal_link(self);
+        at += line.size + 1;
+    }
+}
+
+static void read_reply(Reading *self, const TraceRecord *record)
+{
+    TerminalHops command = terminal_hops_at(self->model, self->records, record->seq);
+    if (command.count == 0) return;
+    const TerminalHop *hop = &command.hops[command.count - 1];
+    self->reader->source = hop->host;
+    self->reader->facts.nodes[hop->host].process =
+        hop->result == TERMINAL_RESULT_REFUSED  ? REVEALED_DOWN
+        : hop->result == TERMINAL_RESULT_CLOSED ? REVEALED_NOTHING
+                                                : REVEALED_UP;
+    if (hop->result != TERMINAL_RESULT_OK) return;
+    if (strcmp(hop->name, "ROLE") == 0 && load_state(self, record)) reveal_link(self);
+    bool is_shards = strcmp(hop->name, "CLUSTER SHARDS") == 0;
+    if ((!is_shards && strcmp(hop->name, "CLUSTER SLOTS") != 0) || !load_state(self, record))
+        return;
+    for (uint32_t i = 0; i < self->state.nodes.count; i++) {
+        if (is_shards || state_belief(&self->state, hop->host, (NodeId)i)->slots != SLOTS_EMPTY)
+            reveal_entry(self, (NodeId)i, is_shards ? ROLE_FLAGS | FLAG_FAIL : ROLE_FLAGS);
+    }
+}
+
+static void read_record(Reading *self, const TraceRecord *record)
+{
+    RevealReader *reader = self->reader;
+    TerminalEvent event = terminal_event(record);
+    if (slice_is(event.kind, "output")) {
+        if (reader->section != REVEAL_OTHER && load_state(self, record))
+            read_output(self, event.text);
+    } else if (slice_is(event.kind, "section")) {
+        Slice name = terminal_event_field(&event, 0);
+        reader->section = slice_is(name, "nodes")   ? REVEAL_NODES
+                          : slice_is(name, "info")  ? REVEAL_INFO
+                          : slice_is(name, "check") ? REVEAL_CHECK
+                                                    : REVEAL_OTHER;
+        if (reader->section == REVEAL_NODES || reader->section == REVEAL_INFO)
+            reader->source = terminal_event_host(&event, 1, self->model);
+    } else if (slice_is(event.kind, "tool")) {
+        reader->source = terminal_event_host(&event, 1, self->model);
+    } else if (slice_is(event.kind, "reply")) {
+        read_reply(self, record);
+    } else if (slice_is(event.kind, "prompt")) {
+        reader->section = REVEAL_OTHER;
+    }
+}
+
+void reveal_update(RevealReader *reader, const Model *model, const RecordLists *records,
+                   uint64_t since)
+{
+    if (reader->since != since || reader->seq > model->state.seq || reader->time > model->time) {
+        memset(reader, 0, sizeof(*reader));
+        memset(reader->facts.owners, 0xFF, sizeof(reader->facts.owners)); /* HOST_NONE */
+        reader->since = reader->seq = since;
+        reader->source = HOST_NONE;
+    }
+    reader->time = model->time;
+    Records unread = records_between(records, TRACE_TERMINAL, reader->seq, model->state.seq);
+    if (unread.count == 0) return;
+    Reading self = {.reader = reader, .model = model, .records = records};
+    TraceRecord record;
+    state_init(&self.state, NULL);
+    while (records_take_first(&unread, &record)) {
+        read_record(&self, &record);
+        reader->seq = record.seq;
+    }
+    state_deinit(&self.state);
+}

@@ -1,0 +1,22 @@
+/* reveal.h -- collects what the output of the terminal has shown of the cluster. */
+#ifndef TERMINAL_REVEAL_H
+#define TERMINAL_REVEAL_H
+
+#include "viz/model/revealed.h"
+#include "viz/scene/record_lists.h"
+
+typedef enum RevealSection { REVEAL_OTHER, REVEAL_NODES, REVEAL_CHECK, REVEAL_INFO } RevealSection;
+
+typedef struct RevealReader { /* all zero is a new one */
+    Revealed facts;
+    uint64_t since, seq; /* the records between them have been read */
+    SimTime time;        /* of the model then */
+    RevealSection section;
+    HostId source; /* the node that the output comes from */
+} RevealReader;
+
+/* Reads the commands after record `since`, up to the moment of the model. It starts again if that has moved back. */
+void reveal_update(RevealReader *reader, const Model *model, const RecordLists *records,
+                   uint64_t since);
+
+#endif
