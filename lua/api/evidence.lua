@@ -56,14 +56,14 @@ end
 local function source_of(entry, what)
   if registry.is_node(entry) then entry = { entry, "CLUSTER NODES" } end
   if type(entry) ~= "table" or core.meta(entry) then fail("%s must be a table such as %s, not %s", what, EXAMPLE, shown(entry)) end
-  check.options(entry, { "any", "any", log = "boolean", text = "string", only = "any", last = "any" }, what)
+  check.options(entry, { "any", "any", log = "boolean", text = "string", terminal = "string", only = "any", last = "any" }, what)
   local actor = entry[1]
   local host = registry.node_hosts[actor] or registry.client_hosts[actor]
-  if not host and not entry.text or entry.log and not registry.is_node(actor) then
+  if not host and not entry.text and not entry.terminal or entry.log and not registry.is_node(actor) then
     fail("%s must begin with a node%s, as in %s", what, entry.log and "" or " or a client", EXAMPLE)
   end
-  local heading = entry[host and 2 or 1] or entry.log and "Server log" or nil
-  return { actor = actor, host = host, what = what, text = entry.text, is_log = entry.log, filters = filters_of(entry.only, what),
+  local heading = entry[host and 2 or 1] or entry.log and "Server log" or entry.terminal and "$ " .. entry.terminal or nil
+  return { actor = actor, host = host, what = what, text = entry.text, line = entry.terminal, is_log = entry.log, filters = filters_of(entry.only, what),
            heading = narration.cell(heading, what .. (entry.text and ": the heading" or ": the command")),
            last = entry.last and check.integer(entry.last, 1, LINES_MAX, what .. ": last") }
 end
@@ -71,6 +71,12 @@ end
 ---Sends the command of a source, and stores its output.
 ---@param source table
 local function send(source)
+  if source.line then
+    local output, _, notes = require("terminal.session").terminal(source.line)
+    if output == "" and notes ~= "" then fail("%s has no output: %s", source.what, notes) end
+    source.text = output
+    return
+  end
   if registry.is_node(source.actor) then
     source.text, source.heading = connections.cli_exchange(source.actor, source.heading)
     return

@@ -146,9 +146,10 @@ function beat(text, ...) end
 function backstage(fn) end
 
 ---@class EvidenceSource
----@field [1] Node|Client|string Who sends or receives the command; with `text`, it can be the heading.
+---@field [1]? Node|Client|string Who sends or receives the command; with `text`, it can be the heading.
 ---@field [2]? string The command or the heading.
 ---@field log? boolean Shows the node's log.
+---@field terminal? string Shows this line of the terminal, and its output.
 ---@field text? string Is shown instead of a reply.
 ---@field only? string|Node|(string|Node)[] Keeps the lines that match a pattern or are about a node.
 ---@field last? integer Keeps so many lines at the end.
@@ -532,6 +533,19 @@ function Node:call(...) end
 ---@param text string
 ---@return string? output
 function Node:cli(text) end
+
+---@class TerminalOptions
+---@field background? boolean Queues the lines and returns at once.
+---@field node? Node|string A Redis command at the shell's prompt starts redis-cli for this node.
+---@field action? boolean Only shows the line, as the equivalent of an action.
+
+---Types lines into the terminal, and waits for the prompt after each.
+---@param text string
+---@param options? TerminalOptions
+---@return string output
+---@return integer? status nil while the program waits for input
+---@return string notes
+function terminal(text, options) end
 
 ---@class ConnectOptions
 ---@field port? integer The plain or the TLS port. Default: that of the cluster.

@@ -54,7 +54,7 @@ static int l_park(lua_State *L)
     return host_wait(L, WAIT_TIME, SIM_TIME_NEVER, 0);
 }
 
-/* core.wake(task): its wait times out now, unless it has ended */
+/* core.wake(task): its wait times out now, unless it has ended. Ctrl-C of the user takes over a line of the script. */
 static int l_wake(lua_State *L)
 {
     Script *script = host_of(L);
@@ -65,6 +65,22 @@ static int l_wake(lua_State *L)
         if (script->by_hand) task->acts_for_script = false;
     }
     return 0;
+}
+
+static int after_protected(lua_State *L, int status, lua_KContext context)
+{
+    (void)context;
+    if (host_of(L)->steps > STEPS_MAX) host_of(L)->steps = 0;
+    lua_pushboolean(L, status == LUA_OK || status == LUA_YIELD);
+    lua_insert(L, -2);
+    return 2;
+}
+
+/* core.protect(fn, argument): as pcall with one result, but the task also survives the limit of steps */
+static int l_protect(lua_State *L)
+{
+    lua_settop(L, 2);
+    return after_protected(L, lua_pcallk(L, 1, 1, 0, 0, after_protected), 0);
 }
 
 /* --- command lines --- */
@@ -174,6 +190,7 @@ const luaL_Reg core_terminal_functions[] = {{"spawn_terminal", l_spawn_terminal}
                                             {"task", l_task},
                                             {"park", l_park},
                                             {"wake", l_wake},
+                                            {"protect", l_protect},
                                             {"split_line", l_split_line},
                                             {"describe_request", l_describe_request},
                                             {"redis_conf", l_redis_conf},

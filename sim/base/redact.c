@@ -252,11 +252,21 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
     redact_text(out, (Scanner){.text = word, .is_script = true});
 }
 
-bool redact_typed(Text *out, Slice line)
+bool redact_typed(Text *out, Slice before, Slice line)
 {
-    uint32_t start = out->size;
-    if (redact_request(out, line)) return true;
-    text_cut(out, start);
-    redact_text(out, (Scanner){.text = line, .is_script = true});
-    return !slice_equal(line, (Slice){text_chars(out) + start, out->size - start});
+    Text command = {0}, shown = {0};
+    /* At the prompt of redis-cli, every line is a Redis command. */
+    text_append(&command, "redis-cli ");
+    if (before.size > 0) text_append_bytes(&command, before.chars, before.size);
+    redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
+    uint32_t start = shown.size;
+    text_clear(&shown);
+    text_append_bytes(&command, line.chars, line.size);
+    redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
+    Slice result = part((Slice){shown.chars, shown.size}, start, shown.size);
+    bool has_password = !slice_equal(line, result);
+    text_append_bytes(out, result.chars, result.size);
+    text_deinit(&command);
+    text_deinit(&shown);
+    return has_password;
 }

@@ -4,7 +4,8 @@
 
 #include "sim/base/redact.h"
 
-/* Appends a line for the shell or for the prompt of redis-cli. True if it had a password. */
-bool redact_typed(Text *out, Slice line);
+/* Appends a line for the shell or for the prompt of redis-cli. `before` has the lines that it continues.
+ * True if it had a password. */
+bool redact_typed(Text *out, Slice before, Slice line);
 
 #endif

@@ -83,7 +83,8 @@ static bool search_command(Search *search, const Command *command)
     if (kind == CMD_HOST_ADD || kind == CMD_WRITE_CONF) return search_conf(search, command->text);
     if (kind == CMD_NOTE && command->u.note.type == TRACE_TERMINAL) {
         text_clear(&search->scratch);
-        return slice_is(command->text, "input") && redact_typed(&search->scratch, command->text2);
+        return slice_is(command->text, "input") &&
+               redact_typed(&search->scratch, slice_of(""), command->text2);
     }
     if (kind == CMD_GATE_SEND) return search_stream(search, command->u.number, command->text);
     return (kind == CMD_CALL || kind == CMD_CONN_CALL || kind == CMD_CLIENT_CALL) &&

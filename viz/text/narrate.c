@@ -57,6 +57,7 @@ void narrator_destroy(Narrator *narrator)
     array_deinit(NULL, &narrator->lesson.takeaways);
     text_deinit(&narrator->terminal.prompt);
     text_deinit(&narrator->terminal.line);
+    text_deinit(&narrator->terminal.continued);
     faults_deinit(&narrator->faults);
     migrations_deinit(&narrator->migrations);
     state_deinit(&narrator->state);

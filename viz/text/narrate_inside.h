@@ -37,6 +37,7 @@ typedef struct LessonNarration {
 
 typedef struct TerminalNarration {
     Text prompt, line;      /* the last prompt, and output that lacks its line feed */
+    Text continued;         /* the lines of the command so far */
     bool is_note, is_error; /* the section */
     bool has_password;      /* the last input; an error may repeat it */
     bool is_calling;        /* the transcript already shows the present requests */

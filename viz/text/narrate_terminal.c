@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#define CONTINUED_MAX 1024 /* bytes; each continuation line reads them again */
+
 static void print_line(Narrator *narrator)
 {
     TerminalNarration *terminal = &narrator->terminal;
@@ -44,7 +46,12 @@ static void print_input(Narrator *narrator, const char *prompt, Slice line)
     narrator_end_terminal_line(narrator);
     narrator_flush(narrator);
     text_append(&terminal->line, "%s", prompt);
-    terminal->has_password = redact_typed(&terminal->line, line);
+    Text *before = &terminal->continued;
+    if (strcmp(prompt, "> ") != 0 || before->size > CONTINUED_MAX) text_clear(before);
+    terminal->has_password =
+        redact_typed(&terminal->line, (Slice){text_chars(before), before->size}, line);
+    while (line.size > 0 && line.chars[line.size - 1] != '\\') line.size--;
+    if (line.size > 0) text_append_bytes(before, line.chars, line.size - 1);
     print_line(narrator);
 }
 

@@ -20,6 +20,8 @@ local NO_REPLY = { lost = "Error: Server closed the connection", late = "Error: 
 
 local function prompt_of(ip, port) return format(ip:find ":" and "[%s]:%d" or "%s:%d", ip, port) end
 
+connections.address_text, connections.CLOSED = prompt_of, NO_REPLY.lost
+
 local function output_of(prompt, status, reply)
   return status == "done" and reply:gsub("\n$", "") or NO_REPLY[status] or format("Could not connect to Redis at %s: Connection refused", prompt)
 end

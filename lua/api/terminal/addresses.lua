@@ -20,10 +20,7 @@ end
 ---@return boolean
 function addresses.listens(node) return node:status() == "running" or node:status() == "frozen" end
 
----@param host string
----@param port integer
----@return string
-function addresses.text(host, port) return format(host:find ":" and "[%s]:%d" or "%s:%d", host, port) end
+addresses.text = require("hosts.connections").address_text
 
 local function named(name)
   local node = registry.by_host[registry.host_named(name)]

@@ -7,7 +7,7 @@ local credentials, registry = require "hosts.credentials", require "hosts.regist
 local addresses, limits, transcript = require "terminal.addresses", require "terminal.limits", require "terminal.transcript"
 local format = string.format
 
-local client = { CLOSED = "Error: Server closed the connection\n" }
+local client = { CLOSED = require("hosts.connections").CLOSED .. "\n" }
 local REPLY_TIMEOUT = 24 * 3600 * duration.SECOND -- redis-cli has none
 local SECTIONS = { ["CLUSTER NODES"] = "nodes", ["CLUSTER REPLICAS"] = "nodes", ["CLUSTER SLAVES"] = "nodes",
   ["CLUSTER INFO"] = "cluster-info", INFO = "info" }

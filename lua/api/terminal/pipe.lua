@@ -55,9 +55,9 @@ function pipe.new(process, filters)
     local at = 1
     text, rest, rest_section = rest .. text, "", section
     while not process.is_closed() do
-      local stop = text:find("\n", at, true)
-      local line = text:sub(at, math.min((stop or #text + 1) - 1, at + limits.piece_bytes - 1))
-      if not stop then
+      local stop = text:match("^[^\n]*()", at) -- a plain find would count all the rest as steps
+      local line = text:sub(at, math.min(stop - 1, at + limits.piece_bytes - 1))
+      if stop > #text then
         rest = line
         break
       end

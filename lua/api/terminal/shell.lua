@@ -82,10 +82,12 @@ local function read_command(process)
     if not typed then return nil end
     local corrected = words.corrected(typed)
     if corrected ~= typed then process.note(words.CORRECTED) end
-    line = line .. corrected
-    local stages, problem, continues = words.parse(line)
-    if not continues then return stages or refuse("%s", problem), line end
-    line, prompt = line:match "^(.*)\\", "> "
+    local start = #line <= limits.input_bytes and words.before_continuation(corrected)
+    if not start then
+      local stages, problem = words.parse(line .. corrected)
+      return stages or refuse("%s", problem), line .. corrected
+    end
+    line, prompt = line .. start, "> "
   end
 end
 
@@ -124,7 +126,7 @@ end
 ---@param process table
 ---@return integer status
 function shell.run(process)
-  local ok, result = pcall(execute, process) ---@type boolean, any
+  local ok, result = core.protect(execute, process) ---@type boolean, any
   if process.is_interrupted then return INTERRUPTED end
   if ok then return result end
   process.interrupt() -- closes its connections

@@ -55,7 +55,7 @@ local function unclosed(line, at)
   return ("The quote at %s is not closed; add the closing %s."):format(errors.shortened(line:sub(at), 20), line:sub(at, at))
 end
 
--- Each reader returns a part of a word and the position after it, or nil and a sentence. nil alone: the line continues.
+-- Each reader returns a part of a word and the position after it, or nil and a sentence.
 local function read_double_quoted(line, first)
   local parts, at = {}, first + 1
   while true do
@@ -63,7 +63,6 @@ local function read_double_quoted(line, first)
     parts[#parts + 1] = text
     if sign == '"' then return table.concat(parts), after end
     if sign == "" then return nil, unclosed(line, first) end
-    if sign == "\\" and after > #line then return nil end
     local problem = expansion_problem(line, after - 1)
     if problem then return nil, problem end
     local escaped = sign == "\\" and line:match('^["\\$`]', after)
@@ -80,7 +79,7 @@ local function read_part(line, at)
     return text, after or unclosed(line, at)
   end
   if sign == "\\" then
-    if line:find("^%s*$", at + 1) then return nil end
+    if at == #line then return nil, "The line ends with a backslash; add the rest of the command." end
     return line:sub(at + 1, at + 1), at + 2
   end
   local problem = sign == "<" and words.placeholder(line, at) or OPERATORS[sign] or sign == "$" and expansion_problem(line, at)
@@ -105,7 +104,6 @@ end
 ---@param line string
 ---@return table? stages the words of each command of the pipeline; `is_background` after a final &
 ---@return string? problem
----@return boolean? continues the line ends with a backslash
 function words.parse(line)
   if #line > limits.input_bytes then return nil, ("A command can have at most %d KiB."):format(limits.input_bytes >> 10) end
   local stages, stage = {}, {}
@@ -120,7 +118,7 @@ function words.parse(line)
       stages.is_background, at = true, at + 1
     else
       local word, after = read_word(line, at)
-      if not word then return nil, after or "The line ends with a backslash; add the rest of the command.", after == nil end
+      if not word then return nil, after end
       stage[#stage + 1], at = word, after
     end
     at = line:find("%S", at)
@@ -128,6 +126,16 @@ function words.parse(line)
   if #stage == 0 and #stages > 0 then return nil, "A command is missing after |; add grep, head, tail or wc -l." end
   if #stage > 0 then stages[#stages + 1] = stage end
   return stages
+end
+
+---The line without its final backslash, if the next line continues it.
+---@param line string
+---@return string?
+function words.before_continuation(line)
+  local blanks, backslashes = line:reverse():match "^(%s*)(\\*)"
+  if #backslashes % 2 == 0 then return nil end
+  local is_in_comment = line:find("#", 1, true) and words.parse(line:sub(1, -#blanks - 1))
+  return not is_in_comment and line:sub(1, -#blanks - 2) or nil
 end
 
 ---The program that a first word names: ./src/redis-cli, and Redis-cli from a phone, are redis-cli.

@@ -101,7 +101,7 @@ local options = {
   AddNodeOptions = { with(c.add_node, c, c.n1) }, BarsPictureOptions = { with(picture.bars) }, BoxesPictureOptions = { with(picture.boxes) },
   ClientOptions = { with(client) }, ClockOptions = { with(c.n1.set_clock, c.n1) },
   ClusterOptions = { with(cluster), function() cluster { like = "" } end, unlisted = directives },
-  ConnectOptions = { with(c.n1.connect, c.n1) },
+  ConnectOptions = { with(c.n1.connect, c.n1) }, TerminalOptions = { with(terminal, "help") },
   CreateOptions = { with(c.create, c) }, CredentialOptions = { with(c.n1.migrate, c.n1, c.n2, "key") },
   DesiredOptions = { with(c.reconcile, c), skip = 1 }, ExerciseOptions = { with(exercise) }, FailoverOptions = { with(c.n1.failover, c.n1) },
   DelayMessageOptions = { with(delay_message) }, DropMessageOptions = { with(drop_message) },

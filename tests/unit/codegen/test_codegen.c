@@ -64,6 +64,16 @@ static const struct {
      "local conn = c.n1:connect() conn:call 'MULTI' conn:cli 'SET bar 2\\nEXEC' conn:close()\n"
      "c.n2:freeze() spawn(function() c.n2:call 'PING' end) wait '1s' c.n1:call 'PING' wait "
      "'70s'"},
+    {"typed lines", CLUSTER
+     "terminal 'redis-cli -c -h n1\\nset foo \"a b\"\\n^D\\nredis-server n7/redis.conf\\npkill -9 "
+     "n6'\n"
+     "terminal('redis-server n6/redis.conf\\nsleep 2', { background = true }) wait '1s' c.n1:call "
+     "'PING'\n"
+     "terminal 'redis-cli --cluster add-node n7:6379 n1:6379' node {} wait '3s'\n"
+     "local n5 = c.n5 terminal('redis-cli --cluster del-node n1:6379 ' .. n5:id()) n5:kill()\n"
+     "terminal('redis-cli --cluster rebalance n1:6379 --cluster-use-empty-masters', { background = "
+     "true })\n"
+     "wait '10ms' terminal '^C' terminal('pkill n2', { action = true }) wait '1s'"},
     {"clients", CLUSTER
      "local shop = c:client { name = 'shop', rate = 50, mix = { set = 1, get = 4, mget = 1 } }\n"
      "c:client { loops = 5, in_order = true, value_size = { 50, 200 }, policy = 'ioredis',\n"
