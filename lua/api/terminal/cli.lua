@@ -66,6 +66,9 @@ local function issue(state, arguments, count)
   local process, request, reply = state.process, client.request(arguments), {}
   if request.name == "HELP" or request.name == "?" then return reply, process.note(HELP) end
   if SUBSCRIPTIONS[request.name] and #arguments > 1 and not state.in_multi then return subscribe(state, request) end
+  if request.name == "SYNC" or request.name == "PSYNC" then
+    return process.note "This terminal cannot act as a replica; INFO replication shows the state of replication."
+  end
   if count > limits.repeats then return process.note("This terminal repeats a command at most %d times.", limits.repeats) end
   for _ = 1, count < 0 and limits.repeats or count do
     reply = client.send(state, request)
@@ -113,9 +116,28 @@ local function prompt_of(state)
     state.in_multi and "(TX)" or "")
 end
 
+-- In valkey-cli, a word goes on after a closing quote.
+local function split_as_valkey(line)
+  local arguments, at = {}, line:find "%S"
+  while at do
+    local parts = {}
+    repeat
+      local quote, stop = line:match("^[^%s\"']*([\"']?)()", at)
+      while quote ~= "" and stop <= #line and line:sub(stop, stop) ~= quote do
+        stop = stop + (line:find(quote == '"' and "^\\" or "^\\'", stop) and 2 or 1)
+      end
+      local part = core.split_line(line:sub(at, stop + #quote - 1))
+      if not part then return nil end
+      parts[#parts + 1], at = part[1], stop + #quote
+    until not line:find("^%S", at)
+    arguments[#arguments + 1], at = table.concat(parts), line:find("%S", at)
+  end
+  return arguments
+end
+
 -- True if the line ends the program.
 local function interpret(state, line)
-  local process, arguments = state.process, core.split_line(line)
+  local process, arguments = state.process, core.split_line(line) or state.options.program == "valkey-cli" and split_as_valkey(line)
   if not arguments then
     process.warn "Invalid argument(s)\n"
     return process.note "A quote is not closed, or no space follows it."
