@@ -187,7 +187,7 @@ static void sleep_passes_faster_and_an_idle_clock_rests(void)
     live_bench_pass(&bench, 3600000);
     CU_ASSERT(app->time < 92 * SIM_SEC && !lesson_is_busy(app) && draws("paused until you type"));
 
-    live_bench_enter(&bench, "sleep 80000");
+    live_bench_enter(&bench, "sleep 3000");
     live_bench_pass(&bench, 3600000);
     CU_ASSERT(app->time > 600 * SIM_SEC && app->time < 720 * SIM_SEC && !lesson_is_busy(app));
 

@@ -62,6 +62,29 @@ static void empty_nodes_say_how_to_begin(void)
     bench_close(&bench);
 }
 
+static void a_reshard_can_be_watched_and_interrupted(void)
+{
+    open_free_play("scenarios/drills/free-play.lua");
+    const OperationModel *operation = &app->model.operation;
+    Text line = {0};
+    Sim *sim = script_sim(app->source.script);
+    text_append(&line,
+                "redis-cli --cluster reshard 10.0.0.1:6379 --cluster-from all --cluster-to %s "
+                "--cluster-slots 4096 --cluster-yes",
+                sim_node_id(sim, sim_host_node(sim, 0)));
+    live_bench_enter(&bench, text_chars(&line));
+    uint32_t before = operation->moved;
+
+    for (int i = 0; i < 50; i++) lesson_pass_time(app, 20);
+
+    CU_ASSERT(operation->moved - before >= 4096 / 20 && operation->moved - before <= 4096 / 10);
+    press_with(&bench, 'c', MODIFIER_CTRL);
+    live_bench_enter(&bench, "redis-cli -h n1 ping");
+    CU_ASSERT(live_bench_draws(&bench, "PONG") && operation->ended > 0);
+    text_deinit(&line);
+    bench_close(&bench);
+}
+
 static void a_node_of_a_lesson_connects_redis_cli(void)
 {
     bench_open(&bench, CLUSTER "wait '3s' beat 'One.' wait '1s' beat 'Two.'");
@@ -117,6 +140,7 @@ void test_live_terminal_suite(void)
     CU_pSuite suite = CU_add_suite("the terminal beside the figure", NULL, NULL);
     CU_ADD_TEST(suite, free_play_shows_terminal_and_card_together);
     CU_ADD_TEST(suite, empty_nodes_say_how_to_begin);
+    CU_ADD_TEST(suite, a_reshard_can_be_watched_and_interrupted);
     CU_ADD_TEST(suite, a_node_of_a_lesson_connects_redis_cli);
     CU_ADD_TEST(suite, a_line_acts_at_the_moment_of_the_walkthrough);
     CU_ADD_TEST(suite, a_script_opens_the_terminal_without_taking_the_keys);

@@ -100,9 +100,11 @@ static void show_end_card(App *app)
 
 static void show_goal(App *app)
 {
+    app->lab->screen.pace = PACE_REAL;
     app->lab->screen.is_preparing = false;
     live_open_present(app);
     aim_standby(app, app->lab->wanted);
+    app_terminal_show_from(app, terminal_status(app_terminal_model(app)).row_count);
     app_terminal_flush(app);
 }
 
@@ -219,9 +221,11 @@ void lab_finish_preparing(App *app)
 void lab_solve(App *app)
 {
     lab_finish_preparing(app);
+    uint32_t first_row = terminal_status(app_terminal_model(app)).row_count;
     while (!has_ended(app) && app->lab->screen.state.phase == LAB_WORKING) advance(app);
     if (has_ended(app)) show_end_card(app);
     else live_show_present(app);
+    app_terminal_show_from(app, first_row);
 }
 
 /* --- opening and closing --- */
@@ -280,11 +284,12 @@ void lab_pass_time(App *app, uint32_t wall_ms)
     }
     bool is_active = !is_resting(app) && (terminal_status(app_terminal_model(app)).is_running ||
                                           waits_until > source_end(&app->source));
-    lab->screen.is_fast = !is_resting(app) && live_run_for(app, wall_ms, waits_until);
+    if (!is_resting(app)) lab->screen.pace = live_run_for(app, wall_ms, waits_until);
     read_records(app);
     if (is_active) lab->active_at = source_end(&app->source);
     else if (!lab_standby_is_ready(&lab->standby))
         lab_standby_work(&lab->standby, &app->source, &lab->problem);
+    if (is_resting(app)) lab->screen.pace = PACE_RESTING;
     if (has_ended(app)) show_end_card(app);
 }
 
@@ -293,7 +298,6 @@ void lab_bind_screen(App *app)
     LabScreen *screen = &app->lab->screen;
     if (screen->is_preparing) return;
     read_records(app);
-    screen->is_resting = is_resting(app) && !app->lesson.screen.is_export;
     screen->has_line = app_terminal_pointed_row(app) != APP_TERMINAL_NO_ROW;
     app->live.screen.figure.revealed_since =
         lab_state_is_concealed(&screen->state) ? screen->state.start : 0;

@@ -7,33 +7,14 @@
 #include "viz/app/live_news.h"
 #include "viz/app/live_run.h"
 #include "viz/app/terminal.h"
-#include "viz/terminal/terminal.h"
 
 #include <string.h>
-
-#define SLICE       ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
-#define WORK_A_TURN 4000u /* events, records and slices, so that input is not delayed */
-
-#define WAIT_DECAY_MS                                                                              \
-    1500u /* the rest of a wait shrinks to 1/e in this wall time: two minutes take 7 s */
 
 struct LessonRun {
     Source source;
     Model model;
     RunIndex index;
 };
-
-static uint64_t work_done(Source *source)
-{
-    return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
-}
-
-void live_run_towards(Source *source, SimTime until)
-{
-    for (uint64_t limit = work_done(source) + WORK_A_TURN;
-         source_end(source) < until && work_done(source) < limit; limit--)
-        source_run(source, until - source_end(source) > SLICE ? source_end(source) + SLICE : until);
-}
 
 /* On the end card, the last beat before the exercises, which may draw clusters of their own. */
 static const Beat *beat_to_continue(const App *app)
@@ -64,14 +45,6 @@ void live_hosts(App *app, uint64_t *hosts)
 }
 
 /* --- opening and closing --- */
-
-void live_show_present(App *app)
-{
-    app->time = source_end(&app->source);
-    run_index_update(&app->index, app->source.trace);
-    model_seek(&app->model, app->time);
-    app->dirty = true;
-}
 
 static void open_screen(App *app, bool is_free)
 {
@@ -239,19 +212,6 @@ void live_command(App *app, LiveCommand command)
     }
 }
 
-void live_replace_run(App *app, const Source *source, const Model *model, const RunIndex *index)
-{
-    source_close(&app->source);
-    app->source = *source;
-    hand_take_run(app, 0);
-    model_deinit(&app->model);
-    run_index_deinit(&app->index);
-    app->model = *model;
-    app->index = *index;
-    app->time = app->model.time;
-    app->ui.message[0] = '\0';
-}
-
 void live_return(App *app)
 {
     LivePlayer *player = &app->live;
@@ -370,18 +330,6 @@ void live_add_menu(App *app)
 static bool is_changing(const LiveScreen *screen)
 {
     return screen->figure.elapsed < screen->figure.change_ms;
-}
-
-bool live_run_for(App *app, uint32_t wall_ms, SimTime waits_until)
-{
-    SimTime sleeps_until = terminal_status(app_terminal_model(app)).sleeps_until;
-    SimTime until = source_end(&app->source) + (SimSpan)wall_ms * SIM_MS;
-    if (sleeps_until > waits_until) waits_until = sleeps_until;
-    bool is_fast = waits_until > until;
-    if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
-    live_run_towards(&app->source, until);
-    live_show_present(app);
-    return is_fast;
 }
 
 static void run_for(App *app, uint32_t wall_ms)

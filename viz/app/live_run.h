@@ -1,14 +1,15 @@
-/* live_run.h -- what the live screen and the player of a lab both do with a run (live.c). */
+/* live_run.h -- what the live screen and the player of a lab both do with a run . */
 #ifndef APP_LIVE_RUN_H
 #define APP_LIVE_RUN_H
 
 #include "viz/app/app.h"
+#include "viz/screens/live/lab.h"
 
 #define EMPTY_NODES_FILE "empty-nodes.lua" /* free play, like FREE_PLAY_FILE */
 
 /* Lets wall time pass, and shows the present. Time passes faster during a `sleep` of the terminal, and up to
- * `waits_until`; returns whether it did. */
-bool live_run_for(App *app, uint32_t wall_ms, SimTime waits_until);
+ * `waits_until`, and slower while a typed command moves slots. */
+LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until);
 /* Takes back the last action on the live screen. On false, app->ui.message has the reason. */
 bool live_undo(App *app);
 /* Closes the run of the App, and takes over another one with its model and index. */

@@ -181,6 +181,11 @@ void app_terminal_unmark(App *app)
     app_terminal_point(app, TERMINAL_NO_ROW);
 }
 
+void app_terminal_show_from(App *app, uint32_t row)
+{
+    terminal_panel_show_from(&app->terminal->panel, row);
+}
+
 void app_terminal_show_end(App *app)
 {
     app->terminal->panel.is_scrolled = false;

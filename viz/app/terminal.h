@@ -41,6 +41,7 @@ void app_terminal_focus(App *app, bool has_focus);
 
 /* The row of the model that is explained, or APP_TERMINAL_NO_ROW, and its node, or HOST_NONE. */
 void app_terminal_point(App *app, uint32_t row);
+void app_terminal_show_from(App *app, uint32_t row); /* scrolls so that this row stays visible */
 uint32_t app_terminal_pointed_row(App *app);
 HostId app_terminal_pointed_host(App *app);
 /* Whether a click on a node inserts it into the line, and does not open its menu. */

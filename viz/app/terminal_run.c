@@ -75,7 +75,8 @@ static bool enter(App *app, Slice text)
     TerminalStatus before = app_terminal_status(app);
     if (!hand_enter(app, text, app_terminal_target(app)))
         return app_terminal_refuse(app, app->ui.message);
-    app->ui.message[0] = '\0'; /* the terminal shows the line */
+    app->ui.message[0] = '\0';           /* the terminal shows the line */
+    text_clear(&app->live.screen.event); /* it is about an earlier action */
     if (!before.is_running && !memchr(text.chars, '\n', text.size))
         app->terminal->entered = before.row_count;
     if (app_terminal_is_stopped(app) || !app->lesson.is_shown) await_reply(app);

@@ -6,12 +6,14 @@
 #include "viz/screens/live/lab_state.h"
 #include "viz/screens/live/screen.h"
 
+typedef enum LivePace { PACE_REAL, PACE_FAST, PACE_SLOW, PACE_RESTING } LivePace;
+
 typedef struct LabScreen {
     LabState state;
     bool is_preparing; /* the run is on its way to the goal, and the model does not follow it */
-    bool is_resting, is_fast; /* the clock */
-    uint32_t hint;            /* that is shown, from 1; 0: none */
-    bool has_line;            /* a line of the terminal is selected */
+    LivePace pace;
+    uint32_t hint; /* that is shown, from 1; 0: none */
+    bool has_line; /* a line of the terminal is selected */
 } LabScreen;
 
 /* lab_content.c */

@@ -1,6 +1,8 @@
 /* lab_content.c -- what a goal says and offers, for the window and the page; see lab.h. */
 #include "viz/screens/live/lab.h"
 
+#include "viz/scene/markup.h"
+
 #include <stdio.h>
 
 static void add_goals(const LabScreen *lab, uint32_t present, Content *content)
@@ -65,21 +67,35 @@ static void add_buttons(const LabScreen *lab, Content *content)
     next->mark = CONTENT_PRIMARY;
 }
 
+/* A marked name is drawn as its node, with role and state. */
+static void mark_names(const Model *model, Content *content, uint32_t first)
+{
+    for (uint32_t i = first; i < content->items.count; i++) {
+        Text *text = &content->items.items[i].text, marked = {0};
+        markup_narration(model, trace_text(text_chars(text)), &marked);
+        text_deinit(text);
+        *text = marked;
+    }
+}
+
 void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Content *content)
 {
+    static const char *const paces[] = {[PACE_REAL] = "",
+                                        [PACE_FAST] = "fast-forward",
+                                        [PACE_SLOW] = "slow motion",
+                                        [PACE_RESTING] = "paused until you type"};
     const LabState *state = &lab->state;
     add_goals(lab, lesson->beat, content);
     if (lab->is_preparing) {
         content_add(content, CONTENT_SENTENCE, trace_text("Preparing the cluster\xe2\x80\xa6"));
         return;
     }
-    snprintf(content->clock, sizeof(content->clock), "%s",
-             lab->is_resting ? "paused until you type"
-             : lab->is_fast  ? "fast-forward"
-                             : "");
+    snprintf(content->clock, sizeof(content->clock), "%s", paces[lab->pace]);
     if (state->phase != LAB_MET || !lesson_screen_is_bare(lesson))
         content_add(content, CONTENT_SENTENCE, lab_state_row(state, state->task, "text", 0));
     add_verdict(state, content);
     if (state->phase == LAB_WORKING && lab->hint > 0) add_hint(lab, content);
+    if (!lab_state_is_concealed(state))
+        mark_names(lesson->source.model, content, state->goal_count);
     add_buttons(lab, content);
 }

@@ -19,7 +19,7 @@
 #define GAP               8.0f
 #define PADDING           10.0f
 #define NOTE_MARGIN       50.0f
-#define INSERT_WIDTH      96.0f
+#define INSERT_WIDTH      108.0f
 
 /* --- the strip of goals --- */
 
@@ -75,53 +75,47 @@ static void draw_strip(LessonScreen *lesson, const ContentItem *goals, uint32_t 
 
 /* --- notes --- */
 
-static Rect take_note(LessonScreen *lesson, Rect *room, float text_height, Color edge)
+static void draw_symbol(LessonScreen *lesson, const ContentItem *item, Point at)
 {
     Diagram *page = &lesson->page;
-    Rect rect = rect_take_bottom(room, text_height + 2 * PADDING);
-    rect_take_bottom(room, GAP);
-    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "note");
-    draw_rect(&page->list, rect, 12, page->colors.panel, stroke_solid(edge, 2));
-    return rect;
-}
-
-static void draw_note(LessonScreen *lesson, const ContentItem *item, Rect *room)
-{
-    Diagram *page = &lesson->page;
-    const Theme *colors = &page->colors;
-    Prose prose = {TEXT_SIZE_SMALL, 27, room->w - NOTE_MARGIN - PADDING, FONT_SANS_MEDIUM,
-                   colors->text};
-    Color edge = item->mark == CONTENT_RIGHT   ? colors->text
-                 : item->mark == CONTENT_WRONG ? colors->danger_text
-                                               : colors->line2;
-    Rect rect = take_note(
-        lesson, room, (float)prose_lines(lesson, prose, live_text(&item->text)) * prose.line, edge);
-    Point at = {rect.x + NOTE_MARGIN / 2, rect.y + PADDING + prose.line / 2};
     if (item->mark != CONTENT_UNMARKED) draw_mark(page, at, item->mark);
     else if (item->kind == CONTENT_NOTE) draw_mark(page, at, CONTENT_CHOSEN);
     else
         keycap_draw(lesson, at, item->kind == CONTENT_HINT ? count_text(item->number).chars : "!",
-                    colors->panel);
-    prose_draw(lesson, prose, (Point){rect.x + NOTE_MARGIN, rect.y + PADDING},
-               live_text(&item->text));
+                    page->colors.panel);
 }
 
-static void draw_hint_line(LessonScreen *lesson, const ContentItem *item, Rect *room)
+static void draw_insert_button(LessonScreen *lesson, Rect note)
+{
+    Rect button = {rect_right(note) - INSERT_WIDTH, rect_center(note).y - 20,
+                   INSERT_WIDTH - PADDING, 40};
+    hit_add(&lesson->hits, note, LIVE_USE_HINT, 0);
+    button_draw(lesson, button, BUTTON_OUTLINED, "Insert", (LessonAction)LIVE_USE_HINT);
+}
+
+/* `line` is the command of a hint, as markup, or empty. */
+static void draw_note(LessonScreen *lesson, const ContentItem *item, TraceText line, Rect *room)
 {
     Diagram *page = &lesson->page;
-    Prose prose = {18, 24, room->w - INSERT_WIDTH - 16, FONT_MONO, page->colors.text};
-    TextStyle label = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
-                       .on = page->colors.panel};
-    Text line = {0};
-    markup_escape(text_chars(&item->value), &line);
-    Rect rect =
-        take_note(lesson, room, (float)prose_lines(lesson, prose, live_text(&line)) * prose.line,
-                  page->colors.text3);
-    diagram_text(page, (Point){rect_right(rect) - INSERT_WIDTH / 2, rect_center(rect).y}, label,
-                 "Insert");
-    prose_draw(lesson, prose, (Point){rect.x + 16, rect.y + PADDING}, live_text(&line));
-    hit_add(&lesson->hits, rect, (uint32_t)item->action, 0);
-    text_deinit(&line);
+    const Theme *colors = &page->colors;
+    float width = room->w - NOTE_MARGIN - PADDING - (line.size > 0 ? INSERT_WIDTH : 0);
+    Prose prose = {TEXT_SIZE_SMALL, 27, width, FONT_SANS_MEDIUM, colors->text};
+    Prose code = {TEXT_SIZE_DENSE, 22, width, FONT_MONO, colors->text};
+    Color edge = item->mark == CONTENT_RIGHT   ? colors->text
+                 : item->mark == CONTENT_WRONG ? colors->danger_text
+                                               : colors->line2;
+    float height = (float)prose_lines(lesson, prose, live_text(&item->text)) * prose.line;
+    float code_height = line.size > 0 ? (float)prose_lines(lesson, code, line) * code.line : 0;
+    Rect rect = rect_take_bottom(room, height + code_height + 2 * PADDING);
+    Point at = {rect.x + NOTE_MARGIN, rect.y + PADDING};
+    rect_take_bottom(room, GAP);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "note");
+    draw_rect(&page->list, rect, 12, colors->panel, stroke_solid(edge, 2));
+    draw_symbol(lesson, item, (Point){rect.x + NOTE_MARGIN / 2, at.y + prose.line / 2});
+    prose_draw(lesson, prose, at, live_text(&item->text));
+    if (line.size == 0) return;
+    prose_draw(lesson, code, (Point){at.x, at.y + height}, line);
+    draw_insert_button(lesson, rect);
 }
 
 /* --- the task and its buttons --- */
@@ -159,6 +153,7 @@ Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson)
     uint32_t goals = lab->state.goal_count;
     Rect room = LIVE_TERMINAL_AREA;
     Content content = {0};
+    Text line = {0};
     lab_screen_content(lab, lesson, &content);
     header_draw_lab(lesson, content.clock,
                     !lab->is_preparing && !lab_state_is_concealed(&lab->state));
@@ -168,9 +163,12 @@ Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson)
     for (uint32_t i = content.items.count - 1; i > goals; i--) {
         const ContentItem *item = &content.items.items[i];
         if (item->kind == CONTENT_BUTTON || item->kind == CONTENT_NEXT) draw_button(lesson, item);
-        else if (item->kind == CONTENT_LINE) draw_hint_line(lesson, item, &room);
-        else draw_note(lesson, item, &room);
+        else if (item->kind == CONTENT_LINE) markup_escape(text_chars(&item->value), &line);
+        else
+            draw_note(lesson, item, item->kind == CONTENT_HINT ? live_text(&line) : trace_text(""),
+                      &room);
     }
+    text_deinit(&line);
     content_deinit(&content);
     return room;
 }

@@ -8,8 +8,8 @@
 #define LIVE_CARD          ((Rect){750, 68, 490, 484})
 #define LIVE_TERMINAL_AREA ((Rect){508, 70, 732, 474})
 /* With both, the card is above the terminal. */
-#define LIVE_STACKED_CARD     ((Rect){508, 70, 732, 350})
-#define LIVE_STACKED_TERMINAL ((Rect){508, 428, 732, 218})
+#define LIVE_STACKED_CARD     ((Rect){508, 70, 732, 378})
+#define LIVE_STACKED_TERMINAL ((Rect){508, 454, 732, 194})
 
 /* screen.c: the button that opens or closes the terminal. */
 void live_terminal_content(const LiveScreen *live, Content *content);

@@ -1,0 +1,77 @@
+/* live_run.c -- the pace of a live run; see live_run.h. */
+#include "viz/app/live_run.h"
+
+#include "viz/app/actions.h"
+#include "viz/app/terminal.h"
+#include "viz/terminal/terminal.h"
+
+#define SLICE         ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
+#define WORK_A_TURN   4000u /* events, records and slices, so that input is not delayed */
+#define WAIT_DECAY_MS 1500u /* the rest of a wait shrinks to 1/e in this wall time */
+#define SLOT_MS       3u    /* of wall time for each moved slot, at least: 4,096 take 12 s */
+#define SLOT_STEP     ((SimSpan)500 * SIM_US)
+
+static uint64_t work_done(Source *source)
+{
+    return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
+}
+
+void live_run_towards(Source *source, SimTime until)
+{
+    for (uint64_t limit = work_done(source) + WORK_A_TURN;
+         source_end(source) < until && work_done(source) < limit; limit--)
+        source_run(source, until - source_end(source) > SLICE ? source_end(source) + SLICE : until);
+}
+
+void live_show_present(App *app)
+{
+    app->time = source_end(&app->source);
+    run_index_update(&app->index, app->source.trace);
+    model_seek(&app->model, app->time);
+    app->dirty = true;
+}
+
+void live_replace_run(App *app, const Source *source, const Model *model, const RunIndex *index)
+{
+    source_close(&app->source);
+    app->source = *source;
+    hand_take_run(app, 0);
+    model_deinit(&app->model);
+    run_index_deinit(&app->index);
+    app->model = *model;
+    app->index = *index;
+    app->time = app->model.time;
+    app->ui.message[0] = '\0';
+}
+
+static bool moves_slots(const OperationModel *operation)
+{
+    return operation->ended == 0 && operation->moved > 0 && operation->moved < operation->planned;
+}
+
+static LivePace follow_slots(App *app, uint32_t wall_ms, SimTime until)
+{
+    Source *source = &app->source;
+    const OperationModel *operation = &app->model.operation;
+    uint32_t most = operation->moved + (wall_ms > SLOT_MS ? wall_ms / SLOT_MS : 1);
+    uint64_t limit = work_done(source) + WORK_A_TURN;
+    while (operation->moved < most && source_end(source) < until && work_done(source) < limit) {
+        source_run(source, source_end(source) + SLOT_STEP);
+        live_show_present(app);
+    }
+    return source_end(source) < until ? PACE_SLOW : PACE_REAL;
+}
+
+LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until)
+{
+    TerminalStatus status = terminal_status(app_terminal_model(app));
+    SimTime until = source_end(&app->source) + (SimSpan)wall_ms * SIM_MS;
+    if (status.hops->tool_is_running && moves_slots(&app->model.operation))
+        return follow_slots(app, wall_ms, until);
+    if (status.sleeps_until > waits_until) waits_until = status.sleeps_until;
+    bool is_fast = waits_until > until;
+    if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
+    live_run_towards(&app->source, until);
+    live_show_present(app);
+    return is_fast ? PACE_FAST : PACE_REAL;
+}
