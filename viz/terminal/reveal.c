@@ -72,10 +72,8 @@ static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
     return host;
 }
 
-static bool has_at(Slice line, uint32_t at, const char *text)
-{
-    size_t size = strlen(text);
-    return at + size <= line.size && memcmp(line.chars + at, text, size) == 0;
+static bool has_at(Slice line, uint32_t at, Slice text) {
+return at + text.size <= line.size && memcmp(line.chars + at, text.chars, text.size) == 0;
 }
 
 /* A node lists only its own open slots. The tool asks each node, and prints no flags. */
@@ -86,7 +84,7 @@ static void read_node_line(Reading *self, Slice line)
     const char *quote = memchr(line.chars, '"', line.size); /* of CLUSTER REPLICAS */
     uint32_t at = is_check ? CHECK_PREFIX : quote ? (uint32_t)(quote - line.chars) + 1 : 0;
     for (uint32_t i = 0; i < state->nodes.count; i++) {
-        if (!has_at(line, at, state->nodes.items[i].id)) continue;
+        if (!has_at(line, at, (Slice){state->nodes.items[i].id, NODE_ID_SIZE})) continue;
         HostId host = reveal_entry(self, (NodeId)i, is_check ? ROLE_FLAGS : ALL_FLAGS);
         if (host == HOST_NONE || (!is_check && host != self->reader->source)) return;
         RevealedNode *node = &self->reader->facts.nodes[host];
@@ -103,8 +101,8 @@ static void read_output(Reading *self, Slice text)
         const char *begin = text.chars + at, *end = memchr(begin, '\n', text.size - at);
         Slice line = {begin, end ? (uint32_t)(end - begin) : text.size - at};
         if (self->reader->section != REVEAL_INFO) read_node_line(self, line);
-        else if (has_at(line, 0, "role:")) reveal_own_role(self);
-        else if (has_at(line, 0, "master_link_status:")) reveal_link(self);
+        else if (has_at(line, 0, slice_of("role:"))) reveal_own_role(self);
+        else if (has_at(line, 0, slice_of("master_link_status:"))) reveal_link(self);
         at += line.size + 1;
     }
 }

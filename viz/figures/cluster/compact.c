@@ -143,7 +143,7 @@ static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hos
         Rect cell = rect_column(row, i, COMPACT_HOPS, 8);
         NodeLook look = figure_node_look(cluster->model, hosts[i]);
         Rect node = rect_take_left(&cell, diagram_node_width(cluster->diagram, look, ROW_NODE));
-        landings[i] = (Landing){rect_center(node).x, node};
+        landings[i] = (Landing){rect_center(node).x, node, 0};
         compact_draw_node(cluster, hosts[i], rect_center(node), ROW_NODE)->id += 1;
         figure_draw_address(cluster->diagram, cluster->input, hosts[i],
                             (Point){cell.x + 10, rect_center(cell).y},

@@ -34,6 +34,7 @@ typedef struct Compact {
 typedef struct Landing {
     float x;     /* they descend at both sides of this */
     Rect target; /* they enter from above if it lies below `x`, and otherwise from the side */
+    float slack; /* `x` may move so far to either side */
 } Landing;
 
 /* --- compact.c --- */

@@ -15,7 +15,8 @@
 #define PILL_WIDTH   250.0F /* at most */
 #define LANE_LEAST   40.0F
 #define SIDEWAYS     26.0F /* with less room beside a node, the arrows are slanted */
-#define CLIENT_STEP  8.0F
+#define CLIENT_STEP  12.0F
+#define VARIANTS     18U /* three places for each landing, with and without stacked pills */
 #define COST_OVERLAP 1000.0F
 #define COST_MOVE    3.5F /* of redis-cli; a pill costs the rank of its place */
 
@@ -33,6 +34,7 @@ typedef struct Plan {
     uint32_t count;
     Rect room, screen;
     float pill_height, cost;
+    bool is_stacked; /* pills below redis-cli take two rows */
 } Plan;
 
 /* --- messages --- */
@@ -90,11 +92,10 @@ static PillLook look_of(const Message *message)
     return look;
 }
 
-static Plan read_messages(const Cluster *cluster, Rect room)
+static Plan read_messages(const Cluster *cluster, Rect room, float pill_height)
 {
     const TerminalHops *command = &cluster->input->terminal->command;
-    bool is_large = room.h >= COMMAND_HIGH;
-    Plan plan = {.room = room, .pill_height = is_large ? PILL_LARGE : PILL_SMALL};
+    Plan plan = {.room = room, .pill_height = pill_height};
     diagram_focus(cluster->diagram, true);
     if (command->count == 0 && figure_message_count(command) > 0)
         plan.messages[plan.count++] = (Message){bands_text("--cluster %s", command->tool),
@@ -111,7 +112,7 @@ static Plan read_messages(const Cluster *cluster, Rect room)
         plan.messages[plan.count++] = reply_of(cluster, hop, 2 * i + 2);
     }
     for (Message *message = plan.messages; message < plan.messages + plan.count; message++) {
-        message->look.size = is_large ? 18 : TEXT_SIZE_DENSE;
+        message->look.size = pill_height > PILL_SMALL ? 18 : TEXT_SIZE_DENSE;
         message->look.height = message->pill.h = plan.pill_height;
         message->look.width = PILL_WIDTH;
         message->pill.w = diagram_pill_width(cluster->diagram, look_of(message));
@@ -214,19 +215,20 @@ static void place_pill(Plan *plan, uint32_t index, float x)
     const Point places[] = {
         {message->route.points[0].x + outward * fmaxf(lane.w / 2, width / 2 + 18), y},
         {x + outward * fabsf(reach), y},
-        {x + reach, lower},
+        {x + reach, plan->is_stacked ? row_y(plan, 2) : lower},
         {x + reach, row_y(plan, 2)},
         {x - reach, row_y(plan, 2)},
         {x + reach, row_y(plan, 3)},
         {x - reach, row_y(plan, 3)},
         {plan->room.x + width / 2, lower},
         {rect_right(plan->room) - width / 2, lower}};
-    for (size_t i = lane.w > 0 ? 0 : 2; i < ARRAY_LENGTH(places); i++) {
+    for (size_t i = lane.w > 0 ? 0 : 2; i < ARRAY_LENGTH(places) && (float)i < best; i++) {
         Rect pill = {places[i].x - width / 2, places[i].y - plan->pill_height / 2, width,
                      plan->pill_height};
         float cost = overlap_cost(plan, index, pill) + (i == 1  ? 4.0F
                                                         : i > 6 ? COST_OVERLAP / 4
                                                                 : (float)i);
+        if (i == 0 && lane.w < width + LANE_LEAST - 4) cost += 3; /* it hides the corner */
         if (cost >= best) continue;
         best = cost;
         message->pill = pill;
@@ -234,21 +236,54 @@ static void place_pill(Plan *plan, uint32_t index, float x)
     plan->cost += best;
 }
 
-static Plan best_plan(const Plan *empty, float width, const Landing *landings)
+/* Completes a plan that has its screen, and replaces `best` if it costs less. */
+static void try_variant(Plan plan, const Landing *landings, uint32_t variant, Plan *best)
 {
-    Plan best = *empty;
-    float home = rect_right(empty->room) - width - 6;
-    uint32_t steps = (uint32_t)(fmaxf(home - empty->room.x + FIGURE_BLEED / 2, 0) / CLIENT_STEP);
-    for (uint32_t step = 0; step <= steps; step++) {
-        Plan plan = *empty;
+    static const float shifts[] = {0, -1, 1};
+    Landing moved[COMPACT_HOPS] = {0};
+    plan.is_stacked = variant % 2 == 1;
+    variant /= 2;
+    for (uint32_t i = 0; 2 * i < plan.count; i++, variant /= 3) {
+        moved[i] = landings[i];
+        if (variant % 3 > 0 && moved[i].slack <= 0) return;
+        moved[i].x += shifts[variant % 3] * moved[i].slack;
+        plan.cost += fabsf(shifts[variant % 3]);
+    }
+    if (variant > 0) return;
+    if (plan.count > 2 && fabsf(moved[0].x - moved[1].x) < 3 * HALF_PAIR) plan.cost += COST_OVERLAP;
+    for (uint32_t i = 0; i < plan.count; i++) route_message(&plan, i, moved[i / 2]);
+    for (uint32_t i = 0; i < plan.count && plan.cost < best->cost; i++)
+        place_pill(&plan, i, moved[i / 2].x);
+    if (plan.cost < best->cost) *best = plan;
+}
+
+static Plan best_plan(Plan plan, float width, const Landing *landings)
+{
+    Plan best = {.cost = INFINITY};
+    float home = rect_right(plan.room) - width - 6;
+    uint32_t steps = (uint32_t)(fmaxf(home - plan.room.x + FIGURE_BLEED / 2, 0) / CLIENT_STEP);
+    for (uint32_t step = 0; step <= steps && plan.cost < best.cost; step++) {
         plan.screen = (Rect){home - CLIENT_STEP * (float)step, plan.room.y + 2, width,
                              2 * plan.pill_height - 4};
-        plan.cost = step > 0 ? COST_MOVE + (float)step / 10 : 0;
-        for (uint32_t i = 0; i < plan.count; i++) route_message(&plan, i, landings[i / 2]);
-        for (uint32_t i = 0; i < plan.count; i++) place_pill(&plan, i, landings[i / 2].x);
-        if (step == 0 || plan.cost < best.cost) best = plan;
+        for (uint32_t i = 0; i < VARIANTS; i++) try_variant(plan, landings, i, &best);
+        plan.cost = COST_MOVE + (float)step / 10;
     }
     return best;
+}
+
+/* If arrows or pills would overlap, the pills get smaller, and then only the last hop remains. */
+static Plan choose_plan(const Cluster *cluster, Rect room, float width, const Landing *landings)
+{
+    if (room.h >= COMMAND_HIGH) {
+        Plan large = best_plan(read_messages(cluster, room, PILL_LARGE), width, landings);
+        if (large.cost < COST_OVERLAP / 4) return large;
+    }
+    Plan plan = read_messages(cluster, room, PILL_SMALL), both = best_plan(plan, width, landings);
+    if (both.cost < COST_OVERLAP || plan.count < MESSAGES_MAX) return both;
+    plan.messages[0] = plan.messages[2];
+    plan.messages[1] = plan.messages[3];
+    plan.count = 2;
+    return best_plan(plan, width, landings + 1);
 }
 
 /* --- drawing --- */
@@ -269,17 +304,7 @@ void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landing
 {
     Diagram *diagram = cluster->diagram;
     ClientLook client = figure_client_look(cluster->model, HOST_NONE);
-    Plan plan = read_messages(cluster, room);
-    HostId hosts[COMPACT_HOPS];
-    if (compact_hop_hosts(cluster, hosts) == 2 &&
-        fabsf(landings[0].x - landings[1].x) < 3 * HALF_PAIR) {
-        plan.messages[0] =
-            plan.messages[2]; /* the same way twice: the later hop replaces the earlier one */
-        plan.messages[1] = plan.messages[3];
-        plan.count = 2;
-        landings++;
-    }
-    plan = best_plan(&plan, diagram_client_width(diagram, client), landings);
+    Plan plan = choose_plan(cluster, room, diagram_client_width(diagram, client), landings);
     while (plan.count > 0 && plan.messages[plan.count - 1].order > cluster->input->terminal->shown)
         plan.count--;
     diagram_client(diagram, client, plan.screen);
@@ -294,7 +319,7 @@ void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landing
 void compact_draw_hop_pills(const Cluster *cluster, Rect row)
 {
     Diagram *diagram = cluster->diagram;
-    Plan plan = read_messages(cluster, row);
+    Plan plan = read_messages(cluster, row, PILL_SMALL);
     HostId hosts[COMPACT_HOPS];
     float nodes[COMPACT_HOPS] = {0}, total = 0, y = row_y(&plan, 0) - 2;
     uint32_t hops = compact_hop_hosts(cluster, hosts);

@@ -23,8 +23,8 @@ typedef struct Heights {
     float outcomes; /* 0: they are left out */
 } Heights;
 
-static const Heights heights[] = {{COMMAND_HIGH, 32, 28, 60, 60, OUTCOMES_HEIGHT},
-                                  {COMMAND_HIGH, 32, 24, 54, 50, OUTCOMES_HEIGHT},
+static const Heights heights[] = {{COMMAND_HIGH, 32, 28, 56, 60, OUTCOMES_HEIGHT},
+                                  {COMMAND_HIGH, 32, 22, 50, 50, OUTCOMES_HEIGHT},
                                   {COMMAND_LOW, 32, 24, 54, 50, OUTCOMES_HEIGHT},
                                   {COMMAND_LOW, 30, 18, 44, 44, 30},
                                   {COMMAND_LOW, 28, 12, 36, 42, 30},
@@ -151,6 +151,7 @@ static bool place_rows(Compact *self, const Heights *style)
     float size = cluster->node_size;
     self->has_side_ports = has_room_for_side_ports(self);
     self->footer = rect_take_bottom(&room, footer_height(self, style));
+    if (self->footer.h >= OUTCOMES_HEIGHT) rect_take_bottom(&room, 10);
     self->command = rect_take_top(&room, style->command);
     Rect bar = rect_take_top(&room, cluster->has_bar ? style->bar : 0);
     float pitch = size + (self->has_side_ports ? 0 : COMPACT_LINE) + style->link;
@@ -213,7 +214,7 @@ Landing compact_landing(const Compact *self, const NodeBox *node)
     float x = rect_center(node->rect).x;
     if (node->row > 0 && count_in_row(cluster, column, 0) > 0) {
         bool is_right = rect_center(cell).x > column->x + column->width / 2 + 1;
-        return (Landing){is_right ? rect_right(cell) - 2 : cell.x + 2, node->rect};
+        return (Landing){is_right ? rect_right(cell) - 2 : cell.x + 2, node->rect, 0};
     }
     Bar bar;
     cluster_find_runs(cluster, side, &bar);
@@ -221,8 +222,7 @@ Landing compact_landing(const Compact *self, const NodeBox *node)
         const SlotRun *run = &bar.runs[i];
         Rect range = range_rect(side->bar, run->first, run->last);
         if (run->owner == node->look.host && run->mouth.w > 0 && range.w >= 2 * ARROW_MARGIN)
-            return (Landing){
-                fminf(fmaxf(x, range.x + ARROW_MARGIN), rect_right(range) - ARROW_MARGIN), range};
+            return (Landing){rect_center(range).x, range, range.w / 2 - ARROW_MARGIN};
     }
-    return (Landing){x, node->rect};
+    return (Landing){x, node->rect, 0};
 }

@@ -88,7 +88,7 @@ static Note revealed_note(const RevealedNode *node, NodeLook look)
     if (node->are_slots_known) return (Note){TONE_PLAIN, {"no slots"}, {"empty"}};
     if (node->flags & FLAG_PRIMARY) return (Note){TONE_PLAIN, {"primary"}, {""}};
     if (node->process == REVEALED_UP) return (Note){TONE_PLAIN, {"replies"}, {"up"}};
-    return (Note){TONE_PLAIN, {"unknown"}, {"?"}};
+    return (Note){0};
 }
 
 /* The number of slots matters once the ranges do not show it. */
@@ -128,8 +128,9 @@ static Note note_of(const Compact *self, NodeLook look)
     if (is_outside) return (Note){TONE_PLAIN, {"not joined"}, {"alone"}};
     if (look.role == NODE_OWNS_SLOTS) return owner_note(cluster, look.host);
     if (look.role == NODE_WITHOUT_SLOTS) return (Note){TONE_PLAIN, {"no slots"}, {"empty"}};
-    return cluster_link_is_up(cluster, look.host) ? (Note){0}
-                                                  : (Note){TONE_PLAIN, {"link down"}, {"no link"}};
+    if (cluster_link_is_up(cluster, look.host)) return (Note){0};
+if (cluster_process(cluster, look.host)->repl == REPL_SYNCING) return (Note){TONE_PLAIN, {"syncing"}, {"sync"}};
+return (Note){TONE_PLAIN, {"link down"}, {"no link"}};
 }
 
 static void draw_note(Diagram *diagram, HostId host, const Note *note, Point at, float width)
@@ -148,11 +149,11 @@ static void draw_note(Diagram *diagram, HostId host, const Note *note, Point at,
 /* --- keys --- */
 
 /* Draws the watched key that the node has stored last. One of the present command waits for its last message. */
-static bool draw_key(const Cluster *cluster, HostId host, Rect room)
+static bool draw_key(const Cluster *cluster, HostId host, uint64_t after, Rect room)
 {
     const FigureInput *input = cluster->input;
     const FigureTerminal *terminal = input->terminal;
-    Records changes = figure_records(input, TRACE_KEY_CHANGED, 0);
+    Records changes = figure_records(input, TRACE_KEY_CHANGED, after);
     TraceRecord record;
     for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&changes, &record); i++) {
         TraceText key = record.u.KEY_CHANGED.key;
@@ -197,7 +198,7 @@ static float draw_labelled(const Compact *self, uint32_t index)
     const Cluster *cluster = self->cluster;
     const NodeBox *node = &cluster->nodes[index];
     HostId host = node->look.host;
-    Point center = rect_center(node->rect), at = {rect_right(node->rect) + 9, center.y};
+    Point center = rect_center(node->rect), at = {rect_right(node->rect) + 8, center.y};
     float y = rect_bottom(node->rect) + 4, width = self->cells[index].w - 6;
     TextStyle style = {TEXT_SIZE_DENSE, .width = width};
     compact_draw_node(cluster, host, center, cluster->node_size);
@@ -209,13 +210,13 @@ static float draw_labelled(const Compact *self, uint32_t index)
     }
     figure_draw_address(cluster->diagram, cluster->input, host, at, style);
     Note note = note_of(self, node->look);
-    if (note.text.chars[0]) {
-        draw_note(cluster->diagram, host, &note, (Point){center.x, y + COMPACT_LINE / 2}, width);
-        return y + COMPACT_LINE;
-    }
-    bool has_key = node->row == 0 && !revealed_of(cluster, host) &&
-                   draw_key(cluster, host, (Rect){center.x - width / 2, y, width, KEY_CARD});
-    return has_key ? y + KEY_CARD : y;
+    bool has_note = note.text.chars[0] != '\0';
+bool allows_key = node->row == 0 && note.tone == TONE_PLAIN && !revealed_of(cluster, host);
+uint64_t after = has_note ? cluster->input->terminal->command.input_seq : 0; /* only a new key replaces a note */
+if (allows_key && draw_key(cluster, host, after, (Rect){center.x - width / 2, y, width, KEY_CARD})) return y + KEY_CARD;
+if (!has_note) return y;
+draw_note(cluster->diagram, host, &note, (Point){center.x, y + COMPACT_LINE / 2}, width);
+return y + COMPACT_LINE;
 }
 
 static void draw_link(const Cluster *cluster, const NodeBox *replica, Point from)

@@ -71,12 +71,28 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
     }
 }
 
+/* Requests that wait matter more than redirects, and take their place. */
+static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
+{
+const TraceState *state = &input->model->state;
+Outcomes got = outcomes_since(input, (Moment){0});
+uint64_t waiting = 0;
+char lost[48] = "";
+for (uint32_t i = 0; i < state->hosts.count; i++) waiting += state->hosts.items[i].observed.waiting;
+if (model_has_observations(input->model)) snprintf(lost, sizeof(lost), ", %s lost", count_text(got.lost).chars);
+bool is_harm = waiting + got.errors + got.lost > 0;
+TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w, .color = is_harm ? diagram->colors.danger_text : diagram->colors.text2};
+diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s %s, %s error%s%s",
+count_text(waiting > 0 ? waiting : got.redirects).chars, waiting > 0 ? "waiting" : got.redirects == 1 ? "redirect" : "redirects",
+count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
+}
+
 void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
 {
     HostId first;
     uint32_t count = find_clients(input, &first);
     ClientLook look = figure_client_look(input->model, first);
-    char name[24], lost[48] = "";
+    char name[24];
     snprintf(name, sizeof(name), "%u clients", count);
     if (count > 1) look.name = name;
     diagram_focus(diagram, true);
@@ -84,13 +100,5 @@ void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
         rect_take_left(&row, fminf(diagram_client_width(diagram, look) + 8, CLIENT_WIDTH) + 24);
     diagram_client(diagram, look, (Rect){place.x + 6, place.y + 1, place.w - 24, place.h - 7});
     if (row.h >= OUTCOMES_HEIGHT) draw_marks(diagram, input, rect_take_top(&row, row.h / 2 + 2));
-    Outcomes got = outcomes_since(input, (Moment){0});
-    if (model_has_observations(input->model))
-        snprintf(lost, sizeof(lost), ", %s lost", count_text(got.lost).chars);
-    TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w,
-                       .color = got.errors + got.lost > 0 ? diagram->colors.danger_text
-                                                          : diagram->colors.text2};
-    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s redirect%s, %s error%s%s",
-                  count_text(got.redirects).chars, got.redirects == 1 ? "" : "s",
-                  count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
+    draw_counts(diagram, input, row);
 }

@@ -12,7 +12,7 @@ typedef struct Outcomes {
 } Outcomes;
 
 Outcomes outcomes_since(const FigureInput *input, Moment since);
-bool outcomes_exist(const FigureInput *input); /* whether a workload has run lately */
+bool outcomes_exist(const FigureInput *input); /* whether a workload has had a result */
 /* The client, a mark for each of the last quarters of a second, and the counts of the whole run. */
 void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row);
 

@@ -60,6 +60,22 @@ static void draw_ranges(Diagram *diagram, const LaneLayout *layout)
     }
 }
 
+/* The number stays in the half of the lane that has the arrow. */
+static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange range, uint16_t slot)
+{
+if (lane_of(layout, range.from) == lane_of(layout, range.to)) return;
+Rect from = range_rect(lane_strip(layout, range.from), slot, slot);
+Rect to = range_rect(lane_strip(layout, range.to), slot, slot);
+moves_draw_arrow(diagram, from, to, (ArrowStyle){.background = diagram->background});
+if (layout->input->model->operation.atomic.is_there) return;
+bool is_left = slot % (SLOT_COUNT / 2) > SLOT_COUNT / 4;
+TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT, .color = diagram->colors.ink, .on = diagram->colors.text};
+Point at = {rect_center(from).x + (is_left ? -13.0F : 13.0F), fminf(from.y, to.y) + from.h + 13};
+char text[24];
+snprintf(text, sizeof(text), "slot %u", slot);
+figure_draw_plate(diagram, HOST_NONE, at, style, text);
+}
+
 /* Outlines where slots will arrive, and an arrow for the next one. Returns that slot; SLOT_COUNT: none is left. */
 static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
 {
@@ -73,11 +89,7 @@ static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
         moves_draw_pending(diagram, layout, rest, range.to);
         if (count++ > 0) continue;
         next = rest.first;
-        if (lane_of(layout, range.from) != lane_of(layout, range.to))
-            moves_draw_arrow(diagram,
-                             range_rect(lane_strip(layout, range.from), rest.first, rest.first),
-                             range_rect(lane_strip(layout, range.to), rest.first, rest.first),
-                             (ArrowStyle){.background = diagram->background});
+        draw_move(diagram, layout, range, rest.first);
     }
     return next;
 }
@@ -108,20 +120,15 @@ static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane
     figure_draw_plate(diagram, host, (Point){at.x + strip.w / 2 - 10, at.y}, style, count);
 }
 
-static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
+static void draw_progress(Diagram *diagram, const LaneLayout *layout)
 {
     const OperationModel *operation = &layout->input->model->operation;
-    char slot[24];
+    
     diagram_label(diagram, (Point){rect_right(layout->bar), layout->caption_y},
                   (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_RIGHT},
                   "%s of %s slots moved", count_text(operation->moved).chars,
                   count_text(operation->planned).chars);
-    if (next == SLOT_COUNT || operation->atomic.is_there) return;
-    snprintf(slot, sizeof(slot), "slot %u", next);
-    figure_draw_plate(diagram, HOST_NONE, (Point){layout->area.x + 3, layout->caption_y},
-                      (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .is_mono = true,
-                                  .color = diagram->colors.ink, .on = diagram->colors.text},
-                      slot);
+    
 }
 
 void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
@@ -147,6 +154,6 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
     uint32_t next = draw_plan(diagram, &layout);
     for (uint32_t lane = 0; lane < layout.count; lane++)
         draw_owner(diagram, &layout, lane, next >= SLOT_COUNT / 2);
-    draw_progress(diagram, &layout, next);
+    draw_progress(diagram, &layout);
     figure_draw_pointed(diagram, input);
 }
