@@ -16,6 +16,8 @@
 
 void test_figure_terminal_suite(void);
 
+#define LOW_AREA ((Rect){40, 68, 448, FIGURE_ROW_LIMIT})
+
 /* Each `mark` is a moment to draw. */
 #define HELPERS                                                                                    \
     "local function mark() report('mark', 1) end "                                                 \
@@ -23,7 +25,7 @@ void test_figure_terminal_suite(void);
 #define LOCAL "ip = '127.0.0.1', port = 7000, node_timeout = '2s'"
 #define CLUSTER                                                                                    \
     HELPERS "local c = cluster { primaries = 3, replicas = 1, formed = true, " LOCAL " } wait "    \
-                                                                                     "'3s' "
+            "'3s' "
 
 typedef struct Play {
     ScriptRun run;
@@ -82,8 +84,9 @@ static const Diagram *next(Play *play)
     TraceRecord mark;
     CU_ASSERT_TRUE_FATAL(records_take_first(&play->marks, &mark));
     model_seek_record(&play->model, mark.seq);
-terminal_update(play->terminal, &play->model, &play->index.records, (TerminalOptions){0});
+    terminal_update(play->terminal, &play->model, &play->index.records, (TerminalOptions){0});
     draw(play, FIGURE_TERMINAL_ROW);
+    draw(play, LOW_AREA);
     draw(play, FIGURE_TERMINAL_PHONE);
     return draw(play, FIGURE_TERMINAL);
 }
@@ -136,6 +139,7 @@ static void a_command_leads_from_any_node_to_the_owner(void)
             CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), host == owner ? 2 : 4);
             CU_ASSERT_EQUAL(has_pill(still, moves[owner]), host != owner);
             CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, owner, keys[owner]));
+            if (host < 3) CU_ASSERT_EQUAL(first_target(draw(&play, LOW_AREA)), host);
         }
     }
     CU_ASSERT_PTR_NULL(diagram_find(next(&play), OBJECT_KEY, HOST_NONE, "a"));
@@ -248,7 +252,7 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
         &play, CLUSTER
         "c.n1:kill() wait '6s' terminal 'redis-cli -p 7001 cluster nodes' mark() "
         "cli '-p 7001 cluster nodes | grep myself' cli '-p 7001 cluster nodes' cli '-p 7000 ping' "
-        "c.n1:start() wait '8s' mark() cli '-p 7000 info replication'");
+        "c.n1:restart() wait '8s' mark() cli '-p 7000 info replication'");
     play.live.figure.revealed_since = play.marks.seqs[0];
     const Diagram *still = next(&play);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_RANGE) + still_count(still, OBJECT_LINK), 0);

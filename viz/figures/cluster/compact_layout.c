@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/runs.h"
+#include "viz/figures/input/areas.h"
 #include "viz/figures/input/outcomes.h"
 
 #include <math.h>
@@ -27,8 +28,8 @@ static const Heights heights[] = {{COMMAND_HIGH, 32, 28, 56, 60, OUTCOMES_HEIGHT
                                   {COMMAND_HIGH, 32, 22, 50, 50, OUTCOMES_HEIGHT},
                                   {COMMAND_LOW, 32, 24, 54, 50, OUTCOMES_HEIGHT},
                                   {COMMAND_LOW, 30, 18, 44, 44, 30},
-                                  {COMMAND_LOW, 28, 12, 36, 42, 30},
-                                  {COMMAND_LOW, 28, 12, 36, 42, 0},
+                                  {COMMAND_LOW, 28, 16, 36, 40, 30},
+                                  {COMMAND_LOW, 28, 16, 36, 40, 0},
                                   {COMMAND_PILLS, 28, 14, 40, 44, 30},
                                   {COMMAND_PILLS, 28, 8, 32, 38, 0}};
 
@@ -58,12 +59,33 @@ static void append_node(Cluster *cluster, NodeBox node, uint32_t side, bool star
     cluster->nodes[cluster->node_count++] = node;
 }
 
+/* A low area has room for arrows or for replicas. A command with a key gets it if no replica matters. */
+static bool omits_replicas(const Cluster *cluster)
+{
+    const FigureTerminal *terminal = cluster->input->terminal;
+    const TerminalHops *command = &terminal->command;
+    if (cluster->area.h >= FIGURE_TERMINAL_PHONE.h || command->count == 0 || terminal->revealed)
+        return false;
+    for (const NodeBox *node = cluster->nodes; node < cluster->nodes + cluster->node_count;
+         node++) {
+        if (node->look.is_down ||
+            node->look.role != (node->row > 0 ? NODE_REPLICATES : NODE_OWNS_SLOTS))
+            return false;
+        if (node->row > 0 && node->look.host == terminal->pointed) return false;
+    }
+    for (const TerminalHop *hop = command->hops; hop < command->hops + command->count; hop++) {
+        if (hop->slot == SLOT_COUNT || !figure_is_voter(cluster->model, hop->host)) return false;
+    }
+    return cluster->model->state.rules.count == 0 && cluster->side_count == 1;
+}
+
 /* Nodes that belong to no shard come last on their side, in pairs if there is a second row or too little room. */
 static void regroup(Compact *self)
 {
     Cluster *cluster = self->cluster;
     const Cluster old = *cluster;
     bool is_loose[CLUSTER_NODES_MAX], has_pairs = (float)old.column_count * CELL_EASY > old.area.w;
+    bool has_one_row = omits_replicas(cluster);
     self->is_unformed = true;
     for (uint32_t i = 0; i < old.node_count; i++) {
         const NodeBox *node = &old.nodes[i];
@@ -77,6 +99,7 @@ static void regroup(Compact *self)
     for (uint32_t side = 0; side < old.side_count; side++) {
         for (uint32_t i = 0, column = UINT32_MAX; i < old.node_count; i++) {
             if (is_loose[i] || cluster_side_of(&old, &old.nodes[i]) != side) continue;
+            if (has_one_row && old.nodes[i].row > 0) continue;
             append_node(cluster, old.nodes[i], side, old.nodes[i].column != column);
             column = old.nodes[i].column;
         }

@@ -129,8 +129,10 @@ static Note note_of(const Compact *self, NodeLook look)
     if (look.role == NODE_OWNS_SLOTS) return owner_note(cluster, look.host);
     if (look.role == NODE_WITHOUT_SLOTS) return (Note){TONE_PLAIN, {"no slots"}, {"empty"}};
     if (cluster_link_is_up(cluster, look.host)) return (Note){0};
-if (cluster_process(cluster, look.host)->repl == REPL_SYNCING) return (Note){TONE_PLAIN, {"syncing"}, {"sync"}};
-return (Note){TONE_PLAIN, {"link down"}, {"no link"}};
+    ReplState link = cluster_process(cluster, look.host)->repl;
+    if (link == REPL_CONNECTING) return (Note){TONE_PLAIN, {"connecting"}, {"no link"}};
+    if (link == REPL_SYNC) return (Note){TONE_PLAIN, {"syncing"}, {"sync"}};
+    return (Note){TONE_PLAIN, {"link down"}, {"no link"}};
 }
 
 static void draw_note(Diagram *diagram, HostId host, const Note *note, Point at, float width)
@@ -211,12 +213,15 @@ static float draw_labelled(const Compact *self, uint32_t index)
     figure_draw_address(cluster->diagram, cluster->input, host, at, style);
     Note note = note_of(self, node->look);
     bool has_note = note.text.chars[0] != '\0';
-bool allows_key = node->row == 0 && note.tone == TONE_PLAIN && !revealed_of(cluster, host);
-uint64_t after = has_note ? cluster->input->terminal->command.input_seq : 0; /* only a new key replaces a note */
-if (allows_key && draw_key(cluster, host, after, (Rect){center.x - width / 2, y, width, KEY_CARD})) return y + KEY_CARD;
-if (!has_note) return y;
-draw_note(cluster->diagram, host, &note, (Point){center.x, y + COMPACT_LINE / 2}, width);
-return y + COMPACT_LINE;
+    bool allows_key = node->row == 0 && note.tone == TONE_PLAIN && !revealed_of(cluster, host);
+    uint64_t after = has_note ? cluster->input->terminal->command.input_seq
+                              : 0; /* only a new key replaces a note */
+    if (allows_key &&
+        draw_key(cluster, host, after, (Rect){center.x - width / 2, y, width, KEY_CARD}))
+        return y + KEY_CARD;
+    if (!has_note) return y;
+    draw_note(cluster->diagram, host, &note, (Point){center.x, y + COMPACT_LINE / 2}, width);
+    return y + COMPACT_LINE;
 }
 
 static void draw_link(const Cluster *cluster, const NodeBox *replica, Point from)

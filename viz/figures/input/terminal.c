@@ -34,9 +34,10 @@ FigureText figure_address(const Diagram *diagram, const Model *model, HostId hos
         snprintf(full.chars, sizeof(full.chars), "%s", addr_ip(own).chars);
     text = figure_text(trace_text(full.chars));
     if (addr_is_name(own)) return text; /* names differ at their beginning, numbers at their end */
-    for (const char *rest = full.chars;
-         *rest && diagram_text_width(diagram, style, text.chars) > room; rest++)
-        snprintf(text.chars, sizeof(text.chars), "\xE2\x80\xA6%.64s", rest + 1);
+    for (const char *rest = strpbrk(full.chars, ".:");
+         rest && diagram_text_width(diagram, style, text.chars) > room;
+         rest = strpbrk(rest + 1, ".:"))
+        text = figure_text(trace_text(rest));
     return text;
 }
 
