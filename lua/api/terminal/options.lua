@@ -3,6 +3,7 @@ local errors = require "base.errors"
 local limits, words = require "terminal.limits", require "terminal.words"
 
 local options = {}
+---@type table<string, any[]>
 local FLAGS = {
   ["-c"] = { "follows", true }, ["-e"] = { "fails_on_error", true }, ["-2"] = { "resp3", false }, ["-3"] = { "resp3", true },
   ["--raw"] = { "format", "raw" }, ["--no-raw"] = { "format", "terminal" }, ["--no-auth-warning"] = { "omits_warning", true },

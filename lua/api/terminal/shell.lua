@@ -131,7 +131,7 @@ function shell.run(process)
   if ok then return result end
   process.interrupt() -- closes its connections
   local refusal = type(result) == "table" and (result.refusal or result.failure)
-  process.note(refusal or "The command could not be completed: " .. tostring(result))
+  process.note(refusal or ("The command could not be completed: " .. tostring(result)))
   return refusal and shell.REFUSED or FAILED
 end
 
