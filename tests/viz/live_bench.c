@@ -14,7 +14,7 @@
 void live_bench_open(Bench *bench, const char *path)
 {
     Error err = {{0}};
-    *bench = (Bench){0};
+    *bench = (Bench){.log = tmpfile()};
     CU_ASSERT_TRUE_FATAL(app_open(&bench->app, path, &(AppOptions){.source.seed = 1}, &err));
     app_resize(&bench->app, 1280, 720, 1);
 }
@@ -83,6 +83,9 @@ bool live_bench_is_legible(Bench *bench)
     App *app = &bench->app;
     Legible drawn = {
         .row = app->source.name, .list = &app->list, .metrics = &app->metrics, .size_least = 11.5f};
+    bool had_focus = app_terminal_has_focus(app);
+    app_terminal_focus(app, false); /* the cursor covers a character */
     frame(bench);
+    app_terminal_focus(app, had_focus);
     return legible_small(&drawn) + legible_cut(&drawn) + legible_covered(&drawn) == 0;
 }

@@ -163,7 +163,7 @@ static void arrows_follow_the_grid(void)
     } rows[] = {
         {KEY_UP, START_CONTINUE, 0}, {KEY_DOWN, START_LESSON, 8},  {KEY_RIGHT, START_LESSON, 8},
         {KEY_DOWN, START_LESSON, 9}, {KEY_LEFT, START_LESSON, 20}, {KEY_END, START_SHOW_FILES, 0},
-        {KEY_LEFT, START_EXAM, 0},   {KEY_UP, START_LESSON, 15},   {KEY_ESCAPE, START_CONTINUE, 0}};
+        {KEY_LEFT, START_EXAM, 0},   {KEY_UP, START_LESSON, 27},   {KEY_ESCAPE, START_CONTINUE, 0}};
     begin();
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         CU_ASSERT_EQUAL(key(rows[i].key), DESTINATION_SAME);

@@ -171,7 +171,7 @@ static bool opens_terminal(LiveAction action)
 
 static void carry_out(App *app, LiveCommand command)
 {
-    if (opens_terminal(command.action)) app_terminal_open(app);
+    if (opens_terminal(command.action)) live_open_terminal(app);
     else live_act(app, command);
     if (command.action == LIVE_CONNECT) live_connect(app, command.host);
     if (command.action == LIVE_TERMINAL) app_terminal_flush(app);

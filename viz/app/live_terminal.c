@@ -32,6 +32,11 @@ void live_add_terminal(App *app)
 void live_open_terminal(App *app)
 {
     app->live.menu.is_open = false;
+    if (app->live.is_open &&
+        !app_terminal_is_open(app)) { /* the card would leave it only a few rows */
+        app->live.screen.is_free = true;
+        app->live.screen.has_card = false;
+    }
     if (app->live.is_open || app->walk.is_open) app_terminal_open(app);
     else live_command(app, (LiveCommand){LIVE_TOGGLE_TERMINAL, HOST_NONE, 0});
 }

@@ -52,7 +52,8 @@ static void draw_end_card(WalkScreen *screen, const FigureInput *input)
     ShardPalette palette = figure_palette(input, lesson->source.theme);
     palette.by_position = !palette.all_have_hues;
     diagram_begin(&figure->still, lesson->source.metrics, &palette);
-    walk_end_draw(&figure->still, screen, figure_frame(input->area));
+    walk_end_draw(&figure->still, screen,
+                  screen->live->has_terminal ? input->area : figure_frame(input->area));
     diagram_finish(&figure->still);
     figure->change_ms = 0;
     draw_copy(&lesson->figure, &figure->still.list, 0, figure->still.list.items.count,
