@@ -78,14 +78,23 @@ bool live_bench_has_output(Bench *bench, const char *words)
     return take_has(&all, words);
 }
 
+/* A trailing space has no ink, so the cursor or the badge of a node may cover it. */
+static void trim_texts(DrawList *list)
+{
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        DrawItem *item = &list->items.items[i];
+        if (item->kind != DRAW_TEXT || item->align != ALIGN_LEFT) continue;
+        while (item->count > 0 && list->chars.items[item->first + item->count - 1] == ' ')
+            item->count--;
+    }
+}
+
 bool live_bench_is_legible(Bench *bench)
 {
     App *app = &bench->app;
     Legible drawn = {
         .row = app->source.name, .list = &app->list, .metrics = &app->metrics, .size_least = 11.5f};
-    bool had_focus = app_terminal_has_focus(app);
-    app_terminal_focus(app, false); /* the cursor covers a character */
     frame(bench);
-    app_terminal_focus(app, had_focus);
+    trim_texts(&app->list);
     return legible_small(&drawn) + legible_cut(&drawn) + legible_covered(&drawn) == 0;
 }

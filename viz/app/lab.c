@@ -221,8 +221,14 @@ void lab_finish_preparing(App *app)
 void lab_solve(App *app)
 {
     lab_finish_preparing(app);
-    uint32_t first_row = terminal_status(app_terminal_model(app)).row_count;
-    while (!has_ended(app) && app->lab->screen.state.phase == LAB_WORKING) advance(app);
+    const LabState *state = &app->lab->screen.state;
+    uint32_t first_row = 0; /* of the last task, whose text is shown */
+    for (uint64_t task = 0; !has_ended(app) && state->phase == LAB_WORKING; advance(app)) {
+        if (state->task == task) continue;
+        task = state->task;
+        live_show_present(app);
+        first_row = terminal_status(app_terminal_model(app)).row_count;
+    }
     if (has_ended(app)) show_end_card(app);
     else live_show_present(app);
     app_terminal_show_from(app, first_row);
