@@ -123,6 +123,7 @@ void exam_destroy(Exam *exam)
 {
     if (!exam) return;
     script_destroy(exam->script);
+    script_destroy(exam->translator);
     array_deinit(NULL, &exam->steps);
     for (uint32_t i = 0; i < EXAM_CAUSES; i++) text_deinit(&exam->causes[i]);
     text_deinit(&exam->truth);

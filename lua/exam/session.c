@@ -138,13 +138,14 @@ void session_debrief(const Session *session, Text *out)
 /* --- lines --- */
 
 /* A record is not translated (translate.h). If that is why the text was refused, *err gets the accepted form. */
-static bool refuse_untranslated(const char *text,
-                                bool (*translate)(const char *, uint32_t *, Text *, Error *),
+static bool refuse_untranslated(Exam *exam, const char *text,
+                                bool (*translate)(Exam *, const char *, uint32_t *, Text *,
+                                                  Error *),
                                 Error *err)
 {
     Text accepted = {0};
     uint32_t host = 0;
-    if (translate(text, &host, &accepted, err) && accepted.size > 0 &&
+    if (translate(exam, text, &host, &accepted, err) && accepted.size > 0 &&
         strcmp(text_chars(&accepted), text) != 0) {
         for (uint32_t i = 0; i < accepted.size; i++) {
             if (accepted.chars[i] == '\n') accepted.chars[i] = ' ';
@@ -196,7 +197,7 @@ static bool do_script(Session *session, SessionScript kind, const char *text, Te
     SimTime time = exam_now(session->exam);
     bool fine = is_real ? exam_repair(session->exam, text, &outcome, err)
                         : exam_try(session->exam, text, &outcome, err);
-    if (!fine) return refuse_untranslated(text, exam_translate_script, err);
+    if (!fine) return refuse_untranslated(session->exam, text, exam_translate_script, err);
     SessionRepair repair = {.time = time, .outcome = outcome, .is_real = is_real};
     text_append(&repair.script, "%s", text);
     array_push(NULL, &session->repairs, repair);
@@ -240,7 +241,7 @@ bool session_line(Session *session, const char *line, Text *out, Error *err)
     ExamLine read;
     if (session->reads != SESSION_NONE) return gather(session, line, out, err);
     if (!exam_line_read(line, &read, err))
-        return refuse_untranslated(line, exam_translate_line, err);
+        return refuse_untranslated(session->exam, line, exam_translate_line, err);
     switch (read.kind) {
     case EXAM_LINE_LOOK: return do_look(session, read.look, (uint32_t)read.number, out, err);
     case EXAM_LINE_CAUSE: return do_cause(session, (uint32_t)read.number, out, err);

@@ -9,8 +9,8 @@
 
 /* Both append the result; any other text is appended as it is. A command without -h goes to *host, which
  * `redis-cli -h n2` alone changes. False and *err for a command of Redis that has no equivalent. */
-bool exam_translate_line(const char *line, uint32_t *host, Text *out, Error *err);
+bool exam_translate_line(Exam *exam, const char *line, uint32_t *host, Text *out, Error *err);
 /* A line without an equivalent is appended as it is, so the script does not compile. */
-bool exam_translate_script(const char *script, uint32_t *host, Text *out, Error *err);
+bool exam_translate_script(Exam *exam, const char *script, uint32_t *host, Text *out, Error *err);
 
 #endif

@@ -176,6 +176,8 @@ static void a_repair_has_no_word_for_the_truth(void)
                                           "spawn(print)",
                                           "look(1, 'info')",
                                           "judge()",
+                                          "terminal 'ps'",
+                                          "terminal('ps', { background = true })",
                                           "string.format = function() end c.nothing()"};
     Exam *exam = begin(1);
     for (size_t i = 0; i < ARRAY_LENGTH(scripts); i += test_depth(2, 1)) {
@@ -375,18 +377,28 @@ static void commands_of_redis_become_lines_of_the_exam(void)
         {"redis-cli --cluster fix", NULL},
         {"redis-cli -h n7 info", NULL},
         {"repair redis-cli -h", NULL},
+        {"Valkey-CLI -C -H N3 Cluster Nodes", "nodes n3"},
+        {"./redis-cli -e -u redis://10.0.0.4:6379 info", "info n4"},
+        {"try redis-cli -h 'n3' ACL SETUSER a >B$c;", "try c.n3:call \"ACL SETUSER a >B$c;\""},
+        {"try redis-cli -r 9 incr a", NULL},
+        {"try redis-cli --cluster call n1:6379 flushall", NULL},
+        {"redis-cli --cluster check n1:6379", NULL},
+        {"redis-cli info | grep role", NULL},
+        {"cat n1/redis.log", "cat n1/redis.log"},
     };
+    Exam *exam = begin(1);
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Text line = {0};
         Error err = {{0}};
         uint32_t host = 1;
-        bool fine = exam_translate_line(rows[i].typed, &host, &line, &err);
+        bool fine = exam_translate_line(exam, rows[i].typed, &host, &line, &err);
         CU_ASSERT_EQUAL(fine, rows[i].want != NULL);
         CU_ASSERT_EQUAL(fine, err.text[0] == '\0');
         if (rows[i].want) CU_ASSERT_STRING_EQUAL(text_chars(&line), rows[i].want);
         CU_ASSERT_EQUAL(host, 1);
         text_deinit(&line);
     }
+    exam_destroy(exam);
 }
 
 /* They were always refused there, so they must not change the points of a record. */
