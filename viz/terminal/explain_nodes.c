@@ -54,9 +54,8 @@ static void say_role(LineSentence *sentence, const ListedNode *listed, const Rem
                                                       : "a primary (`master`) without slots");
         epoch = ", at epoch @c";
     } else if (!(node->flags & FLAG_REPLICA)) {
-        terminal_say(sentence, node->flags == 0
-                                   ? "a node whose role it does not know yet (`noflags`)"
-                                   : "a node whose role it does not know yet");
+        terminal_say(sentence, node->flags == 0 ? "one whose role it does not know yet (`noflags`)"
+                                                : "one whose role it does not know yet");
     } else if (node->primary[0] == '\0') {
         terminal_say(sentence, "a replica (`slave`) of an unknown primary");
     } else if (remarks->count > 0 && sentence->other.host != HOST_NONE) {

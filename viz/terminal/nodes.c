@@ -62,7 +62,7 @@ TerminalBadge terminal_badge(const TerminalModel *terminal, HostId host)
 TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const TerminalBlock *block,
                                      HostId host)
 {
-    if (host == HOST_NONE) return NO_BADGE;
+    if (host >= terminal->model->hosts.count) return NO_BADGE;
     return (TerminalBadge){host, model_shard_at(terminal->model, host, block->seq), false};
 }
 

@@ -135,7 +135,7 @@ static void read_prompt(TerminalModel *terminal, Slice prompt)
 static void read_input(TerminalModel *terminal, Slice line)
 {
     add_block(terminal, BLOCK_INPUT, terminal->reader.prompt, line);
-    terminal_remember(terminal, line);
+    if (!slice_equal(line, slice_of("^D"))) terminal_remember(terminal, line);
     terminal->reader.prompt[0] = terminal->reader.short_prompt[0] = '\0';
 }
 
