@@ -43,7 +43,7 @@ static void a_reshard_is_folded(void)
     uint32_t count = term_row_count(f);
     term_expect(term_explanation(f, count - 1),
                 "Slot 4 moves from [n1] to [n2]. Each dot is a key.");
-    term_expect(terminal_hops(&f->model, &f->index.records).tool, "reshard");
+    term_expect(terminal_hops_at(&f->model, &f->index.records, f->model.state.seq).tool, "reshard");
 
     Text folded = {0};
     terminal_copy(f->terminal, start, end, &folded);
@@ -52,6 +52,19 @@ static void a_reshard_is_folded(void)
     CU_ASSERT_PTR_NOT_NULL(strstr(term_rows(f), "-3 earlier slots\nMoving slot 0 "));
     term_expect(copied(f, start, end), text_chars(&folded));
     text_deinit(&folded);
+    term_close(f);
+}
+
+static void a_progress_bar_is_one_short_row(void)
+{
+    TerminalFixture *f = term_open(FORMED_CLUSTER);
+    term_enter(
+        f, "redis-cli --cluster rebalance 10.0.0.1:6379 --cluster-weight <3>=0 --cluster-simulate");
+    uint32_t last = term_row_count(f) - 1;
+    CU_ASSERT_PTR_NOT_NULL(strstr(term_rows(f), "\n####################… 2,730 slots\n"));
+    CU_ASSERT_EQUAL(strspn(copied(f, (TerminalPosition){last, 0}, end), "#"), 2730);
+    term_expect(term_explanation(f, last - 1),
+                "The plan moves 2,730 slots from [n3] to [n1]. Each # is a slot.");
     term_close(f);
 }
 
@@ -194,6 +207,7 @@ void test_terminal_rows_suite(void)
 {
     CU_pSuite suite = CU_add_suite("terminal rows", NULL, NULL);
     CU_add_test(suite, "a reshard is folded", a_reshard_is_folded);
+    CU_add_test(suite, "a progress bar is one short row", a_progress_bar_is_one_short_row);
     CU_add_test(suite, "copying gives the full text", copying_gives_the_full_text);
     CU_add_test(suite, "any bytes stay text", any_bytes_stay_text);
     CU_add_test(suite, "long output has few rows", long_output_has_few_rows);

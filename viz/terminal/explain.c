@@ -96,7 +96,7 @@ static void explain_move(LineSentence *sentence)
     sentence->node = primary_at(sentence, word_at(line, 6));
     if (slice_integer(word_at(line, 1), &count)) {
         sentence->count = (uint64_t)count;
-        terminal_say(sentence, "The tool moves @c slot@p from @o to @n.");
+        terminal_say(sentence, "The plan moves @c slot@p from @o to @n. Each `#` is a slot.");
     } else {
         sentence->value = word_at(line, 2);
         terminal_say(sentence, "Slot @v moves from @o to @n. Each dot is a key.");

@@ -59,7 +59,8 @@ static LineRange fold_of(const TerminalModel *terminal, const TerminalBlock *blo
     if (count > 1 && (block->kind == BLOCK_CHECK || block->kind == BLOCK_PLAN)) return all;
     if (count > MOVES_TAIL + 1 && lists_slots(terminal, block))
         return (LineRange){all.first, all.end - MOVES_TAIL};
-    if (count > LONG_LINES || bytes_in(terminal, all) > LONG_BYTES)
+    if (count > LONG_LINES ||
+        (count > LONG_HEAD + LONG_TAIL && bytes_in(terminal, all) > LONG_BYTES))
         return (LineRange){all.first + LONG_HEAD, all.end - LONG_TAIL};
     return (LineRange){all.end, all.end};
 }

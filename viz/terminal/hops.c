@@ -102,8 +102,3 @@ TerminalHops terminal_hops_at(const Model *model, const RecordLists *records, ui
         terminal_hops_read(&hops, model, &record);
     return hops;
 }
-
-TerminalHops terminal_hops(const Model *model, const RecordLists *records)
-{
-    return terminal_hops_at(model, records, model->state.seq);
-}

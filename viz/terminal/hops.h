@@ -41,9 +41,7 @@ typedef struct TerminalHops {
     bool tool_is_running; /* also while it asks a question */
 } TerminalHops;
 
-/* At the moment of the model. It reads the records of one command. */
-TerminalHops terminal_hops(const Model *model, const RecordLists *records);
-/* The same at an earlier record. With `input_seq` - 1, it gives the line before. */
+/* At a record up to the moment of the model. It reads all records of that command; TerminalStatus has the last one. */
 TerminalHops terminal_hops_at(const Model *model, const RecordLists *records, uint64_t seq);
 
 /* Advances by one TERMINAL record. */

@@ -31,11 +31,19 @@ static void begin_line(TerminalModel *terminal, TerminalBlock block)
     reader->continues_block = reader->continues_line = true;
 }
 
+/* The progress bar of `rebalance` has a # for each slot. It is abridged instead of split. */
+static uint32_t line_size_max(const TerminalModel *terminal)
+{
+    bool is_bar = terminal->blocks.items[terminal->blocks.count - 1].kind == BLOCK_MOVES &&
+                  scan_starts(terminal_line(terminal, terminal->lines.count - 1), "#");
+    return is_bar ? SLOT_COUNT : TERMINAL_ROW_BYTES;
+}
+
 static void extend_line(TerminalModel *terminal, Slice bytes)
 {
     text_append_bytes(&terminal->bytes, bytes.chars, bytes.size);
     last_line(terminal)->size += bytes.size;
-    while (last_line(terminal)->size > TERMINAL_ROW_BYTES) {
+    while (last_line(terminal)->size > line_size_max(terminal)) {
         TerminalLine line = *last_line(terminal);
         const unsigned char *chars = (const unsigned char *)terminal->bytes.chars + line.first;
         uint32_t size = TERMINAL_ROW_BYTES;

@@ -1,6 +1,10 @@
 /* rows.c -- a row as styled spans, and the text that copying gives (terminal.h). */
+#include "sim/base/count.h"
 #include "sim/base/scan.h"
 #include "viz/terminal/nodes.h"
+
+#define BAR_SIZE_MAX 40U
+#define BAR_SHOWN    20
 
 static TerminalStyle style_of(BlockKind kind)
 {
@@ -72,6 +76,15 @@ static Slice add_log_date(Slice line, StyledText *text)
     return scan_from(line, end);
 }
 
+static void add_short_bar(Slice bar, StyledText *text)
+{
+    Text shown = {0};
+    text_append(&shown, "%.*s" ELLIPSIS " %s slots", BAR_SHOWN, bar.chars,
+                count_text(bar.size).chars);
+    terminal_text_substitute(text, TERMINAL_OUTPUT, slice_of(text_chars(&shown)), bar);
+    text_deinit(&shown);
+}
+
 static void add_line(const TerminalModel *terminal, const TerminalBlock *block, uint32_t index,
                      TerminalRow *row)
 {
@@ -88,7 +101,9 @@ static void add_line(const TerminalModel *terminal, const TerminalBlock *block, 
     }
     if (block->kind == BLOCK_LOG && !terminal->options.shows_full)
         line = add_log_date(line, &row->text);
-    add_with_ids(terminal, block->kind, line, &row->text);
+    if (block->kind == BLOCK_MOVES && line.size > BAR_SIZE_MAX && scan_is_all(line, "#"))
+        add_short_bar(line, &row->text);
+    else add_with_ids(terminal, block->kind, line, &row->text);
 }
 
 void terminal_row(const TerminalModel *terminal, uint32_t index, TerminalRow *row)
