@@ -316,9 +316,9 @@ end
 ---@return boolean ok
 ---@return integer open_slots
 function admin.check(state, quiet, repair)
+  if not quiet then operation.section(state, "check") end
   put(state, ">>> Performing Cluster Check (using node %s)\n", state.members[1].address)
   if not quiet then
-    operation.section(state, "check")
     for _, member in ipairs(state.members) do put(state, admin.member_text(member)) end
     operation.section(state, "plain")
   end

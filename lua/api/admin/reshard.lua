@@ -159,10 +159,10 @@ local function plan_lines(state, moves)
 end
 
 local function print_plan(state, slots, sources, target, moves)
+  operation.section(state, "plan", #moves // 3)
   put(state, "\nReady to move %d slots.\n  Source nodes:\n", slots)
   for _, source in ipairs(sources) do put(state, admin.member_text(state.members[source], 4)) end
   put(state, "  Destination node:\n" .. admin.member_text(state.members[target], 4) .. "  Resharding plan:\n")
-  operation.section(state, "plan", #moves // 3)
   put(state, plan_lines(state, moves))
   operation.section(state, "plain")
 end
@@ -289,6 +289,7 @@ function resharding.plan_rebalance(state, weights, options)
       put(state, "Moving %d slots from %s to %s\n", groups[i], state.members[moves[i + 1]].address, state.members[moves[i + 2]].address)
     end
   end
+  operation.section(state, "moves")
   announce(1)
   return moves, function(i)
     put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#")
