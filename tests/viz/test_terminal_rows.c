@@ -64,7 +64,7 @@ static void a_progress_bar_is_one_short_row(void)
     CU_ASSERT_PTR_NOT_NULL(strstr(term_rows(f), "\n####################… 2,730 slots\n"));
     CU_ASSERT_EQUAL(strspn(copied(f, (TerminalPosition){last, 0}, end), "#"), 2730);
     term_expect(term_explanation(f, last - 1),
-                "The plan moves 2,730 slots from [n3] to [n1]. Each # is a slot.");
+                "The plan moves 2,730 slots from [n3] to [n2]. Each # is a slot.");
     term_close(f);
 }
 

@@ -89,7 +89,8 @@ static void explain_error(LineSentence *sentence)
 /* "Moving slot 700 from A to B: ..", and "Moving 1365 slots from A to B" */
 static void explain_move(LineSentence *sentence)
 {
-    Slice line = sentence->line;
+    /* valkey-cli prints a # after each slot, which lands before the next line. */
+    Slice line = scan_from(sentence->line, scan_starts(sentence->line, "#"));
     int64_t count;
     if (!scan_starts(line, "Moving ") || !slice_is(word_at(line, 5), "to")) return;
     sentence->other = primary_at(sentence, word_at(line, 4));

@@ -1,5 +1,5 @@
-/* grammar.h -- what a line can continue with (docs/reference/terminal.md). It only proposes; the interpreter decides what is
- * valid. For viz/terminal only. */
+/* grammar.h -- what a line can continue with (docs/reference/terminal.md). It only proposes; the interpreter decides
+ * what is valid. For viz/terminal only. */
 #ifndef TERMINAL_GRAMMAR_H
 #define TERMINAL_GRAMMAR_H
 
