@@ -252,7 +252,8 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
         &play, CLUSTER
         "c.n1:kill() wait '6s' terminal 'redis-cli -p 7001 cluster nodes' mark() "
         "cli '-p 7001 cluster nodes | grep myself' cli '-p 7001 cluster nodes' cli '-p 7000 ping' "
-        "c.n1:restart() wait '8s' mark() cli '-p 7000 info replication'");
+        "c.n1:restart() wait '8s' mark() cli '-p 7000 info replication' "
+        "mark() cli '--cluster check 127.0.0.1:7001'");
     play.live.figure.revealed_since = play.marks.seqs[0];
     const Diagram *still = next(&play);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_RANGE) + still_count(still, OBJECT_LINK), 0);
@@ -269,6 +270,10 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
     }
     next(&play);
     CU_ASSERT(describes(&play, "n1 is a replica"));
+    play.live.figure.revealed_since = play.marks.seqs[0];
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 0);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 3);
+    CU_ASSERT_FALSE(describes(&play, "not revealed"));
     play_close(&play);
 }
 

@@ -72,8 +72,9 @@ static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
     return host;
 }
 
-static bool has_at(Slice line, uint32_t at, Slice text) {
-return at + text.size <= line.size && memcmp(line.chars + at, text.chars, text.size) == 0;
+static bool has_at(Slice line, uint32_t at, Slice text)
+{
+    return at + text.size <= line.size && memcmp(line.chars + at, text.chars, text.size) == 0;
 }
 
 /* A node lists only its own open slots. The tool asks each node, and prints no flags. */

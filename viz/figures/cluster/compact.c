@@ -27,7 +27,7 @@ static void draw_caption(Diagram *diagram, Rect row, const char *text)
 static void draw_command(const Compact *self)
 {
     const Cluster *cluster = self->cluster;
-    HostId hosts[COMPACT_HOPS];
+    HostId hosts[COMPACT_HOPS] = {0};
     Landing landings[COMPACT_HOPS] = {0};
     bool has_arrows = self->command.h >= COMMAND_LOW;
     for (uint32_t i = compact_hop_hosts(cluster, hosts); has_arrows && i-- > 0;) {
@@ -78,12 +78,14 @@ static uint32_t choose_nodes(const FigureInput *input, uint32_t places, HostId *
         if (figure_has_actor(input, (HostId)i) && !figure_is_client(input, (HostId)i))
             hosts[count++] = (HostId)i;
     }
-    *others = count > places ? count - places + 1 : 0;
-    count -= *others;
-    HostId pointed = input->terminal->pointed;
-    if (*others > 0 && count > 0 && pointed != HOST_NONE && pointed > hosts[count - 1])
-        hosts[count - 1] = pointed;
-    return count;
+    *others = 0;
+    if (count <= places || places == 0) return count;
+    uint32_t kept = places - 1;
+    *others = count - kept;
+    for (uint32_t i = kept; kept > 0 && i < count; i++) {
+        if (hosts[i] == input->terminal->pointed) hosts[kept - 1] = hosts[i];
+    }
+    return kept;
 }
 
 static void draw_headline(const Cluster *cluster, Rect row)
@@ -104,7 +106,7 @@ static void draw_rows(const Cluster *cluster)
 {
     Diagram *diagram = cluster->diagram;
     Rect room = cluster->area;
-    HostId hosts[HOSTS_MAX];
+    HostId hosts[HOSTS_MAX] = {0};
     float width = ROW_CELL;
     if (room.h >= COMMAND_PILLS + ROW_PITCH)
         draw_headline(cluster, rect_take_top(&room, COMMAND_PILLS));
@@ -156,7 +158,7 @@ static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hos
 static void draw_bands(const Cluster *cluster)
 {
     Rect room = cluster->area, top = room;
-    HostId hosts[COMPACT_HOPS];
+    HostId hosts[COMPACT_HOPS] = {0};
     uint32_t count = compact_hop_hosts(cluster, hosts);
     bool has_arrows = room.h >= BANDS_HEIGHT + COMMAND_LOW + ROW_NODE;
     if (count > 0)

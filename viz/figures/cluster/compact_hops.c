@@ -320,9 +320,10 @@ void compact_draw_hop_pills(const Cluster *cluster, Rect row)
 {
     Diagram *diagram = cluster->diagram;
     Plan plan = read_messages(cluster, row, PILL_SMALL);
-    HostId hosts[COMPACT_HOPS];
+    HostId hosts[COMPACT_HOPS] = {0};
     float nodes[COMPACT_HOPS] = {0}, total = 0, y = row_y(&plan, 0) - 2;
     uint32_t hops = compact_hop_hosts(cluster, hosts);
+    SIM_ASSERT(hops <= COMPACT_HOPS);
     for (uint32_t i = 0; i < hops; i++) {
         nodes[i] =
             diagram_node_width(diagram, figure_node_look(cluster->model, hosts[i]), PILL_SMALL) +

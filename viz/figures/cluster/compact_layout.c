@@ -59,7 +59,7 @@ static void append_node(Cluster *cluster, NodeBox node, uint32_t side, bool star
     cluster->nodes[cluster->node_count++] = node;
 }
 
-/* A low area has room for arrows or for replicas. A command with a key gets it if no replica matters. */
+/* A low area has room for arrows or for replicas. A command with a key keeps its arrows if no replica matters. */
 static bool omits_replicas(const Cluster *cluster)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
@@ -84,7 +84,8 @@ static void regroup(Compact *self)
 {
     Cluster *cluster = self->cluster;
     const Cluster old = *cluster;
-    bool is_loose[CLUSTER_NODES_MAX], has_pairs = (float)old.column_count * CELL_EASY > old.area.w;
+    bool is_loose[CLUSTER_NODES_MAX] = {0},
+         has_pairs = (float)old.column_count * CELL_EASY > old.area.w;
     bool has_one_row = omits_replicas(cluster);
     self->is_unformed = true;
     for (uint32_t i = 0; i < old.node_count; i++) {

@@ -79,7 +79,7 @@ static Note revealed_note(const RevealedNode *node, NodeLook look)
     if (look.is_down) return (Note){TONE_HARM, {"down"}, {""}};
     if (node->has_open_slot) return open_slot_note(node->open_slot);
     if (node->flags & FLAG_REPLICA) {
-        if (node->flags & FLAG_NOFAILOVER) return (Note){TONE_NOTICE, {"nofailover"}, {""}};
+        if (node->flags & FLAG_NOFAILOVER) return (Note){TONE_NOTICE, {"nofailover"}, {"manual"}};
         if (node->link == REVEALED_DOWN) return (Note){TONE_HARM, {"link down"}, {"no link"}};
         if (node->link == REVEALED_UP) return (Note){TONE_PLAIN, {"link up"}, {""}};
         return (Note){TONE_PLAIN, {"link unknown"}, {"link?"}};
@@ -144,8 +144,9 @@ static void draw_note(Diagram *diagram, HostId host, const Note *note, Point at,
                        .color = inks[note->tone], .on = plates[note->tone]};
     bool is_brief =
         note->brief.chars[0] && diagram_text_width(diagram, style, note->text.chars) > width;
-    style.width = width;
-    figure_draw_plate(diagram, host, at, style, is_brief ? note->brief.chars : note->text.chars);
+    const char *text = is_brief ? note->brief.chars : note->text.chars;
+    if (diagram_text_width(diagram, style, text) <= width)
+        figure_draw_plate(diagram, host, at, style, text);
 }
 
 /* --- keys --- */

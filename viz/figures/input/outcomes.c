@@ -74,17 +74,23 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
 /* Requests that wait matter more than redirects, and take their place. */
 static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
 {
-const TraceState *state = &input->model->state;
-Outcomes got = outcomes_since(input, (Moment){0});
-uint64_t waiting = 0;
-char lost[48] = "";
-for (uint32_t i = 0; i < state->hosts.count; i++) waiting += state->hosts.items[i].observed.waiting;
-if (model_has_observations(input->model)) snprintf(lost, sizeof(lost), ", %s lost", count_text(got.lost).chars);
-bool is_harm = waiting + got.errors + got.lost > 0;
-TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w, .color = is_harm ? diagram->colors.danger_text : diagram->colors.text2};
-diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s %s, %s error%s%s",
-count_text(waiting > 0 ? waiting : got.redirects).chars, waiting > 0 ? "waiting" : got.redirects == 1 ? "redirect" : "redirects",
-count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
+    const TraceState *state = &input->model->state;
+    Outcomes got = outcomes_since(input, (Moment){0});
+    uint64_t waiting = 0;
+    char lost[48] = "";
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        waiting += state->hosts.items[i].observed.waiting;
+    if (model_has_observations(input->model))
+        snprintf(lost, sizeof(lost), ", %s lost", count_text(got.lost).chars);
+    bool is_harm = waiting + got.errors + got.lost > 0;
+    TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w,
+                       .color = is_harm ? diagram->colors.danger_text : diagram->colors.text2};
+    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s %s, %s error%s%s",
+                  count_text(waiting > 0 ? waiting : got.redirects).chars,
+                  waiting > 0          ? "waiting"
+                  : got.redirects == 1 ? "redirect"
+                                       : "redirects",
+                  count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
 }
 
 void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)

@@ -63,17 +63,19 @@ static void draw_ranges(Diagram *diagram, const LaneLayout *layout)
 /* The number stays in the half of the lane that has the arrow. */
 static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange range, uint16_t slot)
 {
-if (lane_of(layout, range.from) == lane_of(layout, range.to)) return;
-Rect from = range_rect(lane_strip(layout, range.from), slot, slot);
-Rect to = range_rect(lane_strip(layout, range.to), slot, slot);
-moves_draw_arrow(diagram, from, to, (ArrowStyle){.background = diagram->background});
-if (layout->input->model->operation.atomic.is_there) return;
-bool is_left = slot % (SLOT_COUNT / 2) > SLOT_COUNT / 4;
-TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT, .color = diagram->colors.ink, .on = diagram->colors.text};
-Point at = {rect_center(from).x + (is_left ? -13.0F : 13.0F), fminf(from.y, to.y) + from.h + 13};
-char text[24];
-snprintf(text, sizeof(text), "slot %u", slot);
-figure_draw_plate(diagram, HOST_NONE, at, style, text);
+    if (lane_of(layout, range.from) == lane_of(layout, range.to)) return;
+    Rect from = range_rect(lane_strip(layout, range.from), slot, slot);
+    Rect to = range_rect(lane_strip(layout, range.to), slot, slot);
+    moves_draw_arrow(diagram, from, to, (ArrowStyle){.background = diagram->background});
+    if (layout->input->model->operation.atomic.is_there) return;
+    bool is_left = slot % (SLOT_COUNT / 2) > SLOT_COUNT / 4;
+    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
+                       .color = diagram->colors.ink, .on = diagram->colors.text};
+    Point at = {rect_center(from).x + (is_left ? -13.0F : 13.0F),
+                fminf(from.y, to.y) + from.h + 13};
+    char text[24];
+    snprintf(text, sizeof(text), "slot %u", slot);
+    figure_draw_plate(diagram, HOST_NONE, at, style, text);
 }
 
 /* Outlines where slots will arrive, and an arrow for the next one. Returns that slot; SLOT_COUNT: none is left. */
@@ -123,12 +125,11 @@ static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane
 static void draw_progress(Diagram *diagram, const LaneLayout *layout)
 {
     const OperationModel *operation = &layout->input->model->operation;
-    
+
     diagram_label(diagram, (Point){rect_right(layout->bar), layout->caption_y},
                   (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_RIGHT},
                   "%s of %s slots moved", count_text(operation->moved).chars,
                   count_text(operation->planned).chars);
-    
 }
 
 void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
@@ -142,6 +143,7 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
         shard_pin(&diagram->palette, slots_shard(model, model->migration.target));
         shard_pin(&diagram->palette, slots_shard(model, model->migration.source));
     }
+    rect_take_top(&room, is_high ? 6 : 0);
     if (outcomes_exist(input)) {
         outcomes_draw(diagram, input, rect_take_top(&room, is_high ? 56 : 30));
         rect_take_top(&room, is_high ? 20 : 6);
