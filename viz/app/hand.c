@@ -6,6 +6,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"
+#include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
 #include "viz/app/terminal.h"
 
@@ -153,6 +154,7 @@ void hand_undo(App *app)
         return;
     }
     uint32_t kept = count - 1;
+    if (kept > 0 && action_commands_is_printed(&app->source.by_hand.items[kept])) kept--;
     const HandCommand *last = &app->source.by_hand.items[kept];
     SimTime time = last->time;
     tell_lua(app, last, &line);

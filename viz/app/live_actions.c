@@ -5,6 +5,8 @@
 #include "viz/app/app.h"
 
 #include "sim/base/quote.h"
+#include "sim/trace/address.h"
+#include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
 #include "viz/draw/letters.h"
 #include "viz/scene/markup.h"
@@ -202,28 +204,44 @@ static HostId find_entry(App *app)
     return HOST_NONE;
 }
 
-static void add_node(App *app, Text *line)
+/* Nodes on one IP address differ by port, so a new one gets the next port. */
+static void append_shared_address(const TraceState *state, HostId entry, Text *line)
+{
+    const AddrState *address = &state->addrs.items[state->hosts.items[entry].addr];
+    uint32_t count = 0;
+    uint32_t highest = 0;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        const AddrState *other = &state->addrs.items[state->hosts.items[host].addr];
+        if (!addr_same_ip(address, other)) continue;
+        count++;
+        if (other->port > highest) highest = other->port;
+    }
+    if (count > 1)
+        text_append(line, ", ip = \"%s\", port = %u", addr_ip(address).chars, highest + 1);
+}
+
+static void add_node(App *app, HostId entry, Text *line)
 {
     uint32_t count = app->model.hosts.count;
     if (app->model.islands.count > 1) { /* it would be on all sides */
         report(app, "Heal the network before you add a node.");
         return;
     }
-    HostId entry = find_entry(app);
     if (entry == HOST_NONE) return;
     script_cluster_lua(app->source.script, entry, line);
     text_append(line, ":add_node(node { node_timeout = \"%ums\", profile = ",
                 app->model.state.hosts.items[entry].node_timeout_ms);
     append_node(app, entry, line);
-    text_append(line, ":version() }, { background = true })");
+    text_append(line, ":version()");
+    append_shared_address(&app->model.state, entry, line);
+    text_append(line, " }, { background = true })");
     if (run_line(app, line) && app->model.hosts.count > count)
         report(app, "You added *%s*. Rebalance, or select it to make it a replica.",
                name_of(app, count));
 }
 
-static void rebalance(App *app, Text *line)
+static void rebalance(App *app, HostId entry, Text *line)
 {
-    HostId entry = find_entry(app);
     if (entry == HOST_NONE) return;
     script_cluster_lua(app->source.script, entry, line);
     text_append(line, ":rebalance { use_empty = true, background = true }");
@@ -248,6 +266,10 @@ void live_act(App *app, LiveCommand command)
     if (has_host && command.host >= app->model.hosts.count) return;
     if (has_host && app->model.state.hosts.items[command.host].status != PROCESS_NEVER)
         app->live.screen.figure.subject = command.host;
+    uint32_t earlier = app->source.by_hand.count;
+    bool was_down = has_host && is_down(app, command.host);
+    if (command.action == LIVE_ADD_NODE || command.action == LIVE_REBALANCE)
+        command.host = find_entry(app);
     switch ((int)command.action) {
     case LIVE_CRASH: crash(app, command); break;
     case LIVE_RESTART: restart(app, command); break;
@@ -267,11 +289,12 @@ void live_act(App *app, LiveCommand command)
     case LIVE_FAIL_OVER: fail_over(app, command, &line); break;
     case LIVE_REPLICATE: replicate(app, command, &line); break;
     case LIVE_HEAL: heal(app); break;
-    case LIVE_ADD_NODE: add_node(app, &line); break;
-    case LIVE_REBALANCE: rebalance(app, &line); break;
+    case LIVE_ADD_NODE: add_node(app, command.host, &line); break;
+    case LIVE_REBALANCE: rebalance(app, command.host, &line); break;
     case LIVE_REPAIR: repair(app, command.argument); break;
     default: break;
     }
+    if (app->source.by_hand.count > earlier) action_commands_print(app, command, was_down);
     text_deinit(&line);
     app->live.screen.is_stopped = false;
     model_look_at(&app->model, app->live.screen.figure.subject);

@@ -1,0 +1,119 @@
+/* action_commands.c -- see action_commands.h. */
+#include "viz/app/action_commands.h"
+
+#include "sim/base/quote.h"
+#include "sim/trace/address.h"
+#include "viz/app/actions.h"
+#include "viz/app/app.h"
+
+#include <string.h>
+
+#define ACTION_OPTION ", { action = true })"
+
+static const AddrState *address_of(const Model *model, uint32_t host)
+{
+    return &model->state.addrs.items[model->state.hosts.items[host].addr];
+}
+
+static void append_signal(const Model *model, uint32_t host, const char *signal, Text *out)
+{
+    text_append(out, "pkill -%s -f %s\n", signal, addr_text(address_of(model, host)).chars);
+}
+
+static void append_start(const Model *model, uint32_t host, Text *out)
+{
+    text_append(out, "redis-server %s/redis.conf\n", model->state.hosts.items[host].name);
+}
+
+static void append_cli(const Model *model, uint32_t host, Text *out)
+{
+    const AddrState *address = address_of(model, host);
+    text_append(out, "redis-cli -h %s -p %u ", addr_ip(address).chars, address->port);
+}
+
+static void append_administration(const App *app, LiveCommand command, Text *out)
+{
+    const Model *model = &app->model;
+    Sim *sim = script_sim(app->source.script);
+    if (command.action == LIVE_FAIL_OVER) {
+        append_cli(model, command.argument, out);
+        text_append(out, "CLUSTER FAILOVER");
+    } else if (command.action == LIVE_REPLICATE) {
+        append_cli(model, command.host, out);
+        text_append(out, "CLUSTER REPLICATE %s",
+                    sim_node_id(sim, sim_host_node(sim, (HostId)command.argument)));
+    } else if (command.action == LIVE_ADD_NODE) {
+        uint32_t added = model->hosts.count - 1;
+        append_start(model, added, out);
+        text_append(out, "redis-cli --cluster add-node %s %s",
+                    addr_text(address_of(model, added)).chars,
+                    addr_text(address_of(model, command.host)).chars);
+    } else if (command.action == LIVE_REBALANCE) {
+        text_append(out, "redis-cli --cluster rebalance %s --cluster-use-empty-masters",
+                    addr_text(address_of(model, command.host)).chars);
+    } else if (command.action == LIVE_REPAIR) {
+        text_append(out, "%s",
+                    text_chars(&app->live.screen.tested.repairs.items[command.argument].commands));
+    }
+}
+
+/* A fault of the network or of a machine is no command of an operator, so it is printed as a comment. */
+static void append_commands(const App *app, LiveCommand command, bool was_down, Text *out)
+{
+    const Model *model = &app->model;
+    HostId host = command.host;
+    const char *name = live_needs_host(command.action) ? model->state.hosts.items[host].name : "";
+    switch ((int)command.action) {
+    case LIVE_CRASH: append_signal(model, host, "9", out); break;
+    case LIVE_RESTART:
+        if (!was_down) append_signal(model, host, "9", out);
+        append_start(model, host, out);
+        break;
+    case LIVE_FREEZE:
+        append_signal(model, host,
+                      user_action_is_in_force(USER_FREEZE, model, host) ? "STOP" : "CONT", out);
+        break;
+    case LIVE_SLOW:
+        text_append(out, "# %s runs %s", name,
+                    user_action_is_in_force(USER_SLOW, model, host) ? "slowly"
+                                                                    : "at its normal speed");
+        break;
+    case LIVE_FILL_DISK:
+        text_append(out, "# the disk of %s %s", name,
+                    user_action_is_in_force(USER_FILL_DISK, model, host) ? "is full" : "has space");
+        break;
+    case LIVE_ISOLATE:
+        text_append(out, "# the network drops all packets between %s and the other hosts", name);
+        break;
+    case LIVE_JOIN_SIDE:
+        text_append(out, "# %s is on the side of %s in the partition", name,
+                    model->state.hosts.items[command.argument].name);
+        break;
+    case LIVE_HEAL: text_append(out, "# the network delivers all packets again"); break;
+    default: append_administration(app, command, out); break;
+    }
+}
+
+void action_commands_print(App *app, LiveCommand command, bool was_down)
+{
+    Text lines = {0};
+    Text call = {0};
+    Error err = {{0}};
+    append_commands(app, command, was_down, &lines);
+    text_append(&call, "terminal(");
+    quote_lua(&call, (Slice){lines.chars, lines.size});
+    text_append(&call, ACTION_OPTION);
+    if (lines.size > 0 && !source_do(&app->source, text_chars(&call), &err))
+        app_message(app, "%s.", err.text);
+    play_jump(app, source_end(&app->source));
+    text_deinit(&lines);
+    text_deinit(&call);
+}
+
+bool action_commands_is_printed(const HandCommand *entry)
+{
+    size_t size = strlen(entry->text);
+    size_t suffix = strlen(ACTION_OPTION);
+    return entry->is_line && size > suffix &&
+           strcmp(entry->text + size - suffix, ACTION_OPTION) == 0;
+}
