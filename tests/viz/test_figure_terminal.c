@@ -1,4 +1,5 @@
 /* test_figure_terminal.c -- the figure beside the terminal, after real commands. */
+#include "sim/analysis/metrics/impact.h"
 #include "tests/support/script_run.h"
 #include "tests/viz/figure_bench.h"
 #include "tests/viz/legible.h"
@@ -245,6 +246,24 @@ static void lanes_replace_the_cluster_while_slots_move(void)
     play_close(&play);
 }
 
+static void the_errors_of_clients_are_those_of_the_whole_run(void)
+{
+    Play play;
+    play_open(&play,
+              CLUSTER "c:client { rate = 10 } wait '1s' c:replicas_of(c.n1)[1]:kill() c.n1:kill() "
+                      "wait '11s' mark() wait '90s' mark()");
+    while (play.marks.count > 0) {
+        const Diagram *still = next(&play);
+        ClientImpact impact = impact_of(play.index.measure, play.model.time);
+        char text[64];
+        snprintf(text, sizeof(text), ", %s errors",
+                 count_text(impact.failed - impact.pending).chars);
+        CU_ASSERT(impact.failed > impact.pending);
+        CU_ASSERT(still_has_text(still, text));
+    }
+    play_close(&play);
+}
+
 static void a_concealed_cluster_shows_only_what_was_printed(void)
 {
     Play play;
@@ -286,5 +305,6 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, a_node_shows_how_far_it_has_joined);
     CU_ADD_TEST(suite, any_cluster_shows_the_addressed_and_the_pointed_node);
     CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
+    CU_ADD_TEST(suite, the_errors_of_clients_are_those_of_the_whole_run);
     CU_ADD_TEST(suite, a_concealed_cluster_shows_only_what_was_printed);
 }

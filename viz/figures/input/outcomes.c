@@ -1,30 +1,45 @@
 /* outcomes.c -- see outcomes.h. */
 #include "viz/figures/input/outcomes.h"
 
-#include "sim/analysis/metrics/metrics.h"
+#include "viz/scene/measured.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
 
+#define CACHED_TICKS  100U
 #define MARKS         12U
 #define MARK_SPAN     ((SimSpan)250 * SIM_MS)
 #define MARK_RADIUS   10.0F
 #define RECENT_EVENTS 256U
 #define CLIENT_WIDTH  110.0F /* at most */
 
+/* A frame has no time to sum up a whole run, so all but its last ticks come from the cache. */
+static uint64_t count_errors(const RunIndex *index, SimTime from, SimTime now)
+{
+    SimSpan tick = metrics_tick(index->measure);
+    SimTime end = now - now % tick, cut = now - now % (CACHED_TICKS * tick);
+    const MetricsRows *old =
+        from == 0 ? measured_series(&(UiState){.index = index}, 0, cut, cut) : NULL;
+    uint64_t errors = 0;
+    if (old && old->count > 0) {
+        errors = old->items[0].failed - old->items[0].pending;
+        from = cut;
+    }
+    if (end <= from) return errors;
+    MetricsRow rest = metrics_row(index->measure, METRIC_ALL, 0, from, end);
+    return errors + rest.failed - rest.pending;
+}
+
 Outcomes outcomes_since(const FigureInput *input, Moment since)
 {
     const RunIndex *index = input->index;
     const Model *model = input->model;
-    SimSpan tick = metrics_tick(index->measure);
-    SimTime end = model->time / tick * tick;
-    MetricsRow got = {0};
-    if (end > since.time) got = metrics_row(index->measure, METRIC_ALL, 0, since.time, end);
+    Stretch window = {since.time, model->time + 1};
     return (Outcomes){.redirects = array_until(&index->redirects, model->state.seq) -
                                    array_until(&index->redirects, since.seq),
-                      .errors = got.failed - got.pending,
-                      .lost = got.discarded};
+                      .errors = count_errors(index, since.time, model->time),
+                      .lost = discards_within(&index->facts->discards, HOST_NONE, window)};
 }
 
 /* Counts the clients with the latest operations of workloads. */
