@@ -184,6 +184,7 @@ compare: unit-packages $(REAL_SERVER)
 	  $(sort $(wildcard tests/real/replies/*.grammar))
 	$(REAL_ENV) $(OUT)/operators --profile $(REAL_PROFILE) --program $(OUT)/slotscope $(sort $(wildcard tests/real/operators/cases/*.txt))
 	$(REAL_ENV) PROFILE=$(REAL_PROFILE) tests/real/gateway/verbs.sh $(OUT)
+	tests/real/terminal/compare_terminal.py $(OUT) --profile $(REAL_PROFILE) --server $(or $(strip $(REAL_SERVER)),tests/real/bin/redis-server)
 
 # redis-cli --cluster on real servers, beside what is recorded of it; `make test` has ours beside that.
 OPERATOR_SRC := $(call find,tests/real/operators/real) tests/real/operators/cases.c tests/real/replies/real.c tests/real/replies/wire.c
