@@ -214,7 +214,7 @@ local function primary_for(state, wanted)
   return admin.member_with(state, wanted:lower()) or operation.abort(state, "[ERR] No such master ID %s", wanted)
 end
 
----Updates the scenario's list of the nodes of a cluster.
+---Updates the scenario's list of the nodes of a cluster. A removed node keeps its name, such as c.n2.
 ---@param cluster Cluster
 ---@param node Node
 ---@param is_member boolean
@@ -222,7 +222,7 @@ function membership.set_listed(cluster, node, is_member)
   local own = registry.members[cluster]
   if is_member == (tables.index_of(own.nodes, node) ~= nil) then return end
   if is_member then own.nodes[#own.nodes + 1] = node else tables.remove(own.nodes, node) end
-  own.names[node.name] = is_member and node or nil
+  own.names[node.name] = node
   clusters.set_member(cluster, node, is_member)
 end
 
@@ -322,6 +322,7 @@ function cluster_methods.del_node(self, node, options)
     admin.load(state, nodes, node)
     membership.delete(state, id)
     membership.set_listed(self, node, false)
+    registry.members[self].names[node.name] = nil
     return node
   end)
 end

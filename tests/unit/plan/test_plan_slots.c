@@ -104,9 +104,22 @@ static void rebalance_moves_what_redis_cli_moves(void)
     }
 }
 
+/* With these weights, each share of 4096 is rounded down to 4095. */
+static void rebalance_ends_when_rounding_leaves_no_target(void)
+{
+    static const RebalanceNode nodes[] = {{0, 41}, {1, 41}, {2, 41}, {3, 41}};
+    uint32_t owner[SLOT_COUNT];
+    SlotMoves moves = {0};
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) owner[slot] = slot % 4;
+
+    CU_ASSERT_TRUE(plan_rebalance(owner, nodes, 4, 0.001f, &moves).is_needed);
+    CU_ASSERT_EQUAL(moves.count, 0);
+}
+
 void test_plan_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("plans: slots that move", NULL, NULL);
     CU_ADD_TEST(suite, reshard_takes_the_slots_that_redis_cli_takes);
     CU_ADD_TEST(suite, rebalance_moves_what_redis_cli_moves);
+    CU_ADD_TEST(suite, rebalance_ends_when_rounding_leaves_no_target);
 }

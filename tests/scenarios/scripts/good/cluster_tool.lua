@@ -33,7 +33,8 @@ expect(left > 0 and left < 200 and tool("check"):find "slots are open: 1%.", "th
 expect(table.concat(sections, ","):find "check,plain,.*plan\t3,.*moves", "the output has sections")
 expect(begun[1] == "reshard" and plans == 1 and moved == 1 and ended == 1, "the plan, the first move and the end are recorded")
 local output, status = tool "fix"
-expect(status == 0 and output:find(": " .. ("%."):rep(left) .. "\n") and c.n2:call "DBSIZE" == 200, "fix moves the remaining keys")
+expect(status == 0 and output:find(": " .. ("%."):rep(200 - left) .. "\n") and c.n1:call "DBSIZE" == 200,
+  "fix returns the moved keys to the node that has the most")
 wait "2s"
 
 c.n3:freeze()
@@ -48,6 +49,7 @@ expect(c.n4 == added, "the cluster object has the added node")
 wait "3s"
 tool("del-node", added:id())
 expect(#c == 3 and table.concat(begun, " ") == "reshard fix add_node del_node", "and loses the removed one")
+expect(c.n4 == added, "a typed line does not invalidate a name that the scenario uses")
 
 for _, row in ipairs {
   { "check", "--cluster-search-multiple-owners", "not simulated" },
