@@ -74,7 +74,7 @@ end
 
 ---@param process table
 ---@param words string[] the subcommand, its operands and the options --cluster-*
----@param options { program: string, user: string?, password: string? }
+---@param options { program: string, user: string?, password: string?, verbose: boolean? }
 ---@return integer status
 function tool.run(process, words, options)
   local subcommand, console = SUBCOMMANDS[words[1]] or {}, consoles.new(process, options.program, words[1])
@@ -82,6 +82,7 @@ function tool.run(process, words, options)
   local succeeded = operation.run(subcommand.records or "--cluster", settings, function(state)
     process.on_interrupt(function() operation.kill(state) end)
     local arguments = read_arguments(console, words)
+    if options.verbose then process.note "--verbose is not simulated; the output is the usual one." end
     state.is_valkey, state.timeout_ms = console.is_valkey, arguments.timeout_ms
     if subcommand.loads then consoles.load(state, arguments.operands[1], arguments.operands[2]) end
     return subcommand.run(state, arguments)

@@ -45,7 +45,7 @@ end
 ---@return table? arguments `operands`, `weights`, `not_simulated`, and the fields in OPTIONS
 ---@return string? error
 function tool_options.parse(words, is_valkey)
-  local arguments, i = { operands = {} }, 2
+  local arguments, i = { operands = {} }, 2 ---@type table<string, any>, integer
   while words[i] do
     local name = words[i]:match "^%-%-cluster%-(.*)"
     local option = OPTIONS[is_valkey and VALKEY_ALIASES[name] or name]

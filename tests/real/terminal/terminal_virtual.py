@@ -7,8 +7,9 @@ from pathlib import Path
 
 from terminal_case import DIRECTIVES, PORTS, SHELL_PROMPT, Exchange, name_ids
 
+CONF = json.dumps("\n".join(DIRECTIVES))
 PRELUDE = f"""
-local nodes = cluster {{ primaries = {len(PORTS)}, ip = "127.0.0.1", port = {PORTS[0]}, conf = {json.dumps(chr(10).join(DIRECTIVES))} }}.nodes
+local nodes = cluster {{ primaries = {len(PORTS)}, ip = "127.0.0.1", port = {PORTS[0]}, conf = {CONF} }}.nodes
 local ids = {{}}
 wait "3s"
 for _, each in ipairs(nodes) do
