@@ -170,6 +170,16 @@ static uint32_t line_now(const App *app)
     return line > 0 ? (uint32_t)line : 0;
 }
 
+/* The node of the terminal's pointed row is marked like one under the mouse, but has no tooltip. */
+static void draw_dashboard(App *app)
+{
+    UiState shown = app->ui;
+    if (shown.hovered == HOST_NONE && tabs_is_shown(app, DOCK_CONSOLE))
+        shown.hovered = app_terminal_pointed_host(app);
+    shown.mouse_gone |= shown.hovered != app->ui.hovered;
+    scene_frame(&app->list, &app->model, &shown, &app->plan, &app->lanes, &app->metrics);
+}
+
 void app_frame(App *app, const TextMetrics *metrics)
 {
     UiState *ui = &app->ui;
@@ -209,5 +219,5 @@ void app_frame(App *app, const TextMetrics *metrics)
     ui->steps_total = goes_on ? app->source_steps : app->index.steps.count;
     draw_clear(&app->list);
     stage_plan_transition(&app->plan, &app->model, ui, app_layout(app).stage, metrics);
-    scene_frame(&app->list, &app->model, ui, &app->plan, &app->lanes, metrics);
+    draw_dashboard(app);
 }

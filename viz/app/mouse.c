@@ -102,10 +102,8 @@ static void dock_click(App *app, const Input *input, const Layout *layout)
     DockTab shown = scene_dock_tab(&app->model, ui);
     int tab = scene_dock_tab_at(ui, layout, &app->metrics, input->at);
     if (tab >= 0 && tab != (int)shown) ui->dock_first = 0;
-    if (tab < 0) tabs_click(app, input->at);
-    if (tab < 0 && shown == DOCK_REQUESTS && tabs_is_shown(app, DOCK_CONSOLE))
-        return; /* its button */
     ui->dock = tab >= 0 ? (DockTab)tab : shown;
+    if (tab < 0) tabs_click(app, input->at);
     ui->dock_follows = false;
     if (tab == DOCK_CONSOLE) app_terminal_open_tab(app, false);
 }

@@ -81,9 +81,10 @@ void app_terminal_close(App *app)
 void app_terminal_open_tab(App *app, bool is_enlarged)
 {
     UiState *ui = &app->ui;
-    if (app_terminal_is_read_only(app) &&
-        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0 &&
-        scene_dock_tab(&app->model, ui) != DOCK_REQUESTS) {
+    bool stays_empty =
+        app_terminal_is_read_only(app) &&
+        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0;
+    if (stays_empty && ui->dock != DOCK_REQUESTS) {
         keys_show_tab(app, DOCK_REQUESTS, is_enlarged);
         return;
     }
@@ -131,8 +132,7 @@ bool app_terminal_is_past(const App *app)
 
 bool app_terminal_has_focus(const App *app)
 {
-    return app->terminal->has_focus && is_shown(app) && !app_terminal_is_read_only(app) &&
-           !app->ui.question_open;
+    return app->terminal->has_focus && is_shown(app) && !app_terminal_is_read_only(app);
 }
 
 void app_terminal_focus(App *app, bool has_focus)

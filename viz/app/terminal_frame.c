@@ -13,7 +13,10 @@ static const char *obstacle(App *app, TerminalStatus status)
     if (app_terminal_is_read_only(app))
         return "This is a recorded run. To type commands, open the scenario instead.";
     if (app_terminal_pending(app)[0]) return "Simulating up to this moment.";
-    if (app->ui.question_open) return "Answer the question before you type commands.";
+    if (app->ui.question_open)
+        return app_terminal_has_focus(app)
+                   ? "Press Esc, and answer the question before you type commands."
+                   : "Answer the question before you type commands.";
     if (!app_terminal_has_focus(app))
         return app->lesson.is_shown ? "Click here or press T to type."
                                     : "Click here or press Enter to type.";
@@ -36,7 +39,9 @@ static void add_hint(App *app, TerminalStatus status, StyledText *text)
     HostId host = app_terminal_target(app);
     if (status.is_running) {
         add_prose(text, "Lines that you enter now wait for this command.");
-    } else if (app->terminal->line.size > 0 || status.context == TERMINAL_IN_QUESTION) {
+    } else if (status.context == TERMINAL_IN_QUESTION) {
+        add_prose(text, "redis-cli waits for your answer. A click on a node inserts its ID.");
+    } else if (app->terminal->line.size > 0) {
         add_prose(text, "Tab completes. Click a node to insert its ID or address.");
     } else if (host != HOST_NONE && status.context == TERMINAL_IN_SHELL) {
         add_prose(text, "A command without redis-cli goes to ");
@@ -67,7 +72,8 @@ static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *e
             scene->highlighted = status.current_row;
         return;
     }
-    scene->footer_is_hint = true;
+    if (scene->is_export) return;
+    scene->footer_is_hint = !reason || !scene->has_focus;
     terminal_text_clear(&explanation->text);
     if (reason) add_prose(&explanation->text, reason);
     else add_hint(app, status, &explanation->text);
@@ -100,6 +106,7 @@ static void draw(App *app, DrawList *list, Rect rect, Transform to_window,
                            .has_focus = app_terminal_has_focus(app),
                            .is_running = status.is_running || is_pending,
                            .shows_full = self->options.shows_full,
+                           .is_export = app->ui.is_export || app->lesson.screen.is_export,
                            .has_requests = !app->lesson.is_shown,
                            .has_close = !app->lesson.is_shown && !app_layout(app).full};
     if (app_terminal_is_read_only(app)) scene.prompt = NULL;

@@ -54,6 +54,7 @@ static void drag(App *app, Point at)
     const TerminalLine *line = terminal_panel_line_near(panel, at);
     if (!line) return;
     panel->head = gap_near(app, at);
+    app_terminal_point(app, TERMINAL_NO_ROW);
     if (at.y < line->box.y) panel->scroll--;
     if (at.y >= rect_bottom(line->box)) panel->scroll++;
     app->dirty = true;

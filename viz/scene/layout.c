@@ -91,7 +91,7 @@ static Layout layout_full(const UiState *ui, uint32_t lane_count)
 #define SMALL_MAP_PART    0.38f
 #define SMALL_MARGIN      24 /* device px */
 #define SMALL_STAGE_WIDTH 590
-#define SMALL_TERMINAL    0.56F /* of the width */
+#define SMALL_TERMINAL    0.56F /* of the width; in an upright window, of the height */
 
 /* On a low screen a question with many words takes its room from the timeline first, as far as one
  * lane: time stands then, and the nodes must stay large. */
@@ -107,9 +107,15 @@ static void add_terminal(Layout *layout, const UiState *ui)
 {
     float margin = layout->card.x;
     layout->card.w = ui->width - 2 * margin;
-    layout->stage.w = ui->width - margin;
-    layout->dock =
-        rect_inset(rect_take_right(&layout->stage, floorf(ui->width * SMALL_TERMINAL)), 0, 5);
+    if (ui->height > ui->width) {
+        layout->stage.w = ui->width;
+        layout->dock = rect_inset(
+            rect_take_bottom(&layout->stage, floorf(layout->stage.h * SMALL_TERMINAL)), margin, 5);
+    } else {
+        layout->stage.w = ui->width - margin;
+        layout->dock =
+            rect_inset(rect_take_right(&layout->stage, floorf(ui->width * SMALL_TERMINAL)), 0, 5);
+    }
     layout->slots = (Rect){2 * ui->width, 2 * ui->height, 0, 0};
     layout->map = (Point){layout->slots.x, layout->slots.y};
 }

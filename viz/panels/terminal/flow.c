@@ -6,6 +6,7 @@
 #include "viz/ui/type.h"
 
 #include <math.h>
+#include <string.h>
 
 #define BADGE_TEXT_SIZE TEXT_SIZE_DENSE
 #define BADGE_GAP       1.0F
@@ -103,12 +104,25 @@ float flow_width(const Flow *flow, uint32_t from, uint32_t to)
     return width;
 }
 
+/* The font would join `->` or `!=` into one sign, so the text is cut between them. */
+static uint32_t size_without_ligature(Slice part)
+{
+    static const char signs[] = "-<>=!|";
+    for (uint32_t i = 1; i < part.size; i++) {
+        const char *pair = part.chars + i - 1;
+        if (strchr(signs, pair[0]) && strchr(signs, pair[1]) && memcmp(pair, "--", 2) != 0)
+            return i;
+    }
+    return part.size;
+}
+
 void flow_draw(const Flow *flow, uint32_t from, uint32_t to, Point at)
 {
     Text chars = {0};
     while (from < to) {
         const TerminalSpan *span = &flow->text->spans.items[span_at(flow, from)];
         Slice part = part_of(flow, span, from, to);
+        if (span->style != TERMINAL_BADGE) part.size = size_without_ligature(part);
         text_clear(&chars);
         text_append_bytes(&chars, part.chars, part.size);
         if (span->style == TERMINAL_BADGE)

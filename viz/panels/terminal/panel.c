@@ -13,6 +13,8 @@
 #define LINK_GAP      24.0F
 #define FOOTER_HEIGHT 56.0F /* two lines, so that pointing at a row does not move it */
 #define FOOTER_LINE   25.0F
+#define LOW_HEIGHT    300.0F /* a lower panel has its footer in place of the header, and no hints */
+#define BODY_PADDING  7.0F
 #define NO_CURSOR     UINT32_MAX
 
 /* --- the header --- */
@@ -36,6 +38,7 @@ static void draw_header(TerminalPanel *panel, const TerminalScene *scene, Rect r
     draw_rect(&page->list, (Rect){rect.x, rect_bottom(rect) - 1, rect.w, 2}, 0, page->colors.line,
               STROKE_NONE);
     diagram_text(page, (Point){bar.x, rect_center(bar).y + 1}, title, "Terminal");
+    if (scene->is_export) return;
     rect_take_left(&bar, diagram_text_width(page, title, "Terminal") + LINK_GAP);
     if (scene->has_close) draw_link(panel, &bar, "Close", TERMINAL_LINK_CLOSE);
     if (scene->has_requests) draw_link(panel, &bar, "Requests", TERMINAL_LINK_REQUESTS);
@@ -67,19 +70,21 @@ static Block take_block(Diagram *page, const StyledText *text, uint32_t cursor, 
     return block;
 }
 
-static void draw_cursor(Flow flow, uint32_t cursor, Point at, bool has_focus)
+/* Draws the rest of a line, from its cursor on. */
+static void draw_cursor(Flow flow, uint32_t cursor, uint32_t to, Point at, bool has_focus)
 {
     Diagram *page = flow.page;
     uint32_t next = flow_next(&flow, cursor);
     Rect box = {at.x, at.y - 10, flow_width(&flow, cursor, next), 20};
-    if (!has_focus) {
-        draw_rect(&page->list, box, 0, COLOR_NONE, stroke_solid(page->colors.text3, 1.5F));
-        return;
-    }
+    flow_draw(&flow, next, to, (Point){rect_right(box), at.y});
     page->list.caret = box;
-    draw_rect(&page->list, box, 0, page->colors.invert, STROKE_NONE);
-    flow.color = page->colors.ink;
-    flow_draw(&flow, cursor, next, at);
+    if (has_focus) {
+        draw_rect(&page->list, box, 0, page->colors.invert, STROKE_NONE);
+        flow.color = page->colors.ink;
+    } else {
+        draw_rect(&page->list, box, 0, COLOR_NONE, stroke_solid(page->colors.text3, 1.5F));
+    }
+    if (flow.text->shown.chars[cursor] != ' ') flow_draw(&flow, cursor, next, at);
 }
 
 static uint32_t first_shown(const Block *block, float width)
@@ -101,9 +106,10 @@ static void draw_block(const Block *block, Rect *box, bool has_focus)
     for (uint32_t line = 0; line < block->lines; line++) {
         uint32_t to = flow_break(flow, from, box->w, 0);
         Point at = {box->x, rect_center(*box).y};
-        flow_draw(flow, from, to, at);
-        if (block->cursor >= from && block->cursor < to)
-            draw_cursor(*flow, block->cursor,
+        bool has_cursor = block->cursor >= from && block->cursor < to;
+        flow_draw(flow, from, has_cursor ? block->cursor : to, at);
+        if (has_cursor)
+            draw_cursor(*flow, block->cursor, to,
                         (Point){at.x + flow_width(flow, from, block->cursor), at.y}, has_focus);
         from = to;
         box->y += box->h;
@@ -115,7 +121,9 @@ static uint32_t compose_prompt(const TerminalScene *scene, StyledText *text)
 {
     const EditLine *line = scene->line;
     if (!scene->prompt) return NO_CURSOR;
-    terminal_text_add(text, TERMINAL_PROMPT, slice_of(scene->prompt));
+    bool is_question = terminal_status(scene->terminal).context == TERMINAL_IN_QUESTION;
+    terminal_text_add(text, is_question ? TERMINAL_NOTE : TERMINAL_PROMPT, slice_of(scene->prompt));
+    if (scene->is_export) return NO_CURSOR;
     terminal_text_add(text, TERMINAL_INPUT, (Slice){line->chars, line->cursor});
     uint32_t cursor = text->shown.size;
     terminal_text_add(text, TERMINAL_INPUT, slice_of(line->chars + line->cursor));
@@ -149,14 +157,14 @@ static void draw_body(TerminalPanel *panel, const TerminalScene *scene, Rect roo
                  TERMINAL_LINE_HEIGHT};
     draw_block(&echo, &line, false);
     draw_block(&prompt, &line, scene->has_focus);
-    if (panel->is_scrolled) draw_end_link(panel, last);
+    if (panel->is_scrolled && !scene->is_export) draw_end_link(panel, last);
     terminal_text_deinit(&text);
 }
 
 /* --- the footer --- */
 
-/* A text of more than two lines covers the end of the body. */
-static void draw_footer(Diagram *page, const TerminalScene *scene, Rect rect)
+/* A text of more than two lines covers a part of the body. */
+static void draw_footer(Diagram *page, const TerminalScene *scene, Rect rect, bool is_on_top)
 {
     const Theme *theme = &page->colors;
     float width = rect.w - 2 * PADDING;
@@ -167,9 +175,12 @@ static void draw_footer(Diagram *page, const TerminalScene *scene, Rect rect)
     if (flow_count_lines(&flow, width, 0) > 1) flow.size = HEADER_SIZE;
     if (flow_count_lines(&flow, width, 0) > 2) flow.size = TERMINAL_TEXT_SIZE;
     float lines = fminf((float)flow_count_lines(&flow, width, 0), floorf(rect.h / FOOTER_LINE));
-    Rect box = rect_take_bottom(&rect, FOOTER_HEIGHT + FOOTER_LINE * fmaxf(lines - 2, 0));
+    Rect box = (is_on_top ? rect_take_top : rect_take_bottom)(
+        &rect, FOOTER_HEIGHT + FOOTER_LINE * fmaxf(lines - 2, 0));
     draw_rect(&page->list, box, RADIUS, theme->raised, STROKE_NONE);
-    draw_rect(&page->list, (Rect){box.x, box.y, box.w, RADIUS}, 0, theme->raised, STROKE_NONE);
+    draw_rect(&page->list,
+              (Rect){box.x, is_on_top ? rect_bottom(box) - RADIUS : box.y, box.w, RADIUS}, 0,
+              theme->raised, STROKE_NONE);
     Point at = {box.x + PADDING, rect_center(box).y - FOOTER_LINE * (lines - 1) / 2};
     for (uint32_t line = 0, from = 0; line < (uint32_t)lines; line++) {
         uint32_t to = flow_break(&flow, from, width, 0);
@@ -185,16 +196,18 @@ void terminal_panel_draw(TerminalPanel *panel, const TerminalScene *scene, Rect 
 {
     Diagram *page = &panel->page;
     Rect rest = rect;
+    bool is_low = rect.h < LOW_HEIGHT;
+    bool has_footer = scene->footer->shown.size > 0 && !(is_low && scene->footer_is_hint);
     hit_clear(&panel->links);
     diagram_begin(page, scene->metrics, scene->palette);
     page->is_dense = true;
     page->background = page->colors.well;
     draw_rect(&page->list, rect, RADIUS, page->background, STROKE_NONE);
-    draw_header(panel, scene, rect_take_top(&rest, HEADER_HEIGHT));
-    Rect body = rect_inset(rest, PADDING, 7);
-    rect_take_bottom(&body, FOOTER_HEIGHT);
-    draw_body(panel, scene, body);
-    draw_footer(page, scene, rest);
+    Rect header = rect_take_top(&rest, is_low ? FOOTER_HEIGHT - BODY_PADDING : HEADER_HEIGHT);
+    if (!is_low || !has_footer) draw_header(panel, scene, header);
+    if (!is_low && has_footer) rect_take_bottom(&rest, FOOTER_HEIGHT);
+    draw_body(panel, scene, rect_inset(rest, PADDING, BODY_PADDING));
+    if (has_footer) draw_footer(page, scene, rect, is_low);
     draw_rect(&page->list, rect, RADIUS, COLOR_NONE,
               stroke_solid(scene->has_focus ? page->colors.text3 : page->colors.line2, 2));
 }

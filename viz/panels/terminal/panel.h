@@ -61,6 +61,7 @@ typedef struct TerminalScene {
     const StyledText *footer;
     uint32_t highlighted; /* a row, or TERMINAL_NO_ROW */
     bool footer_is_hint, has_focus, is_running, shows_full, has_requests, has_close;
+    bool is_export; /* a slide or a film has no links and no hints */
 } TerminalScene;
 
 /* Draws into panel->page. */
