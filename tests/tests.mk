@@ -280,7 +280,7 @@ test-machines: packages
 	tests/e2e/machines.sh $(OUT)
 
 BENCH := $(patsubst tests/bench/%.c,%,$(call find,tests/bench))
-BENCH_VIEW := bench_frame bench_lesson bench_play
+BENCH_VIEW := bench_frame bench_lesson bench_play bench_terminal
 $(addprefix $(OUT)/,$(BENCH_VIEW)): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(APP_LOGIC_SRC) \
   $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(VIEW_PKG) $(UV_PKG) $(CJSON_PKG))
