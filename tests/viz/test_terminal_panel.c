@@ -136,11 +136,12 @@ static void long_output_scrolls_and_unfolds(void)
     uint32_t folded = app_terminal_status(app).row_count;
     uint32_t fold = 2;
     while (fold < folded && !app_terminal_can_point(app, fold)) fold++;
-    while (panel->is_scrolled && panel->top.row + panel->room <= fold) press(&bench, KEY_PAGE_DOWN);
+    while (panel->is_scrolled && panel->lines.items[panel->lines.count - 1].row < fold)
+        press(&bench, KEY_PAGE_DOWN);
     uint32_t top = panel->top.row;
     uint32_t line = 0;
-while (line + 1 < panel->lines.count && panel->lines.items[line].row != fold) line++;
-click(&bench, line_start(line), BUTTON_LEFT);
+    while (line + 1 < panel->lines.count && panel->lines.items[line].row != fold) line++;
+    click(&bench, line_start(line), BUTTON_LEFT);
     CU_ASSERT_TRUE(folded < 999 && app_terminal_status(app).row_count > 999 &&
                    panel->top.row == top);
     type(&bench, "p");

@@ -1,13 +1,7 @@
 /* terminal.h -- the terminal of a run, for the window and the page (docs/internals/view.md §25).
  *
  * What it shows is read from the trace (viz/terminal). What the user enters becomes a line of Lua, and so a user
- * action like any other.
- *
- *   terminal.c        its state
- *   terminal_frame.c  what the panel shows
- *   terminal_run.c    entering lines
- *   terminal_keys.c   the keyboard and the clipboard
- *   terminal_mouse.c  the mouse */
+ * action like any other. */
 #ifndef APP_TERMINAL_H
 #define APP_TERMINAL_H
 
