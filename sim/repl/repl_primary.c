@@ -274,6 +274,16 @@ static void add_attached(Repl *repl, Attached attached, NodeEnv *env)
     array_push(env->mem, &repl->attached, attached);
 }
 
+/* The content is the reply to AUTH, for the replica's log. */
+static ReplMsg password_refusal(const Repl *repl, NodeEnv *env)
+{
+    const char *reply = repl->own_password.size > 0
+                            ? "WRONGPASS invalid username-password pair or user is disabled."
+                            : "ERR AUTH <password> called without any password configured for the "
+                              "default user. Are you sure your configuration is correct?";
+    return (ReplMsg){.kind = REPLMSG_NOAUTH, .content = blob_copy(env->mem, slice_of(reply))};
+}
+
 bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env)
 {
     Attached *attached = find(repl, link);
@@ -298,7 +308,7 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
         attached->channel = msg->channel;
         attached->is_rdb_channel = msg->is_rdb_channel;
         if (!slice_equal(blob_slice(msg->content), blob_slice(repl->own_password))) {
-            repl_send(repl, link, (ReplMsg){.kind = REPLMSG_NOAUTH}, env);
+            repl_send(repl, link, password_refusal(repl, env), env);
             return true;
         }
         repl_send(repl, link, (ReplMsg){.kind = REPLMSG_CONF_OK}, env);

@@ -367,6 +367,14 @@ void follow_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     SIM_ASSERT(repl->offset == msg->offset);
 }
 
+static void log_refused_password(const Repl *repl, Slice reply, NodeEnv *env)
+{
+    if (repl->primary_password.size == 0) return; /* it has sent no AUTH */
+    SERVER_LOG(env, LL_WARNING, "Unable to AUTH to %s: -%.*s",
+               rules_version(env->rules) == PROFILE_VALKEY_9_1 ? "PRIMARY" : "MASTER",
+               (int)reply.size, reply.chars);
+}
+
 void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     bool connecting = repl->state == REPL_CONNECTING;
@@ -397,6 +405,7 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     case REPLMSG_NOLINK:
     case REPLMSG_NOAUTH:
         if (connecting && msg->kind == REPLMSG_NOLINK) LOG_EVENT(env, LOG_PSYNC_LATER);
+        else if (connecting) log_refused_password(repl, blob_slice(msg->content), env);
         if (connecting) follow_give_up(repl, env);
         return;
     case REPLMSG_RDB:
