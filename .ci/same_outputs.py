@@ -16,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 PROGRAMS = ("slotscope", "slotscope-view")
-FOLDERS = ("lessons", "incidents", "examples", "drills")  # experiments run thousands of nodes or of clusters
+FOLDERS = ("lessons", "labs", "incidents", "examples", "drills")  # experiments run thousands of nodes or of clusters
 FRAMES = 10
 COMMANDS = {
     "run": "run --log --measures measures.json",

@@ -84,7 +84,7 @@ for notices in "$root$place/NOTICES.txt" "$work/source/NOTICES.txt"; do
 done
 
 traces=0
-for file in "$PWD"/scenarios/lessons/*.lua "$PWD"/scenarios/incidents/*.lua; do
+for file in "$PWD"/scenarios/lessons/*.lua "$PWD"/scenarios/labs/*.lua "$PWD"/scenarios/incidents/*.lua; do
     same_trace "$(basename "$file" .lua)" "$file"
 done
 for file in arithmetic.lua eval_order.lua; do same_trace $file $file; done

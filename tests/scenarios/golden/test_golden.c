@@ -139,6 +139,11 @@ static void lessons_are_told_as_before(void)
     compare_all("scenarios/lessons/*.lua");
 }
 
+static void labs_match_their_transcripts(void)
+{
+    compare_all("scenarios/labs/*.lua");
+}
+
 static void incidents_are_told_as_before(void)
 {
     compare_all("scenarios/incidents/*.lua");
@@ -153,6 +158,7 @@ void test_golden_suite(void)
 {
     CU_pSuite suite = CU_add_suite("golden", NULL, NULL);
     CU_add_test(suite, "lessons_are_told_as_before", lessons_are_told_as_before);
+    CU_ADD_TEST(suite, labs_match_their_transcripts);
     CU_add_test(suite, "incidents_are_told_as_before", incidents_are_told_as_before);
     CU_add_test(suite, "test_scripts_are_told_as_before", test_scripts_are_told_as_before);
 }

@@ -98,6 +98,7 @@ static void every_example_runs(void)
     int count = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(pages); i++) count += run_examples(pages[i]);
     CU_ASSERT(count > 80);
+    CU_ASSERT_EQUAL(run_examples("docs/howto/labs.md"), 2);
 }
 
 /* --- names --- */
@@ -141,6 +142,7 @@ static void add_api_names(Names *names)
         add_name(names, at, strcspn(at, "("));
     }
     add_name(names, "seed", 4);
+    add_name(names, "lab", 3); /* a table that can be called */
     free(text);
 }
 
