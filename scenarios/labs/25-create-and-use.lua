@@ -3,6 +3,7 @@
 title "Create and use a cluster"
 
 local c = cluster { primaries = 3, replicas = 1, ip = "127.0.0.1", port = 7000, node_timeout = "5s", appendonly = "yes" }
+local nodes, n1, n2 = c.nodes, c.n1, c.n2 -- a typed del-node removes a node from c
 local MIA, ZOE = slot_of "cart:mia", slot_of "cart:zoe"
 local CREATE = "redis-cli --cluster create 127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 127.0.0.1:7004 127.0.0.1:7005"
   .. " --cluster-replicas 1"
@@ -12,7 +13,7 @@ lab { "Create", "Store a key", "Follow MOVED", "Two keys at once", "Survive a cr
 local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
 
 local function first_node(condition)
-  for _, node in ipairs(c.nodes) do
+  for _, node in ipairs(nodes) do
     if condition(node) then return node end
   end
 end
@@ -44,14 +45,19 @@ local function is_spare(node)
   return node:slots() == 0 and (not primary or primary:slots() == 0 or #c:replicas_of(primary) > 1)
 end
 
+local function is_behind(node)
+  return node:state() ~= "ok" or first_node(function(other) return not node:sees(other) or node:sees(other).follows ~= other:primary() end)
+end
+
 -- What three shards still lack, and the line that adds it; nothing if they are complete.
 local function missing_part()
+  if #c < #nodes then return lab.failed "A node has been removed, but this lab needs all six." end
   if stopped_node() then return ask_to_start(stopped_node()) end
   local primaries, first, last = c:primaries(), unassigned()
   local empty = first_node(function(node) return node:role() == "primary" and node:slots() == 0 end)
   if #primaries > 3 then return lab.failed("%d nodes own slots, so too few are left as replicas. The tool needs `--cluster-replicas 1`.", #primaries) end
   if #primaries < 3 and not (first and empty) then return lab.failed "The slots must be divided among three primaries, and there are fewer." end
-  local outsider = first_node(function(node) return not (node:sees(c.n1) and c.n1:sees(node)) end)
+  local outsider = first_node(function(node) return not (node:sees(n1) and n1:sees(node)) end)
   if outsider then
     return lab.progress("%s and n1 do not know each other yet. `CLUSTER MEET` introduces them.", outsider),
       cli(outsider, "cluster meet 127.0.0.1 7000\nsleep 2")
@@ -67,7 +73,7 @@ local function missing_part()
         cli(spare, "cluster replicate %s", primary:id())
     end
   end
-  if not c:converged() then return lab.waiting("4s", "The nodes are exchanging heartbeats until they all agree.") end
+  if first_node(is_behind) then return lab.waiting("4s", "The nodes are exchanging heartbeats until they all agree.") end
 end
 
 -- Feedback for a goal that stores keys: the cluster comes first, then the last reply.
@@ -115,7 +121,7 @@ goal {
   why = function() return ("`cart:mia` hashes to slot %d, which %s owns. Only that primary and its replica store the key."):format(MIA, c:owner(MIA)) end,
 }
 
-local entry = c:owner(ZOE) == c.n1 and c.n2 or c.n1
+local entry = c:owner(ZOE) == n1 and n2 or n1
 goal {
   ("Ask %s, on port %d, to set `cart:zoe` to `mug`. Follow its reply until the key is stored."):format(entry, entry.port),
   hints = { "A node never forwards a command. `MOVED` names the key's slot, and the address of its owner.",

@@ -3,13 +3,14 @@
 title "Scale out and in"
 
 local c = cluster { primaries = 3, replicas = 1, formed = true, ip = "127.0.0.1", port = 7000, node_timeout = "5s" }
+local n1, n2, n3 = c.n1, c.n2, c.n3 -- a typed del-node removes a node from c
 local n7 = node { ip = "127.0.0.1", port = 7006, node_timeout = "5s" }
 local n8 = node { ip = "127.0.0.1", port = 7007, node_timeout = "5s" }
 local shop = c:client { name = "shop", rate = 5, keys = "order:{1..300}", mix = { set = 1, get = 1 } }
 local DATA = { ["cart:mia"] = "tea", ["stock:mug"] = "500", ["user:zoe"] = "Zoe", ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["user:mia"] = "Mia" }
 local TOLERANCE = 150 -- slots; rebalance ignores differences below 2%
 
-local all = cluster { nodes = { c.n1, c.n2, c.n3, c.n4, c.n5, c.n6, n7, n8 } }
+local all = cluster { nodes = { n1, n2, n3, c.n4, c.n5, c.n6, n7, n8 } }
 local needed, members, owners = all.nodes, c.nodes, c:primaries() -- these must run, stay in the cluster, and keep slots
 
 local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
@@ -33,7 +34,7 @@ local function rule()
     return lab.miss("%s is not running, and this goal needs it. Bring it back with `%s`.", stopped, line), line
   end
   for _, node in ipairs(members) do
-    if not node:sees(node == c.n1 and c.n3 or c.n1) then return lab.failed("%s has left the cluster, but it is still needed.", node) end
+    if not node:sees(node == n1 and n3 or n1) then return lab.failed("%s has left the cluster, but it is still needed.", node) end
   end
   for _, node in ipairs(all:running()) do
     local slot = node:role() == "primary" and node:nodes():match "%[(%d+)%-[<>]"
@@ -79,7 +80,7 @@ goal {
   check = function(typed)
     if n7:role() == "replica" then return lab.failed "n7 has joined as a replica, which cannot receive slots. Add it without `--cluster-slave`." end
     if not has_met(n7) then return not_added(n7, typed.last) end
-    if n7:sees(n8) and n7:info().cluster_known_nodes == 2 and not n8:sees(c.n1) then
+    if n7:sees(n8) and n7:info().cluster_known_nodes == 2 and not n8:sees(n1) then
       return lab.miss "n7 knows only n8, which is not a member. Introduce it to one with `CLUSTER MEET`.", cli(n7, "cluster meet 127.0.0.1 7000")
     end
     return agreed(n7)
@@ -126,36 +127,36 @@ goal {
   why = "No request failed, because every slot had an owner throughout. When the shop asks a former owner, it gets a redirect and updates its slot map.",
 }
 
-owners = { c.n1, c.n3, n7 }
-local old_replica = those(all:replicas_of(c.n2), function(node) return node ~= n8 end)[1]
+owners = { n1, n3, n7 }
+local old_replica = those(all:replicas_of(n2), function(node) return node ~= n8 end)[1]
 lab.assume(old_replica, "n2 no longer has its replica.")
 
 goal {
   "The machine of n2, port 7001, will be retired. Move all its slots away, so that n1, n3 and n7 own about 5,461 each.",
   hints = { "`--cluster rebalance` gives each primary a share in proportion to its weight, which is 1 by default.",
     "Use `redis-cli --cluster rebalance 127.0.0.1:7000 --cluster-weight ID=0`, with the ID of n2." },
-  solution = function() return tool("rebalance 127.0.0.1:7000 --cluster-weight %s=0", c.n2:id()) end,
+  solution = function() return tool("rebalance 127.0.0.1:7000 --cluster-weight %s=0", n2:id()) end,
   check = function(typed)
-    if c.n2:slots() > 0 then
+    if n2:slots() > 0 then
       if typed.last.tool == "del-node" then return lab.miss "`del-node` refuses a node that owns slots, because their keys would be lost. Move the slots first." end
       if typed.last.tool == "rebalance" then return lab.miss "n2 keeps a share unless its weight is 0: add `--cluster-weight ID=0`, with its ID." end
-      return typed.last.tool == "reshard" and lab.progress("n2 still owns %d slots.", c.n2:slots())
+      return typed.last.tool == "reshard" and lab.progress("n2 still owns %d slots.", n2:slots())
     end
     if #all:primaries() > 3 then return lab.failed "The slots of n2 have gone to a fourth primary. They must go to n1, n3 and n7." end
-    local verdict = agreed(c.n2)
+    local verdict = agreed(n2)
     if verdict == true and those(owners, function(node) return math.abs(node:slots() - 5461) > TOLERANCE end)[1] then
-      return lab.miss("n2 is empty, but n1, n3 and n7 own %d, %d and %d slots. Even them out.", c.n1:slots(), c.n3:slots(), n7:slots()),
+      return lab.miss("n2 is empty, but n1, n3 and n7 own %d, %d and %d slots. Even them out.", n1:slots(), n3:slots(), n7:slots()),
         tool "rebalance 127.0.0.1:7000"
     end
     return verdict
   end,
   why = function()
-    if not c.n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
-    return ("n2 became a replica of %s, which took its last slot. It can now leave without an outage, but it is still a member."):format(c.n2:primary())
+    if not n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
+    return ("n2 became a replica of %s, which took its last slot. It can now leave without an outage, but it is still a member."):format(n2:primary())
   end,
 }
 
-members = those(members, function(node) return node ~= c.n2 and node ~= old_replica end)
+members = those(members, function(node) return node ~= n2 and node ~= old_replica end)
 needed = members
 
 local function removal(node)
@@ -180,14 +181,14 @@ goal {
   solution = tool("del-node 127.0.0.1:7000 %s", old_replica:id()),
   check = function()
     local verdict, line = removal(old_replica)
-    local n2_verdict, n2_line = removal(c.n2)
+    local n2_verdict, n2_line = removal(n2)
     if not line and not n2_line then
       return now() - last_listed >= "2min" or lab.waiting("2min", "No member lists them now. Two minutes pass, to see whether gossip brings them back.")
     end
     last_listed = now()
     if verdict then return verdict, line end
     if n2_verdict then return n2_verdict, n2_line end
-    return not (line and n2_line) and lab.progress("One is gone. Now remove %s.", line and old_replica or c.n2), line or n2_line
+    return not (line and n2_line) and lab.progress("One is gone. Now remove %s.", line and old_replica or n2), line or n2_line
   end,
   why = function()
     return ("`CLUSTER FORGET` bans a node for only 60 s, but no member was left to gossip about these two. All %d requests of the shop succeeded.")
@@ -197,4 +198,4 @@ goal {
 
 takeaway { "Join, replicate, then move.", "A new primary gets no slots by itself. Give it a replica before you give it data.", n7, n8 }
 takeaway { "Slots move under load.", "Clients follow redirects, so resharding needs no downtime.", shop, n7 }
-takeaway { "Empty a node, then remove it.", "del-node makes every member forget the node. Stopping it does not.", c.n2, old_replica }
+takeaway { "Empty a node, then remove it.", "del-node makes every member forget the node. Stopping it does not.", n2, old_replica }

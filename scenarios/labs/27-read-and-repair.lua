@@ -5,21 +5,23 @@ title "Read and repair"
 -- With the validity factor 0, a replica stays eligible however long the learner reads.
 local c = cluster { primaries = 3, replicas = 1, formed = true, ip = "127.0.0.1", port = 7000, node_timeout = "5s",
   cluster_replica_validity_factor = 0 }
+local nodes, n1 = c.nodes, c.n1 -- a typed del-node removes a node from c
 local SLOT, SLOT_KEYS = slot_of "cart:mia", { "cart:mia", "order:16858", "order:69553", "order:78512" }
 local KEYS = { "cart:zoe", "stock:tea", "stock:mug", table.unpack(SLOT_KEYS) } -- some in each shard
 local VALUES = { ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["stock:mug"] = "500", ["cart:mia"] = "tea" }
 local crashed = {} -- the nodes that the present goal has stopped
 
 local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
-local function pick(nodes) return table.remove(nodes, math.random(#nodes)) end
+local function pick(list) return table.remove(list, math.random(#list)) end
 
 local function first_node(condition)
-  for _, node in ipairs(c.nodes) do
+  for _, node in ipairs(nodes) do
     if condition(node) then return node end
   end
 end
 
 local function rule()
+  if #c ~= #nodes then return lab.failed "This lab needs the same six nodes throughout." end
   for _, key in ipairs(KEYS) do
     if not first_node(function(node) return lab.value(key, node) end) then
       local restarted = first_node(function(node) return crashed[node] and node:slots() > 0 end)
@@ -47,26 +49,33 @@ local function serving()
   return select(2, c:states()) == 0 or lab.waiting("5s", "Every slot has an owner. The nodes are about to accept requests again.")
 end
 
+local function is_behind(node)
+  return node:state() ~= "ok" or first_node(function(other)
+    local belief = node:sees(other)
+    return not belief or belief.fail or belief.follows ~= other:primary() or belief.slots ~= other:slots()
+  end)
+end
+
 local function is_healthy()
   for _, primary in ipairs(c:primaries()) do
     local replica = c:replicas_of(primary)[1]
     if not replica or replica:replication() ~= "connected" or replica:offset() == 0 then return false end
   end
-  return #c:primaries() == 3 and c:converged()
+  return #c:primaries() == 3 and not first_node(is_behind)
 end
 
 -- Each fault begins in three complete shards, however the last one was repaired.
 local function restore()
-  for _, node in ipairs(c.nodes) do
+  for _, node in ipairs(nodes) do
     if node:status() ~= "running" then node:restart() end
     node:call("CONFIG", "SET", "cluster-replica-no-failover", "no", "masterauth", "")
   end
   crashed = {}
   for _ = 1, 5 do
     if wait_until(is_healthy, "20s") then break end
-    for _, node in ipairs(c.nodes) do
+    for _, node in ipairs(nodes) do
       local alone = first_node(function(other) return other:slots() > 0 and #c:replicas_of(other) == 0 end)
-      for _, other in ipairs(c.nodes) do
+      for _, other in ipairs(nodes) do
         if not node:sees(other) then node:call("CLUSTER", "MEET", other.ip, other.port) end
       end
       if alone and node:slots() == 0 and (not node:primary() or #c:replicas_of(node:primary()) > 1) then node:call("CLUSTER", "REPLICATE", alone:id()) end
@@ -104,7 +113,7 @@ do -- A failover that is already over.
       { "This cluster, on ports 7000 to 7005, had a failover last night. Run `CLUSTER NODES`, and select the line of the node that was promoted.",
         hints = { "The winner of an election gets a new epoch, higher than all others.",
           "In `redis-cli -p 7000 cluster nodes`, the epoch stands before `connected`. Find the `master` with the highest." },
-        solution = cli(c.n1, "cluster nodes | grep :%d", new.port),
+        solution = cli(n1, "cluster nodes | grep :%d", new.port),
         check = function(line)
           local node = subject(line)
           if node == new or line:find "election won" then return true end
@@ -115,7 +124,7 @@ do -- A failover that is already over.
       { ("Which node did %s replace? It has restarted since. Select its line."):format(new),
         hints = { "An old primary that returns becomes a replica of its successor.",
           ("Find the line in which the ID of %s, `%s`, follows `slave`."):format(new, new:id():sub(1, 6)) },
-        solution = cli(c.n1, "cluster nodes | grep :%d", old.port),
+        solution = cli(n1, "cluster nodes | grep :%d", old.port),
         check = function(line)
           local node = subject(line)
           if node then return node == old or lab.miss("Not %s. The old primary has come back as a replica of %s.", node, new) end

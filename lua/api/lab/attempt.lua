@@ -94,7 +94,7 @@ local function solve(self)
   if text == self.entered then return end
   self.entered = text
   if text == "" then return end
-  local output = require("init").terminal(table.concat(hints.from_prompt(lines), "\n"))
+  local output = session.terminal(table.concat(hints.from_prompt(lines), "\n"))
   typed.update(self.input, self.skipped)
   self.answer = nil
   for line in (self.task.is_evidence and output or ""):gmatch "[^\r\n]+" do
