@@ -58,13 +58,16 @@ local function missing_part()
   if #primaries > 3 then return lab.failed("%d nodes own slots, so too few are left as replicas. The tool needs `--cluster-replicas 1`.", #primaries) end
   if #primaries < 3 and not (first and empty) then return lab.failed "The slots must be divided among three primaries, and there are fewer." end
   local outsider = first_node(function(node) return not (node:sees(n1) and n1:sees(node)) end)
-  if outsider then
+  if outsider and first_node(function(node) return node ~= n1 and node ~= outsider and outsider:sees(node) and n1:sees(node) end) then
+    return lab.waiting("60s", "Gossip will introduce %s and n1. After `CLUSTER FORGET`, that takes a minute.", outsider)
+  elseif outsider then
     return lab.progress("%s and n1 do not know each other yet. `CLUSTER MEET` introduces them.", outsider),
       cli(outsider, "cluster meet 127.0.0.1 7000\nsleep 2")
   end
   if first then
+    local former = first_node(function(node) return node:slots() > 0 and not node:owner(first) end)
     return lab.progress("Slots %d to %d have no owner yet. `CLUSTER ADDSLOTSRANGE` assigns them.", first, last),
-      cli(primaries[3] or empty, "cluster addslotsrange %d %d", first, first + (last - first) // math.max(1, 3 - #primaries))
+      cli(#primaries < 3 and empty or former or primaries[3], "cluster addslotsrange %d %d", first, first + (last - first) // math.max(1, 3 - #primaries))
   end
   for _, primary in ipairs(primaries) do
     local spare = #c:replicas_of(primary) == 0 and first_node(is_spare)
@@ -121,17 +124,24 @@ goal {
   why = function() return ("`cart:mia` hashes to slot %d, which %s owns. Only that primary and its replica store the key."):format(MIA, c:owner(MIA)) end,
 }
 
+local function was_redirected(typed)
+  for _, request in ipairs(typed.requests) do
+    if request.error:find("^MOVED " .. ZOE) then return true end
+  end
+end
+
 local entry = c:owner(ZOE) == n1 and n2 or n1
 goal {
   ("Ask %s, on port %d, to set `cart:zoe` to `mug`. Follow its reply until the key is stored."):format(entry, entry.port),
   hints = { "A node never forwards a command. `MOVED` names the key's slot, and the address of its owner.",
     "Repeat the `SET` on the port that `MOVED` names. Or start `redis-cli` with `-c`, which follows redirects for you." },
-  solution = function() return ("redis-cli -c -p %d set cart:zoe mug"):format(c:owner(ZOE) == entry and 7002 or entry.port) end,
+  solution = function() return cli(c:owner(ZOE) == entry and nodes[3] or entry, "set cart:zoe mug") end,
   check = function(typed)
-    if lab.value "cart:zoe" ~= "mug" then return wrong_value(typed.last, "cart:zoe", "mug") end
-    for _, request in ipairs(typed.requests) do
-      if request.error:find("^MOVED " .. ZOE) then return true end
+    if lab.value "cart:zoe" ~= "mug" then
+      local verdict, line = wrong_value(typed.last, "cart:zoe", "mug")
+      return verdict, line or was_redirected(typed) and c:owner(ZOE) and cli(c:owner(ZOE), "set cart:zoe mug")
     end
+    if was_redirected(typed) then return true end
     if stopped_node() then return ask_to_start(stopped_node()) end
     return lab.miss("The key is stored, but this goal has seen no redirect. Send the command to port %d.", entry.port)
   end,
@@ -220,6 +230,6 @@ goal {
   end,
 }
 
-takeaway { "The client finds the owner.", "A node replies MOVED for a slot that it does not own. redis-cli follows with -c.", "cart:zoe", c:owner(ZOE) }
+takeaway { "Clients follow MOVED.", "A node never forwards a command. It names the owner.", "cart:zoe", c:owner(ZOE) }
 takeaway { "One command, one slot.", "Give keys the same hash tag if you use them together.", "user:{zoe}", "cart:{zoe}" }
-takeaway { "Know more than one address.", "A replica replaces a crashed primary, but only a running node can redirect you to it.", victim, c:owner(MIA) }
+takeaway { "Keep several addresses.", "After a crash, only a running node can name the new owner.", victim, c:owner(MIA) }

@@ -37,7 +37,10 @@ local function rule()
     if not node:sees(node == n1 and n3 or n1) then return lab.failed("%s has left the cluster, but it is still needed.", node) end
   end
   for _, node in ipairs(all:running()) do
-    local slot = node:role() == "primary" and node:nodes():match "%[(%d+)%-[<>]"
+    local slot = node:nodes():match "%[(%d+)%-[<>]"
+    if slot and node:primary() and not node:primary():nodes():find "%[%d" then -- Valkey replicates the marks
+      return lab.miss("The replica %s still marks slot %s as open. Clear that at its primary.", node, slot), cli(node:primary(), "cluster setslot %s stable", slot)
+    end
     if slot then return lab.miss("Slot %s is still open, so the tool moves no others. `--cluster fix` closes it.", slot), tool "fix 127.0.0.1:7000" end
   end
   for key in pairs(DATA) do
@@ -51,6 +54,7 @@ end
 lab { "Add a primary", "Give it a replica", "Move a quarter", "Empty n2", "Remove two nodes", rule = rule }
 
 for key, value in pairs(DATA) do shop:set(key, value) end
+for i = 1, 300 do shop:set("order:" .. i, "paid") end
 
 -- True once all members have the same view of the node; the tool refuses to work before that.
 local function agreed(node)
@@ -96,7 +100,7 @@ goal {
   solution = function() return tool("add-node 127.0.0.1:7007 127.0.0.1:7000 --cluster-slave --cluster-master-id %s", n7:id()) end,
   check = function(typed)
     if n7:role() == "replica" then return lab.failed "n7 has become a replica itself. `CLUSTER REPLICATE` goes to n8, with the ID of n7." end
-    if n8:primary() == n7 then return agreed(n8) end
+    if n8:primary() == n7 then return n8:replication() == "connected" and agreed(n8) or lab.waiting("6s", "n8 is synchronizing with n7.") end
     if n8:slots() > 0 then return lab.failed "n8 owns slots, so it cannot become a replica." end
     if n8:sees(n7) then
       local role = n8:primary() and "a replica of " .. n8:primary().name or "an empty primary"
@@ -196,6 +200,6 @@ goal {
   end,
 }
 
-takeaway { "Join, replicate, then move.", "A new primary gets no slots by itself. Give it a replica before you give it data.", n7, n8 }
+takeaway { "Join, replicate, move.", "A new primary starts empty. Give it a replica, then slots.", n7, n8 }
 takeaway { "Slots move under load.", "Clients follow redirects, so resharding needs no downtime.", shop, n7 }
-takeaway { "Empty a node, then remove it.", "del-node makes every member forget the node. Stopping it does not.", n2, old_replica }
+takeaway { "Empty it, then remove it.", "del-node makes every member forget the node. Stopping it does not.", n2, old_replica }

@@ -20,13 +20,15 @@ local function first_node(condition)
   end
 end
 
+local function lost(key) return lab.failed("`%s` is lost. A node drops its keys when it stops, or when another node takes their slot.", key) end
+
 local function rule()
   if #c ~= #nodes then return lab.failed "This lab needs the same six nodes throughout." end
   for _, key in ipairs(KEYS) do
     if not first_node(function(node) return lab.value(key, node) end) then
       local restarted = first_node(function(node) return crashed[node] and node:slots() > 0 end)
       if restarted then return lab.failed("%s came back as a primary without data, and its replica copied that: `%s` is lost. Promote the replica first.", restarted, key) end
-      return lab.failed("No node has `%s` any more. A node drops its keys when it stops, or when another node takes their slot.", key)
+      return lost(key)
     end
   end
   local stopped = first_node(function(node) return node:status() ~= "running" and not crashed[node] end)
@@ -182,6 +184,9 @@ do -- A migration that has moved one of four keys.
       local owner, marked = c:owner(SLOT), first_node(is_marked)
       if not owner then return lab.failed("Slot %d has no owner now.", SLOT) end
       local other = first_node(function(node) return node ~= owner and node:role() == "primary" and keys_on(node)[1] end)
+      for _, key in ipairs(SLOT_KEYS) do -- a replica of Redis 7.0 keeps what its primary has dropped
+        if not first_node(function(node) return node:role() == "primary" and lab.value(key, node) end) then return lost(key) end
+      end
       if not other and not marked then return serving() end
       if not other then return lab.progress("%s has all keys, but %s still marks the slot.", owner, marked), cli(marked, "cluster setslot %d stable", SLOT) end
       if is_marked(owner) and is_marked(other) then
@@ -321,7 +326,7 @@ do -- Two of the three primaries crash at once.
           ("Run `%s`, and look for a suspicion that is not confirmed."):format(cli(witness, "cluster nodes")) },
         solution = cli(witness, "cluster nodes | grep fail"),
         check = function(line)
-          if line:find "fail%?" or line:find "slots_pfail:[1-9]" then return true end
+          if crashed[subject(line)] and line:find "fail" or line:find "slots_pfail:[1-9]" then return true end
           return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
         end,
         why = ("Yes: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
@@ -341,7 +346,7 @@ do -- Two of the three primaries crash at once.
     end,
     why = "One `TAKEOVER` restores the majority, which can elect the second replica. It skips the vote, so use it only when the old primary is certainly down.",
   }
-  takeaway { "Ask more than one node.", "Open slots, replication links and votes are visible only on the nodes involved.", witness, replica_a, replica_b }
-  takeaway { "Promote before you restart.", "A primary that returns without data makes its replica erase the last copy.", a, replica_a }
-  takeaway { "FORCE before TAKEOVER.", "FORCE still needs a majority. TAKEOVER does not, so first confirm that the primary is down.", b, replica_b }
+  takeaway { "Ask more than one node.", "Open slots and broken links show only on the nodes involved.", witness, replica_a, replica_b }
+  takeaway { "Promote, then restart.", "A primary that returns empty erases the data of its replica.", a, replica_a }
+  takeaway { "FORCE before TAKEOVER.", "TAKEOVER skips the vote. First confirm that the primary is down.", b, replica_b }
 end

@@ -209,7 +209,8 @@ static void complete_summary(Run *run)
     summary->events = sim_event_count(sim);
     summary->bus_bytes = sim_bus_bytes(sim);
     summary->interrupted = interrupt_signal != 0;
-    summary->chose_level = !run->has_level && trace_header(sim_trace(sim))->level < 2;
+    summary->chose_level =
+        !run->has_level && trace_header(sim_trace(sim))->level < 2 && !summary->is_lab;
 }
 
 static int finish(Run *run, RunStatus end, Error *err)

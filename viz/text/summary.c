@@ -36,7 +36,8 @@ static void take_failure(Summary *summary, const TraceRecord *record)
 void summary_take(Summary *summary, const TraceRecord *record)
 {
     summary->seq = record->seq;
-    summary->is_lesson |= record->type == TRACE_BACKSTAGE;
+    summary->is_lab |= record->type == TRACE_LAB;
+    summary->is_lesson |= record->type == TRACE_BACKSTAGE || summary->is_lab;
     if (record->type == TRACE_REPORT) take_report(summary, &record->u.REPORT);
     if (record->type != TRACE_EXPECT) return;
     if (record->u.EXPECT.held) summary->held++;
@@ -111,7 +112,7 @@ void summary_print(const Summary *summary, const Metrics *metrics, Printer *prin
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
     printer_rule(printer, summary->interrupted ? "stopped" : "summary");
-    if (metrics_print_impact(metrics, printer) && summary->is_lesson)
+    if (metrics_print_impact(metrics, printer) && summary->is_lesson && !summary->is_lab)
         printer_wrap(printer, "          ", STYLE_PLAIN,
                      "for all scenes, hidden ones too, but only while their clients run",
                      STYLE_FAINT);

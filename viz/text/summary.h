@@ -24,7 +24,7 @@ typedef struct Summary {
     SimTime end;
     uint64_t seed, events, bus_bytes; /* the last two are filled in by the caller */
     uint32_t held, failed;
-    bool is_lesson;
+    bool is_lesson, is_lab; /* a lab counts as a lesson too */
 
     bool interrupted;          /* this and the next: also by the caller */
     bool chose_level;          /* the program itself left ordinary messages out of the trace */

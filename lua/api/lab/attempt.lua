@@ -51,6 +51,7 @@ local function update_verdict(self)
   elseif core.now() > self.wait.last + WAIT_MARGIN then
     verdict = verdicts.of(verdicts.miss "Waiting has not helped. Look at `CLUSTER NODES`, or use Restart goal.", "")
   end
+  if verdict.text and self.verdict.text and verdict.text ~= self.verdict.text then self.answer = nil end
   self.verdict = verdict
 end
 
@@ -72,6 +73,7 @@ local function judge_evidence(self, line)
       return verdicts.of(type(result) == "string" or result) -- the result of line:match
     end
   end
+  if not session.prompt() then return verdicts.miss "End the running command with Ctrl+C, then select the line again." end
   return verdicts.miss "Select a line that a command has printed during this goal."
 end
 
