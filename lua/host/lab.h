@@ -1,7 +1,7 @@
 /* lab.h -- labs: scenarios whose goals a learner meets in the terminal (docs/howto/labs.md).
  *
- * Goals, hints and feedback are LAB records (docs/reference/trace.md). The learner's actions are expected, so they never
- * interrupt a lab or excuse its errors. */
+ * Goals, hints and feedback are LAB records (docs/reference/trace.md). The learner's actions are expected, so they
+ * never interrupt a lab or excuse its errors. */
 #ifndef HOST_LAB_H
 #define HOST_LAB_H
 

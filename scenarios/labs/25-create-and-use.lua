@@ -46,7 +46,8 @@ local function is_spare(node)
 end
 
 local function is_behind(node)
-  return node:state() ~= "ok" or first_node(function(other) return not node:sees(other) or node:sees(other).follows ~= other:primary() end)
+  return node:state() ~= "ok" or node:primary() and node:replication() ~= "connected"
+    or first_node(function(other) return not node:sees(other) or node:sees(other).follows ~= other:primary() end)
 end
 
 -- What three shards still lack, and the line that adds it; nothing if they are complete.
@@ -76,7 +77,7 @@ local function missing_part()
         cli(spare, "cluster replicate %s", primary:id())
     end
   end
-  if first_node(is_behind) then return lab.waiting("4s", "The nodes are exchanging heartbeats until they all agree.") end
+  if first_node(is_behind) then return lab.waiting("7s", "Heartbeats spread the new roles, and each replica synchronizes with its primary.") end
 end
 
 -- Feedback for a goal that stores keys: the cluster comes first, then the last reply.

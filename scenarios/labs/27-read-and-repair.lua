@@ -178,7 +178,7 @@ do -- A migration that has moved one of four keys.
     },
     ("Close slot %d, so that one primary owns it and has all four of its keys."):format(SLOT),
     hints = { "The keys must be on one node before the marks go. Otherwise clients cannot reach some of them.",
-      "`redis-cli --cluster fix`, with the address of any node, finishes the migration." },
+      "`redis-cli --cluster fix`, with the address of any node, gathers the keys on one primary and removes the marks." },
     solution = "redis-cli --cluster fix 127.0.0.1:7000",
     check = function()
       local owner, marked = c:owner(SLOT), first_node(is_marked)

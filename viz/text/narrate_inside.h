@@ -33,6 +33,7 @@ typedef struct LessonNarration {
     void *context;
     ARRAY_OF(ReaderChoice) choices;
     ARRAY_OF(uint64_t) takeaways; /* records, for the end */
+    SimTime feedback_at;          /* in a lab */
 } LessonNarration;
 
 typedef struct TerminalNarration {

@@ -4,6 +4,15 @@
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 
+/* The answer to evidence is recorded before and after the next task. */
+static bool repeats_feedback(Narrator *narrator, const TraceRecord *record)
+{
+    if (!trace_text_equal(record->u.LAB.kind, trace_text("feedback"))) return false;
+    bool is_repeated = record->time > 0 && record->time == narrator->lesson.feedback_at;
+    narrator->lesson.feedback_at = record->time;
+    return is_repeated;
+}
+
 void narrator_lab(Narrator *narrator, const TraceRecord *record)
 {
     static const struct {
@@ -16,7 +25,8 @@ void narrator_lab(Narrator *narrator, const TraceRecord *record)
     const TraceLAB *lab = &record->u.LAB;
     PictureRow row;
     Text text = {0};
-    if (!picture_row(lab->rows, 0, &row) || row.count < 2) return;
+    if (!picture_row(lab->rows, 0, &row) || row.count < 2 || repeats_feedback(narrator, record))
+        return;
     bool is_goal = trace_text_equal(lab->kind, trace_text("goal"));
     text_append(&text, "%s%.*s", is_goal ? "Goal " : "", (int)row.cells[1].size,
                 row.cells[1].chars);

@@ -56,10 +56,16 @@ local function update_verdict(self)
 end
 
 ---@param self table
-local function show_state(self)
-  local verdict, wait = self.answer or self.verdict, self.wait
-  show(self, "hints", hints.rows(self.task, self.verdict, self.input))
+local function show_feedback(self)
+  local verdict = self.answer or self.verdict
   show(self, "feedback", verdict.text and "text\t" .. verdict.text .. (verdict.kind == "miss" and "" or "\ngood\ttrue") or "")
+end
+
+---@param self table
+local function show_state(self)
+  local wait = self.wait
+  show(self, "hints", hints.rows(self.task, self.verdict, self.input))
+  show_feedback(self)
   show(self, "wait", self.verdict.kind == "waiting" and "until\t" .. wait.last + (core.now() > wait.last and WAIT_MARGIN or 0) or "")
 end
 
@@ -74,7 +80,7 @@ local function judge_evidence(self, line)
     end
   end
   if not session.prompt() then return verdicts.miss "End the running command with Ctrl+C, then select the line again." end
-  return verdicts.miss "Select a line that a command has printed during this goal."
+  return verdicts.miss "Select a line that a command has printed during this goal. A note that begins with # does not count."
 end
 
 ---@param self table
@@ -85,6 +91,7 @@ local function take_evidence(self)
   self.answer = judge_evidence(self, line)
   if self.answer.kind ~= "met" then return end
   self.answer = verdicts.progress(hints.resolve(self.task.why, self.input) or "Correct.")
+  show_feedback(self) -- for a transcript; the next task repeats it for the screen
   if self.index < #self.tasks then begin_task(self, self.index + 1) else self.is_proven = true end
 end
 
