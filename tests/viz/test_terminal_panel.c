@@ -234,6 +234,22 @@ static void a_walkthrough_echoes_before_its_replay(void)
     bench_close(&bench);
 }
 
+static void typing_waits_while_a_lesson_is_paused(void)
+{
+    bench_open(&bench, CLUSTER "wait '30s' beat 'All is well.' wait '1s'");
+    CU_ASSERT_TRUE_FATAL(lesson_show(app, 0));
+    frame(&bench);
+    type(&bench, "t");
+    enter_line(&bench, "redis-cli -h n1 ping");
+    type(&bench, "q");
+    CU_ASSERT_FALSE(app->live.is_open || app->quit);
+    for (int i = 0; i < 30; i++) lesson_pass_time(app, 16);
+    frame(&bench);
+    CU_ASSERT_EQUAL(panel_count(&bench, "PONG"), 1);
+    CU_ASSERT_STRING_EQUAL(typed_line(&bench), "q");
+    bench_close(&bench);
+}
+
 void test_terminal_panel_suite(void)
 {
     CU_pSuite suite = CU_add_suite("terminal panel", NULL, NULL);
@@ -243,4 +259,5 @@ void test_terminal_panel_suite(void)
     CU_ADD_TEST(suite, pasting_enters_only_several_lines);
     CU_ADD_TEST(suite, typed_work_is_reproduced_by_its_scenario);
     CU_ADD_TEST(suite, a_walkthrough_echoes_before_its_replay);
+    CU_ADD_TEST(suite, typing_waits_while_a_lesson_is_paused);
 }

@@ -180,11 +180,25 @@ static void press(App *app, const Input *input)
     }
 }
 
+/* After T, a lesson is replayed before the terminal appears. What is typed meanwhile must not act as shortcuts. */
+static bool type_ahead(App *app, const Input *input)
+{
+    LiveAction action = app->live.pending.action;
+    if ((action != LIVE_TOGGLE_TERMINAL && action != LIVE_TERMINAL) ||
+        lesson_screen_is_bare(&app->lesson.screen))
+        return false;
+    bool edits = input->kind == INPUT_KEY &&
+                 (input->key == KEY_RETURN || input->key == KEY_BACKSPACE || input->key == KEY_TAB);
+    if (edits) press(app, input);
+    if (input->kind == INPUT_TEXT) edit_insert(&app->terminal->line, input->text);
+    return edits || input->kind == INPUT_TEXT;
+}
+
 bool app_terminal_input(App *app, const Input *input)
 {
     uint32_t control =
         input->kind == INPUT_KEY && (input->modifiers & MODIFIER_CTRL) ? input->key : KEY_NONE;
-    if (!app_terminal_takes_input(app)) return false;
+    if (!app_terminal_takes_input(app)) return type_ahead(app, input);
     if (input->kind != INPUT_KEY && input->kind != INPUT_TEXT)
         return app_terminal_mouse(app, input);
     if (control == 'c' && copy(app)) return true;
