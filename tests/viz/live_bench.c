@@ -78,7 +78,7 @@ bool live_bench_has_output(Bench *bench, const char *words)
     return take_has(&all, words);
 }
 
-/* A trailing space has no ink, so the cursor or the badge of a node may cover it. */
+/* A trailing space has no ink, so the badge of a node may cover it. */
 static void trim_texts(DrawList *list)
 {
     for (uint32_t i = 0; i < list->items.count; i++) {

@@ -240,6 +240,7 @@ bool lab_open(App *app)
 {
     LessonScreen *lesson = &app->lesson.screen;
     Error err = {{0}};
+    if (lab_is_shown(app) && !app->lesson.is_shown) live_toggle_dashboard(app);
     if (!app->lab) {
         app->source.options.has_learner = true;
         if (!source_again(&app->source, 0, 0, &err)) return false;

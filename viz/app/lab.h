@@ -1,11 +1,7 @@
 /* lab.h -- plays a lab on the live screen (docs/internals/view.md §26).
  *
  * Its goals are the beats of lesson mode: lesson_show opens a lab, lesson_go_to leads to a goal, and the end card of a
- * lesson follows the last one.
- *
- *   lab.c          the way to a goal, and time
- *   lab_input.c    buttons and keys
- *   lab_standby.c  the replay behind Restart goal */
+ * lesson follows the last one. */
 #ifndef APP_LAB_H
 #define APP_LAB_H
 

@@ -7,7 +7,6 @@
  *   live.c            the runs and time
  *   live_diagnosis.c  the diagnosis and its repairs
  *   live_actions.c    what the user can do to the cluster
- *   live_terminal.c   the terminal beside the figure, also in a walkthrough
  *   live_input.c      keys and mouse, also in a beat */
 #ifndef APP_LIVE_H
 #define APP_LIVE_H
@@ -16,8 +15,9 @@
 #include "viz/screens/live/menu.h"
 #include "viz/sdl/input.h"
 
-#define FREE_PLAY_FILE  "free-play.lua"
-#define EVENT_HOSTS_MAX 3u
+#define FREE_PLAY_FILE   "free-play.lua"
+#define EMPTY_NODES_FILE "empty-nodes.lua" /* also free play */
+#define EVENT_HOSTS_MAX  3u
 
 typedef struct App App;             /* viz/app/app.h */
 typedef struct LessonRun LessonRun; /* live.c */
@@ -61,10 +61,6 @@ void live_return(App *app);
 void live_toggle_dashboard(App *app);
 void live_close(App *app);
 
-/* One turn's share of the way to a time. */
-void live_run_towards(Source *source, SimTime until);
-void live_show_present(App *app); /* moves the model to the end of the run */
-
 /* Draws the live screen and returns true, or returns false for a frame of the lesson. */
 bool live_frame(App *app);
 void live_add_menu(App *app); /* to either frame */
@@ -87,7 +83,7 @@ void live_act(App *app, LiveCommand command);
 /* Reports an operation that has failed since the last call. */
 void live_report_warnings(App *app);
 
-/* live_terminal.c */
+/* live_terminal.c: the terminal beside the figure, also in a walkthrough. */
 bool live_has_terminal(const App *app);   /* on the screen that is shown */
 void live_bind_terminal(App *app);        /* before a frame */
 void live_add_terminal(App *app);         /* after it */

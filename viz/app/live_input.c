@@ -140,8 +140,8 @@ static bool press(App *app, const Input *input)
     if (key == KEY_NONE || key == KEY_F5 || key == KEY_F11) return false;
     if (lab_is_shown(app)) {
         lab_press(app, key);
-        return !is_lesson_key(key) || key == 'l' ||
-               key == 'q'; /* a stray letter must not end the lab */
+        /* A stray letter must not end the lab. */
+        return !is_lesson_key(key) || key == 'l' || key == 'q';
     }
     if (key == 't') {
         if (input->modifiers & MODIFIER_SHIFT) app_terminal_close(app);

@@ -1,12 +1,13 @@
-/* live_run.h -- what the live screen and the player of a lab both do with a run . */
+/* live_run.h -- what the live screen and the player of a lab both do with a run. */
 #ifndef APP_LIVE_RUN_H
 #define APP_LIVE_RUN_H
 
 #include "viz/app/app.h"
 #include "viz/screens/live/lab.h"
 
-#define EMPTY_NODES_FILE "empty-nodes.lua" /* free play, like FREE_PLAY_FILE */
-
+/* One turn's share of the way to a time. */
+void live_run_towards(Source *source, SimTime until);
+void live_show_present(App *app); /* moves the model to the end of the run */
 /* Lets wall time pass, and shows the present. Time passes faster during a `sleep` of the terminal, and up to
  * `waits_until`, and slower while a typed command moves slots. */
 LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until);

@@ -3,7 +3,6 @@
 #include "viz/app/start.h"
 
 #include "viz/app/keys.h"
-#include "viz/app/live_run.h"
 #include "viz/draw/transform.h"
 #include "viz/ui/rect.h"
 
