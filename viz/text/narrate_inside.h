@@ -41,6 +41,7 @@ typedef struct TerminalNarration {
     Text continued;         /* the lines of the command so far */
     bool is_note, is_error; /* the section */
     bool has_password;      /* the last input; an error may repeat it */
+    bool repeats_input;     /* so does the output of --cluster call */
     bool is_calling;        /* the transcript already shows the present requests */
 } TerminalNarration;
 

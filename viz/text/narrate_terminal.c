@@ -29,6 +29,8 @@ static void print_output(Narrator *narrator, Slice text)
         Slice part = {text.chars + at, end ? (uint32_t)(end - text.chars) - at : text.size - at};
         if (terminal->has_password && (terminal->is_error || terminal->is_note))
             redact_message(&terminal->line, part);
+        else if (terminal->has_password && terminal->repeats_input)
+            redact_typed(&terminal->line, slice_of(""), part);
         else text_append_bytes(&terminal->line, part.chars, part.size);
         if (end) print_line(narrator);
         at += part.size + 1;
@@ -61,7 +63,7 @@ static void take_prompt(Narrator *narrator, Slice text)
     narrator_end_terminal_line(narrator);
     text_clear(&terminal->prompt);
     text_append_bytes(&terminal->prompt, text.chars, text.size);
-    terminal->is_note = terminal->is_error = false;
+    terminal->is_note = terminal->is_error = terminal->repeats_input = false;
     if (slice_is(text, "$ ")) terminal->is_calling = false;
 }
 
@@ -79,6 +81,8 @@ bool narrator_terminal(Narrator *narrator, const TraceRecord *record)
     if (slice_is(kind, "action")) print_input(narrator, "# As a command: ", text);
     if (slice_is(kind, "output")) print_output(narrator, text);
     if (slice_is(kind, "request") || slice_is(kind, "tool")) terminal->is_calling = true;
+    if (slice_is(kind, "tool"))
+        terminal->repeats_input = text.size > 5 && memcmp(text.chars, "call\t", 5) == 0;
     if (slice_is(kind, "reply")) terminal->is_calling = false;
     if (slice_is(kind, "section") || slice_is(kind, "interrupt")) {
         terminal->is_note = slice_is(text, "note");

@@ -116,6 +116,7 @@ static void narration_has_no_password_and_no_escape_code(void)
          "redis-cli -u redis://a:hunter2@n1 auth hunter2\nredis-server --port 7009 --requirepass "
          "hunter2\n"
          "redis-cli -p 7000 \\\nconfig set masterauth hunter2\n"
+         "redis-cli --cluster call n1:7000 config set masterauth hunter2\n"
          "redis-cli -p 7000 -a \\\nhunter2\nauth hunter2\n2 auth hunter2\nauth "
          "\"hunter2\nredis-cli -a hunter2",
          SIM_SEC);
@@ -127,6 +128,7 @@ static void narration_has_no_password_and_no_escape_code(void)
     const char *text = text_chars(&printer.out);
     CU_ASSERT_PTR_NOT_NULL(strstr(text, "$ redis-cli -p 7000 --raw echo \\x1b[2J\n\\x1b[2J\n"));
     CU_ASSERT_PTR_NOT_NULL(strstr(text, "127.0.0.1:7000> auth (redacted)\n"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text, "Calling config set masterauth (redacted)\n"));
     CU_ASSERT_PTR_NULL(strstr(text, "hunter2"));
     CU_ASSERT_PTR_NULL(strchr(text, '\x1b'));
     narrator_destroy(narrator);
