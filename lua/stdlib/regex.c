@@ -193,7 +193,7 @@ static int take_number(Parser *parser, int absent)
 static bool take_interval(Parser *parser, int first)
 {
     Parser ahead = *parser;
-    if (!take_operator(&ahead, '{')) return false;
+    if (!take_operator(&ahead, '{') || take_operator(&ahead, '}')) return false;
     int least = take_number(&ahead, 0);
     int most = take(&ahead, ",") ? take_number(&ahead, UNBOUNDED) : least;
     if (!take_operator(&ahead, '}')) return false;

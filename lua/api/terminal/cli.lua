@@ -3,7 +3,8 @@ local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
 local resp, tables = require "base.resp", require "base.tables"
 local addresses, client, limits = require "terminal.addresses", require "terminal.client", require "terminal.limits"
-local options, words = require "terminal.options", require "terminal.words"
+local mistakes, options = require "terminal.mistakes", require "terminal.options"
+local sizes, words = require "terminal.sizes", require "terminal.words"
 local format = string.format
 
 local cli = {}
@@ -18,6 +19,14 @@ exit returns to the shell.]]
 local SUBSCRIPTIONS = { SUBSCRIBE = true, PSUBSCRIBE = true, SSUBSCRIBE = true }
 local MESSAGE_TIME = 1000 -- ns to print one, so that a burst does not use up the steps of one moment
 
+local function print_message(state, message)
+  local parts = tables.map(message, function(part) return type(part) == "string" and errors.shortened(part, limits.piece_bytes) or part or "" end)
+  state.process.write((state.format == "raw" and table.concat(parts, "\n") or tostring(core.marked(parts, resp.Reply))) .. "\n")
+  if tables.find(message, function(part) return type(part) == "string" and #part > limits.piece_bytes end) then
+    state.process.note("Only the first %d KiB of this message were read.", limits.piece_bytes >> 10)
+  end
+end
+
 local function print_messages(state)
   local process = state.process
   while not process.is_interrupted and not process.is_closed() do
@@ -27,8 +36,7 @@ local function print_messages(state)
     elseif status == "overflow" then
       process.note("%d messages came too fast and were dropped.", message)
     elseif status == "done" then
-      message = tables.map(message, function(part) return type(part) == "string" and errors.shortened(part, limits.piece_bytes) or part or "" end)
-      process.write((state.format == "raw" and table.concat(message, "\n") or tostring(core.marked(message, resp.Reply))) .. "\n")
+      print_message(state, message)
       core.sleep(MESSAGE_TIME)
     else
       return process.warn(client.CLOSED)
@@ -70,7 +78,10 @@ local function issue(state, arguments, count)
     return process.note "This terminal cannot act as a replica; INFO replication shows the state of replication."
   end
   if count > limits.repeats then return process.note("This terminal repeats a command at most %d times.", limits.repeats) end
-  for _ = 1, count < 0 and limits.repeats or count do
+  local repeats = count < 0 and limits.repeats or count
+  local problem = sizes.problem(arguments, repeats)
+  if problem then return process.note(problem) end
+  for _ = 1, repeats do
     reply = client.send(state, request)
     if not reply or process.is_closed() then return reply end
     if state.options.interval then process.sleep(state.options.interval) end
@@ -83,29 +94,13 @@ local function issue(state, arguments, count)
   return reply
 end
 
--- The note for a line that was meant for the shell, or that still has a placeholder.
-local function advice_for(state, line, arguments, reply)
-  local shell = require "terminal.shell" -- which requires this module
-  local program, filter = state.options.program, line:match "^.*|(.*)"
-  if state.is_interactive and (shell.is_program(line) or arguments[1] == "--cluster") then
-    return format("This is the prompt of %s, and that line is for the shell; type exit first.", program)
-  end
-  if state.is_interactive and filter and (reply.error or tables.index_of(arguments, "|")) and shell.is_program(filter) then
-    return format("Only the shell has pipes; type exit, and then put %s %s before this line.", program, addresses.example(state.node).options)
-  end
-  if not reply.error then return nil end
-  local option = not state.is_interactive and tables.find(arguments, function(word) return word:find "^%-[chpa]$" end)
-  if option then return format("Options such as %s must come before the command.", option) end
-  return words.placeholder(line, line:find("<", 1, true) or 1)
-end
-
 local function issue_typed(state, line, arguments, count)
   local process, start = state.process, core.now()
   local reply = issue(state, arguments, count)
   local elapsed = (core.now() - start) / duration.SECOND
   process.section "plain"
   if state.is_interactive and elapsed >= 0.5 and state.format ~= "raw" then process.write(format("(%.2fs)\n", elapsed)) end
-  local advice = advice_for(state, line, arguments, reply or {})
+  local advice = mistakes.advice(state, line, arguments, reply)
   if advice then process.note(advice) end
   return reply
 end
@@ -167,7 +162,11 @@ local function converse(state)
     if not typed then return 0 end
     local line = words.corrected(typed)
     if line ~= typed then process.note(words.CORRECTED) end
-    local after_prompt = line:sub(1, 60):match "^%s*[%w.]+:%d+> ()" or line:sub(1, 60):match "^%s*redis [%w.]+:%d+> ()"
+    local after_prompt, host, port = words.pasted_prompt(line)
+    if host and addresses.find(host, port) ~= state.node then
+      process.note("The pasted prompt does not change the node, so this line goes to %s; connect HOST PORT changes it.",
+        addresses.text(state.host, state.port))
+    end
     if interpret(state, line:sub(after_prompt or 1)) then return 0 end
   end
 end

@@ -34,9 +34,13 @@ end
 ---@param process table
 ---@param arguments string[]
 function files.list(process, arguments)
-  local path, names = arguments[#arguments], NAMES
-  if #arguments == 1 or path:find "^%-" or path == "." then
+  local operands = tables.filter(arguments, function(word) return not word:find "^%-" end)
+  local path, names = operands[2], NAMES
+  if #operands > 2 then refuse "ls lists one folder at a time here." end
+  if not path or path == "." or path == "./" then
     names = tables.map(addresses.nodes(), addresses.folder)
+  elseif files.owner((files.split(path))) then
+    names = { path }
   elseif not files.owner(path:sub(-100):match "([^/]+)/?$") then
     refuse("There is no folder %s; ls lists one for each node.", errors.shown(path))
   end
@@ -71,6 +75,7 @@ function files.read(process, program, filter)
   transcript.remember("files", { node = node, name = name }, 0)
   if name ~= "redis.log" then
     process.write(name == "nodes.conf" and node:conf() or core.redis_conf(host))
+    if name == "redis.conf" then process.note "The simulator can set the port and cluster mode outside this file; CONFIG GET shows the values in use." end
     return true
   end
   local text, position = core.log(host, 0)

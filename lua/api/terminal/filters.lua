@@ -25,6 +25,7 @@ local function read_options(name, arguments, flags, valued)
     local word, letters = arguments[at], ""
     if has_ended or not word:find "^%-." then operands[#operands + 1] = word
     elseif word == "--" then has_ended = true
+    elseif name == "grep" and word:find "^%-[<>]" then refuse("grep reads %s as an option; put -e before this pattern.", shown(word))
     else letters = short_form(word, valued) end
     for letter, after in letters:gmatch "(.)()" do
       if valued:find(letter, 1, true) then

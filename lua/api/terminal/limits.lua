@@ -12,6 +12,7 @@ return {
   sleep_seconds = 3600,
   new_servers = 100,
   directives = 100, -- in the arguments of redis-server
+  created_bytes = 16 * MIB, -- by one line, as terminal/sizes.lua estimates them
   output_bytes = 4 * MIB, -- of one line
   run_output_bytes = 64 * MIB, -- after these, a line prints at most `piece_bytes`
   piece_bytes = 64 * KIB, -- of a record, a line in a pipe, a Pub/Sub message, and the output in the history

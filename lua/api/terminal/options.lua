@@ -1,5 +1,5 @@
 -- The arguments of redis-cli (redis-cli.c: parseOptions). Those of --cluster are left to terminal/tool.lua.
-local errors = require "base.errors"
+local errors, tables = require "base.errors", require "base.tables"
 local limits, words = require "terminal.limits", require "terminal.words"
 
 local options = {}
@@ -9,6 +9,8 @@ local FLAGS = {
   ["--raw"] = { "format", "raw" }, ["--no-raw"] = { "format", "terminal" }, ["--no-auth-warning"] = { "omits_warning", true },
   ["--verbose"] = { "verbose", true }, ["--help"] = { "help", true },
 }
+local NOT_SIMULATED = { "-v", "--version", "-x", "-s", "--tls", "--askpass", "--csv", "--json", "--scan", "--pattern", "--stat", "--pipe", "--eval",
+  "--rdb", "--bigkeys", "--memkeys", "--hotkeys", "--latency", "--latency-history" } -- common ones, which the real program accepts
 
 options.HELP = [[
 Usage: redis-cli [OPTIONS] [COMMAND]
@@ -79,6 +81,7 @@ setters["-u"] = function(parsed, value)
 end
 
 local function unrecognized(word)
+  if tables.index_of(NOT_SIMULATED, word) then return nil, word .. " is not simulated; redis-cli --help lists the options that this terminal has." end
   local option, value = word:match "^(%-[hp])=?(%d[%d.]*)$"
   local sentence = setters[word] and word .. " needs a value."
     or option and ("Put a space before the value: %s %s"):format(option, errors.shortened(value, 40))
@@ -87,19 +90,13 @@ local function unrecognized(word)
   return nil, sentence, ("Unrecognized option or bad number of args for: '%s'"):format(word)
 end
 
-local function tool_position(arguments)
-  for at = 2, #arguments do
-    if arguments[at] == "--cluster" then return at end
-  end
-end
-
 ---@param arguments string[] beginning with the program
 ---@return table? parsed its `command` has the words of a request, its `tool` those after --cluster
 ---@return string? problem
 ---@return string? error as the real program prints it
 function options.parse(arguments)
   local parsed, early, at = { program = words.program(arguments[1]), command = {} }, {}, 2
-  local has_tool = tool_position(arguments) ~= nil
+  local has_tool = tables.index_of(arguments, "--cluster") ~= nil
   while at <= #arguments do
     local word = arguments[at]
     if FLAGS[word] then

@@ -26,6 +26,7 @@ end
 function pipe.new(process, filters)
   local self, sink = { is_closed = false }, new_sink()
   local work, next_turn, rest, rest_section = 0, TURN_WORK, "", nil
+  local has_cut = false
 
   -- False when the pipeline has used up its work.
   local function charge(amount)
@@ -57,6 +58,11 @@ function pipe.new(process, filters)
     while not process.is_closed() do
       local stop = text:match("^[^\n]*()", at) -- a plain find would count all the rest as steps
       local line = text:sub(at, math.min(stop - 1, at + limits.piece_bytes - 1))
+      if stop - at > #line and not has_cut then
+        has_cut = true
+        sink.flush()
+        process.note("The filters read only the first %d KiB of each line.", limits.piece_bytes >> 10)
+      end
       if stop > #text then
         rest = line
         break

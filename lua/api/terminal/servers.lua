@@ -13,7 +13,14 @@ local PORT_MAX = 55535 -- the bus port is 10000 higher
 local START_POLL, START_POLLS = 5 * duration.MILLISECOND, 200
 local SIGNALS = { KILL = "kill", ["9"] = "kill", TERM = "terminate", ["15"] = "terminate", INT = "terminate", ["2"] = "terminate",
   STOP = "freeze", ["19"] = "freeze", CONT = "thaw", ["18"] = "thaw" }
+local DIRECTIVES_STAY = "The directives were added to %s/redis.conf, so later starts also use them; a real server would use them only once."
 local created = 0
+
+local function folder_of(path)
+  local folder, name = files.split(path)
+  if name == "nodes.conf" then refuse("The server itself writes nodes.conf; start it with redis-server %s/redis.conf", folder) end
+  return folder
+end
 
 -- Returns the folder, the port, and the other directives as lines of redis.conf.
 local function read_arguments(arguments)
@@ -22,12 +29,12 @@ local function read_arguments(arguments)
     local name = arguments[i]:match "^%-%-([%w_-]+)$"
     if name then directives[#directives + 1] = { name:lower() }
     elseif #directives > 0 then table.insert(directives[#directives], resp.quoted(arguments[i]))
-    elseif i == 2 and arguments[i]:find "%.conf$" then folder = files.split(arguments[i])
+    elseif i == 2 and arguments[i]:find "%.conf$" then folder = folder_of(arguments[i])
     else return nil end
   end
   if #directives > limits.directives then refuse("A server takes at most %d directives as arguments.", limits.directives) end
   for _, directive in ipairs(directives) do
-    if directive[1] == "port" then port = directive[2] or "" else lines[#lines + 1] = table.concat(directive, " ") end
+    if directive[1] == "port" then port = table.concat(directive, " ", 2) else lines[#lines + 1] = table.concat(directive, " ") end
   end
   return folder or port, port or folder and folder:match "^%d+$", lines
 end
@@ -51,7 +58,7 @@ end
 local function create(process, folder, port, lines)
   if created == limits.new_servers then refuse("The terminal adds at most %d servers to a run.", limits.new_servers) end
   local all = addresses.nodes()
-  local model, place = all[1], nil
+  local model, place, has_directives = all[1], nil, #lines > 0
   check_directives(lines, model)
   if not model or model.ip == addresses.LOOPBACK or all[2] and all[2].ip == model.ip then
     place = { ip = model and model.ip or addresses.LOOPBACK, port = port or model and model.port or addresses.DEFAULT_PORT, real_port = port }
@@ -67,6 +74,7 @@ local function create(process, folder, port, lines)
   created = created + 1
   process.note("%s runs in the background at %s: a new, empty node%s.", node, addresses.text(node.ip, node.port),
     model and " with the settings of " .. model.name or "")
+  if has_directives then process.note(DIRECTIVES_STAY, addresses.folder(node)) end
 end
 
 local function restart(process, node, lines)
@@ -80,6 +88,7 @@ local function restart(process, node, lines)
   local problem = #lines > 0 and core.write("conf", host, format("%s\n%s\n", core.redis_conf(host), table.concat(lines, "\n")))
     or core.process("start", host)
   if problem then refuse("The server does not start: %s.", problem) end
+  if #lines > 0 then process.note(DIRECTIVES_STAY, addresses.folder(node)) end
   while select(9, core.machine(host)) do process.sleep(10 * START_POLL) end -- the machine boots
   for _ = 1, START_POLLS do
     if addresses.listens(node) then

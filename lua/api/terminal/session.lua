@@ -4,6 +4,7 @@
 --   pipe, filters     grep, head, tail and wc                  tool                   redis-cli --cluster
 --   servers, files    processes of nodes, and their files      addresses              the node that a word means
 --   process           input and output of one command          transcript, limits     records and history
+--   mistakes, sizes   notes on wrong and oversized commands    exam                   redis-cli in the exam
 local core = require "core"
 local check, errors, resp = require "base.check", require "base.errors", require "base.resp"
 local nodes, registry, tables = require "hosts.nodes", require "hosts.registry", require "base.tables"

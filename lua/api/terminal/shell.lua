@@ -63,6 +63,7 @@ end
 
 local function advice_for(name, line)
   if name == "exit" or name == "quit" then return "This is already the shell, and it stays open; help lists its commands." end
+  if name == "sudo" then return "This terminal needs no sudo; enter the line without it." end
   if name == "cd" or name == "mkdir" then
     return ("This terminal needs no %s: name the folder of a node, as in redis-server %s/redis.conf."):format(name, addresses.example().folder)
   end
@@ -72,6 +73,14 @@ local function advice_for(name, line)
   local near = #name > 3 and #name < 40 and core.nearest(name, tables.names_of(commands))
   if near then return ("There is no command %s; did you mean %s?"):format(shown(name), near) end
   return ("There is no command %s; this terminal has redis-cli, redis-server, sleep and a few more, which help lists."):format(shown(name))
+end
+
+local function refuse_pasted_prompt(line)
+  local after, host, port = words.pasted_prompt(line)
+  if not after then return end
+  if shell.is_program(line:sub(after)) then refuse("%s is a prompt; enter the line without it.", shown(line:sub(1, after - 1))) end
+  refuse("%s is the prompt of redis-cli, and this is the shell; first connect with redis-cli -c %s", shown(line:sub(1, after - 1)),
+    addresses.example(host and addresses.find(host, port)).options)
 end
 
 -- The line with its continuation lines; nil after Ctrl-D.
@@ -84,6 +93,7 @@ local function read_command(process)
     if corrected ~= typed then process.note(words.CORRECTED) end
     local start = #line <= limits.input_bytes and words.before_continuation(corrected)
     if not start then
+      refuse_pasted_prompt(line .. corrected)
       local stages, problem = words.parse(line .. corrected)
       return stages or refuse("%s", problem), line .. corrected
     end

@@ -3,6 +3,7 @@ local resp, tables = require "base.resp", require "base.tables"
 local admin, operation = require "admin.cli", require "admin.operation"
 local consoles, tool_options = require "terminal.tool_console", require "terminal.tool_options"
 local tool_nodes, tool_slots = require "terminal.tool_nodes", require "terminal.tool_slots"
+local sizes = require "terminal.sizes"
 local put = operation.put
 
 local tool = {}
@@ -26,6 +27,8 @@ local function call(state, arguments)
   local words = table.move(arguments.operands, 2, #arguments.operands, 1, {})
   local line = table.concat(tables.map(words, resp.quoted), " ")
   consoles.load(state, arguments.operands[1])
+  local problem = sizes.problem(words, #state.members)
+  if problem then state.console.decline("%s", problem) end
   put(state, ">>> Calling %s\n", table.concat(words, " "))
   for _, member in ipairs(state.members) do
     if not arguments[member.is_replica and "only_primaries" or "only_replicas"] then

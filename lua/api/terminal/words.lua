@@ -45,6 +45,18 @@ function words.placeholder(line, at)
     name:lower():find "id>" and "a node ID from CLUSTER NODES" or "the real value")
 end
 
+---Finds a prompt of redis-cli that was copied with its line: `127.0.0.1:7000> `, also after `redis `, or only `redis> ` or `> `.
+---@param line string
+---@return integer? after the position behind it
+---@return string? host
+---@return integer? port
+function words.pasted_prompt(line)
+  local prompt, after = (line:sub(1, 80) .. " "):match "^%s*([^>]*)>()%s"
+  if not prompt or prompt == "" or prompt == "redis" or prompt == "valkey" then return after end
+  local host, port = prompt:gsub("^redis ", ""):gsub("%(TX%)$", ""):gsub("%[%d+%]$", ""):match "^([%w.]+):(%d%d?%d?%d?%d?)$"
+  if host then return after, host, math.tointeger(port) end
+end
+
 local function expansion_problem(line, at)
   if line:find("^`", at) or line:find("^%$%(", at) then return SUBSTITUTION end
   local name = line:match("^%$[%w_{?$!#@*][%w_}]*", at)

@@ -22,6 +22,16 @@ ends(CLI .. "lrange bar 0 -1", '100000) "100000"', 0)
 ends(CLI .. "lrange bar 0 -1 | grep -c '^9.*9$'", "1111", 0)
 c.n1:call "SETRANGE b 1100000 x"
 ends(CLI .. "get b", "exceeds the limit", 0)
+ends(CLI .. "get b | grep -c x", "first 64 KiB of each line", 1)
+at(now() + "1s", function() c.n1:call("PUBLISH", "news", ("x"):rep(70000)) end)
+ends(CLI .. "subscribe news | head -4", "first 64 KiB of this message", 0)
+
+for _, line in ipairs { "debug populate 1000000000", "DEBUG POPULATE 20 k 1000000", "-r 20 debug populate 10000", "setrange {b}big 500000000 x",
+  "setbit {b}big 200000000 1", "bitfield {b}big get u8 0 set i64 '#3000000' 1", "--cluster call n1:6379 debug populate 100000",
+} do ends(CLI .. line, "at most 16 MiB", 1) end
+expect(c.n1:call "DBSIZE" == 2, "an oversized command is not sent")
+ends(CLI .. "debug populate 100 {b}", "OK", 0)
+ends(CLI .. "bitfield b get u8 200000000", "(integer) 0", 0)
 
 c.n1:setslot(0, "migrating", c.n2)
 ends(CLI .. "-c get {06S}", "100 redirects", 1)

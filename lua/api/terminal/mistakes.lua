@@ -1,0 +1,53 @@
+-- Recognises common mistakes in a line of redis-cli. The line has run as typed; each function returns a note about it, or nothing.
+local tables = require "base.tables"
+local addresses, words = require "terminal.addresses", require "terminal.words"
+local format = string.format
+
+local mistakes = {}
+local TOOL_ONLY = { "create", "check", "fix", "reshard", "rebalance", "add-node", "del-node", "call" }
+
+local function at_prompt(state, line, arguments)
+  local shell = require "terminal.shell" -- which requires this module
+  local program, filter = state.options.program, line:match "^.*|(.*)"
+  if shell.is_program(line) or arguments[1] == "--cluster" then
+    return format("This is the prompt of %s, and that line is for the shell; type exit first.", program)
+  end
+  if filter and shell.is_program(filter) then
+    return format("Only the shell has pipes; type exit, and then put %s %s before this line.", program, addresses.example(state.node).options)
+  end
+  if arguments[1]:lower() == "connect" then
+    return format("connect takes a host and a port, as in connect %s %d.", state.host, state.port)
+  end
+end
+
+local function in_shell(state, arguments)
+  local option = tables.find(arguments, function(word) return word:find "^%-[chpa]$" end)
+  if option then return format("Options such as %s must come before the command.", option) end
+  if arguments[1]:find "^%d[%d.:]*$" then
+    return format("The address was read as a command; give it with options, as in %s %s", state.options.program, addresses.example().options)
+  end
+end
+
+local function in_command(state, line, arguments)
+  local subcommand = arguments[1]:lower() == "cluster" and arguments[2] and arguments[2]:lower()
+  if tables.index_of(TOOL_ONLY, subcommand) then
+    return format("%s belongs to the cluster tool, which needs two dashes; %sbegin the line with %s --cluster %s", subcommand,
+      state.is_interactive and "type exit, and then " or "", state.options.program, subcommand)
+  end
+  if arguments[1]:find "^%a+ " then return "The quotes make one word of the command and its arguments; remove them." end
+  return words.placeholder(line, line:find("<", 1, true) or 1)
+end
+
+---@param state table of terminal/client.lua
+---@param line string
+---@param arguments string[]
+---@param reply table? nil if none has arrived
+---@return string?
+function mistakes.advice(state, line, arguments, reply)
+  local has_failed = not reply or reply.error ~= nil
+  if not state.is_interactive then return has_failed and (in_shell(state, arguments) or in_command(state, line, arguments)) or nil end
+  if has_failed then return at_prompt(state, line, arguments) or in_command(state, line, arguments) end
+  return tables.index_of(arguments, "|") and at_prompt(state, line, arguments) -- INFO accepts any words
+end
+
+return mistakes
