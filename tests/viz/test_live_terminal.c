@@ -87,7 +87,7 @@ static void a_reshard_can_be_watched_and_interrupted(void)
 
 static void a_node_of_a_lesson_connects_redis_cli(void)
 {
-    bench_open(&bench, CLUSTER "wait '3s' beat 'One.' wait '1s' beat 'Two.'");
+    bench_open(&bench, CLUSTER "wait '20s' beat 'One.' wait '1s' beat 'Two.'");
     lesson_show(app, 0);
     lesson_finish_beat(app);
 
@@ -101,6 +101,7 @@ static void a_node_of_a_lesson_connects_redis_cli(void)
     live_bench_click(&bench, LIVE_BACK, 0);
     CU_ASSERT(live_bench_draws(&bench, "One.") && !live_has_terminal(app));
     type(&bench, "t");
+    CU_ASSERT(live_bench_draws(&bench, "Pausing the lesson"));
     live_bench_pass(&bench, 0);
     CU_ASSERT(live_has_terminal(app) && !live_bench_has_output(&bench, "PONG"));
     bench_close(&bench);

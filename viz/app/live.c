@@ -301,7 +301,8 @@ const Diagram *live_still(const App *app)
 bool live_frame(App *app)
 {
     LivePlayer *player = &app->live;
-    app->lesson.screen.is_preparing = player->pending.action == LIVE_OPEN;
+    app->lesson.screen.is_preparing =
+        player->pending.action == LIVE_OPEN || opens_terminal(player->pending.action);
     if (!player->is_open || app->lesson.screen.is_blank) return false;
     player->screen.is_still = app->lesson.is_still;
     if (lab_is_shown(app)) lab_bind_screen(app);

@@ -116,6 +116,7 @@ static bool describe_failure(const LessonScreen *screen, char *text, size_t size
 
 static const char *state_of(const LessonScreen *screen)
 {
+    if (screen->is_preparing && screen->beat < screen->beats.count) return "Pausing the lesson";
     if (screen->shows_keys || !lesson_screen_has_turn(screen)) return NULL;
     return screen->turn.turn.kind < TURN_EXERCISE ? "Your turn" : "Exercise";
 }

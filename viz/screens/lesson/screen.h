@@ -63,7 +63,7 @@ typedef struct LessonScreen {
     uint32_t hands_at; /* the choice whose hands are being typed, from 1; 0: none */
     TurnScreen turn;   /* all zero unless the beat is a turn */
     bool is_blank, shows_keys;
-    bool is_preparing; /* the cluster of the end card, for free play */
+    bool is_preparing; /* the cluster, for free play or the terminal */
 
     /* Results of the last frame, in px of the grid unless noted. */
     Motion motion;
