@@ -20,8 +20,8 @@ typedef struct ExamStep { /* what has changed the night so far: looks take time 
 struct Exam {
     uint64_t seed;
     Script *script;
-    Script *
-        translator; /* an empty run, so that reading a line cannot change the night; NULL until it is needed */
+    /* An empty run, so that reading a line cannot change the exam; NULL until it is needed. */
+    Script *translator;
     ARRAY_OF(ExamStep) steps;
     uint32_t looks[EXAM_LOOKS], tries;
     uint32_t chosen, right; /* causes; EXAM_CAUSES: none */

@@ -1,21 +1,25 @@
--- What a line of redis-cli means in the exam (lua/exam/translate.h). Nothing runs here: a line becomes the exam's own inspection or
--- statement, which has its rules and its cost. Nodes are numbers from 1.
+-- What a line of redis-cli means in the exam (lua/exam/translate.h). Nothing runs here: a line becomes the exam's own
+-- inspection or statement, which has its rules and its cost. Nodes are numbers from 1.
 local core = require "core"
 local options, words = require "terminal.options", require "terminal.words"
 
 local exam = {}
 local NODES = 6
 local OPTIONS_ADVICE = ("in the exam, redis-cli takes -h n1 to -h n%d, or --cluster fix"):format(NODES)
-local INSPECTION_ADVICE = "only INFO, CLUSTER INFO and CLUSTER NODES inspect a node; to send this command as a repair, type try or repair before it"
+local INSPECTION_ADVICE = "only INFO, CLUSTER INFO and CLUSTER NODES inspect a node; "
+  .. "to send this command as a repair, type try or repair before it"
 
-local function is_among(word, list) return word ~= nil and not word:find " " and (" " .. list .. " "):find(" " .. word .. " ", 1, true) ~= nil end
+local function is_among(word, list)
+  return word ~= nil and not word:find " " and (" " .. list .. " "):find(" " .. word .. " ", 1, true) ~= nil
+end
 
 local function node_number(word)
   local number = word and tonumber(word:match "^n([1-9])$" or word:match "^10%.0%.0%.([1-9])$" or "")
   return number and number <= NODES and number or nil
 end
 
--- In lower case. The exam has no shell, so quoting is that of the prompt of redis-cli. A wrong quote is reported when the command runs.
+-- In lower case. The exam has no shell, so quoting is that of the prompt of redis-cli.
+-- A wrong quote is reported when the command runs.
 local function split(line)
   return core.split_line(line:lower()) or core.split_line((line:lower():gsub("[\"']", "?")))
 end
@@ -32,12 +36,15 @@ end
 -- Many commands have the name of a variable or a function of Lua.
 local function is_bare_command(line)
   local name, following = line:match "^%s*(%S*)%s*(%S*)"
-  if not name:find "^%a[%a_-]*$" or not core.describe_request(name) or is_among(name:lower(), "function wait") then return false end
+  if not name:find "^%a[%a_-]*$" or not core.describe_request(name) or is_among(name:lower(), "function wait") then
+    return false
+  end
   if following == "" then return name:find "^%u" ~= nil end
   return following:find "^%w" ~= nil and not is_among(following:lower(), "and or then do end")
 end
 
--- Returns { node, words, text }, with `is_fix` for the tool. Nothing if it is no line of redis-cli; nil and a sentence if it has no equivalent.
+-- Returns { node, words, text }, with `is_fix` for the tool.
+-- Nothing if it is no line of redis-cli; nil and a sentence if it has no equivalent.
 local function read_request(line, all, node)
   if is_bare_command(line) then return { node = node, words = all, text = typed_from(line, 1) } end
   if not is_among(words.program(line:match "%S+" or ""), "redis-cli valkey-cli") then return nil end
@@ -56,8 +63,11 @@ end
 local function method_of(request)
   local list = request.words
   local other = list[1] == "cluster" and node_number(list[#list])
-  if other and #list == 3 and is_among(list[2], "replicate forget meet") then return ("%s(c.n%d)"):format(list[2], other) end
-  if other and #list == 5 and list[2] == "setslot" and list[3]:find "^%d+$" and is_among(list[4], "importing migrating node") then
+  if other and #list == 3 and is_among(list[2], "replicate forget meet") then
+    return ("%s(c.n%d)"):format(list[2], other)
+  end
+  if other and #list == 5 and list[2] == "setslot" and list[3]:find "^%d+$"
+    and is_among(list[4], "importing migrating node") then
     return ("setslot(%s, \"%s\", c.n%d)"):format(list[3], list[4], other)
   end
   return "call " .. core.lua_literal(request.text)
@@ -82,7 +92,8 @@ end
 local function inspection_of(list)
   if #list > 2 then return nil end
   if list[1] == "cluster" then return is_among(list[2], "nodes info") and list[2] end
-  return list[1] == "info" and is_among(list[2] or "default", "all default server memory persistence replication cluster") and "info"
+  return list[1] == "info"
+    and is_among(list[2] or "default", "all default server memory persistence replication cluster") and "info"
 end
 
 ---A line at the prompt of the exam.
@@ -92,7 +103,9 @@ end
 ---@return integer|string node for the next line, or why there is no command
 function exam.command(line, node)
   local all = split(line)
-  if #all == 2 and all[1] == "cause" and is_among(all[2], "a b c d") then return "cause " .. ("abcd"):find(all[2]), node end
+  if #all == 2 and all[1] == "cause" and is_among(all[2], "a b c d") then
+    return "cause " .. ("abcd"):find(all[2]), node
+  end
   local request, problem = read_request(line, all, node)
   if problem then return nil, problem end
   local inspection = inspection_of(request and request.words or all)
