@@ -190,12 +190,16 @@ static void a_node_shows_how_far_it_has_joined(void)
         "local c = cluster { primaries = 4, " LOCAL " } wait '1s' mark() "
         "cli '--cluster create 127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002 --cluster-yes' "
         "terminal 'redis-cli --cluster add-node 127.0.0.1:7003 127.0.0.1:7000' wait '4s' mark() "
-        "cli('--cluster del-node 127.0.0.1:7000 ' .. c.n4:id())");
+        "cli('--cluster del-node 127.0.0.1:7000 ' .. c.n4:id()) "
+        "c.n2:kill() c.n3:kill() mark() c.n1:kill() mark()");
     CU_ASSERT(still_has_text(next(&play), "do not know each other"));
     CU_ASSERT(has_label(next(&play), 3, "not joined"));
     CU_ASSERT(has_label(next(&play), 3, "no slots"));
     CU_ASSERT(has_label(next(&play), 3, "removed"));
     CU_ASSERT(has_label(draw(&play, FIGURE_TERMINAL_ROW), 3, "7003"));
+    CU_ASSERT_FALSE(has_label(next(&play), 0, "forgotten"));
+    CU_ASSERT(has_label(next(&play), 0, "down"));
+    CU_ASSERT_FALSE(still_has_text(&play.live.figure.still, "Empty nodes"));
     play_close(&play);
 }
 
@@ -296,6 +300,24 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
     play_close(&play);
 }
 
+static void a_revealed_role_replaces_the_slots_of_the_old_one(void)
+{
+    Play play;
+    play_open(&play,
+              CLUSTER "mark() terminal 'redis-cli -p 7000\\nmulti\\ncluster slots\\nexit' mark() "
+                      "cli '-p 7000 cluster nodes | grep -n connected' "
+                      "local new = c:replicas_of(c.n1)[1] new:failover() wait '2s' "
+                      "cli(('-p %d role'):format(new.port)) cli '-p 7000 info replication'");
+    play.live.figure.revealed_since = play.marks.seqs[0];
+    next(&play);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 0);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 3);
+    const Diagram *still = next(&play);
+    CU_ASSERT(has_label(still, play.model.holder_host[0], "primary"));
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 2);
+    play_close(&play);
+}
+
 void test_figure_terminal_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure: beside the terminal", NULL, NULL);
@@ -307,4 +329,5 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
     CU_ADD_TEST(suite, the_errors_of_clients_are_those_of_the_whole_run);
     CU_ADD_TEST(suite, a_concealed_cluster_shows_only_what_was_printed);
+    CU_ADD_TEST(suite, a_revealed_role_replaces_the_slots_of_the_old_one);
 }

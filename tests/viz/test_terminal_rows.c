@@ -43,7 +43,7 @@ static void a_reshard_is_folded(void)
     uint32_t count = term_row_count(f);
     term_expect(term_explanation(f, count - 1),
                 "Slot 4 moves from [n1] to [n2]. Each dot is a key.");
-    term_expect(terminal_hops_at(&f->model, &f->index.records, f->model.state.seq).tool, "reshard");
+    term_expect(terminal_status(f->terminal).hops->tool, "reshard");
 
     Text folded = {0};
     terminal_copy(f->terminal, start, end, &folded);
@@ -172,6 +172,22 @@ static void going_back_gives_the_same_rows(void)
     term_close(f);
 }
 
+static void a_record_cannot_name_a_later_host(void)
+{
+    Error err;
+    TerminalFixture *f = term_open(FORMED_CLUSTER);
+    term_record(f, "request", "6\tPING");
+    uint64_t request = f->model.state.seq;
+    CU_ASSERT_TRUE(script_do(f->run.script, "client { name = 'shop' }", &err));
+    script_run(f->run.script, f->model.time + SIM_SEC, &err);
+    terminal_reset(f->terminal);
+    term_seek(f, trace_count(f->model.trace));
+    CU_ASSERT_EQUAL(terminal_status(f->terminal).hops->count, 1);
+    term_seek(f, request);
+    CU_ASSERT_EQUAL(terminal_status(f->terminal).hops->count, 0);
+    term_close(f);
+}
+
 static void the_history_outlasts_the_run(void)
 {
     TerminalFixture *f = term_open(FORMED_CLUSTER), *other = term_open(FORMED_CLUSTER);
@@ -212,6 +228,7 @@ void test_terminal_rows_suite(void)
     CU_add_test(suite, "any bytes stay text", any_bytes_stay_text);
     CU_add_test(suite, "long output has few rows", long_output_has_few_rows);
     CU_add_test(suite, "going back gives the same rows", going_back_gives_the_same_rows);
+    CU_add_test(suite, "a record cannot name a later host", a_record_cannot_name_a_later_host);
     CU_add_test(suite, "the history outlasts the run", the_history_outlasts_the_run);
     CU_add_test(suite, "the script has rows on request", the_script_has_rows_on_request);
 }

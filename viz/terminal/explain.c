@@ -48,7 +48,6 @@ static void set_redirect(LineSentence *sentence, Slice slot, Slice address)
     sentence->node = target == HOST_NONE
                          ? primary_at(sentence, address)
                          : terminal_primary_badge(sentence->terminal, sentence->block, target);
-    if (target != HOST_NONE) sentence->other = sentence->speaker;
 }
 
 /* "-> Redirected to slot [10358] located at 127.0.0.1:7001" */
@@ -108,7 +107,7 @@ bool terminal_explain(const TerminalModel *terminal, uint32_t index,
                       TerminalExplanation *explanation)
 {
     terminal_text_clear(&explanation->text);
-    explanation->host = explanation->other = HOST_NONE;
+    explanation->host = HOST_NONE;
     if (index >= terminal->row_count) return false;
     RowPlace place = terminal_place(terminal, index);
     LineSentence sentence = {.terminal = terminal,
@@ -132,6 +131,5 @@ bool terminal_explain(const TerminalModel *terminal, uint32_t index,
     explanation->host = sentence.node.host != HOST_NONE || kind == BLOCK_NODES
                             ? sentence.node.host
                             : sentence.speaker.host;
-    explanation->other = sentence.other.host;
     return true;
 }

@@ -12,8 +12,8 @@ static const struct {
 } fields[] = {
     {"cluster_state", "ok", "@s considers the cluster up; this says nothing about replicas."},
     {"cluster_state", "fail",
-     "@s considers the cluster down: a slot has no working primary, or it has not reached a "
-     "majority for long enough."},
+     "@s considers the cluster down: a slot has no working primary, or this node lacks steady "
+     "contact with a majority."},
     {"cluster_slots_assigned", NULL, "@s knows an owner for @c of the 16,384 slots."},
     {"cluster_slots_ok", NULL, "@s counts @c slot@p whose owner it does not suspect."},
     {"cluster_slots_pfail", NULL, "@s counts @c slot@p whose owner is only suspected (`fail?`)."},

@@ -21,11 +21,8 @@ static TerminalHop *add_hop(TerminalHops *hops, HostId host, const TraceRecord *
 {
     if (hops->count == TERMINAL_HOPS_MAX)
         array_remove_at(hops->hops, &hops->count, 0, sizeof(TerminalHop));
-    hops->hops[hops->count] = (TerminalHop){.host = host,
-                                            .slot = SLOT_COUNT,
-                                            .target = HOST_NONE,
-                                            .request_seq = record->seq,
-                                            .sent = record->time};
+    hops->hops[hops->count] = (TerminalHop){
+        .host = host, .slot = SLOT_COUNT, .target = HOST_NONE, .request_seq = record->seq};
     return &hops->hops[hops->count++];
 }
 
@@ -38,7 +35,6 @@ static void read_request(TerminalHops *hops, const Model *model, const TraceReco
     uint64_t slot = terminal_event_number(&event, 2, SLOT_COUNT);
     if (slot < SLOT_COUNT) hop->slot = (uint16_t)slot;
     terminal_printable(terminal_event_field(&event, 1), hop->name, sizeof(hop->name));
-    terminal_printable(terminal_event_field(&event, 3), hop->key, sizeof(hop->key));
 }
 
 static void read_reply(TerminalHops *hops, const Model *model, const TraceRecord *record)
@@ -51,7 +47,6 @@ static void read_reply(TerminalHops *hops, const Model *model, const TraceRecord
     hop->result = result_named(terminal_event_field(&event, 1));
     hop->target = terminal_event_host(&event, 2, model);
     hop->reply_seq = record->seq;
-    hop->replied = record->time;
     terminal_printable(terminal_event_field(&event, 3), hop->reply, sizeof(hop->reply));
 }
 
@@ -75,30 +70,4 @@ void terminal_hops_read(TerminalHops *hops, const Model *model, const TraceRecor
     } else if (slice_is(event.kind, "reply")) {
         read_reply(hops, model, record);
     }
-}
-
-/* The last record before the last line at which the tool was certainly not running. */
-static uint64_t find_start(Records records)
-{
-    TraceRecord record;
-    bool has_input = false;
-    while (records_take_last(&records, &record)) {
-        TerminalEvent event = terminal_event(&record);
-        bool is_shell =
-            slice_is(event.kind, "prompt") && slice_is(event.text, TERMINAL_SHELL_PROMPT);
-        if (has_input && (is_shell || slice_is(event.kind, "request"))) return record.seq;
-        has_input |= slice_is(event.kind, "input");
-    }
-    return 0;
-}
-
-TerminalHops terminal_hops_at(const Model *model, const RecordLists *records, uint64_t seq)
-{
-    TerminalHops hops = {.tool_host = HOST_NONE};
-    TraceRecord record;
-    uint64_t start = find_start(records_between(records, TRACE_TERMINAL, 0, seq));
-    for (Records rest = records_between(records, TRACE_TERMINAL, start, seq);
-         records_take_first(&rest, &record);)
-        terminal_hops_read(&hops, model, &record);
-    return hops;
 }

@@ -3,7 +3,6 @@
 #define TERMINAL_HOPS_H
 
 #include "viz/model/model.h"
-#include "viz/scene/record_lists.h"
 
 #define TERMINAL_HOPS_MAX 4u
 
@@ -21,17 +20,14 @@ typedef struct TerminalHop { /* a request and its reply; the texts are printable
     HostId host;             /* a host of the model */
     char name[32];           /* "SET", "CLUSTER NODES" */
     uint16_t slot;           /* SLOT_COUNT: none */
-    char key[48];            /* the first one; "" */
     TerminalResult result;
     HostId target;                   /* of a redirect; HOST_NONE */
     char reply[32];                  /* "OK", "CROSSSLOT" */
     uint64_t request_seq, reply_seq; /* reply_seq is 0 while it is pending */
-    SimTime sent, replied;
 } TerminalHop;
 
 typedef struct TerminalHops {
-    uint64_t
-        input_seq; /* the record of the last line, which may be an answer to the tool; 0: none was entered */
+    uint64_t input_seq; /* the record of the last line, or answer to the tool; 0: none */
     bool is_running;
     TerminalHop hops[TERMINAL_HOPS_MAX]; /* the last ones of that line, in order */
     uint32_t count;
@@ -40,9 +36,6 @@ typedef struct TerminalHops {
     uint64_t tool_seq;
     bool tool_is_running; /* also while it asks a question */
 } TerminalHops;
-
-/* At a record up to the moment of the model. It reads all records of that command; TerminalStatus has the last one. */
-TerminalHops terminal_hops_at(const Model *model, const RecordLists *records, uint64_t seq);
 
 /* Advances by one TERMINAL record. */
 void terminal_hops_read(TerminalHops *hops, const Model *model, const TraceRecord *record);

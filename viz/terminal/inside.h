@@ -101,6 +101,7 @@ struct TerminalModel {
     ARRAY_OF(TerminalCheckpoint) checkpoints;
     ARRAY_OF(HistoryEntry) history; /* oldest first */
     uint64_t badges;                /* a hash of those of all hosts */
+    uint32_t host_count;            /* of the model at the last update */
     uint32_t row_count, current_row, unchanged_rows, revision;
 };
 

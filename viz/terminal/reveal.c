@@ -1,23 +1,21 @@
 /* reveal.c -- see reveal.h.
  *
- * The output decides which facts count, so a line that `grep` has removed reveals nothing. Their values come from the
- * state of the replying node at that record. */
+ * The output decides which facts count, so a line that `grep` has removed reveals nothing. ROLE, CLUSTER SLOTS and
+ * CLUSTER SHARDS count as a whole. The values come from the state of the replying node at that record. */
 #include "viz/terminal/reveal.h"
 
+#include "sim/base/scan.h"
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
-#include "viz/terminal/hops.h"
 
 #include <string.h>
 
-#define ROLE_FLAGS   (FLAG_PRIMARY | FLAG_REPLICA)
-#define ALL_FLAGS    (ROLE_FLAGS | FLAG_PFAIL | FLAG_FAIL | FLAG_NOFAILOVER)
-#define CHECK_PREFIX 3U /* "M: " or "S: " */
+#define ROLE_FLAGS (FLAG_PRIMARY | FLAG_REPLICA)
+#define ALL_FLAGS  (ROLE_FLAGS | FLAG_PFAIL | FLAG_FAIL | FLAG_NOFAILOVER)
 
 typedef struct Reading {
     RevealReader *reader;
     const Model *model;
-    const RecordLists *records;
     TraceState state; /* at the last record that needed it */
 } Reading;
 
@@ -31,8 +29,22 @@ static bool load_state(Reading *self, const TraceRecord *record)
     return source < state->hosts.count && state_own_entry(state, source)->known;
 }
 
-static void reveal_role(RevealedNode *node, const Belief *entry, uint16_t flags)
+static void forget_slots(Revealed *facts, HostId host)
 {
+    facts->nodes[host].are_slots_known = false;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (facts->owners[slot] == host) facts->owners[slot] = HOST_NONE;
+    }
+}
+
+/* The slots that a node had in another role say nothing about the new one. */
+static void reveal_role(Revealed *facts, HostId host, const Belief *entry, uint16_t flags)
+{
+    RevealedNode *node = &facts->nodes[host];
+    if ((node->flags ^ entry->flags) & ROLE_FLAGS) {
+        forget_slots(facts, host);
+        node->has_open_slot = false;
+    }
     if (node->primary != entry->primary) node->link = REVEALED_NOTHING;
     node->primary = entry->primary;
     node->flags = (uint16_t)((node->flags & ~flags) | (entry->flags & flags));
@@ -41,8 +53,7 @@ static void reveal_role(RevealedNode *node, const Belief *entry, uint16_t flags)
 static void reveal_own_role(Reading *self)
 {
     HostId source = self->reader->source;
-    reveal_role(&self->reader->facts.nodes[source], state_own_entry(&self->state, source),
-                ROLE_FLAGS);
+    reveal_role(&self->reader->facts, source, state_own_entry(&self->state, source), ROLE_FLAGS);
 }
 
 static void reveal_link(Reading *self)
@@ -63,18 +74,13 @@ static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
     if (!entry->known || host >= state->hosts.count || state->hosts.items[host].node != node)
         return HOST_NONE;
     const uint64_t *slots = bitpool_words(state->slots, entry->slots);
-    reveal_role(&facts->nodes[host], entry, flags);
+    reveal_role(facts, host, entry, flags);
+    forget_slots(facts, host);
     facts->nodes[host].are_slots_known = true;
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (bitset_has(slots, slot)) facts->owners[slot] = host;
-        else if (facts->owners[slot] == host) facts->owners[slot] = HOST_NONE;
     }
     return host;
-}
-
-static bool has_at(Slice line, uint32_t at, Slice text)
-{
-    return at + text.size <= line.size && memcmp(line.chars + at, text.chars, text.size) == 0;
 }
 
 /* A node lists only its own open slots. The tool asks each node, and prints no flags. */
@@ -82,10 +88,13 @@ static void read_node_line(Reading *self, Slice line)
 {
     const TraceState *state = &self->state;
     bool is_check = self->reader->section == REVEAL_CHECK;
-    const char *quote = memchr(line.chars, '"', line.size); /* of CLUSTER REPLICAS */
-    uint32_t at = is_check ? CHECK_PREFIX : quote ? (uint32_t)(quote - line.chars) + 1 : 0;
+    /* The ID may follow "M: ", the quote of CLUSTER REPLICAS, or the number of `grep -n`. */
+    uint32_t at = 0;
+    while (at < line.size && scan_over(line, at, SCAN_ALNUM) - at != NODE_ID_SIZE)
+        at = scan_over(line, at, SCAN_ALNUM) + 1;
+    if (at + NODE_ID_SIZE >= line.size) return; /* no address follows, as in "replicates ID" */
     for (uint32_t i = 0; i < state->nodes.count; i++) {
-        if (!has_at(line, at, (Slice){state->nodes.items[i].id, NODE_ID_SIZE})) continue;
+        if (memcmp(line.chars + at, state->nodes.items[i].id, NODE_ID_SIZE) != 0) continue;
         HostId host = reveal_entry(self, (NodeId)i, is_check ? ROLE_FLAGS : ALL_FLAGS);
         if (host == HOST_NONE || (!is_check && host != self->reader->source)) return;
         RevealedNode *node = &self->reader->facts.nodes[host];
@@ -102,23 +111,23 @@ static void read_output(Reading *self, Slice text)
         const char *begin = text.chars + at, *end = memchr(begin, '\n', text.size - at);
         Slice line = {begin, end ? (uint32_t)(end - begin) : text.size - at};
         if (self->reader->section != REVEAL_INFO) read_node_line(self, line);
-        else if (has_at(line, 0, slice_of("role:"))) reveal_own_role(self);
-        else if (has_at(line, 0, slice_of("master_link_status:"))) reveal_link(self);
+        else if (scan_starts(line, "role:")) reveal_own_role(self);
+        else if (scan_starts(line, "master_link_status:")) reveal_link(self);
         at += line.size + 1;
     }
 }
 
 static void read_reply(Reading *self, const TraceRecord *record)
 {
-    TerminalHops command = terminal_hops_at(self->model, self->records, record->seq);
-    if (command.count == 0) return;
-    const TerminalHop *hop = &command.hops[command.count - 1];
+    const TerminalHops *command = &self->reader->command;
+    if (command->count == 0) return;
+    const TerminalHop *hop = &command->hops[command->count - 1];
     self->reader->source = hop->host;
     self->reader->facts.nodes[hop->host].process =
         hop->result == TERMINAL_RESULT_REFUSED  ? REVEALED_DOWN
         : hop->result == TERMINAL_RESULT_CLOSED ? REVEALED_NOTHING
                                                 : REVEALED_UP;
-    if (hop->result != TERMINAL_RESULT_OK) return;
+    if (hop->result != TERMINAL_RESULT_OK || strcmp(hop->reply, "QUEUED") == 0) return;
     if (strcmp(hop->name, "ROLE") == 0 && load_state(self, record)) reveal_link(self);
     bool is_shards = strcmp(hop->name, "CLUSTER SHARDS") == 0;
     if ((!is_shards && strcmp(hop->name, "CLUSTER SLOTS") != 0) || !load_state(self, record))
@@ -133,6 +142,7 @@ static void read_record(Reading *self, const TraceRecord *record)
 {
     RevealReader *reader = self->reader;
     TerminalEvent event = terminal_event(record);
+    terminal_hops_read(&reader->command, self->model, record);
     if (slice_is(event.kind, "output")) {
         if (reader->section != REVEAL_OTHER && load_state(self, record))
             read_output(self, event.text);
@@ -165,7 +175,7 @@ void reveal_update(RevealReader *reader, const Model *model, const RecordLists *
     reader->time = model->time;
     Records unread = records_between(records, TRACE_TERMINAL, reader->seq, model->state.seq);
     if (unread.count == 0) return;
-    Reading self = {.reader = reader, .model = model, .records = records};
+    Reading self = {.reader = reader, .model = model};
     TraceRecord record;
     state_init(&self.state, NULL);
     while (records_take_first(&unread, &record)) {

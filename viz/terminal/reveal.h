@@ -4,6 +4,7 @@
 
 #include "viz/model/revealed.h"
 #include "viz/scene/record_lists.h"
+#include "viz/terminal/hops.h"
 
 typedef enum RevealSection { REVEAL_OTHER, REVEAL_NODES, REVEAL_CHECK, REVEAL_INFO } RevealSection;
 
@@ -11,6 +12,7 @@ typedef struct RevealReader { /* all zero is a new one */
     Revealed facts;
     uint64_t since, seq; /* the records between them have been read */
     SimTime time;        /* of the model then */
+    TerminalHops command;
     RevealSection section;
     HostId source; /* the node that the output comes from */
 } RevealReader;

@@ -127,7 +127,11 @@ void terminal_update(TerminalModel *terminal, const Model *model, const RecordLi
     TerminalOptions old = terminal->options;
     terminal->model = model;
     terminal->options = options;
-    if (options.shows_script != old.shows_script || !has_last_record(terminal, model->trace))
+    /* In a damaged trace, a record that was read may name a host that does not exist yet. */
+    bool has_fewer_hosts = model->state.hosts.count < terminal->host_count;
+    terminal->host_count = model->state.hosts.count;
+    if (options.shows_script != old.shows_script || has_fewer_hosts ||
+        !has_last_record(terminal, model->trace))
         terminal_reset(terminal);
     if (model->state.seq < reader->seq) rewind_to(terminal, model->state.seq);
 

@@ -84,11 +84,10 @@ typedef struct TerminalPosition {
 void terminal_copy(const TerminalModel *terminal, TerminalPosition from, TerminalPosition to,
                    Text *out);
 
-typedef struct
-    TerminalExplanation { /* all zero before its first use; release `text` after the last */
+/* All zero before its first use; release `text` after the last. */
+typedef struct TerminalExplanation {
     StyledText text;
-    HostId host;  /* the node to highlight; HOST_NONE */
-    HostId other; /* its primary, or the other end of a redirect or a migration; HOST_NONE */
+    HostId host; /* the node to highlight; HOST_NONE */
 } TerminalExplanation;
 
 /* False if the row has no explanation, or does not exist. */

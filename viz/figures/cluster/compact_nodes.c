@@ -24,8 +24,14 @@ static const RevealedNode *revealed_of(const Cluster *cluster, HostId host)
 
 /* --- membership --- */
 
-static bool is_alone(const Cluster *cluster, HostId host)
+static bool is_down(const Cluster *cluster, HostId host)
 {
+    return cluster_process(cluster, host)->status == PROCESS_DEAD;
+}
+
+static bool is_empty_and_alone(const Cluster *cluster, HostId host)
+{
+    if (cluster_facts(cluster, host)->slot_count > 0) return false;
     if (revealed_of(cluster, host) || !state_in_cluster(cluster_process(cluster, host)))
         return false;
     for (uint32_t i = 0; i < cluster->model->hosts.count; i++) {
@@ -36,12 +42,7 @@ static bool is_alone(const Cluster *cluster, HostId host)
     return true;
 }
 
-bool compact_is_outside(const Cluster *cluster, HostId host)
-{
-    return cluster_facts(cluster, host)->slot_count == 0 && is_alone(cluster, host);
-}
-
-/* Whether other nodes have listed it, and none does now. */
+/* Whether no other node lists it, and a running member of a cluster has removed it. */
 static bool is_forgotten(const Cluster *cluster, HostId host)
 {
     const TraceState *state = &cluster->model->state;
@@ -52,10 +53,19 @@ static bool is_forgotten(const Cluster *cluster, HostId host)
         if (i != host && state_belief(state, (HostId)i, node)->known) return false;
     }
     for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&removals, &record); i++) {
-        if (record.host != host && state_host_of(state, record.u.PEER_REMOVED.peer) == host)
+        if (record.host != host && state_host_of(state, record.u.PEER_REMOVED.peer) == host &&
+            !is_down(cluster, record.host) && !is_empty_and_alone(cluster, record.host))
             return true;
     }
     return false;
+}
+
+/* Once a whole cluster is down, the model has neither its slots nor its members, but each nodes.conf has both. */
+bool compact_is_outside(const Cluster *cluster, HostId host)
+{
+    return is_empty_and_alone(cluster, host) &&
+           (!is_down(cluster, host) || cluster->model->shards.count == 0 ||
+            is_forgotten(cluster, host));
 }
 
 /* --- notes --- */

@@ -21,7 +21,7 @@ FigureText figure_address(const Diagram *diagram, const Model *model, HostId hos
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const AddrState *other = &state->addrs.items[state->hosts.items[i].addr];
         if (state->hosts.items[i].status == PROCESS_NEVER) continue;
-        has_other_ip = has_other_ip || other->ip != own->ip;
+        has_other_ip = has_other_ip || !addr_same_ip(other, own);
         has_other_port = has_other_port || other->port != own->port;
     }
     FigureText text = {""};
