@@ -31,7 +31,7 @@ typedef struct Runs {
     const ShardPalette *palette;
 } Runs;
 
-static void add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette)
+void web_add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette)
 {
     Diagram glyph = {0};
     TextMetrics metrics = web_metrics();
@@ -59,7 +59,7 @@ static void add_run(void *state, RichFace face, const char *chars)
     cJSON_AddStringToObject(run, "face", faces[face]);
     cJSON_AddStringToObject(run, "text", chars);
     if (face == RICH_BOLD && figure_find_node(runs->model, trace_text(chars), &look))
-        add_glyph(run, look, runs->palette);
+        web_add_glyph(run, look, runs->palette);
     cJSON_AddItemToArray(runs->list, run);
 }
 
@@ -87,6 +87,7 @@ static void add_item(cJSON *items, const ContentItem *item, const Model *model,
     if (item->kind == CONTENT_TAKEAWAY)
         web_add_runs(json, "details", text_chars(&item->value), model, palette);
     cJSON_AddStringToObject(json, "value", text_chars(&item->value));
+    if (item->action == LIVE_TOGGLE_TERMINAL) cJSON_AddTrueToObject(json, "togglesTerminal");
     cJSON_AddNumberToObject(json, "action", item->action);
     cJSON_AddNumberToObject(json, "argument", (double)item->argument);
     cJSON_AddNumberToObject(json, "number", item->number);

@@ -2,8 +2,14 @@
  * viz/web/player/lesson.ts. */
 #include "viz/web/web.h"
 
+#include "viz/app/lab.h"
 #include "viz/course/course.h"
+#include "viz/figures/input/areas.h"
 #include "viz/screens/lesson/settings_strip.h"
+
+#include <math.h>
+
+#define FIGURE_SCALE_MIN 0.7F /* beside the terminal: text of 20 px keeps 14 */
 
 /* --- beats --- */
 
@@ -25,7 +31,7 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
     App *app = web_app();
     const LessonScreen *screen = &app->lesson.screen;
     bool had_reached_end = app->lesson.has_reached_end;
-    if (app->live.is_open && !app->live.screen.has_lesson && !app->walk.is_open) {
+    if (app->live.is_open && !app->live.screen.has_lesson && !app->walk.is_open && !app->lab) {
         if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
     } else if (!lesson_show(app, beat - 1) && !live_open_free_play(app, true) &&
                walkthrough_open(app)) {
@@ -45,6 +51,12 @@ EXPORT void page_show_dashboard(void)
     if (!app->lesson.is_shown) return;
     lesson_toggle_dashboard(app);
     app->ui.message[0] = '\0';
+}
+
+/* Whether the dashboard would reveal the fault of a lab. */
+EXPORT bool page_conceals(void)
+{
+    return lab_conceals(web_app());
 }
 
 /* For a screen without room for the dashboard: shows the same moment as a walkthrough, or its beat of a lesson. */
@@ -99,6 +111,30 @@ EXPORT void page_set_shape(uint32_t shape)
     lesson_set_bare(web_app(), area_of(shape));
 }
 
+/* Beside the terminal, the figure has the tallest form that is legible in a canvas of this size, in CSS px. Returns
+ * its scale. */
+EXPORT float page_fit_beside_terminal(float width, float height)
+{
+    App *app = web_app();
+    LiveFigure *figure = &app->live.screen.figure;
+    const float heights[] = {FIGURE_TERMINAL.h, FIGURE_TERMINAL_PHONE.h, FIGURE_ROW_LIMIT,
+                             FIGURE_TERMINAL_ROW.h};
+    Rect area = FIGURE_TERMINAL, frame = figure_frame(area);
+    float margin = frame.h - area.h;
+    for (size_t i = 0; i < ARRAY_LENGTH(heights); i++) {
+        area.h = heights[i];
+        if (height >= (area.h + margin) * FIGURE_SCALE_MIN) break;
+    }
+    float scale = fminf(width / frame.w, height / (area.h + margin));
+    area.w += floorf(width / scale + 0.5F) - frame.w;
+    if (area.h != app->lesson.screen.bare_area.h) { /* no transition leads to another form */
+        array_clear(&figure->still.objects);
+        figure->elapsed = figure->change_ms;
+    }
+    lesson_set_bare(app, area);
+    return scale;
+}
+
 /* The objects of a takeaway of the end card, within `width` and `height`. */
 EXPORT const DrawList *page_takeaway(uint32_t index, float width, float height)
 {
@@ -107,7 +143,7 @@ EXPORT const DrawList *page_takeaway(uint32_t index, float width, float height)
 
 /* --- the content --- */
 
-static void add_header(cJSON *json, LessonScreen *screen, bool has_beat)
+static void add_header(cJSON *json, LessonScreen *screen, bool has_beat, bool is_lab)
 {
     static const char *const controls[] = {[MOTION_NO_CONTROL] = "",
                                            [MOTION_PAUSE] = "Pause",
@@ -118,7 +154,7 @@ static void add_header(cJSON *json, LessonScreen *screen, bool has_beat)
     cJSON_AddStringToObject(json, "motion",
                             has_beat ? controls[lesson_screen_control(screen)] : "");
     cJSON *settings = cJSON_AddArrayToObject(json, "settings");
-    if (has_beat) settings_strip_read(screen, &chips);
+    if (has_beat || is_lab) settings_strip_read(screen, &chips);
     for (uint32_t i = 0; i < chips.count; i++) {
         cJSON *chip = cJSON_CreateObject();
         cJSON_AddStringToObject(chip, "text", chips.items[i].text.chars);
@@ -136,6 +172,7 @@ EXPORT const char *page_lesson(void)
     bool is_walkthrough = walkthrough_is_shown(app);
     bool is_live = app->live.is_open,
          has_figure = is_live || is_walkthrough || screen->beat < screen->beats.count;
+    bool is_lab = is_live && app->lab;
     Content content = {0}, menu = {0};
     cJSON *json = cJSON_CreateObject();
     if (is_live) live_screen_content(&app->live.screen, screen, &content);
@@ -145,12 +182,14 @@ EXPORT const char *page_lesson(void)
     node_menu_content(&app->live.menu, &app->model, &menu);
     cJSON_AddNumberToObject(json, "number", screen->course.number);
     cJSON_AddNumberToObject(json, "next", course_next(screen->course.number));
-    add_header(json, screen, has_figure && !is_live && !is_walkthrough);
+    add_header(json, screen, has_figure && !is_live && !is_walkthrough, is_lab);
     cJSON_AddStringToObject(json, "title", lesson_screen_title(screen).chars);
     cJSON_AddStringToObject(json, "state", content.state ? content.state : "");
     cJSON_AddStringToObject(json, "clock", content.clock);
     cJSON_AddNumberToObject(json, "beats", lesson_screen_beat_count(screen));
     cJSON_AddBoolToObject(json, "isLive", is_live);
+    cJSON_AddBoolToObject(json, "isLab", is_lab);
+    cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
     cJSON_AddBoolToObject(json, "isFinished", app->lesson.has_reached_end);
     cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));

@@ -243,6 +243,8 @@ EXPORT const uint8_t *page_trace(uint32_t *size)
 EXPORT void page_resize(int width, int height, float scale)
 {
     app_resize(&app, width, height, scale);
+    if (app.lesson.is_shown)
+        app.ui.height = (float)height / scale; /* a figure may be a single row */
 }
 
 EXPORT float page_natural_scale(int width, int height)

@@ -24,6 +24,7 @@ void web_add_chapters(cJSON *object);
 
 /* content.c */
 const char *web_json(cJSON *json); /* prints and deletes it */
+void web_add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette); /* its colours */
 /* Adds markup as a list of runs, in which the nodes of the model have the colours of the palette. */
 void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
                   const ShardPalette *palette);

@@ -66,6 +66,9 @@ joinStyles("player.css", [
   "page.css",
   "lesson.css",
   "walkthrough.css",
+  "terminal.css",
+  "terminal_layout.css",
+  "lab.css",
   "editor.css",
   "playground.css",
 ]);

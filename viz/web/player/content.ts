@@ -1,7 +1,7 @@
 // content.ts -- the texts and controls of lesson mode (viz/screens/lesson/content.h) as HTML.
 //
 // An element stays for as long as its item does, so that focus, a drag, a selection and a translation survive each frame.
-import { element, setText } from "./dom";
+import { element, setChildren, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { withText } from "./module";
 import { Painter } from "./painter";
@@ -11,7 +11,7 @@ type TextKind = "sentence" | "premise" | "question" | "heading" | "title" | "tex
 type ButtonKind = "choice" | "move" | "button" | "back" | "next";
 
 export interface Item {
-  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field";
+  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field" | "goal" | "hint" | "line";
   mark: "" | "primary" | "chosen" | "right" | "wrong";
   runs: TextRun[];
   details?: TextRun[];
@@ -19,6 +19,7 @@ export interface Item {
   action: number;
   argument: number;
   number: number;
+  togglesTerminal?: true;
 }
 
 interface Part {
@@ -33,12 +34,16 @@ const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
   wrong: ["\u2717", "Your answer, which is wrong: "],
 };
 
+const goalStates: Partial<Record<Item["mark"], string>> = { right: " (met)", wrong: " (failed)" };
+
 function textPart(kind: Item["kind"]): Part {
   const root = element(kind === "title" || kind === "heading" ? "h2" : "p", kind);
   root.dir = "auto";
   const update = (item: Item): void => {
     root.classList.toggle("harm", item.mark === "wrong");
     root.replaceChildren(...runElements(item.runs));
+    root.classList.toggle("good", item.mark === "right");
+    if (kind === "hint") root.prepend(element("b", "", `Hint ${item.number}: `));
   };
   return { root, update };
 }
@@ -60,6 +65,31 @@ function buttonPart(slotscope: Slotscope): Part {
     badge.setAttribute("aria-hidden", String(item.kind === "choice"));
     root.prepend(badge, element("span", "unseen", meaning));
     root.setAttribute("aria-pressed", String(item.mark === "chosen" || item.mark === "wrong"));
+  };
+  return { root, update };
+}
+
+function goalPart(): Part {
+  const root = element("li", "");
+  const update = ({ mark, runs }: Item): void => {
+    const label = element("span", "label");
+    label.append(...runElements(runs));
+    root.dataset.mark = mark;
+    root.ariaCurrent = mark === "chosen" || mark === "wrong" ? "step" : null;
+    root.replaceChildren(label, element("span", "unseen", goalStates[mark] ?? ""));
+  };
+  return { root, update };
+}
+
+/** A command of a hint. lesson.ts puts its value into the terminal. */
+function linePart(): Part {
+  const root = element("button", "line");
+  const update = ({ value }: Item): void => {
+    root.value = value;
+    root.replaceChildren(
+      element("span", "", "Insert"),
+      Object.assign(element("code", "", value), { translate: false }),
+    );
   };
   return { root, update };
 }
@@ -121,6 +151,8 @@ function takeawayPart(slotscope: Slotscope): Part {
 }
 
 function createPart(slotscope: Slotscope, kind: Item["kind"]): Part {
+  if (kind === "goal") return goalPart();
+  if (kind === "line") return linePart();
   if (kind === "slider") return sliderPart(slotscope);
   if (kind === "field") return fieldPart(slotscope);
   if (kind === "takeaway") return takeawayPart(slotscope);
@@ -150,9 +182,10 @@ export class ItemList {
       counts.set(item.kind, place + 1);
       parts.set(key, part);
     }
-    for (const [key, part] of this.parts) if (!parts.has(key)) part.root.remove();
-    for (const [place, { root }] of [...parts.values()].entries())
-      if (this.root.children[place] !== root) this.root.insertBefore(root, this.root.children[place] ?? null);
+    setChildren(
+      this.root,
+      [...parts.values()].map(({ root }) => root),
+    );
     this.parts = parts;
   }
 }

@@ -53,7 +53,10 @@ export class Dashboard implements View {
     );
     this.canvas.tabIndex = 0;
     this.canvas.setAttribute("role", "application");
-    this.canvas.setAttribute("aria-label", "The cluster. F1 lists the keys, Tab leaves the picture.");
+    this.canvas.setAttribute(
+      "aria-label",
+      "The cluster. F1 lists the keys, Tab leaves the picture; in the terminal, press Esc first.",
+    );
     this.canvas.setAttribute("aria-describedby", "in-words");
     const panel = element("section", "words-panel");
     panel.id = "in-words";

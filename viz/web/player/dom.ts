@@ -30,6 +30,14 @@ export function setText(target: Element, text: string): void {
   lastTexts.set(target, text);
 }
 
+/** A child that is already in its place is not moved, so it keeps the focus and a selection. */
+export function setChildren(parent: Element, children: Element[]): void {
+  const wanted = new Set(children);
+  for (const child of [...parent.children]) if (!wanted.has(child)) child.remove();
+  for (const [place, child] of children.entries())
+    if (parent.children[place] !== child) parent.insertBefore(child, parent.children[place] ?? null);
+}
+
 /** False if the browser does not allow it. */
 export async function copyText(text: string): Promise<boolean> {
   try {

@@ -9,6 +9,7 @@ export enum Shape {
   Narrow,
   Portrait,
   Phone, // of a walkthrough
+  Terminal, // beside it: the area follows the canvas
 }
 
 export interface Size {
@@ -74,11 +75,12 @@ export class Figure {
     const fitted = `${shape} ${width} ${height} ${ratio}`;
     if (fitted === this.fitted) return false;
     this.fitted = fitted;
-    slotscope._page_set_shape(shape);
+    if (shape !== Shape.Terminal) slotscope._page_set_shape(shape);
     if (width === 0 || height === 0) return true;
     const frame = frameOf(slotscope, shape);
     this.root.style.setProperty("--aspect", String(frame.height / frame.width));
-    this.scale = scaleToFit(frame, width, height);
+    this.scale =
+      shape === Shape.Terminal ? slotscope._page_fit_beside_terminal(width, height) : scaleToFit(frame, width, height);
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);
     slotscope._page_resize(canvas.width, canvas.height, this.scale * ratio);
@@ -90,8 +92,8 @@ export class Figure {
     this.painter.paint(list, this.slotscope._page_stage_color(), this.scale * (window.devicePixelRatio || 1));
   }
 
-  /** `selected` is the host whose menu is open, or -1. */
-  describe(facts: FigureFacts, canSelect: boolean, selected: number): void {
+  /** `selected` is the host whose menu is open, or -1. Without menus, a click inserts the node into the terminal. */
+  describe(facts: FigureFacts, canSelect: boolean, selected: number, hasMenus: boolean): void {
     const hosts = canSelect ? facts.hosts : [];
     setText(this.description, facts.description);
     for (const [id, target] of this.hosts) {
@@ -101,8 +103,8 @@ export class Figure {
     }
     for (const { id, name, box } of hosts) {
       const target = this.hosts.get(id) ?? this.addHost(id);
-      target.setAttribute("aria-label", `Actions for ${name}`);
-      target.setAttribute("aria-expanded", String(id === selected));
+      target.setAttribute("aria-label", hasMenus ? `Actions for ${name}` : `Insert ${name}`);
+      target.ariaExpanded = hasMenus ? String(id === selected) : null;
       this.cover(target, box);
     }
     if (facts.folded) {

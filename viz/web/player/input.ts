@@ -1,4 +1,5 @@
 // input.ts -- what a person does on the canvas, as the view's Input (viz/sdl/input.h).
+import { copyText } from "./dom";
 import { type Slotscope, withText } from "./module";
 
 enum Kind {
@@ -61,7 +62,8 @@ interface Point {
 /** Returns false for a key that the module does not get. */
 export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
   const special = keys.get(event.key);
-  if (event.isComposing || ofBrowser.has(event.key) || event.metaKey) return false;
+  const completes = event.key === "Tab" && !event.shiftKey && slotscope._page_terminal_has_focus();
+  if (event.isComposing || (ofBrowser.has(event.key) && !completes) || event.metaKey) return false;
   if (special === undefined && [...event.key].length !== 1) return false;
   const isText = special === undefined && !(event.ctrlKey && !event.getModifierState("AltGraph"));
   const key = special ?? event.key.toLowerCase().codePointAt(0)!,
@@ -87,6 +89,7 @@ export class InputSource {
     private readonly changed: () => void,
   ) {
     canvas.addEventListener("keydown", (event) => this.onKey(event));
+    document.addEventListener("paste", (event) => this.onPaste(event));
     canvas.addEventListener("pointerdown", (event) => this.onDown(event));
     canvas.addEventListener("pointermove", (event) => this.onMove(event));
     canvas.addEventListener("pointerup", (event) => this.onUp(event));
@@ -117,8 +120,19 @@ export class InputSource {
     this.changed();
   }
 
+  private onPaste({ clipboardData }: ClipboardEvent): void {
+    if (document.activeElement === this.canvas && clipboardData)
+      withText(this.slotscope, clipboardData.getData("text/plain"), (text) =>
+        this.slotscope._page_terminal_paste(text),
+      );
+  }
+
   private onKey(event: KeyboardEvent): void {
-    if (!sendKey(this.slotscope, event)) return;
+    const { slotscope } = this,
+      isPaste = event.ctrlKey && event.key.toLowerCase() === "v";
+    if (isPaste || !sendKey(slotscope, event)) return;
+    const copied = slotscope.UTF8ToString(slotscope._page_terminal_take_copied());
+    if (copied !== "") void copyText(copied);
     event.preventDefault();
     event.stopPropagation();
     this.changed();

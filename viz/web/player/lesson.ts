@@ -1,13 +1,15 @@
-// lesson.ts -- lesson mode in a page: a beat, a turn, the end card, a paused lesson, free play or a walkthrough.
+// lesson.ts -- lesson mode in a page: a beat, a turn, the end card, a paused lesson, free play, a lab or a walkthrough.
 // Only the figure is a canvas. viz/web/lesson.c describes the rest, and lesson.css lays it out.
 import { type Item, ItemList } from "./content";
 import { element } from "./dom";
-import { Figure, type FigureFacts, frameOf, Shape, scaleToFit } from "./figure";
+import { Figure, type FigureFacts, Shape } from "./figure";
 import { type HeaderFacts, LessonHeader } from "./lesson_header";
 import { listenToKeys, listenToSwipes } from "./lesson_input";
+import { chooseLayout, chooseTerminalLayout, followKeyboard, type Layout } from "./lesson_layout";
 import { readJson, type Slotscope } from "./module";
 import { NodeMenu } from "./node_menu";
 import type { Session, View } from "./session";
+import { Terminal } from "./terminal";
 import { TimeBar } from "./time_bar";
 
 /** As page_lesson writes it. */
@@ -15,6 +17,8 @@ export interface LessonFacts extends HeaderFacts {
   number: number; // in the course; 0: not a part of it
   next: number; // the lesson that follows, or 0
   isLive: boolean;
+  isLab: boolean;
+  hasTerminal: boolean;
   isLong: boolean; // the text needs a column
   isFinished: boolean;
   canSelect: boolean;
@@ -25,27 +29,8 @@ export interface LessonFacts extends HeaderFacts {
   chapters?: string; // of a walkthrough
 }
 
-// About the room that lesson.css gives to the header and the text, in CSS px.
-const HEADER = 48;
-const TEXT_BELOW = 150;
-const COLUMN = 290;
-const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
 const PHONE_WIDTH = 480;
-const UPRIGHT_MIN = 1.1; // of the height to the width
-
-/** The text stands below the figure, beside it, or below it in an upright window. */
-type Layout = "below" | "beside" | "upright";
-
-function chooseLayout(slotscope: Slotscope, width: number, height: number, isLong: boolean): [Layout, Shape] {
-  if (height > width * UPRIGHT_MIN) return ["upright", Shape.Portrait];
-  const [wide, narrow] = [frameOf(slotscope, Shape.Wide), frameOf(slotscope, Shape.Narrow)];
-  const beside = scaleToFit(narrow, Math.min(width - COLUMN, width * 0.64), height - HEADER);
-  const above = scaleToFit(narrow, width, height - HEADER - TEXT_BELOW);
-  if (isLong) return height > width * 0.85 ? ["upright", Shape.Narrow] : ["beside", Shape.Narrow];
-  if (Math.max(beside, above) <= scaleToFit(wide, width, height - HEADER - TEXT_BELOW) * WIDE_PREFERENCE)
-    return ["below", Shape.Wide];
-  return [above > beside ? "below" : "beside", Shape.Narrow];
-}
+const KEYBOARD_HEIGHT = 520; // a phone with less height shows its keyboard
 
 export class LessonView implements View {
   readonly root = element("main", "lesson");
@@ -56,6 +41,11 @@ export class LessonView implements View {
   private readonly navigation: ItemList;
   private readonly menu: NodeMenu;
   private readonly timeBar: TimeBar;
+  private readonly goals: ItemList;
+  private readonly terminal: Terminal;
+  private dock: HTMLElement | null = null;
+  isLab = false;
+  private advice = ""; // of a lab, when it was last scrolled into view
   private isLong = false;
   private shown = ""; // the screen whose text was last scrolled to its beginning
 
@@ -70,21 +60,56 @@ export class LessonView implements View {
       (beat) => session.showBeat(beat),
       () => slotscope._page_control_motion(),
     );
-    this.figure = new Figure(slotscope, (host) => slotscope._page_select_host(host));
+    this.figure = new Figure(slotscope, (host) => this.terminal.takeNode(host) || slotscope._page_select_host(host));
+    this.terminal = new Terminal(slotscope, () => this.root.focus());
+    this.goals = new ItemList(slotscope, Object.assign(element("ol", "goals"), { ariaLabel: "Goals" }));
     this.content = new ItemList(slotscope, element("div", "content"));
     this.navigation = new ItemList(slotscope, element("nav", ""));
     this.menu = new NodeMenu(slotscope, this.figure, this.root);
     this.timeBar = new TimeBar(slotscope);
     this.root.tabIndex = -1;
-    this.root.append(this.header.root, this.content.root, this.navigation.root, this.figure.root, this.menu.root);
-    listenToKeys(slotscope, this.root, () => this.header.closeMenu());
+    this.root.append(
+      this.header.root,
+      this.goals.root,
+      this.content.root,
+      this.navigation.root,
+      this.figure.root,
+      this.menu.root,
+    );
+    listenToKeys(
+      slotscope,
+      this.root,
+      () => this.header.closeMenu(),
+      (event) => this.takeKey(event),
+    );
+    this.root.addEventListener("click", (event) => this.onClick(event));
+    followKeyboard();
     listenToSwipes(this.root);
     new ResizeObserver(() => this.root.isConnected && this.paint()).observe(this.root);
   }
 
   enter(): void {
     this.figure.forgetSize();
+    this.terminal.reset();
     this.paint();
+  }
+
+  /** The playground may have a place of its own for the terminal, which is then always shown. */
+  setDock(dock: HTMLElement | null): void {
+    this.dock = dock;
+  }
+
+  /** A lab has no shortcuts on letters. */
+  private takeKey(event: KeyboardEvent): boolean {
+    return (
+      this.terminal.root.isConnected && (this.isLab || event.ctrlKey || event.metaKey) && this.terminal.takeKey(event)
+    );
+  }
+
+  private onClick(event: MouseEvent): void {
+    const control = (event.target as Element).closest<HTMLButtonElement>(":is(.content, nav) button");
+    if (control?.matches(".line")) this.terminal.prompt.setLine(control.value);
+    else if (control && this.isLab && event.detail > 0) this.terminal.prompt.offerFocus();
   }
 
   /** The text of a frame can change the room of its figure, which is then laid out again. */
@@ -94,6 +119,7 @@ export class LessonView implements View {
     this.fit();
     let list = this.slotscope._page_frame(),
       facts = this.readFacts();
+    this.placeTerminal(facts);
     this.showText(facts);
     this.showTimeBar(facts);
     if (this.fit()) {
@@ -102,14 +128,30 @@ export class LessonView implements View {
     }
     if (facts.figure) {
       this.figure.paint(list);
-      this.figure.describe(facts.figure, facts.canSelect, facts.selected);
+      this.figure.describe(facts.figure, facts.canSelect, facts.selected, !facts.isLab);
     }
+    if (this.terminal.root.isConnected) this.terminal.show();
     this.menu.show(facts.menu, facts.selected);
     const { root } = this.content;
     if (root.scrollHeight > root.clientHeight + 1) root.tabIndex = 0;
     else root.removeAttribute("tabindex");
     this.root.classList.toggle("scrolls", this.root.scrollHeight > this.root.clientHeight);
     if (hadFocus && !this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
+  }
+
+  private placeTerminal({ hasTerminal }: LessonFacts): void {
+    const { root } = this.terminal,
+      parent = this.dock ?? (hasTerminal ? this.root : null);
+    if (root.parentElement === parent) return;
+    this.root.classList.toggle("with-terminal", parent === this.root);
+    if (parent === this.root) this.figure.root.before(root);
+    else if (parent) parent.append(root);
+    else root.remove();
+    this.terminal.reset();
+  }
+
+  private get hasTerminal(): boolean {
+    return this.terminal.root.parentElement === this.root;
   }
 
   private showTimeBar({ chapters }: LessonFacts): void {
@@ -131,7 +173,21 @@ export class LessonView implements View {
     return chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
   }
 
+  private fitBesideTerminal(): boolean {
+    const { root } = this,
+      layout = chooseTerminalLayout({ width: root.clientWidth, height: root.clientHeight });
+    if (root.dataset.layout !== layout) root.dataset.layout = layout;
+    root.classList.toggle(
+      "typing",
+      layout === "stacked" &&
+        root.clientHeight < KEYBOARD_HEIGHT &&
+        document.activeElement === this.terminal.prompt.field,
+    );
+    return this.figure.fit(Shape.Terminal);
+  }
+
   private fit(): boolean {
+    if (this.hasTerminal) return this.fitBesideTerminal();
     const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
     const isPhone = shape === Shape.Portrait && this.session.isWalkthrough && this.root.clientWidth < PHONE_WIDTH;
@@ -140,12 +196,15 @@ export class LessonView implements View {
 
   /** Where the text may scroll, the buttons of a turn stay in view beside Next. That of a field stays beside it. */
   private pinsButtons(facts: LessonFacts): boolean {
-    if (!facts.figure || this.session.isWalkthrough) return true;
+    if (!facts.figure || this.session.isWalkthrough || facts.isLab) return true;
+    if (this.hasTerminal) return !facts.isLong;
     return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");
   }
 
   private showText(facts: LessonFacts): void {
     this.isLong = facts.isLong;
+    this.isLab = facts.isLab;
+    const items = facts.items.filter((item) => item.kind !== "goal" && !(this.dock && item.togglesTerminal));
     const { beat, run, original, progress } = this.session,
       pinsButtons = this.pinsButtons(facts);
     const isNavigation = ({ kind }: Item): boolean =>
@@ -153,15 +212,28 @@ export class LessonView implements View {
     const offersChoice = facts.items.some((item) => item.action !== 0 && ["choice", "move"].includes(item.kind));
     const screen = `${beat} ${facts.isLive || offersChoice}`;
     if (run.text === original.text) progress?.record(facts.number, facts.next, beat, facts.isFinished);
+    this.root.classList.toggle("lab", facts.isLab);
     this.root.classList.toggle("end", !facts.figure);
     this.root.classList.toggle("diagnosed", facts.isLong && facts.isLive);
     this.header.show({ ...facts, state: facts.state || (run.text === original.text ? "" : "Edited") }, beat);
     // The diagnosis of a running cluster changes too often to be read aloud.
-    this.content.root.setAttribute("aria-live", facts.isLive || !this.slotscope._page_stands() ? "off" : "polite");
-    this.content.show(facts.items.filter((item) => !isNavigation(item)));
+    const isQuiet = !facts.isLab && (facts.isLive || !this.slotscope._page_stands());
+    this.content.root.setAttribute("aria-live", isQuiet ? "off" : "polite");
+    this.goals.show(facts.items.filter(({ kind }) => kind === "goal"));
+    this.content.show(items.filter((item) => !isNavigation(item)));
     this.content.root.firstElementChild?.setAttribute("aria-live", "polite");
-    this.navigation.show(facts.items.filter(isNavigation));
+    this.navigation.show(items.filter(isNavigation));
     if (screen !== this.shown) this.root.scrollTop = this.content.root.scrollTop = 0;
     this.shown = screen;
+    this.root.style.setProperty("--goals", String(this.goals.root.childElementCount));
+    if (facts.isLab) this.revealAdvice();
+  }
+
+  /** The text of a lab may scroll, and a new task, hint or feedback must be seen. */
+  private revealAdvice(): void {
+    const parts = [...this.content.root.children],
+      fresh = parts.filter((part) => !this.advice.includes(part.textContent ?? ""));
+    this.advice = parts.map((part) => part.textContent).join("\n");
+    for (const part of fresh.reverse()) part.scrollIntoView({ block: "nearest" });
   }
 }

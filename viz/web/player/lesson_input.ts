@@ -32,10 +32,15 @@ function typeInto(field: HTMLInputElement): void {
   field.setSelectionRange(field.value.length, field.value.length);
 }
 
-/** `closeMenu` returns whether a menu of the page was open. */
-export function listenToKeys(slotscope: Slotscope, root: HTMLElement, closeMenu: () => boolean): void {
+/** `closeMenu` returns whether a menu of the page was open, and `takeKey` whether the terminal takes the key. */
+export function listenToKeys(
+  slotscope: Slotscope,
+  root: HTMLElement,
+  closeMenu: () => boolean,
+  takeKey: (event: KeyboardEvent) => boolean,
+): void {
   document.addEventListener("keydown", (event) => {
-    if (!root.isConnected || event.ctrlKey || event.altKey || belongsToControl(event)) return;
+    if (!root.isConnected || belongsToControl(event) || takeKey(event) || event.ctrlKey || event.altKey) return;
     const field = root.querySelector<HTMLInputElement>(".field input");
     if (field && !event.metaKey && /^(\S|Backspace)$/u.test(event.key)) return typeInto(field);
     if (windowKeys.has(event.key.length === 1 ? event.key.toLowerCase() : event.key)) return;
@@ -52,7 +57,7 @@ export function listenToSwipes(root: HTMLElement): void {
   let start: PointerEvent | null = null;
   root.addEventListener("pointerdown", (event) => {
     const isFinger = event.pointerType !== "mouse" && event.isPrimary;
-    start = isFinger && !(event.target as Element).matches("input, .track *") ? event : null;
+    start = isFinger && !(event.target as Element).matches("input, .track *, .with-terminal *") ? event : null;
   });
   root.addEventListener("pointerup", (event) => {
     if (start?.pointerId !== event.pointerId) return;

@@ -176,12 +176,12 @@ export class Player {
     if (session.run !== run && this.view) this.show(this.chooseView(), true);
   }
 
-  /** Each beat is an entry of the history, except in the playground, and in a frame, which shares its history. */
+  /** Each beat is an entry of the history, except in the playground, in a lab, and in a frame, which shares it. */
   private followBeat(): void {
     const beat = this.session.lessonBeat;
     if (beat === 0 || beat === this.addressedBeat) return;
     this.addressedBeat = beat;
-    setAddress(withBeat(location.hash, beat), !isFramed && !this.isEditing);
+    setAddress(withBeat(location.hash, beat), !isFramed && !this.isEditing && !this.lesson.isLab);
   }
 
   /** In the playground, the link has the text of the editor; its moment counts only if that text is running. */
@@ -224,7 +224,7 @@ export class Player {
 
   private chooseView(): View {
     const hasDashboard = !this.isEditing && !isSmall.matches;
-    this.dashboardButton.style.display = hasDashboard ? "" : "none";
+    this.dashboardButton.style.display = hasDashboard && !this.session.slotscope._page_conceals() ? "" : "none";
     if (!hasDashboard && !this.seeker.isUnderWay && this.session.beat === 0)
       this.session.slotscope._page_leave_dashboard();
     return this.session.beat > 0 || !hasDashboard ? this.lesson : this.dashboard;
@@ -233,6 +233,8 @@ export class Player {
   private show(view: View, isNewRun = false): void {
     const parent = this.playground?.root.isConnected ? this.playground.pane : document.body,
       isInPlace = view === this.view && view.root.parentElement === parent;
+    this.lesson.setDock(this.playground?.terminalDock ?? null);
+    this.session.slotscope._page_terminal_show_script(Number(this.isEditing));
     if (!isInPlace) {
       this.view?.root.remove();
       parent.prepend(view.root);

@@ -17,6 +17,8 @@ export interface PlaygroundOwner {
   copyLink(): void;
 }
 
+const hasRoom = matchMedia("(width > 900px) and (height > 480px)"); // as in playground.css
+
 type Tab = "script" | "diagnosis" | "figure";
 const TAB_LABELS: Record<Tab, string> = { script: "Script", diagnosis: "Diagnosis", figure: "Figure" };
 
@@ -43,6 +45,7 @@ function isSameRun(a: Run, b: Run): boolean {
 export class Playground {
   readonly root = element("div", "playground");
   readonly pane = element("div", "pane");
+  private readonly dock = element("div", "dock");
   private readonly drafts = new Drafts();
   private readonly bar: PlaygroundBar;
   private readonly editor: Editor;
@@ -82,7 +85,7 @@ export class Playground {
     this.diagnosis = new DiagnosisTab(session.slotscope);
     this.status.setAttribute("role", "status");
     footer.append(this.status, this.storage);
-    this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis.root, footer, this.pane);
+    this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis.root, footer, this.dock, this.pane);
     document.addEventListener("keydown", (event) => {
       if (!this.root.isConnected || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
       if (!(event.target as Element).closest("dialog")) run();
@@ -93,6 +96,11 @@ export class Playground {
   get edited(): Run {
     const { name, text, seed, settings } = this.draft;
     return { name, text, seed: BigInt(seed), settings: new Map(Object.entries(settings)) };
+  }
+
+  /** The place of the terminal, below the editor. A small screen has none. */
+  get terminalDock(): HTMLElement | null {
+    return this.root.isConnected && hasRoom.matches ? this.dock : null;
   }
 
   get isRunning(): boolean {

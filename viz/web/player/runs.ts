@@ -1,21 +1,34 @@
 // runs.ts -- a text of a scenario as HTML. The module has read its markup, and no part of it is parsed as HTML.
 import { element } from "./dom";
 
+export interface NodeColors {
+  fill: string;
+  edge: string;
+  ink: string;
+  isReplica: boolean;
+  isDown: boolean;
+}
+
 /** As web_add_runs in viz/web/content.c writes it. */
 export interface TextRun {
   face: "plain" | "name" | "term" | "code";
   text: string;
-  node?: { fill: string; edge: string; ink: string; isReplica: boolean; isDown: boolean };
+  node?: NodeColors;
 }
 
 const NUMBER_AND_UNIT = /(\d) (ms|s|min|[kMG]B)\b/g; // they stay on one line
 
 function runElement({ face, text, node }: TextRun): Node {
   if (face === "plain") return document.createTextNode(text.replace(NUMBER_AND_UNIT, "$1\u00a0$2"));
+  if (node) return glyphElement(text, node);
   const made = element(face === "code" ? "code" : face === "term" ? "strong" : "b", "", text);
-  made.translate = face !== "code" && !node;
-  if (!node) return made;
-  made.className = `glyph${node.isReplica ? " replica" : ""}${node.isDown ? " down" : ""}`;
+  made.translate = face !== "code";
+  return made;
+}
+
+export function glyphElement(name: string, node: NodeColors): HTMLElement {
+  const made = element("b", `glyph${node.isReplica ? " replica" : ""}${node.isDown ? " down" : ""}`, name);
+  made.translate = false;
   made.style.cssText = `background:${node.fill};border-color:${node.edge};color:${node.ink}`;
   return made;
 }

@@ -75,7 +75,8 @@ const lessons = readScenarios(
 const incidents = readScenarios(scriptsIn("scenarios/incidents"), "docs/guide/incidents");
 for (const [i, { name, page }] of lessons.entries()) writePage(name, page, lessons[i + 1]);
 for (const { name, page } of incidents) writePage(name, page);
-writePage("free-play", pageOf("scenarios/drills/free-play.lua", "--guide", "howto-free-play.html"));
+for (const name of ["free-play", "empty-nodes"])
+  writePage(name, pageOf(`scenarios/drills/${name}.lua`, "--guide", "howto-free-play.html"));
 writePage("playground", playgroundPage());
 writeFileSync(join(site, "exam.html"), examPage);
 writeManual(site, [...lessons, ...incidents]);

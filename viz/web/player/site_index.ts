@@ -22,7 +22,7 @@ export function indexPage(course: Course, lessons: Scenario[], incidents: Scenar
     if (!summary) throw new Error(`${COURSE_GUIDE} has no table row that links to ${guide}; add one`);
     const line = marked.parseInline(summary[0]!.toUpperCase() + summary.slice(1), { async: false });
     const done = '<span class="done" role="img" aria-label="Done" hidden>\u2713</span>';
-    return `<li><a href="${name}.html"><strong>${escaped(title)}</strong>${number > 0 ? ` <data value="${number}">#${number}</data>` : ""}
+    return `<li><a href="${name}.html"${scenario.isLab ? ' data-unit="goal"' : ""}><strong>${escaped(title)}</strong>${number > 0 ? ` <data value="${number}">#${number}</data>` : ""}
 <small>${line}</small>${number > 0 ? done : ""}</a></li>`;
   };
   const chapters = course.chapters.map(({ title, scripts }, i) => {
@@ -40,6 +40,7 @@ export function indexPage(course: Course, lessons: Scenario[], incidents: Scenar
 <nav aria-label="Besides the lessons">
 <a class="pill" href="teaching.html#one-lecture">One lecture</a>
 <a class="pill" href="free-play.html">Free play</a>
+<a class="pill" href="empty-nodes.html">Empty nodes</a>
 <a class="pill" href="#incidents">Incidents</a>
 <a class="pill" href="exam.html">Exam</a>
 <a class="pill" href="playground.html">Playground</a>

@@ -18,7 +18,7 @@ function show(): void {
     lesson = lessons[numbers.indexOf(number)]!,
     hasBegun = progress.lesson > 0;
   const done = lessons.filter((_, i) => progress.isDone(numbers[i]!)).length;
-  const lead = beat > 1 ? `Continue at beat ${beat}:` : "Continue:";
+  const lead = beat > 1 ? `Continue at ${lesson.dataset.unit ?? "beat"} ${beat}:` : "Continue:";
   part(".continue span").textContent = hasBegun ? lead : "Start:";
   part(".continue strong").textContent = lesson.querySelector("strong")!.textContent;
   part(".continue").setAttribute("href", lesson.href + (beat > 1 ? `#beat=${beat}` : ""));

@@ -1,0 +1,46 @@
+// lesson_layout.ts -- where the text and the terminal stand, and which shape the figure has.
+import { frameOf, Shape, type Size, scaleToFit } from "./figure";
+import type { Slotscope } from "./module";
+
+// About the room that lesson.css gives to the header and the text, in CSS px.
+const HEADER = 48;
+const TEXT_BELOW = 150;
+const COLUMN = 290;
+const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
+const UPRIGHT_MIN = 1.1; // of the height to the width
+const STACKED_BELOW = 640; // of the width
+const LOW_BELOW = 500; // of the height
+
+/** The text stands below the figure, beside it, or below it in an upright window. */
+export type Layout = "below" | "beside" | "upright";
+
+export function chooseLayout(slotscope: Slotscope, width: number, height: number, isLong: boolean): [Layout, Shape] {
+  if (height > width * UPRIGHT_MIN) return ["upright", Shape.Portrait];
+  const [wide, narrow] = [frameOf(slotscope, Shape.Wide), frameOf(slotscope, Shape.Narrow)];
+  const beside = scaleToFit(narrow, Math.min(width - COLUMN, width * 0.64), height - HEADER);
+  const above = scaleToFit(narrow, width, height - HEADER - TEXT_BELOW);
+  if (isLong) return height > width * 0.85 ? ["upright", Shape.Narrow] : ["beside", Shape.Narrow];
+  if (Math.max(beside, above) <= scaleToFit(wide, width, height - HEADER - TEXT_BELOW) * WIDE_PREFERENCE)
+    return ["below", Shape.Wide];
+  return [above > beside ? "below" : "beside", Shape.Narrow];
+}
+
+/** The terminal stands beside the figure, below it, or beside the figure and the text in a low window. */
+export type TerminalLayout = "wide" | "stacked" | "low";
+
+export function chooseTerminalLayout({ width, height }: Size): TerminalLayout {
+  if (width < STACKED_BELOW || height > width * UPRIGHT_MIN) return "stacked";
+  return height < LOW_BELOW ? "low" : "wide";
+}
+
+/** A phone's keyboard covers the window without resizing it. terminal_layout.css keeps the view above the keyboard. */
+export function followKeyboard(): void {
+  const viewport = window.visualViewport,
+    { style } = document.documentElement;
+  for (const type of ["resize", "scroll"])
+    viewport?.addEventListener(type, () => {
+      const isZoomed = viewport.scale > 1.01;
+      style.setProperty("--visible-top", isZoomed ? "" : `${viewport.offsetTop}px`);
+      style.setProperty("--visible-height", isZoomed ? "" : `${viewport.height}px`);
+    });
+}
