@@ -126,7 +126,7 @@ EXPORT float page_fit_beside_terminal(float width, float height)
         if (height >= (area.h + margin) * FIGURE_SCALE_MIN) break;
     }
     float scale = fminf(width / frame.w, height / (area.h + margin));
-    area.w += floorf(width / scale + 0.5F) - frame.w;
+    area.w = fminf(area.w + roundf(width / scale) - frame.w, FIGURE_NARROW.w);
     if (area.h != app->lesson.screen.bare_area.h) { /* no transition leads to another form */
         array_clear(&figure->still.objects);
         figure->elapsed = figure->change_ms;

@@ -47,6 +47,7 @@ export class LessonView implements View {
   isLab = false;
   private advice = ""; // of a lab, when it was last scrolled into view
   private isLong = false;
+  private drawsCommands = false; // the figure, also while the terminal is in the dock
   private shown = ""; // the screen whose text was last scrolled to its beginning
 
   constructor(
@@ -83,6 +84,10 @@ export class LessonView implements View {
       (event) => this.takeKey(event),
     );
     this.root.addEventListener("click", (event) => this.onClick(event));
+    // A button leaves the keyboard open; otherwise it would move away under the finger.
+    this.root.addEventListener("mousedown", (event) => {
+      if ((event.target as Element).closest(".with-terminal.short button")) event.preventDefault();
+    });
     followKeyboard();
     listenToSwipes(this.root);
     new ResizeObserver(() => this.root.isConnected && this.paint()).observe(this.root);
@@ -142,6 +147,7 @@ export class LessonView implements View {
   private placeTerminal({ hasTerminal }: LessonFacts): void {
     const { root } = this.terminal,
       parent = this.dock ?? (hasTerminal ? this.root : null);
+    this.drawsCommands = hasTerminal;
     if (root.parentElement === parent) return;
     this.root.classList.toggle("with-terminal", parent === this.root);
     if (parent === this.root) this.figure.root.before(root);
@@ -177,12 +183,7 @@ export class LessonView implements View {
     const { root } = this,
       layout = chooseTerminalLayout({ width: root.clientWidth, height: root.clientHeight });
     if (root.dataset.layout !== layout) root.dataset.layout = layout;
-    root.classList.toggle(
-      "typing",
-      layout === "stacked" &&
-        root.clientHeight < KEYBOARD_HEIGHT &&
-        document.activeElement === this.terminal.prompt.field,
-    );
+    root.classList.toggle("short", root.clientHeight < KEYBOARD_HEIGHT);
     return this.figure.fit(Shape.Terminal);
   }
 
@@ -191,13 +192,12 @@ export class LessonView implements View {
     const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
     const isPhone = shape === Shape.Portrait && this.session.isWalkthrough && this.root.clientWidth < PHONE_WIDTH;
-    return this.figure.fit(isPhone ? Shape.Phone : shape);
+    return this.figure.fit(this.drawsCommands ? Shape.Terminal : isPhone ? Shape.Phone : shape);
   }
 
   /** Where the text may scroll, the buttons of a turn stay in view beside Next. That of a field stays beside it. */
   private pinsButtons(facts: LessonFacts): boolean {
-    if (!facts.figure || this.session.isWalkthrough || facts.isLab) return true;
-    if (this.hasTerminal) return !facts.isLong;
+    if (!facts.figure || this.session.isWalkthrough || facts.isLab || this.hasTerminal) return true;
     return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");
   }
 
