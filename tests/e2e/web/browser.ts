@@ -6,10 +6,12 @@ import { testCourse } from "./course_test";
 import { testDashboard } from "./dashboard_test";
 import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
+import { testLabs } from "./lab_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
+import { testTerminal } from "./terminal_test";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
   dashboard: testDashboard,
@@ -21,6 +23,8 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   touch: testTouch,
   frames: testFrames,
   "old-pages": testOldPages,
+  terminal: testTerminal,
+  labs: testLabs,
   site: testSite,
   exam: testExam,
   course: testCourse,

@@ -1,4 +1,4 @@
-// dashboard_test.ts -- the dashboard in a page: mouse, keys and console do what they do in the window.
+// dashboard_test.ts -- the dashboard in a page: mouse, keys and terminal do what they do in the window.
 import assert from "node:assert/strict";
 import { type Setup, Tab } from "./tab";
 
@@ -53,12 +53,12 @@ export async function testDashboard(setup: Setup): Promise<void> {
   await tab.picture("wall");
   await page.mouse.up();
 
-  // A command at the console of a node.
+  // A command in the terminal, for the selected node.
   await page.keyboard.press("9");
   await page.keyboard.type("CLUSTER MYID");
   await page.keyboard.press("Enter");
   await page.waitForTimeout(1000);
-  await tab.picture("console");
+  await tab.picture("terminal-tab");
   await page.keyboard.press("Escape");
 
   // Back in time, and a question is answered.

@@ -23,7 +23,7 @@ export const press = (page: Page, name: string): Promise<void> =>
 export const shows = (page: Page, selector: string, text: string | RegExp): Promise<void> =>
   page.locator(selector, { hasText: text }).first().waitFor({ state: "attached" });
 
-async function write(page: Page, script: string): Promise<void> {
+export async function write(page: Page, script: string): Promise<void> {
   await page.locator(".cm-content").focus();
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(script);
