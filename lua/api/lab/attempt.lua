@@ -80,7 +80,7 @@ local function judge_evidence(self, line)
     end
   end
   if not session.prompt() then return verdicts.miss "End the running command with Ctrl+C, then select the line again." end
-  return verdicts.miss "Select a line that a command has printed during this goal. A note that begins with # does not count."
+  return verdicts.miss "Select a line that a command has printed during this goal. Advice from the terminal does not count."
 end
 
 ---@param self table
