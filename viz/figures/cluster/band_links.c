@@ -61,7 +61,8 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
                                          : i == 0                   ? way
                                                                     : -way) *
                                             rect.w;
-        points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + 2 : rect.y - 2};
+        float gap = ends[i]->member->shows_flag ? 7 : 2; /* the flag extends below the node */
+        points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + gap : rect.y - 2};
         points[1 + i] = (Point){x, y};
         array_push(NULL, &self->taken,
                    (Rect){x - 8, fminf(y, points[3 * i].y), 16, fabsf(y - points[3 * i].y)});
