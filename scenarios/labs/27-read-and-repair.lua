@@ -20,7 +20,7 @@ local function first_node(condition)
   end
 end
 
-local function lost(key) return lab.failed("`%s` is lost. A node drops its keys when it stops, or when another node takes their slot.", key) end
+local function lost(key) return lab.failed("`%s` is lost: it was deleted, its node stopped without saving it, or another node took its slot.", key) end
 
 local function rule()
   if #c ~= #nodes then return lab.failed "This lab needs the same six nodes throughout." end
@@ -69,7 +69,7 @@ end
 -- Each fault begins in three complete shards, however the last one was repaired.
 local function restore()
   for _, node in ipairs(nodes) do
-    if node:status() ~= "running" then node:restart() end
+    if node:status() == "frozen" then node:thaw() elseif node:status() ~= "running" then node:restart() end
     node:call("CONFIG", "SET", "cluster-replica-no-failover", "no", "masterauth", "")
   end
   crashed = {}
@@ -178,7 +178,10 @@ do -- A migration that has moved one of four keys.
     },
     ("Close slot %d, so that one primary owns it and has all four of its keys."):format(SLOT),
     hints = { "The keys must be on one node before the marks go. Otherwise clients cannot reach some of them.",
-      "`redis-cli --cluster fix`, with the address of any node, gathers the keys on one primary and removes the marks." },
+      function()
+        if #keys_on(target) > 1 then return "Move the remaining keys with `MIGRATE`, then assign the slot with `CLUSTER SETSLOT`." end
+        return "`redis-cli --cluster fix`, with the address of any node, gathers the keys on one primary and removes the marks."
+      end },
     solution = "redis-cli --cluster fix 127.0.0.1:7000",
     check = function()
       local owner, marked = c:owner(SLOT), first_node(is_marked)

@@ -284,7 +284,7 @@ function membership.delete(state, id)
   put(state, ">>> Sending CLUSTER FORGET messages to the cluster...\n")
   for _, each in ipairs(state.members) do
     if each.follows == id then
-      local primary = with_fewest_replicas(state)
+      local primary = with_fewest_replicas(state) or operation.abort(state, "[ERR] No reachable master for %s", each.address)
       put(state, ">>> %s as replica of %s\n", each.address, primary.address)
       try(state, each, "CLUSTER REPLICATE " .. primary.id)
     end

@@ -91,7 +91,7 @@ function tool_nodes.delete(state, arguments)
   local address, id = table.unpack(arguments.operands)
   put(state, membership.REMOVING, id, admin.address(state, consoles.node_at(state, address)))
   consoles.load(state, address)
-  local node = membership.delete(state, id)
+  local node = membership.delete(state, id:lower())
   if node then set_listed(state, node, false) end
   return true
 end
