@@ -234,6 +234,11 @@ export class LessonView implements View {
     const parts = [...this.content.root.children],
       fresh = parts.filter((part) => !this.advice.includes(part.textContent ?? ""));
     this.advice = parts.map((part) => part.textContent).join("\n");
-    for (const part of fresh.reverse()) part.scrollIntoView({ block: "nearest" });
+    // scrollIntoView would also scroll a page that embeds the lab.
+    const box = this.content.root.getBoundingClientRect();
+    for (const part of fresh.reverse()) {
+      const { top, bottom, height } = part.getBoundingClientRect();
+      if (height > 0) this.content.root.scrollTop += Math.min(top - box.top, Math.max(0, bottom - box.bottom));
+    }
   }
 }

@@ -88,7 +88,7 @@ export class Playground {
     this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis.root, footer, this.dock, this.pane);
     document.addEventListener("keydown", (event) => {
       if (!this.root.isConnected || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
-      if (!(event.target as Element).closest("dialog")) run();
+      if (!(event.target as Element).closest("dialog, .terminal")) run();
     });
   }
 

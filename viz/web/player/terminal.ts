@@ -62,8 +62,8 @@ export class Terminal {
     this.log.show(facts, version);
     if (this.awaitsReply && !facts.isRunning && facts.pending === "") this.announceReply(facts);
     // An embedded page and the editor keep their focus.
-    if (facts.wantsFocus && document.hasFocus() && !document.activeElement?.closest(".own-keys"))
-      this.prompt.offerFocus();
+    const mayFocus = window.parent === window || document.hasFocus();
+    if (facts.wantsFocus && mayFocus && !document.activeElement?.closest(".own-keys")) this.prompt.offerFocus();
   }
 
   /** A click on a node of the figure. False if it should open the menu instead. */

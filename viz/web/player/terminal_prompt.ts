@@ -19,6 +19,7 @@ export class TerminalPrompt {
   private version = "";
   private listed = "";
   private back = 0; // in the history; 0: the draft
+  private recalled = ""; // an edited line of the history becomes the draft
   private draft = "";
 
   constructor(
@@ -119,9 +120,10 @@ export class TerminalPrompt {
       back = Math.max(0, this.back + step),
       line = back > 0 ? slotscope._page_terminal_history(back) : 0;
     if (back > 0 && line === 0) return;
-    if (this.back === 0) this.draft = this.field.value;
+    if (this.back === 0 || this.field.value !== this.recalled) this.draft = this.field.value;
     this.back = back;
     this.setLine(back > 0 ? slotscope.UTF8ToString(line) : this.draft);
+    this.recalled = this.field.value;
   }
 
   // --- entering ---
