@@ -35,6 +35,29 @@ static void press_shortcut(uint32_t key)
     press(&bench, KEY_RETURN);
 }
 
+static void an_empty_line_in_the_past_keeps_later_commands(void)
+{
+    open_tab();
+    enter_line(&bench, "PING");
+    go(&bench, 3 * SIM_SEC);
+
+    press(&bench, KEY_RETURN);
+
+    CU_ASSERT(app->source.by_hand.count == 1 && app->source.by_hand.items[0].time == 4 * SIM_SEC);
+    bench_close(&bench);
+}
+
+static void the_option_shows_requests_if_nothing_was_typed(void)
+{
+    open_tab();
+    app->want_dock = true;
+
+    frame(&bench);
+
+    CU_ASSERT_EQUAL(app->ui.dock, DOCK_REQUESTS);
+    bench_close(&bench);
+}
+
 static void bare_commands_go_to_the_selected_node(void)
 {
     static const struct {
@@ -243,4 +266,6 @@ void test_terminal_tab_suite(void)
     CU_ADD_TEST(suite, the_past_branches_and_undo_takes_a_line_back);
     CU_ADD_TEST(suite, a_trace_is_read_only_and_has_its_requests);
     CU_ADD_TEST(suite, it_never_covers_the_stage_and_keeps_the_cursor_in_view);
+    CU_ADD_TEST(suite, an_empty_line_in_the_past_keeps_later_commands);
+    CU_ADD_TEST(suite, the_option_shows_requests_if_nothing_was_typed);
 }

@@ -1,6 +1,7 @@
 /* app.c -- opening a run, one frame of it, messages. */
 #include "viz/app/app.h"
 
+#include "sim/trace/record.h"
 #include "viz/app/keys.h"
 #include "viz/app/terminal.h"
 #include "viz/course/course.h"
@@ -198,11 +199,14 @@ void app_frame(App *app, const TextMetrics *metrics)
     obey_names(app);
     if (app->want_dock && app_layout(app).dock.w <= 0)
         ui->dock_over = true; /* it has no other place */
-    app->want_dock = false;
     model_look_at(&app->model, ui->selected);
     mouse_look(app);
     if (ui->lens == LENS_NODE && !panel_is_belief(&app->model, ui)) ui->lens = LENS_TRUTH;
     run_index_update(&app->index, app->source.trace);
+    if (app->want_dock && ui->dock == DOCK_CONSOLE &&
+        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0)
+        ui->dock = DOCK_REQUESTS; /* the page of that tab that is not empty */
+    app->want_dock = false;
     ui->index = &app->index;
     ui->known_to = source_end(&app->source);
     ui->seen_to = app->seen_to;

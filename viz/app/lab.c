@@ -4,7 +4,7 @@
 #include "lua/host/lab.h"
 #include "viz/app/actions.h"
 #include "viz/app/live_run.h"
-#include "viz/app/terminal.h"
+#include "viz/app/terminal_state.h"
 #include "viz/terminal/terminal.h"
 
 /* The clock rests after so long without a command, and at the latest so long after the learner's last action. */
@@ -31,8 +31,9 @@ bool lab_is_preparing(const App *app)
 
 bool lab_conceals(const App *app)
 {
+    bool is_replaced = app->lesson.is_stale && !app->lesson.is_shown; /* in the dashboard */
     return lab_is_preparing(app) ||
-           (lab_is_shown(app) && lab_state_is_concealed(&app->lab->screen.state));
+           (lab_is_shown(app) && !is_replaced && lab_state_is_concealed(&app->lab->screen.state));
 }
 
 static SimTime last_action_at(const Source *source)
@@ -96,6 +97,7 @@ static void show_end_card(App *app)
                                                           : NULL;
     lab->screen.is_preparing = app->live.is_open = false;
     app->live.screen.lab = NULL;
+    text_clear(&app->terminal->pending);
 }
 
 static void show_goal(App *app)

@@ -18,13 +18,22 @@ static void clear_line(AppTerminal *self)
     self->history_back = 0;
 }
 
+/* Input in the past starts a branch and drops the later actions, so input without effect is not sent there. */
+static bool is_idle_in_past(App *app)
+{
+    TerminalStatus status = app_terminal_status(app);
+    return app->terminal->line.size == 0 && !status.is_running &&
+           status.context == TERMINAL_IN_SHELL && !app_terminal_pending(app)[0] &&
+           app->time < source_end(&app->source);
+}
+
 static void press_enter(App *app)
 {
     AppTerminal *self = app->terminal;
     if (self->line.size == 0 &&
         (app_terminal_toggle_fold(app, self->chosen) || (app->lesson.is_shown && lab_enter(app))))
         return;
-    if (app_terminal_submit(app, self->line.chars)) clear_line(self);
+    if (!is_idle_in_past(app) && app_terminal_submit(app, self->line.chars)) clear_line(self);
 }
 
 static void recall(App *app, bool is_older)
@@ -119,6 +128,7 @@ bool app_terminal_take_copied(App *app, Text *text)
 static void cancel(App *app)
 {
     AppTerminal *self = app->terminal;
+    if (is_idle_in_past(app)) return;
     if (self->line.size == 0 || app_terminal_status(app).is_running) app_terminal_interrupt(app);
     clear_line(self);
 }
@@ -184,12 +194,14 @@ static void press(App *app, const Input *input)
 static bool type_ahead(App *app, const Input *input)
 {
     LiveAction action = app->live.pending.action;
-    if ((action != LIVE_TOGGLE_TERMINAL && action != LIVE_TERMINAL) ||
+    if ((action != LIVE_TOGGLE_TERMINAL && action != LIVE_TERMINAL && action != LIVE_CONNECT) ||
         lesson_screen_is_bare(&app->lesson.screen))
         return false;
     bool edits = input->kind == INPUT_KEY &&
-                 (input->key == KEY_RETURN || input->key == KEY_BACKSPACE || input->key == KEY_TAB);
-    if (edits) press(app, input);
+                 (input->key == KEY_RETURN || (input->key >= KEY_TAB && input->key <= KEY_END));
+    bool must_wait =
+        action == LIVE_CONNECT && input->key == KEY_RETURN; /* for the prompt of redis-cli */
+    if (edits && !must_wait) press(app, input);
     if (input->kind == INPUT_TEXT) edit_insert(&app->terminal->line, input->text);
     return edits || input->kind == INPUT_TEXT;
 }
@@ -198,7 +210,8 @@ bool app_terminal_input(App *app, const Input *input)
 {
     uint32_t control =
         input->kind == INPUT_KEY && (input->modifiers & MODIFIER_CTRL) ? input->key : KEY_NONE;
-    if (!app_terminal_takes_input(app)) return type_ahead(app, input);
+    if (!app_terminal_takes_input(app))
+        return (control == 'c' && live_has_terminal(app)) || type_ahead(app, input);
     if (input->kind != INPUT_KEY && input->kind != INPUT_TEXT)
         return app_terminal_mouse(app, input);
     if (control == 'c' && copy(app)) return true;

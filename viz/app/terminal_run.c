@@ -142,7 +142,6 @@ void app_terminal_undo(App *app)
     if (!app->lesson.is_shown) hand_undo(app);
     else if (walkthrough_is_shown(app) && !app->ui.is_served)
         lesson_activate(app, (Hit){.action = WALK_UNDO});
-    else if (lab_is_shown(app))
-        app_terminal_refuse(app, "A lab has no undo. Restart the goal instead.");
+    else if (app->lab) app_terminal_refuse(app, "A lab has no undo. Restart the goal instead.");
     else if (!live_undo(app)) app_terminal_refuse(app, app->ui.message);
 }
