@@ -110,7 +110,7 @@ goal {
     if n7:slots() > 0 then return lab.miss "n7 already owns slots, and has the only copy of their keys. Add its replica now." end
     return not_added(n8, typed.last)
   end,
-  why = "n8 now copies every key that n7 receives. Without a replica, a crash of n7 would leave its slots without an owner, and stop the cluster.",
+  why = "n8 now copies every key that n7 receives. Without a replica, a crash of n7 would leave its slots unserved, and stop the cluster.",
 }
 members[#members + 1] = n8
 

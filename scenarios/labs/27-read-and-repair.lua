@@ -122,7 +122,7 @@ do -- A failover that is already over.
           if node and node:primary() then return lab.miss("%s is a replica (`slave`). The promoted node is a `master` now.", node) end
           return node and lab.miss("%s is a primary, but another one has a higher epoch: the number before `connected`.", node)
         end,
-        why = ("Yes: %s has the highest epoch, %d, so it won the latest election."):format(new, new:epoch()) },
+        why = ("Yes: %s has the highest epoch, %d, so its claim to slots is the newest."):format(new, new:epoch()) },
       { ("Which node did %s replace? It has restarted since. Select its line."):format(new),
         hints = { "An old primary that returns becomes a replica of its successor.",
           ("Find the line in which the ID of %s, `%s`, follows `slave`."):format(new, new:id():sub(1, 6)) },

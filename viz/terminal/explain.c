@@ -18,7 +18,7 @@ static const struct {
     {"WRONGPASS ", "@s does not accept this user and password."},
     {"OOM ", "@s has reached `maxmemory`, and refuses commands that need more."},
     {"MISCONF ", "@s cannot write to its disk, so it refuses writes."},
-    {"ERR Unknown node ", "@s knows no node with this ID; an ID has 40 characters."},
+    {"ERR Unknown node ", "@s knows no node with this ID: it is wrong, new or already forgotten."},
 };
 
 /* Counts from 0, and leaves out brackets and a final colon. */
