@@ -7,7 +7,7 @@ out=$1
 scenario=${2:-13}
 if [ ! -f "$scenario" ]; then
     for lesson in scenarios/lessons/"$scenario"-*.lua scenarios/lessons/0"$scenario"-*.lua \
-        scenarios/lessons/*-"$scenario".lua scenarios/*/"$scenario".lua; do
+        scenarios/lessons/*-"$scenario".lua scenarios/labs/"$scenario"-*.lua scenarios/*/"$scenario".lua; do
         if [ -f "$lesson" ]; then scenario=$lesson; fi
     done
 fi

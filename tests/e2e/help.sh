@@ -46,10 +46,12 @@ holds "list is wider than a terminal" test "$(wc -L <listed)" -le 80
 holds "list lacks a scenario of this folder" grep -q '^  my-own  *My own$' listed
 sed -n 's/^  //p' listed >rows
 while read -r name title; do
+    folder=lessons
+    case $title in "Lab: "*) folder=labs title=${title#Lab: } ;; esac
     case $title in
     *".lua)")
         file=${title##*  (} title=${title%  (*}
-        holds "$name has another file" grep -qF "title \"$title\"" "$root/scenarios/lessons/${file%)}"
+        holds "$name has another file" grep -qF "title \"$title\"" "$root/scenarios/$folder/${file%)}"
         ;;
     esac
     wants 0 run "$name" --until 0s --story
