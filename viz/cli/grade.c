@@ -1,4 +1,4 @@
-/* grade.c -- `slotscope grade`: the marks of a class (docs/howto/exam.md).
+/* grade.c -- `slotscope grade`: the marks of a class (docs/reference/grading.md).
  *
  *   grade FILE --answers class.csv     answers to the exercises and predictions of a scenario
  *   grade RECORD...                    exams that were recorded

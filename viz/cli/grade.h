@@ -1,4 +1,4 @@
-/* grade.h -- the inside of `slotscope grade` (docs/howto/exam.md).
+/* grade.h -- the inside of `slotscope grade` (docs/reference/grading.md).
  *
  * - grade.c          chooses the form of the command, and reads files
  * - grade_table.c    answers to a scenario, in a class table
