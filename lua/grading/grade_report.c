@@ -7,6 +7,24 @@
 #include <stdio.h>
 #include <string.h>
 
+void question_grade_add_card(QuestionGrade *mark, const char *text, const char *readable,
+                             bool is_right)
+{
+    CardMark card = {.is_right = is_right};
+    text_append(&card.text, "%s", text);
+    text_append(&card.readable, "%s", readable);
+    array_push(NULL, &mark->cards, card);
+}
+
+static void remove_cards(QuestionGrade *mark)
+{
+    for (uint32_t i = 0; i < mark->cards.count; i++) {
+        text_deinit(&mark->cards.items[i].text);
+        text_deinit(&mark->cards.items[i].readable);
+    }
+    array_deinit(NULL, &mark->cards);
+}
+
 void grade_report_deinit(GradeReport *paper)
 {
     for (uint32_t i = 0; i < paper->marks.count; i++) {
@@ -16,6 +34,8 @@ void grade_report_deinit(GradeReport *paper)
         text_deinit(&mark->given);
         text_deinit(&mark->sentence);
         text_deinit(&mark->why);
+        text_deinit(&mark->readable);
+        remove_cards(mark);
     }
     for (uint32_t i = 0; i < paper->about.count; i++) text_deinit(&paper->about.items[i]);
     array_deinit(NULL, &paper->marks);
@@ -179,6 +199,17 @@ static void pack_text(cJSON *values, const Text *text)
     cJSON_AddItemToArray(values, cJSON_CreateString(text_chars(text)));
 }
 
+static void pack_cards(cJSON *values, const QuestionGrade *mark)
+{
+    cJSON *cards = cJSON_CreateArray();
+    for (uint32_t i = 0; i < mark->cards.count; i++) {
+        pack_text(cards, &mark->cards.items[i].text);
+        pack_text(cards, &mark->cards.items[i].readable);
+        cJSON_AddItemToArray(cards, cJSON_CreateBool(mark->cards.items[i].is_right));
+    }
+    cJSON_AddItemToArray(values, cards);
+}
+
 void grade_report_pack(const GradeReport *paper, Text *out)
 {
     cJSON *values = cJSON_CreateArray();
@@ -187,11 +218,12 @@ void grade_report_pack(const GradeReport *paper, Text *out)
     pack_text(values, &paper->errors);
     for (uint32_t i = 0; i < paper->marks.count; i++) {
         const QuestionGrade *mark = &paper->marks.items[i];
-        const Text *texts[] = {&mark->name, &mark->question, &mark->given, &mark->sentence,
-                               &mark->why};
+        const Text *texts[] = {&mark->name,     &mark->question, &mark->given,
+                               &mark->sentence, &mark->why,      &mark->readable};
         cJSON_AddItemToArray(values, cJSON_CreateNumber(mark->points));
         cJSON_AddItemToArray(values, cJSON_CreateNumber(mark->most));
         for (size_t k = 0; k < ARRAY_LENGTH(texts); k++) pack_text(values, texts[k]);
+        pack_cards(values, mark);
     }
     json_print(values, JSON_ONE_LINE, out);
     cJSON_Delete(values);
@@ -204,6 +236,18 @@ static const cJSON *unpack_text(const cJSON *value, Text *text)
     return value->next;
 }
 
+static const cJSON *unpack_cards(const cJSON *cards, QuestionGrade *mark)
+{
+    remove_cards(mark);
+    for (const cJSON *text = cards->child; text;) {
+        const cJSON *readable = text->next, *is_right = readable->next;
+        question_grade_add_card(mark, text->valuestring, readable->valuestring,
+                                cJSON_IsTrue(is_right));
+        text = is_right->next;
+    }
+    return cards->next;
+}
+
 bool grade_report_unpack(GradeReport *paper, const char *packed)
 {
     cJSON *values = json_parse(packed);
@@ -214,11 +258,13 @@ bool grade_report_unpack(GradeReport *paper, const char *packed)
     for (uint32_t i = 0; value; i++) {
         if (i == paper->marks.count) array_push(NULL, &paper->marks, (QuestionGrade){.most = 0});
         QuestionGrade *mark = &paper->marks.items[i];
-        Text *texts[] = {&mark->name, &mark->question, &mark->given, &mark->sentence, &mark->why};
+        Text *texts[] = {&mark->name,     &mark->question, &mark->given,
+                         &mark->sentence, &mark->why,      &mark->readable};
         mark->points = (uint32_t)value->valueint;
         mark->most = (uint32_t)value->next->valueint;
         value = value->next->next;
         for (size_t k = 0; k < ARRAY_LENGTH(texts); k++) value = unpack_text(value, texts[k]);
+        value = unpack_cards(value, mark);
     }
     cJSON_Delete(values);
     return true;

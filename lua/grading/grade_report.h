@@ -6,12 +6,22 @@
 #include "sim/base/array.h"
 #include "sim/base/text.h"
 
+typedef struct CardMark {
+    Text text;     /* of the card, without markup; "" if it has only a position */
+    Text readable; /* the label that was chosen; "" for a blank */
+    bool is_right;
+} CardMark;
+
 typedef struct QuestionGrade {
     Text name, question; /* "answers"; what was asked */
     Text given;          /* as the student wrote it; "" nothing */
     Text sentence;       /* "3 of 5 are right": names right answers where the student's is wrong */
     Text why;            /* explains what is wrong, or "" */
-    uint32_t points, most; /* 0 of 0: a challenge that was not submitted */
+    uint32_t points, most;
+    Text
+        readable; /* the answer with the labels that the student saw, equal for all spellings; "" if not judged */
+    ARRAY_OF(CardMark)
+    cards; /* one for each point; none if the answer was not judged card by card */
 } QuestionGrade;
 
 typedef struct GradeReport {
@@ -23,6 +33,10 @@ typedef struct GradeReport {
     bool is_ungraded;     /* the submission could not be graded: its 0 points are no result */
     ARRAY_OF(QuestionGrade) marks;
 } GradeReport;
+
+/* Adds the next card. Both texts are copied. */
+void question_grade_add_card(QuestionGrade *mark, const char *text, const char *readable,
+                             bool is_right);
 
 void grade_report_deinit(GradeReport *paper);
 void grade_report_add_note(GradeReport *paper, const char *format, ...)

@@ -12,6 +12,7 @@ typedef struct Gradebook {
     ARRAY_OF(Text)
     headings;       /* of what the class's file says about each student: Paper.about has as many */
     char separator; /* of the table; the class's file has the same */
+    bool is_exam;   /* its marks are not questions, so none is listed as missed */
 } Gradebook;
 
 void gradebook_deinit(Gradebook *book);

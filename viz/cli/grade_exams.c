@@ -280,7 +280,7 @@ static bool print_messages(const Submissions *submissions, Gradebook *book)
 static int mark_class(const CommandLine *line)
 {
     Error err = {{0}};
-    Gradebook book = {0};
+    Gradebook book = {.is_exam = true};
     Submissions submissions = {0};
     bool ok = read_class(&submissions, line, &err);
     if (ok && line->settings.count > 0) ok = error_set(&err, "an exam takes no --set");
