@@ -1,8 +1,7 @@
 /* course.c -- see course.h. */
 #include "viz/course/course.h"
 
-#include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "viz/course/syllabus.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,34 +11,40 @@ static const char *const lines[] = {
 #include "course.inc"
 };
 
-static void add_chapter(Course *course, const char *title)
+static void read_embedded(Syllabus *syllabus)
 {
-    uint32_t index = course->chapter_count++;
-    SIM_ASSERT(index < COURSE_CHAPTERS_MAX);
-    course->chapters[index] = (CourseChapter){title, (char)('A' + index), course->count, 0};
+    Text text = {0};
+    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s\n", lines[i]);
+    bool is_valid = syllabus_read(syllabus, "course.txt", text_chars(&text), NULL);
+    text_deinit(&text);
+    SIM_ASSERT(is_valid);
+    SIM_ASSERT(syllabus->chapters.count <= COURSE_CHAPTERS_MAX);
+    SIM_ASSERT(syllabus->entries.count <= COURSE_NUMBER_MAX);
 }
 
-static void add_lesson(Course *course, const char *path)
+static CourseLesson lesson_of(const SyllabusEntry *entry)
 {
-    const char *file = text_file_name(path);
-    uint32_t number = (uint32_t)strtoul(file, NULL, 10), chapter = course->chapter_count - 1;
-    SIM_ASSERT(course->chapter_count > 0 && course->count < COURSE_NUMBER_MAX);
+    const char *file = text_file_name(entry->scenario);
+    uint32_t number = (uint32_t)strtoul(file, NULL, 10);
     SIM_ASSERT(number > 0 && number <= COURSE_NUMBER_MAX);
-    course->lessons[course->count++] =
-        (CourseLesson){file, number, chapter, strncmp(path, "labs/", 5) == 0};
-    course->chapters[chapter].count++;
+    return (CourseLesson){file, number, entry->chapter, strncmp(entry->scenario, "labs/", 5) == 0};
 }
 
 const Course *course_get(void)
 {
+    static Syllabus syllabus;
     static Course course;
     if (course.count > 0) return &course;
-    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
-        const char *line = lines[i];
-        if (strncmp(line, "# ", 2) == 0) course.title = line + 2;
-        else if (strncmp(line, "## ", 3) == 0) add_chapter(&course, line + 3);
-        else if (line[0] != '\0') add_lesson(&course, line);
+    read_embedded(&syllabus);
+    course.title = syllabus.title;
+    course.chapter_count = syllabus.chapters.count;
+    course.count = syllabus.entries.count;
+    for (uint32_t i = 0; i < course.chapter_count; i++) {
+        course.chapters[i] = syllabus.chapters.items[i];
+        course.chapters[i].letter = (char)('A' + i);
     }
+    for (uint32_t i = 0; i < course.count; i++)
+        course.lessons[i] = lesson_of(&syllabus.entries.items[i]);
     return &course;
 }
 

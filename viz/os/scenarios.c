@@ -177,6 +177,7 @@ typedef struct Wanted {
     Text plain;
     bool is_number;
     uint64_t number;
+    Place first; /* where the search begins */
 } Wanted;
 
 /* "scenarios/lessons/09-x.lua" is the same file wherever the folder scenarios lies. */
@@ -309,7 +310,7 @@ static bool is_nowhere(const Wanted *wanted, Error *err)
         return error_set(err, "there is no lesson %s; `slotscope list` shows the lessons",
                          wanted->name);
     if (strchr(wanted->name, '/')) return true;
-    for (Place place = PLACE_HERE; place < PLACE_COUNT && !slip; place++) {
+    for (Place place = wanted->first; place < PLACE_COUNT && !slip; place++) {
         Scenarios scenarios = {0};
         read_place(&scenarios, place);
         slip = refuse_slip(wanted, &scenarios, err);
@@ -318,34 +319,46 @@ static bool is_nowhere(const Wanted *wanted, Error *err)
     return !slip;
 }
 
-static bool find(const Wanted *wanted, Text *path, Error *err)
+/* `path` stays empty if no scenario has this or a similar name. */
+static bool find(Wanted *wanted, Text *path, Error *err)
 {
-    for (Place place = PLACE_HERE; place < PLACE_COUNT && path->size == 0; place++) {
-        if (!find_at(place, wanted, path, err)) return false;
-    }
-    if (path->size > 0) return true;
-    if (!is_nowhere(wanted, err)) return false;
-    text_append(path, "%s", wanted->name);
-    return true;
+    bool ok = true;
+    SIM_ASSERT(path->size == 0);
+    append_stem(&wanted->plain, wanted->name);
+    for (Place place = wanted->first; ok && place < PLACE_COUNT && path->size == 0; place++)
+        ok = find_at(place, wanted, path, err);
+    ok = ok && (path->size > 0 || is_nowhere(wanted, err));
+    text_deinit(&wanted->plain);
+    return ok;
+}
+
+static Wanted wanted_of(const char *name, Place first)
+{
+    Wanted wanted = {.name = name, .first = first};
+    size_t digits = strspn(name, "0123456789");
+    wanted.is_number = digits > 0 && digits <= 9 && name[digits] == '\0';
+    if (wanted.is_number) wanted.number = strtoull(name, NULL, 10);
+    return wanted;
 }
 
 bool scenario_find(const char *name, Text *path, Error *err)
 {
     struct stat about;
     SIM_ASSERT(path->size == 0);
-    Wanted wanted = {.name = name};
-    size_t digits = strspn(name, "0123456789");
-    wanted.is_number = digits > 0 && digits <= 9 && name[digits] == '\0';
-    if (wanted.is_number) wanted.number = strtoull(name, NULL, 10);
+    Wanted wanted = wanted_of(name, PLACE_HERE);
     bool exists = stat(name, &about) == 0 && !(wanted.is_number && S_ISDIR(about.st_mode));
-    if (exists || strcmp(name, "-") == 0 || *name == '\0') {
-        text_append(path, "%s", name);
-        return true;
-    }
-    append_stem(&wanted.plain, name);
-    bool found = find(&wanted, path, err);
-    text_deinit(&wanted.plain);
-    return found;
+    bool is_literal = exists || strcmp(name, "-") == 0 || *name == '\0';
+    if (!is_literal && !find(&wanted, path, err)) return false;
+    if (path->size == 0) text_append(path, "%s", name);
+    return true;
+}
+
+bool scenario_find_shipped(const char *name, Text *path, Error *err)
+{
+    Wanted wanted = wanted_of(name, PLACE_INSTALLED);
+    return find(&wanted, path, err) &&
+           (path->size > 0 ||
+            error_set(err, "there is no lesson \"%s\"; `slotscope list` shows the lessons", name));
 }
 
 /* --- all of them --- */

@@ -33,5 +33,7 @@ uint32_t scenario_position(const Scenario *scenario); /* as course_position */
  * False and *err when the name is a number that no lesson has or several have, or nearly the name
  * of a lesson. */
 bool scenario_find(const char *name, Text *path, Error *err);
+/* The same among the scenarios beside the program, whatever the current folder has. Any other name is an error. */
+bool scenario_find_shipped(const char *name, Text *path, Error *err);
 
 #endif

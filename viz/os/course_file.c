@@ -1,0 +1,136 @@
+/* course_file.c -- see course_file.h. */
+#include "viz/os/course_file.h"
+
+#include "lua/syntax/source_text.h"
+#include "viz/os/files.h"
+#include "viz/os/scenarios.h"
+
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+
+/* The length without ".lua". */
+static size_t stem_size(const char *name)
+{
+    size_t size = strlen(name);
+    return size > 4 && strcasecmp(name + size - 4, ".lua") == 0 ? size - 4 : size;
+}
+
+static bool has_lua_suffix(const char *name)
+{
+    return name[stem_size(name)] != '\0';
+}
+
+static bool is_file(const Text *path)
+{
+    struct stat about;
+    return stat(text_chars(path), &about) == 0 && S_ISREG(about.st_mode);
+}
+
+static bool find_beside(const char *course, const char *entry, Text *path)
+{
+    if (entry[strspn(entry, "0123456789")] == '\0') return false;
+    int folder = entry[0] == '/' ? 0 : (int)(text_file_name(course) - course);
+    text_append(path, "%.*s%s%s", folder, course, entry, has_lua_suffix(entry) ? "" : ".lua");
+    if (is_file(path)) return true;
+    text_clear(path);
+    return false;
+}
+
+/* A copy of scenarios/course.txt works anywhere. But a missing zones.lua does not become 17-zones.lua. */
+static bool find_shipped(const char *entry, Text *path, Error *err)
+{
+    Text name = {0};
+    bool lacks_root = strchr(entry, '/') && strncmp(entry, "scenarios/", 10) != 0;
+    text_append(&name, "%s%s", lacks_root ? "scenarios/" : "", entry);
+    bool found = scenario_find_shipped(text_chars(&name), path, err);
+    text_deinit(&name);
+    if (!has_lua_suffix(entry)) return found;
+    return (found && strcmp(text_file_name(text_chars(path)), text_file_name(entry)) == 0) ||
+           error_set(err, "there is no file %s; give its path relative to the course file", entry);
+}
+
+static bool equals_shipped(const CourseScenario *scenario)
+{
+    Text path = {0};
+    ByteWriter shipped = {0};
+    bool is_equal = find_shipped(text_file_name(text_chars(&scenario->path)), &path, NULL) &&
+                    file_load(text_chars(&path), SCRIPT_SIZE_MAX, &shipped, NULL) &&
+                    shipped.size == scenario->source.size &&
+                    memcmp(shipped.bytes, scenario->source.bytes, shipped.size) == 0;
+    bytes_deinit(&shipped);
+    text_deinit(&path);
+    return is_equal;
+}
+
+static bool load(CourseScenario *scenario, const char *course, const char *written, Error *err)
+{
+    Text entry = {0};
+    for (const char *at = written; *at != '\0'; at++)
+        text_append_bytes(&entry, *at == '\\' ? "/" : at, 1); /* a path from Windows */
+    bool is_beside = find_beside(course, text_chars(&entry), &scenario->path);
+    bool found = is_beside || find_shipped(text_chars(&entry), &scenario->path, err);
+    text_deinit(&entry);
+    const char *path = text_chars(&scenario->path), *file = text_file_name(path);
+    if (!found || !file_read_scenario(path, &scenario->source, err)) return false;
+    text_append_bytes(&scenario->name, file, (uint32_t)stem_size(file));
+    scenario->is_shipped = !is_beside || equals_shipped(scenario);
+    return true;
+}
+
+/* Pages and stored work are named after the scenario, and some file systems ignore case. */
+static bool check_unique(const CourseFile *course, uint32_t index, Error *err)
+{
+    const char *name = text_chars(&course->scenarios.items[index].name);
+    for (uint32_t i = 0; i < index; i++) {
+        if (strcasecmp(name, text_chars(&course->scenarios.items[i].name)) == 0)
+            return error_set(err, "line %u already lists a lesson named %s; remove or rename one",
+                             course->syllabus.entries.items[i].line, name);
+    }
+    return true;
+}
+
+static bool read_text(const char *path, Text *text, Error *err)
+{
+    ByteWriter bytes = {0};
+    SourceProblem problem = {0};
+    bool ok = file_read(path, SCRIPT_SIZE_MAX, &bytes, err);
+    if (ok && (has_lua_suffix(path) || file_is_trace(&bytes)))
+        ok = error_set(
+            err, "%s is not a course file; write a text file that lists one lesson a line", path);
+    if (ok &&
+        !source_text_read((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text, &problem))
+        ok = error_set(err, "%s:%d: %s", path, problem.line > 0 ? problem.line : 1,
+                       problem.what.text);
+    bytes_deinit(&bytes);
+    return ok;
+}
+
+bool course_file_read(CourseFile *course, const char *path, Error *err)
+{
+    Text text = {0};
+    *course = (CourseFile){0};
+    bool ok = read_text(path, &text, err) &&
+              syllabus_read(&course->syllabus, path, text_chars(&text), err);
+    text_deinit(&text);
+    for (uint32_t i = 0; ok && i < course->syllabus.entries.count; i++) {
+        const SyllabusEntry *entry = &course->syllabus.entries.items[i];
+        Error problem;
+        array_push(NULL, &course->scenarios, (CourseScenario){0});
+        ok = (load(&course->scenarios.items[i], path, entry->scenario, &problem) &&
+              check_unique(course, i, &problem)) ||
+             error_set(err, "%s:%u: %s", path, entry->line, problem.text);
+    }
+    return ok;
+}
+
+void course_file_deinit(CourseFile *course)
+{
+    for (uint32_t i = 0; i < course->scenarios.count; i++) {
+        text_deinit(&course->scenarios.items[i].path);
+        text_deinit(&course->scenarios.items[i].name);
+        bytes_deinit(&course->scenarios.items[i].source);
+    }
+    array_deinit(NULL, &course->scenarios);
+    syllabus_deinit(&course->syllabus);
+}

@@ -1,0 +1,27 @@
+/* course_file.h -- a course file with the texts of its scenarios, for `site` and `grade`.
+ *
+ * An entry is a file relative to the course file, or else a scenario that comes with the program. The current folder
+ * has no influence. */
+#ifndef OS_COURSE_FILE_H
+#define OS_COURSE_FILE_H
+
+#include "sim/base/bytes.h"
+#include "viz/course/syllabus.h"
+
+typedef struct CourseScenario {
+    Text path;
+    Text name;         /* the file name without .lua; unique in the course, regardless of case */
+    ByteWriter source; /* as file_read_scenario returns it */
+    bool is_shipped;   /* it comes with the program, or is an unchanged copy */
+} CourseScenario;
+
+typedef struct CourseFile {
+    Syllabus syllabus;
+    ARRAY_OF(CourseScenario) scenarios; /* one for each entry of the syllabus; at least one */
+} CourseFile;
+
+/* False and *err, which names file and line. The caller releases the course in either case. */
+bool course_file_read(CourseFile *course, const char *path, Error *err);
+void course_file_deinit(CourseFile *course);
+
+#endif
