@@ -69,8 +69,17 @@ static void real_output_is_explained(void)
         {"redis-cli -h n3 cluster setslot 15495 migrating <2>", ""},
         {"redis-cli -h n3 get a",
          "[n3] is migrating slot 15495 and lacks the key; send asking, then the command, to [n2]."},
+        {"redis-cli --cluster check n1:6379 | grep migrating",
+         "[n3] is the source of an unfinished migration of slot 15495."},
+        {"redis-cli -h n3 echo 'Failover election won. The following slots are open'", ""},
+        {"redis-cli -h n4 cluster replicate n1",
+         "A node ID has 40 characters. While you type, a click on a node inserts its ID."},
         {"redis-cli -h n3 debug segfault", "The connection to [n3] ended without a reply."},
         {"redis-cli -h n3 ping", "[n3] accepts no connection; try another node."},
+        {"sleep 30\necho", ""},
+        {"grep granted n1/redis.log", "[n1] votes for [n4]. A primary has one vote in each epoch."},
+        {"grep 'failover election' n4/redis.log",
+         "[n4] asks the primaries for their votes in epoch 7."},
     };
     TerminalFixture *f = term_open(FORMED_CLUSTER);
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {

@@ -42,7 +42,7 @@ static void a_reshard_is_folded(void)
                 "Moving slot 4 from 10.0.0.1:6379 to 10.0.0.2:6379: \n");
     uint32_t count = term_row_count(f);
     term_expect(term_explanation(f, count - 1),
-                "Slot 4 moves from [n1] to [n2]. Each dot is a key.");
+                "Slot 4 moves from [n1] to [n2]. A dot appears for each key, if any.");
     term_expect(terminal_status(f->terminal).hops->tool, "reshard");
 
     Text folded = {0};

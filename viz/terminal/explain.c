@@ -79,6 +79,8 @@ static void explain_error(LineSentence *sentence)
         pattern = "@s accepts no connection; try another node.";
     else if (sentence->block->result == TERMINAL_RESULT_CLOSED)
         pattern = "The connection to @s ended without a reply.";
+    else if (scan_starts(error, "ERR Unknown node ") && word_at(error, 3).size != NODE_ID_SIZE)
+        pattern = "A node ID has 40 characters. While you type, a click on a node inserts its ID.";
     for (size_t i = 0; i < ARRAY_LENGTH(errors) && pattern[0] == '\0'; i++) {
         if (scan_starts(error, errors[i].start)) pattern = errors[i].pattern;
     }
@@ -99,7 +101,7 @@ static void explain_move(LineSentence *sentence)
         terminal_say(sentence, "The plan moves @c slot@p from @o to @n. Each `#` is a slot.");
     } else {
         sentence->value = word_at(line, 2);
-        terminal_say(sentence, "Slot @v moves from @o to @n. Each dot is a key.");
+        terminal_say(sentence, "Slot @v moves from @o to @n. A dot appears for each key, if any.");
     }
 }
 
@@ -126,6 +128,8 @@ bool terminal_explain(const TerminalModel *terminal, uint32_t index,
         explain_redirect(&sentence);
     else if (kind == BLOCK_ERROR || kind == BLOCK_REDIRECT) explain_error(&sentence);
     else if (kind == BLOCK_MOVES) explain_move(&sentence);
+    bool is_message = kind == BLOCK_LOG || (place.block->is_from_tool && kind < BLOCK_INPUT);
+    if (is_message && explanation->text.shown.size == 0) terminal_explain_message(&sentence);
     if (explanation->text.shown.size == 0) return false;
 
     explanation->host = sentence.node.host != HOST_NONE || kind == BLOCK_NODES

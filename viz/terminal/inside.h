@@ -11,6 +11,7 @@
  *   explain.c        the sentence for a redirect, an error or a moving slot
  *   explain_nodes.c  for a line of CLUSTER NODES
  *   explain_info.c   for a field of INFO or CLUSTER INFO
+ *   explain_messages.c  for a line of a log or of --cluster
  *   sentence.c       such a sentence as spans
  *   grammar.c        what a line can continue with
  *   complete.c       that as choices */
@@ -52,6 +53,7 @@ typedef struct TerminalBlock {
     HostId target;        /* of the last reply before it */
     TerminalResult result;
     bool is_open; /* its fold */
+    bool is_from_tool;
 } TerminalBlock;
 
 /* A line without its line break, or TERMINAL_ROW_BYTES of a longer one. */

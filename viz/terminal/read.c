@@ -20,6 +20,7 @@ static void begin_line(TerminalModel *terminal, TerminalBlock block)
         const TerminalHop *hop =
             reader->hops.count > 0 ? &reader->hops.hops[reader->hops.count - 1] : NULL;
         block.seq = reader->seq;
+        block.is_from_tool = reader->hops.tool_is_running && strcmp(reader->hops.tool, "call") != 0;
         block.first_line = terminal->lines.count;
         block.target = hop ? hop->target : HOST_NONE;
         block.result = hop ? hop->result : TERMINAL_RESULT_PENDING;

@@ -25,5 +25,6 @@ void terminal_say(const LineSentence *sentence, const char *pattern);
 /* Each writes nothing for a line that it does not know. */
 void terminal_explain_node(LineSentence *sentence);
 void terminal_explain_field(LineSentence *sentence);
+void terminal_explain_message(LineSentence *sentence);
 
 #endif

@@ -47,6 +47,15 @@ function files.list(process, arguments)
   process.write(table.concat(names, process.is_piped and "\n" or "  ") .. "\n")
 end
 
+-- A virtual node has its port and cluster mode without these directives, but a real server needs them.
+---@param node Node
+---@param text string
+---@return string
+local function complete_conf(node, text)
+  local lines = "\n" .. text:lower()
+  return (lines:find "\n%s*port%s" and "" or "port " .. node.port .. "\n") .. (lines:find "\n%s*cluster%-enabled%s" and "" or "cluster-enabled yes\n") .. text
+end
+
 local function follow(process, host, position)
   while not process.is_closed() do
     local text
@@ -74,8 +83,7 @@ function files.read(process, program, filter)
   local host = registry.node_hosts[node]
   transcript.remember("files", { node = node, name = name }, 0)
   if name ~= "redis.log" then
-    process.write(name == "nodes.conf" and node:conf() or core.redis_conf(host))
-    if name == "redis.conf" then process.note "The simulator can set the port and cluster mode outside this file; CONFIG GET shows the values in use." end
+    process.write(name == "nodes.conf" and node:conf() or complete_conf(node, core.redis_conf(host)))
     return true
   end
   local text, position = core.log(host, 0)

@@ -97,7 +97,7 @@ local function read_part(line, at)
   local problem = sign == "<" and words.placeholder(line, at) or OPERATORS[sign] or sign == "$" and expansion_problem(line, at)
   if problem then return nil, problem end
   if sign == "{" and line:find("^{%d+%.%.%d+}", at) then
-    return nil, "This terminal does not expand {1..9}; list the values, or use CLUSTER ADDSLOTSRANGE for slots."
+    return nil, "This terminal does not expand {1..9}; " .. (line:lower():find "addslots" and "use CLUSTER ADDSLOTSRANGE." or "list the values.")
   end
   return line:match("^(.[^%s\"'\\$`;&<>(){|]*)()", at)
 end
