@@ -283,7 +283,7 @@ lab = {}
 ---@field [1] string Which line of output to select.
 ---@field hints LabText[] The idea and the command.
 ---@field solution LabText Command lines that print the line.
----@field check fun(line: string): any
+---@field check fun(line: string, command: LabLine): any
 ---@field why? string
 
 ---@class GoalSpec

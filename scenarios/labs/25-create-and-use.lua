@@ -2,7 +2,8 @@
 -- Guide: docs/guide/25-create-and-use.md
 title "Create and use a cluster"
 
-local c = cluster { primaries = 3, replicas = 1, ip = "127.0.0.1", port = 7000, node_timeout = "5s", appendonly = "yes" }
+local c = cluster { primaries = 3, replicas = 1, ip = "127.0.0.1", port = 7000, node_timeout = "5s", appendonly = "yes",
+  enable_debug_command = "local" }
 local nodes, n1, n2 = c.nodes, c.n1, c.n2 -- a typed del-node removes a node from c
 local MIA, ZOE = slot_of "cart:mia", slot_of "cart:zoe"
 local CREATE = "redis-cli --cluster create 127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 127.0.0.1:7004 127.0.0.1:7005"
@@ -122,7 +123,7 @@ goal {
     if lab.value "cart:mia" == "tea" then return true end
     return wrong_value(typed.last, "cart:mia", "tea")
   end,
-  why = function() return ("`cart:mia` hashes to slot %d, which %s owns. Only that primary and its replica store the key."):format(MIA, c:owner(MIA)) end,
+  why = function() return ("`cart:mia` hashes to slot %d, which %s owns. That primary stores the key, and copies it to its replica."):format(MIA, c:owner(MIA)) end,
 }
 
 local function was_redirected(typed)
@@ -151,7 +152,7 @@ goal {
   end,
 }
 
-local shared_slot
+local shared_slot, tag
 goal {
   "Store Zoe's name and her cart with a single `MSET`. Try the keys `user:zoe` and `cart:zoe`, and change their names if you must.",
   hints = { "All keys of a command must be in one slot. If a key has a part in braces, its hash tag, only that part is hashed.",
@@ -161,7 +162,7 @@ goal {
     for _, request in ipairs(typed.requests) do
       local a, b = request.words[2], request.words[4]
       if request.command == "MSET" and request.error == "" and b and a ~= b and lab.value(a) and lab.value(b) then
-        shared_slot = slot_of(a)
+        shared_slot, tag = slot_of(a), a:match "^[^{]*{([%w:_-]+)}"
         return true
       end
     end
@@ -175,7 +176,10 @@ goal {
     end
     if last.command == "MSET" or last.command == "SET" then return lab.miss "Store two different keys in one command: `MSET key value key value`." end
   end,
-  why = function() return ("Both keys are in slot %d. Keys with the same hash tag share a slot, so they stay on one node even when slots move."):format(shared_slot) end,
+  why = function()
+    local reason = tag and #tag < 12 and "Only the tag `" .. tag .. "` is hashed, so both" or "Both"
+    return ("%s keys are in slot %d, and stay together when it moves. The old `cart:zoe` is a different key."):format(reason, shared_slot)
+  end,
 }
 
 -- A replica can replace its primary only after it has received data from it.
@@ -224,10 +228,10 @@ goal {
     if owner and owner ~= victim and owner:state() == "ok" then return after_failover(typed, owner) end
     early_requests = #typed.requests
     if stopped_node(victim) then return ask_to_start(victim) end
-    return lab.waiting("10s", "%s is silent. After the node timeout of 5 s, the other primaries can declare it failed and elect its replica.", victim)
+    return lab.waiting("10s", "When %s has been silent for 5 s, the other primaries can elect its replica.", victim)
   end,
   why = function()
-    return ("As the replica of %s, %s already had a copy of the cart. The slot was unavailable from the crash until the failover."):format(victim, c:owner(MIA))
+    return ("%s had a copy of the cart. But a primary replies before it copies, so a write just before the crash could have been lost."):format(c:owner(MIA))
   end,
 }
 

@@ -94,7 +94,7 @@ goal {
 members[#members + 1] = n7
 
 goal {
-  "Before n7 gets any data, make the empty node n8, 127.0.0.1:7007, its replica.",
+  "Before n7 gets any data, make the empty node n8, 127.0.0.1:7007, its replica. While you type, a click on a node inserts its ID.",
   hints = { "A replica names its primary by node ID. `CLUSTER NODES` lists the IDs, and a click on a node inserts its ID.",
     "Use `add-node` again, with `--cluster-slave --cluster-master-id ID`. A node that has already joined needs `CLUSTER REPLICATE ID`." },
   solution = function() return tool("add-node 127.0.0.1:7007 127.0.0.1:7000 --cluster-slave --cluster-master-id %s", n7:id()) end,
@@ -128,7 +128,7 @@ goal {
     if typed.last.tool == "rebalance" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
-  why = "No request failed, because every slot had an owner throughout. When the shop asks a former owner, it gets a redirect and updates its slot map.",
+  why = "No request failed. While a slot moves, its owner replies `ASK` for keys that have left. Afterwards it replies `MOVED`, and the shop updates its map.",
 }
 
 owners = { n1, n3, n7 }
@@ -168,10 +168,12 @@ local function removal(node)
   if #listing == 0 then return end
   local forget = tool("call 127.0.0.1:7000 cluster forget %s", node:id())
   if node:status() ~= "running" or not has_met(node) then
-    return lab.miss("%s still lists %s: stopping or resetting a node does not remove it. Every member needs `CLUSTER FORGET`.", listing[1], node), forget
+    return lab.miss("%s still lists %s: stopping or resetting a node does not remove it. Send `CLUSTER FORGET` to all with `--cluster call`.",
+      listing[1], node), forget
   end
   if #listing < #members then
-    return lab.miss("%s still lists %s. Unless all members forget it within 60 s, gossip brings it back.", listing[1], node),
+    return lab.miss("%s still lists %s. All members must forget it within 60 s, or gossip brings it back: send `CLUSTER FORGET` with `--cluster call`.",
+      listing[1], node),
       cli(node, "cluster reset\n") .. forget
   end
   return nil, tool("del-node 127.0.0.1:7000 %s", node:id())

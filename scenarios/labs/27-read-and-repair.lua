@@ -44,6 +44,7 @@ lab { "Who took over?", "A stuck reshard", "A stale copy", "No failover", "No ma
 
 -- True once clients can read every key.
 local function serving()
+  if #c:primaries() > 3 and next(crashed) then return lab.waiting("2s", "The restarted node does not know yet that it has been replaced.") end
   if #c:primaries() ~= 3 then return lab.failed "The cluster no longer has three primaries with slots." end
   for _, key in ipairs(KEYS) do
     if not lab.value(key) then return lab.waiting("10s", "The owner of `%s` does not have that key. Watch what happens to the other copy.", key) end
@@ -122,7 +123,7 @@ do -- A failover that is already over.
           if node and node:primary() then return lab.miss("%s is a replica (`slave`). The promoted node is a `master` now.", node) end
           return node and lab.miss("%s is a primary, but another one has a higher epoch: the number before `connected`.", node)
         end,
-        why = ("Yes: %s has the highest epoch, %d, so its claim to slots is the newest."):format(new, new:epoch()) },
+        why = ("Yes: an election gives its winner a new epoch, and %s has the highest, %d. (A reshard also raises one.)"):format(new, new:epoch()) },
       { ("Which node did %s replace? It has restarted since. Select its line."):format(new),
         hints = { "An old primary that returns becomes a replica of its successor.",
           ("Find the line in which the ID of %s, `%s`, follows `slave`."):format(new, new:id():sub(1, 6)) },
@@ -247,23 +248,32 @@ do -- A replica that cannot log in to its primary.
       if replica:replication() == "connected" then return serving() end
       local last = typed.last
       local password = last.reply == "OK" and table.concat(last.words, " "):lower():match "^config set %a+auth (.*)"
+      if last.command == "CONFIG" and last.text:lower():find "requirepass" then
+        return lab.miss "`requirepass` is the password that a node demands. The one that a replica sends is `masterauth`."
+      end
       if password and last.node ~= replica then return lab.miss("`CONFIG SET` changes only the node that gets it. Send it to %s, on port %d.", replica, replica.port) end
       if password and password ~= "" then return lab.miss("%s has no password, so it rejects any. Set an empty string: `\"\"`.", primary) end
       return (password or replica:replication() == "sync") and lab.waiting("5s", "%s is connecting to its primary again.", replica)
     end,
-    why = "The replica no longer sends a password, and has caught up. `cluster_state:ok` says nothing about replication, so monitor `master_link_status` too.",
+    why = "The replica has caught up. `cluster_state:ok` says nothing about replication, so monitor `master_link_status` too. `CONFIG REWRITE` saves a setting.",
   }
 end
 
 -- The option of the last line, if that was CLUSTER FAILOVER: "", "force" or "takeover".
 local function failover_option(last) return table.concat(last.words, " "):lower():match "^cluster failover ?(.*)" end
 
+local function takeover_line(typed)
+  for i, line in ipairs(typed.lines) do
+    if failover_option(line) == "takeover" and line.reply then return i end
+  end
+end
+
 local function refused_failover(last, replica)
   if not failover_option(last) then return end
   if not (last.node and crashed[last.node:primary() or last.node] and last.node:role() == "replica") then
     return lab.miss("`CLUSTER FAILOVER` goes to the replica that is to be promoted, such as %s on port %d.", replica, replica.port)
   end
-  if failover_option(last) == "" then return lab.miss "A plain `CLUSTER FAILOVER` needs the primary's help, and that primary is down. It takes an option." end
+  if failover_option(last) == "" then return lab.miss "A plain `CLUSTER FAILOVER` needs the primary's help, and that primary is down. With `FORCE`, only votes are needed." end
 end
 
 restore()
@@ -274,10 +284,24 @@ do -- A crash, with a replica that is configured not to replace its primary.
   local _, replica = crash(primary)
   local witness = c:primaries()[1]
   wait "12s"
+
+  local function after_promotion()
+    if serving() ~= true then return serving() end
+    if primary:status() ~= "running" then
+      local line = ("redis-server %d/redis.conf"):format(primary.port)
+      return lab.progress("%s serves the slots, so it is now safe to restart %s: `%s`.", replica, primary, line), line
+    end
+    if replica:nodes():find "myself,master,nofailover" then
+      return lab.progress("%s still has `cluster-replica-no-failover yes`, which matters when it is a replica again. Use `CONFIG SET`.", replica),
+        cli(replica, "config set cluster-replica-no-failover no")
+    end
+    return primary:replication() == "connected" or lab.waiting("10s", "%s finds its slots taken, and copies the data of %s.", primary, replica)
+  end
+
   goal {
     concealed = true,
     evidence = {
-      { "Clients get `CLUSTERDOWN`. A primary has crashed, but no failover follows. Select the line that shows why.",
+      { "Clients get `CLUSTERDOWN`. A primary has crashed with no data on its disk, but no failover follows. Select the line that shows why.",
         hints = { "Find the failed primary, then look at the flags of its replica.", ("Ask a running node: `%s`."):format(cli(witness, "cluster nodes")) },
         solution = cli(witness, "cluster nodes | grep :%d", replica.port),
         check = function(line)
@@ -286,20 +310,23 @@ do -- A crash, with a replica that is configured not to replace its primary.
         end,
         why = ("Yes: `nofailover` means that %s has `cluster-replica-no-failover yes`, so it starts no election."):format(replica) },
     },
-    ("Make the cluster serve all slots again, without losing a key. %s has no data on its disk."):format(primary),
-    hints = { ("%s has the only copy of the keys. You can order it to start an election, without the help of its primary."):format(replica),
-      ("Send `CLUSTER FAILOVER FORCE` to %s, on port %d."):format(replica, replica.port) },
+    ("Restore service without losing a key: %s has the only copy. Then restart %s, and make sure that the next failover is automatic."):format(replica, primary),
+    hints = { ("The order matters. If %s returns while it is still the primary, %s copies its empty data."):format(primary, replica),
+      ("Send `CLUSTER FAILOVER FORCE` to port %d, and correct its setting with `CONFIG SET`. Then use `redis-server`."):format(replica.port) },
     solution = cli(replica, "cluster failover force"),
     check = function(typed)
-      if replica:slots() > 0 or primary:slots() > 0 then return serving() end
+      if replica:slots() > 0 then return after_promotion() end
+      if primary:slots() > 0 then return serving() end
       if replica:primary() ~= primary then return lab.failed("%s is no longer a replica of %s, so it cannot replace it.", replica, primary) end
       if not replica:nodes():find "myself,slave,nofailover" or typed.last.node == replica and failover_option(typed.last) == "force" then
         return lab.waiting("3s", "%s is asking the primaries for their votes.", replica)
       end
       return refused_failover(typed.last, replica)
     end,
-    why = ("%s serves the slots from its copy. With two of three primaries running, an election can succeed, so `FORCE` is enough and `TAKEOVER` a needless risk.")
-      :format(replica),
+    why = function(typed)
+      if takeover_line(typed) then return "Every key is safe, but `TAKEOVER` was a needless risk. Two of three primaries could vote, so `FORCE` would have worked." end
+      return ("Two of three primaries elected %s. Because that came first, %s returned as a replica and copied the keys, instead of erasing them."):format(replica, primary)
+    end,
   }
 end
 
@@ -310,21 +337,33 @@ do -- Two of the three primaries crash at once.
   local witness = c:primaries()[1]
   wait "12s"
 
-  local function confirmation(node, text, why)
-    return { text:format(node), why = why,
-      hints = { "`fail?` means only that a node is silent. Behind a partition, it could still serve clients.",
-        ("Connect to it yourself: send `PING` to port %d."):format(node.port) },
-      solution = cli(node, "ping"),
-      check = function(line)
-        if line:find(node.port .. ": Connection refused") then return true end
-        return lab.miss("This does not show that %s has stopped. Try to connect to its port, %d.", node, node.port)
-      end }
+  local function is_refusal(text, node) return text:find(node.port .. ": Connection refused") end
+  local function lists_processes(line) return line.text:find "^%s*ps%f[%A]" or line.text:find "^%s*pgrep" end
+
+  local confirmed = {}
+  local function confirm(line, command)
+    if lists_processes(command) and select(2, command.output:gsub("%[cluster%]", "")) == #c:running() then return true end
+    for _, node in ipairs { a, b } do
+      if is_refusal(line, node) then
+        confirmed[node] = true
+        return confirmed[a] and confirmed[b] or lab.progress("Yes: nothing listens on port %d. Now prove the same for %s.", node.port, node == a and b or a)
+      end
+    end
+    return lab.miss("A silent node may still run. Connect to ports %d and %d, or select any line of the whole list of `ps`.", a.port, b.port)
+  end
+
+  local function has_checked_first(typed)
+    local last = takeover_line(typed)
+    if not last then return true end
+    for i = 1, last do
+      if lists_processes(typed.lines[i]) or is_refusal(typed.lines[i].output, typed.lines[last].node == replica_a and a or b) then return true end
+    end
   end
 
   goal {
     concealed = true,
     evidence = {
-      { "`CLUSTERDOWN` again, and no failover, although every replica is allowed to start one. Select a line that shows where it is stuck.",
+      { "`CLUSTERDOWN` again, and no failover. A restart would lose data, as before. Select a line that shows where the failover is stuck.",
         hints = { "An election needs the flag `fail`, and that needs reports from a majority of the primaries.",
           ("Run `%s`, and look for a suspicion that is not confirmed."):format(cli(witness, "cluster nodes")) },
         solution = cli(witness, "cluster nodes | grep fail"),
@@ -333,15 +372,21 @@ do -- Two of the three primaries crash at once.
           return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
         end,
         why = ("Yes: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
-      confirmation(a, "Before you override the majority, make sure that %s is down, and not only cut off. Select the line that proves it.",
-        "Yes: its machine answers, and no process listens on that port."),
-      confirmation(b, "Now prove the same for %s.", "Both are down, so neither can accept writes beside a successor."),
+      { ("Before you override the majority, make sure that %s and %s are down, and not only cut off. Select a line that proves it."):format(a, b),
+        hints = { "`fail?` means only that a node is silent. Behind a partition, it could still accept writes.",
+          ("List the running servers with `ps`, or send `PING` to ports %d and %d."):format(a.port, b.port) },
+        solution = "ps",
+        check = confirm,
+        why = "Yes: neither process runs, so neither can accept writes beside a successor." },
     },
     ("Make the cluster serve all slots again, without losing a key. %s and %s have no data on their disks."):format(a, b),
     hints = { "One replica must take its primary's slots without an election. Then two of three primaries run, and can elect the other.",
       ("Send `CLUSTER FAILOVER TAKEOVER` to %s, on port %d."):format(replica_a, replica_a.port) },
     solution = cli(replica_a, "cluster failover takeover"),
     check = function(typed)
+      if not has_checked_first(typed) then
+        return lab.failed "`TAKEOVER` before checking that the primary is down: had it only been cut off, both would accept writes, and one side's would be lost."
+      end
       if #c:primaries() >= 3 then return serving() end
       if #c:primaries() == 2 then return lab.waiting("10s", "Two of three primaries run now. That is a majority, which can elect the other replica.") end
       local verdict = refused_failover(typed.last, replica_a)

@@ -2,7 +2,7 @@
 local core = require "core"
 local duration, errors, narration = require "base.duration", require "base.errors", require "narration"
 local hints, typed, verdicts = require "lab.hints", require "lab.typed", require "lab.verdicts"
-local session = require "terminal.session"
+local session, transcript = require "terminal.session", require "terminal.transcript"
 
 local attempt = {}
 local SECOND = duration.SECOND
@@ -28,7 +28,7 @@ local function begin_task(self, index)
   show(self, "task", "text\t" .. task.text .. (task.is_evidence and "\nevidence\ttrue" or "") .. (task.is_concealed and "\nconcealed\ttrue" or ""))
 end
 
----The rule of the whole lab comes first. A repair counts even if its evidence was skipped.
+---The rule of the whole lab comes first. A repair counts even if its evidence was skipped; its first step may destroy that evidence.
 ---@param self table
 ---@return table verdict
 local function judge(self)
@@ -37,6 +37,8 @@ local function judge(self)
   local last = self.tasks[#self.tasks]
   if last.is_evidence then return verdicts.of(self.is_proven) end
   verdict = verdicts.of(last.check(self.input))
+  self.first_verdict = self.first_verdict or verdict
+  if self.task.is_evidence and verdict.kind == "progress" and self.first_verdict.kind == "open" then begin_task(self, #self.tasks) end
   if self.task.is_evidence and (verdict.kind == "open" or verdict.kind == "progress") then return verdicts.of() end
   return verdict
 end
@@ -75,7 +77,7 @@ end
 local function judge_evidence(self, line)
   for i = #self.input.lines, self.earlier_lines + 1, -1 do
     if self.input.lines[i].output:find(line, 1, true) then
-      local result = self.task.check(line) or verdicts.miss "This line does not show it. Try another line, or another command."
+      local result = self.task.check(line, self.input.lines[i]) or verdicts.miss "This line does not show it. Try another line, or another command."
       return verdicts.of(type(result) == "string" or result) -- the result of line:match
     end
   end
@@ -134,6 +136,7 @@ end
 ---@return string text the explanation, or the reason of the failure
 function attempt.run(self)
   self.input, self.earlier_lines = typed.new(), #session.history - self.skipped
+  if self.tasks[1].is_concealed and session.history[1] then transcript.note("--- " .. self.name .. ": the output above is out of date ---") end
   begin_task(self, 1)
   show_state(self)
   local next_check, next_entry = 0, core.now() + SECOND
