@@ -1,5 +1,6 @@
 // save.ts -- "Save as a file": the page with another run, and with its player inside.
 import { element } from "./dom";
+import { download } from "./download";
 import { editorScripts } from "./editor_loader";
 import type { RunData } from "./session";
 
@@ -31,12 +32,9 @@ async function markupOf(elements: Element[], data: RunData): Promise<{ html: str
 export async function savePage(data: RunData): Promise<string> {
   const [top, rest] = await Promise.all([markupOf([...head, ...editorScripts], data), markupOf(body, data)]);
   const html = `<!doctype html>\n<html lang="en">\n<head>\n${top.html}\n</head>\n<body>\n${rest.html}\n</body>\n</html>\n`;
-  const link = element("a", "");
-  link.href = URL.createObjectURL(new Blob([html], { type: "text/html" }));
-  link.download = `${data.name.replace(/\.lua$/, "")}.html`;
-  link.click();
-  URL.revokeObjectURL(link.href);
+  const name = `${data.name.replace(/\.lua$/, "")}.html`;
+  download(name, html, "text/html");
   return top.isComplete && rest.isComplete
-    ? `${link.download} is saved. It contains the script and the simulator.`
-    : `${link.download} is saved. It needs the player of this page, so share a link instead of the file.`;
+    ? `${name} is saved. It contains the script and the simulator.`
+    : `${name} is saved. It needs the player of this page, so share a link instead of the file.`;
 }
