@@ -147,7 +147,7 @@ bool grade_report_is_text(const char *head)
 
 /* --- results.json --- */
 
-static void add_test(cJSON *tests, const QuestionGrade *mark)
+static void add_test(cJSON *tests, const QuestionGrade *mark, ScoreVisibility scores)
 {
     if (mark->most == 0) return;
     Text output = {0};
@@ -160,17 +160,35 @@ static void add_test(cJSON *tests, const QuestionGrade *mark)
     cJSON_AddNumberToObject(test, "max_score", mark->most);
     cJSON_AddStringToObject(test, "status", mark->points == mark->most ? "passed" : "failed");
     cJSON_AddStringToObject(test, "output", text_chars(&output));
-    cJSON_AddStringToObject(test, "visibility", "visible");
+    cJSON_AddStringToObject(test, "visibility",
+                            scores == SCORES_VISIBLE ? "visible" : "after_published");
     cJSON_AddItemToArray(tests, test);
     text_deinit(&output);
 }
 
-void grade_report_results(const GradeReport *paper, uint32_t seconds, Text *out)
+/* It is the same for right and wrong answers. */
+static void append_receipt(const GradeReport *paper, Text *out)
 {
-    Text output = {0};
+    const char *before = "\nNo answer: ";
+    text_append(out, "%s: the points are shown when the grades are published.",
+                text_chars(&paper->title));
+    for (uint32_t i = 0; i < paper->marks.count && !paper->is_ungraded; i++) {
+        const QuestionGrade *mark = &paper->marks.items[i];
+        if (mark->most == 0 || mark->given.size > 0) continue;
+        text_append(out, "%s%s", before, text_chars(&mark->name));
+        before = ", ";
+    }
+}
+
+void grade_report_results(const GradeReport *paper, ScoreVisibility scores, uint32_t seconds,
+                          Text *out)
+{
+    Text summary = {0}, output = {0};
     cJSON *root = cJSON_CreateObject();
-    text_append(&output, "%s: %u of %u points", text_chars(&paper->title),
+    text_append(&summary, "%s: %u of %u points", text_chars(&paper->title),
                 grade_report_points(paper), grade_report_most(paper));
+    if (scores == SCORES_WITHHELD) append_receipt(paper, &output);
+    else text_append(&output, "%s", text_chars(&summary));
     if (paper->note.size > 0) text_append(&output, "\n%s", text_chars(&paper->note));
     cJSON_AddNumberToObject(root, "score", grade_report_points(paper));
     if (seconds > 0) cJSON_AddNumberToObject(root, "execution_time", seconds);
@@ -180,7 +198,12 @@ void grade_report_results(const GradeReport *paper, uint32_t seconds, Text *out)
     cJSON_AddStringToObject(root, "test_name_format", "text");
     cJSON_AddStringToObject(root, "visibility", "visible");
     cJSON *tests = cJSON_AddArrayToObject(root, "tests");
-    for (uint32_t i = 0; i < paper->marks.count; i++) add_test(tests, &paper->marks.items[i]);
+    for (uint32_t i = 0; i < paper->marks.count; i++)
+        add_test(tests, &paper->marks.items[i], scores);
+    if (scores == SCORES_WITHHELD)
+        cJSON_AddStringToObject(cJSON_AddObjectToObject(root, "extra_data"), "summary",
+                                text_chars(&summary));
+    text_deinit(&summary);
     json_print(root, JSON_INDENTED, out);
     text_append(out, "\n");
     cJSON_Delete(root);

@@ -46,11 +46,15 @@ void grade_report_add_error(GradeReport *paper, const char *format, ...)
 uint32_t grade_report_points(const GradeReport *paper);
 uint32_t grade_report_most(const GradeReport *paper);
 
+/* A student who may submit again could derive the key from the scores of several submissions. */
+typedef enum ScoreVisibility { SCORES_VISIBLE, SCORES_WITHHELD } ScoreVisibility;
+
 /* With right answers and their reasons. */
 void grade_report_text(const GradeReport *paper, Text *out);
 /* Without them: a student may hand in again. `seconds`: how long it took to grade; 0: not said. The fields are those of
  * Gradescope's description; each text is declared to be plain. */
-void grade_report_results(const GradeReport *paper, uint32_t seconds, Text *out);
+void grade_report_results(const GradeReport *paper, ScoreVisibility scores, uint32_t seconds,
+                          Text *out);
 /* Is this the start of a file that grade_report_text or grade_report_results wrote, in any release? */
 bool grade_report_is_text(const char *head);
 bool grade_report_is_results(const char *head);

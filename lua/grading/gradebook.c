@@ -34,11 +34,22 @@ static bool has_other_letters(const Text *text)
     return false;
 }
 
+void gradebook_encode(const Text *table, Text *out)
+{
+    if (has_other_letters(table)) text_append(out, "\xef\xbb\xbf");
+    text_append_bytes(out, text_chars(table), table->size);
+}
+
+char gradebook_separator(const Gradebook *book)
+{
+    return book->separator ? book->separator : ',';
+}
+
 void gradebook_table(const Gradebook *book, Text *out)
 {
     static const GradeReport nobody;
     const GradeReport *first = book->papers.count > 0 ? &book->papers.items[0] : &nobody;
-    char separator = book->separator ? book->separator : ',';
+    char separator = gradebook_separator(book);
     Text table = {0};
     for (uint32_t i = 0; i < book->headings.count; i++) {
         append_cell(&table, &book->headings.items[i]);
@@ -65,8 +76,7 @@ void gradebook_table(const Gradebook *book, Text *out)
         append_cell(&table, &paper->note);
         text_append(&table, "\n");
     }
-    if (has_other_letters(&table)) text_append(out, "\xef\xbb\xbf");
-    text_append_bytes(out, text_chars(&table), table.size);
+    gradebook_encode(&table, out);
     text_deinit(&table);
 }
 
@@ -103,11 +113,25 @@ static void clean_name(const GradeReport *paper, Text *out)
 /* Some file systems ignore case. */
 static bool is_taken(const FolderNames *names, const Text *name)
 {
-    if (strcasecmp(text_chars(name), GRADEBOOK_TABLE_NAME) == 0) return true;
+    static const char *const reserved[] = {GRADEBOOK_TABLE_NAME, GRADEBOOK_MISSED_NAME,
+                                           GRADEBOOK_EARLIER_NAME};
+    for (size_t i = 0; i < ARRAY_LENGTH(reserved); i++) {
+        if (strcasecmp(text_chars(name), reserved[i]) == 0) return true;
+    }
     for (uint32_t i = 0; i < names->count; i++) {
         if (strcasecmp(text_chars(&names->items[i]), text_chars(name)) == 0) return true;
     }
     return false;
+}
+
+/* All numbers up to the count of earlier papers with this name are taken. */
+static uint32_t first_number(const Gradebook *book, uint32_t paper)
+{
+    uint32_t number = 1;
+    const char *name = text_chars(&book->papers.items[paper].student);
+    for (uint32_t i = 0; i < paper; i++)
+        number += strcasecmp(text_chars(&book->papers.items[i].student), name) == 0;
+    return number > 2 ? number : 2;
 }
 
 void gradebook_folders(const Gradebook *book, FolderNames *names)
@@ -116,7 +140,7 @@ void gradebook_folders(const Gradebook *book, FolderNames *names)
         Text name = {0};
         clean_name(&book->papers.items[i], &name);
         uint32_t size = name.size;
-        for (uint32_t same = 2; is_taken(names, &name); same++) {
+        for (uint32_t same = first_number(book, i); is_taken(names, &name); same++) {
             text_cut(&name, size);
             text_append(&name, " (%u)", same);
         }

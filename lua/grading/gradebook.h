@@ -4,7 +4,9 @@
 
 #include "lua/grading/grade_report.h"
 
-#define GRADEBOOK_TABLE_NAME "marks.csv"
+#define GRADEBOOK_TABLE_NAME   "marks.csv"
+#define GRADEBOOK_MISSED_NAME  "missed.csv"
+#define GRADEBOOK_EARLIER_NAME "earlier"
 
 /* All papers have the same marks, in the same order. */
 typedef struct Gradebook {
@@ -16,6 +18,9 @@ typedef struct Gradebook {
 } Gradebook;
 
 void gradebook_deinit(Gradebook *book);
+char gradebook_separator(const Gradebook *book);
+/* Appends a table as a file that spreadsheets read as UTF-8. */
+void gradebook_encode(const Text *table, Text *out);
 /* A row for each student. Every cell is a text or a number for a spreadsheet, never a formula. */
 void gradebook_table(const Gradebook *book, Text *out);
 /* Is this the start of such a table, of any release? */

@@ -156,7 +156,7 @@ score() { # of what lies in submission
 results = json.load(open(sys.argv[1]))
 tests = results["tests"]
 assert results["score"] == sum(test["score"] for test in tests)
-assert all(0 <= test["score"] <= test["max_score"] and test["visibility"] == "visible" for test in tests)
+assert all(0 <= test["score"] <= test["max_score"] and test["visibility"] == "after_published" for test in tests)
 print("%g of %g" % (results["score"], sum(test["max_score"] for test in tests)))' box/results/results.json
     rm -f box/submission/* box/results/*
 }

@@ -6,6 +6,7 @@
  * - grade_exams.c    recorded exams, of a class or of one student
  * - grade_jobs.c     runs each submission in a process of its own
  * - grade_output.c   writes and prints the grades
+ * - grade_folder.c   keeps the edits in a folder of results
  * - grade_zip.c      makes an autograder */
 #ifndef CLI_GRADE_H
 #define CLI_GRADE_H

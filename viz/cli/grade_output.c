@@ -1,8 +1,13 @@
 /* grade_output.c -- writes the folder of grades and results.json, and prints messages about them (grade.h). */
 #include "viz/cli/grade.h"
 
+#include "sim/base/utf8.h"
+#include "viz/cli/grade_folder.h"
+
 #include <string.h>
-#include <sys/stat.h>
+
+#define MISSED_SHOWN 5
+#define EXCERPT_SIZE 160 /* bytes of a question or an answer in the terminal */
 
 /* --- messages --- */
 
@@ -33,57 +38,45 @@ void grade_note_repeats(Gradebook *book, const Text *identities, const Text *pla
     }
 }
 
+static void append_excerpt(Text *out, Slice text)
+{
+    uint32_t size = utf8_prefix(text, EXCERPT_SIZE);
+    text_append(out, "%.*s%s", (int)size, text.chars, size < text.size ? "..." : "");
+}
+
+static void print_missed(const MissedQuestion *entry)
+{
+    Text line = {0};
+    text_append(&line, "%u of %u missed %s", entry->missed, entry->graded, entry->name);
+    if (entry->card > 0) text_append(&line, ", card %u", entry->card);
+    text_append(&line, ": ");
+    append_excerpt(&line, *entry->card_text ? slice_of(entry->card_text) : entry->question);
+    report_line("  %s", text_chars(&line));
+    text_clear(&line);
+    if (entry->answer_count > 0) {
+        text_append(&line, "%u answered \"", entry->answer_count);
+        append_excerpt(&line, slice_of(entry->answer));
+        text_append(&line, "\"%s", entry->unanswered > 0 ? "; " : "");
+    }
+    if (entry->unanswered > 0) text_append(&line, "%u gave no valid answer", entry->unanswered);
+    report_line("    %s", text_chars(&line));
+    text_deinit(&line);
+}
+
 /* --- files --- */
-
-static bool check_student(const char *folder, Error *err)
-{
-    struct stat about;
-    if (stat(folder, &about) == 0 && !S_ISDIR(about.st_mode))
-        return error_set(
-            err, "%s is a file, and a folder of that name is needed; choose another folder with -o",
-            folder);
-    return output_check_in(folder, "marks.txt", grade_report_is_text, err) &&
-           output_check_in(folder, "results.json", grade_report_is_results, err);
-}
-
-static bool write_student(const char *folder, const GradeReport *paper, Error *err)
-{
-    Text text = {0}, results = {0};
-    grade_report_text(paper, &text);
-    grade_report_results(paper, 0, &results);
-    bool ok =
-        output_make_folder(folder, err) &&
-        file_write_in(folder, "marks.txt", grade_report_is_text, text.chars, text.size, err) &&
-        file_write_in(folder, "results.json", grade_report_is_results, results.chars, results.size,
-                      err);
-    text_deinit(&text);
-    text_deinit(&results);
-    return ok;
-}
 
 static bool write_folder(const char *folder, const Gradebook *book, Error *err)
 {
-    Text table = {0}, path = {0};
-    FolderNames names = {0};
-    gradebook_folders(book, &names);
-    gradebook_table(book, &table);
-    bool ok = output_check_in(folder, GRADEBOOK_TABLE_NAME, gradebook_is_table, err);
-    for (uint32_t i = 0; ok && i < names.count; i++) {
-        text_clear(&path);
-        text_append(&path, "%s/%s", folder, text_chars(&names.items[i]));
-        ok = check_student(text_chars(&path), err);
-    }
-    ok = ok && output_make_folder(folder, err) &&
-         file_write_in(folder, GRADEBOOK_TABLE_NAME, gradebook_is_table, table.chars, table.size,
-                       err);
-    for (uint32_t i = 0; ok && i < names.count; i++) {
-        text_clear(&path);
-        text_append(&path, "%s/%s", folder, text_chars(&names.items[i]));
-        ok = write_student(text_chars(&path), &book->papers.items[i], err);
-    }
-    folder_names_deinit(&names);
-    text_deinit(&table);
-    text_deinit(&path);
+    MissedQuestions missed = missed_find(book);
+    bool ok = grade_folder_write(folder, book, &missed, err);
+    if (ok && missed.count > 0)
+        report_line(
+            "Most missed, with the most common wrong answer (all are in %s/" GRADEBOOK_MISSED_NAME
+            "):",
+            folder);
+    for (uint32_t i = 0; ok && i < missed.count && i < MISSED_SHOWN; i++)
+        print_missed(&missed.items[i]);
+    array_deinit(NULL, &missed);
     return ok;
 }
 
@@ -115,7 +108,8 @@ bool grade_write_results(const CommandLine *line, const GradeReport *paper, doub
 {
     Text results = {0};
     const OptionValue *output = &line->values[OPTION_OUTPUT];
-    grade_report_results(paper, (uint32_t)(progress_clock() - begun) + 1, &results);
+    grade_report_results(paper, SCORES_WITHHELD, (uint32_t)(progress_clock() - begun) + 1,
+                         &results);
     bool ok =
         file_write(output->given ? output->text : "-", text_chars(&results), results.size, err);
     text_deinit(&results);

@@ -1,0 +1,373 @@
+/* grade_folder.c -- see grade_folder.h. */
+#include "viz/cli/grade_folder.h"
+
+#include "sim/base/hash.h"
+#include "viz/os/files.h"
+#include "viz/os/report.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define CHECKSUMS_HEADING "slotscope grade: checksums of the files as written, version 1\n"
+#define CHECKSUM_UNKNOWN  0
+#define FILE_SIZE_MAX     ((size_t)256 << 20)
+#define REPORT_NAME       "marks.txt"
+#define RESULTS_NAME      "results.json"
+#define NAMES_SHOWN       10
+
+typedef struct ResultFile {
+    Text name; /* within the folder: "Anna/marks.txt" */
+    uint64_t checksum;
+    Text contents;            /* only of a new file */
+    OutputRecognizer *is_own; /* likewise */
+} ResultFile;
+typedef ARRAY_OF(ResultFile) ResultFiles; /* sorted by name */
+
+typedef enum FileState {
+    FILE_CURRENT,     /* it has the new contents */
+    FILE_REPLACEABLE, /* absent, or as it was written */
+    FILE_EDITED,      /* and its result is the same as before */
+    FILE_CONFLICTING, /* edited, and its result has changed */
+    FILE_UNVERIFIED,  /* it differs from the new contents, and has no checksum */
+    FILE_OBSOLETE,    /* it has grades of a student who is no longer graded */
+    FILE_STATE_COUNT
+} FileState;
+
+typedef struct Folder {
+    const char *path;
+    ResultFiles before, now;
+    Text earlier; /* "marks/earlier/2", once it exists */
+    Text scratch;
+    uint32_t counts[FILE_STATE_COUNT];
+    Text names[FILE_STATE_COUNT]; /* the first of them */
+} Folder;
+
+/* --- lists of files --- */
+
+/* Valid until the next call. */
+static const char *path_of(Folder *folder, const char *name)
+{
+    text_clear(&folder->scratch);
+    text_append(&folder->scratch, "%s/%s", folder->path, name);
+    return text_chars(&folder->scratch);
+}
+
+static bool is_regular(const char *path)
+{
+    struct stat about;
+    return stat(path, &about) == 0 && S_ISREG(about.st_mode);
+}
+
+/* `student` is "" for a file of the whole class. */
+static ResultFile *add_file(ResultFiles *files, const char *student, const char *name,
+                            OutputRecognizer *is_own)
+{
+    ResultFile file = {.is_own = is_own};
+    text_append(&file.name, "%s%s%s", student, *student ? "/" : "", name);
+    array_push(NULL, files, file);
+    return &files->items[files->count - 1];
+}
+
+static int compare_files(const void *a, const void *b)
+{
+    return strcmp(text_chars(&((const ResultFile *)a)->name),
+                  text_chars(&((const ResultFile *)b)->name));
+}
+
+static void sort_files(ResultFiles *files)
+{
+    if (files->count > 0) qsort(files->items, files->count, sizeof(*files->items), compare_files);
+}
+
+static const ResultFile *find_file(const ResultFiles *files, const ResultFile *file)
+{
+    if (files->count == 0) return NULL;
+    return bsearch(file, files->items, files->count, sizeof(*files->items), compare_files);
+}
+
+static void files_deinit(ResultFiles *files)
+{
+    for (uint32_t i = 0; i < files->count; i++) {
+        text_deinit(&files->items[i].name);
+        text_deinit(&files->items[i].contents);
+    }
+    array_deinit(NULL, files);
+}
+
+static void render_files(ResultFiles *files, const Gradebook *book, const MissedQuestions *missed)
+{
+    FolderNames names = {0};
+    gradebook_folders(book, &names);
+    gradebook_table(book, &add_file(files, "", GRADEBOOK_TABLE_NAME, gradebook_is_table)->contents);
+    if (!book->is_exam)
+        missed_table(missed, book,
+                     &add_file(files, "", GRADEBOOK_MISSED_NAME, missed_is_table)->contents);
+    for (uint32_t i = 0; i < names.count; i++) {
+        const GradeReport *paper = &book->papers.items[i];
+        const char *student = text_chars(&names.items[i]);
+        grade_report_text(paper,
+                          &add_file(files, student, REPORT_NAME, grade_report_is_text)->contents);
+        grade_report_results(
+            paper, SCORES_VISIBLE, 0,
+            &add_file(files, student, RESULTS_NAME, grade_report_is_results)->contents);
+    }
+    for (uint32_t i = 0; i < files->count; i++) {
+        ResultFile *file = &files->items[i];
+        file->checksum = hash_bytes(HASH_START, text_chars(&file->contents), file->contents.size);
+    }
+    sort_files(files);
+    folder_names_deinit(&names);
+}
+
+/* --- what was written before --- */
+
+/* A damaged list of checksums must not name other files. */
+static bool is_result_name(const char *name)
+{
+    const char *slash = strchr(name, '/');
+    if (!slash)
+        return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 || strcmp(name, GRADEBOOK_MISSED_NAME) == 0;
+    return slash > name && *name != '.' &&
+           (strcmp(slash + 1, REPORT_NAME) == 0 || strcmp(slash + 1, RESULTS_NAME) == 0);
+}
+
+static void read_checksums(Folder *folder)
+{
+    ByteWriter bytes = {0};
+    const char *path = path_of(folder, GRADE_CHECKSUMS_NAME);
+    if (is_regular(path) && file_load(path, FILE_SIZE_MAX, &bytes, NULL)) {
+        char *rest = NULL, *end = NULL;
+        for (char *line = strtok_r((char *)bytes.bytes, "\r\n", &rest); line;
+             line = strtok_r(NULL, "\r\n", &rest)) {
+            uint64_t checksum = strtoull(line, &end, 16);
+            if (*end == ' ' && is_result_name(end + 1))
+                add_file(&folder->before, "", end + 1, NULL)->checksum = checksum;
+        }
+    }
+    bytes_deinit(&bytes);
+}
+
+static bool has_report(const Folder *folder, const char *student)
+{
+    Text path = {0}, report = {0}, results = {0};
+    text_append(&path, "%s/%s/" RESULTS_NAME, folder->path, student);
+    bool has_results = file_read_head(text_chars(&path), OUTPUT_HEAD_SIZE, &results) &&
+                       grade_report_is_results(text_chars(&results));
+    text_clear(&path);
+    text_append(&path, "%s/%s/" REPORT_NAME, folder->path, student);
+    bool found = file_read_head(text_chars(&path), OUTPUT_HEAD_SIZE, &report) &&
+                 (has_results || grade_report_is_text(text_chars(&report)));
+    text_deinit(&path);
+    text_deinit(&report);
+    text_deinit(&results);
+    return found;
+}
+
+/* Version 1.0 wrote no checksums, and a copy of the folder may lack them. */
+static void find_unlisted(Folder *folder)
+{
+    DIR *directory = opendir(folder->path);
+    if (!directory) return;
+    for (const struct dirent *each = readdir(directory); each; each = readdir(directory)) {
+        if (each->d_name[0] == '.' || !has_report(folder, each->d_name)) continue;
+        add_file(&folder->before, each->d_name, REPORT_NAME, NULL);
+        add_file(&folder->before, each->d_name, RESULTS_NAME, NULL);
+    }
+    closedir(directory);
+    if (folder->before.count > 0) add_file(&folder->before, "", GRADEBOOK_TABLE_NAME, NULL);
+}
+
+static uint64_t checksum_before(const Folder *folder, const ResultFile *file)
+{
+    const ResultFile *before = find_file(&folder->before, file);
+    return before ? before->checksum : CHECKSUM_UNKNOWN;
+}
+
+static FileState state_of(Folder *folder, const ResultFile *file)
+{
+    ByteWriter bytes = {0};
+    const char *path = path_of(folder, text_chars(&file->name));
+    if (!is_regular(path)) return FILE_REPLACEABLE;
+    uint64_t written = checksum_before(folder, file), found = CHECKSUM_UNKNOWN;
+    if (file_load(path, FILE_SIZE_MAX, &bytes, NULL))
+        found = hash_bytes(HASH_START, bytes.bytes, bytes.size);
+    bytes_deinit(&bytes);
+    if (found == file->checksum) return FILE_CURRENT;
+    if (written == CHECKSUM_UNKNOWN) return FILE_UNVERIFIED;
+    if (found != written) return written == file->checksum ? FILE_EDITED : FILE_CONFLICTING;
+    bool loses_rows = folder->counts[FILE_OBSOLETE] > 0 &&
+                      strcmp(text_chars(&file->name), GRADEBOOK_TABLE_NAME) == 0;
+    return loses_rows ? FILE_OBSOLETE : FILE_REPLACEABLE;
+}
+
+/* --- writing --- */
+
+static Text parent_of(const char *path)
+{
+    Text parent = {0};
+    text_append_bytes(&parent, path, (uint32_t)(text_file_name(path) - path - 1));
+    return parent;
+}
+
+static bool make_parent(const char *path, Error *err)
+{
+    Text parent = parent_of(path);
+    bool ok = output_make_folder(text_chars(&parent), err);
+    text_deinit(&parent);
+    return ok;
+}
+
+static bool check_file(Folder *folder, const ResultFile *file, Error *err)
+{
+    struct stat about;
+    FileState state = state_of(folder, file);
+    if (state == FILE_CURRENT || state == FILE_EDITED) return true;
+    const char *path = path_of(folder, text_chars(&file->name));
+    Text parent = parent_of(path);
+    bool ok = true;
+    if (stat(text_chars(&parent), &about) == 0) {
+        if (!S_ISDIR(about.st_mode))
+            ok = error_set(
+                err,
+                "%s is a file, and a folder of that name is needed; choose another folder with -o",
+                text_chars(&parent));
+        else if (find_file(&folder->before, file)) ok = output_check(path, err);
+        else ok = output_check_own(path, file->is_own, err);
+    }
+    text_deinit(&parent);
+    return ok;
+}
+
+static bool make_earlier(Folder *folder, Error *err)
+{
+    struct stat about;
+    uint32_t number = 0;
+    if (folder->earlier.size > 0) return true;
+    do {
+        text_clear(&folder->earlier);
+        text_append(&folder->earlier, "%s/" GRADEBOOK_EARLIER_NAME "/%u", folder->path, ++number);
+    } while (lstat(text_chars(&folder->earlier), &about) == 0);
+    return make_parent(text_chars(&folder->earlier), err) &&
+           output_make_folder(text_chars(&folder->earlier), err);
+}
+
+static void count_file(Folder *folder, const char *name, FileState state)
+{
+    Text *names = &folder->names[state];
+    if (folder->counts[state]++ < NAMES_SHOWN)
+        text_append(names, "%s%s", names->size > 0 ? ", " : "", name);
+}
+
+static bool move_to_earlier(Folder *folder, const char *name, FileState state, Error *err)
+{
+    if (!make_earlier(folder, err)) return false;
+    Text target = {0};
+    text_append(&target, "%s/%s", text_chars(&folder->earlier), name);
+    const char *source = path_of(folder, name);
+    bool ok = make_parent(text_chars(&target), err);
+    if (ok && rename(source, text_chars(&target)) != 0)
+        ok = error_set(err, "%s cannot be moved to %s: %s; choose another folder with -o", source,
+                       text_chars(&target), strerror(errno));
+    if (ok) count_file(folder, name, state);
+    text_deinit(&target);
+    return ok;
+}
+
+static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
+{
+    const char *name = text_chars(&file->name);
+    if (find_file(&folder->now, file) || !is_regular(path_of(folder, name))) return true;
+    if (!move_to_earlier(folder, name, FILE_OBSOLETE, err)) return false;
+    Text parent = parent_of(path_of(folder, name));
+    (void)rmdir(text_chars(&parent)); /* it stays if it has other files */
+    text_deinit(&parent);
+    return true;
+}
+
+static bool write_file(Folder *folder, const ResultFile *file, Error *err)
+{
+    const char *name = text_chars(&file->name);
+    FileState state = state_of(folder, file);
+    if (state == FILE_EDITED) count_file(folder, name, state);
+    if (state == FILE_CURRENT || state == FILE_EDITED) return true;
+    if (state != FILE_REPLACEABLE && !move_to_earlier(folder, name, state, err)) return false;
+    const char *path = path_of(folder, name);
+    return make_parent(path, err) &&
+           file_write(path, text_chars(&file->contents), file->contents.size, err);
+}
+
+typedef enum WriteStage { STAGE_BEGUN, STAGE_COMPLETE } WriteStage;
+
+/* Until all is written, a file that changes has no checksum. After an interruption, it is then not taken for an edit. */
+static bool write_checksums(Folder *folder, WriteStage stage, Error *err)
+{
+    Text list = {0};
+    text_append(&list, CHECKSUMS_HEADING);
+    for (uint32_t i = 0; i < folder->now.count; i++) {
+        const ResultFile *file = &folder->now.items[i];
+        bool is_known = stage == STAGE_COMPLETE || checksum_before(folder, file) == file->checksum;
+        text_append(&list, "%016" PRIx64 " %s\n", is_known ? file->checksum : CHECKSUM_UNKNOWN,
+                    text_chars(&file->name));
+    }
+    bool ok = file_write(path_of(folder, GRADE_CHECKSUMS_NAME), text_chars(&list), list.size, err);
+    text_deinit(&list);
+    return ok;
+}
+
+static bool write_files(Folder *folder, Error *err)
+{
+    bool ok = true;
+    for (uint32_t i = 0; ok && i < folder->now.count; i++)
+        ok = check_file(folder, &folder->now.items[i], err);
+    ok = ok && output_make_folder(folder->path, err);
+    /* First, because "anna" and "Anna" are one folder on some file systems. */
+    for (uint32_t i = 0; ok && i < folder->before.count; i++)
+        ok = move_if_obsolete(folder, &folder->before.items[i], err);
+    ok = ok && write_checksums(folder, STAGE_BEGUN, err);
+    for (uint32_t i = 0; ok && i < folder->now.count; i++)
+        ok = write_file(folder, &folder->now.items[i], err);
+    return ok && write_checksums(folder, STAGE_COMPLETE, err);
+}
+
+static void print_changes(Folder *folder)
+{
+    static const char *const sentences[FILE_STATE_COUNT] = {
+        [FILE_EDITED] = "Edited files whose results have not changed stay in",
+        [FILE_CONFLICTING] =
+            "Edited files have new results, which lack your edits. Your versions moved to",
+        [FILE_UNVERIFIED] =
+            "Files that may contain edits have new results. The old versions moved to",
+        [FILE_OBSOLETE] = "Results of students who are no longer graded moved to"};
+    for (FileState state = FILE_EDITED; state < FILE_STATE_COUNT; state++) {
+        uint32_t count = folder->counts[state];
+        if (count == 0) continue;
+        if (count > NAMES_SHOWN)
+            text_append(&folder->names[state], " and %u more", count - NAMES_SHOWN);
+        report_line("%s %s: %s", sentences[state],
+                    state == FILE_EDITED ? folder->path : text_chars(&folder->earlier),
+                    text_chars(&folder->names[state]));
+    }
+}
+
+bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
+                        Error *err)
+{
+    Folder folder = {.path = path};
+    render_files(&folder.now, book, missed);
+    read_checksums(&folder);
+    if (folder.before.count == 0) find_unlisted(&folder);
+    sort_files(&folder.before);
+    bool ok = write_files(&folder, err);
+    print_changes(&folder);
+    files_deinit(&folder.before);
+    files_deinit(&folder.now);
+    text_deinit(&folder.earlier);
+    text_deinit(&folder.scratch);
+    for (size_t i = 0; i < FILE_STATE_COUNT; i++) text_deinit(&folder.names[i]);
+    return ok;
+}

@@ -1,0 +1,17 @@
+/* grade_folder.h -- writes the folder of results without losing a teacher's edits (docs/reference/grading.md).
+ *
+ * The folder lists a checksum of each file as it was written. Only a file that still matches is replaced. Any other
+ * stays if its result is the same as before, and otherwise moves to a new folder earlier/N. So do the reports of
+ * students who are no longer graded. */
+#ifndef CLI_GRADE_FOLDER_H
+#define CLI_GRADE_FOLDER_H
+
+#include "lua/grading/missed.h"
+
+#define GRADE_CHECKSUMS_NAME ".slotscope-grades"
+
+/* Prints what it has kept or moved, also after a failure. Changes nothing if a foreign file is in the way. */
+bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
+                        Error *err);
+
+#endif
