@@ -16,7 +16,7 @@
 /* Appends one line, without a line feed. */
 void work_write(const WorkRecord *record, Text *out);
 /* Overwrites *record; it is zeroed on failure. */
-bool work_read(WorkRecord *record, const char *json, Error *err);
+bool work_parse(WorkRecord *record, const char *json, Error *err);
 
 typedef struct HandIn {
     Text student; /* on one line, without surplus spaces; may be empty */

@@ -187,7 +187,7 @@ HandInStatus work_from_json(WorkRecord *record, const cJSON *object, Error *err)
     return HAND_IN_DAMAGED;
 }
 
-bool work_read(WorkRecord *record, const char *json, Error *err)
+bool work_parse(WorkRecord *record, const char *json, Error *err)
 {
     cJSON *root = json_parse(json);
     HandInStatus status = work_from_json(record, root, err);
