@@ -86,10 +86,11 @@ put_window() {
 put_all() {
     put_program slotscope
     [ ! -f "$out/slotscope-view" ] || put_window
-    for file in player.js player.css; do # of `slotscope page`; `make web` builds them
-        [ ! -f "$web/$file" ] || put 644 "$web/$file" "share/slotscope/player/$file"
+    # For `page` and `site`; `make web` builds them.
+    for file in "$web"/player.* "$web"/site*.* "$web/editor.js" "$web/notices.txt" "$web"/manual/*; do
+        [ ! -f "$file" ] || put 644 "$file" "share/slotscope/player/${file#"$web"/}"
     done
-    for file in scenarios/*/*.*; do put 644 "$file" "share/slotscope/$file"; done
+    for file in scenarios/course.txt scenarios/*/*.*; do put 644 "$file" "share/slotscope/$file"; done
     put 644 lua/api/slotscope.d.lua share/slotscope/lua/slotscope.d.lua
     for page in $(find docs -name '*.md' | sort); do put_page "${page#docs/}"; done
     for file in docs/pictures/*.png docs/pictures/*.gif docs/notices/*.txt; do put 644 "$file" "share/doc/slotscope/${file#docs/}"; done
@@ -139,8 +140,8 @@ remove_summaries() {
 report_missing_parts() {
     [ -f "$out/slotscope-view" ] ||
         echo "slotscope: slotscope-view was not built, so \`view\`, \`render\` and \`plot\` will not work; see docs/howto/install.md"
-    [ -f "$web/player.js" ] ||
-        echo "slotscope: the player was not built, so \`page\` will not work; to add it, run \`make web\` and install again"
+    [ -f "$web/manual/pages.json" ] ||
+        echo "slotscope: the player was not built, so \`page\` and \`site\` will not work; to add it, run \`make web\` and install again"
 }
 
 work=$(mktemp -d)

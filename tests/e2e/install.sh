@@ -128,7 +128,7 @@ for name in .packaging LICENSE lua scenarios; do ln -s "$PWD/$name" "$work/sourc
 mkdir "$work/sources/docs" && cp -R docs/README.md docs/man docs/notices docs/pictures "$work/sources/docs"
 cp "$out/slotscope" "$work/sources/only"
 prefix=$work/small
-prints 'so `page` will not work' sh -c 'cd "$1" && PREFIX=$2 .packaging/install.sh install only' sh "$work/sources" "$prefix"
+prints 'so `page` and `site` will not work' sh -c 'cd "$1" && PREFIX=$2 .packaging/install.sh install only' sh "$work/sources" "$prefix"
 mv "$work/out" "$work/said"
 check "no word about the window" grep -q "slotscope-view was not built" "$work/said"
 check "files of the window are installed" test ! -e "$prefix/share/applications" -a ! -e "$prefix/share/man/man1/slotscope-view.1.gz"

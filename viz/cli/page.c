@@ -2,8 +2,12 @@
  *
  * The page holds the run as JSON and the player (viz/web), which `make web` builds. Texts of the
  * scenario stand in JSON or are escaped, so that they stay texts. */
-#include "sim/analysis/export/json.h"
+#include "viz/cli/page.h"
+
+#include "lua/syntax/source_text.h"
 #include "viz/cli/cli.h"
+#include "viz/cli/html.h"
+#include "viz/course/syllabus.h"
 #include "viz/os/files.h"
 #include "viz/os/program.h"
 
@@ -35,33 +39,25 @@ typedef struct Page {
 
 /* --- the player --- */
 
-/* The folder of the player: installed beside the program, or built. */
-static bool find_player(Text *folder)
+/* The player is installed beside the program, or built. */
+bool page_read_asset(const char *name, Text *out, Error *err)
 {
-    static const char *const places[] = {"/../share/slotscope/player", "/web"};
-    for (size_t i = 0; i < ARRAY_LENGTH(places); i++) {
-        Text file = {0};
-        text_clear(folder);
-        if (!program_folder(folder)) return false;
-        text_append(folder, "%s", places[i]);
-        text_append(&file, "%s/player.js", text_chars(folder));
-        bool found = access(text_chars(&file), R_OK) == 0;
-        text_deinit(&file);
-        if (found) return true;
-    }
-    return false;
-}
-
-static bool copy_player(const Text *folder, const char *name, FILE *out, Error *err)
-{
+    static const char *const places[] = {"../share/slotscope/player", "web"};
     Text path = {0};
     ByteWriter bytes = {0};
-    text_append(&path, "%s/%s", text_chars(folder), name);
-    bool fine = file_read(text_chars(&path), PLAYER_SIZE_MAX, &bytes, err);
-    if (fine) fwrite(bytes.bytes, 1, bytes.size, out);
+    bool found = false;
+    for (size_t i = 0; i < ARRAY_LENGTH(places) && !found; i++) {
+        text_clear(&path);
+        if (!program_folder(&path)) break;
+        text_append(&path, "/%s/%s", places[i], name);
+        found = access(text_chars(&path), R_OK) == 0;
+    }
+    bool ok = found ? file_read(text_chars(&path), PLAYER_SIZE_MAX, &bytes, err)
+                    : error_set(err, "the browser player is missing; `make web` builds it");
+    if (ok) text_append_bytes(out, bytes.bytes, (uint32_t)bytes.size);
     bytes_deinit(&bytes);
     text_deinit(&path);
-    return fine;
+    return ok;
 }
 
 /* --- the run --- */
@@ -174,6 +170,19 @@ static void check_options(Page *page)
     cli_warn_of_settings(page->script, status);
 }
 
+/* The page is UTF-8, whatever the encoding of the file. */
+static bool add_text(Page *page, Error *err)
+{
+    Text text = {0};
+    SourceProblem problem;
+    Slice bytes = {(const char *)page->file.bytes, (uint32_t)page->file.size};
+    bool ok = source_text_read(bytes, &text, &problem) ||
+              error_set(err, "%s: %s", page->path, problem.what.text);
+    cJSON_AddStringToObject(page->run, "text", text_chars(&text));
+    text_deinit(&text);
+    return ok;
+}
+
 /* Runs its first moment: a mistake is told now, and not by the page. */
 static bool add_script(Page *page, const CommandLine *line, Error *err)
 {
@@ -186,8 +195,7 @@ static bool add_script(Page *page, const CommandLine *line, Error *err)
     page->has_credentials |= recorded_credentials_exist(sim_trace(script_sim(script)));
     if (fine) check_options(page);
     script_destroy(script);
-    cJSON_AddStringToObject(page->run, "text", (const char *)page->file.bytes);
-    return fine;
+    return fine && add_text(page, err);
 }
 
 /* Without "beat", the page opens in the dashboard. */
@@ -229,63 +237,40 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     return fine && add_beat(page, line, err);
 }
 
-/* --- the page --- */
-
-static void write_escaped(const char *chars, FILE *out)
-{
-    for (; *chars != '\0'; chars++) {
-        switch (*chars) {
-        case '&': fputs("&amp;", out); break;
-        case '<': fputs("&lt;", out); break;
-        case '>': fputs("&gt;", out); break;
-        case '"': fputs("&quot;", out); break;
-        default: fputc(*chars, out);
-        }
-    }
-}
-
-/* Nothing in it can end the element: a "<" is written by its number, which JSON allows. */
-static void write_json(const cJSON *run, FILE *out)
-{
-    Text json = {0};
-    json_print(run, JSON_ONE_LINE, &json);
-    for (const char *at = text_chars(&json); *at != '\0'; at++) {
-        if (*at == '<') fputs("\\u003c", out);
-        else fputc(*at, out);
-    }
-    text_deinit(&json);
-}
-
-static bool write_page(const Page *page, const char *player, const Text *folder, FILE *out,
+cJSON *page_create_run(const char *path, const ByteWriter *source, bool *has_credentials,
                        Error *err)
 {
-    fputs("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-          "<meta name=\"viewport\" content=\"width=device-width, viewport-fit=cover\">\n<title>",
-          out);
-    write_escaped(text_chars(&page->title), out);
-    fputs(" - Slotscope</title>\n", out);
-    if (player) {
-        fputs("<link rel=\"stylesheet\" href=\"", out);
-        write_escaped(player, out);
-        fputs("player.css\">\n", out);
-    } else {
-        fputs("<style>", out);
-        if (!copy_player(folder, "player.css", out, err)) return false;
-        fputs("</style>\n", out);
-    }
-    fputs("</head>\n<body>\n<noscript>This page requires JavaScript.</noscript>\n<script "
-          "type=\"application/json\" id=\"run\">",
-          out);
-    write_json(page->run, out);
-    if (player) {
-        fputs("</script>\n<script src=\"", out);
-        write_escaped(player, out);
-        fputs("player.js\">", out);
-    } else {
-        fputs("</script>\n<script>", out);
-        if (!copy_player(folder, "player.js", out, err)) return false;
-    }
-    fputs("</script>\n</body>\n</html>\n", out);
+    Page page = {.path = path, .file = *source};
+    CommandLine defaults = {.values[OPTION_SEED].number = 1};
+    bool ok = add_run(&page, &defaults, err);
+    *has_credentials = page.has_credentials;
+    text_deinit(&page.title);
+    if (!ok) cJSON_Delete(page.run);
+    return ok ? page.run : NULL;
+}
+
+/* --- the page --- */
+
+static bool embed(Text *html, const char *tag, const char *asset, Error *err)
+{
+    text_append(html, "<%s>", tag);
+    bool ok = page_read_asset(asset, html, err);
+    text_append(html, "</%s>\n", tag);
+    return ok;
+}
+
+static bool build_page(const Page *page, const CommandLine *line, Text *html, Error *err)
+{
+    const char *player = line->values[OPTION_PLAYER].text;
+    const char *language = line->values[OPTION_LANGUAGE].text;
+    html_begin(html, language, NULL, text_chars(&page->title));
+    if (player) html_link_style(html, player, "player.css");
+    else if (!embed(html, "style", "player.css", err)) return false;
+    html_begin_body(html, language, NULL);
+    html_append_run(html, page->run);
+    if (player) html_link_script(html, player, "player.js");
+    else if (!embed(html, "script", "player.js", err)) return false;
+    html_end(html);
     return true;
 }
 
@@ -307,32 +292,22 @@ static bool is_page(const char *head)
 static int make_page(Page *page, const CommandLine *line)
 {
     Error err = {{0}};
-    Text folder = {0}, output = {0};
-    OutFile file = {0};
-    const char *player = line->values[OPTION_PLAYER].text;
-    int status = EXIT_FINE;
-    if (line->values[OPTION_OUTPUT].given)
-        text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
-    else name_output(page->path, &output);
-    if (!player && !find_player(&folder))
-        status = cli_refuse("the browser player is missing; `make web` builds it");
-    else if (!file_read(page->path, TRACE_SIZE_MAX, &page->file, &err))
-        status = cli_refuse("%s", err.text);
-    page->is_trace = status == EXIT_FINE && file_is_trace(&page->file);
+    Text html = {0}, output = {0};
     bool is_named = line->values[OPTION_OUTPUT].given;
-    bool fine = status == EXIT_FINE && add_run(page, line, &err) &&
-                (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
-                outfile_open(&file, text_chars(&output), &err);
-    if (fine) fine = write_page(page, player, &folder, file.stream, &err);
-    if (fine) fine = outfile_finish(&file, &err);
-    else outfile_abandon(&file);
-    if (!fine && status == EXIT_FINE) status = cli_refuse("%s", err.text);
+    if (is_named) text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
+    else name_output(page->path, &output);
+    bool fine = syllabus_check_language(line->values[OPTION_LANGUAGE].text, &err) &&
+                file_read(page->path, TRACE_SIZE_MAX, &page->file, &err);
+    page->is_trace = fine && file_is_trace(&page->file);
+    fine = fine && add_run(page, line, &err) && build_page(page, line, &html, &err) &&
+           (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
+           file_write(text_chars(&output), html.chars, html.size, &err);
     if (fine && page->has_credentials) report_credentials(text_chars(&output));
     if (fine && strcmp(text_chars(&output), "-") != 0)
         report_print(stdout, "%s\n", text_chars(&output));
-    text_deinit(&folder);
+    text_deinit(&html);
     text_deinit(&output);
-    return status;
+    return fine ? EXIT_FINE : cli_refuse("%s", err.text);
 }
 
 int cmd_page(const CommandLine *line)

@@ -48,8 +48,17 @@ const Course *course_get(void)
     return &course;
 }
 
+/* A page belongs to one course for as long as it is open. */
+static bool hides_numbers;
+
+void course_hide_numbers(void)
+{
+    hides_numbers = true;
+}
+
 uint32_t course_number(const char *path)
 {
+    if (hides_numbers) return 0;
     const Course *course = course_get();
     for (uint32_t i = 0; i < course->count; i++) {
         if (strcmp(course->lessons[i].file, text_file_name(path)) == 0)

@@ -34,6 +34,8 @@ const Course *course_get(void);
 /* The number of the lesson with this file name or path; 0 for any other scenario, including a
  * user's own 01-x.lua. */
 uint32_t course_number(const char *path);
+/* From now on course_number returns 0. For a page of a teacher's own course, which has its own order. */
+void course_hide_numbers(void);
 /* Its index in Course.lessons; Course.count if no lesson has this number. */
 uint32_t course_position(uint32_t number);
 /* The number of the lesson that follows; 0 if none does. */

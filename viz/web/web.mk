@@ -1,7 +1,8 @@
 # web.mk -- the view as a page for browsers; included by the Makefile. `make web` builds it.
 #
 # All of it goes to build/web: the module (our C, Lua, cJSON and utf8proc as WebAssembly), fonts as subsets, and
-# player.js and player.css, which `slotscope page` puts into a page and `make site` beside many.
+# player.js and player.css, which `slotscope page` puts into a page and `slotscope site` beside many, and the
+# rendered manual.
 WEB := build/web
 WEB_LIBRARIES := lua lua51 cjson lzf xxhash utf8proc# compiled from their sources (.packaging/libraries.mk)
 WEB_STAMP := $(call source_stamp,$(WEB_LIBRARIES),$(WEB))
@@ -33,7 +34,7 @@ PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json 
 .PHONY: web
 web: packages
 	@.packaging/packages.sh web
-	@$(MAKE) $(SUB) $(WEB)/player.js
+	@$(MAKE) $(SUB) $(WEB)/player.js $(WEB)/manual/pages.json
 
 $(WEB)/obj/%.o: %.c $(WEB_STAMP)
 	@mkdir -p $(@D)
@@ -56,8 +57,12 @@ $(WEB)/module.js: $(WEB_OBJ) $(call source_archives,$(WEB_LIBRARIES),$(WEB))
 
 $(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css $(NOTICES)
 	@echo "bundle $@"
-	$(Q)mkdir -p $(WEB)/player && cp $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
+	$(Q)mkdir -p $(WEB)/player && rm -f $(WEB)/player/*.ts && cp $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
 	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && npx tsc && node build.mjs .. $(addprefix ../../../,$(NOTICES))
+
+$(WEB)/manual/pages.json: $(WEB)/player.js $(wildcard docs/*.md docs/*/* docs/*/*/*.md scenarios/*)
+	@echo "render $@"
+	$(Q)rm -rf $(@D) && node $(WEB)/player/site.mjs $(@D)
 
 $(WEB)/fonts.css: viz/web/fonts.sh
 	@mkdir -p $(@D)
@@ -76,7 +81,8 @@ test-web: site
 .PHONY: site
 site: web
 	@$(MAKE) $(SUB) programs
-	@node $(WEB)/player/site.mjs $(OUT) build/site
+	@rm -rf build/site
+	@$(OUT)/slotscope site scenarios/course.txt -o build/site
 
 # What a first visit of the site costs, and how fast pages open and draw, beside the window's frames.
 .PHONY: bench-web

@@ -30,6 +30,7 @@ export interface Slotscope {
   _page_show_beat(beat: number): number;
   _page_show_dashboard(): void;
   _page_set_still(isStill: number): void;
+  _page_hide_numbers(): void;
   _page_set_course(nextTitle: number): void;
   _page_take_request(): number;
   _page_figure_frame(shape: number): number;

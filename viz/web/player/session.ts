@@ -13,6 +13,7 @@ export interface RunData {
   from: number;
   beat?: number; // absent: the page opens in the dashboard
   guide?: string;
+  numbered?: false; // in a teacher's own course
   examples?: { title: string; name: string; text: string }[]; // the page opens in the playground
 }
 
@@ -37,6 +38,7 @@ export class Session {
     readonly slotscope: Slotscope,
     readonly data: RunData,
   ) {
+    if (data.numbered === false) slotscope._page_hide_numbers();
     this.original = this.run = {
       name: data.name,
       text: data.text,

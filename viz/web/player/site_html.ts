@@ -1,10 +1,9 @@
-// site_html.ts -- the HTML around the pages of the site that `slotscope page` does not write.
+// site_html.ts -- a rendered page, as viz/cli/site_manual.c reads it.
 
 /** A lesson or an incident. */
 export interface Scenario {
   isLab: boolean;
   name: string; // of its page, without .html
-  title: string;
   guide: string; // the path of its Markdown file
 }
 
@@ -14,26 +13,39 @@ export const numberOf = ({ name }: Scenario): number => Number.parseInt(name, 10
 export const escaped = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
-/** Without it, a browser asks the root of the host for an icon. */
-export const NO_ICON = '<link rel="icon" href="data:,">';
+/** A site that lacks the page `needs` omits the text. */
+interface Part {
+  text: string;
+  needs?: string; // without .html
+}
 
-/** The fonts and colours come from player.css, which a lesson then finds in the cache. */
-export function htmlPage(title: string, kind: string, body: string, script = "site.js"): string {
-  return `<!doctype html>
-<html lang="en" class="site">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width">
-<title>${escaped(title)} - Slotscope</title>
-<link rel="stylesheet" href="player.css">
-<link rel="stylesheet" href="site.css">
-<link rel="index" href="index.html">
-${NO_ICON}
-</head>
-<body class="${kind}">
-${body}
-<script src="${script}"></script>
-</body>
-</html>
-`;
+export interface Page {
+  title: Part[]; // plain text
+  body: Part[];
+  kind: string; // the class of its body
+  script: string;
+  files?: string[]; // pictures and other files that it needs
+  guideOf?: string; // the name of a scenario
+}
+
+/** Marks what only the whole course shows, such as a lesson's number. */
+export const inWholeCourse = (text: string): string => `<course>${text}</course>`;
+
+/** A link to a page that a site lacks becomes text. Only the whole course has guide.html. */
+function partsOf(html: string): Part[] {
+  const special = /<course>(.*?)<\/course>|(<a href="(?!index\.)([\w-]+)\.html[^>]*>)(.*?)<\/a>/gs,
+    parts: Part[] = [];
+  let end = 0;
+  for (const match of html.matchAll(special)) {
+    const [whole, marked, opening, needs, label] = match;
+    parts.push({ text: html.slice(end, match.index) });
+    if (needs) parts.push({ text: opening!, needs }, ...partsOf(label!), { text: "</a>", needs });
+    else parts.push({ text: marked!, needs: "guide" });
+    end = match.index + whole.length;
+  }
+  return [...parts, { text: html.slice(end) }];
+}
+
+export function htmlPage(title: string, kind: string, body: string, script = "site.js"): Page {
+  return { title: partsOf(title), body: partsOf(`${body}\n`), kind, script };
 }

@@ -1,9 +1,9 @@
 // site_manual.ts -- the guide of the course as HTML, with every page of the manual that it leads to.
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { marked } from "marked";
 import { withExperiments } from "./site_experiments";
-import { escaped, htmlPage, type Scenario } from "./site_html";
+import { escaped, htmlPage, inWholeCourse, type Page, type Scenario } from "./site_html";
 
 export const COURSE_GUIDE = "docs/guide/README.md";
 const GLOSSARY = "docs/reference/glossary.md";
@@ -46,10 +46,18 @@ function withScrolling(html: string): string {
     .replace(/<table>.*?<\/table>/gs, (table) => `<div class="table" tabindex="0">${withHeadings(table)}</div>`);
 }
 
-export function writeManual(site: string, scenarios: Scenario[]): void {
+/** "Lesson 9: " begins the title of a guide, and " #9" ends a link to it. */
+const withOptionalNumbers = (html: string): string =>
+  html.replace(/(?<=^|<h1[^>]*>)(Lesson|Lab) \d+: | #\d+(?=<\/a>)/g, inWholeCourse);
+
+/** Returns the pages by name, and copies their pictures to `output`. */
+export function renderManual(output: string, scenarios: Scenario[]): Record<string, Page> {
+  const pages: Record<string, Page> = {},
+    files: string[] = []; // of the present page
   const paths = new Set([COURSE_GUIDE, GLOSSARY, ...scenarios.map(({ guide }) => guide)]); // grows while it is read
   const copy = (path: string): string => {
-    copyFileSync(path, join(site, basename(path)));
+    copyFileSync(path, join(output, basename(path)));
+    files.push(basename(path));
     return basename(path);
   };
   /** What is not a file of the manual, such as source code, is only named. */
@@ -75,11 +83,16 @@ export function writeManual(site: string, scenarios: Scenario[]): void {
       .replace("</h1>", `</h1>${play}`);
     const body = `<nav aria-label="Course">
 <a href="index.html">All lessons</a>
-<a href="${pageOf(COURSE_GUIDE, scenarios)}">Guide</a>
+${inWholeCourse(`<a href="${pageOf(COURSE_GUIDE, scenarios)}">Guide</a>`)}
 <a href="${pageOf(GLOSSARY, scenarios)}">Glossary</a>
 </nav>
 <main>\n${withExperiments(html, scenarios, scenario)}</main>`;
     const title = /^# (.*)/m.exec(source)?.[1] ?? basename(path);
-    writeFileSync(join(site, pageOf(path, scenarios)), htmlPage(title, "manual", body));
+    pages[basename(pageOf(path, scenarios), ".html")] = {
+      ...htmlPage(withOptionalNumbers(title), "manual", withOptionalNumbers(body)),
+      files: files.splice(0),
+      guideOf: scenario?.name ?? "",
+    };
   }
+  return pages;
 }
