@@ -71,6 +71,11 @@ expect 'the cluster is healthy' explain crash --at 2s
 expect 'the cluster is healthy' explain nodes.txt
 expect 'nine.html' page 9 -o nine.html
 grep -q createSlotscope "$work/nine.html" || fail "the page does not contain the player"
+printf '9\nUTF-16.lua\n' >"$work/course.txt"
+chmod a+r "$work/course.txt"
+expect 'site/index.html' site course.txt -o site --answers
+grep -q createSlotscope "$work/site/player.js" || fail "the site does not contain the player"
+[ -s "$work/site/lesson-09.png" ] || fail "the site does not contain the picture of a guide"
 expect '^hello from Lua 5.1' serve -- /client 'SET b hello' "EVAL \"return redis.call('GET', KEYS[1]) .. ' from ' .. _VERSION\" 1 b"
 expect 'Größe: 5 €' run UTF-16.lua
 expect 'Größe: 5 €' run WINDOWS-1252.lua

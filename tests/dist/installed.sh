@@ -25,6 +25,9 @@ rm -rf "$work/clone"
 check "lesson 13 after make install" env PATH="$work/prefix/bin:$PATH" sh -c 'cd "$1" && '"$lesson" sh "$work"
 
 check "lintian" lintian --fail-on error "$package"
+site='slotscope site usr/share/slotscope/scenarios/course.txt -o var/site && grep -q createSlotscope var/site/player.js'
+dpkg-deb --extract "$package" "$work/package" && mkdir "$work/package/var"
+check "the site from the package's files" env PATH="$work/package/usr/bin:$PATH" sh -c 'cd "$1" && '"$site" sh "$work/package"
 
 # The mounts are private, and end with the command.
 in_root() {
@@ -35,6 +38,7 @@ if [ -n "$bare" ]; then
     cp -a "$bare/." "$work/root" && cp /etc/resolv.conf /etc/hosts "$work/root/etc" && cp "$package" "$work/root/tmp/package.deb"
     check "apt-get install" in_root 'apt-get update && apt-get install -y --no-install-recommends /tmp/package.deb'
     check "lesson 13 from the package" in_root "cd /var/tmp && $lesson"
+    check "the site from the package" in_root "cd / && $site"
 else
     skip "installing the package" "ROOT is not set"
 fi

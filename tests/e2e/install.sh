@@ -60,6 +60,11 @@ check "render" as_user slotscope render nine.trace --at 14 -o nine.png --size 64
 check "render draws no picture" test -s "$work/elsewhere/nine.png"
 check "render by number" as_user slotscope render 4 --at 1 -o four.png --size 640x360
 prints '"scenario":"04-hash-slots.lua"' as_user slotscope run 4 --until 1s --json -
+printf '4\n' >"$work/elsewhere/course.txt"
+if [ -f build/web/manual/pages.json ]; then
+    prints "site/index.html" as_user slotscope site course.txt -o site --answers
+    check "the site lacks the picture of a guide" cmp docs/pictures/lesson-04.png "$work/elsewhere/site/lesson-04.png"
+fi
 for program in slotscope slotscope-view; do
     check "$program knows the folder of its sources" sh -c '! grep -qF "$1" "$2"' sh "$PWD" "$prefix/bin/$program"
     if available man "the man page of $program"; then
@@ -133,5 +138,6 @@ mv "$work/out" "$work/said"
 check "no word about the window" grep -q "slotscope-view was not built" "$work/said"
 check "files of the window are installed" test ! -e "$prefix/share/applications" -a ! -e "$prefix/share/man/man1/slotscope-view.1.gz"
 prints "Hash slots" as_user slotscope run 4 --until 1s
+prints "the browser player is missing" as_user sh -c '! slotscope site course.txt -o site'
 
 verdict "the installed program"

@@ -99,7 +99,7 @@ hides 0 shrink "$@" --runs 5
 hides 1 drill protected.lua --set "requirepass=$secret" --seeds 1 --json report.json --junit report.xml
 
 # --- errors ---
-for command in run explain sweep drill fork odds exam grade shrink merge serve view render plot page twin check list help; do
+for command in run explain sweep drill fork odds exam grade shrink merge serve view render plot page site twin check list help; do
     for argument in "--password=$secret" "-a$secret" "redis://user:$secret@127.0.0.1" "requirepass=$secret"; do
         hides 2 "$command" "$argument"
     done

@@ -8,6 +8,7 @@ import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
 import { testLabs } from "./lab_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
+import { testOwnCourse } from "./own_course_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
@@ -26,6 +27,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   terminal: testTerminal,
   labs: testLabs,
   site: testSite,
+  "own-course": testOwnCourse,
   exam: testExam,
   course: testCourse,
 };

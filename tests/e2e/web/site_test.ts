@@ -15,7 +15,7 @@ async function leaveLesson(page: Page): Promise<void> {
 }
 
 /** Every link is relative, and its file and its anchor exist. */
-function checkLinks(site: string): void {
+export function checkLinks(site: string): void {
   const files = readdirSync(site),
     dead: string[] = [];
   const pages = new Map(
@@ -30,7 +30,6 @@ function checkLinks(site: string): void {
     }
   }
   assert.deepEqual(dead, []);
-  assert.match(pages.get("13-a-slot-moves-guide.html")!, /<\/h1>\s*<p><a [^>]*href="13-a-slot-moves\.html">/);
   assert.match(pages.get("playground.html")!, /"examples":\[\{"title":/);
 }
 
@@ -118,6 +117,8 @@ async function testFolder(setup: Setup, site: string): Promise<void> {
 export async function testSite(setup: Setup): Promise<void> {
   const site = join(setup.build, "site");
   checkLinks(site);
+  const guide = readFileSync(join(site, "13-a-slot-moves-guide.html"), "utf8");
+  assert.match(guide, /<\/h1>\s*<p><a [^>]*href="13-a-slot-moves\.html">/);
   await testHost(setup, site);
   await testFolder(setup, site);
 }

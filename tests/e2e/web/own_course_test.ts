@@ -1,0 +1,44 @@
+// own_course_test.ts -- a teacher's site: its links, the answers that it withholds, its order and its language.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { checkLinks } from "./site_test";
+import { type Setup, Tab } from "./tab";
+
+const filesWith = (site: string, pattern: RegExp): string[] =>
+  readdirSync(site).filter((name) => name.endsWith(".html") && pattern.test(readFileSync(join(site, name), "utf8")));
+const guidesOf = (site: string): string[] => readdirSync(site).filter((name) => /(guide|teaching)\.html$/.test(name));
+const PAPER_ANSWER = /Only the second pair/;
+
+export async function testOwnCourse(setup: Setup): Promise<void> {
+  const course = join(setup.pages, "own.txt"),
+    site = join(setup.pages, "own");
+  const build = (...options: string[]): void => {
+    execFileSync(join(setup.build, "slotscope"), ["site", course, "-o", site, ...options]);
+    checkLinks(site);
+  };
+  writeFileSync(join(setup.pages, "größe.lua"), 'title "Größe"\nbeat "Ein Satz."\n');
+  writeFileSync(course, "# Kurs\nlanguage: de\n4\ngröße.lua\n25\n");
+  build("--answers");
+  assert.deepEqual(guidesOf(site), ["04-hash-slots-guide.html", "25-create-and-use-guide.html"]);
+  assert.deepEqual(filesWith(site, PAPER_ANSWER), ["paper-exam.html"]);
+  assert.deepEqual(filesWith(site, />(Lesson|Lab) \d+:|Hash slots #4|<data /), []);
+  build();
+  assert.deepEqual(guidesOf(site), []);
+  for (const folder of [site, join(setup.build, "site")]) assert.deepEqual(filesWith(folder, PAPER_ANSWER), []);
+
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  const languageOf = (selector: string) =>
+    page.locator(selector).evaluate((element) => element.closest("[lang]")!.getAttribute("lang"));
+  await tab.load(`file://${site}/04-hash-slots.html`);
+  assert.equal(await page.locator(".place").innerText(), "Beat 1");
+  assert.equal(await languageOf(".lesson h1"), "en");
+  await page.keyboard.press("End");
+  await page.locator(".end nav .next").click();
+  await page.getByRole("heading", { name: "Größe" }).waitFor();
+  assert.equal(await languageOf(".lesson h1"), "de");
+  assert.equal(await languageOf("nav .next"), "en");
+  await tab.close();
+}
