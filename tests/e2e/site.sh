@@ -54,6 +54,8 @@ printf 'beat "One."\nwait "1s"\nerror "late"\n' >class/late.lua
 echo 'say "x"' >class/Exam.lua
 mistake '# T' ' lists no lesson'
 mistake '4\n99' ':2: there is no lesson 99'
+mistake '# A title\n4\0\n9' ':2: the line contains a NUL byte'
+mistake 'Week 1\n4' ':1: there is no lesson "Week 1"; write one a line'
 mistake 'zones.lua' ':1: there is no file zones.lua'
 mistake '4\n\nhash-slots' ':3: line 1 already lists'
 mistake '## A\n## B\n4' ':1: the chapter "A" is empty'

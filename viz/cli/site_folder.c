@@ -1,6 +1,6 @@
 /* site_folder.c -- replaces the files of the previous site; see site.h.
  *
- * A manifest in the folder has the hash and the name of each file of the site. New files are written to a staging folder
+ * A manifest has the hash and the name of each file of the site. New files are written to a staging folder
  * first. Then renames move the old files out and the new ones in; if one fails, the others are undone. */
 #include "viz/cli/site.h"
 

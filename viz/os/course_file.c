@@ -45,9 +45,15 @@ static bool find_shipped(const char *entry, Text *path, Error *err)
     text_append(&name, "%s%s", lacks_root ? "scenarios/" : "", entry);
     bool found = scenario_find_shipped(text_chars(&name), path, err);
     text_deinit(&name);
-    if (!has_lua_suffix(entry)) return found;
-    return (found && strcmp(text_file_name(text_chars(path)), text_file_name(entry)) == 0) ||
-           error_set(err, "there is no file %s; give its path relative to the course file", entry);
+    if (has_lua_suffix(entry))
+        return (found && strcmp(text_file_name(text_chars(path)), text_file_name(entry)) == 0) ||
+               error_set(err, "there is no file %s; give its path relative to the course file",
+                         entry);
+    if (found || !strpbrk(entry, " \t,;/\"")) return found;
+    return error_set(err,
+                     "there is no lesson \"%s\"; write one a line, as in `9` or `mine.lua | About "
+                     "it`, and a heading as `## Chapter`",
+                     entry);
 }
 
 static bool equals_shipped(const CourseScenario *scenario)
@@ -90,6 +96,16 @@ static bool check_unique(const CourseFile *course, uint32_t index, Error *err)
     return true;
 }
 
+/* The lessons after a NUL would be dropped. */
+static bool check_no_nul(const char *path, const Text *text, Error *err)
+{
+    uint32_t line = 1;
+    for (const char *at = text_chars(text); *at != '\0'; at++) line += *at == '\n';
+    return strlen(text_chars(text)) == text->size ||
+           error_set(err, "%s:%u: the line contains a NUL byte; save the file as plain text", path,
+                     line);
+}
+
 static bool read_text(const char *path, Text *text, Error *err)
 {
     ByteWriter bytes = {0};
@@ -103,7 +119,7 @@ static bool read_text(const char *path, Text *text, Error *err)
         ok = error_set(err, "%s:%d: %s", path, problem.line > 0 ? problem.line : 1,
                        problem.what.text);
     bytes_deinit(&bytes);
-    return ok;
+    return ok && check_no_nul(path, text, err);
 }
 
 bool course_file_read(CourseFile *course, const char *path, Error *err)
