@@ -17,7 +17,7 @@ local MODULES = {
   { "base.scheduler", "wait", "wait_until", "spawn", "at", "every" },
   { "narration", "title", "step", "say", "print", "predict", "expect", "report", "pace" },
   { "rounding", "about" },
-  { "turns", "knob", "challenge" }, { "exercises", "exercise" }, { "invariants", "invariant" }, { "events", "on" },
+  { "invariants", "invariant" }, { "events", "on" },
   { "settings", "setting", "reseed" }, { "keyslot", "slot_of", "hash_of" },
   { "faults", "cut", "one_way", "isolate", "firewall", "publish", "link", "zone_link", "heal", "fault", "bus_bytes" },
   { "message_faults", "drop_message", "delay_message" },
@@ -27,7 +27,7 @@ local MODULES = {
 }
 -- These are loaded when one of their functions is first called, because most runs need few of them.
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
-  { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" } }
+  { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" }, { "turns", "knob", "challenge" }, { "exercises", "exercise" } }
 local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
 local DEFERRED_METHODS = { -- of clusters
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },

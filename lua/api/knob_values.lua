@@ -1,6 +1,7 @@
 -- The values of a knob: those of a slider, a menu or a text field, and their texts for --set and for the window.
 local core = require "core"
 local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
+local read_choice, quantities = require("questions.choices").read_one, require "questions.quantities"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local knob_values = {}
@@ -61,8 +62,9 @@ local function slider(options, what)
   function values.label(value) return tostring(value) .. unit end
   function values.parse(text, place)
     if is_time then return duration.from_ns(duration.to_ns(text, place)) end
-    local number = tonumber((text:gsub("%s*%%$", "")))
-    if not number or number < from or number > to then fail("%s=%s: expected a number from %s to %s", place, text, from, to) end
+    local readings = quantities.numbers(text:sub(-#unit) == unit and text:sub(1, -#unit - 1) or text, unit)
+    local number = tables.find(readings, function(reading) return from <= reading and reading <= to end)
+    if not number then return fail("%s=%s: expected a number from %s to %s", place, text, from, to) end
     if math.type(tidy(step)) == "integer" and number % 1 ~= 0 then fail("%s=%s: expected a whole number", place, text) end
     return tidy(number)
   end
@@ -90,11 +92,13 @@ local function menu(options, what)
   local values = { control = "menu", start = options.start, text = tostring }
   function values.label(value) return labels[value] end
   function values.stops() return choices end
+  local function is_button_number(choice) return choices[tonumber(choice)] end
+  local offered = { labels = tables.map(choices, values.label), letters = "", has_no_buttons = tables.find(choices, is_button_number) ~= nil }
   function values.parse(text, place)
     for _, choice in ipairs(choices) do
       if tostring(choice):lower() == text:lower() then return choice end
     end
-    fail("%s=%s: expected one of %s", place, text, table.concat(choices, ", "))
+    return choices[read_choice(offered, text)] or fail("%s=%s: expected one of %s", place, text, table.concat(offered.labels, ", "))
   end
   values.solution = values.parse(tostring(options.solution), what .. ": solution")
   return values

@@ -2,6 +2,7 @@
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local object, resp, scheduler = require "base.object", require "base.resp", require "base.scheduler"
+local list = require "questions.list"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local narration = {}
@@ -81,8 +82,8 @@ function narration.print(...)
   until text == ""
 end
 
--- For grading (exercises.lua): the numbers of fixed answer keys and of predictions, and of fixed keys when each setting was first read.
-narration.answer_keys = { fixed = 0, predictions = 0, fixed_at_read = {} }
+-- For grading (questions/grader.lua): the number of fixed answer keys, and that number when each setting was first read.
+narration.answer_keys = { fixed = 0, fixed_at_read = {} }
 
 -- In a scenario that calls reveal(), each answer waits for its own call or for the end. Otherwise it is shown at the next later step,
 -- or at the end, and only an answer that a function computes needs a record. In a lesson, it is shown when the motion of its question ends.
@@ -99,6 +100,7 @@ local function judge(self)
     narration.answer_keys.fixed = narration.answer_keys.fixed + 1
   end
   if answer ~= nil then answer = check.integer(answer, 1, question.count, "predict " .. shown(question.text) .. ": the result of answer()") end
+  if answer then list.settle(question.position, answer) end
   core.note("outcome", answer or 0, "", "", question.number, true)
 end
 
@@ -187,12 +189,12 @@ local function reasons_of(why, count)
 end
 
 ---@type string[] the columns of a class table, in the order of the run
-narration.prediction_names = {}
+local names = {}
 narration.names_predictions = false
 
 ---@param name string?
+---@return string
 local function name_prediction(name)
-  local names = narration.prediction_names
   if name then narration.names_predictions = true end
   name = name or ("prediction %d"):format(#names + 1)
   if not name:find "^%a[%w_ ]*$" then fail("predict: the name %s must begin with a letter, and have only letters, digits, _ and spaces", shown(name)) end
@@ -200,6 +202,7 @@ local function name_prediction(name)
     if other == name then fail("predict: another prediction has the name %s; give each its own", shown(name)) end
   end
   names[#names + 1] = name
+  return name
 end
 
 ---@param question PredictOptions
@@ -226,10 +229,12 @@ function narration.predict(question)
   narration.end_motion()
   local number = core.note("predict", judged and 0 or answer, question[1], lines)
   if reasons then core.note("reasons", 0, reasons) end
-  narration.answer_keys.fixed, narration.answer_keys.predictions = narration.answer_keys.fixed + 1, narration.answer_keys.predictions + 1
-  name_prediction(question.name)
+  narration.answer_keys.fixed = narration.answer_keys.fixed + 1
+  local position = list.add { kind = "prediction", type = "choice", name = name_prediction(question.name), text = question[1], most = 0, seq = number,
+    choices = { labels = { table.unpack(choices) } } }
+  if not judged then list.settle(position, answer) end
   local self = object.new(Question)
-  asked[self] = { text = question[1], number = number, answer = answer, count = #choices, time = core.now() }
+  asked[self] = { text = question[1], number = number, position = position, answer = answer, count = #choices, time = core.now() }
   if judged or core.reveals() or narration.is_lesson() then
     core.note("outcome", 0, "", "", number, false)
     waiting[#waiting + 1] = self

@@ -2,26 +2,27 @@
 local core = require "core"
 local tables = require "base.tables"
 local exercises, narration, turns = require "exercises", require "narration", require "turns"
+local list = require "questions.list"
 
 local retired = {}
-
--- Exercises that were shown as a challenge, which accepts fewer moves.
-local ALSO_CHALLENGE = { ["16-rolling-restart.lua"] = "order" }
 
 ---@type table[]
 retired.questions = require("retired_questions")[core.file_name()] or {}
 
 ---@param row table
 local function ask(row)
-  if row.choices then return narration.predict(row) end
-  if row.question then return exercises.ask(row, ALSO_CHALLENGE[core.file_name()] == row[1]) end
+  if row.question then return exercises.exercise(row) end
+  if not row.goal then return narration.predict(row) end
   local function wins(letters)
     for _, patterns in ipairs(row.wins) do
       if #tables.filter(patterns, function(pattern) return letters:find(pattern) end) == #patterns then return true end
     end
     return false
   end
-  turns.add_challenge { name = row[1], goal = row.goal, count = row.count, limit = row.limit, wins = wins }
+  local challenge = { kind = "challenge", type = "try", name = row[1], text = row.goal, most = 1, choices = { labels = row.moves }, limit = row.limit,
+    play = function(letters) return wins(letters), "This is the challenge of version 1.0, which is judged by its key." end }
+  list.add(challenge)
+  turns.check_answer(challenge)
 end
 
 ---Asks all of them, in a run without a scenario.

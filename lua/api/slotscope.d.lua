@@ -119,13 +119,14 @@ function Question:reveal() end
 ---@class ExerciseOptions
 ---@field [1] string The name of the setting that gives the answer.
 ---@field question string
+---@field type? "choice"|"cards"|"order"|"number"|"duration"|"word" By default, it is inferred from the key.
 ---@field answer? number|string|Duration
----@field low? number|Duration With `high`, the range of correct answers.
----@field high? number|Duration
+---@field low? number|string|Duration With `high`, the range of correct answers.
+---@field high? number|string|Duration
 ---@field why? string|string[] Shown after an incorrect answer.
----@field hint? string Shown instead of the key and `why` after an incorrect answer.
+---@field hint? string Shown instead of `why` after an incorrect answer.
 ---@field cards? string[] In a lesson: one case for each letter of the answer.
----@field choices? string[][] The letter and the label of each answer to a card.
+---@field choices? (string|string[])[] The label of each choice, or its letter and its label.
 ---@field play? fun(card: integer): string Plays a card, and says what happened.
 
 ---Asks a question that is answered with --set, or in the window of a lesson.

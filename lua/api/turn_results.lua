@@ -84,20 +84,6 @@ function turn_results.check_forecast(forecast, what)
   check.integer(#forecast.choices, 2, FORECASTS_MAX, what .. ": the number of choices")
 end
 
----"ab@c" is "ab" and "c". The value of a text field can contain @ itself.
----@param forecast TurnForecast?
----@param given string
----@param what string
----@return string value
----@return string? letter
-function turn_results.split_forecast(forecast, given, what)
-  local value, letter = given:match "^(.*)@%s*(%w?)%s*$"
-  if not forecast or not value then return given end
-  local last = string.char(96 + #forecast.choices)
-  if not letter:lower():find("[a-" .. last .. "]") then fail("%s=%s: expected the letter of a forecast after @, from a to %s", what, given, last) end
-  return value:match "^.*%S" or "", letter:lower()
-end
-
 ---@param forecast TurnForecast
 ---@param letter string? nil: the learner has made none
 ---@param results table

@@ -5,6 +5,7 @@
 local core = require "core"
 local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local knob_values, narration, turn_results = require "knob_values", require "narration", require "turn_results"
+local list, tries = require "questions.list", require "questions.tries"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local turns = {}
@@ -37,18 +38,20 @@ local function begin_rows(kind, name, goal)
   return rows
 end
 
----Writes the TURN record. Returns the value of the try, if this run is a branch for this turn.
----@param kind string
----@param goal string
+---Writes the TURN record, and adds the question. Returns the value of the try, if this run is a branch for this turn.
+---@param asked Asked
 ---@param rows Rows
 ---@return string?
-local function announce(kind, goal, rows)
-  narration.check_outside_try(kind)
-  narration.check_on_stage(kind)
+local function announce(asked, rows)
+  narration.check_outside_try(asked.kind)
+  narration.check_on_stage(asked.kind)
   narration.end_motion()
-  core.note("turn", 0, narration.format(kind, goal), table.concat(rows, "\n"))
+  asked.seq = core.note("turn", 0, narration.format(asked.kind, asked.text), table.concat(rows, "\n"))
   count = count + 1
-  return core.tried(count)
+  local turn = count
+  function asked.play(try) return core.try(turn, try) end
+  list.add(asked)
+  return core.tried(turn)
 end
 
 ---@param name string
@@ -67,16 +70,6 @@ local function add_forecast(rows, forecast)
   add_row(rows, "forecast", forecast[1], table.unpack(forecast.choices))
 end
 
----@class Try
----@field value string
----@field letter string? of the learner's forecast
----@field forecast TurnForecast?
----@field measures Measure[]?
-
----@param try Try
----@return string as --set gives it
-function turns.text_of(try) return try.value .. (try.letter and "@" .. try.letter or "") end
-
 ---@param try Try
 ---@param has_won boolean?
 ---@param sentence string
@@ -88,7 +81,6 @@ end
 ---@param what string the function that returns the verdict
 ---@param try Try
 ---@param fn fun(): string, boolean?, table?
----@return boolean? has_won
 local function play(what, try, fn)
   state.caption = ""
   narration.continue_scene()
@@ -102,21 +94,17 @@ local function play(what, try, fn)
     sentence, has_won = sentence .. remark, has_won and is_right
   end
   note_verdict(try, has_won and meets_goals, narration.format(what, sentence), rows)
-  return has_won and meets_goals
 end
 
----@param try Try
----@param has_won boolean?
----@return string
-function turns.summary(try, has_won)
-  if try.letter then return has_won and "it reaches the goal, as forecast" or "it misses the goal or the forecast" end
-  return has_won and "it reaches the goal" or "it does not reach the goal"
+---Judges the answer of --set, if there is one.
+---@param asked Asked
+function turns.check_answer(asked)
+  local given = core.setting(asked.name)
+  if given == nil or list.is_grading or core.is_try() then return end
+  local grade = require("questions.judge").answer(asked, given)
+  if asked.kind == "challenge" and asked.seq then note_verdict(grade.try, grade.points == 1, grade.verdict, "") end
+  narration.expect(grade.points == 1, "your answer %s=%s: %s", asked.name, grade.plainest, grade.sentence)
 end
-
----@param name string
----@param try Try
----@param has_won boolean?
-local function check_answer(name, try, has_won) narration.expect(has_won, "your answer %s=%s: %s", name, turns.text_of(try), turns.summary(try, has_won)) end
 
 -- Knobs.
 
@@ -151,77 +139,22 @@ function turns.knob(options)
   local values = knob_values.of(options, rows.what)
   local measures = add_curve(rows, options, values)
   add_forecast(rows, forecast)
-  local function read(text, what)
-    local value, letter = turn_results.split_forecast(forecast, text, what)
-    return values.parse(value, what), letter
-  end
+  local asked = { kind = "knob", type = "try", name = name, text = options[2], most = 1, label = options.label, values = values, forecast = forecast }
   local given = narration.answer_keys.fixed_at_read[name] == nil and core.setting(name) or nil -- a setting of the lesson reaches it as `start`
-  local value, letter = values.start, nil
-  if given then value, letter = read(given, "--set " .. name) end
+  local try = given and tries.read(asked, given, "--set " .. name) or { setting = values.start, value = values.text(values.start), forecast = forecast }
   add_row(rows, "label", options.label or name)
   add_row(rows, "control", values.control)
   add_row(rows, "solution", values.text(values.solution))
-  for _, stop in ipairs(values.stops(value)) do add_row(rows, "choice", values.text(stop), values.label(stop)) end
-  local tried = announce("knob", options[2], rows)
-  if tried then value, letter = read(tried, name) end
-  local try = { value = values.text(value), letter = letter, forecast = forecast, measures = measures }
-  local has_won = play(rows.what .. ": run", try, function() return options.run(value) end)
+  for _, stop in ipairs(values.stops(try.setting)) do add_row(rows, "choice", values.text(stop), values.label(stop)) end
+  local tried = announce(asked, rows)
+  if tried then try = tries.read(asked, tried, name) end
+  try.measures = measures
+  play(rows.what .. ": run", try, function() return options.run(try.setting) end)
   if tried then core.end_try() end
-  if letter and not turns.is_grading and not core.is_try() then check_answer(name, try, has_won) end
-  if forecast then turns.challenges[#turns.challenges + 1] = { turn = count, name = name, goal = options[2], forecast = forecast, values = values } end
+  if try.letter then turns.check_answer(asked) end
 end
 
 -- Challenges.
-
----@class Challenge
----@field turn integer? its number among the turns of the run
----@field name string
----@field goal string
----@field count integer? of its moves
----@field limit integer?
----@field values KnobValues? instead of moves: a knob with a forecast is graded like a challenge
----@field forecast TurnForecast?
----@field solution string?
----@field wins (fun(letters: string): boolean)? the key of a retired challenge, which is not played
-
----"A, C; d" is "acd".
----@param challenge Challenge
----@param given string
----@param what string
----@return string
-local function read_moves(challenge, given, what)
-  local letters, last = given:lower():gsub("%d+[.):]", ""):gsub("[%s,;/|>.()\"'-]", ""), string.char(96 + challenge.count)
-  if letters == "" or letters:find("[^a-" .. last .. "]") then fail("%s=%s: expected the letters of moves, each from a to %s", what, given, last) end
-  if letters:find "(.).*%1" then fail("%s=%s: each move can be made only once; remove the second %s", what, given, letters:match "(.).*%1") end
-  if #letters > challenge.limit then fail("%s=%s: at most %d moves are allowed", what, given, challenge.limit) end
-  return letters
-end
-
----@param challenge Challenge
----@param given string
----@param what string
----@return Try
-local function read_try(challenge, given, what)
-  local text, letter = turn_results.split_forecast(challenge.forecast, given, what)
-  local values = challenge.values
-  return { value = values and values.text(values.parse(text, what)) or read_moves(challenge, text, what), letter = letter, forecast = challenge.forecast }
-end
-
----Plays an answer in a branch.
----@param challenge Challenge
----@param given string
----@return boolean has_won
----@return string sentence
----@return Try
-function turns.judge(challenge, given)
-  local try = read_try(challenge, given, "--set " .. challenge.name)
-  if turns.is_grading and challenge.forecast and not try.letter then
-    fail("--set %s=%s: the forecast is missing; add @ and its letter, as in %s@a", challenge.name, given, try.value)
-  end
-  if challenge.wins then return challenge.wins(try.value), "This is the challenge of version 1.0, which is judged by its key.", try end
-  local has_won, sentence = core.try(challenge.turn, turns.text_of(try))
-  return has_won, sentence, try
-end
 
 ---@param options ChallengeOptions
 ---@param letters string
@@ -236,21 +169,6 @@ local function make_moves(options, letters)
   end
   narration.begin_scene ""
   return options.judge(letters)
-end
-
----@type Challenge[] those that `slotscope grade` accepts; exercises.lua removes one whose name an exercise has
-turns.challenges = {}
-turns.is_grading = false
-
----Also judges the answer of --set.
----@param challenge Challenge
-function turns.add_challenge(challenge)
-  turns.challenges[#turns.challenges + 1] = challenge
-  local given = core.setting(challenge.name)
-  if given == nil or turns.is_grading or core.is_try() then return end
-  local has_won, sentence, try = turns.judge(challenge, given)
-  if challenge.turn then note_verdict(try, has_won, sentence, "") end
-  check_answer(challenge.name, try, has_won)
 end
 
 local challenge_options = { [1] = "string", [2] = "string", moves = "table", limit = "number", hint = "string", solution = "string", judge = "function",
@@ -269,67 +187,55 @@ function turns.challenge(options)
     end
     add_row(rows, "choice", string.char(96 + i), move[1])
   end
-  local challenge = { turn = count + 1, name = name, goal = options[2], count = #moves, forecast = options.forecast,
+  local challenge = { kind = "challenge", type = "try", name = name, text = options[2], most = 1, forecast = options.forecast,
+    choices = { labels = tables.map(moves, function(move) return move[1] end) },
     limit = check.integer(options.limit or #moves, 1, #moves, rows.what .. ": limit") }
-  challenge.solution = read_moves(challenge, options.solution, rows.what .. ": solution")
+  local solution = tries.read_moves(challenge, options.solution, rows.what .. ": solution")
   add_row(rows, "label", options.label)
   add_row(rows, "limit", challenge.limit)
   add_row(rows, "hint", options.hint)
-  add_row(rows, "solution", challenge.solution)
+  add_row(rows, "solution", solution)
   add_forecast(rows, options.forecast)
-  local tried = announce("challenge", options[2], rows)
+  local tried = announce(challenge, rows)
   if tried then
-    local try = tried == "" and { value = "" } or read_try(challenge, tried, name) -- tests check that a try without moves loses
+    local try = tried == "" and { value = "" } or tries.read(challenge, tried, name) -- tests check that a try without moves loses
     play(rows.what .. ": judge", try, function() return make_moves(options, try.value) end)
     core.end_try()
   end
-  turns.add_challenge(challenge)
+  turns.check_answer(challenge)
 end
 
 -- Exercises.
 
----@param options ExerciseOptions
----@param letters string? the answer, if it consists of letters
+---@param asked Asked
 ---@param rows Rows
-local function add_cards(options, letters, rows)
-  local cards, choices = options.cards, options.choices
-  if not cards or not choices or not letters or #cards ~= #letters or #cards > CARDS_MAX then
-    fail("%s: cards requires choices, and one card for each letter of the answer (at most %d)", rows.what, CARDS_MAX)
+local function add_cards(asked, rows)
+  local cards, offered, why = asked.cards, asked.choices, asked.why
+  if not cards or not offered or #cards > CARDS_MAX then
+    return fail("%s: cards requires choices, and one card for each letter of the answer (at most %d)", rows.what, CARDS_MAX)
   end
-  check.integer(#choices, 2, CHOICES_MAX, rows.what .. ": the number of choices")
-  local offered = ""
-  for i, choice in ipairs(choices) do
-    if type(choice) ~= "table" or type(choice[1]) ~= "string" or not choice[1]:find "^%l$" or type(choice[2]) ~= "string" then
-      fail("%s: choice %d must be a letter and a label, as in { \"y\", \"It recovers\" }", rows.what, i)
-    end
-    offered = offered .. choice[1]
-    add_row(rows, "choice", choice[1], choice[2])
-  end
-  for i, card in ipairs(cards) do
-    local letter, why = letters:sub(i, i), options.why
-    if not offered:find(letter, 1, true) then fail("%s: the answer to card %d is %s, which no choice has", rows.what, i, letter) end
-    add_row(rows, "card", card, letter, type(why) == "table" and why[i] or why or " ")
-  end
-  if options.play then add_row(rows, "play", "true") end
+  check.integer(#offered.labels, 2, CHOICES_MAX, rows.what .. ": the number of choices")
+  for i, label in ipairs(offered.labels) do add_row(rows, "choice", offered.letters:sub(i, i), label) end
+  for i, card in ipairs(cards) do add_row(rows, "card", card, asked.key:sub(i, i), type(why) == "table" and why[i] or why or " ") end
 end
 
----Shows an exercise in a lesson, unless a challenge of its name has taken its place.
+---Shows an exercise in a lesson.
+---@param asked Asked
 ---@param options ExerciseOptions
 ---@param number integer among the exercises of the run
----@param letters string? the answer, if it consists of letters
 ---@param key string the answer, as it is shown
-function turns.exercise(options, number, letters, key)
-  if names[options[1]] == "challenge" then return end
+function turns.exercise(asked, options, number, key)
   local rows = begin_rows("exercise", options[1], options.question)
   add_row(rows, "number", number)
   add_row(rows, "solution", key ~= "" and key:gsub("%c", " ") or nil)
   local why = options.why
   if type(why) == "string" and why ~= "" then add_row(rows, "hint", (why:gsub("%c", " "))) end
   add_row(rows, "first_hint", options.hint)
-  if options.cards or options.choices or options.play then add_cards(options, letters, rows) end
-  local tried = announce("exercise", options.question, rows)
+  if options.cards or options.choices or options.play then add_cards(asked, rows) end
+  if options.play then add_row(rows, "play", "true") end
+  local tried = announce(asked, rows)
   if not tried then return end
-  local card = check.integer(tonumber(tried), 1, options.play and #options.cards or 0, rows.what .. ": the card")
+  local card = check.integer(tonumber(tried), 1, options.play and asked.most or 0, rows.what .. ": the card")
   play(rows.what .. ": play", { value = tried }, function() return (options.play(card)) end)
   core.end_try()
 end

@@ -10,15 +10,11 @@
 
 void answers_deinit(Answers *answers)
 {
-    for (uint32_t i = 0; i < answers->count; i++) text_deinit(&answers->items[i].text);
+    for (uint32_t i = 0; i < answers->count; i++) {
+        text_deinit(&answers->items[i].text);
+        text_deinit(&answers->items[i].second);
+    }
     array_deinit(NULL, answers);
-}
-
-uint32_t answer_choice(const Answer *answer, const Question *question)
-{
-    const char *text = text_chars(&answer->text);
-    return answer->is_letter ? question_choice_by_letter(question, *text)
-                             : question_choice(question, text);
 }
 
 static void begin(Answers *answers, uint32_t count)
@@ -26,27 +22,27 @@ static void begin(Answers *answers, uint32_t count)
     while (answers->count < count) array_push(NULL, answers, (Answer){.is_asked = false});
 }
 
-/* "bab-c" has a letter for each prediction. False if it has another number of them. */
+/* "bab-c" has a letter for each prediction. Missing ones are blanks. False if it has none, or too many. */
 static bool read_letters(const Questions *questions, const char *text, Text *letters,
                          GradeReport *paper)
 {
     uint32_t count = questions->count - questions_exercise_count(questions);
     for (const char *at = text; *at; at++) {
-        if (!strchr(" ,;\"'", *at)) text_append_bytes(letters, at, 1);
+        if (!strchr(" ,;\"'", *at)) text_append_bytes(letters, strchr("?_", *at) ? "-" : at, 1);
     }
     if (columns_is_blank(text_chars(letters))) return false;
     if (letters->size != count)
         grade_report_add_error(
             paper, "predictions=%s: expected a letter for each of %u questions, or - for no answer",
             text, count);
+    while (letters->size < count) text_append(letters, "-");
     return letters->size == count;
 }
 
 /* --- a row --- */
 
 /* A form with sections has several columns for one question, of which each student fills one. */
-static void take_cell(Answer *answer, const Question *question, const Answer *cell,
-                      GradeReport *paper)
+static void take_cell(Answer *answer, const Answer *cell)
 {
     const char *text = text_chars(&cell->text);
     answer->is_asked = true;
@@ -54,11 +50,9 @@ static void take_cell(Answer *answer, const Question *question, const Answer *ce
     if (answer->text.size == 0) {
         answer->is_letter = cell->is_letter;
         text_append(&answer->text, "%s", text);
-    } else if (question->choices.size > 0
-                   ? answer_choice(answer, question) != answer_choice(cell, question)
-                   : !words_same(text_chars(&answer->text), text)) {
-        grade_report_add_error(paper, "%s has two answers, %s and %s; the first one is graded",
-                               text_chars(&question->name), text_chars(&answer->text), text);
+    } else if (answer->second.size == 0 && !words_same(text_chars(&answer->text), text)) {
+        answer->is_second_letter = cell->is_letter;
+        text_append(&answer->second, "%s", text);
     }
 }
 
@@ -92,12 +86,11 @@ void answers_from_row(Answers *answers, const Questions *questions, const Answer
             text_clear(&cell.text);
             if (has_letters) text_append_bytes(&cell.text, letters.chars + k - exercises, 1);
             if (!cell.is_letter) text_append(&cell.text, "%s", text);
-            take_cell(&answers->items[k], &questions->items[k], &cell, paper);
+            take_cell(&answers->items[k], &cell);
         }
         if (column->kind == COLUMN_CHALLENGE) {
             text_append(&cell.text, "%s", text);
-            take_cell(&answers->items[questions->count + column->question],
-                      &sheet->challenges.items[column->question], &cell, paper);
+            take_cell(&answers->items[questions->count + column->question], &cell);
         }
         text_deinit(&cell.text);
         text_deinit(&letters);
@@ -160,7 +153,6 @@ static bool take_named(Reader *reader, const char *name, const char *text)
     uint32_t challenge = columns_find_challenge(&reader->quiz->challenges, name);
     if (is_known || challenge == QUESTION_NONE) return is_known;
     replace(reader, questions->count + challenge, text, (uint32_t)strlen(text));
-    reader->answers->items[questions->count + challenge].is_asked |= *text != '\0';
     return true;
 }
 
@@ -246,8 +238,9 @@ void answers_from_text(Answers *answers, const ColumnQuiz *quiz, const char *tex
     const Questions *questions = quiz->questions;
     Reader reader = {quiz, questions_exercise_count(questions), answers, paper, {0}, 0};
     begin(answers, questions->count + quiz->challenges.count);
-    for (uint32_t i = 0; i < questions->count; i++)
-        answers->items[i].is_asked = reader.exercises == 0 || i < reader.exercises;
+    for (uint32_t i = 0; i < answers->count; i++)
+        answers->items[i].is_asked =
+            i >= questions->count || questions_counts_in_text(questions, i);
     while (*text != '\0') {
         size_t size = strcspn(text, "\n");
         text_clear(&line);

@@ -9,18 +9,18 @@ typedef struct Answer {
     bool is_asked;  /* the question counts, even if the text is empty */
     bool is_letter; /* one character of "bab-c" */
     Text text;
+    bool is_second_letter;
+    Text second; /* another text from a second column for this question; it may mean the same */
 } Answer;
-typedef ARRAY_OF(Answer) Answers; /* one for each question, and then one for each challenge */
+typedef ARRAY_OF(
+    Answer) Answers; /* one for each question, and then one for each knob or challenge */
 
 /* Both fill *answers, which is empty before, and add errors of form to the paper. */
 void answers_from_row(Answers *answers, const Questions *questions, const AnswerColumns *sheet,
                       uint32_t row, GradeReport *paper);
-/* Lines such as "lost = 33". The exercises count; in a scenario without exercises, the predictions do. */
+/* Lines such as "lost = 33". The same questions count whatever the text has. */
 void answers_from_text(Answers *answers, const ColumnQuiz *quiz, const char *text,
                        GradeReport *paper);
 void answers_deinit(Answers *answers);
-
-/* The choice of a prediction, 1..; 0 if the answer names none. */
-uint32_t answer_choice(const Answer *answer, const Question *question);
 
 #endif

@@ -48,12 +48,12 @@ typedef struct AnswerColumns {
 
 typedef enum AnswerFit { FIT_MALFORMED, FIT_WRONG, FIT_RIGHT } AnswerFit;
 
-/* The questions, and how a cell fits one of the exercises among them. */
+/* The questions, and how a cell fits one of them. */
 typedef struct ColumnQuiz {
     const Questions *questions;
-    AnswerFit (*fit)(void *state, uint32_t exercise, const char *cell);
+    AnswerFit (*fit)(void *state, uint32_t question, const char *cell);
     void *state;
-    /* They are found only by their names, so they change nothing for a class that has not submitted them. */
+    /* Knobs too. They are found only by their headings, never by their positions. */
     Questions challenges;
 } ColumnQuiz;
 

@@ -79,6 +79,9 @@ uint32_t columns_find_challenge(const Questions *challenges, const char *heading
     for (uint32_t i = 0; i < challenges->count; i++) {
         if (heading_match(heading, &challenges->items[i]) >= MATCH_DECORATED) return i;
     }
+    for (uint32_t i = 0; *heading && i < challenges->count; i++) {
+        if (words_same(heading, text_chars(&challenges->items[i].label))) return i;
+    }
     return QUESTION_NONE;
 }
 
@@ -141,10 +144,9 @@ static Content read_content(const AnswerColumns *sheet, const ColumnQuiz *quiz, 
     for (uint32_t i = 0; i < sheet->students.count && content.filled < SAMPLE_STUDENTS; i++) {
         const char *cell = csv_at(sheet->cells, sheet->students.items[i], column);
         if (columns_is_blank(cell)) continue;
-        AnswerFit fit = FIT_MALFORMED;
-        if (asked->choices.size == 0) fit = quiz->fit(quiz->state, question, cell);
-        else if (question_choice(asked, cell) > 0)
-            fit = cell[1] && question_choice(asked, cell) == asked->answer ? FIT_RIGHT : FIT_WRONG;
+        AnswerFit fit = quiz->fit(quiz->state, question, cell);
+        if (fit == FIT_RIGHT && asked->choices.size > 0 && !cell[1])
+            fit = FIT_WRONG; /* one letter proves nothing */
         content.filled++;
         content.well_formed += fit != FIT_MALFORMED;
         content.right += fit == FIT_RIGHT;

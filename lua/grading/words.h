@@ -2,11 +2,9 @@
 #ifndef GRADING_WORDS_H
 #define GRADING_WORDS_H
 
-#include "sim/base/text.h"
+#include "sim/base/word_fold.h"
 
-/* Appends the words of a text in lower case, with one space between them: "E-Mail *Address*" is "e mail address".
- * The functions below take such folded texts. */
-void words_fold(const char *text, Text *out);
+/* These functions take texts from words_fold. */
 uint32_t words_count(const char *words);
 /* Where `part` stands in `words` as whole words; NULL if it does not. */
 const char *words_find(const char *words, const char *part);

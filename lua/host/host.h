@@ -12,7 +12,8 @@
  *   change.c          the script after a change by hand
  *   guest_script.c    a second script with a restricted API, for the exam
  *   skip_fault.c      a fault that this branch omits
- *   grade.c           exercises, for a whole class
+ *   judge.c           its questions, and the judge of their answers
+ *   grade.c           their keys, for a whole class
  *   lab.c             whether it is a lab, and has a learner
  *   try.c             a learner's try, on a branch
  *   warnings.c        problems that do not end the script
@@ -34,6 +35,7 @@
 #ifndef HOST_HOST_H
 #define HOST_HOST_H
 
+#include "lua/host/judge.h"
 #include "lua/host/poll.h"
 #include "lua/host/pool.h"
 #include "lua/host/script.h"
@@ -103,10 +105,12 @@ typedef struct Handler { /* on(event, fn) */
     int line;
 } Handler;
 
-typedef struct Exercise { /* exercise { ... }, as the run has met it */
-    Text name, question;
-    uint32_t points;
-} Exercise;
+typedef struct AskedQuestion { /* owns the texts of a ScriptQuestion */
+    QuestionKind kind;
+    Text name, text, choices, cards, label;
+    uint32_t most;
+    uint64_t seq;
+} AskedQuestion;
 
 typedef struct ScriptChange { /* change.c */
     bool has_happened, is_branch;
@@ -192,7 +196,7 @@ struct Script {
     int after
         [AFTER_COUNT]; /* the same, for a run with that setting, in this order (docs/howto/drill.md) */
     uint64_t verdict; /* try.h: the record with which this branch has ended */
-    ARRAY_OF(Exercise) exercises;
+    ARRAY_OF(AskedQuestion) questions;
     int grader;   /* reference: the API's function that judges an answer */
     Check *check; /* of the invariants that are rules of the protocol; NULL: none is watched */
     ARRAY_OF(ScriptFault) faults; /* that a nemesis has drawn */
@@ -280,8 +284,13 @@ void host_begin_lesson(Script *script);
 void host_note_settings(lua_State *L, TraceType next);
 void host_record_settings(lua_State *L); /* of any script, if they have changed */
 
-/* grade.c */
-void host_forget_exercises(Script *script);
+/* judge.c */
+void host_forget_questions(Script *script);
+/* Calls a function of lua/api/questions/grader.lua. Its result, or its error, replaces the `arguments` on the stack. */
+bool host_call_grader(Script *script, const char *name, int arguments, Error *err);
+/* Fields of the table on top of the stack. */
+void host_result_text(lua_State *L, const char *field, Text *out);
+bool host_result_flag(lua_State *L, const char *field);
 
 /* core_drill.c: the value of the setting that a module of lua/api waits for at the end of the script; NULL: there
  * is none, or the script has asked for it itself. */
@@ -301,9 +310,10 @@ void sandbox_meter_core(lua_State *L); /* of the complete table `core` on top of
 extern const luaL_Reg core_functions[], core_node_functions[], core_event_functions[],
     core_audit_functions[], core_call_functions[], core_client_functions[],
     core_measure_functions[], core_twin_functions[], core_drill_functions[], core_grade_functions[],
-    core_invariant_functions[], core_nemesis_functions[], core_warnings_functions[],
-    core_lesson_functions[], core_try_functions[], core_explain_functions[], core_poll_functions[],
-    core_text_functions[], core_control_functions[], core_terminal_functions[], reply_functions[];
+    core_judge_functions[], core_invariant_functions[], core_nemesis_functions[],
+    core_warnings_functions[], core_lesson_functions[], core_try_functions[],
+    core_explain_functions[], core_poll_functions[], core_text_functions[],
+    core_control_functions[], core_terminal_functions[], reply_functions[];
 /* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[];

@@ -402,7 +402,7 @@ void script_destroy(Script *script)
     text_deinit(&script->source);
     ledger_destroy(script->ledger);
     diagnosis_deinit(&script->diagnosis);
-    host_forget_exercises(script);
+    host_forget_questions(script);
     check_destroy(script->check);
     for (uint32_t i = 0; i < script->faults.count; i++) {
         text_deinit(&script->faults.items[i].begin);

@@ -16,8 +16,7 @@
 static void add_question(Questions *questions, const char *name, const char *text,
                          const char *choices)
 {
-    Question question = {
-        .most = *choices ? 1 : 3, .answer = 1, .predictions_before = *choices == '\0'};
+    Question question = {.most = *choices ? 1 : 3, .predictions_before = *choices == '\0'};
     text_append(&question.name, "%s", name);
     text_append(&question.question, "%s", text);
     text_append(&question.choices, "%s", choices);
@@ -43,7 +42,7 @@ static void write_grades(const AnswerColumns *sheet, const Questions *questions)
         Answers answers = {0};
         columns_student(sheet, sheet->students.items[i], &paper.student);
         answers_from_row(&answers, questions, sheet, sheet->students.items[i], &paper);
-        SIM_ASSERT(answer_choice(&answers.items[2], &questions->items[2]) <= 2);
+        SIM_ASSERT(!answers.items[2].is_letter || answers.items[2].text.size == 1);
         text_clear(&table);
         grade_report_text(&paper, &table);
         SIM_ASSERT(grade_report_is_text(text_chars(&table)));

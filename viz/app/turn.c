@@ -1,7 +1,7 @@
 /* turn.c -- see turn.h. */
 #include "viz/app/app.h"
 
-#include "lua/host/grade.h"
+#include "lua/host/judge.h"
 #include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 
@@ -289,16 +289,17 @@ static void check_answer(App *app)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     Script *script = app->source.script;
-    uint32_t number = turn->turn.exercise - 1;
+    const Beat *beat = &app->lesson.screen.beats.items[app->lesson.screen.beat];
+    uint32_t number = script ? script_question_at(script, beat->begin.seq) : JUDGE_NO_QUESTION;
     AnswerGrade grade = {0};
     Error err = {{0}};
-    if (!script || number >= script_exercise_count(script)) {
+    if (number == JUDGE_NO_QUESTION) {
         set_message(turn, "", "This is a recording. To check an answer, open the lesson's script.");
-    } else if (!script_grade(script, number, turn->field.chars, &grade, &err)) {
+    } else if (!script_judge(script, number, turn->field.chars, &grade, &err)) {
         const char *reason = strstr(err.text, ": ");
         set_message(turn, "**That cannot be checked:** ", reason ? reason + 2 : err.text);
     } else {
-        uint32_t most = script_exercise(script, number).points;
+        uint32_t most = script_question(script, number).most;
         TraceText why = turn->turn.hint;
         if (why.size == 0)
             why = (TraceText){text_chars(&grade.why),

@@ -15,6 +15,7 @@ static void run_destroy(KeyRun *run)
     if (!run) return;
     script_destroy(run->script);
     questions_deinit(&run->questions);
+    questions_deinit(&run->challenges);
     for (uint32_t i = 0; i < run->keys.count; i++) answer_key_deinit(&run->keys.items[i]);
     for (uint32_t i = 0; i < run->settings.count; i++) text_deinit(&run->settings.items[i]);
     array_deinit(NULL, &run->keys);
@@ -58,28 +59,36 @@ static bool set_answer(KeyRun *run, const Questions *questions, uint32_t exercis
     return true;
 }
 
+static void add_questions(Questions *questions, const Script *script, QuestionKind kind)
+{
+    for (uint32_t i = 0, predictions = 0; i < script_question_count(script); i++) {
+        ScriptQuestion asked = script_question(script, i);
+        Question question = {.most = asked.most, .number = i, .predictions_before = predictions};
+        predictions += asked.kind == QUESTION_PREDICTION;
+        if (asked.kind != kind || asked.is_replaced) continue;
+        text_append(&question.name, "%s", asked.name);
+        text_append(&question.question, "%s", asked.text);
+        text_append(&question.cards, "%s", asked.cards);
+        text_append(&question.label, "%s", asked.label);
+        if (kind == QUESTION_PREDICTION) text_append(&question.choices, "%s", asked.choices);
+        array_push(NULL, questions, question);
+    }
+}
+
 static bool run_play(KeyRun *run, Error *err)
 {
     run->script = origin_begin_search(&run->origin, err);
     if (!run->script) return false;
     script_begin_grading(run->script, run->asks_retired);
     if (!runner_is_ok(runner_advance(run->script, &run->origin.goal, err))) return false;
-    for (uint32_t i = 0; i < script_exercise_count(run->script); i++) {
-        ScriptExercise exercise = script_exercise(run->script, i);
+    add_questions(&run->questions, run->script, QUESTION_EXERCISE);
+    add_questions(&run->questions, run->script, QUESTION_PREDICTION);
+    add_questions(&run->challenges, run->script, QUESTION_CHALLENGE);
+    add_questions(&run->challenges, run->script, QUESTION_KNOB);
+    for (uint32_t i = 0; i < run->questions.count; i++) {
         AnswerKey key = {.key = {0}};
-        if (!script_answer_key(run->script, i, &key, err)) return false;
-        Question question = {.most = exercise.points, .predictions_before = key.predictions_before};
-        text_append(&question.name, "%s", exercise.name);
-        text_append(&question.question, "%s", exercise.question);
-        array_push(NULL, &run->questions, question);
-        array_push(NULL, &run->keys, key);
-    }
-    questions_add_predictions(&run->questions, sim_trace(script_sim(run->script)));
-    while (run->keys.count < run->questions.count) {
-        Question *question = &run->questions.items[run->keys.count];
-        script_prediction_name(run->script, question->predictions_before, &question->name);
-        AnswerKey key = {.key = {0}};
-        text_append(&key.key, "%u %s", question->answer, text_chars(&question->choices));
+        if (!script_answer_key(run->script, run->questions.items[i].number, &key, err))
+            return false;
         array_push(NULL, &run->keys, key);
     }
     return true;
@@ -167,7 +176,7 @@ static KeyRun *play_trial(const Origin *origin, const KeyRun *last, uint32_t tri
     return NULL;
 }
 
-bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err)
+static bool find_stable_keys(AnswerKeys *keys, const Origin *origin, Error *err)
 {
     *keys = (AnswerKeys){.run = run_create(origin)};
     if (!run_play(keys->run, err)) return false;
@@ -188,6 +197,11 @@ bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err)
         if (trial > 0 && differs == QUESTION_NONE) return true;
     }
     return refuse(keys->run, differs, err);
+}
+
+bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err)
+{
+    return find_stable_keys(keys, origin, err) && script_check_solvable(keys->run->script, err);
 }
 
 bool answer_keys_find_retired(AnswerKeys *keys, const Origin *origin, Error *err)

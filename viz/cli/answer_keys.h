@@ -19,6 +19,7 @@ typedef struct KeyRun {
     Script *script;
     Questions questions;
     ARRAY_OF(AnswerKey) keys; /* one for each question */
+    Questions challenges;     /* and knobs */
     bool asks_retired;
 } KeyRun;
 
@@ -27,6 +28,7 @@ typedef struct AnswerKeys {
     KeyRun *unanswered; /* NULL if the scenario cannot see answers in time */
 } AnswerKeys;
 
+/* It also refuses an exercise that no answer solves. */
 bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
 /* The keys that a lesson of the course had in version 1.0. The scenario is not played. */
 bool answer_keys_find_retired(AnswerKeys *keys, const Origin *origin, Error *err);

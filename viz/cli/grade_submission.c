@@ -74,7 +74,8 @@ int grade_hand_in(Grading *grading, const CommandLine *line)
     Submission submission = {.grading = grading};
     double begun = progress_clock();
     const char *folder = line->values[OPTION_SUBMISSION].text;
-    bool ok = submission_files_list(&files, folder, &err) && grading_play(grading, &err);
+    bool ok = submission_files_list(&files, folder, &err) && grading_play(grading, &err) &&
+              grading_check_names(grading, NULL, &err);
     if (ok) {
         GradeJobs jobs = {&paper, 1, &submission, cpu_seconds, grade_submission};
         begin_paper(grading, &paper);

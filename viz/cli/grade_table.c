@@ -103,6 +103,7 @@ static bool read_table(Table *table, Error *err)
     ColumnQuiz quiz = grading_quiz(table->grading);
     if (!columns_read(&table->sheet, &table->cells, &quiz, &why))
         return error_set(err, "%s:%s", table->file, why.text);
+    if (!grading_check_names(table->grading, &table->sheet, err)) return false;
     table->book.separator = table->cells.separator;
     for (uint32_t i = 0; i < table->sheet.students.count; i++)
         add_student(table, table->sheet.students.items[i]);

@@ -166,17 +166,14 @@ static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
 {
     Grading grading = {0};
     if (!origin_read(&grading.origin, line)) return false;
-    bool fine = grading_play(&grading, err);
+    bool fine = grading_play(&grading, err) && grading_check_names(&grading, NULL, err);
     const ByteWriter *source = &grading.origin.source;
     if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size, false);
     if (fine) {
         Text summary = {0};
-        const Questions *questions = grading_questions(&grading);
-        uint32_t exercises = questions_exercise_count(questions);
         text_append(&summary, "It grades %s:", text_chars(&grading.title));
-        for (uint32_t i = 0; i < exercises; i++)
-            text_append(&summary, " %s=...", text_chars(&questions->items[i].name));
-        report_line("%s%s", text_chars(&summary), exercises == 0 ? " predictions=..." : "");
+        grading_append_lines(&grading, &summary);
+        report_line("%s", text_chars(&summary));
         report_line("Students submit a file answers.txt with these lines.");
         text_deinit(&summary);
     }

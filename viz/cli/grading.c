@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/text/printer.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <time.h>
 
@@ -28,13 +29,13 @@ static void read_title(Grading *grading)
     }
 }
 
-void grading_read_challenges(Grading *grading)
+static void report_guessed_types(const KeyRun *run)
 {
-    Question challenge = {.most = 1};
-    while (script_challenge(grading->keys.run->script, grading->challenges.count, &challenge.name,
-                            &challenge.question)) {
-        array_push(NULL, &grading->challenges, challenge);
-        challenge = (Question){.most = 1};
+    for (uint32_t i = 0; i < run->keys.count; i++) {
+        if (!run->keys.items[i].is_guessed) continue;
+        report_line("%s: the exercise \"%s\" is graded as one word; for a point per letter, add "
+                    "type = \"cards\"",
+                    text_chars(&run->origin.path), text_chars(&run->questions.items[i].name));
     }
 }
 
@@ -42,12 +43,12 @@ bool grading_play(Grading *grading, Error *err)
 {
     clock_t begun = clock();
     if (!answer_keys_find(&grading->keys, &grading->origin, err)) return false;
-    grading_read_challenges(grading);
+    report_guessed_types(grading->keys.run);
     grading->cpu_seconds =
-        (1 + grading->challenges.count) *
+        (1 + grading->keys.run->challenges.count) *
         (CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC));
     read_title(grading);
-    return grading_questions(grading)->count + grading->challenges.count > 0 ||
+    return grading_questions(grading)->count + grading->keys.run->challenges.count > 0 ||
            error_set(err, "%s has nothing to grade: it calls neither exercise nor predict",
                      text_chars(&grading->origin.path));
 }
@@ -55,7 +56,6 @@ bool grading_play(Grading *grading, Error *err)
 void grading_deinit(Grading *grading)
 {
     answer_keys_deinit(&grading->keys);
-    questions_deinit(&grading->challenges);
     text_deinit(&grading->title);
     origin_deinit(&grading->origin);
 }
@@ -65,19 +65,69 @@ const Questions *grading_questions(const Grading *grading)
     return &grading->keys.run->questions;
 }
 
-static AnswerFit fit_answer(void *state, uint32_t exercise, const char *cell)
+static AnswerFit fit_answer(void *state, uint32_t index, const char *cell)
 {
     const Grading *grading = state;
+    const Question *question = &grading_questions(grading)->items[index];
     AnswerGrade grade = {0};
-    bool ok = script_grade(grading->keys.run->script, exercise, cell, &grade, NULL);
-    bool is_right = grade.points == grading_questions(grading)->items[exercise].most;
+    bool ok = script_judge(grading->keys.run->script, question->number, cell, &grade, NULL) &&
+              !grade.is_doubtful;
+    bool is_right = grade.points > 0 && grade.points == question->most;
     answer_grade_deinit(&grade);
     return !ok ? FIT_MALFORMED : is_right ? FIT_RIGHT : FIT_WRONG;
 }
 
 ColumnQuiz grading_quiz(Grading *grading)
 {
-    return (ColumnQuiz){grading_questions(grading), fit_answer, grading, grading->challenges};
+    return (ColumnQuiz){grading_questions(grading), fit_answer, grading,
+                        grading->keys.run->challenges};
+}
+
+static bool share_answer(const Questions *questions, const AnswerColumns *sheet, uint32_t a,
+                         uint32_t b)
+{
+    if (strcmp(text_chars(&questions->items[a].name), text_chars(&questions->items[b].name)) != 0)
+        return false;
+    for (uint32_t i = 0; sheet && i < sheet->columns.count; i++) {
+        const Column *column = &sheet->columns.items[i];
+        if (columns_column_answers(column, questions, a) &&
+            columns_column_answers(column, questions, b))
+            return true;
+    }
+    return !sheet;
+}
+
+/* If two ranges overlap, the upper end of one lies in the other. */
+bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err)
+{
+    const Questions *questions = grading_questions(grading);
+    const AnswerKey *keys = grading->keys.run->keys.items;
+    for (uint32_t a = 0, count = questions_exercise_count(questions); a < count; a++) {
+        for (uint32_t b = 0; b < a; b++) {
+            if (!share_answer(questions, sheet, a, b) ||
+                fit_answer(grading, a, text_chars(&keys[b].right)) == FIT_RIGHT ||
+                fit_answer(grading, b, text_chars(&keys[a].right)) == FIT_RIGHT)
+                continue;
+            return error_set(
+                err, "%s: no answer can solve both exercises named \"%s\"; give each its own name",
+                text_chars(&grading->origin.path), text_chars(&questions->items[a].name));
+        }
+    }
+    return true;
+}
+
+void grading_append_lines(const Grading *grading, Text *out)
+{
+    const KeyRun *run = grading->keys.run;
+    bool has_letters =
+        questions_exercise_count(&run->questions) == 0 && !script_names_predictions(run->script);
+    if (has_letters && run->questions.count > 0) text_append(out, " predictions=...");
+    for (uint32_t i = 0; !has_letters && i < run->questions.count; i++) {
+        if (questions_counts_in_text(&run->questions, i))
+            text_append(out, " %s=...", text_chars(&run->questions.items[i].name));
+    }
+    for (uint32_t i = 0; i < run->challenges.count; i++)
+        text_append(out, " %s=...", text_chars(&run->challenges.items[i].name));
 }
 
 /* --- one student --- */
@@ -114,8 +164,9 @@ static void copy_question(const Question *question, QuestionGrade *mark)
 static const Question *question_at(const Grading *grading, uint32_t index)
 {
     const Questions *questions = grading_questions(grading);
-    return index < questions->count ? &questions->items[index]
-                                    : &grading->challenges.items[index - questions->count];
+    return index < questions->count
+               ? &questions->items[index]
+               : &grading->keys.run->challenges.items[index - questions->count];
 }
 
 static bool counts(const Question *question, const Answer *answer)
@@ -125,47 +176,80 @@ static bool counts(const Question *question, const Answer *answer)
 
 void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper)
 {
-    const Questions *questions = grading_questions(grading);
     text_append(&paper->title, "%s", text_chars(&grading->title));
     for (uint32_t i = 0; i < answers->count; i++) {
         const Question *question = question_at(grading, i);
         const Text *given = &answers->items[i].text;
         if (!counts(question, &answers->items[i])) continue;
-        QuestionGrade mark = {.most = i < questions->count || given->size > 0 ? question->most : 0};
+        QuestionGrade mark = {.most = question->most};
         copy_question(question, &mark);
         text_append(&mark.given, "%s", text_chars(given));
         array_push(NULL, &paper->marks, mark);
     }
 }
 
+static void copy_grade(const AnswerGrade *grade, const char *cards, QuestionGrade *mark)
+{
+    mark->points = grade->points;
+    text_append(&mark->sentence, "%s", text_chars(&grade->sentence));
+    append_plain(&mark->why, text_chars(&grade->why));
+    append_plain(&mark->readable, text_chars(&grade->readable));
+    for (uint32_t i = 0; i < grade->cards.count; i++) {
+        Text line = {0}, card = {0}, label = {0};
+        size_t size = strcspn(cards, "\n");
+        text_append_bytes(&line, cards, (uint32_t)size);
+        cards += size + (cards[size] == '\n');
+        append_plain(&card, text_chars(&line));
+        append_plain(&label, text_chars(&grade->cards.items[i].readable));
+        question_grade_add_card(mark, text_chars(&card), text_chars(&label),
+                                grade->cards.items[i].is_right);
+        text_deinit(&line);
+        text_deinit(&card);
+        text_deinit(&label);
+    }
+}
+
+/* A character of "bab-c" or "212-3" is a position, even if a choice has it as its label. */
+static bool judge(Script *script, const Question *question, const Text *given, bool is_letter,
+                  AnswerGrade *grade, Error *err)
+{
+    const char *text = text_chars(given);
+    if (!is_letter) return script_judge(script, question->number, text, grade, err);
+    int letter = tolower((unsigned char)*text),
+        choice = letter >= 'a' ? letter - 'a' + 1 : letter - '0';
+    return (choice > 0 &&
+            script_judge_choice(script, question->number, 0, (uint32_t)choice, grade, NULL)) ||
+           error_set(err, "%s=%s: expected the letter or number of a choice",
+                     text_chars(&question->name), text);
+}
+
+static void check_second(Script *script, const Question *question, const Answer *answer,
+                         const AnswerGrade *first, GradeReport *paper)
+{
+    AnswerGrade second = {0};
+    if (!judge(script, question, &answer->second, answer->is_second_letter, &second, NULL) ||
+        strcmp(text_chars(&first->readable), text_chars(&second.readable)) != 0)
+        grade_report_add_error(paper, "%s has two answers, %s and %s; the first one is graded",
+                               text_chars(&question->name), text_chars(&answer->text),
+                               text_chars(&answer->second));
+    answer_grade_deinit(&second);
+}
+
 /* Returns the plainest form of the answer; it is empty if the answer is malformed. */
-static Text judge_exercise(const Grading *grading, uint32_t number, QuestionGrade *mark,
-                           GradeReport *paper)
+static Text mark_answer(Script *script, const Question *question, const Answer *answer,
+                        QuestionGrade *mark, GradeReport *paper)
 {
     Error err = {{0}};
     AnswerGrade grade = {0};
-    Script *script = grading->keys.run->script;
-    const char *given = text_chars(&mark->given);
-    uint32_t count = grading_questions(grading)->count;
-    if (number < count ? !script_grade(script, number, given, &grade, &err)
-                       : !script_grade_challenge(script, number - count, given, &grade, &err))
+    Text plainest = {0};
+    if (!judge(script, question, &answer->text, answer->is_letter, &grade, &err))
         grade_report_add_error(paper, "%s", err.text);
-    mark->points = grade.points;
-    mark->sentence = grade.sentence;
-    append_plain(&mark->why, text_chars(&grade.why));
-    text_deinit(&grade.why);
-    return grade.plainest;
-}
-
-static void judge_prediction(const Question *question, const Answer *answer, QuestionGrade *mark,
-                             GradeReport *paper)
-{
-    uint32_t choice = answer_choice(answer, question);
-    mark->points = choice == question->answer;
-    text_append(&mark->sentence, "The correct answer is %c.", (char)('a' + question->answer - 1));
-    if (choice == 0)
-        grade_report_add_error(paper, "%s=%s: expected the letter of a choice, such as a",
-                               text_chars(&question->name), text_chars(&mark->given));
+    if (grade.note.size > 0) grade_report_add_note(paper, "%s", text_chars(&grade.note));
+    if (answer->second.size > 0) check_second(script, question, answer, &grade, paper);
+    copy_grade(&grade, text_chars(&question->cards), mark);
+    text_append(&plainest, "%s", text_chars(&grade.plainest));
+    answer_grade_deinit(&grade);
+    return plainest;
 }
 
 bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err)
@@ -177,8 +261,8 @@ bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *p
         if (!counts(question, &answers->items[i])) continue;
         QuestionGrade *mark = &paper->marks.items[marks++];
         if (mark->given.size == 0) continue;
-        if (question->choices.size > 0) judge_prediction(question, &answers->items[i], mark, paper);
-        else plainest.items[i] = judge_exercise(grading, i, mark, paper);
+        plainest.items[i] =
+            mark_answer(grading->keys.run->script, question, &answers->items[i], mark, paper);
     }
     bool ok = answer_keys_confirm(&grading->keys, &grading->origin, plainest.items, err);
     for (uint32_t i = 0; i < plainest.count; i++) text_deinit(&plainest.items[i]);

@@ -8,19 +8,22 @@
 typedef struct Grading {
     Origin origin; /* filled by the caller */
     AnswerKeys keys;
-    Questions challenges;
     Text title;
     uint32_t cpu_seconds; /* that grading one student may take */
 } Grading;
 
 bool grading_play(Grading *grading, Error *err);
-void grading_read_challenges(Grading *grading);
 /* If the answers are for the questions of version 1.0, those replace the questions of the run, and *notice says so. */
 void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice);
 void grading_fit_text(Grading *grading, const char *text, Text *notice);
 void grading_deinit(Grading *grading);
 const Questions *grading_questions(const Grading *grading);
 ColumnQuiz grading_quiz(Grading *grading);
+/* False and *err if one answer must serve several exercises of a name, and none solves them all. `sheet` is NULL for
+ * submitted texts. */
+bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
+/* " lost=... stop=...": the lines of a submitted text. */
+void grading_append_lines(const Grading *grading, Text *out);
 
 /* Gives the paper its title, and a mark of 0 points for each question that counts. */
 void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);

@@ -11,12 +11,13 @@ typedef struct TableFit {
 } TableFit;
 
 static uint32_t count_unknown_choices(const AnswerColumns *sheet, uint32_t column,
-                                      const Question *question)
+                                      const ColumnQuiz *quiz)
 {
-    uint32_t count = 0;
+    uint32_t count = 0, index = sheet->columns.items[column].question;
+    const Question *question = &quiz->questions->items[index];
     for (uint32_t i = 0; i < sheet->students.count && question->choices.size > 0; i++)
-        count +=
-            question_choice(question, csv_at(sheet->cells, sheet->students.items[i], column)) == 0;
+        count += quiz->fit(quiz->state, index,
+                           csv_at(sheet->cells, sheet->students.items[i], column)) == FIT_MALFORMED;
     return count;
 }
 
@@ -39,23 +40,26 @@ static TableFit fit_table(Grading *grading, const CsvTable *cells)
                 : heading_match(columns_heading(&sheet, i), &list->items[column->question]);
         fit.match += match;
         if (column->kind == COLUMN_ANSWER)
-            fit.unknown_choices += count_unknown_choices(&sheet, i, &list->items[column->question]);
+            fit.unknown_choices += count_unknown_choices(&sheet, i, &quiz);
         fit.uses_positions |= match == MATCH_NONE;
     }
     columns_deinit(&sheet);
     return fit;
 }
 
+/* Too few letters for the predictions are an error, and suggest the other version. */
 static uint32_t count_answers(Grading *grading, const char *text)
 {
     Answers answers = {0};
-    GradeReport ignored = {0};
+    GradeReport paper = {0};
     ColumnQuiz quiz = grading_quiz(grading);
     uint32_t count = 0;
-    answers_from_text(&answers, &quiz, text, &ignored);
-    for (uint32_t i = 0; i < answers.count; i++) count += answers.items[i].text.size > 0;
+    answers_from_text(&answers, &quiz, text, &paper);
+    for (uint32_t i = 0; i < answers.count; i++)
+        count += answers.items[i].text.size > 0 &&
+                 !(answers.items[i].is_letter && paper.errors.size > 0);
     answers_deinit(&answers);
-    grade_report_deinit(&ignored);
+    grade_report_deinit(&paper);
     return count;
 }
 
@@ -77,10 +81,9 @@ static bool open_retired(Grading *retired, const Grading *grading)
     if (!script_names_predictions(grading->keys.run->script) ||
         !answer_keys_find_retired(&retired->keys, &grading->origin, &ignored))
         return false;
-    grading_read_challenges(retired);
     return grading_questions(retired)->count > 0 &&
            !(are_same(grading_questions(retired), grading_questions(grading)) &&
-             are_same(&retired->challenges, &grading->challenges));
+             are_same(&retired->keys.run->challenges, &grading->keys.run->challenges));
 }
 
 static void switch_to(Grading *retired, Grading *grading, Text *notice)
@@ -93,9 +96,7 @@ static void switch_to(Grading *retired, Grading *grading, Text *notice)
     questions_append_names(grading_questions(grading), ", ", notice);
     text_append(notice, ".");
     grading->keys = retired->keys;
-    grading->challenges = retired->challenges;
     retired->keys = present.keys;
-    retired->challenges = present.challenges;
 }
 
 void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice)

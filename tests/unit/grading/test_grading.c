@@ -71,7 +71,7 @@ static void expect_text(const char *row, const Text *got, const char *want)
 static void add_question(Questions *questions, const char *name, const char *words,
                          const char *choices, uint32_t most)
 {
-    Question question = {.most = most, .answer = 1, .predictions_before = *choices == '\0'};
+    Question question = {.most = most, .predictions_before = *choices == '\0'};
     text_append(&question.name, "%s", name);
     text_append(&question.question, "%s", words);
     text_append(&question.choices, "%s", choices);
@@ -92,6 +92,7 @@ static Questions quiz_questions(void)
 static AnswerFit fit(void *state, uint32_t exercise, const char *cell)
 {
     (void)state;
+    if (exercise == 2) return strcmp(cell, "n1") == 0 ? FIT_RIGHT : FIT_MALFORMED;
     if (strcmp(cell, exercise == 0 ? "nyn" : "5") == 0) return FIT_RIGHT;
     bool has_form = exercise == 0 ? strlen(cell) == 3 && strspn(cell, "yn") == 3
                                   : *cell && cell[strspn(cell, "0123456789")] == '\0';
@@ -101,9 +102,12 @@ static AnswerFit fit(void *state, uint32_t exercise, const char *cell)
 /* "nyn|?|b": an answer for each question, or ? if it does not count; then "!" if the paper has errors. */
 static void write_answers(const Answers *answers, const GradeReport *paper, Text *out)
 {
-    for (uint32_t i = 0; i < answers->count; i++)
+    for (uint32_t i = 0; i < answers->count; i++) {
+        const Answer *answer = &answers->items[i];
         text_append(out, "%s%s", i > 0 ? "|" : "",
-                    answers->items[i].is_asked ? text_chars(&answers->items[i].text) : "?");
+                    answer->is_asked ? text_chars(&answer->text) : "?");
+        if (answer->second.size > 0) text_append(out, " or %s", text_chars(&answer->second));
+    }
     if (paper->errors.size > 0) text_append(out, "!");
 }
 
@@ -151,7 +155,7 @@ static const struct {
     {"Name,Antwort\nA,nyn", "A:nyn|?|?"},
     {"Name,Teil A,Teil B\nA,nyn,5", "A:nyn|5|?"},
     {"Name,Q1,Q2\nA,5,nyn", "A:nyn|5|?"},
-    {"name,lost,lost\nA,,5\nB,4,5", "A:?|5|? B:?|4|?!"},
+    {"name,lost,lost\nA,,5\nB,4,5", "A:?|5|? B:?|4 or 5|?"},
     {"name,lost\nA,33,3", "A:?|33|?!"},
     /* Google Forms. */
     {"Timestamp,Email Address," LAYOUTS "\n3/2/2026 9:15:01,a@example.edu,nyn",
@@ -259,31 +263,6 @@ static void a_submission_gives_its_answers(void)
     questions_deinit(&all);
 }
 
-static void a_choice_is_its_text_its_letter_or_its_number(void)
-{
-    static const struct {
-        const char *choices, *given;
-        uint32_t want;
-    } rows[] = {{"n1\nthe `other`", "B", 2},
-                {"n1\nthe `other`", "b)", 2},
-                {"n1\nthe `other`", "2", 2},
-                {"n1\nthe `other`", "The Other.", 2},
-                {"n1\nthe `other`", "b) the other", 2},
-                {"n1\nthe `other`", "a) the other", 0},
-                {"n1\nthe `other`", "c", 0},
-                {"n1\nthe `other`", "", 0},
-                {"1\n3\n6", "3", 2},
-                {"1\n3\n6", "2", 0},
-                {"< 5\n> 5", ">5", 2},
-                {"< 5\n> 5", "5", 0}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Question question = {.most = 1};
-        text_append(&question.choices, "%s", rows[i].choices);
-        CU_ASSERT_EQUAL(question_choice(&question, rows[i].given), rows[i].want);
-        text_deinit(&question.choices);
-    }
-}
-
 static void a_path_names_its_student(void)
 {
     static const struct {
@@ -363,8 +342,6 @@ void test_grading_suite(void)
     CU_add_test(suite, "tables give students and their answers",
                 tables_give_students_and_their_answers);
     CU_add_test(suite, "a submission gives its answers", a_submission_gives_its_answers);
-    CU_add_test(suite, "a choice is its text, its letter or its number",
-                a_choice_is_its_text_its_letter_or_its_number);
     CU_add_test(suite, "a path names its student", a_path_names_its_student);
     CU_add_test(suite, "folders have names of their own", folders_have_names_of_their_own);
     CU_add_test(suite, "an archive has the right checksum", an_archive_has_the_right_checksum);

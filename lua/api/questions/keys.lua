@@ -1,0 +1,173 @@
+-- Gives an exercise its type and its answer key, and formats that key.
+local core = require "core"
+local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
+local choices, words = require "questions.choices", require "questions.words"
+local fail, shown, format = errors.fail, errors.shown, string.format
+
+local keys = {}
+
+-- Without the option `type`.
+
+---The letters that stand alone in a question, as in "Up (u) or out (o)?".
+---@param question string
+---@return string
+function keys.letters_named(question)
+  local letters = ""
+  for letter in question:lower():gmatch "%f[%w]%a%f[%W]" do letters = letters .. letter end
+  return letters
+end
+
+---"nyn", "cab" and "fssf" are series of letters; "MOVED" and "no" are words.
+---@param options ExerciseOptions
+---@param answer string
+---@return boolean
+local function is_series(options, answer)
+  if options.cards or type(options.why) == "table" or not answer:find "%a%a" then return true end
+  local key, seen = words.plain(answer), {}
+  for letter in key:gmatch "." do seen[letter] = true end
+  local distinct = #tables.names_of(seen)
+  local function is_from(letters) return letters ~= "" and not key:find("[^" .. letters .. "]") end
+  if is_from "yn" or is_from "tf" or is_from(choices.ALPHABET:sub(1, math.max(distinct, 6))) or is_from(keys.letters_named(options.question)) then
+    return true
+  end
+  if options.choices and type(options.choices[1]) == "table" or distinct == 1 or 2 * distinct <= #key and distinct <= 4 then return true end
+  return answer == key and (not key:find "[aeiouy]" or #key > 3 and distinct <= 4 and 3 * distinct <= 2 * #key)
+end
+
+---@param options ExerciseOptions
+---@return string
+local function infer_type(options)
+  local answer = options.answer
+  if type(answer) ~= "string" then return duration.is(answer or options.low) and "duration" or "number" end
+  if words.plain(answer):find "^%a+$" then return is_series(options, answer) and "cards" or "word" end
+  return not tonumber(answer) and duration.parse(answer) and "duration" or "word"
+end
+
+-- The key of each type.
+
+---@param entries any[] labels, or pairs of a letter and a label
+---@return Choices?
+---@return string? problem
+local function read_choices(entries)
+  local offered = { labels = {}, letters = "" }
+  local are_letters = not tables.find(entries, function(entry) return type(entry) ~= "string" or not entry:find "^%a$" end)
+  for i, entry in ipairs(entries) do
+    if type(entry) == "string" then entry = { are_letters and entry:lower() or choices.ALPHABET:sub(i, i), entry } end
+    if type(entry) ~= "table" or type(entry[1]) ~= "string" or not entry[1]:find "^%l$" or type(entry[2]) ~= "string" then
+      return nil, format("choice %d must be a label, or a letter and a label, as in { \"y\", \"It recovers\" }", i)
+    end
+    offered.labels[i], offered.letters = entry[2], offered.letters .. entry[1]
+  end
+  return offered
+end
+
+---Adds the cards and the choices, as far as they fit the key.
+---@param asked Asked
+---@param options ExerciseOptions
+---@return string? problem
+local function add_cards(asked, options)
+  if options.cards and #options.cards ~= asked.most then return "cards requires one card for each letter of the answer" end
+  for i, card in ipairs(options.cards or {}) do
+    if type(card) ~= "string" and type(card) ~= "number" then return format("card %d must be a string, not %s", i, shown(card)) end
+  end
+  asked.cards = options.cards and tables.map(options.cards, tostring)
+  if not options.choices then return nil end
+  local offered, problem = read_choices(options.choices)
+  if not offered then return problem end
+  local card = asked.key:find("[^ " .. offered.letters .. "]")
+  if card then return format("the answer to card %d is %s, which no choice has", card, asked.key:sub(card, card)) end
+  asked.choices = offered
+end
+
+---@type table<string, fun(asked: Asked, options: table): string?> each returns what is wrong with the options
+local TYPES = {}
+
+function TYPES.cards(asked, options)
+  local key = type(options.answer) == "string" and words.plain(options.answer):match "^%a+$"
+  if not key then return "answer must be a string of letters, not " .. shown(options.answer) end
+  asked.key, asked.most = key, #key
+  return add_cards(asked, options)
+end
+
+function TYPES.order(asked, options)
+  local problem = TYPES.cards(asked, options)
+  if problem then return problem end
+  if asked.key:find "(.).*%1" then return "an order has each letter only once; use type = \"cards\"" end
+  if asked.cards or not asked.choices then return nil end
+  asked.cards = {}
+  for i = 1, asked.most do asked.cards[i] = i == 1 and "What comes first?" or format("What is step %d?", i) end
+end
+
+function TYPES.choice(asked, options)
+  local offered, problem = read_choices(options.choices or {})
+  if not offered then return problem end
+  if #offered.labels < 2 then return "it requires two or more choices" end
+  local answer = options.answer
+  local pick = type(answer) == "string" and choices.read_one(offered, answer) or answer
+  if not offered.labels[pick] then return "answer must be the number or the label of a choice, not " .. shown(answer) end
+  asked.key = choices.texts(offered, { pick })
+  problem = add_cards(asked, options)
+  asked.cards = asked.cards or { "Choose one." }
+  return problem
+end
+
+function TYPES.word(asked, options)
+  if type(options.answer) ~= "string" then return "answer must be a string, not " .. shown(options.answer) end
+  asked.key, asked.is_guessed = options.answer, not options.type and words.plain(options.answer):find "^%a+$" ~= nil
+end
+
+function TYPES.number(asked, options)
+  asked.low, asked.high = options.answer or options.low, options.answer or options.high
+  if type(asked.low) == "number" and type(asked.high) == "number" then return nil end
+  local odd = type(asked.low) == "number" and asked.high or asked.low
+  if options.type then return "its key must be a number, not " .. shown(odd) end
+  return fail("exercise \"%s\": low and high must be numbers or duration values, not %s", asked.name, shown(odd))
+end
+
+function TYPES.duration(asked, options)
+  local function read(name) return duration.from_ns(duration.to_ns(options[name], format("exercise \"%s\": %s", asked.name, name))) end
+  asked.low, asked.high = read(options.answer and "answer" or "low"), read(options.answer and "answer" or "high")
+  asked.key = type(options.answer) == "string" and options.answer or nil
+end
+
+---Without `type`, cards and choices that do not fit are an error only where they are shown.
+---@param options ExerciseOptions
+---@return Asked
+---@return string? problem
+function keys.read(options)
+  local name = options[1]
+  if (options.answer == nil) == (options.low == nil or options.high == nil) then fail("exercise \"%s\" expects either answer, or low and high", name) end
+  local asked = { kind = "exercise", type = options.type or infer_type(options), name = name, text = options.question, most = 1, why = options.why }
+  if not TYPES[asked.type] then fail("exercise \"%s\": unknown type %s%s", name, shown(asked.type), errors.hint(asked.type, tables.names_of(TYPES))) end
+  local problem = TYPES[asked.type](asked, options)
+  if not problem and (options.cards and not asked.cards or options.choices and not asked.choices) then
+    problem = format("a %s has no cards or choices; remove them, or use type = \"choice\" or \"cards\"", asked.type)
+  end
+  if problem and options.type then fail("exercise \"%s\": %s", name, problem) end
+  return asked, problem
+end
+
+---An exercise with the name of a challenge is not shown, so the student has seen the moves of that challenge.
+---@param asked Asked
+---@param moves Choices
+function keys.offer_moves(asked, moves)
+  local has_letters = asked.type == "cards" or asked.type == "order"
+  if has_letters and not asked.choices and not asked.key:find("[^" .. choices.letters(moves) .. "]") then asked.choices = moves end
+end
+
+---As the window shows it. A range of durations shrinks to two significant digits, so all of it is still correct.
+---@param asked Asked
+---@return string
+function keys.text(asked)
+  if asked.key then return asked.key end
+  local low, high, text = asked.low, asked.high, tostring
+  if asked.type == "duration" then
+    local function unit_of(ns) return math.tointeger(10 ^ math.max(#tostring(ns) - 2, 0)) end
+    low, high, text = low.ns, high.ns, core.span_text
+    local round_low, round_high = low + -low % unit_of(low), high - high % unit_of(high)
+    if round_low < round_high then low, high = round_low, round_high end
+  end
+  return text(low) .. (low == high and "" or " to " .. text(high))
+end
+
+return keys
