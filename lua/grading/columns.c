@@ -23,6 +23,16 @@ void columns_deinit(AnswerColumns *sheet)
     array_deinit(NULL, &sheet->columns);
     array_deinit(NULL, &sheet->students);
     array_deinit(NULL, &sheet->remarks);
+    if (!sheet->rewritten) return;
+    csv_deinit(sheet->rewritten);
+    mem_free(NULL, sheet->rewritten, sizeof(*sheet->rewritten));
+}
+
+Error *columns_add_remark(AnswerColumns *sheet, bool is_error)
+{
+    uint32_t line = sheet->cells->rows.items[sheet->heading_row].line;
+    array_push(NULL, &sheet->remarks, (ColumnRemark){.line = line, .is_error = is_error});
+    return &sheet->remarks.items[sheet->remarks.count - 1].text;
 }
 
 static bool is_name_role(HeadingRole role)
@@ -75,6 +85,15 @@ static bool holds_an_answer(const AnswerColumns *sheet, const ColumnQuiz *quiz, 
     return false;
 }
 
+/* Below "Question 1" and "Response 1", each student's row names the questions. */
+static bool has_question_column(const AnswerColumns *sheet)
+{
+    for (uint32_t i = 0; i < sheet->columns.count; i++) {
+        if (columns_question_column(sheet, i) != COLUMN_NONE) return true;
+    }
+    return false;
+}
+
 /* Below a row of data, only a row that names a question can hold the headings. */
 static void find_heading(AnswerColumns *sheet, const ColumnQuiz *quiz)
 {
@@ -83,6 +102,7 @@ static void find_heading(AnswerColumns *sheet, const ColumnQuiz *quiz)
     bool is_below_data = false;
     for (uint32_t row = 0; row < cells->rows.count && row <= TITLE_ROWS_MAX; row++) {
         uint32_t score = try_heading(sheet, quiz->questions, row);
+        if (has_question_column(sheet)) return;
         bool names_question = false;
         for (uint32_t i = 0; i < sheet->columns.count; i++)
             names_question |= sheet->columns.items[i].kind != COLUMN_ABOUT;
@@ -278,17 +298,31 @@ void columns_identity(const AnswerColumns *sheet, uint32_t row, Text *out)
     }
 }
 
+static bool refuse_size(const CsvTable *cells, Error *err)
+{
+    return error_set(err,
+                     "%u: a table may have at most %d students and %d cells; split it, and grade "
+                     "each part with its own -o",
+                     cells->rows.items[cells->rows.count - 1].line, STUDENTS_MAX, CSV_CELLS_MAX);
+}
+
 bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz, Error *err)
 {
     *sheet = (AnswerColumns){.cells = cells, .challenges = quiz->challenges};
     if (cells->rows.count == 0) return error_set(err, "1: this file contains no students");
+    if (cells->is_too_large) return refuse_size(cells, err);
     find_heading(sheet, quiz);
     if (!sheet->has_heading && !guess_columns(sheet, quiz->questions, err)) return false;
     find_students(sheet);
+    if (sheet->students.count > STUDENTS_MAX) return refuse_size(cells, err);
     if (sheet->students.count == 0)
         return error_set(err, "%u: this file contains no students",
                          cells->rows.items[sheet->heading_row].line);
     if (!sheet->has_heading) return true;
     find_names(sheet);
-    return columns_match_others(sheet, quiz, err);
+    if (!columns_unshuffle(sheet, quiz->questions, err)) return false;
+    columns_join_grids(sheet, quiz->questions);
+    if (!columns_match_others(sheet, quiz, err)) return false;
+    columns_clean_cells(sheet, quiz);
+    return true;
 }

@@ -5,13 +5,17 @@
  *     name;predictions;lost    Anna;bab-c;33            a letter for each question of the run, - for none
  *
  * A heading may also be the question itself, or its number (headings.h). columns.c finds the rows and the students,
- * columns_answers.c the columns with answers. */
+ * columns_answers.c the columns with answers. columns_shuffled.c, columns_grid.c and columns_cells.c rewrite the
+ * layouts of course systems, in a copy of the table, so that a column holds plain answers to one question. */
 #ifndef GRADING_COLUMNS_H
 #define GRADING_COLUMNS_H
 
 #include "lua/grading/csv.h"
 #include "lua/grading/headings.h"
 #include "sim/base/error.h"
+
+#define COLUMN_NONE  UINT32_MAX
+#define STUDENTS_MAX 10000
 
 typedef enum ColumnKind {
     COLUMN_ABOUT,       /* about the student; copied to the table of grades */
@@ -26,7 +30,11 @@ typedef struct Column {
     uint32_t question;
     bool is_shared; /* it also answers the other exercises of that name */
     HeadingRole role;
-    uint32_t number; /* of "Response 2" */
+    uint32_t number;     /* of "Response 2" */
+    bool is_companion;   /* the points or feedback for another column */
+    bool is_in_grid;     /* it answers one card, until the grid is joined */
+    uint32_t card;       /* from 1 on */
+    bool is_by_position; /* its label names no card */
 } Column;
 
 /* What the teacher must know about the table. */
@@ -37,7 +45,9 @@ typedef struct ColumnRemark {
 } ColumnRemark;
 
 typedef struct AnswerColumns {
-    const CsvTable *cells;
+    const CsvTable *cells; /* the caller's, or `rewritten` */
+    CsvTable *rewritten;
+    bool is_shuffled;     /* so the position of a question means nothing */
     Questions challenges; /* borrowed from the quiz */
     ARRAY_OF(Column) columns;
     ARRAY_OF(uint32_t) students; /* their rows */
@@ -71,7 +81,23 @@ uint32_t columns_find_challenge(const Questions *challenges, const char *heading
 /* An empty cell, or the "-" that Moodle writes for it. */
 bool columns_is_blank(const char *cell);
 
-/* --- between columns.c and columns_answers.c --- */
+/* --- between the files columns*.c --- */
+
+Error *columns_add_remark(AnswerColumns *sheet, bool is_error); /* about the row of headings */
+void columns_set_cell(AnswerColumns *sheet, uint32_t row, uint32_t column, const char *text);
+/* The question that a text names best, or QUESTION_NONE. */
+uint32_t columns_find_question(const AnswerColumns *sheet, const Questions *questions,
+                               const char *text);
+/* The column "Question 2" for "Response 2", or COLUMN_NONE. */
+uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response);
+/* "4711: Who wins?", followed by its points. */
+bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column);
+/* Call it before any cell is set. False and *err if the rows have different questions. */
+bool columns_unshuffle(AnswerColumns *sheet, const Questions *questions, Error *err);
+void columns_match_grids(AnswerColumns *sheet, const Questions *questions);
+/* Moves the answers of each grid into its first column. */
+void columns_join_grids(AnswerColumns *sheet, const Questions *questions);
+void columns_clean_cells(AnswerColumns *sheet, const ColumnQuiz *quiz);
 
 /* Gives columns to the questions that their headings name; returns how many. */
 uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions);

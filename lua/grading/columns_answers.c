@@ -51,6 +51,15 @@ static uint32_t find_question(const AnswerColumns *sheet, const Questions *quest
     return found;
 }
 
+uint32_t columns_find_question(const AnswerColumns *sheet, const Questions *questions,
+                               const char *text)
+{
+    uint32_t question = QUESTION_NONE;
+    for (HeadingMatch level = MATCH_EXACT; level > MATCH_NONE && question == QUESTION_NONE; level--)
+        question = find_question(sheet, questions, text, level);
+    return question;
+}
+
 static void match_column(AnswerColumns *sheet, const Questions *questions, uint32_t i,
                          HeadingMatch level)
 {
@@ -59,7 +68,12 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     if (is_answer(column) ||
         (level < MATCH_EXACT && column->role == ROLE_OTHER && strstr(heading, " - ")))
         return;
-    uint32_t question = find_question(sheet, questions, heading, level);
+    /* In Canvas, final brackets are blanks to fill in, not the row of a grid. */
+    Text title = {0};
+    bool has_blanks = columns_is_canvas(sheet, i) && heading[strlen(heading) - 1] == ']';
+    text_append_bytes(&title, heading, (uint32_t)strcspn(heading, has_blanks ? "[" : ""));
+    uint32_t question = find_question(sheet, questions, text_chars(&title), level);
+    text_deinit(&title);
     if (question == QUESTION_NONE) return;
     if (level == MATCH_PART && has_column(sheet, questions, question)) return;
     column->kind = COLUMN_ANSWER;
@@ -89,8 +103,10 @@ static void find_companions(AnswerColumns *sheet)
 {
     for (uint32_t i = 1; i < sheet->columns.count; i++) {
         for (uint32_t back = 1; back <= 3 && back <= i; back++) {
-            if (heading_accompanies(columns_heading(sheet, i), columns_heading(sheet, i - back)))
-                sheet->columns.items[i].role = ROLE_OTHER;
+            if (!heading_accompanies(columns_heading(sheet, i), columns_heading(sheet, i - back)))
+                continue;
+            sheet->columns.items[i].role = ROLE_OTHER;
+            sheet->columns.items[i].is_companion = true;
         }
     }
 }
@@ -103,6 +119,7 @@ uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions
         for (uint32_t i = 0; i < sheet->columns.count; i++)
             match_column(sheet, questions, i, level);
     }
+    columns_match_grids(sheet, questions);
     for (uint32_t i = 0; i < sheet->columns.count; i++) {
         Column *column = &sheet->columns.items[i];
         const char *heading = columns_heading(sheet, i);
@@ -193,19 +210,12 @@ static bool is_filled(const AnswerColumns *sheet, uint32_t column)
 
 /* --- by position --- */
 
-static Error *add_remark(AnswerColumns *sheet, bool is_error)
-{
-    uint32_t line = sheet->cells->rows.items[sheet->heading_row].line;
-    array_push(NULL, &sheet->remarks, (ColumnRemark){.line = line, .is_error = is_error});
-    return &sheet->remarks.items[sheet->remarks.count - 1].text;
-}
-
 static void assign(AnswerColumns *sheet, const Questions *questions, uint32_t column,
                    uint32_t question)
 {
     sheet->columns.items[column].kind = COLUMN_ANSWER;
     sheet->columns.items[column].question = question;
-    error_set(add_remark(sheet, false), "the column \"%s\" is graded as \"%s\"",
+    error_set(columns_add_remark(sheet, false), "the column \"%s\" is graded as \"%s\"",
               columns_heading(sheet, column), text_chars(&questions->items[question].name));
 }
 
@@ -214,25 +224,19 @@ static void assign(AnswerColumns *sheet, const Questions *questions, uint32_t co
 static void match_by_question_text(AnswerColumns *sheet, const Questions *questions,
                                    uint32_t response)
 {
-    for (uint32_t i = 0; i < sheet->columns.count; i++) {
-        Column *column = &sheet->columns.items[i];
-        if (column->role != ROLE_QUESTION ||
-            column->number != sheet->columns.items[response].number)
-            continue;
-        column->role = ROLE_OTHER;
-        Text text = {0};
-        for (uint32_t k = 0; k < sheet->students.count && columns_is_blank(text_chars(&text));
-             k++) {
-            text_clear(&text);
-            text_append(&text, "%s", csv_at(sheet->cells, sheet->students.items[k], i));
-        }
-        uint32_t question = QUESTION_NONE;
-        for (HeadingMatch level = MATCH_EXACT; level > MATCH_NONE && question == QUESTION_NONE;
-             level--)
-            question = find_question(sheet, questions, text_chars(&text), level);
-        text_deinit(&text);
-        if (question != QUESTION_NONE) assign(sheet, questions, response, question);
+    uint32_t text_column = columns_question_column(sheet, response);
+    if (text_column == COLUMN_NONE) return;
+    sheet->columns.items[text_column].role = ROLE_OTHER;
+    const char *text = csv_at(sheet->cells, sheet->students.items[0], text_column);
+    uint32_t question = columns_find_question(sheet, questions, text);
+    uint32_t challenge = columns_find_challenge(&sheet->challenges, text);
+    if (question != QUESTION_NONE) assign(sheet, questions, response, question);
+    else if (challenge != QUESTION_NONE) {
+        assign(sheet, &sheet->challenges, response, challenge);
+        sheet->columns.items[response].kind = COLUMN_CHALLENGE;
     }
+    if (is_answer(&sheet->columns.items[response]))
+        columns_set_cell(sheet, sheet->heading_row, response, text);
 }
 
 /* Is column i the answer to question i, for all of them? It is not if its cells fit another question instead. */
@@ -266,7 +270,7 @@ static void match_by_position(AnswerColumns *sheet, const ColumnQuiz *quiz, cons
                    &open[questions->items[question].choices.size > 0 ? PREDICTIONS : EXERCISES],
                    question);
     }
-    uint32_t choice = ALL;
+    uint32_t choice = sheet->is_shuffled ? CHOICES : ALL;
     while (choice < CHOICES && !fit_in_order(sheet, quiz, columns, &open[choice])) choice++;
     for (uint32_t i = 0; i < columns->count; i++) {
         uint32_t column = columns->items[i], question = QUESTION_NONE;
@@ -349,6 +353,7 @@ static bool looks_like_answer(const AnswerColumns *sheet, const ColumnQuiz *quiz
     const char *heading = columns_heading(sheet, i), *near = columns_near_name(questions, heading);
     if (!is_filled(sheet, i)) return false;
     if (!is_unknown(column)) return is_numbered(column);
+    if (i > 0 && columns_is_canvas(sheet, i - 1)) return false;
     /* Canvas heads the points for each question with their maximum: "3.0". */
     if (i > 0 && *heading && heading[strspn(heading, "0123456789.,")] == '\0' &&
         strpbrk(heading, ".,"))
@@ -369,11 +374,11 @@ static void report_column(AnswerColumns *sheet, const Questions *questions, uint
     const char *heading = columns_heading(sheet, i), *near = columns_near_name(questions, heading);
     questions_append_names(questions, ", ", &names);
     if (near)
-        error_set(add_remark(sheet, true),
+        error_set(columns_add_remark(sheet, true),
                   "the heading \"%s\" is not an exercise; did you mean \"%s\"?", heading, near);
     else
         error_set(
-            add_remark(sheet, true),
+            columns_add_remark(sheet, true),
             "column %u, \"%.200s\", is not graded: its heading does not identify one question; "
             "delete it, or name it one of %s",
             i + 1, heading, text_chars(&names));
@@ -390,7 +395,7 @@ bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *e
         if (looks_like_answer(sheet, quiz, i)) report_column(sheet, questions, i);
         else if (column->kind == COLUMN_ANSWER && questions->items[column->question].most == 0)
             error_set(
-                add_remark(sheet, true),
+                columns_add_remark(sheet, true),
                 "column %u, \"%.200s\", is not graded: none of the choices is correct in this run",
                 i + 1, columns_heading(sheet, i));
     }

@@ -70,7 +70,7 @@ static const char *read_cell(CsvTable *cells, const char *at, const char *end, C
         start = after ? after : at;
     }
     for (at = start; at < end && *at != '\n' && *at != cells->separator;) at++;
-    text_append_bytes(&cell, start, (uint32_t)(at - start));
+    if (at > start) text_append_bytes(&cell, start, (uint32_t)(at - start));
     trim(&cell);
     array_push(NULL, &cells->cells, cell);
     row->count++;
@@ -80,14 +80,20 @@ static const char *read_cell(CsvTable *cells, const char *at, const char *end, C
 static void read_rows(CsvTable *cells, const char *at, const char *end, uint32_t line,
                       uint32_t most)
 {
-    while (at < end && cells->rows.count < most) {
+    while (at < end && !cells->is_too_large) {
         CsvRow row = {.line = line, .first = cells->cells.count};
         for (;; at++) {
             at = read_cell(cells, at, end, &row, &line);
             if (cells->cells.items[cells->cells.count - 1].size > 0) row.used = row.count;
-            if (at == end || *at == '\n') break;
+            cells->is_too_large = cells->cells.count > CSV_CELLS_MAX;
+            if (at == end || *at == '\n' || cells->is_too_large) break;
         }
-        if (row.used > 0) array_push(NULL, &cells->rows, row);
+        if (row.used > 0 || cells->is_too_large) array_push(NULL, &cells->rows, row);
+        else {
+            while (cells->cells.count > row.first)
+                text_deinit(&cells->cells.items[--cells->cells.count]);
+        }
+        cells->is_too_large |= cells->rows.count == most;
         if (at < end) at++;
         line++;
     }
@@ -142,7 +148,7 @@ static void read_table(CsvTable *cells, const char *at, const char *end)
     *cells = (CsvTable){0};
     at += read_separator_line(at, end, &cells->separator);
     if (cells->separator == '\0') cells->separator = find_separator(at, end);
-    read_rows(cells, at, end, 1, UINT32_MAX);
+    read_rows(cells, at, end, 1, CSV_ROWS_MAX + 1);
 }
 
 /* A spreadsheet that expects another separator opens each line as one cell, and saves it so. */
@@ -169,7 +175,43 @@ static void unwrap(CsvTable *cells)
 void csv_read(CsvTable *cells, const char *chars, uint32_t size)
 {
     read_table(cells, chars, chars + size);
-    unwrap(cells);
+    if (!cells->is_too_large) unwrap(cells);
+}
+
+void csv_copy(CsvTable *copy, const CsvTable *cells)
+{
+    *copy = (CsvTable){.separator = cells->separator, .is_too_large = cells->is_too_large};
+    for (uint32_t i = 0; i < cells->rows.count; i++)
+        array_push(NULL, &copy->rows, cells->rows.items[i]);
+    for (uint32_t i = 0; i < cells->cells.count; i++) {
+        Text cell = {0};
+        const Text *source = &cells->cells.items[i];
+        if (source->size > 0) text_append_bytes(&cell, source->chars, source->size);
+        array_push(NULL, &copy->cells, cell);
+    }
+}
+
+/* Moves its cells to the end of the table, unless they are there. */
+static void widen_row(CsvTable *cells, CsvRow *row, uint32_t count)
+{
+    if (row->first + row->count < cells->cells.count) {
+        for (uint32_t i = row->first; i < row->first + row->count; i++) {
+            Text cell = cells->cells.items[i];
+            cells->cells.items[i] = (Text){0};
+            array_push(NULL, &cells->cells, cell);
+        }
+        row->first = cells->cells.count - row->count;
+    }
+    for (; row->count < count; row->count++) array_push(NULL, &cells->cells, (Text){0});
+}
+
+void csv_set(CsvTable *cells, uint32_t row, uint32_t column, const char *text)
+{
+    CsvRow *found = &cells->rows.items[row];
+    if (column >= found->count) widen_row(cells, found, column + 1);
+    Text *cell = &cells->cells.items[found->first + column];
+    text_clear(cell);
+    text_append(cell, "%s", text);
 }
 
 void csv_deinit(CsvTable *cells)

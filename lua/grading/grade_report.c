@@ -92,6 +92,16 @@ static const char *plural(uint32_t count)
     return count == 1 ? "" : "s";
 }
 
+/* On one line, although the answer to a grid has one for each card. */
+static void append_given(Text *out, const QuestionGrade *mark)
+{
+    text_append(out, "%s", mark->given.size == 0 ? "No answer." : "Your answer: ");
+    for (const char *at = text_chars(&mark->given); *at; at++) {
+        if (*at == '\n') text_append(out, "; ");
+        else text_append_bytes(out, at, 1);
+    }
+}
+
 /* --- the text --- */
 
 /* Each line of a text, indented. */
@@ -117,8 +127,9 @@ static void append_report(const GradeReport *paper, Text *out)
         if (mark->most == 0) continue;
         text_append(out, "\n%s: %u of %u\n", text_chars(&mark->name), mark->points, mark->most);
         append_lines(out, text_chars(&mark->question));
-        if (mark->given.size == 0) text_append(out, "  No answer.\n");
-        else text_append(out, "  Your answer: %s\n", text_chars(&mark->given));
+        text_append(out, "  ");
+        append_given(out, mark);
+        text_append(out, "\n");
         if (mark->points == mark->most) continue;
         append_lines(out, text_chars(&mark->sentence));
         append_lines(out, text_chars(&mark->why));
@@ -153,8 +164,7 @@ static void add_test(cJSON *tests, const QuestionGrade *mark, ScoreVisibility sc
     Text output = {0};
     cJSON *test = cJSON_CreateObject();
     text_append(&output, "%s%s", text_chars(&mark->question), mark->question.size > 0 ? "\n" : "");
-    if (mark->given.size == 0) text_append(&output, "No answer.");
-    else text_append(&output, "Your answer: %s", text_chars(&mark->given));
+    append_given(&output, mark);
     cJSON_AddStringToObject(test, "name", text_chars(&mark->name));
     cJSON_AddNumberToObject(test, "score", mark->points);
     cJSON_AddNumberToObject(test, "max_score", mark->most);

@@ -15,7 +15,7 @@ typedef struct CardMark {
 typedef struct QuestionGrade {
     Text name, question; /* "answers"; what was asked */
     Text given;          /* as the student wrote it; "" nothing */
-    Text sentence;       /* "3 of 5 are right": names right answers where the student's is wrong */
+    Text sentence;       /* "3 of 5 are correct" */
     Text why;            /* explains what is wrong, or "" */
     uint32_t points, most;
     Text
@@ -49,7 +49,7 @@ uint32_t grade_report_most(const GradeReport *paper);
 /* A student who may submit again could derive the key from the scores of several submissions. */
 typedef enum ScoreVisibility { SCORES_VISIBLE, SCORES_WITHHELD } ScoreVisibility;
 
-/* With right answers and their reasons. */
+/* With the explanations of wrong answers. */
 void grade_report_text(const GradeReport *paper, Text *out);
 /* Without them: a student may hand in again. `seconds`: how long it took to grade; 0: not said. The fields are those of
  * Gradescope's description; each text is declared to be plain. */

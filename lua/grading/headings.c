@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HEADING_SIZE_MAX 4000 /* a question has at most 2000 bytes */
-
 /* A heading has the first role of which it contains a word. */
 static const struct {
     HeadingRole role;

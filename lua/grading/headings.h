@@ -5,6 +5,8 @@
 
 #include "lua/grading/questions.h"
 
+#define HEADING_SIZE_MAX 4000 /* a question has at most 2000 bytes */
+
 typedef enum HeadingRole {
     ROLE_UNKNOWN,
     ROLE_NAME,

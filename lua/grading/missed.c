@@ -102,12 +102,22 @@ MissedQuestions missed_find(const Gradebook *book)
     return list;
 }
 
+void missed_append_text(Text *out, Slice text)
+{
+    for (uint32_t i = 0; i < text.size; i++) {
+        if (text.chars[i] != '`') text_append_bytes(out, text.chars + i, 1);
+    }
+}
+
 /* --- the table --- */
 
 static void append_cell(Text *table, Slice cell, char end)
 {
-    quote_csv(table, cell);
+    Text shown = {0};
+    missed_append_text(&shown, cell);
+    quote_csv(table, (Slice){text_chars(&shown), shown.size});
     text_append(table, "%c", end);
+    text_deinit(&shown);
 }
 
 static void append_row(Text *table, const MissedQuestion *entry, char separator)

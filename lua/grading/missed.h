@@ -20,6 +20,8 @@ typedef ARRAY_OF(MissedQuestion) MissedQuestions;
 
 /* Those that at least one graded paper has missed, the most missed first. The caller releases the array. */
 MissedQuestions missed_find(const Gradebook *book);
+/* One of its texts as the window shows it, without the backticks around code. */
+void missed_append_text(Text *out, Slice text);
 /* All of them, for a spreadsheet. */
 void missed_table(const MissedQuestions *list, const Gradebook *book, Text *out);
 bool missed_is_table(const char *head);

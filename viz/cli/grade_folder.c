@@ -99,12 +99,14 @@ static void files_deinit(ResultFiles *files)
     array_deinit(NULL, files);
 }
 
-static void render_files(ResultFiles *files, const Gradebook *book, const MissedQuestions *missed)
+static void render_files(Folder *folder, const Gradebook *book, const MissedQuestions *missed)
 {
+    ResultFiles *files = &folder->now;
     FolderNames names = {0};
     gradebook_folders(book, &names);
     gradebook_table(book, &add_file(files, "", GRADEBOOK_TABLE_NAME, gradebook_is_table)->contents);
-    if (!book->is_exam)
+    /* An existing list is emptied if nothing is missed any more. */
+    if (missed->count > 0 || (!book->is_exam && is_regular(path_of(folder, GRADEBOOK_MISSED_NAME))))
         missed_table(missed, book,
                      &add_file(files, "", GRADEBOOK_MISSED_NAME, missed_is_table)->contents);
     for (uint32_t i = 0; i < names.count; i++) {
@@ -358,7 +360,7 @@ bool grade_folder_write(const char *path, const Gradebook *book, const MissedQue
                         Error *err)
 {
     Folder folder = {.path = path};
-    render_files(&folder.now, book, missed);
+    render_files(&folder, book, missed);
     read_checksums(&folder);
     if (folder.before.count == 0) find_unlisted(&folder);
     sort_files(&folder.before);

@@ -41,7 +41,8 @@ void grade_note_repeats(Gradebook *book, const Text *identities, const Text *pla
 static void append_excerpt(Text *out, Slice text)
 {
     uint32_t size = utf8_prefix(text, EXCERPT_SIZE);
-    text_append(out, "%.*s%s", (int)size, text.chars, size < text.size ? "..." : "");
+    missed_append_text(out, (Slice){text.chars, size});
+    if (size < text.size) text_append(out, "...");
 }
 
 static void print_missed(const MissedQuestion *entry)

@@ -129,6 +129,7 @@ static void write_sheet(const AnswerColumns *sheet, const Questions *questions, 
     }
 }
 
+#define PAIRS   "Name,Question 1,Response 1,Question 2,Response 2\n"
 #define LAYOUTS "Which layouts survive? A letter for each: y or n."
 
 static const struct {
@@ -169,6 +170,10 @@ static const struct {
      "Anna:nyn|?|?"},
     {"Name,Who wins the vote?,Which layouts sur...\nA,n1,nyn", "A:nyn|?|n1"},
     {"Timestamp,lost\n3/2/2026 9:15:01,5", ":?|5|?"},
+    {"Name,layouts [3],layouts [Row 1],layouts [2]\nA,y,n\nB,,,", "A:n\n-\ny|?|? B:|?|?"},
+    {"Name,layouts [x],layouts [y],layouts [z]\nA,n,y,y", "A:n\ny\ny|?|?"},
+    {"Name,layouts [1],layouts [3]\nA,n,y", "A:n\n-\ny|?|? reported"},
+    {"Name,layouts [x],layouts [1],layouts [3]\nA,n,y,y", "A:y\n-\ny|?|? reported reported"},
     /* Microsoft Forms. */
     {"ID,Start time,Completion time,Email,Name,Total points,Quiz feedback,Full name,Points - Full "
      "name,"
@@ -185,7 +190,20 @@ static const struct {
     {"Nachname;Vorname;Bewertung/10,00;Antwort 1;Antwort 2\nB;A;0,00;nyy;6", "B A:nyy|6|?"},
     {"Last name,First name,Question 1,Response 1,Right answer 1\nB,A,How many writes are lost?,6,5",
      "B A:?|6|?"},
+    {PAIRS "A,lost,5,layouts,nyn\nB,layouts,yyy,lost", "A:nyn|5|? B:yyy||?"},
+    {PAIRS "A,lost,5,layouts,nyn\nB," LAYOUTS ",yyy,How many writes are lost?,6",
+     "A:nyn|5|? B:yyy|6|?"},
+    {PAIRS "A,Wie viele?,5,Welche?,nyn\nB,Welche?,yyy,Wie viele?,6", "A:nyn|5|? B:yyy|6|?"},
+    {PAIRS "A,lost,5,layouts,nyn\nB,lost,5,Who wins the vote?,n1",
+     "3: line 2 lacks the question \"Who wins the vote?\"; students with different questions need "
+     "separate tables"},
+    {PAIRS "A,lost,5,layouts,nyn\nB,Wie viele?,6,Welche?,yyy", "A:nyn|5|? B:yyy|6|?"},
+    {PAIRS "A,lost,5,layouts,nyn\nB,layouts,yyy,lost,6\nC,Welche?,yyy,Wie viele?,6",
+     "4: the questions are shuffled, and their texts differ from those in line 2; make them equal"},
     /* Canvas. */
+    {"name,1: layouts,3.0,2: lost,1.0\nA,\"n,,y\",0,<div><p>1 &lt; "
+     "2</p><p>3</p></div>,0\nB,\",,\",0,<5,0",
+     "A:n\n-\ny|1 < 2\n3|? B:|<5|?"},
     {"name,id,sis_id,section,section_id,submitted,attempt,4711: " LAYOUTS ",3.0,"
      "4712: How many writes are lost?,1.0,n correct,n incorrect,score\n"
      "Anna,11,A1,S1,5,2026-03-02 09:15:01 UTC,1,nyn,0.0,6,0.0,0,0,0.0",
