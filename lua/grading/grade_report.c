@@ -44,6 +44,7 @@ void grade_report_deinit(GradeReport *paper)
     text_deinit(&paper->title);
     text_deinit(&paper->note);
     text_deinit(&paper->errors);
+    text_deinit(&paper->appendix);
 }
 
 static void append_line(Text *lines, const char *line)
@@ -140,6 +141,7 @@ void grade_report_text(const GradeReport *paper, Text *out)
 {
     Text report = {0};
     append_report(paper, &report);
+    text_append(&report, "%s", text_chars(&paper->appendix));
     quote_terminal(out, (Slice){text_chars(&report), report.size}, TERMINAL_LINES);
     text_deinit(&report);
 }

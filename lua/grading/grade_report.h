@@ -32,6 +32,7 @@ typedef struct GradeReport {
     Text errors;          /* the lines of the note that are errors */
     bool is_ungraded;     /* the submission could not be graded: its 0 points are no result */
     ARRAY_OF(QuestionGrade) marks;
+    Text appendix; /* ends the text of the report; it is not packed */
 } GradeReport;
 
 /* Adds the next card. Both texts are copied. */

@@ -41,8 +41,8 @@ static bool is_generic(Slice name)
 static Slice stem_of(const char *path)
 {
     const char *name = text_file_name(path), *dot = strrchr(name, '.');
-    bool is_extension =
-        dot && dot > name && (strlen(dot) <= 4 || words_are_any(dot, ".text|.exam|.docx|.record"));
+    bool is_extension = dot && dot > name &&
+                        (strlen(dot) <= 4 || words_are_any(dot, ".text|.exam|.docx|.record|.json"));
     return is_extension ? (Slice){name, (uint32_t)(dot - name)} : slice_of(name);
 }
 

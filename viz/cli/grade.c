@@ -1,11 +1,13 @@
 /* grade.c -- `slotscope grade`: the marks of a class (docs/reference/grading.md).
  *
  *   grade FILE --answers class.csv     answers to the exercises and predictions of a scenario
+ *   grade FOLDER [--course FILE]       hand-in files
  *   grade RECORD...                    exams that were recorded
  *   grade FILE --hand-in DIR           what one student has handed in: an autograder calls it
  *   grade --zip [FILE]                 makes such an autograder */
 #include "viz/cli/grade.h"
 
+#include "lua/host/lab.h"
 #include "lua/syntax/source_text.h"
 #include "viz/os/unused_options.h"
 
@@ -57,13 +59,40 @@ bool grade_read_table(const char *path, Text *text, Error *err)
 
 /* --- the command --- */
 
+bool grade_is_lab(const Origin *origin)
+{
+    Error ignored;
+    Script *script = origin_begin_search(origin, &ignored);
+    bool is_lab = script && script_is_lab(script);
+    script_destroy(script);
+    return is_lab;
+}
+
+static int grade_course(const CommandLine *line)
+{
+    bool has_student = line->values[OPTION_SUBMISSION].given,
+         makes_zip = line->values[OPTION_ZIP].given;
+    if (line->values[OPTION_ANSWERS].given)
+        return cli_refuse("--course is for hand-in files and --answers for a class table; specify "
+                          "only one of them");
+    if ((has_student || makes_zip) && line->operands.count > 0)
+        return cli_refuse("unexpected argument \"%s\"; --course already names the scenarios",
+                          line->operands.items[0]);
+    if (makes_zip) return grade_make_zip(line);
+    if (!has_student && line->operands.count == 0)
+        return cli_refuse("missing folder; expected the hand-in files of the class");
+    return grade_homework(line, NULL);
+}
+
 static int grade_scenario(const CommandLine *line)
 {
     Grading grading = {0};
-    int status = EXIT_BAD_INPUT;
-    if (origin_read(&grading.origin, line))
-        status = line->values[OPTION_SUBMISSION].given ? grade_hand_in(&grading, line)
-                                                       : grade_table(&grading, line);
+    int status;
+    if (!origin_read(&grading.origin, line)) status = EXIT_BAD_INPUT;
+    else if (!line->values[OPTION_SUBMISSION].given) status = grade_table(&grading, line);
+    else if (grade_is_lab(&grading.origin) || grade_finds_homework(line))
+        status = grade_homework(line, &grading.origin);
+    else status = grade_hand_in(&grading, line);
     grading_deinit(&grading);
     return status;
 }
@@ -74,6 +103,9 @@ int cmd_grade(const CommandLine *line)
     bool takes_scenario = values[OPTION_ZIP].given || values[OPTION_SUBMISSION].given;
     bool has_scenario =
         values[OPTION_ANSWERS].given || (takes_scenario && line->operands.count > 0);
+    if (values[OPTION_COURSE].given) return grade_course(line);
+    if (!has_scenario && !takes_scenario && grade_finds_homework(line))
+        return grade_homework(line, NULL);
     /* Settings of an exam are refused. */
     if (!has_scenario && line->settings.count == 0) unused_options_warn(line, UNUSED_EXAM, NULL);
     if (values[OPTION_ZIP].given) return grade_make_zip(line);

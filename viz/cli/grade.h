@@ -4,6 +4,7 @@
  * - grade_table.c    answers to a scenario, in a class table
  * - grade_submission.c  answers to a scenario, in the folder of one student
  * - grade_exams.c    recorded exams, of a class or of one student
+ * - homework.h       hand-in files
  * - grade_jobs.c     runs each submission in a process of its own
  * - grade_output.c   writes and prints the grades
  * - grade_folder.c   keeps the edits in a folder of results
@@ -19,6 +20,12 @@ int grade_table(Grading *grading, const CommandLine *line);
 int grade_hand_in(Grading *grading, const CommandLine *line);
 int grade_exams(const CommandLine *line);
 int grade_make_zip(const CommandLine *line);
+/* Grades hand-in files on this scenario; if it is NULL, on those of --course, or else on those that the files name. */
+int grade_homework(const CommandLine *line, const Origin *origin);
+
+/* Has the folder of --hand-in any hand-in file, or else the operands more of them than recorded exams? */
+bool grade_finds_homework(const CommandLine *line);
+bool grade_is_lab(const Origin *origin);
 
 /* A text in any of the encodings that a scenario may have. */
 bool grade_read_text(const char *path, Text *text, Error *err);

@@ -373,3 +373,19 @@ bool grade_folder_write(const char *path, const Gradebook *book, const MissedQue
     for (size_t i = 0; i < FILE_STATE_COUNT; i++) text_deinit(&folder.names[i]);
     return ok;
 }
+
+bool grade_folder_exists(const char *folder)
+{
+    Text path = {0};
+    struct stat about;
+    text_append(&path, "%s/" GRADE_CHECKSUMS_NAME, folder);
+    bool found = stat(text_chars(&path), &about) == 0;
+    text_deinit(&path);
+    return found;
+}
+
+bool grade_folder_uses_name(const char *name)
+{
+    return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 || strcmp(name, GRADEBOOK_MISSED_NAME) == 0 ||
+           strcmp(name, REPORT_NAME) == 0 || strcmp(name, RESULTS_NAME) == 0;
+}

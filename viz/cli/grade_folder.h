@@ -14,4 +14,8 @@
 bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
                         Error *err);
 
+/* Have grades been written to this folder? It may hold submissions, too. */
+bool grade_folder_exists(const char *folder);
+bool grade_folder_uses_name(const char *name); /* for a file in it or in a subfolder */
+
 #endif

@@ -6,6 +6,7 @@
 #define _GNU_SOURCE 1 /* dl_iterate_phdr */
 #include "lua/grading/zip.h"
 #include "sim/base/quote.h"
+#include "viz/cli/assignment.h"
 #include "viz/cli/grade.h"
 #include "viz/os/program.h"
 
@@ -156,9 +157,46 @@ static void add_run(Zip *zip, const CommandLine *line, bool has_scenario, bool h
     }
     for (uint32_t i = 0; i < line->settings.count; i++)
         quote_shell_setting(&text, line->settings.items[i].name, line->settings.items[i].value);
+    if (line->values[OPTION_COURSE].given) text_append(&text, " --course source/course.txt");
     text_append(&text, "%s\n", has_scenario ? " source/scenario.lua" : "");
     add_script(zip, "run_autograder", &text);
     text_deinit(&text);
+}
+
+static void describe_assignment(const Assignment *assignment)
+{
+    report_line("It grades hand-in files of %s, with a maximum of %u.",
+                text_chars(&assignment->title), assignment_maximum(assignment));
+}
+
+static bool add_course(Zip *zip, const CommandLine *line, Error *err)
+{
+    Assignment assignment = {.line = line};
+    Text course = {0};
+    bool ok = assignment_read(&assignment, line->values[OPTION_COURSE].text, err);
+    text_append(&course, "# ");
+    quote_terminal(&course, slice_of(text_chars(&assignment.title)), TERMINAL_LINE);
+    for (uint32_t i = 0; ok && i < assignment.scenarios.count; i++) {
+        const Assigned *each = &assignment.scenarios.items[i];
+        uint32_t start = course.size + 1;
+        text_append(&course, "\nscenarios/%s.lua", text_chars(&each->blank.scenario));
+        zip_add(zip, course.chars + start, each->source.bytes, (uint32_t)each->source.size, false);
+    }
+    text_append(&course, "\n");
+    zip_add(zip, "course.txt", course.chars, course.size, false);
+    if (ok) describe_assignment(&assignment);
+    text_deinit(&course);
+    assignment_deinit(&assignment);
+    return ok;
+}
+
+static bool check_hand_ins(const Origin *origin, const CommandLine *line, Error *err)
+{
+    Assignment assignment = {.line = line};
+    bool ok = assignment_add(&assignment, text_chars(&origin->path), &origin->source, err);
+    if (ok && assignment_maximum(&assignment) > 0) describe_assignment(&assignment);
+    assignment_deinit(&assignment);
+    return ok;
 }
 
 /* The scenario is played first: who uploads an archive wants to know that it works. */
@@ -166,15 +204,17 @@ static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
 {
     Grading grading = {0};
     if (!origin_read(&grading.origin, line)) return false;
-    bool fine = grading_play(&grading, err) && grading_check_names(&grading, NULL, err);
+    bool is_lab = grade_is_lab(&grading.origin);
+    bool fine = is_lab || (grading_play(&grading, err) && grading_check_names(&grading, NULL, err));
+    fine = fine && check_hand_ins(&grading.origin, line, err);
     const ByteWriter *source = &grading.origin.source;
     if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size, false);
-    if (fine) {
+    if (fine && !is_lab) {
         Text summary = {0};
         text_append(&summary, "It grades %s:", text_chars(&grading.title));
         grading_append_lines(&grading, &summary);
         report_line("%s", text_chars(&summary));
-        report_line("Students submit a file answers.txt with these lines.");
+        report_line("Students can submit a file answers.txt with these lines.");
         text_deinit(&summary);
     }
     grading_deinit(&grading);
@@ -187,15 +227,17 @@ int grade_make_zip(const CommandLine *line)
     Error err = {{0}};
     const OptionValue *output = &line->values[OPTION_OUTPUT];
     const char *path = output->given ? output->text : "autograder.zip";
-    bool has_scenario = line->operands.count > 0;
+    bool has_scenario = line->operands.count > 0, has_course = line->values[OPTION_COURSE].given;
     if (line->values[OPTION_ANSWERS].given || line->values[OPTION_SUBMISSION].given)
         return cli_refuse(
             "--zip cannot be combined with %s: an autograder receives its answers later",
             line->values[OPTION_ANSWERS].given ? "--answers" : "--hand-in");
-    if (!has_scenario && line->settings.count > 0) return cli_refuse("an exam takes no --set");
+    if (!has_scenario && !has_course && line->settings.count > 0)
+        return cli_refuse("an exam takes no --set");
     bool has_loader = false;
     bool fine = add_libraries(&zip, &has_loader, &err) && add_program(&zip, &err) &&
-                (!has_scenario || add_scenario(&zip, line, &err));
+                (!has_scenario || add_scenario(&zip, line, &err)) &&
+                (!has_course || add_course(&zip, line, &err));
     add_notices(&zip, has_loader);
     add_setup(&zip, has_loader);
     add_run(&zip, line, has_scenario, has_loader);

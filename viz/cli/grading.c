@@ -15,18 +15,22 @@
 
 /* --- the run --- */
 
-static void read_title(Grading *grading)
+void grading_append_title(Script *script, const char *path, Text *out)
 {
     TraceRecord record;
-    const Trace *trace = sim_trace(script_sim(grading->keys.run->script));
-    text_append(&grading->title, "%s", text_file_name(text_chars(&grading->origin.path)));
+    const Trace *trace = sim_trace(script_sim(script));
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         trace_get(trace, seq, &record);
         if (record.type != TRACE_TITLE) continue;
-        text_clear(&grading->title);
-        text_append_bytes(&grading->title, record.u.TITLE.text.chars, record.u.TITLE.text.size);
+        text_append_bytes(out, record.u.TITLE.text.chars, record.u.TITLE.text.size);
         return;
     }
+    text_append(out, "%s", text_file_name(path));
+}
+
+uint32_t grading_cpu_seconds(clock_t begun)
+{
+    return CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC);
 }
 
 static void report_guessed_types(const KeyRun *run)
@@ -44,10 +48,9 @@ bool grading_play(Grading *grading, Error *err)
     clock_t begun = clock();
     if (!answer_keys_find(&grading->keys, &grading->origin, err)) return false;
     report_guessed_types(grading->keys.run);
-    grading->cpu_seconds =
-        (1 + grading->keys.run->challenges.count) *
-        (CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC));
-    read_title(grading);
+    grading->cpu_seconds = (1 + grading->keys.run->challenges.count) * grading_cpu_seconds(begun);
+    grading_append_title(grading->keys.run->script, text_chars(&grading->origin.path),
+                         &grading->title);
     return grading_questions(grading)->count + grading->keys.run->challenges.count > 0 ||
            error_set(err, "%s has nothing to grade: it calls neither exercise nor predict",
                      text_chars(&grading->origin.path));
@@ -132,8 +135,7 @@ void grading_append_lines(const Grading *grading, Text *out)
 
 /* --- one student --- */
 
-/* Without the signs that mark words for the window. */
-static void append_plain(Text *out, const char *prose)
+void grading_append_plain(Text *out, const char *prose)
 {
     Printer printer = {.width = UINT32_MAX / 2};
     printer_prose(&printer, "", STYLE_PLAIN, prose, STYLE_PLAIN);
@@ -148,13 +150,13 @@ static void copy_question(const Question *question, QuestionGrade *mark)
 {
     const char *choices = text_chars(&question->choices);
     text_append(&mark->name, "%s", text_chars(&question->name));
-    append_plain(&mark->question, text_chars(&question->question));
+    grading_append_plain(&mark->question, text_chars(&question->question));
     for (char letter = 'a'; *choices; letter++) {
         size_t size = strcspn(choices, "\n");
         Text choice = {0};
         text_append_bytes(&choice, choices, (uint32_t)size);
         text_append(&mark->question, "\n%c) ", letter);
-        append_plain(&mark->question, text_chars(&choice));
+        grading_append_plain(&mark->question, text_chars(&choice));
         text_deinit(&choice);
         choices += size + (choices[size] == '\n');
     }
@@ -192,15 +194,15 @@ static void copy_grade(const AnswerGrade *grade, const char *cards, QuestionGrad
 {
     mark->points = grade->points;
     text_append(&mark->sentence, "%s", text_chars(&grade->sentence));
-    append_plain(&mark->why, text_chars(&grade->why));
-    append_plain(&mark->readable, text_chars(&grade->readable));
+    grading_append_plain(&mark->why, text_chars(&grade->why));
+    grading_append_plain(&mark->readable, text_chars(&grade->readable));
     for (uint32_t i = 0; i < grade->cards.count; i++) {
         Text line = {0}, card = {0}, label = {0};
         size_t size = strcspn(cards, "\n");
         text_append_bytes(&line, cards, (uint32_t)size);
         cards += size + (cards[size] == '\n');
-        append_plain(&card, text_chars(&line));
-        append_plain(&label, text_chars(&grade->cards.items[i].readable));
+        grading_append_plain(&card, text_chars(&line));
+        grading_append_plain(&label, text_chars(&grade->cards.items[i].readable));
         question_grade_add_card(mark, text_chars(&card), text_chars(&label),
                                 grade->cards.items[i].is_right);
         text_deinit(&line);

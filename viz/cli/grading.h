@@ -5,6 +5,8 @@
 #include "lua/grading/answers.h"
 #include "viz/cli/answer_keys.h"
 
+#include <time.h>
+
 typedef struct Grading {
     Origin origin; /* filled by the caller */
     AnswerKeys keys;
@@ -29,5 +31,12 @@ void grading_append_lines(const Grading *grading, Text *out);
 void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);
 /* Gives these marks their points. False and *err if the scenario's keys turn out to depend on the answers. */
 bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err);
+
+/* The title of a run, or else the name of its file. */
+void grading_append_title(Script *script, const char *path, Text *out);
+/* Without the signs that mark words for the window. */
+void grading_append_plain(Text *out, const char *prose);
+/* The limit for one more run of a scenario whose first run, begun at this clock(), has just ended. */
+uint32_t grading_cpu_seconds(clock_t begun);
 
 #endif

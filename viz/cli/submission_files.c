@@ -2,6 +2,7 @@
 #include "viz/cli/submission_files.h"
 
 #include "lua/grading/grade_report.h"
+#include "viz/cli/grade_folder.h"
 #include "viz/os/files.h"
 
 #include <dirent.h>
@@ -26,19 +27,21 @@ static bool is_results(const char *path)
     return found;
 }
 
-static bool list(SubmissionFiles *files, const char *folder, uint32_t depth)
+static bool list(SubmissionFiles *files, const char *folder, uint32_t depth, bool is_in_grades)
 {
     DIR *directory = opendir(folder);
     if (!directory) return false;
+    is_in_grades |= grade_folder_exists(folder);
     for (struct dirent *each = readdir(directory); each; each = readdir(directory)) {
         if (each->d_name[0] == '.' || strcmp(each->d_name, "__MACOSX") == 0) continue;
+        if (is_in_grades && grade_folder_uses_name(each->d_name)) continue;
         Text path = {0};
         struct stat about;
         text_append(&path, "%s%s%s", folder, folder[strlen(folder) - 1] == '/' ? "" : "/",
                     each->d_name);
         const char *name = text_chars(&path);
         if (depth < DEPTH_MAX && lstat(name, &about) == 0 && S_ISDIR(about.st_mode))
-            list(files, name, depth + 1);
+            list(files, name, depth + 1, is_in_grades);
         if (stat(name, &about) == 0 && S_ISREG(about.st_mode) && !is_results(name)) {
             output_protect(name);
             array_push(NULL, files, path);
@@ -52,7 +55,7 @@ static bool list(SubmissionFiles *files, const char *folder, uint32_t depth)
 
 bool submission_files_list(SubmissionFiles *files, const char *folder, Error *err)
 {
-    if (!list(files, folder, 0))
+    if (!list(files, folder, 0, false))
         return error_set(err, "%s cannot be read: %s", folder, strerror(errno));
     if (files->count > 0) qsort(files->items, files->count, sizeof(*files->items), compare);
     return true;

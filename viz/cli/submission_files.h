@@ -8,8 +8,8 @@
 
 typedef ARRAY_OF(Text) SubmissionFiles; /* paths */
 
-/* Adds the regular files of a folder and of its subfolders, in the order of their paths, without hidden ones. No output
- * can replace them afterwards. False and *err when the folder cannot be read. */
+/* Adds the regular files of a folder and of its subfolders, in the order of their paths, without hidden ones and
+ * earlier grades. No output can replace them afterwards. False and *err when the folder cannot be read. */
 bool submission_files_list(SubmissionFiles *files, const char *folder, Error *err);
 void submission_files_deinit(SubmissionFiles *files);
 

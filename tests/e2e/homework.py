@@ -1,0 +1,203 @@
+#!/usr/bin/env python3
+"""`slotscope grade` on hand-in files, as learning platforms and mail deliver them.
+
+    homework.py BUILD
+
+The files are variants of the sample of format 1, sealed by a second implementation of its checksum.
+"""
+
+import csv
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+import zipfile
+from pathlib import Path
+from typing import Any
+
+Json = dict[str, Any]
+PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
+SAMPLES = Path(__file__).resolve().parents[1] / "scenarios/hand-ins"
+SAMPLE = (SAMPLES / "format-1.slotscope.json").read_text(encoding="utf-8")
+QUIZ, LAB = json.loads(SAMPLE)["records"]
+
+
+def encode(value: int | str) -> bytes:
+    if isinstance(value, str):
+        return value.encode() + b"\0"
+    return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + encode(value >> 7)
+
+
+def variant(original: Json, **changes: object) -> Json:
+    record: Json = original | changes
+    values = [record["scenario"], record["title"], record["version"], int(record["edition"], 16), int(record["seed"])]
+    values += [record["points"], record["maximum"], record["done"], int(record["questions"], 16), len(record["settings"])]
+    values += [text for pair in sorted(record["settings"].items()) for text in pair]
+    for each in record["entries"]:
+        values += [each.get(name, "") for name in ("kind", "text", "node")]
+        values += [each.get(name, 0) for name in ("number", "part", "choice", "points", "time")]
+    crc = 0
+    for byte in b"".join(map(encode, values)):
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ (0x95AC9329AC4BC9B5 if crc & 1 else 0)
+    return record | {"checksum": f"{crc:016x}"}
+
+
+def hand_in(student: str, *records: Json) -> str:
+    return json.dumps({"slotscope": "hand-in", "format": 1, "student": student, "records": records}, indent=1)
+
+
+def entry(kind: str, number: int = 0, second: int = 0, **more: object) -> Json:
+    return {"kind": kind, "number": number, "time": second * 10**9, **more}
+
+
+BEGUN = variant(QUIZ, entries=QUIZ["entries"][:1], points=1)
+OTHER = variant(QUIZ, entries=[entry("prediction", 1, choice=1)], points=0)
+
+
+class Homework(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        for name in ("quiz.lua", "store.lua"):
+            shutil.copy(SAMPLES / name, self.folder)
+        self.write("week.txt", "# Week 1\nquiz.lua\nstore.lua\n")
+        self.output = ""
+
+    def write(self, name: str, text: str, encoding: str = "utf-8") -> None:
+        (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.folder / name).write_bytes(text.encode(encoding))
+
+    def read(self, name: str) -> str:
+        return (self.folder / name).read_text(encoding="utf-8-sig")
+
+    def grade(self, status: int, *arguments: str, cwd: str = ".") -> None:
+        done = subprocess.run([PROGRAM, "grade", *arguments], cwd=self.folder / cwd, capture_output=True, encoding="utf-8", check=False)
+        self.output = done.stdout + done.stderr
+        self.assertEqual(done.returncode, status, self.output)
+
+    def expect(self, maximum: int, rows: list[tuple[str, int]], *messages: str) -> None:
+        table = csv.DictReader(self.read("marks/marks.csv").splitlines(keepends=True))
+        self.assertCountEqual([(row["student"], int(row["points"]), int(row["of"])) for row in table], [(*row, maximum) for row in rows])
+        for message in messages:
+            self.assertRegex(self.output, message)
+
+    def test_format_1(self) -> None:
+        self.grade(0, str(SAMPLES / "format-1.slotscope.json"))
+        self.expect(8, [("Mia Müller", 6)])
+        for text in ("Your answer: Second", "won on try 2", "12 (first of 2 tries)", "2. Safe", "met (1 hint)", "typed: redis-cli -c -p 7000 set b 1"):
+            self.assertIn(text, self.read("marks/Mia Müller/marks.txt"))
+
+    def test_copies_and_parts(self) -> None:
+        self.write("in/a (1).json", hand_in("Ann Lee", QUIZ))
+        self.write("in/a (2).json", hand_in("Ann Lee", QUIZ))
+        self.write("in/a.json", hand_in("Ann Lee", BEGUN))
+        self.write("in/mail/ATT0001", hand_in(" ann  LEE", LAB).replace("\n", "\r\n"), "utf-8-sig")
+        self.write("in/b1.txt", hand_in("Ben", BEGUN))
+        self.write("in/b2.txt", hand_in("Ben", variant(QUIZ, scenario="quiz (1)")), "utf-16")
+        self.write("in/Cem.json", hand_in("", LAB))
+        self.write("in/more.zip", "PK\3\4")
+        self.grade(0, "in", "--course", "week.txt")
+        self.expect(8, [("Ann Lee", 6), ("Ben", 4), ("Cem", 2)], r"\(2\).json.*duplicate", "a.json.*earlier state", "merged", "more.zip.*unpack")
+        for _ in range(2):
+            self.grade(0, "in", "--course", "week.txt", "-o", "in/marks")
+            self.assertNotRegex(self.output, "marks.*skipped")
+
+    def test_one_name(self) -> None:
+        self.write("in/a1", hand_in("Ann", QUIZ))
+        self.write("in/a2", hand_in("Ann", OTHER))
+        self.write("in/Ben_1_assignsubmission_file/x", hand_in("Ben", QUIZ))
+        self.write("in/Ben_2_assignsubmission_file/x", hand_in("Ben", LAB))
+        self.write("in/cem_31_90001_x.json", hand_in("Cem", QUIZ))
+        self.write("in/cem_LATE_32_90002_x.json", hand_in("Cem", BEGUN))
+        self.write("in/Dana_3_assignsubmission_file/screen.png", "PNG")
+        self.grade(2, "in")
+        rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 2), ("Cem", 4), ("Cem", 1), ("Dana", 0)]
+        self.expect(8, rows, "a2.*different work", "Ben_2.*another account", "screen.png.*not a hand-in")
+
+    def test_unusable_files(self) -> None:
+        cases = {
+            "seed": (hand_in("seed", variant(QUIZ, seed="7")), "--seed 7 instead of --seed 1"),
+            "profile": (hand_in("profile", variant(QUIZ, settings={"profile": "valkey-8.0"})), "valkey-8.0"),
+            "edition": (hand_in("edition", variant(QUIZ, edition="1", questions="2")), "another edition"),
+            "newer": (hand_in("newer", QUIZ).replace('"format": 1', '"format": 2', 1), "newer Slotscope"),
+            "cut": (hand_in("cut", QUIZ)[:-90], "truncated"),
+            "edited": (hand_in("edited", QUIZ).replace('"12"', '"32"'), "checksum"),
+            "path": (hand_in("path", variant(LAB, scenario="./store")), "not found"),
+        }
+        for name, (text, _) in cases.items():
+            self.write(f"in/{name}-file", text)
+        self.write("in/good", hand_in("Ann", variant(OTHER, seed="7"), QUIZ))
+        self.grade(2, "in")
+        self.expect(6, [("Ann", 4)] + [(name, 0) for name in cases], *(f"{name}-file: .*{case[1]}" for name, case in cases.items()))
+        self.assertNotIn("slotscope: Ann", self.output)
+        self.grade(0, "in/seed-file", "--seed", "7")
+        self.expect(6, [("seed", 4)])
+
+    def test_the_teachers_copy_decides(self) -> None:
+        self.write("in/a", hand_in("Ann", QUIZ))
+        source = self.read("quiz.lua")
+        self.write("in/quiz.lua", source.replace("low = 30", "low = 1"))
+        self.grade(2, ".", cwd="in")
+        self.assertIn("not taken from a folder with students' files", self.output)
+        self.write("quiz.lua", source.replace("Three primaries", "Three nodes"))
+        self.grade(0, "in")
+        self.expect(6, [("Ann", 4)], "another edition with the same questions")
+        self.write("course.txt", "own/quiz.lua\n")
+        self.write("own/quiz.lua", source.replace("answer = 2", "answer = 1"))
+        self.grade(2, "in")
+        self.expect(6, [("Ann", 3)], "recorded score of 4")
+
+    def test_results_are_not_trusted(self) -> None:
+        typed, met = entry("typed", second=1, text="redis-cli -c -p 7000 set a 1"), entry("goal", 1, 5, points=1)
+        cases = {
+            "answer": (QUIZ, [entry("answer", 2, text="12", points=1)], 0),
+            "try": (QUIZ, [entry("try", 1, text="2", points=1)], 0),
+            "forecast": (QUIZ, [entry("try", 4, text="ba", points=1)], 0),
+            "unclaimed": (QUIZ, [entry("try", 1, text="3")], 1),
+            "idle": (LAB, [met], 0),
+            "skipped": (LAB, [entry("skip", second=1), met], 0),
+            "lua": (LAB, [entry("lua", second=1, text="lab.solve()"), met], 0),
+            "rewound": (LAB, [typed, entry("rewind"), met], 0),
+        }
+        for name, (record, entries, _) in cases.items():
+            self.write(f"in/{name}", hand_in(name, variant(record, entries=entries, points=1)))
+        second = [entry("skip", second=1), entry("continue", second=5), entry("typed", second=6, text="redis-cli -c -p 7000 set b 1")]
+        self.write("in/back", hand_in("back", variant(LAB, entries=[*second, entry("goal", 2, 7, points=1), entry("rewind"), typed, met])))
+        self.grade(2, "in")
+        self.expect(8, [("back", 2)] + [(name, case[2]) for name, case in cases.items()], *(f"slotscope: {name}: " for name in cases))
+        self.assertNotIn("slotscope: back", self.output)
+
+    def test_names_stay_text(self) -> None:
+        for i, name in enumerate(("=1+1", "../up", "<b>Ann</b>", "张伟\n\x1b%s")):
+            self.write(f"in/{i}", hand_in(name, BEGUN))
+        self.grade(0, "in")
+        self.expect(6, [("'=1+1", 1), ("../up", 1), ("<b>Ann</b>", 1), ("张伟 %s", 1)])
+        self.assertEqual(len(list(self.folder.glob("marks/*/marks.txt"))), 4)
+
+    def test_one_submission(self) -> None:
+        self.write("in/a", SAMPLE)
+        self.write("in/b", hand_in("Mia", OTHER))
+        self.write("none/notes.txt", "Sorry")
+        for arguments, score, text in ((("in", "--course", "week.txt"), 2, "hand in only one"), (("none", "store.lua"), 0, "no work on")):
+            self.grade(0, "--hand-in", *arguments, "-o", "results.json")
+            self.assertEqual(json.loads(self.read("results.json"))["score"], score)
+            self.assertIn(text, self.read("results.json"))
+
+    @unittest.skipUnless(sys.platform == "linux", "an autograder runs on Linux")
+    def test_autograders(self) -> None:
+        for arguments, score in ((["quiz.lua"], 4), (["store.lua"], 2), (["--course", "week.txt"], 6)):
+            self.grade(0, "--zip", *arguments)
+            self.write(f"{score}/submission/mia.json", SAMPLE)
+            with zipfile.ZipFile(self.folder / "autograder.zip") as archive:
+                archive.extractall(self.folder / f"{score}/source")
+            for script in ("source/setup.sh", "source/run_autograder"):
+                subprocess.run(["sh", script], cwd=self.folder / str(score), check=True, capture_output=True)
+            self.assertEqual(json.loads(self.read(f"{score}/results/results.json"))["score"], score)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

@@ -1,0 +1,53 @@
+/* homework.h -- how `slotscope grade` grades hand-in files (docs/reference/grading.md#hand-in-files).
+ *
+ * - homework.c           the command, for a class or an autograder
+ * - homework_files.c     reads what was handed in
+ * - homework_students.c  decides whose work each record is, and whether it counts
+ * - homework_judge.c     replaces the points that the records claim
+ * - homework_report.c    turns records into marks */
+#ifndef CLI_HOMEWORK_H
+#define CLI_HOMEWORK_H
+
+#include "lua/work/hand_in.h"
+#include "viz/cli/assignment.h"
+#include "viz/cli/grade.h"
+
+typedef struct HomeworkFile {
+    Text path;
+    Text account; /* the student's ID, if a learning platform has put it into the path */
+    HandIn contents;
+    HandInStatus status;
+    Error problem; /* unless the status is HAND_IN_OK */
+    bool is_exam;
+} HomeworkFile;
+
+typedef struct StudentWork {
+    WorkRecord *record; /* in its file; NULL: none */
+    const HomeworkFile *file;
+    bool is_ambiguous; /* an autograder has got different versions, so none counts */
+} StudentWork;
+
+typedef struct Student {
+    GradeReport paper;
+    const char *account;
+    Text files;
+    ARRAY_OF(StudentWork) work; /* one for each scenario of the assignment */
+} Student;
+
+typedef struct Homework {
+    Assignment assignment;
+    bool is_assigned; /* the teacher has named the scenarios */
+    bool is_one_student;
+    bool is_here; /* the current folder has students' files */
+    ARRAY_OF(HomeworkFile) files;
+    ARRAY_OF(Student) students;
+} Homework;
+
+/* Adds a file, or all files of a folder. */
+bool homework_read(Homework *homework, const char *path, Error *err);
+void homework_find_students(Homework *homework);
+/* False and *err if no student can be graded. */
+bool homework_judge(Homework *homework, Error *err);
+void homework_report(const Assignment *assignment, Student *student);
+
+#endif

@@ -1,0 +1,255 @@
+/* homework_students.c -- assigns the records of all files to students and scenarios (homework.h).
+ *
+ * Files with one name and account are one student's, unless they have different work on one scenario. */
+#include "lua/grading/students.h"
+#include "lua/grading/words.h"
+#include "sim/base/quote.h"
+#include "viz/cli/homework.h"
+
+#include <inttypes.h>
+
+/* --- one record --- */
+
+static void append_options(const WorkRecord *record, Text *out)
+{
+    text_append(out, "--seed %" PRIu64, record->seed);
+    for (uint32_t i = 0; i < record->settings.count; i++)
+        quote_shell_setting(out, record->settings.items[i].name, record->settings.items[i].value);
+}
+
+static bool check_options(const Assigned *scenario, const WorkRecord *record, Error *err)
+{
+    Text given = {0}, expected = {0};
+    if (work_same_options(record, &scenario->blank)) return true;
+    append_options(record, &given);
+    append_options(&scenario->blank, &expected);
+    error_set(err,
+              "it was done with %s instead of %s; it must be done again, or graded separately with "
+              "its options",
+              text_chars(&given), text_chars(&expected));
+    text_deinit(&given);
+    text_deinit(&expected);
+    return false;
+}
+
+static bool check_record(const Assigned *scenario, const WorkRecord *record, Error *err)
+{
+    if (!check_options(scenario, record, err)) return false;
+    return work_same_edition(record, &scenario->blank) ||
+           record->summary.questions == scenario->questions.hash ||
+           error_set(err,
+                     "it is from another edition, whose questions may differ; it must be done "
+                     "again, or graded "
+                     "separately with that text of the scenario and Slotscope %s",
+                     text_chars(&record->version));
+}
+
+/* The start screen also hands in practice with other options. */
+static bool has_usable(const Assignment *assignment, uint32_t index, const HandIn *file)
+{
+    for (uint32_t i = 0; i < file->records.count; i++) {
+        const WorkRecord *record = &file->records.items[i];
+        if (assignment_find(assignment, record) == index &&
+            check_record(&assignment->scenarios.items[index], record, NULL))
+            return true;
+    }
+    return false;
+}
+
+static bool conflicts(const StudentWork *work, const WorkRecord *record)
+{
+    return work->record && !work_continues(record, work->record) &&
+           !work_continues(work->record, record);
+}
+
+static void keep_later(GradeReport *paper, StudentWork *work, StudentWork added)
+{
+    const char *name = text_chars(&added.record->scenario);
+    if (!work->record) {
+        *work = added;
+    } else if (conflicts(work, added.record)) {
+        work->is_ambiguous = true;
+        grade_report_add_error(
+            paper, "%s is not graded: %s and %s have different work on it; hand in only one", name,
+            text_chars(&work->file->path), text_chars(&added.file->path));
+    } else {
+        uint32_t before = work->record->entries.count, now = added.record->entries.count;
+        const HomeworkFile *dropped = now > before ? work->file : added.file;
+        if (now > before) *work = (StudentWork){added.record, added.file, work->is_ambiguous};
+        grade_report_add_note(
+            paper, "%s: %s is %s of the work in %s, which counts", text_chars(&dropped->path), name,
+            now == before ? "a duplicate" : "an earlier state", text_chars(&work->file->path));
+    }
+}
+
+static void add_record(const Homework *homework, Student *student, const HomeworkFile *file,
+                       WorkRecord *record)
+{
+    const char *path = text_chars(&file->path), *name = text_chars(&record->scenario);
+    uint32_t index = assignment_find(&homework->assignment, record);
+    GradeReport *paper = &student->paper;
+    Error why;
+    if (index == ASSIGNED_NONE) {
+        if (homework->is_assigned)
+            grade_report_add_note(paper, "%s: %s is not part of the assignment", path, name);
+        else
+            grade_report_add_error(
+                paper, "%s: %s is not graded: %s; name your copy or its course file with --course",
+                path, name,
+                homework->is_here ? "scenarios are not taken from a folder with students' files"
+                                  : "that scenario was not found");
+        return;
+    }
+    const Assigned *scenario = &homework->assignment.scenarios.items[index];
+    if (!check_record(scenario, record, &why)) {
+        if (has_usable(&homework->assignment, index, &file->contents))
+            grade_report_add_note(
+                paper,
+                "%s: a second record of %s, with other options or of another edition, is ignored",
+                path, name);
+        else grade_report_add_error(paper, "%s: %s is not graded: %s", path, name, why.text);
+        return;
+    }
+    if (!work_same_edition(record, &scenario->blank))
+        grade_report_add_note(paper,
+                              "%s: %s is from another edition with the same questions, and is "
+                              "graded on the present one",
+                              path, name);
+    keep_later(paper, &student->work.items[index], (StudentWork){record, file, false});
+}
+
+/* --- one file --- */
+
+static bool fits(const Assignment *assignment, const Student *student, const HomeworkFile *file)
+{
+    for (uint32_t i = 0; i < file->contents.records.count; i++) {
+        const WorkRecord *record = &file->contents.records.items[i];
+        uint32_t index = assignment_find(assignment, record);
+        if (index != ASSIGNED_NONE &&
+            check_record(&assignment->scenarios.items[index], record, NULL) &&
+            conflicts(&student->work.items[index], record))
+            return false;
+    }
+    return true;
+}
+
+static Student *add_student(Homework *homework, const char *name, const char *account)
+{
+    Student student = {.account = account};
+    text_append(&student.paper.student, "%s", name);
+    for (uint32_t i = 0; i < homework->assignment.scenarios.count; i++)
+        array_push(NULL, &student.work, (StudentWork){0});
+    array_push(NULL, &homework->students, student);
+    return &homework->students.items[homework->students.count - 1];
+}
+
+static Student *student_of(Homework *homework, const HomeworkFile *file, const char *name)
+{
+    const char *account = text_chars(&file->account);
+    if (homework->is_one_student) return &homework->students.items[0];
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        Student *student = &homework->students.items[i];
+        if (strcmp(student->account, account) == 0 &&
+            words_same(text_chars(&student->paper.student), name) &&
+            fits(&homework->assignment, student, file))
+            return student;
+    }
+    return add_student(homework, name, account);
+}
+
+static void append_name(const Homework *homework, uint32_t index, Text *name)
+{
+    ARRAY_OF(const char *) paths = {0};
+    text_append(name, "%s", text_chars(&homework->files.items[index].contents.student));
+    if (name->size > 0) return;
+    for (uint32_t i = 0; i < homework->files.count; i++)
+        array_push(NULL, &paths, text_chars(&homework->files.items[i].path));
+    student_of_path(paths.items, paths.count, index, name);
+    array_deinit(NULL, &paths);
+}
+
+static void add_file(Homework *homework, uint32_t index)
+{
+    const HomeworkFile *file = &homework->files.items[index];
+    const char *path = text_chars(&file->path);
+    Text name = {0};
+    append_name(homework, index, &name);
+    Student *student = student_of(homework, file, text_chars(&name));
+    text_append(&student->files, "%s%s", student->files.size > 0 ? ", " : "", path);
+    if (file->status != HAND_IN_OK)
+        grade_report_add_error(&student->paper, "%s: %s", path, file->problem.text);
+    else if (file->contents.student.size == 0)
+        grade_report_add_note(&student->paper, "%s has no student's name", path);
+    else if (homework->is_one_student)
+        grade_report_add_note(&student->paper, "%s was handed in by %s", path, text_chars(&name));
+    for (uint32_t i = 0; i < file->contents.records.count; i++)
+        add_record(homework, student, file, &file->contents.records.items[i]);
+    text_deinit(&name);
+}
+
+/* A student who has uploaded only the wrong file still gets a row. */
+static void add_foreign(Homework *homework, uint32_t index)
+{
+    const HomeworkFile *file = &homework->files.items[index];
+    bool needs_row = file->account.size > 0;
+    for (uint32_t i = 0; i < homework->students.count; i++)
+        needs_row &= strcmp(homework->students.items[i].account, text_chars(&file->account)) != 0;
+    if (homework->is_one_student)
+        grade_report_add_note(&homework->students.items[0].paper, "%s is skipped: %s",
+                              text_chars(&file->path), file->problem.text);
+    else if (needs_row) add_file(homework, index);
+    else report_line("%s is skipped: %s", text_chars(&file->path), file->problem.text);
+}
+
+/* --- one student --- */
+
+static void settle(const Homework *homework, Student *student)
+{
+    const HomeworkFile *first = NULL;
+    bool is_merged = false;
+    for (uint32_t i = 0; i < student->work.count; i++) {
+        StudentWork *work = &student->work.items[i];
+        if (work->is_ambiguous) work->record = NULL;
+        if (work->record && !first) first = work->file;
+        is_merged |= work->record && work->file != first;
+    }
+    if (is_merged)
+        grade_report_add_note(&student->paper, "merged from %s", text_chars(&student->files));
+    student->paper.is_ungraded = !first;
+    if (!first && student->paper.errors.size == 0)
+        grade_report_add_error(
+            &student->paper, "no work on %s was handed in; the button Hand in saves it as a file",
+            homework->is_assigned ? text_chars(&homework->assignment.title) : "any lesson");
+}
+
+static void note_namesake(const Homework *homework, Student *student)
+{
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        const Student *other = &homework->students.items[i];
+        if (other == student ||
+            !words_same(text_chars(&other->paper.student), text_chars(&student->paper.student)))
+            continue;
+        grade_report_add_error(
+            &student->paper,
+            "%s has the same name but %s, and a row of its own; for one student, keep "
+            "one version, and for two, edit \"student\" in their files",
+            text_chars(&other->files),
+            strcmp(other->account, student->account) == 0 ? "different work" : "another account");
+        return;
+    }
+}
+
+void homework_find_students(Homework *homework)
+{
+    if (homework->is_one_student) add_student(homework, "", "");
+    for (uint32_t i = 0; i < homework->files.count; i++) {
+        if (homework->files.items[i].status != HAND_IN_FOREIGN) add_file(homework, i);
+    }
+    for (uint32_t i = 0; i < homework->files.count; i++) {
+        if (homework->files.items[i].status == HAND_IN_FOREIGN) add_foreign(homework, i);
+    }
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        settle(homework, &homework->students.items[i]);
+        note_namesake(homework, &homework->students.items[i]);
+    }
+}
