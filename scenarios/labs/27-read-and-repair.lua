@@ -44,7 +44,9 @@ lab { "Who took over?", "A stuck reshard", "A stale copy", "No failover", "No ma
 
 -- True once clients can read every key.
 local function serving()
-  if #c:primaries() > 3 and next(crashed) then return lab.waiting("2s", "The restarted node does not know yet that it has been replaced.") end
+  if #c:primaries() > 3 and first_node(function(node) return crashed[node] and node:slots() > 0 end) then
+    return lab.waiting("2s", "The restarted node does not know yet that it has been replaced.")
+  end
   if #c:primaries() ~= 3 then return lab.failed "The cluster no longer has three primaries with slots." end
   for _, key in ipairs(KEYS) do
     if not lab.value(key) then return lab.waiting("10s", "The owner of `%s` does not have that key. Watch what happens to the other copy.", key) end
