@@ -142,6 +142,7 @@ def main(build: str, suites: list[str]) -> int:
     gateway = [f"tests/real/gateway/{name}" for name in GATEWAY] if build == "build" and not suites else []
     results: list[Result] = []
     os.environ.setdefault("LSAN_OPTIONS", f'suppressions="{LEAKS.resolve()}":print_suppressions=0')
+    os.environ["XDG_STATE_HOME"] = os.devnull  # windows neither read nor change stored work
     timeout, interrupted = timeout_of(build), threading.Event()
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # they do not reach the sessions of the tests
         signal.signal(number, signal.default_int_handler)

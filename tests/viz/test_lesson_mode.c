@@ -190,7 +190,7 @@ static void the_verdict_follows_the_motion_with_the_reason_for_the_choice(void)
         const char *key, *verdict, *score;
     } rows[] = {{"1", "Not quite. It has a replica.", "0 of 1"},
                 {"2", "Correct. The replica is elected.", "1 of 1"},
-                {" ", "The replica is elected.", NULL}};
+                {" ", "The replica is elected.", "1 question left"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;
         open_at_beat(&bench, script, 2);
@@ -204,9 +204,8 @@ static void the_verdict_follows_the_motion_with_the_reason_for_the_choice(void)
         press(&bench, KEY_END);
 
         CU_ASSERT(shows(&bench, "Replicas help."));
-        CU_ASSERT(rows[i].score ? shows(&bench, rows[i].score)
-                                : !shows(&bench, "Your predictions"));
-        CU_ASSERT(bench.app.lesson.has_reached_end);
+        CU_ASSERT(shows(&bench, rows[i].score));
+        CU_ASSERT_FALSE(bench.app.lesson.has_reached_end);
         bench_close(&bench);
     }
 }

@@ -1,6 +1,8 @@
 /* test_start.c -- the start screen, the ways between it and a run, and the saved progress. */
 #include "viz/app/navigation.h"
+#include "lua/work/hand_in.h"
 #include "viz/app/progress_file.h"
+#include "viz/os/files.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -61,7 +63,7 @@ static void begin(void)
 
 static void end(void)
 {
-    static const char *const patterns[] = {"*/*", "*"};
+    static const char *const patterns[] = {"*/*/*", "*/*", "*"};
     start_deinit(&desktop.start);
     for (size_t i = 0; i < ARRAY_LENGTH(patterns); i++) {
         glob_t found;
@@ -366,7 +368,8 @@ static void a_lesson_without_beats_ends_with_the_next_one(void)
     for (int i = 0; i < 100 && !desktop.app.ui.paused; i++) play_advance(&desktop.app, 50);
     navigation_turn(&desktop.navigation);
 
-    CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[5]);
+    CU_ASSERT_FALSE(progress_file_read(desktop.progress).is_done[5]); /* its question was skipped */
+    CU_ASSERT_EQUAL(progress_file_read(desktop.progress).lesson, 6);
     CU_ASSERT_EQUAL(run_click(EXIT_TO_NEXT_LESSON), DESTINATION_RUN);
     CU_ASSERT_EQUAL(chosen_lesson(), 6);
     CU_ASSERT_TRUE(list_has(&desktop.app.list, desktop.start.screen.titles[6]));
@@ -418,7 +421,60 @@ static void free_play_keeps_running_and_is_no_lesson(void)
     end();
 }
 
+static void answer_lesson(uint32_t number)
+{
+    open_as(number,
+            "cluster { primaries = 3 } beat 'One.'\n"
+            "predict { 'Which?', choices = { 'a', 'b' }, answer = 1 } wait '10ms'",
+            0);
+    run_key(KEY_END);
+    CU_ASSERT_FALSE(progress_file_read(desktop.progress).is_done[number]);
+    run_key('f');
+    run_key('1');
+    CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[number]);
+    close_run();
+}
+
+static void all_work_is_handed_in_under_a_new_name(void)
+{
+    char folder[4096];
+    Text text = {0};
+    HandIn file;
+    Error err = {{0}};
+    begin();
+    answer_lesson(9);
+    answer_lesson(13);
+    put("state/work/broken.json", "{");
+    put("Q-all-work.slotscope.json", "earlier");
+    start_show_course(&desktop.start, START_SHOW_WORK);
+    key(KEY_RETURN);
+    CU_ASSERT(shows("2 of 2 points") && shows("broken.json"));
+
+    CU_ASSERT_FATAL(getcwd(folder, sizeof(folder)) && chdir(desktop.folder) == 0);
+    start_input(&desktop.start, &(Input){.kind = INPUT_TEXT, .text = "Q"});
+    key(KEY_RETURN);
+    CU_ASSERT_EQUAL_FATAL(chdir(folder), 0);
+
+    CU_ASSERT(shows("Q-all-work-2.slotscope.json") && shows(desktop.folder));
+    file_read_head(path_of("Q-all-work-2.slotscope.json"), HAND_IN_SIZE_MAX, &text);
+    CU_ASSERT(hand_in_read(&file, text_chars(&text), &err) == HAND_IN_OK &&
+              file.records.count == 2);
+    hand_in_deinit(&file);
+    text_deinit(&text);
+    end();
+}
+
 /* --- the progress file --- */
+
+static void the_theme_is_remembered(void)
+{
+    begin();
+    progress_file_write_theme(desktop.progress, THEME_CONTRAST);
+    CU_ASSERT_EQUAL(progress_file_read_theme(desktop.progress), THEME_CONTRAST);
+    put("state/theme", "9\n");
+    CU_ASSERT_EQUAL(progress_file_read_theme(desktop.progress), THEME_DARK);
+    end();
+}
 
 static void the_progress_file_follows_xdg(void)
 {
@@ -454,7 +510,7 @@ static void an_unwritable_file_is_no_error(void)
     put("state", "a file where the folder should be");
     open_as(13, with_beats, 0);
 
-    CU_ASSERT_EQUAL(run_key(KEY_END), DESTINATION_SAME);
+    for (int i = 0; i < 3; i++) CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN), DESTINATION_SAME);
 
     close_run();
     CU_ASSERT_EQUAL(done_marks(), 1);
@@ -495,6 +551,8 @@ void test_start_suite(void)
     CU_add_test(suite, "a lab saves its goal and its end", a_lab_saves_its_goal_and_its_end);
     CU_add_test(suite, "free play keeps running and is no lesson",
                 free_play_keeps_running_and_is_no_lesson);
+    CU_ADD_TEST(suite, all_work_is_handed_in_under_a_new_name);
+    CU_ADD_TEST(suite, the_theme_is_remembered);
     CU_add_test(suite, "the progress file follows xdg", the_progress_file_follows_xdg);
     CU_add_test(suite, "damaged lines are ignored", damaged_lines_are_ignored);
     CU_add_test(suite, "an unwritable file is no error", an_unwritable_file_is_no_error);

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/keys.h"
+#include "viz/app/learner.h"
 #include "viz/app/terminal.h"
 #include "viz/course/course.h"
 #include "viz/scene/panel.h"
@@ -85,6 +86,7 @@ void app_start(App *app, const AppOptions *options)
 {
     model_init(&app->model, app->source.trace);
     app_terminal_create(app);
+    learner_create(app);
     app->ui.selected = app->ui.hovered = app->ui.menu_host = HOST_NONE;
     app->ui.hovered_slot = -1;
     app->ui.mouse_gone = true;
@@ -125,6 +127,7 @@ bool app_open(App *app, const char *path, const AppOptions *options, Error *err)
 void app_close(App *app)
 {
     if (app->branches) branch_close(app);
+    learner_finish(app);
     live_close(app);
     walk_screen_deinit(&app->walk.screen);
     try_branches_close(&app->lesson.turn.branches);
@@ -137,6 +140,7 @@ void app_close(App *app)
     array_deinit(NULL, &app->answers);
     array_deinit(NULL, &app->tallies);
     app_terminal_destroy(app);
+    learner_destroy(app);
     tabs_forget_run(app);
     source_close(&app->source);
 }
@@ -186,6 +190,7 @@ void app_frame(App *app, const TextMetrics *metrics)
     UiState *ui = &app->ui;
     if (app->metrics.state != metrics->state) app->lesson.screen.is_planned = false;
     app->metrics = *metrics;
+    learner_update(app);
     if (app->lesson.is_shown) {
         draw_clear(&app->list);
         lesson_frame(app);

@@ -19,6 +19,7 @@
 
 typedef struct AppTerminal AppTerminal; /* viz/app/terminal_state.h */
 typedef struct LabPlayer LabPlayer;     /* viz/app/lab.h */
+typedef struct Learner Learner;         /* viz/app/learner_state.h */
 
 typedef struct App {
     Source source;
@@ -63,6 +64,7 @@ typedef struct App {
     LivePlayer live;
     Walkthrough walk;
     LabPlayer *lab; /* NULL: the run is not a lab */
+    Learner *learner;
     bool
         leads_back; /* Esc without anything to close ends this run: a sweep or the start screen is behind it */
     bool dirty, quit;

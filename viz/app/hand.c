@@ -5,9 +5,12 @@
  * does the same without it. */
 #include "viz/app/app.h"
 
+#include "lua/work/actions.h"
 #include "sim/base/quote.h"
 #include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
+#include "viz/app/lab.h"
+#include "viz/app/learner.h"
 #include "viz/app/terminal.h"
 
 #include <stdio.h>
@@ -49,6 +52,7 @@ void hand_take_run(App *app, SimTime time)
     app->move_seq = 0;
     app_terminal_forget_run(app);
     tabs_forget_run(app);
+    learner_take_run(app);
     app->seen_to = 0;
     app->ui.live = app->source.script != NULL;
     app->ui.source_text = app->source.text;
@@ -112,30 +116,37 @@ static bool report(App *app, bool ok, const Error *err)
     return ok;
 }
 
+/* Grading replays only what a learner does in the terminal. */
+static bool is_refused_in_lab(App *app)
+{
+    if (lab_is_shown(app)) app_message(app, "In a lab, change the cluster from the terminal.");
+    return lab_is_shown(app);
+}
+
 bool hand_act(App *app, const Command *command, uint32_t *number)
 {
     Error err = {{0}};
+    if (is_refused_in_lab(app)) return false;
     return report(app, source_submit(&app->source, command, number, &err), &err);
 }
 
 bool hand_do(App *app, const char *line)
 {
     Error err = {{0}};
+    if (!work_is_data_line(line) && is_refused_in_lab(app)) return false;
     return report(app, source_do(&app->source, line, &err), &err);
 }
 
 bool hand_enter(App *app, Slice lines, HostId host)
 {
     Text lua = {0};
-    text_append(&lua, "terminal(");
-    quote_lua(&lua, lines);
-    text_append(&lua, ", { background = true");
-    if (host != HOST_NONE) {
-        text_append(&lua, ", node = ");
-        quote_lua(&lua, slice_of(app->model.state.hosts.items[host].name));
-    }
-    text_append(&lua, " })");
+    Text typed = {0};
+    text_append_bytes(&typed, lines.chars, lines.size);
+    const char *node = host != HOST_NONE ? app->model.state.hosts.items[host].name : "";
+    work_action_line(&(WorkEntry){.kind = WORK_TYPED, .text = text_chars(&typed), .node = node},
+                     &lua);
     bool is_done = hand_do(app, text_chars(&lua));
+    text_deinit(&typed);
     text_deinit(&lua);
     return is_done;
 }

@@ -3,6 +3,7 @@
 
 #include "lua/host/lab.h"
 #include "viz/app/actions.h"
+#include "viz/app/learner.h"
 #include "viz/app/live_run.h"
 #include "viz/app/terminal_state.h"
 #include "viz/terminal/terminal.h"
@@ -32,8 +33,9 @@ bool lab_is_preparing(const App *app)
 bool lab_conceals(const App *app)
 {
     bool is_replaced = app->lesson.is_stale && !app->lesson.is_shown; /* in the dashboard */
+    bool has_goal = lab_is_shown(app) || app->lesson.screen.work->is_early;
     return lab_is_preparing(app) ||
-           (lab_is_shown(app) && !is_replaced && lab_state_is_concealed(&app->lab->screen.state));
+           (has_goal && !is_replaced && lab_state_is_concealed(&app->lab->screen.state));
 }
 
 static SimTime last_action_at(const Source *source)
@@ -48,9 +50,10 @@ static void read_records(App *app)
     LabPlayer *lab = app->lab;
     LabState *state = &lab->screen.state;
     LessonScreen *lesson = &app->lesson.screen;
-    uint64_t task = state->task;
+    uint64_t task = state->task, verdict = state->verdict;
     run_index_update(&app->index, app->source.trace);
     lab_state_update(state, &app->index.records);
+    if (state->phase == LAB_MET && state->verdict != verdict) learner_add_goal(app);
     if (state->task != task) {
         lab->screen.hint = 0;
         lab->active_at = source_end(&app->source);
@@ -90,6 +93,7 @@ static void show_end_card(App *app)
 {
     LabPlayer *lab = app->lab;
     LessonScreen *lesson = &app->lesson.screen;
+    learner_update(app); /* later actions are free play */
     live_show_present(app);
     lab->wanted = lesson->beat = lesson->beats.count;
     lesson->failure = app->source.status == SCRIPT_FAILED ? app->source.failure.text
@@ -106,7 +110,9 @@ static void show_goal(App *app)
     app->lab->screen.is_preparing = false;
     live_open_present(app);
     aim_standby(app, app->lab->wanted);
-    app_terminal_show_from(app, terminal_status(app_terminal_model(app)).row_count);
+    if (!app->lab->is_resumed)
+        app_terminal_show_from(app, terminal_status(app_terminal_model(app)).row_count);
+    app->lab->is_resumed = false;
     app_terminal_flush(app);
 }
 
@@ -151,11 +157,41 @@ static void rewind_run(App *app)
     read_new_run(app);
 }
 
+static uint32_t reached_goal(const LabState *state)
+{
+    return state->goal + (state->phase == LAB_PREPARING && state->start > 0);
+}
+
+static bool is_unmet(const LabState *state)
+{
+    return state->phase == LAB_WORKING || state->phase == LAB_FAILED;
+}
+
+static void replay_stored_work(App *app)
+{
+    LabPlayer *lab = app->lab;
+    const LabState *state = &lab->screen.state;
+    bool continues = learner_replay(app);
+    lab->screen.restored_percent = continues ? learner_replayed_percent(app) : 0;
+    if (!continues && lab->wanted < reached_goal(state)) lab->wanted = reached_goal(state);
+    read_records(app);
+    model_prepare(&app->model, PREPARING_RECORDS);
+    if (continues) return;
+    if (state->phase == LAB_MET) learner_add_goal(app);
+    lab->is_rewinding = lab->wanted > state->goal && is_unmet(state);
+    lab->is_resumed = true;
+    aim_standby(app, state->goal);
+}
+
 static void prepare(App *app)
 {
     LabPlayer *lab = app->lab;
     const LabState *state = &lab->screen.state;
     app->dirty = true;
+    if (learner_is_replaying(app)) {
+        replay_stored_work(app);
+        return;
+    }
     if (lab->is_rewinding) rewind_run(app);
     if (lab->is_rewinding) return;
     uint64_t limit = trace_count(app->source.trace) + PREPARING_RECORDS;
@@ -192,18 +228,28 @@ static void begin_preparing(App *app, uint32_t goal, bool rewinds)
 /* A solution may not work after the learner's attempts, so a goal that she skips is restarted first. */
 void lab_go_to(App *app, uint32_t goal)
 {
-    const LabPlayer *lab = app->lab;
+    LabPlayer *lab = app->lab;
     const LabState *state = &lab->screen.state;
+    learner_act(app, CARD_CLOSE);
+    if (learner_is_replaying(app)) lab->wanted = goal;
     if (goal == lab->wanted && lab_is_shown(app)) return;
-    bool is_unmet = state->phase == LAB_WORKING || state->phase == LAB_FAILED;
     begin_preparing(app, goal,
                     has_ended(app) ? goal < state->goal_count
-                                   : state->start > 0 && (goal <= state->goal || is_unmet));
+                                   : state->start > 0 && (goal <= state->goal || is_unmet(state)));
 }
 
 void lab_restart_goal(App *app)
 {
     begin_preparing(app, app->lab->wanted, true);
+}
+
+void lab_suspend(App *app, bool is_suspended)
+{
+    LessonScreen *lesson = &app->lesson.screen;
+    app->live.is_open = !is_suspended;
+    app->live.screen.lab = is_suspended ? NULL : &app->lab->screen;
+    lesson->beat = is_suspended ? lesson->beats.count : app->lab->wanted;
+    app_terminal_focus(app, !is_suspended);
 }
 
 void lab_read_again(App *app)
@@ -212,7 +258,7 @@ void lab_read_again(App *app)
     if (!app->lesson.is_stale) return;
     lab_standby_close(&app->lab->standby);
     read_new_run(app);
-    begin_preparing(app, state->goal + (state->phase == LAB_PREPARING && state->start > 0), false);
+    begin_preparing(app, reached_goal(state), false);
 }
 
 void lab_finish_preparing(App *app)
@@ -250,6 +296,7 @@ bool lab_open(App *app)
         hand_take_run(app, 0);
         app->lab = mem_alloc(NULL, sizeof(*app->lab));
         *app->lab = (LabPlayer){0};
+        learner_resume(app);
     }
     if (app->lesson.is_stale) {
         lab_standby_close(&app->lab->standby);

@@ -13,6 +13,7 @@ struct LabPlayer {
     LabStandby standby;
     uint32_t wanted;   /* the goal that is shown or prepared; goal_count or more: the end card */
     bool is_rewinding; /* it waits for the standby */
+    bool is_resumed;   /* from stored work, whose last lines stay in view */
     uint64_t answered; /* the last record that the player has answered in place of the learner */
     SimTime active_at; /* when a command last ran, or the goal last changed */
     Error problem;     /* why the wanted goal cannot be reached */
@@ -25,6 +26,7 @@ void lab_close(App *app);
 /* Goals before this one are solved for the learner if she has not met them. That may take several turns. */
 void lab_go_to(App *app, uint32_t goal);
 void lab_restart_goal(App *app);
+void lab_suspend(App *app, bool is_suspended); /* while the end card replaces the present goal */
 void lab_read_again(App *app); /* after the dashboard, which may have replaced the run */
 
 bool lab_is_shown(const App *app); /* a goal, and not the end card */

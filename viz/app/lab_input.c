@@ -1,9 +1,9 @@
 /* lab_input.c -- the buttons and keys of a lab; see lab.h. */
 #include "viz/app/lab.h"
 
-#include "lua/host/lab.h"
-#include "sim/base/quote.h"
+#include "lua/work/actions.h"
 #include "viz/app/actions.h"
+#include "viz/app/learner.h"
 #include "viz/app/terminal.h"
 #include "viz/terminal/terminal.h"
 
@@ -26,9 +26,9 @@ static void submit_evidence(App *app)
     if (row == APP_TERMINAL_NO_ROW || !lab_state_wants_evidence(&app->lab->screen.state)) return;
     terminal_copy(app_terminal_model(app), (TerminalPosition){row, 0},
                   (TerminalPosition){row, UINT32_MAX}, &line);
-    text_append(&lua, LAB_EVIDENCE "(");
-    quote_lua(&lua, (Slice){text_chars(&line), (uint32_t)strcspn(text_chars(&line), "\n")});
-    text_append(&lua, ")");
+    text_cut(&line, (uint32_t)strcspn(text_chars(&line), "\n"));
+    work_action_line(&(WorkEntry){.kind = WORK_EVIDENCE, .text = text_chars(&line), .node = ""},
+                     &lua);
     hand_do(app, text_chars(&lua));
     app_terminal_point(app, APP_TERMINAL_NO_ROW);
     text_deinit(&line);
@@ -46,13 +46,22 @@ bool lab_enter(App *app)
     return true;
 }
 
-void lab_act(App *app, LiveAction action)
+static void show_next_hint(App *app)
 {
     LabScreen *screen = &app->lab->screen;
     uint32_t hints = lab_state_row_count(&screen->state, screen->state.hints, "hint");
-    if (screen->is_preparing) return;
+    screen->hint = screen->hint < hints ? screen->hint + 1 : 0;
+    if (screen->hint > 0 && screen->state.phase == LAB_WORKING)
+        learner_add(
+            app,
+            (WorkEntry){.kind = WORK_HINT, .number = screen->state.goal + 1, .part = screen->hint});
+}
+
+void lab_act(App *app, LiveAction action)
+{
+    if (app->lab->screen.is_preparing) return;
     switch ((int)action) {
-    case LIVE_HINT: screen->hint = screen->hint < hints ? screen->hint + 1 : 0; break;
+    case LIVE_HINT: show_next_hint(app); break;
     case LIVE_USE_HINT: use_hint(app); break;
     case LIVE_EVIDENCE: submit_evidence(app); break;
     case LIVE_RESTART_GOAL: lab_restart_goal(app); break;
@@ -64,6 +73,7 @@ void lab_act(App *app, LiveAction action)
 void lab_press(App *app, uint32_t key)
 {
     if (key == 'h') lab_act(app, LIVE_HINT);
+    if (key == 'w') learner_act(app, CARD_OPEN);
     if (key == KEY_PAGE_DOWN || key == KEY_RIGHT) lab_enter(app);
     if (key == 't' || (key == KEY_RETURN && !lab_enter(app))) app_terminal_focus(app, true);
 }

@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"
+#include "viz/app/learner.h"
 
 #define SLICE           ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
 #define RECORDS_A_TURN  20000u                 /* of running ahead, so that input is not delayed */
@@ -135,14 +136,19 @@ void lesson_go_to(App *app, uint32_t beat)
     need_beat(app, beat);
     screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
     if (screen->source.shows_other_branch) lesson_screen_switch_branch(screen);
+    learner_restore_predictions(app);
     turn_open(app);
     screen->elapsed = screen->waited = screen->first_chip = 0;
     screen->is_paused = false;
     if (player->is_still) lesson_screen_finish(screen);
     screen->hands_at = 0;
     player->is_slow = false;
-    if (screen->beat == screen->beats.count && !screen->failure) player->has_reached_end = true;
     app->dirty = true;
+}
+
+uint32_t lesson_position(const App *app)
+{
+    return app->lesson.screen.work->is_early ? app->lab->wanted : app->lesson.screen.beat;
 }
 
 bool lesson_show(App *app, uint32_t beat)
@@ -204,6 +210,7 @@ void lesson_toggle_dashboard(App *app)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
+    learner_act(app, CARD_CLOSE);
     if (app->live.is_open) {
         live_toggle_dashboard(app);
         return;

@@ -15,14 +15,14 @@ typedef enum LessonRequest {
 typedef struct LessonPlayer {
     LessonScreen screen;
     TurnPlayer turn;
-    bool is_shown; /* false: the dashboard is */
-    bool is_stale; /* the run has been replaced since the beats were read */
-    bool is_slow;  /* the present motion plays at quarter speed */
-    bool is_still; /* reduced motion: every beat shows its final frame at once */
-    bool has_reached_end;
-    bool lacks_beats; /* the script announces beats, but its run has none */
-    Moment last;      /* the end of the script, once screen.is_complete */
-    uint32_t slow_ms; /* wall time that is not yet a whole ms of slow motion */
+    bool is_shown;        /* false: the dashboard is */
+    bool is_stale;        /* the run has been replaced since the beats were read */
+    bool is_slow;         /* the present motion plays at quarter speed */
+    bool is_still;        /* reduced motion: every beat shows its final frame at once */
+    bool has_reached_end; /* from the last beat, and not by a jump */
+    bool lacks_beats;     /* the script announces beats, but its run has none */
+    Moment last;          /* the end of the script, once screen.is_complete */
+    uint32_t slow_ms;     /* wall time that is not yet a whole ms of slow motion */
     LessonRequest request;
 } LessonPlayer;
 
@@ -48,6 +48,8 @@ void lesson_pass_time(App *app, uint64_t wall_ms);
 bool lesson_is_busy(App *app);
 /* Starts a beat of the lesson that is shown, or its end card. */
 void lesson_go_to(App *app, uint32_t beat);
+/* The beat for a link or saved progress: the one shown, or the goal behind the card of an unfinished lab. */
+uint32_t lesson_position(const App *app);
 
 /* lesson_input.c */
 void lesson_input(App *app, const Input *input);

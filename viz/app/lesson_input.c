@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/learner.h"
 
 #define HANDS_MAX 999u
 
@@ -14,12 +15,7 @@ static bool has_open_question(const LessonScreen *screen)
 
 static Prediction *present_prediction(LessonScreen *screen)
 {
-    uint64_t question = screen->beats.items[screen->beat].question;
-    for (uint32_t i = 0; i < screen->predictions.count; i++) {
-        if (screen->predictions.items[i].question == question) return &screen->predictions.items[i];
-    }
-    array_push(NULL, &screen->predictions, (Prediction){.question = question});
-    return &screen->predictions.items[screen->predictions.count - 1];
+    return lesson_edit_prediction(screen, screen->beats.items[screen->beat].question);
 }
 
 static uint32_t choice_count(const LessonScreen *screen)
@@ -32,6 +28,7 @@ void lesson_answer(App *app, int choice)
     LessonScreen *screen = &app->lesson.screen;
     if (!has_open_question(screen) || choice > (int)choice_count(screen)) return;
     present_prediction(screen)->choice = choice;
+    learner_add_prediction(app, screen->beats.items[screen->beat].question, choice);
     lesson_go_to(app, screen->beat);
 }
 
@@ -70,6 +67,7 @@ static void go_forward(App *app)
         lesson_answer(app, CHOICE_SKIPPED);
     } else {
         lesson_go_to(app, screen->beat + 1);
+        app->lesson.has_reached_end |= screen->beat == screen->beats.count && !screen->failure;
     }
 }
 
@@ -102,6 +100,10 @@ static void control_motion(App *app)
 
 static void act(App *app, LessonAction action, int64_t argument)
 {
+    if (app->lesson.screen.work->is_early && action <= LESSON_GO_TO) {
+        learner_act(app, CARD_CLOSE);
+        return;
+    }
     switch (action) {
     case LESSON_NEXT: go_forward(app); break;
     case LESSON_BACK: go_back(app); break;
@@ -113,6 +115,7 @@ static void act(App *app, LessonAction action, int64_t argument)
     case LESSON_OTHER_BRANCH: lesson_screen_switch_branch(&app->lesson.screen); break;
     case LESSON_MOTION: control_motion(app); break;
     case LESSON_MORE_SETTINGS: app->lesson.screen.first_chip = (uint32_t)argument; break;
+    case LESSON_WORK: learner_act(app, (uint32_t)argument); break;
     case LESSON_TURN:
         turn_act(app, (TurnCommand)(argument & 0xFF), (uint32_t)(argument >> 8));
         break;
@@ -163,6 +166,7 @@ static void press(App *app, uint32_t key)
     if (key == 'b' || key == '.') screen->is_blank = true;
     if (key == 'm') player->is_still = !player->is_still;
     if (key == 'l' && screen->course.has_list) act(app, LESSON_ALL_LESSONS, 0);
+    if (key == 'n' && !app->lab) learner_act(app, CARD_START_AGAIN);
     if (key == 'q') app->quit = true;
     if (key == KEY_F1 || key == '?') screen->shows_keys = true;
     if (key == KEY_F10) app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT);
@@ -187,8 +191,9 @@ void lesson_activate(App *app, Hit hit)
 
 void lesson_input(App *app, const Input *input)
 {
-    if (walkthrough_is_shown(app) ? walkthrough_input(app, input)
-                                  : live_input(app, input) || turn_input(app, input))
+    if (walkthrough_is_shown(app)
+            ? walkthrough_input(app, input)
+            : learner_input(app, input) || live_input(app, input) || turn_input(app, input))
         return;
     if (input->kind == INPUT_NOTHING || input->kind == INPUT_MOUSE_MOVE) return;
     app->dirty = true;

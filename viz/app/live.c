@@ -1,9 +1,11 @@
 /* live.c -- see live.h. */
 #include "viz/app/app.h"
 
+#include "lua/work/work.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"
+#include "viz/app/learner.h"
 #include "viz/app/live_news.h"
 #include "viz/app/live_run.h"
 #include "viz/app/terminal.h"
@@ -76,6 +78,13 @@ void live_open_present(App *app)
     live_diagnose(app);
 }
 
+bool live_is_free_play(const char *scenario)
+{
+    Slice name = slice_of(scenario);
+    return slice_equal(name, work_scenario_name(FREE_PLAY_FILE)) ||
+           slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
+}
+
 bool live_open_free_play(App *app, bool is_shown)
 {
     Source *source = &app->source;
@@ -88,6 +97,7 @@ bool live_open_free_play(App *app, bool is_shown)
     SimTime end = source_reach(source, SIM_TIME_MAX);
     if (source->status != SCRIPT_FINISHED) return false;
     source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC); /* it starts on a whole second */
+    if (is_shown) learner_resume(app);
     live_open_present(app);
     app->lesson.is_shown = is_shown;
     app_terminal_open(app);
@@ -196,7 +206,7 @@ static void run_pending(App *app)
 
 void live_command(App *app, LiveCommand command)
 {
-    if (lab_is_preparing(app)) return;
+    if (lab_is_preparing(app) || learner_is_replaying(app)) return;
     if (app->live.is_open || (app->walk.is_open && command.action == LIVE_CONNECT)) {
         app->live.menu.is_open = false;
         carry_out(app, command);
@@ -270,7 +280,7 @@ void live_toggle_dashboard(App *app)
 {
     LivePlayer *player = &app->live;
     player->menu.is_open = false;
-    if (app->lesson.is_shown && lab_conceals(app)) return;
+    if (app->lesson.is_shown && (lab_conceals(app) || learner_is_replaying(app))) return;
     app->lesson.is_shown = !app->lesson.is_shown;
     if (!app->lesson.is_shown) {
         player->change_count = app->source.by_hand.count;
@@ -341,6 +351,20 @@ static void run_for(App *app, uint32_t wall_ms)
     live_report_warnings(app);
 }
 
+static void replay_stored_work(App *app)
+{
+    bool continues = learner_replay(app);
+    live_show_present(app);
+    report_change(app, continues ? "Restoring the earlier actions: "
+                                 : "The earlier actions are restored.");
+    if (continues) {
+        text_append(&app->live.screen.event, "%u%%.", learner_replayed_percent(app));
+        return;
+    }
+    live_diagnose(app);
+    app_terminal_flush(app);
+}
+
 bool live_is_active(const App *app)
 {
     return app->live.is_open || app->live.menu.is_open || app->live.pending.action != 0;
@@ -363,7 +387,8 @@ void live_pass_time(App *app, uint32_t wall_ms)
         lab_pass_time(app, wall_ms);
         return;
     }
-    if (!screen->is_stopped) run_for(app, wall_ms);
+    if (learner_is_replaying(app)) replay_stored_work(app);
+    else if (!screen->is_stopped) run_for(app, wall_ms);
     live_update_diagnosis(app, wall_ms, is_changing(screen));
 }
 
@@ -371,7 +396,8 @@ bool live_is_busy(App *app)
 {
     const LivePlayer *player = &app->live;
     const LessonScreen *lesson = &app->lesson.screen;
-    bool runs = lab_is_shown(app) ? lab_is_busy(app) : !player->screen.is_stopped;
+    bool runs = lab_is_shown(app) ? lab_is_busy(app)
+                                  : !player->screen.is_stopped || learner_is_replaying(app);
     if (player->is_open)
         return !lesson->is_blank && !lesson->shows_keys &&
                (runs || is_changing(&player->screen) || live_needs_repairs(&player->screen));

@@ -47,6 +47,7 @@ typedef struct LivePlayer {
     uint32_t last_count;
 } LivePlayer;
 
+bool live_is_free_play(const char *scenario); /* by its name, without folder and ending */
 /* Opens the live screen if the run is that of free play. `is_shown` is false for the dashboard. */
 bool live_open_free_play(App *app, bool is_shown);
 void live_open_present(App *app); /* free play from the present of any live run */

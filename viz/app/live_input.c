@@ -4,6 +4,7 @@
 
 #include "viz/app/keys.h"
 #include "viz/app/lab.h"
+#include "viz/app/learner.h"
 #include "viz/app/terminal.h"
 
 #include <ctype.h>
@@ -85,6 +86,7 @@ static void act(App *app, LiveAction action, int64_t argument)
         else live_open_terminal(app);
         break;
     case LIVE_SELECT: select_host(app, (HostId)argument); break;
+    case LIVE_START_AGAIN: learner_act(app, CARD_START_AGAIN); break;
     case LIVE_BACK: live_return(app); break;
     case LIVE_PLAY_ON:
     case LIVE_TOGGLE_CARD:
@@ -166,6 +168,7 @@ bool live_activate(App *app, Hit hit)
     bool is_row = live_needs_host(hit.action);
     if (hit.action == LIVE_NOTHING || (is_row && !had_menu)) return true;
     if (!is_row && hit.action != LIVE_HEAL) close_menu(app);
+    if (hit.action == LESSON_WORK) return false;
     if (hit.action == LIVE_SELECT && had_menu && hit.argument == player->menu.host) return true;
     if (hit.action >= LIVE_SELECT) act(app, (LiveAction)hit.action, hit.argument);
     else if (hit.action == LESSON_GO_TO) live_return(app);

@@ -1,6 +1,7 @@
 /* loop.c -- what the loops of all screens share; see loop.h. */
 #include "viz/app/loop.h"
 
+#include "viz/app/progress_file.h"
 #include "viz/draw/transform.h"
 #include "viz/os/report.h"
 
@@ -35,6 +36,8 @@ bool loop_open(Loop *loop, const Options *options)
         return false;
     }
     loop->metrics = painter_metrics(loop->painter);
+    loop->progress_path = text_chars(&options->progress_path);
+    loop->theme = options->app.theme;
     return true;
 }
 
@@ -64,6 +67,8 @@ Rect loop_begin_frame(Loop *loop)
 
 void loop_present(Loop *loop, const DrawList *list, ThemeName theme)
 {
+    if (theme != loop->theme) progress_file_write_theme(loop->progress_path, theme);
+    loop->theme = theme;
     if (window_is_minimized(loop->window)) return;
     painter_paint(loop->painter, list, theme_get(theme)->stage);
     window_present(loop->window, loop->painter);

@@ -15,7 +15,9 @@ typedef struct Loop {
     Window *window;
     Painter *painter;
     TextMetrics metrics;
-    bool is_closed; /* by the desktop or a signal */
+    const char *progress_path;
+    ThemeName theme; /* of the last frame; a change is stored */
+    bool is_closed;  /* by the desktop or a signal */
 } Loop;
 
 /* loop.c */

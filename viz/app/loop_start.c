@@ -1,9 +1,7 @@
 /* loop_start.c -- the start screen in the window, and the screens that it opens; see loop.h. */
 #include "viz/app/loop.h"
 
-#include "viz/app/progress_file.h"
-
-#include <stdlib.h>
+#include "viz/app/hand_in_form.h"
 
 typedef struct StartLoop {
     Loop *loop;
@@ -15,6 +13,14 @@ typedef struct StartLoop {
     uint64_t exam_count; /* that have been finished */
     bool is_still;       /* reduced motion carries over from one lesson to the next */
 } StartLoop;
+
+static void paste_name(HandInForm *form)
+{
+    Text text = {0};
+    window_paste(&text);
+    if (form->has_focus) hand_in_form_insert(form, text_chars(&text));
+    text_deinit(&text);
+}
 
 static Destination show_start(StartLoop *self)
 {
@@ -31,6 +37,8 @@ static Destination show_start(StartLoop *self)
             loop_present(loop, &start->list, start->screen.theme);
         }
         loop_wait(loop, -1, &input);
+        if (input.kind == INPUT_KEY && input.key == KEY_PASTE)
+            paste_name(start_screen_form(&start->screen));
         next = input.kind == INPUT_DROP
                    ? start_choose_file(start, window_dropped_file(loop->window))
                    : start_input(start, &input);
@@ -94,11 +102,8 @@ static Destination show_exam(StartLoop *self)
 void loop_course(Loop *loop, const Options *options, App *first)
 {
     static StartLoop self;
-    Text progress_path = {0};
     self = (StartLoop){.loop = loop, .options = options};
-    progress_file_path(getenv("XDG_STATE_HOME"), getenv("HOME"), &progress_path);
-    start_init(&self.start, options->app.source.seed, options->app.theme,
-               text_chars(&progress_path));
+    start_init(&self.start, options->app.source.seed, options->app.theme, loop->progress_path);
     Destination next = first ? play(&self, first) : DESTINATION_START;
     while (next != DESTINATION_QUIT && !loop->is_closed) {
         next = next == DESTINATION_RUN      ? show_run(&self)
@@ -109,5 +114,4 @@ void loop_course(Loop *loop, const Options *options, App *first)
     if (self.has_exam) exam_screen_close(&self.exam);
     exits_deinit(&self.exits);
     start_deinit(&self.start);
-    text_deinit(&progress_path);
 }

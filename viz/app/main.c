@@ -2,14 +2,17 @@
  * (viz/app/loop.h) or exports it (viz/app/render.h). */
 #include "viz/app/exam.h"
 #include "viz/app/loop.h"
+#include "viz/app/progress_file.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
 #include "viz/app/warnings.h"
+#include "viz/app/work_folder.h"
 #include "viz/os/program.h"
 #include "viz/os/report.h"
 
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define STATUS_REFUSED 2
@@ -109,7 +112,6 @@ static bool show_beat(App *app, const Options *options, Error *err)
     cli_describe_missing_beat(options->file, options->last_beat, screen->beats.count, err);
     if (options->render || screen->course.number == 0) return false;
     report_warning(err->text); /* the lesson may have had this beat in an earlier version */
-    app->lesson.has_reached_end = false;
     lesson_go_to(app, 0);
     return true;
 }
@@ -124,6 +126,13 @@ static int render_run(App *app, const Options *options)
                                                   : render_slides(app, options);
 }
 
+static void read_stored_state(Options *options)
+{
+    progress_file_path(getenv("XDG_STATE_HOME"), getenv("HOME"), &options->progress_path);
+    if (!options->line->values[OPTION_THEME].given)
+        options->app.theme = progress_file_read_theme(text_chars(&options->progress_path));
+}
+
 static int run(Options *options)
 {
     static App app;
@@ -135,6 +144,7 @@ static int run(Options *options)
                      options->pictures.output);
     warnings_print_options(options);
     if (options->plot) return plot_pictures(options);
+    if (!options->render) read_stored_state(options);
     if (options->exam) return options->render ? render_exam(options) : view_exam(options);
     if (!options->file) return view_start(options);
     if (overview_is_folder(options->file))
@@ -144,6 +154,8 @@ static int run(Options *options)
         !options->render && !options->wants_dashboard && !options->has_beat;
     if (!app_open(&app, options->file, &options->app, &err)) return loop_refuse(err.text);
     if (!options->render || options->has_fork) app.log = stdout;
+    LearnerStore store = work_folder_store(&options->progress_path);
+    if (!options->render && !options->has_fork && options->port == 0) learner_attach(&app, &store);
     if (app.source.file) warnings_print_trace(options, options->file);
     int status = options->has_beat && !show_beat(&app, options, &err) ? loop_refuse(err.text)
                  : options->render                                    ? render_run(&app, options)
@@ -163,7 +175,7 @@ static int print_version(int argc)
 int main(int argc, char **argv)
 {
     CommandLine line;
-    Options options;
+    Options options = {0};
     Error err = {{0}};
     int status = 0;
     if (argc > 1 && strcmp(argv[1], "--version") == 0) return print_version(argc);
@@ -171,6 +183,7 @@ int main(int argc, char **argv)
     if (!options_parse(argc, argv, &line, &options, &err)) status = loop_refuse(err.text);
     else if (line.wants_help) cli_print_help(line.command);
     else status = run(&options);
+    text_deinit(&options.progress_path);
     command_line_deinit(&line);
     return status;
 }

@@ -2,6 +2,7 @@
 #include "viz/app/navigation.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/learner.h"
 #include "viz/app/progress_file.h"
 #include "viz/draw/transform.h"
 
@@ -128,17 +129,19 @@ static uint32_t following_lesson(const CourseProgress *progress, uint32_t number
 
 static void save_progress(Navigation *navigation)
 {
-    const App *app = navigation->app;
+    App *app = navigation->app;
     CourseProgress *progress = &navigation->start->screen.progress;
-    uint32_t number = place_of(navigation)->number, beat = app->lesson.screen.beat;
-    if (number == 0 || navigation->is_finished) return;
-    if (app->lesson.has_reached_end || is_at_dashboard_end(navigation)) {
-        navigation->is_finished = progress->is_done[number] = true;
+    uint32_t number = place_of(navigation)->number, beat = lesson_position(app);
+    if (number == 0) return;
+    app->lesson.has_reached_end |= is_at_dashboard_end(navigation);
+    bool is_newly_done = !progress->is_done[number] && learner_is_done(app);
+    progress->is_done[number] |= is_newly_done;
+    bool is_at_end = !app->lesson.is_shown || beat == app->lesson.screen.beats.count;
+    if (app->lesson.has_reached_end && (is_at_end || progress->is_done[number])) {
         number = following_lesson(progress, number);
         beat = 0;
-    } else if (progress->lesson == number && progress->beat == beat) {
-        return;
     }
+    if (!is_newly_done && progress->lesson == number && progress->beat == beat) return;
     progress->lesson = number;
     progress->beat = beat;
     progress_file_write(text_chars(&navigation->start->progress_path), progress);

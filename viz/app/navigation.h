@@ -10,7 +10,6 @@ typedef struct Navigation {
     Start *start;
     App *app;
     Exits exits;
-    bool is_finished;    /* the end of the lesson has been reached and saved */
     bool has_script_end; /* App.ended at the last turn */
 } Navigation;
 

@@ -33,7 +33,8 @@ typedef struct PlotOptions {
 typedef struct Options {
     const CommandLine *line;
     AppOptions app;
-    const char *file; /* NULL: the start screen, unless `exam` is set */
+    Text progress_path; /* of a window, which main.c adds; empty for an export */
+    const char *file;   /* NULL: the start screen, unless `exam` is set */
     bool render, plot;
     bool exam; /* file: a recorded one, or NULL */
     RenderOptions pictures;

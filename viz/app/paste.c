@@ -3,6 +3,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/learner.h"
 #include "viz/app/terminal.h"
 #include "viz/ui/pasted.h"
 
@@ -19,7 +20,7 @@ static const char *refusal(const EditLine *line, const Text *text)
 
 void app_paste(App *app, const char *text)
 {
-    if (app_terminal_paste(app, text)) return;
+    if (learner_paste(app, text) || app_terminal_paste(app, text)) return;
     Ask *ask = &app->what_if.ask;
     Text plain = {0};
     EditLine *line = app->lesson.is_shown   ? turn_field(app)

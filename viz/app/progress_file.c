@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define FILE_SIZE_MAX 4096u
 #define BEAT_MAX      999999u
@@ -57,12 +58,26 @@ static void make_folders(const char *path)
     text_deinit(&folder);
 }
 
-void progress_file_write(const char *path, CourseProgress *progress)
+Text progress_file_sibling(const char *path, const char *name)
+{
+    Text sibling = {0};
+    if (path[0]) text_append(&sibling, "%.*s%s", (int)(text_file_name(path) - path), path, name);
+    return sibling;
+}
+
+bool progress_file_replace(const char *path, const char *text)
 {
     struct stat about;
     bool exists = stat(path, &about) == 0;
-    if (path[0] == '\0' || (exists && !S_ISREG(about.st_mode))) return; /* a pipe would block */
+    if (path[0] == '\0' || (exists && !S_ISREG(about.st_mode)))
+        return false; /* a pipe would block */
+    if (exists && access(path, R_OK) != 0) return false;
     if (!exists) make_folders(path);
+    return file_write(path, text, strlen(text), NULL);
+}
+
+void progress_file_write(const char *path, CourseProgress *progress)
+{
     CourseProgress saved = progress_file_read(path);
     Text text = {0};
     text_append(&text, "lesson %u\nbeat %u\n", progress->lesson, progress->beat + 1);
@@ -70,6 +85,24 @@ void progress_file_write(const char *path, CourseProgress *progress)
         if (saved.is_done[number]) progress->is_done[number] = true;
         if (progress->is_done[number]) text_append(&text, "done %u\n", number);
     }
-    file_write(path, text_chars(&text), text.size, NULL);
+    progress_file_replace(path, text_chars(&text));
     text_deinit(&text);
+}
+
+ThemeName progress_file_read_theme(const char *path)
+{
+    Text file = progress_file_sibling(path, "theme"), text = {0};
+    file_read_head(text_chars(&file), FILE_SIZE_MAX, &text);
+    ThemeName theme = (ThemeName)read_value(text_chars(&text), "", THEME_COUNT - 1);
+    text_deinit(&file);
+    text_deinit(&text);
+    return theme;
+}
+
+void progress_file_write_theme(const char *path, ThemeName theme)
+{
+    Text file = progress_file_sibling(path, "theme");
+    char text[] = {(char)('0' + theme), '\n', '\0'};
+    progress_file_replace(text_chars(&file), text);
+    text_deinit(&file);
 }

@@ -13,4 +13,11 @@ CourseProgress progress_file_read(const char *path);
 /* Replaces the file atomically. Lessons that another window has finished are added to *progress. */
 void progress_file_write(const char *path, CourseProgress *progress);
 
+/* The other files of its folder. */
+Text progress_file_sibling(const char *path, const char *name); /* the caller releases it */
+/* Creates missing folders. A file that cannot be read is not replaced. */
+bool progress_file_replace(const char *path, const char *text);
+ThemeName progress_file_read_theme(const char *path); /* dark if none is stored */
+void progress_file_write_theme(const char *path, ThemeName theme);
+
 #endif

@@ -4,6 +4,7 @@
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
+#include "viz/app/learner.h"
 #include "viz/panels/card/card.h"
 
 #define HANDS_MAX   999
@@ -119,6 +120,7 @@ void play_answer(App *app, int choice)
         return;
     }
     array_push(NULL, &app->answers, (Answer){seq, choice});
+    learner_add_prediction(app, seq, choice);
     app->ui.paused = false;
     app->ui.hands_at = 0;
     app->dirty = true;

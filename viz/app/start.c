@@ -3,6 +3,7 @@
 
 #include "viz/app/overview.h"
 #include "viz/app/progress_file.h"
+#include "viz/app/work_folder.h"
 #include "viz/os/files.h"
 #include "viz/os/wrong_file.h"
 
@@ -192,13 +193,12 @@ bool start_open_run(Start *start, App *app)
         start_refuse(start, &err);
         return false;
     }
+    LearnerStore store = work_folder_store(&start->progress_path);
+    learner_attach(app, &store);
     app->leads_back = true;
     live_open_free_play(app, true);
     if (screen->course.number == 0 && walkthrough_open(app)) return true;
     /* The lesson may have had more beats when the progress was saved. */
-    if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) {
-        app->lesson.has_reached_end = false;
-        lesson_go_to(app, 0);
-    }
+    if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) lesson_go_to(app, 0);
     return true;
 }

@@ -53,6 +53,10 @@ void start_show_shipped(Start *start, StartPage page); /* the examples or the in
 void start_show_folder(Start *start, const char *path);
 void start_show_parent(Start *start);
 
+/* start_work.c */
+void start_show_work(Start *start);
+void start_hand_in(Start *start);
+
 /* start_input.c */
 Destination start_input(Start *start, const Input *input);
 

@@ -2,6 +2,7 @@
  * (docs/reference/keys.md). */
 #include "viz/app/start.h"
 
+#include "viz/app/hand_in_form.h"
 #include "viz/app/keys.h"
 #include "viz/draw/transform.h"
 #include "viz/ui/rect.h"
@@ -21,6 +22,7 @@ static void go_back(Start *start)
     start_show_course(start, page == START_FILES       ? START_SHOW_FILES
                              : page == START_EXAMPLES  ? START_SHOW_EXAMPLES
                              : page == START_INCIDENTS ? START_SHOW_INCIDENTS
+                             : page == START_WORK      ? START_SHOW_WORK
                                                        : START_CONTINUE);
 }
 
@@ -65,6 +67,9 @@ static Destination activate(Start *start)
     case START_SHOW_INCIDENTS: start_show_shipped(start, START_INCIDENTS); break;
     case START_SHOW_EXAMPLES: start_show_shipped(start, START_EXAMPLES); break;
     case START_SHOW_FILES: start_show_folder(start, NULL); break;
+    case START_SHOW_WORK: start_show_work(start); break;
+    case START_NAME:
+    case START_HAND_IN: start_hand_in(start); break;
     case START_BACK: go_back(start); break;
     case START_TURN_PAGE: turn_page(screen, (int)control.argument); break;
     case START_ENTRY: {
@@ -131,7 +136,7 @@ static bool point(Start *start, Point at)
 
 static void scroll(StartScreen *screen, float notches)
 {
-    if (screen->page == START_COURSE) return;
+    if (screen->page == START_COURSE || screen->page == START_WORK) return;
     if (notches > 0 && screen->first > 0) screen->first -= START_PAGE_SIZE;
     if (notches < 0 && screen->first + START_PAGE_SIZE < screen->entries.count)
         screen->first += START_PAGE_SIZE;
@@ -142,11 +147,13 @@ Destination start_input(Start *start, const Input *input)
 {
     if (input->kind == INPUT_QUIT) return DESTINATION_QUIT;
     if (input->kind == INPUT_MOUSE_MOVE) {
-        point(start, input->at);
+        if (start->screen.page != START_WORK) point(start, input->at);
         return DESTINATION_SAME;
     }
     start->dirty = true;
-    if (search(&start->screen, input)) return DESTINATION_SAME;
+    if (search(&start->screen, input) ||
+        hand_in_form_edit(start_screen_form(&start->screen), input))
+        return DESTINATION_SAME;
     if (input->kind == INPUT_KEY) return press(start, input);
     if (input->kind == INPUT_TEXT) {
         Input typed = keys_typed(input);
@@ -158,7 +165,8 @@ Destination start_input(Start *start, const Input *input)
     Rect field = transform_rect(transform_fit(START_GRID, start->window), START_SEARCH);
     if (is_click && start->screen.page == START_COURSE && rect_contains(field, input->at))
         start->screen.is_searching = true;
-    if (!is_click || !point(start, input->at)) return DESTINATION_SAME;
+    if (!is_click || !point(start, input->at) || start_screen_form(&start->screen)->has_focus)
+        return DESTINATION_SAME;
     bool turns_page =
         start->screen.controls.items.items[start->screen.focus].action == START_TURN_PAGE;
     if (input->clicks == 2 && !turns_page) return DESTINATION_SAME;

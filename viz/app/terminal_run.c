@@ -3,6 +3,7 @@
 
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"
+#include "viz/app/learner.h"
 #include "viz/app/live_run.h"
 
 #include <string.h>
@@ -27,7 +28,7 @@ const char *app_terminal_notice(const App *app)
 static bool is_replaying(const App *app)
 {
     return app->walk.pending.action == LIVE_TERMINAL || app->live.pending.action == LIVE_TERMINAL ||
-           lab_is_preparing(app);
+           lab_is_preparing(app) || learner_is_replaying(app);
 }
 
 const char *app_terminal_pending(const App *app)
@@ -139,6 +140,7 @@ void app_terminal_end_input(App *app)
 
 void app_terminal_undo(App *app)
 {
+    if (learner_is_replaying(app)) return;
     if (!app->lesson.is_shown) hand_undo(app);
     else if (walkthrough_is_shown(app) && !app->ui.is_served)
         lesson_activate(app, (Hit){.action = WALK_UNDO});

@@ -2,7 +2,9 @@
 #include "viz/app/app.h"
 
 #include "lua/host/judge.h"
+#include "lua/work/work.h"
 #include "sim/trace/record.h"
+#include "viz/app/learner.h"
 #include "viz/scene/markup.h"
 
 #include <stdio.h>
@@ -81,12 +83,24 @@ static void enter_when_ready(App *app, TryEntrance entrance)
     if (!app->lesson.screen.turn.is_working) enter_try(app);
 }
 
+static void record_try(App *app)
+{
+    const TurnPlayer *player = &app->lesson.turn;
+    TraceRecord verdict;
+    if (player->own_try.turn == 0) return;
+    trace_get(player->branches.model.trace, script_verdict(player->branches.shown), &verdict);
+    learner_add_to_turn(app, (WorkEntry){.kind = WORK_TRY,
+                                         .text = player->own_try.value,
+                                         .points = verdict.u.VERDICT.won});
+}
+
 static void show_branch(App *app)
 {
     TryBranches *branches = &app->lesson.turn.branches;
     Records turns = records_between(&branches->index.records, TRACE_TURN, 0, UINT64_MAX);
     show(app, &branches->model, &branches->index, turns.seqs[turns.count - 1],
          script_verdict(branches->shown));
+    record_try(app);
     enter_try(app);
 }
 
@@ -122,6 +136,8 @@ void turn_work(App *app)
         app->lesson.turn.announces = false;
         return;
     }
+    if (!branches->is_trying)
+        app->lesson.turn.own_try = app->lesson.turn.is_own ? branches->wanted : (ScriptTry){0};
     TryProgress progress = try_branches_work(branches, &err);
     if (progress == TRY_ENDED) show_branch(app);
     if (progress == TRY_ENDED && turn->needs_forecast)
@@ -164,6 +180,7 @@ static void propose(App *app, const char *value, TryEntrance entrance)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     turn->is_solution = false;
+    app->lesson.turn.is_own = turn->turn.forecast_count == 0;
     if (turn->turn.forecast_count == 0 || !app->lesson.turn.branches.lesson) {
         turn->tries++;
         request(app, value, entrance);
@@ -189,8 +206,9 @@ static void try_with_forecast(App *app, uint32_t forecast)
 static void take_forecast(App *app, uint32_t index)
 {
     const TurnScreen *turn = &app->lesson.screen.turn;
-    if (turn->needs_forecast && index < turn->turn.forecast_count)
-        try_with_forecast(app, index + 1);
+    if (!turn->needs_forecast || index >= turn->turn.forecast_count) return;
+    app->lesson.turn.is_own = true;
+    try_with_forecast(app, index + 1);
 }
 
 void turn_try_examples(App *app)
@@ -226,11 +244,25 @@ static void take_given_try(App *app, const Beat *beat)
     if (turn->verdict == 0 && turn->moves[0]) try_with_forecast(app, given.forecast);
 }
 
+static void restore(App *app)
+{
+    TurnScreen *turn = &app->lesson.screen.turn;
+    const char *last = learner_restore_turn(app);
+    go_to_card(app, turn->card);
+    if (!last) return;
+    const char *forecast = turn->turn.forecast_count > 0 ? strrchr(last, '@') : NULL;
+    set_controls(turn,
+                 forecast ? (TraceText){last, (uint32_t)(forecast - last)} : trace_text(last));
+    if (turn->turn.kind == TURN_EXERCISE) turn_act(app, TURN_SUBMIT, 0);
+    else request(app, last, TRY_AT_END);
+}
+
 void turn_open(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
     TurnScreen *turn = &screen->turn;
     try_branches_close(&app->lesson.turn.branches);
+    app->lesson.turn.is_own = false;
     screen->is_planned &= turn->source.model == NULL;
     lesson_screen_drop_turn(screen);
     if (!lesson_screen_has_turn(screen)) return;
@@ -249,7 +281,7 @@ void turn_open(App *app)
             records_between(&app->index.records, TRACE_TURN, 0, beat->begin.seq).count,
             beat->begin.time);
     take_given_try(app, beat);
-    go_to_card(app, 0);
+    restore(app);
 }
 
 /* A move that has been picked is taken back. */
@@ -275,8 +307,11 @@ static void pick(App *app, uint32_t index)
     TurnKind kind = turn->turn.kind;
     if (index >= turn->turn.choices.count) return;
     if (kind == TURN_CHALLENGE) pick_move(turn, index);
-    if (kind == TURN_CARDS && turn->answers[turn->card] == 0)
+    if (kind == TURN_CARDS && turn->answers[turn->card] == 0) {
         turn->answers[turn->card] = (uint8_t)(index + 1);
+        learner_add_to_turn(
+            app, (WorkEntry){.kind = WORK_CARD, .part = turn->card + 1, .choice = index + 1});
+    }
     bool is_new = index != turn->choice || turn->turn.forecast_count > 0;
     if (kind != TURN_MENU && (kind != TURN_SLIDER || !is_new)) return;
     set_controls(turn, turn->turn.choices.items[index].value);
@@ -311,6 +346,9 @@ static void check_answer(App *app)
         if (most > 1 && grade.points < most)
             text_append(&turn->message, "%s. ", text_chars(&grade.sentence));
         text_append_bytes(&turn->message, why.chars, why.size);
+        learner_add_to_turn(
+            app,
+            (WorkEntry){.kind = WORK_ANSWER, .text = turn->field.chars, .points = grade.points});
     }
     answer_grade_deinit(&grade);
 }
@@ -319,6 +357,8 @@ static void solve(App *app)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     TraceText solution = turn->turn.solution, why = turn->turn.hint;
+    app->lesson.turn.is_own = false;
+    if (turn->turn.kind != TURN_CARDS) learner_add_to_turn(app, (WorkEntry){.kind = WORK_SOLUTION});
     if (turn->turn.kind == TURN_EXERCISE) {
         FigureText key = figure_text(solution);
         bool is_range = strstr(key.chars, " to ") != NULL;

@@ -19,7 +19,9 @@ typedef enum TryEntrance {
 typedef struct TurnPlayer {
     TryBranches branches;
     TryEntrance entrance;
-    Error failure;  /* of the last try in which the script has failed */
+    bool is_own;       /* the try that was requested last is the learner's */
+    ScriptTry own_try; /* that is being computed; its turn is 0 for any other try */
+    Error failure;     /* of the last try in which the script has failed */
     bool announces; /* the next turn of work is skipped, so that a frame says that it has begun */
 } TurnPlayer;
 

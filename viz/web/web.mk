@@ -22,7 +22,8 @@ WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 
   -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders or start screen.
-WEB_APP_OMITTED := options warnings overview sweep drill curve start start_files start_input navigation progress_file
+WEB_APP_OMITTED := options warnings overview sweep drill curve start start_files start_input navigation progress_file \
+  start_work work_folder
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/%,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) $(call under,viz/web) \
   $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))

@@ -1,23 +1,26 @@
-/* end_card.c -- after the last beat: the takeaways, the predictions, and where to go next. */
+/* end_card.c -- after the last beat: the takeaways, the learner's work, and where to go next. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/transform.h"
 #include "viz/scene/markup.h"
+#include "viz/screens/lesson/work_card.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-#define CARDS       ((Rect){MARGIN, 210, CONTENT_WIDTH, 376})
+#define CARDS       ((Rect){MARGIN, 138, CONTENT_WIDTH, 470})
+#define HEADING_Y   96.0f
+#define CARD_GAP    20.0f
+#define BACK_TO_LAB "Continue the lab"
 #define CARDS_MAX   3u
 #define CARD_INSET  24.0f
 #define OBJECTS_MAX 6u
 #define OBJECT_GAP  18.0f
 #define BUTTONS_TOP 630.0f
-#define MARKS_MAX   8u
 
 /* --- a takeaway --- */
 
@@ -128,18 +131,37 @@ static TraceText text_of(const TraceRecord *takeaway, const char *name)
     return trace_text("");
 }
 
-static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect card)
+/* The texts are smaller in a card that shares the screen with the learner's work. */
+static Prose prose_of(const LessonScreen *screen, Rect card, bool is_title)
+{
+    const Theme *colors = &screen->page.colors;
+    bool is_low = card.h < CARDS.h - WORK_CARD_HEIGHT;
+    float size = (is_low ? 20.0f : 22.0f) + (is_title ? 2.0f : 0);
+    return (Prose){size, size + (is_low ? 6.0f : 10.0f), card.w - 2 * CARD_INSET,
+                   is_title ? FONT_SANS_BOLD : FONT_SANS_MEDIUM,
+                   is_title ? colors->text : colors->text2};
+}
+
+static float text_height(LessonScreen *screen, const TraceRecord *record, Rect card, bool is_title)
+{
+    Prose prose = prose_of(screen, card, is_title);
+    return (float)prose_lines(screen, prose, text_of(record, is_title ? "title" : "text")) *
+               prose.line +
+           2;
+}
+
+static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect card,
+                          float texts_height)
 {
     Diagram *page = &screen->page;
-    Point at = {card.x + CARD_INSET, card.y + 224};
-    Prose title = {24, 34, card.w - 2 * CARD_INSET, FONT_SANS_BOLD, page->colors.text};
-    Prose text = {22, 31, title.width, FONT_SANS_MEDIUM, page->colors.text2};
+    Point at = {card.x + CARD_INSET, fmaxf(rect_bottom(card) - 12 - texts_height, card.y + 12)};
+    Rect room = {card.x + 20, card.y + 14, card.w - 40, at.y - card.y - 24};
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "takeaway");
     draw_rect(&page->list, card, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
-    draw_objects(screen, record, (Rect){card.x + 20, card.y + 24, card.w - 40, 184});
-    prose_draw(screen, title, at, text_of(record, "title"));
-    at.y += (float)prose_lines(screen, title, text_of(record, "title")) * title.line + 2;
-    prose_draw(screen, text, at, text_of(record, "text"));
+    if (room.h >= KEY_HEIGHT) draw_objects(screen, record, room);
+    prose_draw(screen, prose_of(screen, card, true), at, text_of(record, "title"));
+    at.y += text_height(screen, record, card, true);
+    prose_draw(screen, prose_of(screen, card, false), at, text_of(record, "text"));
 }
 
 /* --- the card --- */
@@ -149,73 +171,57 @@ static Records all_of(const LessonScreen *screen, TraceType type)
     return records_between(&screen->source.index->records, (int)type, 0, UINT64_MAX);
 }
 
-typedef struct Score {
-    uint32_t answered, correct;
-    bool marks[MARKS_MAX];
-} Score;
-
-static Score score_of(const LessonScreen *screen)
+static bool is_early(const LessonScreen *screen)
 {
-    Records questions = all_of(screen, TRACE_PREDICT);
-    Score score = {0};
-    for (uint32_t i = 0; i < questions.count; i++) {
-        int choice = lesson_prediction(screen, questions.seqs[i]).choice;
-        if (choice <= 0) continue;
-        bool is_correct = choice == lesson_question(screen, questions.seqs[i]).answer;
-        if (score.answered < MARKS_MAX) score.marks[score.answered] = is_correct;
-        score.answered++;
-        score.correct += is_correct;
-    }
-    return score;
+    return screen->work && screen->work->is_early;
 }
 
-static void draw_score(LessonScreen *screen)
+static bool has_work(const LessonScreen *screen)
 {
-    Diagram *page = &screen->page;
-    Score score = score_of(screen);
-    if (score.answered == 0) return;
-    uint32_t shown = score.answered <= MARKS_MAX ? score.answered : 0;
-    float right = MARGIN + CONTENT_WIDTH, left = right - 37 * (float)shown;
-    diagram_label(
-        page, (Point){right, 120},
-        (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = page->colors.text3},
-        "Your predictions");
-    diagram_label(page, (Point){left - 6, 156},
-                  (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%u of %u",
-                  score.correct, score.answered);
-    for (uint32_t i = 0; i < shown; i++) {
-        Point center = {left + 22 + 37 * (float)i, 156};
-        if (score.marks[i]) {
-            symbol_success(page, center, 15);
-            continue;
-        }
-        draw_disc(&page->list, center, 14, COLOR_NONE, stroke_solid(page->colors.text3, 2));
-        symbol_cross(page, center, 5.5f, page->colors.text3, 2.5f);
-    }
+    return screen->work && screen->work->row_count > 0 && !screen->is_export;
 }
 
-static void draw_paragraphs(LessonScreen *screen, const Text *text)
+static bool has_takeaways(const LessonScreen *screen)
 {
-    Prose prose = {26, 38, CARDS.w, FONT_SANS_MEDIUM, screen->page.colors.text};
-    TraceText all = {text_chars(text), text->size};
-    if ((float)prose_lines(screen, prose, all) * prose.line > CARDS.h)
+    return !screen->failure && !is_early(screen) && screen->beats.count > 0 &&
+           all_of(screen, TRACE_TAKEAWAY).count > 0;
+}
+
+static void draw_failure(LessonScreen *screen, Rect room)
+{
+    Prose prose = {26, 38, room.w, FONT_SANS_MEDIUM, screen->page.colors.text};
+    Text text = {0};
+    markup_escape(screen->failure, &text);
+    TraceText all = {text_chars(&text), text.size};
+    if ((float)prose_lines(screen, prose, all) * prose.line > room.h)
         prose = (Prose){TEXT_SIZE_SMALL, 28, prose.width, prose.face, prose.color};
-    prose_draw(screen, prose, (Point){CARDS.x, CARDS.y}, all);
+    prose_draw(screen, prose, (Point){room.x, room.y}, all);
+    text_deinit(&text);
+}
+
+static void draw_takeaways(LessonScreen *screen, Rect room)
+{
+    Records takeaways = all_of(screen, TRACE_TAKEAWAY);
+    Rect card = rect_column(room, 0, CARDS_MAX, 24);
+    TraceRecord record;
+    float height = 0;
+    for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++)
+        height = fmaxf(height, text_height(screen, &record, card, true) +
+                                   text_height(screen, &record, card, false));
+    takeaways = all_of(screen, TRACE_TAKEAWAY);
+    for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++)
+        draw_takeaway(screen, &record, rect_column(room, i, CARDS_MAX, 24), height);
 }
 
 static void draw_body(LessonScreen *screen)
 {
-    Records takeaways = all_of(screen, TRACE_TAKEAWAY);
-    TraceRecord record;
-    Text text = {0};
-    if (screen->failure) {
-        markup_escape(screen->failure, &text);
-    } else if (screen->beats.count > 0) {
-        for (uint32_t i = 0; i < CARDS_MAX && records_take_first(&takeaways, &record); i++)
-            draw_takeaway(screen, &record, rect_column(CARDS, i, CARDS_MAX, 24));
-    }
-    if (text.size > 0) draw_paragraphs(screen, &text);
-    text_deinit(&text);
+    Rect room = CARDS;
+    if (has_work(screen)) room.h -= WORK_CARD_HEIGHT + CARD_GAP;
+    else if (!screen->failure) room = rect_inset(room, 0, 44);
+    if (screen->failure) draw_failure(screen, room);
+    else if (has_takeaways(screen)) draw_takeaways(screen, room);
+    else room.h = 0;
+    if (has_work(screen)) work_card_draw(screen, rect_bottom(room) + CARD_GAP);
 }
 
 static void add_button(LessonScreen *screen, float *x, const char *label, LessonAction action)
@@ -243,16 +249,20 @@ static void draw_buttons(LessonScreen *screen)
     button_draw(screen, (Rect){MARGIN, BUTTONS_TOP, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED,
                 "", LESSON_BACK);
     if (course->has_list) add_button(screen, &x, "All lessons", LESSON_ALL_LESSONS);
+    if (is_early(screen)) {
+        add_button(screen, &x, BACK_TO_LAB, LESSON_NEXT);
+        return;
+    }
     add_button(screen, &x, play_label(screen), play_action(screen));
     if (course->next_title[0] == '\0') return;
     char label[sizeof(course->next_title) + 16];
-    snprintf(label, sizeof(label), "Next lesson: %s", course->next_title);
+    snprintf(label, sizeof(label), "Next: %s", course->next_title);
     float right = MARGIN + CONTENT_WIDTH;
     if (x + button_width(screen, label, LESSON_NEXT) > right)
         snprintf(label, sizeof(label), "Next lesson");
     float width = button_width(screen, label, LESSON_NEXT);
-    button_draw(screen, (Rect){right - width, BUTTONS_TOP, width, BUTTON_HEIGHT}, BUTTON_FILLED,
-                label, LESSON_NEXT);
+    button_draw(screen, (Rect){right - width, BUTTONS_TOP, width, BUTTON_HEIGHT},
+                has_work(screen) ? BUTTON_OUTLINED : BUTTON_FILLED, label, LESSON_NEXT);
 }
 
 static FigureText lead_of(const LessonScreen *screen)
@@ -260,10 +270,16 @@ static FigureText lead_of(const LessonScreen *screen)
     const char *kind = screen->is_lab ? "lab" : "lesson";
     FigureText lead;
     if (screen->failure) lead = (FigureText){"The script has stopped with an error"};
+    else if (is_early(screen)) lead = (FigureText){"The lab is paused"};
     else if (screen->course.number > 0)
         snprintf(lead.chars, sizeof(lead.chars), "End of %s %u", kind, screen->course.number);
     else snprintf(lead.chars, sizeof(lead.chars), "End of the %s", kind);
     return lead;
+}
+
+static FigureText heading_of(const LessonScreen *screen)
+{
+    return has_takeaways(screen) ? (FigureText){"What to remember"} : lead_of(screen);
 }
 
 void end_card_seek(LessonScreen *screen)
@@ -276,12 +292,15 @@ void end_card_seek(LessonScreen *screen)
 void end_card_draw(LessonScreen *screen)
 {
     Diagram *page = &screen->page;
-    TextStyle lead = {.color = screen->failure ? page->colors.danger_text : page->colors.text2};
-    diagram_label(page, (Point){MARGIN, 106}, lead, "%s", lead_of(screen).chars);
-    diagram_label(page, (Point){MARGIN, 152},
-                  (TextStyle){.size = 48, .weight = WEIGHT_BOLD, .width = 900}, "%s",
-                  lesson_screen_title(screen).chars);
-    draw_score(screen);
+    TextStyle heading = {40, .weight = WEIGHT_BOLD,
+                         .color = screen->failure ? page->colors.danger_text : page->colors.text};
+    Point right = {MARGIN + CONTENT_WIDTH, HEADING_Y + 4};
+    diagram_label(page, (Point){MARGIN, HEADING_Y}, heading, "%s", heading_of(screen).chars);
+    if (has_work(screen) && screen->work->again_label)
+        right.x = work_button_draw(screen, right, screen->work->again_label, CARD_START_AGAIN) - 16;
+    if (has_takeaways(screen))
+        diagram_label(page, right, (TextStyle){.align = ALIGN_RIGHT, .color = page->colors.text2},
+                      "%s", lead_of(screen).chars);
     draw_body(screen);
     draw_buttons(screen);
     end_card_seek(screen);
@@ -319,18 +338,20 @@ void end_card_content(LessonScreen *screen, Content *content)
 {
     const CoursePlace *course = &screen->course;
     TraceText empty = trace_text("");
-    Score score = score_of(screen);
-    content_add(content, screen->failure ? CONTENT_WARNING : CONTENT_NOTE,
-                trace_text(lead_of(screen).chars));
-    markup_escape(lesson_screen_title(screen).chars,
-                  &content_add(content, CONTENT_TITLE, empty)->text);
-    if (score.answered > 0)
-        text_append(&content_add(content, CONTENT_TEXT, empty)->text,
-                    "Your predictions: **%u of %u**", score.correct, score.answered);
+    if (screen->failure || has_takeaways(screen))
+        content_add(content, screen->failure ? CONTENT_WARNING : CONTENT_NOTE,
+                    trace_text(lead_of(screen).chars));
+    if (!screen->failure) content_add(content, CONTENT_TITLE, trace_text(heading_of(screen).chars));
     if (screen->failure)
         markup_escape(screen->failure, &content_add(content, CONTENT_TEXT, empty)->text);
-    else add_takeaways(screen, content);
+    else if (has_takeaways(screen)) add_takeaways(screen, content);
+    if (has_work(screen) && screen->work->again_label)
+        content_add_button(content, screen->work->again_label, LESSON_WORK, CARD_START_AGAIN);
     if (course->has_list) content_add_button(content, "All lessons", LESSON_ALL_LESSONS, 0);
+    if (is_early(screen)) {
+        content_add_navigation(screen, content, BACK_TO_LAB, true);
+        return;
+    }
     content_add_button(content, play_label(screen), (int)play_action(screen), 0);
     content_add_navigation(screen, content, course->next_title[0] ? "Next lesson" : NULL, true);
 }

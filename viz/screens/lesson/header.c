@@ -5,11 +5,13 @@
 #include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 #include "viz/screens/lesson/settings_strip.h"
+#include "viz/screens/lesson/work_card.h"
 
 #include <math.h>
 #include <stdio.h>
 
 #define MIDDLE       40.0f
+#define NOTICE_AT    ((Point){MARGIN, MIDDLE})
 #define CLOCK_RIGHT  1062.0f
 #define TERMINAL_KEY ((Rect){946, 24, 136, 34})
 #define CLOCK_WIDTH  112.0f
@@ -180,11 +182,9 @@ static void draw_strip_and_clock(LessonScreen *screen, float left, float right)
         diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
 }
 
-void header_draw(LessonScreen *screen)
+static void draw_title_and_state(LessonScreen *screen, bool has_beat)
 {
-    bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
     char note[OBJECT_TEXT_SIZE + 16] = "";
-    draw_progress(screen);
     float left = draw_title(screen, state_of(screen), TITLE_WIDTH) + 4;
     float right = screen->is_export ? MARGIN + CONTENT_WIDTH : CLOCK_RIGHT - 20;
     if (describe_failure(screen, note, sizeof(note))) {
@@ -195,7 +195,15 @@ void header_draw(LessonScreen *screen)
     } else if (has_beat) {
         draw_strip_and_clock(screen, left, right);
     }
-    if (screen->is_export) return;
+}
+
+void header_draw(LessonScreen *screen)
+{
+    bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
+    draw_progress(screen);
+    if (!work_notice_draw(screen, NOTICE_AT, CLOCK_RIGHT - 24))
+        draw_title_and_state(screen, has_beat);
+    if (screen->is_export || (screen->work && screen->work->is_early)) return;
     if (has_beat) motion_button_draw(screen, (Point){CLOCK_RIGHT + 5, MIDDLE});
     draw_dashboard_key(screen);
 }
@@ -216,8 +224,9 @@ Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clo
     float right = TERMINAL_KEY.x - 16, width = diagram_text_width(&screen->page, style, clock);
     if (state) draw_progress(screen);
     else diagram_object(&screen->page, OBJECT_SHAPE, HOST_NONE, "header");
-    draw_title(screen, state,
-               fminf(TITLE_WIDTH, right - width - MARGIN - (state ? STATE_WIDTH : 0)));
+    if (!work_notice_draw(screen, NOTICE_AT, right - width))
+        draw_title(screen, state,
+                   fminf(TITLE_WIDTH, right - width - MARGIN - (state ? STATE_WIDTH : 0)));
     diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
     draw_terminal_key(screen, terminal_action);
     draw_dashboard_key(screen);
@@ -228,10 +237,15 @@ void header_draw_lab(LessonScreen *screen, const char *clock, bool has_dashboard
 {
     TextStyle style = style_of(screen, ALIGN_RIGHT);
     draw_progress(screen);
+    float right = CLOCK_RIGHT + 12;
+    if (has_dashboard && !screen->is_export) draw_dashboard_key(screen);
+    if (!screen->is_export)
+        right = work_button_draw(screen, (Point){right, MIDDLE}, CARD_TITLE, CARD_OPEN) - 12;
+    if (work_notice_draw(screen, NOTICE_AT, right)) return;
+    diagram_object(&screen->page, OBJECT_SHAPE, HOST_NONE, "header");
     float left = draw_title(screen, NULL, TITLE_WIDTH) + 4;
     Rect room = {left, MIDDLE - 14,
-                 CLOCK_RIGHT - diagram_text_width(&screen->page, style, clock) - left, 28};
+                 right - 12 - diagram_text_width(&screen->page, style, clock) - left, 28};
     settings_strip_draw(screen, &room);
-    diagram_text(&screen->page, (Point){CLOCK_RIGHT + 12, MIDDLE}, style, clock);
-    if (has_dashboard && !screen->is_export) draw_dashboard_key(screen);
+    diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
 }

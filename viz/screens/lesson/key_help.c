@@ -18,7 +18,7 @@ static const KeyHelp rows[] = {
     {"T", "Pause the lesson, and open a terminal"},
     {"V", "The dashboard at this moment, and back"},
     {"B, full stop; M", "Blank screen; motion on or off"},
-    {"L", "All lessons"},
+    {"L; N", "All lessons; ask the questions again"},
     {"F5, F11; F10", "Full screen; theme"},
     {"F1, Esc", "Close this list"},
 };

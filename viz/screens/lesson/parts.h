@@ -114,6 +114,15 @@ void end_card_draw(LessonScreen *screen);
 void end_card_seek(LessonScreen *screen); /* moves the model to the end of the last beat */
 void end_card_content(LessonScreen *screen, Content *content);
 
+/* work_card.c */
+#define WORK_CARD_HEIGHT 200.0f
+
+void work_card_draw(LessonScreen *screen, float top);
+/* A small button for a CardCommand. Returns its left edge. */
+float work_button_draw(LessonScreen *screen, Point right, const char *label, uint32_t command);
+bool work_notice_draw(LessonScreen *screen, Point left, float right); /* false if there is none */
+void work_notice_content(const LessonScreen *screen, Content *content);
+
 /* key_help.c */
 typedef struct KeyHelp {
     const char *keys, *action;

@@ -55,6 +55,15 @@ Prediction lesson_prediction(const LessonScreen *screen, uint64_t question)
     return (Prediction){.question = question};
 }
 
+Prediction *lesson_edit_prediction(LessonScreen *screen, uint64_t question)
+{
+    for (uint32_t i = 0; i < screen->predictions.count; i++) {
+        if (screen->predictions.items[i].question == question) return &screen->predictions.items[i];
+    }
+    array_push(NULL, &screen->predictions, (Prediction){.question = question});
+    return &screen->predictions.items[screen->predictions.count - 1];
+}
+
 /* --- choices --- */
 
 typedef struct Card {

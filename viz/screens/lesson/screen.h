@@ -32,7 +32,8 @@ typedef enum LessonAction {
     LESSON_MOTION,        /* pauses, resumes or replays it */
     LESSON_MORE_SETTINGS, /* argument: the first chip of the strip to show */
     LESSON_OTHER_BRANCH,
-    LESSON_TURN /* argument: TURN_ARGUMENT */
+    LESSON_TURN, /* argument: TURN_ARGUMENT */
+    LESSON_WORK  /* argument: a CardCommand */
 } LessonAction;
 
 /* Where a lesson stands in the course. All zero for a user's own scenario. */
@@ -50,7 +51,8 @@ typedef struct LessonScreen {
     const char *failure;    /* why the script has failed; NULL: it has not */
     const char *file_name;
     CoursePlace course;
-    bool is_lab;    /* each beat stands for a goal, which the live screen shows */
+    const struct WorkCard *work; /* viz/screens/lesson/work_card.h */
+    bool is_lab;                 /* each beat stands for a goal, which the live screen shows */
     bool is_export; /* a slide or a film: it has no buttons, and does not ask for input */
     Rect bare_area; /* if it is not empty, a frame is only the figure; a browser shows the rest */
 
@@ -135,5 +137,6 @@ typedef struct LessonQuestion {
 
 LessonQuestion lesson_question(const LessonScreen *screen, uint64_t seq);
 Prediction lesson_prediction(const LessonScreen *screen, uint64_t question);
+Prediction *lesson_edit_prediction(LessonScreen *screen, uint64_t question);
 
 #endif

@@ -11,6 +11,7 @@ typedef enum LivePace { PACE_REAL, PACE_FAST, PACE_SLOW, PACE_RESTING } LivePace
 typedef struct LabScreen {
     LabState state;
     bool is_preparing; /* the run is on its way to the goal, and the model does not follow it */
+    uint32_t restored_percent; /* of the stored work, while that is replayed; else 0 */
     LivePace pace;
     uint32_t hint; /* that is shown, from 1; 0: none */
     bool has_line; /* a line of the terminal is selected */

@@ -87,6 +87,9 @@ void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Conten
     const LabState *state = &lab->state;
     add_goals(lab, lesson->beat, content);
     if (lab->is_preparing) {
+        if (lab->restored_percent > 0)
+            snprintf(content->clock, sizeof(content->clock), "restoring your work: %u%%",
+                     lab->restored_percent);
         content_add(content, CONTENT_SENTENCE, trace_text("Preparing the cluster\xe2\x80\xa6"));
         return;
     }

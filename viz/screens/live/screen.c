@@ -3,6 +3,7 @@
 
 #include "viz/draw/transform.h"
 #include "viz/figures/input/areas.h"
+#include "viz/screens/lesson/work_card.h"
 #include "viz/screens/live/lab.h"
 #include "viz/ui/rect.h"
 
@@ -42,6 +43,7 @@ static const KeyHelp lab_keys[] = {
     {"Click", "Explain a line, or insert the ID of a node"},
     {"Esc; T", "Leave the terminal for the keys below; return to it"},
     {"H", "Next hint"},
+    {"W", "Your work, to hand it in"},
     {"V", "The dashboard, and back"},
     {"B; M", "Blank screen; motion on or off"},
     {"F5, F11; F10", "Full screen; theme"},
@@ -171,6 +173,8 @@ static uint32_t list_buttons(const LiveScreen *live, const LessonScreen *lesson,
     }
     buttons[count++] =
         (Button){live->has_card ? "Close the card" : "Explain", LIVE_TOGGLE_CARD, true};
+    if (!live->has_lesson && lesson->work && lesson->work->again_label)
+        buttons[count++] = (Button){lesson->work->again_label, LIVE_START_AGAIN, true};
     /* Buttons that come and go are last, so that the others keep their places. */
     static const ActionTargets groups[] = {FOR_CLUSTER, FOR_ANY};
     for (size_t i = 0; i < ARRAY_LENGTH(groups); i++) {
@@ -295,8 +299,11 @@ void live_terminal_content(const LiveScreen *live, Content *content)
 
 void live_screen_content(const LiveScreen *live, LessonScreen *lesson, Content *content)
 {
+    work_notice_content(lesson, content);
     if (live->lab) {
         lab_screen_content(live->lab, lesson, content);
+        if (!live->lab->is_preparing)
+            content_add_button(content, CARD_TITLE, LESSON_WORK, CARD_OPEN);
         live_terminal_content(live, content);
         return;
     }

@@ -27,6 +27,7 @@ typedef enum LiveAction {
     LIVE_NEXT_CAUSE,
     LIVE_NEXT_REPAIR,
     LIVE_TOGGLE_TERMINAL,
+    LIVE_START_AGAIN,
     /* For a lab. */
     LIVE_HINT,
     LIVE_USE_HINT, /* puts its line into the prompt */

@@ -66,9 +66,9 @@ static void arrange_course(StartScreen *screen)
         row.h = pitch - 1;
         hit_add(&screen->controls, row, START_LESSON, course->lessons[i].number);
     }
-    static const StartAction buttons[] = {START_FREE_PLAY,     START_EMPTY_NODES,
-                                          START_SHOW_EXAMPLES, START_SHOW_INCIDENTS,
-                                          START_EXAM,          START_SHOW_FILES};
+    static const StartAction buttons[] = {
+        START_SHOW_WORK,      START_FREE_PLAY, START_EMPTY_NODES, START_SHOW_EXAMPLES,
+        START_SHOW_INCIDENTS, START_EXAM,      START_SHOW_FILES};
     for (uint32_t i = 0; i < ARRAY_LENGTH(buttons); i++)
         hit_add(&screen->controls, cell(BUTTON_ROW, i, 1, ARRAY_LENGTH(buttons)), buttons[i], 0);
 }
@@ -91,10 +91,26 @@ static void arrange_list(StartScreen *screen)
     add_button(screen, 3, START_TURN_PAGE, 1);
 }
 
+static void arrange_work(StartScreen *screen)
+{
+    if (screen->work.count > 0) {
+        hit_add(&screen->controls, FORM_FIELD(START_FORM), START_NAME, 0);
+        hit_add(&screen->controls, FORM_BUTTON(START_FORM), START_HAND_IN, 0);
+    }
+    add_button(screen, 0, START_BACK, 0);
+}
+
+HandInForm *start_screen_form(StartScreen *screen)
+{
+    screen->form.has_focus = screen->controls.items.items[screen->focus].action == START_NAME;
+    return &screen->form;
+}
+
 void start_screen_arrange(StartScreen *screen, StartAction action, int64_t argument)
 {
     hit_clear(&screen->controls);
     if (screen->page == START_COURSE) arrange_course(screen);
+    else if (screen->page == START_WORK) arrange_work(screen);
     else arrange_list(screen);
     const Hit *hit = hit_find(&screen->controls, action, argument);
     screen->focus = hit ? (uint32_t)(hit - screen->controls.items.items) : 0;
@@ -138,6 +154,8 @@ void start_screen_deinit(StartScreen *screen)
     start_screen_clear_entries(screen);
     array_deinit(NULL, &screen->entries);
     text_deinit(&screen->folder);
+    array_deinit(NULL, &screen->work);
+    text_deinit(&screen->form.message);
     hit_deinit(&screen->controls);
     diagram_deinit(&screen->diagram);
 }

@@ -62,7 +62,8 @@ static void draw_heading(StartScreen *screen)
     static const char *const titles[] = {[START_COURSE] = "Slotscope",
                                          [START_EXAMPLES] = "Examples",
                                          [START_INCIDENTS] = "Incidents",
-                                         [START_FILES] = "Open a file"};
+                                         [START_FILES] = "Open a file",
+                                         [START_WORK] = CARD_TITLE};
     Diagram *diagram = &screen->diagram;
     TextStyle title = {.size = 36, .weight = WEIGHT_BOLD};
     TextStyle note = {.size = 22, .color = diagram->colors.text2};
@@ -75,6 +76,9 @@ static void draw_heading(StartScreen *screen)
         break;
     case START_INCIDENTS:
         diagram_label(diagram, at, note, "Production problems, with their causes and remedies");
+        break;
+    case START_WORK:
+        diagram_label(diagram, at, note, "Everything that is saved on this computer");
         break;
     case START_FILES:
         draw_path(diagram, (Point){at.x, at.y + 2}, text_chars(&screen->folder));
@@ -155,7 +159,10 @@ static void draw_control(StartScreen *screen, const Hit *control)
     Rect rect = control->rect;
     switch ((StartAction)control->action) {
     case START_CONTINUE:
-    case START_LESSON: break; /* chapters.c */
+    case START_LESSON:
+    case START_NAME:
+    case START_HAND_IN: break; /* chapters.c, work.c */
+    case START_SHOW_WORK: exits_button(diagram, rect, CARD_HAND_IN); break;
     case START_ENTRY: draw_entry(screen, rect, &screen->entries.items[control->argument]); break;
     case START_FREE_PLAY: exits_button(diagram, rect, "Free play"); break;
     case START_EMPTY_NODES: exits_button(diagram, rect, "Empty nodes"); break;
@@ -176,8 +183,11 @@ static void draw_focus(StartScreen *screen)
     bool is_tile = control->action == START_LESSON || control->action == START_ENTRY;
     Rect rect = control->rect;
     float radius = is_tile ? TILE_RADIUS : rect.h / 2;
-    if (control->action == START_CONTINUE) { /* it has the colour of the ring */
-        if (screen->message.text[0]) return;
+    if (control->action == START_NAME ||
+        (control->action == START_CONTINUE && screen->message.text[0]))
+        return;
+    if (control->action == START_CONTINUE ||
+        control->action == START_HAND_IN) { /* it has the colour of the ring */
         rect = rect_inset(rect, -6, -6);
         radius = rect.h / 2;
     }
@@ -196,6 +206,7 @@ void start_screen_frame(DrawList *list, StartScreen *screen, Rect window,
     for (uint32_t i = 0; i < screen->controls.items.count; i++)
         draw_control(screen, &screen->controls.items.items[i]);
     if (screen->page == START_COURSE) start_screen_draw_course(screen);
+    else if (screen->page == START_WORK) start_screen_draw_work(screen);
     else draw_list_footer(screen);
     draw_focus(screen);
     diagram_finish(diagram);

@@ -7,14 +7,23 @@
 
 #include "viz/figures/diagram/diagram.h"
 #include "viz/course/course.h"
+#include "viz/figures/input/input.h"
+#include "viz/screens/lesson/work_card.h"
 #include "viz/ui/edit.h"
 #include "viz/ui/hit.h"
 
 #define START_GRID      ((Rect){0, 0, 1280, 720})
 #define START_SEARCH    ((Rect){560, 24, 260, 48})
+#define START_FORM      ((Point){872, 446})
 #define START_PAGE_SIZE 14u /* entries of a list that are shown at once */
 
-typedef enum StartPage { START_COURSE, START_EXAMPLES, START_INCIDENTS, START_FILES } StartPage;
+typedef enum StartPage {
+    START_COURSE,
+    START_EXAMPLES,
+    START_INCIDENTS,
+    START_FILES,
+    START_WORK
+} StartPage;
 
 typedef enum StartAction {
     START_CONTINUE = 1,
@@ -25,6 +34,9 @@ typedef enum StartAction {
     START_SHOW_INCIDENTS,
     START_EXAM,
     START_SHOW_FILES,
+    START_SHOW_WORK,
+    START_NAME,
+    START_HAND_IN,
     START_ENTRY, /* argument: its index */
     START_BACK,
     START_TURN_PAGE /* argument: -1 or 1 */
@@ -54,6 +66,12 @@ typedef struct StartEntry {
 
 typedef ARRAY_OF(StartEntry) StartEntries;
 
+typedef struct StartWork {
+    FigureText title;
+    uint32_t points, maximum;
+    bool is_done;
+} StartWork;
+
 typedef struct StartScreen {
     StartPage page;
     const char *titles[COURSE_NUMBER_MAX + 1]; /* by number; NULL: its file is missing */
@@ -65,6 +83,8 @@ typedef struct StartScreen {
     ThemeName theme;
     bool is_searching; /* typed text goes to `query` */
     EditLine query;
+    ARRAY_OF(StartWork) work;
+    HandInForm form;
 
     HitList controls; /* in px of the grid and in the order of Tab */
     uint32_t focus;   /* an index of them */
@@ -81,11 +101,15 @@ uint32_t start_screen_current_lesson(const StartScreen *screen); /* where Contin
 /* Whether the query is the lesson's number, or a part of its title. */
 bool start_screen_matches(const StartScreen *screen, uint32_t number);
 uint32_t start_screen_page_count(const StartScreen *screen);
+HandInForm *start_screen_form(StartScreen *screen); /* with its focus up to date */
 void start_screen_clear_entries(StartScreen *screen);
 void start_screen_deinit(StartScreen *screen);
 
 /* chapters.c */
 void start_screen_draw_course(StartScreen *screen);
+
+/* work.c */
+void start_screen_draw_work(StartScreen *screen);
 
 /* screen.c */
 /* Appends the frame for a window of this size. */

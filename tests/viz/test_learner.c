@@ -1,0 +1,374 @@
+/* test_learner.c -- work is recorded, survives a restart, and is handed in. */
+#include "tests/viz/live_bench.h"
+
+#include "lua/work/hand_in.h"
+#include "viz/app/learner.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+
+void test_learner_suite(void);
+
+#define CLUSTER                                                                                    \
+    "local c = cluster { primaries = 3, formed = true, ip = '127.0.0.1', port = 7000 }\n"
+#define LESSON                                                                                     \
+    CLUSTER "beat 'Start.'\n"                                                                      \
+            "predict { 'Which?', choices = { 'No', 'Yes' }, answer = 2 } wait '10ms'\n"            \
+            "knob { 'size', 'Win.', choices = { 1, 2, 3 }, start = 1, solution = 3,\n"             \
+            "  run = function(size) return 'Tried-' .. size, size == 3 end }\n"                    \
+            "exercise { 'How many?', name = 'sum', answer = 42 }\n"
+
+enum { PREDICTION = 1, KNOB, EXERCISE };
+
+static const char lab[] =
+    CLUSTER "lab { 'One', 'Two', 'Three' }\n"
+            "for _, key in ipairs { 'a', 'b', 'c' } do\n"
+            "  goal { 'Store-' .. key, hints = { 'Idea.', 'Command.' }, why = 'Explanation.',\n"
+            "    solution = 'redis-cli -c -p 7000 set ' .. key .. ' 1',\n"
+            "    check = function() return lab.value(key) == '1' end }\n"
+            "end\n";
+
+static Bench bench;
+static App *const app = &bench.app;
+
+/* --- a store in memory --- */
+
+static struct {
+    Text keys[8], values[8], file;
+    bool is_full;
+} memory;
+
+static Text *value_of(const char *key)
+{
+    size_t i = 0;
+    while (memory.keys[i].size > 0 && strcmp(memory.keys[i].chars, key) != 0) i++;
+    SIM_ASSERT(i + 1 < ARRAY_LENGTH(memory.keys));
+    if (memory.keys[i].size == 0) text_append(&memory.keys[i], "%s", key);
+    return &memory.values[i];
+}
+
+static void load(void *state, const char *key, Text *out)
+{
+    (void)state;
+    text_append(out, "%s", text_chars(value_of(key)));
+}
+
+static bool save(void *state, const char *key, const char *text)
+{
+    (void)state;
+    if (memory.is_full) return false;
+    text_clear(value_of(key));
+    text_append(value_of(key), "%s", text);
+    return true;
+}
+
+static bool deliver(void *state, const char *name, const char *text, Text *message)
+{
+    (void)state;
+    text_clear(&memory.file);
+    text_append(&memory.file, "%s", text);
+    text_append(message, "%s", name);
+    return true;
+}
+
+static void attach(App *to, const char *name, const char *script, uint64_t seed)
+{
+    AppOptions options = {.source.seed = seed};
+    Error err = {{0}};
+    if (to->learner) app_close(to);
+    memset(to, 0, sizeof(*to));
+    CU_ASSERT_TRUE_FATAL(
+        source_open_script(&to->source, name, script, strlen(script), &options.source, &err));
+    app_start(to, &options);
+    app_resize(to, 1280, 720, 1);
+    to->lesson.is_still = true;
+    learner_attach(to, &(LearnerStore){NULL, "saved in memory", load, save, deliver});
+}
+
+static void restart(const char *script, uint32_t beat)
+{
+    attach(app, "mine.lua", script, 1);
+    CU_ASSERT_TRUE_FATAL(lesson_show(app, beat));
+    live_bench_pass(&bench, 0);
+    turn_complete(app);
+    CU_ASSERT_PTR_NULL_FATAL(app->lesson.screen.failure);
+}
+
+static void end(void)
+{
+    app_close(app);
+    for (size_t i = 0; i < ARRAY_LENGTH(memory.keys); i++) {
+        text_deinit(&memory.keys[i]);
+        text_deinit(&memory.values[i]);
+    }
+    text_deinit(&memory.file);
+    memset(&memory, 0, sizeof(memory));
+}
+
+static bool draws(const char *words)
+{
+    return live_bench_draws(&bench, words);
+}
+
+static bool card_says(const char *words)
+{
+    learner_act(app, CARD_OPEN);
+    return draws(words);
+}
+
+static void type_at(uint32_t beat, const char *keys)
+{
+    lesson_go_to(app, beat);
+    type(&bench, keys);
+    frame(&bench);
+    if (beat == EXERCISE) press(&bench, KEY_RETURN);
+}
+
+static uint32_t handed_in_points(void)
+{
+    HandIn file;
+    Error err = {{0}};
+    live_bench_click(&bench, LESSON_WORK, CARD_SUBMIT);
+    CU_ASSERT(draws("Enter your name") && memory.file.size == 0);
+    type(&bench, "Mia Vqf");
+    press(&bench, KEY_RETURN);
+    CU_ASSERT(draws("Mia-Vqf-mine") && live_bench_is_legible(&bench));
+    CU_ASSERT_EQUAL_FATAL(hand_in_read(&file, text_chars(&memory.file), &err), HAND_IN_OK);
+    uint32_t points = file.records.items[0].summary.points;
+    hand_in_deinit(&file);
+    return points;
+}
+
+/* --- lessons --- */
+
+static void answers_and_tries_survive_a_restart(void)
+{
+    restart(LESSON, 0);
+    type_at(PREDICTION, "2");
+    type_at(KNOB, "23");
+    type_at(EXERCISE, "41");
+
+    restart(LESSON, PREDICTION);
+    CU_ASSERT(draws("your answer") && draws("answers are restored") &&
+              live_bench_is_legible(&bench));
+    restart(LESSON, KNOB);
+    CU_ASSERT(draws("Tried-3"));
+    restart(LESSON, EXERCISE);
+    CU_ASSERT_STRING_EQUAL(app->lesson.screen.turn.field.chars, "41");
+    CU_ASSERT(card_says("2 of 3 points") && draws("Won on try 2") && learner_is_done(app));
+    CU_ASSERT_EQUAL(handed_in_points(), 2);
+    restart(LESSON, 0);
+    CU_ASSERT(card_says("Mia Vqf"));
+    end();
+}
+
+static void the_end_key_marks_nothing_and_finish_leads_back(void)
+{
+    restart(LESSON, 0);
+    press(&bench, KEY_END);
+    CU_ASSERT(draws("0 of 3 points") && !learner_is_done(app) && value_of("mine")->size == 0);
+
+    live_bench_click(&bench, LESSON_WORK, CARD_FINISH_ROW);
+    type(&bench, "2");
+
+    CU_ASSERT(card_says("1 of 3 points"));
+    type(&bench, "f");
+    CU_ASSERT_EQUAL(app->lesson.screen.beat, KNOB);
+    end();
+}
+
+static void a_revealed_answer_gives_no_point(void)
+{
+    restart(LESSON, 0);
+    type_at(PREDICTION, " ");
+    type_at(KNOB, "w");
+    CU_ASSERT(card_says("Not tried"));
+
+    restart(LESSON, 0);
+    type_at(PREDICTION, "2");
+    type_at(KNOB, "3");
+
+    CU_ASSERT(card_says("0 of 3 points") && draws("after the answer") &&
+              live_bench_is_legible(&bench));
+    end();
+}
+
+static void asking_again_keeps_the_first_answer(void)
+{
+    restart(LESSON, 0);
+    type_at(PREDICTION, "1");
+    restart(LESSON, PREDICTION);
+
+    live_bench_click(&bench, LESSON_WORK, CARD_START_AGAIN);
+
+    CU_ASSERT(lesson_screen_shot(&app->lesson.screen).is_open);
+    type(&bench, "2");
+    CU_ASSERT(draws("Correct.") && card_says("0 of 3 points"));
+    end();
+}
+
+static void other_editions_and_seeds_keep_their_own_work(void)
+{
+    restart(LESSON, 0);
+    type_at(PREDICTION, "2");
+
+    restart(LESSON "-- edited", PREDICTION);
+    CU_ASSERT(draws("another edition") && !draws("your answer"));
+    type(&bench, "1");
+    attach(app, "mine.lua", LESSON, 7);
+    lesson_show(app, PREDICTION);
+    CU_ASSERT(draws("another seed") && !draws("your answer") && live_bench_is_legible(&bench));
+    type(&bench, "1");
+
+    restart(LESSON, 0);
+    CU_ASSERT(card_says("1 of 3 points"));
+    restart(LESSON "-- edited", 0);
+    CU_ASSERT(card_says("0 of 1 correct"));
+    end();
+}
+
+static void a_damaged_or_full_store_is_reported(void)
+{
+    save(NULL, "mine", "{damaged");
+    restart(LESSON, PREDICTION);
+    CU_ASSERT(draws("cannot be read"));
+    type_at(PREDICTION, "2");
+    bool is_kept = false;
+    for (size_t i = 1; i < ARRAY_LENGTH(memory.keys); i++)
+        is_kept |= strcmp(text_chars(&memory.values[i]), "{damaged") == 0;
+    CU_ASSERT(is_kept);
+
+    memory.is_full = true;
+    type_at(KNOB, "3");
+
+    CU_ASSERT(draws("cannot be saved") && card_says("not saved"));
+    CU_ASSERT_EQUAL(handed_in_points(), 2);
+    end();
+}
+
+static void two_windows_share_their_first_answers(void)
+{
+    static App other;
+    restart(LESSON, 0);
+    attach(&other, "mine.lua", LESSON, 1);
+    lesson_show(&other, PREDICTION);
+    lesson_answer(&other, 2);
+    app_close(&other);
+
+    type_at(PREDICTION, "1");
+    type_at(EXERCISE, "42");
+
+    CU_ASSERT(card_says("2 of 3 points"));
+    end();
+}
+
+/* --- labs and free play --- */
+
+static bool has_output(const char *words)
+{
+    return live_bench_has_output(&bench, words);
+}
+
+static void meet_goal(const char *key)
+{
+    char line[64];
+    snprintf(line, sizeof(line), "redis-cli -c -p 7001 set %s 1", key);
+    live_bench_enter(&bench, line);
+    live_bench_enter(&bench, "");
+}
+
+static void a_lab_resumes_with_the_learners_commands(void)
+{
+    restart(lab, 0);
+    meet_goal("a");
+    live_bench_enter(&bench, "redis-cli -c -p 7000 set n 500");
+    live_bench_click(&bench, LIVE_RESTART_GOAL, 0);
+    live_bench_pass(&bench, 0);
+    live_bench_enter(&bench, "redis-cli -c -p 7000 incrby n 76");
+
+    restart(lab, 0);
+
+    CU_ASSERT(draws("Store-b") && has_output("7001 set a 1") && !has_output("set n 500"));
+    live_bench_enter(&bench, "redis-cli -c -p 7000 incr n");
+    CU_ASSERT(has_output("(integer) 77"));
+    live_bench_click(&bench, LESSON_WORK, CARD_OPEN);
+    CU_ASSERT(draws("2 goals left") && lesson_position(app) == 1);
+    CU_ASSERT_EQUAL(handed_in_points(), 1);
+    press(&bench, KEY_END);
+    CU_ASSERT(draws("Store-b") && has_output("(integer) 77"));
+    end();
+}
+
+static void a_skipped_goal_can_be_finished_later(void)
+{
+    restart(lab, 1);
+    CU_ASSERT(draws("Store-b") && value_of("mine")->size == 0);
+    meet_goal("b");
+    meet_goal("c");
+    restart(lab, 0);
+    CU_ASSERT(draws("2 of 3 points") && !learner_is_done(app));
+
+    live_bench_click(&bench, LESSON_WORK, CARD_FINISH_ROW);
+    live_bench_pass(&bench, 0);
+    meet_goal("a");
+
+    CU_ASSERT(card_says("3 of 3 points") && learner_is_done(app));
+    live_bench_click(&bench, LESSON_WORK, CARD_START_AGAIN);
+    live_bench_pass(&bench, 0);
+    restart(lab, 0);
+    CU_ASSERT(draws("Store-a") && !has_output("set a") && learner_is_done(app));
+    end();
+}
+
+/* Returns the number of turns that the replay has taken. */
+static uint32_t restart_free_play(const char *link)
+{
+    uint32_t turns = 0;
+    attach(app, FREE_PLAY_FILE, CLUSTER, 1);
+    if (link) learner_read_link(app, link);
+    CU_ASSERT_TRUE_FATAL(live_open_free_play(app, true));
+    for (; learner_is_replaying(app); turns++) lesson_pass_time(app, 16);
+    return turns;
+}
+
+static void free_play_resumes_in_turns_and_starts_again(void)
+{
+    Text link = {0};
+    restart_free_play(NULL);
+    live_command(app, (LiveCommand){LIVE_ISOLATE, 0, 0});
+    source_run(&app->source, 120 * SIM_SEC);
+    live_bench_enter(&bench, "redis-cli -p 7001 echo kept");
+    live_command(app, (LiveCommand){LIVE_CRASH, 2, 0});
+    frame(&bench);
+    press_with(&bench, 'z', MODIFIER_CTRL);
+
+    CU_ASSERT(restart_free_play(NULL) > 3);
+
+    CU_ASSERT(has_output("echo kept") && !has_output("pkill") && live_bench_is_legible(&bench));
+    live_command(app, (LiveCommand){LIVE_ISOLATE, 1, 0});
+    CU_ASSERT_EQUAL(app->model.islands.count, 3);
+    learner_write_link(app, &link);
+    live_bench_click(&bench, LIVE_START_AGAIN, 0);
+    CU_ASSERT(!has_output("echo kept") && app->model.state.rules.count == 0);
+    restart_free_play(text_chars(&link));
+    CU_ASSERT_EQUAL(app->model.islands.count, 3);
+    CU_ASSERT_EQUAL(restart_free_play(NULL), 0);
+    text_deinit(&link);
+    end();
+}
+
+void test_learner_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("the learner's work", NULL, NULL);
+    CU_ADD_TEST(suite, answers_and_tries_survive_a_restart);
+    CU_ADD_TEST(suite, the_end_key_marks_nothing_and_finish_leads_back);
+    CU_ADD_TEST(suite, a_revealed_answer_gives_no_point);
+    CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
+    CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);
+    CU_ADD_TEST(suite, a_damaged_or_full_store_is_reported);
+    CU_ADD_TEST(suite, two_windows_share_their_first_answers);
+    CU_ADD_TEST(suite, a_lab_resumes_with_the_learners_commands);
+    CU_ADD_TEST(suite, a_skipped_goal_can_be_finished_later);
+    CU_ADD_TEST(suite, free_play_resumes_in_turns_and_starts_again);
+}

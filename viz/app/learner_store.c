@@ -1,0 +1,212 @@
+/* learner_store.c -- loads and saves the record; see learner.h.
+ *
+ * A stored text that the record does not continue is copied to another key before it is replaced. */
+#include "viz/app/learner_state.h"
+
+#include "lua/work/hand_in.h"
+#include "sim/base/hash.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define USUAL_SEED 1U
+
+typedef enum Fit { FIT_EXACT, FIT_OTHER, FIT_DAMAGED } Fit;
+
+static uint64_t hash_text(uint64_t hash, const char *text)
+{
+    return hash_bytes(hash, text, strlen(text) + 1);
+}
+
+static uint64_t edition_id(const WorkRecord *record)
+{
+    return hash_text(record->edition, text_chars(&record->version));
+}
+
+static void append_key(const WorkRecord *record, Text *key)
+{
+    uint64_t hash = hash_u64(HASH_START, record->seed);
+    text_append(key, "%s", text_chars(&record->scenario));
+    if (record->seed == USUAL_SEED && record->settings.count == 0) return;
+    for (uint32_t i = 0; i < record->settings.count; i++)
+        hash = hash_text(hash_text(hash, record->settings.items[i].name),
+                         record->settings.items[i].value);
+    text_append(key, LEARNER_KEY_MARK "options-%" PRIx64, hash);
+}
+
+static void append_old_key(const Learner *self, uint64_t id, Text *key)
+{
+    text_append(key, "%s" LEARNER_OLD_MARK "%" PRIx64, text_chars(&self->key), id);
+}
+
+void learner_set_aside(Learner *self, uint64_t id)
+{
+    if (self->stored.size > 0 && self->old_key.size == 0) append_old_key(self, id, &self->old_key);
+}
+
+static Text load(const Learner *self, const char *key)
+{
+    Text text = {0};
+    self->store.load(self->store.state, key, &text);
+    return text;
+}
+
+/* The text becomes the record if it fits the run. Otherwise *id distinguishes it from other texts. */
+static Fit adopt(Learner *self, const char *text, uint64_t *id)
+{
+    WorkRecord found;
+    Error err = {{0}};
+    *id = hash_text(HASH_START, text);
+    if (!work_parse(&found, text, &err)) return FIT_DAMAGED;
+    if (!work_same_edition(&found, &self->record) || !work_same_options(&found, &self->record)) {
+        *id = edition_id(&found);
+        work_deinit(&found);
+        return FIT_OTHER;
+    }
+    work_deinit(&self->record);
+    self->record = found;
+    return FIT_EXACT;
+}
+
+void learner_reload(App *app)
+{
+    Learner *self = app->learner;
+    uint64_t id;
+    if (!self->store.load || self->is_dirty) return;
+    Text text = load(self, text_chars(&self->key));
+    bool is_known =
+        text.size == self->stored.size && strcmp(text_chars(&text), text_chars(&self->stored)) == 0;
+    text_deinit(&self->stored);
+    self->stored = text;
+    if (is_known) return;
+    text_clear(&self->old_key);
+    if (text.size == 0) return;
+    Fit fit = adopt(self, text_chars(&text), &id);
+    if (fit == FIT_EXACT) {
+        learner_match_actions(app);
+        return;
+    }
+    learner_set_aside(self, id);
+    learner_notify(self,
+                   fit == FIT_OTHER
+                       ? "Your saved work is for another edition. It is kept, but not used here."
+                       : "Your saved work cannot be read. It is kept, but not used here.");
+}
+
+/* A link to a later goal is no work of the learner. */
+static bool has_own_entry(const WorkRecord *record)
+{
+    for (uint32_t i = 0; i < record->entries.count; i++) {
+        WorkKind kind = record->entries.items[i].kind;
+        if (kind != WORK_SKIP && kind != WORK_CONTINUE && kind != WORK_REWIND) return true;
+    }
+    return false;
+}
+
+static bool save(const Learner *self, const Text *key, const Text *text)
+{
+    return self->store.save(self->store.state, text_chars(key), text_chars(text));
+}
+
+void learner_save(Learner *self)
+{
+    Text text = {0};
+    self->is_dirty = false;
+    bool is_free_play =
+        self->records_actions && live_is_free_play(text_chars(&self->record.scenario));
+    if (!self->store.save || (!is_free_play && !has_own_entry(&self->record))) return;
+    work_write(&self->record, &text);
+    bool is_saved = (self->old_key.size == 0 || save(self, &self->old_key, &self->stored)) &&
+                    save(self, &self->key, &text);
+    if (is_saved) {
+        text_clear(&self->old_key);
+        text_clear(&self->stored);
+        text_append_bytes(&self->stored, text.chars, text.size);
+    } else if (!self->has_save_failed) {
+        learner_notify(self, is_free_play
+                                 ? "Your actions cannot be saved here."
+                                 : "Your work cannot be saved here. Hand it in before you leave.");
+    }
+    self->has_save_failed = !is_saved;
+    text_deinit(&text);
+}
+
+/* Another edition may have displaced the work on this one. */
+static void load_displaced(Learner *self)
+{
+    Text key = {0};
+    uint64_t id;
+    append_old_key(self, edition_id(&self->record), &key);
+    Text text = load(self, text_chars(&key));
+    if (adopt(self, text_chars(&text), &id) == FIT_EXACT) {
+        learner_notify(self, "Your earlier work on this edition is restored.");
+        self->is_dirty = true;
+    }
+    text_deinit(&key);
+    text_deinit(&text);
+}
+
+static bool has_answer(const WorkRecord *record)
+{
+    for (uint32_t i = 0; i < record->entries.count; i++) {
+        WorkKind kind = record->entries.items[i].kind;
+        if (kind <= WORK_TRY && kind != WORK_OUTCOME) return true;
+    }
+    return false;
+}
+
+void learner_attach(App *app, const LearnerStore *store)
+{
+    Learner *self = app->learner;
+    if (!app->source.script) return;
+    self->store = *store;
+    append_key(&self->record, &self->key);
+    learner_reload(app);
+    Text name = load(self, LEARNER_NAME_KEY);
+    Text usual = load(self, text_chars(&self->record.scenario));
+    learner_set_name(app, text_chars(&name));
+    if (self->old_key.size > 0) load_displaced(self);
+    else if (has_answer(&self->record)) learner_notify(self, "Your earlier answers are restored.");
+    else if (self->stored.size == 0 && usual.size > 0)
+        learner_notify(
+            self,
+            "Your saved work has another seed or other settings. This run is saved separately.");
+    text_deinit(&name);
+    text_deinit(&usual);
+}
+
+/* --- links --- */
+
+void learner_write_link(App *app, Text *out)
+{
+    const Learner *self = app->learner;
+    WorkActions actions = {0};
+    WorkRecord shared;
+    if (!self->records_actions || app->lab) return;
+    learner_update(app);
+    learner_init_record(&app->source, &shared);
+    work_actions(&self->record, self->record.entries.count, &actions);
+    for (uint32_t i = 0; i < actions.count; i++) work_append(&shared, *actions.items[i]);
+    if (actions.count > 0) work_write(&shared, out);
+    array_deinit(NULL, &actions);
+    work_deinit(&shared);
+}
+
+void learner_read_link(App *app, const char *text)
+{
+    Learner *self = app->learner;
+    uint64_t id;
+    if (self->records_actions || !live_is_free_play(text_chars(&self->record.scenario))) return;
+    bool had_actions = self->record.entries.count > 0;
+    Fit fit = adopt(self, text, &id);
+    if (fit != FIT_EXACT) {
+        learner_notify(self,
+                       fit == FIT_OTHER
+                           ? "The actions of this link are for another edition, and are not used."
+                           : "The actions of this link cannot be read. Ask for the complete link.");
+    } else if (had_actions) {
+        learner_set_aside(self, 0);
+        learner_notify(self,
+                       "These are the actions of a link. If you continue, they replace your own.");
+    }
+}

@@ -1,0 +1,71 @@
+/* work_card.h -- "Your work" on the end card of a lesson or lab, without a layout. viz/app/learner.h fills it. */
+#ifndef LESSON_WORK_CARD_H
+#define LESSON_WORK_CARD_H
+
+#include "sim/base/text.h"
+#include "viz/figures/diagram/diagram.h"
+#include "viz/ui/edit.h"
+
+#define CARD_ROWS_MAX  3U
+#define CARD_MARKS_MAX 24U
+
+#define CARD_TITLE     "Your work"
+#define CARD_NAME_HINT "Your name or student number"
+#define CARD_HAND_IN   "Hand in"
+#define CARD_FINISH    "Finish"
+
+/* The argument of the action LESSON_WORK. */
+typedef enum CardCommand {
+    CARD_OPEN, /* shows the card before the end */
+    CARD_CLOSE,
+    CARD_FOCUS_NAME,
+    CARD_SUBMIT, /* Hand in */
+    CARD_START_AGAIN,
+    CARD_FINISH_ROW /* plus the index of a row: goes to its first open question or goal */
+} CardCommand;
+
+typedef enum CardMark { CARD_MARK_OPEN, CARD_MARK_RIGHT, CARD_MARK_WRONG } CardMark;
+
+typedef struct CardRow {
+    const char *label; /* "Predictions" */
+    CardMark marks[CARD_MARKS_MAX];
+    uint32_t mark_count;
+    char status[48]; /* "Won on try 2", "2 cards left" */
+    bool is_open;    /* the status is bold, and Finish follows it */
+    uint32_t beat;   /* to which Finish leads */
+} CardRow;
+
+typedef struct HandInForm {
+    EditLine name;
+    bool has_focus;
+    Text
+        message; /* plain text below the button: what it does, where the file is, or why there is none */
+    bool has_failed;
+} HandInForm;
+
+typedef struct WorkCard {
+    CardRow rows[CARD_ROWS_MAX];
+    uint32_t row_count;  /* 0: the scenario asks nothing, and there is no card */
+    char points[40];     /* "7 of 9 points" */
+    const char *storage; /* "saved in this browser", "not saved" */
+    bool can_hand_in;    /* false for a trace */
+    HandInForm form;
+
+    /* The screens add these to their Content. */
+    bool is_early;           /* the card of a lab is shown before its end */
+    const char *notice;      /* about stored work; NULL: none */
+    const char *again_label; /* of CARD_START_AGAIN; NULL: it is not offered */
+} WorkCard;
+
+void work_card_points(char *text, size_t size, uint32_t points, uint32_t maximum);
+
+/* hand_in_form.c; `at` is its top left corner. */
+#define FORM_WIDTH      344.0F
+#define FORM_FIELD(at)  ((Rect){(at).x, (at).y, FORM_WIDTH, 48})
+#define FORM_BUTTON(at) ((Rect){(at).x, (at).y + 60, FORM_WIDTH, 52})
+
+void hand_in_form_reset(HandInForm *form); /* its message */
+/* Returns whether the message is too long for its place, and has been drawn in `wide`. */
+bool hand_in_form_draw(Diagram *page, const HandInForm *form, Point at, Rect wide);
+
+#endif
