@@ -32,7 +32,8 @@ beat "A sentence."
 predict { "Is it new?", name = "fresh", choices = { "Yes", "No" }, answer = 1 }
 exercise { "count", question = "How many?", answer = 7 }
 END
-for row in 'fresh,count:a,7:2 of 2:0' 'order,recover:dbecfa,cab:7 of 7:1' 'lost,recover:1-2,bac:0 of 2:1' 'Response 1:dbecfa:6 of 6:1'; do
+for row in 'fresh,count:a,7:2 of 2:0' 'order,recover:dbecfa,cab:7 of 7:1' 'recover:Shut down the south > 1 > 2:1 of 1:1' \
+    'lost,recover:1-2,bac:0 of 2:1' 'Response 1:dbecfa:6 of 6:1'; do
     IFS=: read -r headings cells points notices <<END
 $row
 END
@@ -53,9 +54,9 @@ wants 0 grade quiz.lua --answers wide.csv -o wide
 holds "UTF-16 is not read" grep -q '^Anna Müller	2	1	3	3' wide/marks.csv
 
 # A mistake concerns its line alone.
-printf 'Anna,yn,33\nBen,y,33\nCleo,yn,many\nDora,yn,33\n' >class.csv
+printf 'Anna,yn,33\nBen,yx,33\nCleo,yn,many\nDora,yn,33\n' >class.csv
 wants 2 grade quiz.lua --answers class.csv -o some
-holds "no line and remedy" grep -q '^slotscope: class.csv:2: Ben: answers=y: expected 2 letters, each one of ny$' err
+holds "no line and remedy" grep -q '^slotscope: class.csv:2: Ben: answers=yx: expected 2 answers, each y or n, or - for a blank$' err
 holds "the other answer of Ben is lost" grep -q '^Ben,0,1,1,3,' some/marks.csv
 holds "Dora's marks are lost" grep -q '^Dora,2,1,3,3,' some/marks.csv
 printf 'name,answrs\nAnna,yn\n' >class.csv
@@ -123,6 +124,31 @@ printf 'exercise { "n", question = "First?", answer = 1 }\nexercise { "n", quest
 printf 'name,First?,Second?\nAnna,2,2\n' >class.csv
 wants 0 grade twice.lua --answers class.csv -o twice
 holds "exercises of one name are confused" grep -q '^Anna,0,1,1,2,' twice/marks.csv
+printf 'name,n\nAnna,2\n' >class.csv
+wants 2 grade twice.lua --answers class.csv -o unsolvable
+holds "one column for two different keys is accepted" grep -q 'no answer can solve both' err
+wants 2 grade --zip twice.lua -o unsolvable
+echo 'exercise { "n", question = "How many?", low = 10, high = 1 }' >empty.lua
+wants 2 grade empty.lua --answers class.csv -o unsolvable
+holds "an empty range is accepted" grep -q 'low is greater than high' err
+holds "grades for an unsolvable exercise" test ! -e unsolvable
+
+# A blank costs its own point, and leaves the maximum as it is. A knob's column may have its label.
+cat >blanks.lua <<'END'
+beat "A sentence."
+predict { "First?", choices = { "n1", "n2" }, answer = 2 }
+predict { "Second?", choices = { "n1", "n2" }, answer = 1 }
+exercise { "two", question = "Which?", answer = "yn" }
+knob { "T", "Find it.", label = "Node timeout", start = 1, from = 1, to = 9, solution = 5, run = function(v) return "Done.", v == 5 end }
+END
+printf 'name,predictions,two,Node timeout\nAnna,21,yn,5\nBen,?a,y,1\nCleo,b-,-n,\n' >class.csv
+wants 0 grade blanks.lua --answers class.csv -o blanks
+holds "blanks or knobs are graded wrongly" test "$(sed 1d blanks/marks.csv | cut -d, -f1-7 | tr '\n' ' ')" = \
+    "Anna,2,1,1,1,5,5 Ben,1,0,1,0,2,5 Cleo,1,1,0,0,2,5 "
+holds "a short answer is not noted" grep -q '^Ben.*only 1 of 2' blanks/marks.csv
+printf 'name,predictions,First?\nAnna,b,n1\n' >class.csv
+wants 2 grade blanks.lua --answers class.csv -o conflict
+holds "two different answers are not reported" grep -q '^Anna,1,0,1,2,.*has two answers' conflict/marks.csv
 
 # The kinds of exercise that the lessons below lack.
 mkdir kinds
@@ -132,6 +158,9 @@ exercise { "outage", question = "How long?", low = duration "6s", high = duratio
 exercise { "pause", question = "And exactly?", answer = duration "250ms" }
 exercise { "order", question = "In which order?", answer = "cab", cards = { "First", "Second", "Third" },
   choices = { { "a", "FAIL" }, { "b", "Election" }, { "c", "PFAIL" } } }
+exercise { "redirect", question = "Which is permanent?", type = "choice", choices = { "ASK", "MOVED" }, answer = 2 }
+exercise { "steps", question = "Sort them.", type = "order", choices = { "Elect", "Detect" }, answer = "ba" }
+exercise { "word", question = "And the other?", answer = "ASK" }
 END
 holds "durations or an order are graded inconsistently" python3 "$root/tests/e2e/exercises.py" "$program" kinds
 

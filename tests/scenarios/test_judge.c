@@ -31,7 +31,7 @@ static void check_rows(const Row *rows, size_t count)
         ScriptRun run = script_run_whole(rows[i].source, 1);
         AnswerGrade grade = {0};
         Error got = {{0}};
-        CU_ASSERT_FATAL(script_is_well(&run));
+        CU_ASSERT_FATAL(run.status == SCRIPT_FINISHED);
 
         bool ok = script_judge(run.script, 0, rows[i].given, &grade, &got);
 
@@ -168,7 +168,7 @@ static void an_unsolvable_exercise_runs_but_is_not_graded(void)
     for (size_t i = 0; i < ARRAY_LENGTH(sources); i++) {
         ScriptRun run = script_run_whole(sources[i], 1);
         Error err = {{0}};
-        CU_ASSERT(script_is_well(&run) && !script_check_solvable(run.script, &err));
+        CU_ASSERT(run.status == SCRIPT_FINISHED && !script_check_solvable(run.script, &err));
         CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "no answer can solve the exercise \"x\""));
         script_run_close(&run);
     }
