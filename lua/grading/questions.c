@@ -56,5 +56,5 @@ void questions_append_names(const Questions *questions, const char *separator, T
 bool questions_counts_in_text(const Questions *questions, uint32_t question)
 {
     uint32_t exercises = questions_exercise_count(questions);
-    return question < exercises || exercises == 0 || !has_numbered_predictions(questions);
+    return question < exercises || exercises == 0 || questions->items[question].is_named;
 }

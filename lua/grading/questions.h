@@ -14,6 +14,7 @@ typedef struct Question {
     Text label;                  /* of a knob; or "" */
     uint32_t most;               /* points; 0 for a prediction of which nothing came true */
     uint32_t number;             /* for lua/host/judge.h */
+    bool is_named;               /* a prediction of a scenario that uses the option `name` */
     uint32_t predictions_before; /* how many the run had asked before this question */
 } Question;
 typedef ARRAY_OF(Question) Questions;

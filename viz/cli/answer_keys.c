@@ -59,11 +59,15 @@ static bool set_answer(KeyRun *run, const Questions *questions, uint32_t exercis
     return true;
 }
 
-static void add_questions(Questions *questions, const Script *script, QuestionKind kind)
+static void add_questions(Questions *questions, Script *script, QuestionKind kind)
 {
+    bool is_named = kind == QUESTION_PREDICTION && script_names_predictions(script);
     for (uint32_t i = 0, predictions = 0; i < script_question_count(script); i++) {
         ScriptQuestion asked = script_question(script, i);
-        Question question = {.most = asked.most, .number = i, .predictions_before = predictions};
+        Question question = {.most = asked.most,
+                             .number = i,
+                             .is_named = is_named,
+                             .predictions_before = predictions};
         predictions += asked.kind == QUESTION_PREDICTION;
         if (asked.kind != kind || asked.is_replaced) continue;
         text_append(&question.name, "%s", asked.name);

@@ -110,7 +110,7 @@ end
 local function read_numbered(offered, text, count)
   if not text:find "^%d+[.):]%D" then return nil end
   local picks = {}
-  for place, item in (" " .. text):gsub("[%s,;](%d+)[.):]%f[%D]", "\0%1:"):gmatch "\0(%d+):([^\0]*)" do
+  for place, item in (" " .. text):gsub("[%s,;](%d+)[.):](%D)", "\0%1:%2"):gmatch "\0(%d+):([^\0]*)" do
     item = item:match "^.*[^%s,;]" or ""
     local pick = choices.read_one(offered, item) or words.is_blank(item) and BLANK
     if not pick or tonumber(place) <= #picks or tonumber(place) > count then return nil end

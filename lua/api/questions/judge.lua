@@ -109,7 +109,7 @@ TYPES.order = TYPES.cards
 ---@param readings any[]
 ---@return Grade
 local function judge_range(asked, readings)
-  local printed = asked.type == "number" and tonumber(keys.text(asked))
+  local printed = tonumber(keys.text(asked)) or asked.low == asked.high and quantities.durations(keys.text(asked))[1]
   local right = tables.find(readings, function(value) return asked.low <= value and value <= asked.high or value == printed end)
   local value = right or readings[1]
   return one_point(asked, right ~= nil, quantities.text(value), type(value) == "number" and format("%.10g", value) or nil)

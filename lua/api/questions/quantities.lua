@@ -103,7 +103,10 @@ end
 ---@param value any a number or a duration
 ---@return string
 function quantities.text(value)
-  if duration.is(value) then return core.span_text(value.ns) end
+  if duration.is(value) then
+    local rounded = core.span_text(value.ns)
+    return duration.parse(rounded) == value.ns and rounded or value.ns .. " ns"
+  end
   local short = tostring(math.tointeger(value) or value)
   return tonumber(short) == value and short or ("%.17g"):format(value)
 end
