@@ -17,7 +17,7 @@ void test_learner_suite(void);
             "predict { 'Which?', choices = { 'No', 'Yes' }, answer = 2 } wait '10ms'\n"            \
             "knob { 'size', 'Win.', choices = { 1, 2, 3 }, start = 1, solution = 3,\n"             \
             "  run = function(size) return 'Tried-' .. size, size == 3 end }\n"                    \
-            "exercise { 'How many?', name = 'sum', answer = 42 }\n"
+            "exercise { 'sum', question = 'How many?', answer = 42 }\n"
 
 enum { PREDICTION = 1, KNOB, EXERCISE };
 

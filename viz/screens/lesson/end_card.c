@@ -19,6 +19,7 @@
 #define CARDS_MAX   3u
 #define CARD_INSET  24.0f
 #define OBJECTS_MAX 6u
+#define SCALE_MIN   0.9f
 #define OBJECT_GAP  18.0f
 #define BUTTONS_TOP 630.0f
 
@@ -71,12 +72,9 @@ static void add_part(Diagram *parts, const Diagram *still, const Model *model,
     }
 }
 
-/* Sets the parts in centred rows, smaller if the room demands it. */
-static void place_parts(Diagram *page, const Diagram *parts, Rect room)
+/* Sets the objects in centred rows, and returns how they fit into the room. */
+static Transform arrange(const DiagramObject *objects, uint32_t count, Rect room, Point *places)
 {
-    const DiagramObject *objects = parts->objects.items;
-    uint32_t count = parts->objects.count < OBJECTS_MAX ? parts->objects.count : OBJECTS_MAX;
-    Point places[OBJECTS_MAX];
     Rect all = {0, 0, room.w, -OBJECT_GAP};
     for (uint32_t first = 0, end; first < count; first = end) {
         float width = -OBJECT_GAP, height = 0;
@@ -94,7 +92,17 @@ static void place_parts(Diagram *page, const Diagram *parts, Rect room)
         all.h += OBJECT_GAP + height;
     }
     all.x = -all.w / 2;
-    Transform fit = transform_fit(all, room);
+    return transform_fit(all, room);
+}
+
+/* The first parts are left out if all would be smaller than `scale_min`. */
+static void place_parts(Diagram *page, const Diagram *parts, Rect room, float scale_min)
+{
+    const DiagramObject *objects = parts->objects.items;
+    uint32_t count = parts->objects.count < OBJECTS_MAX ? parts->objects.count : OBJECTS_MAX;
+    Point places[OBJECTS_MAX];
+    Transform fit = arrange(objects, count, room, places);
+    while (fit.scale < scale_min && count > 1) fit = arrange(++objects, --count, room, places);
     for (uint32_t i = 0; i < count; i++) {
         Point shift = {places[i].x - objects[i].bounds.x, places[i].y - objects[i].bounds.y};
         diagram_object(page, objects[i].kind, objects[i].host, objects[i].name);
@@ -103,7 +111,8 @@ static void place_parts(Diagram *page, const Diagram *parts, Rect room)
     }
 }
 
-static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect room)
+static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect room,
+                         float scale_min)
 {
     Diagram *page = &screen->page, still = {0}, parts = {0};
     uint32_t beat = beats_find(&screen->beats, record->seq);
@@ -116,7 +125,7 @@ static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect r
     for (uint32_t i = 0; picture_row(record->u.TAKEAWAY.rows, i, &row); i++)
         add_part(&parts, &still, source.model, &row);
     diagram_finish(&parts);
-    place_parts(page, &parts, room);
+    place_parts(page, &parts, room, scale_min);
     diagram_deinit(&still);
     diagram_deinit(&parts);
 }
@@ -131,13 +140,17 @@ static TraceText text_of(const TraceRecord *takeaway, const char *name)
     return trace_text("");
 }
 
-/* The texts are smaller in a card that shares the screen with the learner's work. */
+/* Whether it shares the screen with the learner's work. */
+static bool is_low(Rect card)
+{
+    return card.h < CARDS.h - WORK_CARD_HEIGHT;
+}
+
 static Prose prose_of(const LessonScreen *screen, Rect card, bool is_title)
 {
     const Theme *colors = &screen->page.colors;
-    bool is_low = card.h < CARDS.h - WORK_CARD_HEIGHT;
-    float size = (is_low ? 20.0f : 22.0f) + (is_title ? 2.0f : 0);
-    return (Prose){size, size + (is_low ? 6.0f : 10.0f), card.w - 2 * CARD_INSET,
+    float size = (is_low(card) ? 20.0f : 22.0f) + (is_title ? 2.0f : 0);
+    return (Prose){size, size + (is_low(card) ? 6.0f : 10.0f), card.w - 2 * CARD_INSET,
                    is_title ? FONT_SANS_BOLD : FONT_SANS_MEDIUM,
                    is_title ? colors->text : colors->text2};
 }
@@ -155,10 +168,10 @@ static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect 
 {
     Diagram *page = &screen->page;
     Point at = {card.x + CARD_INSET, fmaxf(rect_bottom(card) - 12 - texts_height, card.y + 12)};
-    Rect room = {card.x + 20, card.y + 14, card.w - 40, at.y - card.y - 24};
+    Rect room = {card.x + 12, card.y + 10, card.w - 24, at.y - card.y - 14};
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "takeaway");
     draw_rect(&page->list, card, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
-    if (room.h >= KEY_HEIGHT) draw_objects(screen, record, room);
+    if (room.h >= KEY_HEIGHT) draw_objects(screen, record, room, is_low(card) ? SCALE_MIN : 0);
     prose_draw(screen, prose_of(screen, card, true), at, text_of(record, "title"));
     at.y += text_height(screen, record, card, true);
     prose_draw(screen, prose_of(screen, card, false), at, text_of(record, "text"));
@@ -316,7 +329,7 @@ const DrawList *end_card_draw_objects(LessonScreen *screen, uint32_t index, Rect
     diagram_begin(&screen->page, screen->source.metrics, &palette);
     if (index < takeaways.count && screen->beats.count > 0) {
         trace_get(screen->source.model->trace, takeaways.seqs[index], &record);
-        draw_objects(screen, &record, room);
+        draw_objects(screen, &record, room, 0);
         end_card_seek(screen);
     }
     return &screen->page.list;
