@@ -194,6 +194,40 @@ static void a_revealed_answer_gives_no_point(void)
     end();
 }
 
+static void the_dashboard_takes_and_reveals_answers_too(void)
+{
+    for (int skips = 0; skips < 2; skips++) {
+        restart(LESSON, PREDICTION);
+        type(&bench, skips ? "v " : "v2");
+        for (int i = 0; i < 20; i++) {
+            play_advance(app, 100);
+            frame(&bench);
+        }
+
+        restart(LESSON, PREDICTION);
+        type(&bench, skips ? "2" : "1");
+
+        CU_ASSERT(card_says(skips ? "after the answer" : "1 of 3 points"));
+        end();
+    }
+}
+
+static void cards_resume_at_the_first_open_one(void)
+{
+    static const char cards[] = CLUSTER
+        "beat 'Start.' exercise { 'even', question = 'Even?', answer = 'nyn',\n"
+        "  cards = { 'One', 'Two', 'Three' }, choices = { { 'y', 'Yes' }, { 'n', 'No' } } }";
+    restart(cards, 1);
+    type(&bench, "2");
+    press(&bench, KEY_RETURN);
+    type(&bench, "2");
+
+    restart(cards, 1);
+
+    CU_ASSERT(draws("Three") && card_says("1 card left") && draws("1 of 3 points"));
+    end();
+}
+
 static void asking_again_keeps_the_first_answer(void)
 {
     restart(LESSON, 0);
@@ -364,6 +398,8 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, answers_and_tries_survive_a_restart);
     CU_ADD_TEST(suite, the_end_key_marks_nothing_and_finish_leads_back);
     CU_ADD_TEST(suite, a_revealed_answer_gives_no_point);
+    CU_ADD_TEST(suite, the_dashboard_takes_and_reveals_answers_too);
+    CU_ADD_TEST(suite, cards_resume_at_the_first_open_one);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
     CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);
     CU_ADD_TEST(suite, a_damaged_or_full_store_is_reported);

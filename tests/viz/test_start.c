@@ -368,8 +368,7 @@ static void a_lesson_without_beats_ends_with_the_next_one(void)
     for (int i = 0; i < 100 && !desktop.app.ui.paused; i++) play_advance(&desktop.app, 50);
     navigation_turn(&desktop.navigation);
 
-    CU_ASSERT_FALSE(progress_file_read(desktop.progress).is_done[5]); /* its question was skipped */
-    CU_ASSERT_EQUAL(progress_file_read(desktop.progress).lesson, 6);
+    CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[5]);
     CU_ASSERT_EQUAL(run_click(EXIT_TO_NEXT_LESSON), DESTINATION_RUN);
     CU_ASSERT_EQUAL(chosen_lesson(), 6);
     CU_ASSERT_TRUE(list_has(&desktop.app.list, desktop.start.screen.titles[6]));

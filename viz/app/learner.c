@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/lab.h"
+#include "viz/panels/card/card.h"
 
 #define REVEAL_MS                                                                                  \
     1000U /* of the motion after a skipped question; until then, going back costs nothing */
@@ -51,9 +52,10 @@ static Records records_up_to(const App *app, TraceType type, uint64_t seq)
     return records_between(&app->index.records, (int)type, 0, seq);
 }
 
-static bool is_scripted_run(const App *app)
+static bool is_unchanged_lesson(const App *app)
 {
-    return !app->learner->is_other_run && !app->live.is_open && app->source.by_hand.count == 0;
+    return lesson_is_available(app) && !app->learner->is_other_run && !app->live.is_open &&
+           app->source.by_hand.count == 0;
 }
 
 void learner_add(App *app, WorkEntry entry)
@@ -78,7 +80,7 @@ void learner_add_to_turn(App *app, WorkEntry entry)
 
 void learner_add_prediction(App *app, uint64_t question, int choice)
 {
-    if (choice <= 0 || !is_scripted_run(app)) return;
+    if (choice <= 0 || !is_unchanged_lesson(app)) return;
     learner_add(app, (WorkEntry){.kind = WORK_PREDICTION,
                                  .number = records_up_to(app, TRACE_PREDICT, question).count,
                                  .choice = (uint32_t)choice});
@@ -88,11 +90,10 @@ void learner_add_prediction(App *app, uint64_t question, int choice)
 static uint64_t revealed_question(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    if (!app->lesson.is_shown || app->walk.is_open) {
-        const TraceState *state = &app->model.state;
-        const IndexQuestion *question = run_index_question(&app->index, state->seq);
-        bool is_shown = question && question->told > 0 && question->told <= state->seq &&
-                        (!app->ui.paused || question->told > state->say_seq);
+    if (!app->lesson.is_shown) {
+        CardQuestion card;
+        const IndexQuestion *question = run_index_question(&app->index, app->model.state.seq);
+        bool is_shown = question && card_question(&app->model, &app->ui, &card) && card.is_told;
         return is_shown ? question->seq : 0;
     }
     if (screen->beat >= screen->beats.count) return 0;
@@ -105,7 +106,7 @@ static uint64_t revealed_question(App *app)
 
 static void record_outcome(App *app)
 {
-    uint64_t question = is_scripted_run(app) ? revealed_question(app) : 0;
+    uint64_t question = is_unchanged_lesson(app) ? revealed_question(app) : 0;
     if (question == 0) return;
     uint32_t number = records_up_to(app, TRACE_PREDICT, question).count;
     if (!work_find(&app->learner->record, WORK_OUTCOME, number, 0))
@@ -133,7 +134,7 @@ static bool has_asked_everything(const App *app)
 {
     const LessonPlayer *lesson = &app->lesson;
     if (app->lab) return app->lab->screen.state.goal_count > 0 && !lesson->is_stale;
-    if (!is_scripted_run(app) || app->source.status == SCRIPT_FAILED) return false;
+    if (!is_unchanged_lesson(app) || app->source.status == SCRIPT_FAILED) return false;
     return (lesson->screen.is_complete && !lesson->is_stale) ||
            (app->source.script && app->source.status == SCRIPT_FINISHED);
 }
@@ -211,7 +212,7 @@ void learner_finish(App *app)
 {
     const Learner *self = app->learner;
     if (!self || !self->store.save) return;
-    if (self->record.entries.count > 0 && is_scripted_run(app) && app->lesson.is_shown &&
+    if (self->record.entries.count > 0 && is_unchanged_lesson(app) && app->lesson.is_shown &&
         !app->walk.is_open)
         lesson_complete(app);
     learner_update(app);
@@ -228,7 +229,7 @@ bool learner_is_done(App *app)
 {
     const Learner *self = app->learner;
     learner_update(app);
-    if (!self->has_questions) return false;
+    if (!self->has_questions) return !lesson_is_available(app) && app->lesson.has_reached_end;
     return self->questions.list.count > 0 ? self->record.summary.is_done
                                           : app->lesson.has_reached_end;
 }

@@ -168,9 +168,7 @@ void learner_attach(App *app, const LearnerStore *store)
     if (self->old_key.size > 0) load_displaced(self);
     else if (has_answer(&self->record)) learner_notify(self, "Your earlier answers are restored.");
     else if (self->stored.size == 0 && usual.size > 0)
-        learner_notify(
-            self,
-            "Your saved work has another seed or other settings. This run is saved separately.");
+        learner_notify(self, "Work with another seed or other settings is saved separately.");
     text_deinit(&name);
     text_deinit(&usual);
 }

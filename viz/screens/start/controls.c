@@ -66,11 +66,18 @@ static void arrange_course(StartScreen *screen)
         row.h = pitch - 1;
         hit_add(&screen->controls, row, START_LESSON, course->lessons[i].number);
     }
-    static const StartAction buttons[] = {
-        START_SHOW_WORK,      START_FREE_PLAY, START_EMPTY_NODES, START_SHOW_EXAMPLES,
-        START_SHOW_INCIDENTS, START_EXAM,      START_SHOW_FILES};
-    for (uint32_t i = 0; i < ARRAY_LENGTH(buttons); i++)
-        hit_add(&screen->controls, cell(BUTTON_ROW, i, 1, ARRAY_LENGTH(buttons)), buttons[i], 0);
+    static const struct {
+        StartAction action;
+        float width;
+    } buttons[] = {{START_SHOW_WORK, 142},      {START_FREE_PLAY, 156},
+                   {START_EMPTY_NODES, 196},    {START_SHOW_EXAMPLES, 160},
+                   {START_SHOW_INCIDENTS, 156}, {START_EXAM, 118},
+                   {START_SHOW_FILES, 176}};
+    Rect rest = BUTTON_ROW;
+    for (uint32_t i = 0; i < ARRAY_LENGTH(buttons); i++) {
+        hit_add(&screen->controls, rect_take_left(&rest, buttons[i].width), buttons[i].action, 0);
+        rect_take_left(&rest, COLUMN_GAP);
+    }
 }
 
 uint32_t start_screen_page_count(const StartScreen *screen)
