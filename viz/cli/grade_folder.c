@@ -305,7 +305,7 @@ static bool write_file(Folder *folder, const ResultFile *file, Error *err)
 
 typedef enum WriteStage { STAGE_BEGUN, STAGE_COMPLETE } WriteStage;
 
-/* Until all is written, a file that changes has no checksum. After an interruption, it is then not taken for an edit. */
+/* Until all is written, a file that changes has no checksum. An interruption then does not look like an edit. */
 static bool write_checksums(Folder *folder, WriteStage stage, Error *err)
 {
     Text list = {0};
