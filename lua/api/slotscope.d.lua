@@ -295,6 +295,8 @@ lab = {}
 ---@field why LabText Explains the result.
 ---@field evidence? EvidenceSpec[] Lines to find first.
 ---@field concealed? boolean The figure shows only what commands have revealed.
+---@field keys? string[] The keys that the figure draws.
+---@field shows? "votes"|"members" What the figure adds.
 
 ---Shows the next goal of a lab, and waits until it is met.
 ---@param spec GoalSpec

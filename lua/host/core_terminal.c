@@ -118,8 +118,10 @@ static const CommandRow *row_of(const Slices *words)
     return row;
 }
 
-/* core.describe_request(line) -> "CLUSTER NODES" or "GET", and the slot and name of its first key; nothing for an
- * unknown command */
+#define DESCRIBED_KEYS 4U
+
+/* core.describe_request(line) -> "CLUSTER NODES" or "GET", the slot of its first key, and its first keys; nothing
+ * for an unknown command */
 static int l_describe_request(lua_State *L)
 {
     Slices words = {0};
@@ -128,7 +130,10 @@ static int l_describe_request(lua_State *L)
     const CommandRow *row = is_split ? row_of(&words) : NULL;
     bool has_key = row && command_arity_ok(row, words.count) &&
                    command_keys(row, words.items, words.count, &keys, NULL) && keys.count > 0;
-    Slice key = has_key ? words.items[keys.items[0]] : slice_of("");
+    Slice first[DESCRIBED_KEYS];
+    uint32_t count = 0;
+    for (; has_key && count < keys.count && count < DESCRIBED_KEYS; count++)
+        first[count] = words.items[keys.items[count]];
     array_deinit(NULL, &words);
     array_deinit(NULL, &keys);
     if (!row) return 0;
@@ -137,10 +142,10 @@ static int l_describe_request(lua_State *L)
     for (const char *at = row->name; *at; at++)
         luaL_addchar(&name, (char)(*at == '|' ? ' ' : toupper((unsigned char)*at)));
     luaL_pushresult(&name);
-    if (!has_key) return 1;
-    lua_pushinteger(L, keyslot_of(key.chars, key.size));
-    push_slice(L, key);
-    return 3;
+    if (count == 0) return 1;
+    lua_pushinteger(L, keyslot_of(first[0].chars, first[0].size));
+    for (uint32_t i = 0; i < count; i++) push_slice(L, first[i]);
+    return 2 + (int)count;
 }
 
 /* core.redis_conf(host) -> the file on its disk */

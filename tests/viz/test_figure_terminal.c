@@ -28,6 +28,13 @@ void test_figure_terminal_suite(void);
     HELPERS "local c = cluster { primaries = 3, replicas = 1, formed = true, " LOCAL " } wait "    \
             "'3s' "
 
+/* The options of a goal stay in force until the next one. */
+#define MET_GOAL(options)                                                                          \
+    " goal { 'See n4.', hints = { 'A.', 'B.' }, solution = '', why = 'C.', check = function() "    \
+    "return true end, " options " } "
+#define GOAL(options) "lab { 'One', 'Two' }" MET_GOAL(options)
+#define LAST_GOAL     MET_GOAL("")
+
 typedef struct Play {
     ScriptRun run;
     Model model;
@@ -111,15 +118,14 @@ static bool describes(const Play *play, const char *part)
     return has_part;
 }
 
-/* The host of the node or range at which the first arrow ends. */
+/* The host of the node at which the first arrow ends. */
 static HostId first_target(const Diagram *still)
 {
     const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
     for (uint32_t i = 0; arrow && i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
         Point end = still->paths.items[arrow->path_first + arrow->path_count - 1];
-        if ((object->kind == OBJECT_NODE || object->kind == OBJECT_RANGE) &&
-            rect_contains(rect_inset(object->bounds, -5, -5), end))
+        if (object->kind == OBJECT_NODE && rect_contains(rect_inset(object->bounds, -5, -5), end))
             return object->host;
     }
     return HOST_NONE;
@@ -130,9 +136,9 @@ static void a_command_leads_from_any_node_to_the_owner(void)
     static const char *const keys[] = {"b", "c", "a"}, *const moves[] = {"MOVED n1", "MOVED n2",
                                                                          "MOVED n3"};
     Play play;
-    play_open(&play, CLUSTER
-              "for port = 7000, 7005 do for _, key in ipairs { 'b', 'c', 'a' } do "
-              "cli(('-c -p %d set %s %d'):format(port, key, port)) end end cli '-p 7002 del a'");
+    play_open(&play, CLUSTER "for port = 7000, 7005 do for _, key in ipairs { 'b', 'c', 'a' } do "
+                             "cli(('-c -p %d set %s %d'):format(port, key, port)) end end "
+                             "terminal 'redis-cli -p 7002 del a' wait '1s' mark()");
     for (HostId host = 0; host < 6; host++) {
         for (HostId owner = 0; owner < 3; owner++) {
             const Diagram *still = next(&play);
@@ -157,7 +163,7 @@ static void messages_appear_in_turn_and_stay(void)
     const Diagram *still = next(&play);
     for (uint32_t shown = 0; shown <= 4; shown++) {
         CU_ASSERT_EQUAL(still_count(still, OBJECT_PILL), shown);
-        CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), shown == 4);
+        CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY) > 0, shown == 4);
         CU_ASSERT(figure->elapsed < figure->change_ms);
         figure->elapsed = figure->change_ms;
         draw(&play, FIGURE_TERMINAL);
@@ -169,7 +175,7 @@ static void messages_appear_in_turn_and_stay(void)
 
 static void only_a_reply_has_an_arrow_back(void)
 {
-    static const char *const ends[] = {"CROSSSLOT", "refused", "no reply yet"};
+    static const char *const ends[] = {"CROSSSLOT", "cannot connect", "no reply yet"};
     Play play;
     play_open(&play, CLUSTER
               "cli '-p 7000 mset b 1 c 2' c.n2:kill() cli '-p 7001 ping' "
@@ -245,6 +251,8 @@ static void lanes_replace_the_cluster_while_slots_move(void)
     CU_ASSERT(has_label(still, HOST_NONE, text));
     CU_ASSERT(still_has_text(still, ", 0 errors, 0 lost"));
     CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 3);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "keys"));
+    CU_ASSERT(still_count(still, OBJECT_ARROW) > 3); /* from the client to each node */
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_NODE), 6);
     CU_ASSERT(has_label(still, 2, "5,661 slots"));
     play_close(&play);
@@ -318,6 +326,118 @@ static void a_revealed_role_replaces_the_slots_of_the_old_one(void)
     play_close(&play);
 }
 
+/* UINT32_MAX if the key is not drawn there. */
+static uint32_t key_style(const Diagram *still, HostId host, const char *key)
+{
+    const DiagramObject *card = diagram_find(still, OBJECT_KEY, host, key);
+    return card ? card->state : UINT32_MAX;
+}
+
+static bool has_pin(const Diagram *still, const char *text)
+{
+    return diagram_find(still, OBJECT_FLAG, HOST_NONE, text) != NULL;
+}
+
+static void all_keys_of_a_command_have_pins_and_copies(void)
+{
+    Play play;
+    play_open(&play, CLUSTER "cli '-p 7001 mset user:zoe 1 cart:zoe 2' "
+                             "terminal 'redis-cli -p 7002 mset a{zoe} 1 b{zoe} 2' wait '1s' mark() "
+                             "c.n3:kill() mark() c.n3:restart() wait '8s' mark()");
+    const Diagram *still = next(&play);
+    CU_ASSERT(has_pin(still, "slot 7633") && has_pin(still, "slot 10358"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), 0);
+    CU_ASSERT_EQUAL(still_count(draw(&play, LOW_AREA), OBJECT_LINK), 3);
+    CU_ASSERT(has_pin(next(&play), "slot 14558") && !has_pin(still, "slot 7633"));
+    CU_ASSERT_EQUAL(key_style(still, 2, "b{zoe}"), KEY_HIGHLIGHTED);
+    CU_ASSERT_EQUAL(still_count(draw(&play, FIGURE_TERMINAL_PHONE), OBJECT_KEY), 4);
+    CU_ASSERT_EQUAL(key_style(next(&play), 2, "a{zoe}"), KEY_ABSENT);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), 4);
+    CU_ASSERT_EQUAL(key_style(next(&play), 2, "a{zoe}"), KEY_LOST);
+    play_close(&play);
+}
+
+static void the_keys_of_a_goal_are_split_stranded_or_stale(void)
+{
+    Play play;
+    play_open(&play, CLUSTER "c.n1:call 'MSET b 1 {b}2 2' " GOAL(
+                         "keys = { 'b', '{b}2' }") "c.n2:setslot(3300, 'importing', c.n1) "
+                                                   "c.n1:setslot(3300, 'migrating', c.n2) "
+                                                   "c.n1:migrate(c.n2, 'b') mark() cli '-p 7000 "
+                                                   "cluster setslot 3300 stable' "
+                                                   "local r = c:replicas_of(c.n1)[1] r:admin "
+                                                   "'CONFIG SET masterauth x' "
+                                                   "r:admin 'CLIENT KILL TYPE master' c.n1:call "
+                                                   "'SET {b}2 3' wait '1s' mark()" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(key_style(still, 1, "b") == KEY_SHOWN && key_style(still, 0, "{b}2") == KEY_SHOWN);
+    CU_ASSERT(key_style(still, 0, "b") == UINT32_MAX && has_pin(still, "slot 3300"));
+    CU_ASSERT_EQUAL(key_style(next(&play), 1, "b"), KEY_AT_RISK);
+    CU_ASSERT_FALSE(describes(&play, "is stale"));
+    CU_ASSERT(has_label(next(&play), HOST_NONE, "link down") && describes(&play, "is stale"));
+    play.live.figure.revealed_since = play.model.state.seq;
+    CU_ASSERT(still_count(draw(&play, FIGURE_TERMINAL), OBJECT_KEY) == 0 &&
+              !has_pin(still, "slot 3300"));
+    play_close(&play);
+}
+
+static void votes_are_counted_against_the_quorum(void)
+{
+    Play play;
+    play_open(
+        &play,
+        CLUSTER GOAL(
+            "shows = 'votes'") "local r = c:replicas_of(c.n2)[1] c.n1:call 'CONFIG SET "
+                               "cluster-replica-no-failover yes' wait '10s' "
+                               "c.n2:kill() c.n3:kill() wait '5s' mark() r:call 'CLUSTER FAILOVER "
+                               "FORCE' wait '1s' mark() "
+                               "r:call 'CLUSTER FAILOVER TAKEOVER' wait '8s' mark()" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "1 of 3 primaries, 2 needed"));
+    CU_ASSERT(has_label(still, 0, "CLUSTERDOWN") && has_label(still, 0, "nofailover"));
+    CU_ASSERT(still_has_text(next(&play), "1 vote, 2 needed"));
+    CU_ASSERT_FALSE(has_label(still, HOST_NONE, "elected"));
+    CU_ASSERT(still_has_text(next(&play), "2 votes, 2 needed") &&
+              still_has_text(still, "without a vote"));
+    CU_ASSERT(has_label(still, play.model.holder_host[SLOT_COUNT - 1], "elected"));
+    play_close(&play);
+}
+
+static void the_tool_makes_every_member_forget_a_node(void)
+{
+    Play play;
+    play_open(&play, CLUSTER GOAL(
+                         "shows = 'members'") "mark() cli('-p 7000 cluster forget ' .. c.n4:id()) "
+                                              "cli('--cluster call 127.0.0.1:7000 cluster forget ' "
+                                              ".. c.n4:id())" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_VOTER), 1 + 5);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_VOTER), 1 + 4);
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_VOTER, 0, NULL));
+    CU_ASSERT(still_has_text(next(&play), "listed by no other node"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 5);
+    play_close(&play);
+}
+
+static void processes_and_logs_are_evidence(void)
+{
+    Play play;
+    play_open(&play,
+              CLUSTER GOAL("shows = 'votes'") "c.n1:kill() wait '6s' mark() "
+                                              "for _, line in ipairs { 'ps | grep 7001', 'ps | "
+                                              "grep redis', 'grep granted 7001/redis.log', "
+                                              "'redis-server 7000/redis.conf' } do terminal(line) "
+                                              "mark() end" LAST_GOAL);
+    play.live.figure.revealed_since = play.marks.seqs[0];
+    const Diagram *still = next(&play);
+    CU_ASSERT_FALSE(still_has_text(still, "vote") || still_has_text(still, "epoch"));
+    CU_ASSERT(has_label(next(&play), 1, "running") && !has_label(still, 0, "down"));
+    CU_ASSERT(has_label(next(&play), 0, "down"));
+    CU_ASSERT(has_label(next(&play), 1, "voted") && !has_label(still, 2, "voted"));
+    CU_ASSERT(has_label(next(&play), 0, "running"));
+    play_close(&play);
+}
+
 void test_figure_terminal_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure: beside the terminal", NULL, NULL);
@@ -330,4 +450,9 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, the_errors_of_clients_are_those_of_the_whole_run);
     CU_ADD_TEST(suite, a_concealed_cluster_shows_only_what_was_printed);
     CU_ADD_TEST(suite, a_revealed_role_replaces_the_slots_of_the_old_one);
+    CU_ADD_TEST(suite, all_keys_of_a_command_have_pins_and_copies);
+    CU_ADD_TEST(suite, the_keys_of_a_goal_are_split_stranded_or_stale);
+    CU_ADD_TEST(suite, votes_are_counted_against_the_quorum);
+    CU_ADD_TEST(suite, the_tool_makes_every_member_forget_a_node);
+    CU_ADD_TEST(suite, processes_and_logs_are_evidence);
 }

@@ -356,5 +356,7 @@ void lab_bind_screen(App *app)
     read_records(app);
     screen->has_line = app_terminal_pointed_row(app) != APP_TERMINAL_NO_ROW;
     app->live.screen.figure.revealed_since =
-        lab_state_is_concealed(&screen->state) ? screen->state.start : 0;
+        lab_state_is_concealed(&screen->state) && screen->state.phase != LAB_FAILED
+            ? screen->state.start
+            : 0;
 }

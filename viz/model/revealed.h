@@ -10,8 +10,10 @@ typedef struct RevealedNode {
     RevealedState process, link; /* the link is that to its primary */
     uint16_t
         flags; /* as in a node table; without FLAG_PRIMARY and FLAG_REPLICA, its role is unknown */
-    NodeId primary; /* of a replica */
-    bool are_slots_known, has_open_slot;
+    NodeId primary;   /* of a replica */
+    uint64_t epoch;   /* 0: unknown */
+    HostId candidate; /* of its last vote */
+    bool are_slots_known, has_open_slot, has_voted;
     OpenSlotState open_slot; /* the first one */
 } RevealedNode;
 

@@ -96,6 +96,9 @@ static void read_node_line(Reading *self, Slice line)
     for (uint32_t i = 0; i < state->nodes.count; i++) {
         if (memcmp(line.chars + at, state->nodes.items[i].id, NODE_ID_SIZE) != 0) continue;
         HostId host = reveal_entry(self, (NodeId)i, is_check ? ROLE_FLAGS : ALL_FLAGS);
+        if (host != HOST_NONE && !is_check)
+            self->reader->facts.nodes[host].epoch =
+                state_belief(state, self->reader->source, (NodeId)i)->epoch;
         if (host == HOST_NONE || (!is_check && host != self->reader->source)) return;
         RevealedNode *node = &self->reader->facts.nodes[host];
         const OpenSlotStates *open = &state->hosts.items[host].open_slots;
@@ -105,12 +108,45 @@ static void read_node_line(Reading *self, Slice line)
     }
 }
 
+static void read_log_line(Reading *self, Slice line)
+{
+    static const char vote[] = "Failover auth granted to ";
+    const TraceState *state = &self->state;
+    Slice id = scan_from(line, scan_find(line, 0, vote) + (uint32_t)strlen(vote));
+    RevealedNode *voter = &self->reader->facts.nodes[self->reader->source];
+    for (uint32_t i = 0; id.size >= NODE_ID_SIZE && i < state->nodes.count; i++) {
+        if (memcmp(id.chars, state->nodes.items[i].id, NODE_ID_SIZE) != 0) continue;
+        voter->candidate = state_host_of(state, (NodeId)i);
+        voter->has_voted = voter->candidate < state->hosts.count;
+    }
+}
+
+/* Only a list with all processes shows that the other nodes have none. */
+static void read_processes(Reading *self, const TraceRecord *record, Slice text)
+{
+    const TraceState *state = &self->state;
+    RevealedNode *nodes = self->reader->facts.nodes;
+    bool is_complete = true;
+    trace_state_at(self->model->trace, record->seq, &self->state);
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        if (host->status != PROCESS_RUNNING && host->status != PROCESS_IS_FROZEN) continue;
+        if (scan_has(text, addr_text(&state->addrs.items[host->addr]).chars))
+            nodes[i].process = REVEALED_UP;
+        else is_complete = false;
+    }
+    for (uint32_t i = 0; is_complete && i < state->hosts.count; i++) {
+        if (state->hosts.items[i].status == PROCESS_DEAD) nodes[i].process = REVEALED_DOWN;
+    }
+}
+
 static void read_output(Reading *self, Slice text)
 {
     for (uint32_t at = 0; at < text.size;) {
         const char *begin = text.chars + at, *end = memchr(begin, '\n', text.size - at);
         Slice line = {begin, end ? (uint32_t)(end - begin) : text.size - at};
-        if (self->reader->section != REVEAL_INFO) read_node_line(self, line);
+        if (self->reader->section == REVEAL_LOG) read_log_line(self, line);
+        else if (self->reader->section != REVEAL_INFO) read_node_line(self, line);
         else if (scan_starts(line, "role:")) reveal_own_role(self);
         else if (scan_starts(line, "master_link_status:")) reveal_link(self);
         at += line.size + 1;
@@ -144,18 +180,27 @@ static void read_record(Reading *self, const TraceRecord *record)
     TerminalEvent event = terminal_event(record);
     terminal_hops_read(&reader->command, self->model, record);
     if (slice_is(event.kind, "output")) {
-        if (reader->section != REVEAL_OTHER && load_state(self, record))
+        if (reader->section == REVEAL_PROCESSES) read_processes(self, record, event.text);
+        else if (reader->section != REVEAL_OTHER && load_state(self, record))
             read_output(self, event.text);
     } else if (slice_is(event.kind, "section")) {
         Slice name = terminal_event_field(&event, 0);
-        reader->section = slice_is(name, "nodes")   ? REVEAL_NODES
-                          : slice_is(name, "info")  ? REVEAL_INFO
-                          : slice_is(name, "check") ? REVEAL_CHECK
-                                                    : REVEAL_OTHER;
-        if (reader->section == REVEAL_NODES || reader->section == REVEAL_INFO)
+        reader->section = slice_is(name, "nodes")       ? REVEAL_NODES
+                          : slice_is(name, "info")      ? REVEAL_INFO
+                          : slice_is(name, "check")     ? REVEAL_CHECK
+                          : slice_is(name, "log")       ? REVEAL_LOG
+                          : slice_is(name, "processes") ? REVEAL_PROCESSES
+                                                        : REVEAL_OTHER;
+        if (reader->section == REVEAL_NODES || reader->section == REVEAL_INFO ||
+            reader->section == REVEAL_LOG)
             reader->source = terminal_event_host(&event, 1, self->model);
     } else if (slice_is(event.kind, "tool")) {
         reader->source = terminal_event_host(&event, 1, self->model);
+    } else if (slice_is(event.kind, "started")) {
+        HostId host = terminal_event_host(&event, 0, self->model);
+        if (host == HOST_NONE) return;
+        reader->facts.nodes[host].process = REVEALED_UP;
+        reader->facts.nodes[host].flags &= ROLE_FLAGS;
     } else if (slice_is(event.kind, "reply")) {
         read_reply(self, record);
     } else if (slice_is(event.kind, "prompt")) {

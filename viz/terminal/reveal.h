@@ -6,7 +6,14 @@
 #include "viz/scene/record_lists.h"
 #include "viz/terminal/hops.h"
 
-typedef enum RevealSection { REVEAL_OTHER, REVEAL_NODES, REVEAL_CHECK, REVEAL_INFO } RevealSection;
+typedef enum RevealSection {
+    REVEAL_OTHER,
+    REVEAL_NODES,
+    REVEAL_CHECK,
+    REVEAL_INFO,
+    REVEAL_LOG,
+    REVEAL_PROCESSES
+} RevealSection;
 
 typedef struct RevealReader { /* all zero is a new one */
     Revealed facts;

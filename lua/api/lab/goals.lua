@@ -7,6 +7,7 @@ local fail, shown = errors.fail, errors.shown
 
 local goals = { miss = verdicts.miss, progress = verdicts.progress, waiting = verdicts.waiting, failed = verdicts.failed }
 local GOALS_MAX, NAME_MAX = 8, 20
+local KEYS_MAX, KEY_BYTES = 6, 37
 local LAB_EXAMPLE = "lab { \"Create\", \"Store a key\" }"
 
 local names, rule = {}, function() end
@@ -59,7 +60,8 @@ end
 ---@param what string
 ---@return table[] tasks
 local function tasks_of(spec, what)
-  check.options(spec, { "any", hints = "table", solution = "any", check = "any", why = "any", evidence = "table", concealed = "boolean" }, what)
+  check.options(spec, { "any", hints = "table", solution = "any", check = "any", why = "any", evidence = "table", concealed = "boolean",
+    keys = "table", shows = "string" }, what)
   local tasks = {}
   for i, each in ipairs(spec.evidence or {}) do
     local place = what .. ": evidence " .. i
@@ -81,11 +83,32 @@ local function check_between_goals(what)
   if number == #names then fail("%s: lab has no name for goal %d; add one to its list", what, number + 1) end
 end
 
+---Starts to record the keys of the goal.
+---@param spec GoalSpec
+---@param what string
+---@return string rows for the figure
+local function subject_of(spec, what)
+  local keys, rows = spec.keys or {}, ""
+  if #keys > KEYS_MAX then fail("%s: the figure has room for %d keys, not %d; list fewer", what, KEYS_MAX, #keys) end
+  for _, key in ipairs(keys) do
+    if type(key) ~= "string" or key == "" or #key > KEY_BYTES or key:find "%c" then
+      fail("%s: keys expects names of 1 to %d bytes, as in keys = { \"cart:mia\" }, not %s", what, KEY_BYTES, shown(key))
+    end
+    rows = rows .. "\nkey\t" .. key
+  end
+  if spec.shows and spec.shows ~= "votes" and spec.shows ~= "members" then
+    fail("%s: shows must be \"votes\" or \"members\", not %s", what, shown(spec.shows))
+  end
+  if keys[1] then core.watch(table.concat(keys, "\n"), nil, {}, false, false) end
+  return rows .. (spec.shows and "\nshows\t" .. spec.shows or "")
+end
+
 ---@param is_concealed boolean?
-local function begin_goal(is_concealed)
+---@param rows string?
+local function begin_goal(is_concealed, rows)
   number = number + 1
   if number == 1 or not is_concealed then core.record_settings() end -- a setting may be the fault to find
-  core.note("lab", 0, "goal", "number\t" .. number)
+  core.note("lab", 0, "goal", "number\t" .. number .. (rows or ""))
 end
 
 ---Never returns: the cluster runs on until the view replays the lab.
@@ -102,7 +125,7 @@ function goals.goal(spec)
   local name = names[number + 1]
   local tasks = tasks_of(spec, "goal " .. shown(name))
   current = { name = name, tasks = tasks, why = spec.why, rule = rule, skipped = skipped, solves_since = not has_learner() and core.now() }
-  begin_goal(spec.concealed)
+  begin_goal(spec.concealed, subject_of(spec, "goal " .. shown(name)))
   local is_met, text = attempt.run(current)
   if not is_met then dead_end(text) end
   skipped, current.continues = #session.history, not has_learner()

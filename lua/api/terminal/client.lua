@@ -34,8 +34,8 @@ local function label(text, most) return (errors.shortened(text, most):gsub(utf8.
 ---@return table request
 function client.request(words)
   local line = table.concat(tables.map(words, resp.quoted), " ")
-  local name, slot, key = core.describe_request(line)
-  return { words = words, line = line, name = name or label(words[1]:upper(), 16), slot = slot or "", key = key or "" }
+  local facts = { core.describe_request(line) }
+  return { words = words, line = line, name = facts[1] or label(words[1]:upper(), 16), slot = facts[2] or "", keys = { table.unpack(facts, 3) } }
 end
 
 local function call(state, line)
@@ -50,7 +50,7 @@ local function summary_of(reply)
   if reply.error then return label(reply.error:match "^%S*", 16) end
   if type(reply.value) == "table" and #reply.value > 0 then return format(#reply.value == 1 and "%d value" or "%d values", #reply.value) end
   local line = reply.text:sub(1, 200):match "^([^\n]*)\n?$"
-  return line and label(line:gsub("^%(integer%) ", ""), 12) or "text"
+  return line and label(line:gsub("^%(integer%) ", ""), 12) or "reply"
 end
 
 local watched = {} -- keys whose changes are recorded, so that the figure can show them
@@ -61,9 +61,15 @@ local function watch(key)
 end
 
 local function record_request(state, request)
-  local key = label(request.key, 37)
-  if key ~= "" and key == request.key then watch(key) end
-  transcript.record("request", registry.node_hosts[state.node], request.name, request.slot, key)
+  local keys = {}
+  for _, key in ipairs(request.keys) do
+    if key ~= "" and key == label(key, 37) then
+      watch(key)
+      keys[#keys + 1] = key
+    end
+  end
+  local name = request.name == "DEBUG" and request.words[2] and "DEBUG " .. label(request.words[2]:upper(), 10) or request.name
+  transcript.record("request", registry.node_hosts[state.node], name, request.slot, table.concat(keys, "\t"))
 end
 
 local function record_reply(state, request, reply, redirect)

@@ -92,6 +92,7 @@ local function restart(process, node, lines)
   while select(9, core.machine(host)) do process.sleep(10 * START_POLL) end -- the machine boots
   for _ = 1, START_POLLS do
     if addresses.listens(node) then
+      process.record("started", host)
       return process.note("%s runs in the background at %s, with the files on its disk.", node, addresses.text(node.ip, node.port))
     end
     process.sleep(START_POLL)
@@ -157,6 +158,7 @@ function servers.ps(process)
   local lines = tables.map(running(), function(node)
     return format("%5d %-4s %s\n", pid_of(node), node:status() == "frozen" and "Tsl" or "Ssl", title_of(node))
   end)
+  process.section "processes"
   process.write("  PID STAT COMMAND\n" .. table.concat(lines))
 end
 

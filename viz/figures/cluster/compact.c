@@ -29,14 +29,17 @@ static void draw_command(const Compact *self)
     const Cluster *cluster = self->cluster;
     HostId hosts[COMPACT_HOPS] = {0};
     Landing landings[COMPACT_HOPS] = {0};
-    bool has_arrows = self->command.h >= COMMAND_LOW;
+    const TerminalHops *command = &cluster->input->terminal->command;
+    bool has_arrows = self->command.h >= COMMAND_LANES;
     for (uint32_t i = compact_hop_hosts(cluster, hosts); has_arrows && i-- > 0;) {
         const NodeBox *node = cluster_node(cluster, hosts[i]);
         if (node) landings[i] = compact_landing(self, node);
         else has_arrows = false;
     }
-    if (has_arrows) compact_draw_hops(cluster, self->command, landings);
-    else compact_draw_hop_pills(cluster, self->command);
+    if (self->shows_workload) compact_draw_workload(self);
+    else if (!has_arrows) compact_draw_hop_pills(cluster, self->command);
+    else if (command->count == 0 && figure_message_count(command) > 0) compact_draw_tool(self);
+    else compact_draw_hops(cluster, self->command, landings);
 }
 
 static void draw_footer(const Compact *self)
@@ -60,10 +63,13 @@ static void draw_columns(const Compact *self)
         diagram_focus(cluster->diagram, true);
         if (side > cluster->sides && side->island != side[-1].island)
             diagram_partition(cluster->diagram, rect_inset(gap, 5, 0));
-        if (cluster->has_bar) cluster_draw_bar(cluster, side);
+        if (side->bar.h > 0) cluster_draw_bar(cluster, side);
     }
+    if (self->bar_title.w > 0) draw_caption(cluster->diagram, self->bar_title, "slots");
     cluster_draw_cuts(cluster);
+    compact_draw_pins(self);
     compact_draw_nodes(self);
+    compact_draw_tallies(self);
     if (self->footer.h > 0) draw_footer(self);
 }
 
@@ -145,7 +151,7 @@ static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hos
         Rect cell = rect_column(row, i, COMPACT_HOPS, 8);
         NodeLook look = figure_node_look(cluster->model, hosts[i]);
         Rect node = rect_take_left(&cell, diagram_node_width(cluster->diagram, look, ROW_NODE));
-        landings[i] = (Landing){rect_center(node).x, node, 0};
+        landings[i] = (Landing){rect_center(node).x, node};
         compact_draw_node(cluster, hosts[i], rect_center(node), ROW_NODE)->id += 1;
         figure_draw_address(cluster->diagram, cluster->input, hosts[i],
                             (Point){cell.x + 10, rect_center(cell).y},

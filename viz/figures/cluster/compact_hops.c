@@ -15,8 +15,8 @@
 #define PILL_WIDTH   250.0F /* at most */
 #define LANE_LEAST   40.0F
 #define SIDEWAYS     26.0F /* with less room beside a node, the arrows are slanted */
-#define CLIENT_STEP  12.0F
-#define VARIANTS     18U /* three places for each landing, with and without stacked pills */
+#define CLIENT_STEP  3.0F
+#define ROW_ARROW    22.0F
 #define COST_OVERLAP 1000.0F
 #define COST_MOVE    3.5F /* of redis-cli; a pill costs the rank of its place */
 
@@ -72,7 +72,9 @@ static Message reply_of(const Cluster *cluster, const TerminalHop *hop, uint32_t
         break;
     case TERMINAL_RESULT_REFUSED:
     case TERMINAL_RESULT_CLOSED:
-        reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "refused" : "closed");
+        reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "cannot connect"
+                                                                       : "connection lost");
+        reply.look.number = 0;
         reply.look.kind = PILL_ERROR;
         reply.has_arrow = false;
         break;
@@ -133,7 +135,7 @@ static void add_point(Route *route, float x, float y)
     route->points[route->count++] = (Point){x, y};
 }
 
-static void land(Route *route, Landing landing, float x)
+void compact_land(Route *route, Landing landing, float x)
 {
     Rect target = landing.target;
     Point center = rect_center(target);
@@ -159,7 +161,7 @@ static void route_message(Plan *plan, uint32_t index, Landing landing)
     Route *route = &plan->messages[index].route;
     float offset = landing.x - rect_center(plan->screen).x,
           beyond = fabsf(offset) - plan->screen.w / 2;
-    bool is_below = beyond <= -HALF_PAIR;
+    bool is_below = beyond <= -HALF_PAIR / 3;
     float way = !is_below && offset > 0 ? 1.0F : -1.0F;
     float x = landing.x + (plan->count == 1 ? 0 : index % 2 == 0 ? way : -way) * HALF_PAIR;
     if (is_below) {
@@ -173,14 +175,14 @@ static void route_message(Plan *plan, uint32_t index, Landing landing)
             point_distance(route->points[0], plan->messages[index - 2].route.points[0]) < 1)
             plan->cost += COST_OVERLAP;
     }
-    land(route, landing, x);
+    compact_land(route, landing, x);
 }
 
 /* --- pills --- */
 
-static Rect segment_of(const Route *route, uint32_t index)
+Rect compact_segment(const Point ends[2])
 {
-    Point a = route->points[index], b = route->points[index + 1];
+    Point a = ends[0], b = ends[1];
     return (Rect){fminf(a.x, b.x), fminf(a.y, b.y), fabsf(b.x - a.x), fabsf(b.y - a.y)};
 }
 
@@ -196,7 +198,7 @@ static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
         if (i < index && rect_meets(rect_inset(pill, -4, 0), other->pill))
             cost += 10 * COST_OVERLAP;
         for (uint32_t k = 0; i != index && k + 1 < other->route.count; k++) {
-            if (rect_meets(rect_inset(pill, -5, -2), segment_of(&other->route, k)))
+            if (rect_meets(rect_inset(pill, -5, -2), compact_segment(&other->route.points[k])))
                 cost += COST_OVERLAP / 2;
         }
     }
@@ -207,7 +209,7 @@ static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
 static void place_pill(Plan *plan, uint32_t index, float x)
 {
     Message *message = &plan->messages[index];
-    Rect lane = segment_of(&message->route, 0);
+    Rect lane = compact_segment(message->route.points);
     float width = message->pill.w, own = message->route.points[1].x > x ? 1.0F : -1.0F;
     float reach = own * (HALF_PAIR + 10 + width / 2), best = INFINITY;
     float outward = x > message->route.points[0].x ? 1.0F : -1.0F, y = row_y(plan, index % 2);
@@ -225,7 +227,7 @@ static void place_pill(Plan *plan, uint32_t index, float x)
     for (size_t i = lane.w > 0 ? 0 : 2; i < ARRAY_LENGTH(places) && (float)i < best; i++) {
         Rect pill = {places[i].x - width / 2, places[i].y - plan->pill_height / 2, width,
                      plan->pill_height};
-        float cost = overlap_cost(plan, index, pill) + (i == 1  ? 4.0F
+        float cost = overlap_cost(plan, index, pill) + (i == 1  ? (index % 2 ? 4.0F : 1.5F)
                                                         : i > 6 ? COST_OVERLAP / 4
                                                                 : (float)i);
         if (i == 0 && lane.w < width + LANE_LEAST - 4) cost += 3; /* it hides the corner */
@@ -237,23 +239,14 @@ static void place_pill(Plan *plan, uint32_t index, float x)
 }
 
 /* Completes a plan that has its screen, and replaces `best` if it costs less. */
-static void try_variant(Plan plan, const Landing *landings, uint32_t variant, Plan *best)
+static void try_variant(Plan plan, const Landing *landings, bool is_stacked, Plan *best)
 {
-    static const float shifts[] = {0, -1, 1};
-    Landing moved[COMPACT_HOPS] = {0};
-    plan.is_stacked = variant % 2 == 1;
-    variant /= 2;
-    for (uint32_t i = 0; 2 * i < plan.count; i++, variant /= 3) {
-        moved[i] = landings[i];
-        if (variant % 3 > 0 && moved[i].slack <= 0) return;
-        moved[i].x += shifts[variant % 3] * moved[i].slack;
-        plan.cost += fabsf(shifts[variant % 3]);
-    }
-    if (variant > 0) return;
-    if (plan.count > 2 && fabsf(moved[0].x - moved[1].x) < 3 * HALF_PAIR) plan.cost += COST_OVERLAP;
-    for (uint32_t i = 0; i < plan.count; i++) route_message(&plan, i, moved[i / 2]);
+    plan.is_stacked = is_stacked;
+    if (plan.count > 2 && fabsf(landings[0].x - landings[1].x) < 3 * HALF_PAIR)
+        plan.cost += COST_OVERLAP;
+    for (uint32_t i = 0; i < plan.count; i++) route_message(&plan, i, landings[i / 2]);
     for (uint32_t i = 0; i < plan.count && plan.cost < best->cost; i++)
-        place_pill(&plan, i, moved[i / 2].x);
+        place_pill(&plan, i, landings[i / 2].x);
     if (plan.cost < best->cost) *best = plan;
 }
 
@@ -265,8 +258,9 @@ static Plan best_plan(Plan plan, float width, const Landing *landings)
     for (uint32_t step = 0; step <= steps && plan.cost < best.cost; step++) {
         plan.screen = (Rect){home - CLIENT_STEP * (float)step, plan.room.y + 2, width,
                              2 * plan.pill_height - 4};
-        for (uint32_t i = 0; i < VARIANTS; i++) try_variant(plan, landings, i, &best);
-        plan.cost = COST_MOVE + (float)step / 10;
+        try_variant(plan, landings, false, &best);
+        try_variant(plan, landings, true, &best);
+        plan.cost = COST_MOVE + (float)step / 40;
     }
     return best;
 }
@@ -316,30 +310,56 @@ void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landing
                      (Point){message->pill.x, rect_center(message->pill).y});
 }
 
+static void append_arrow(Diagram *diagram, Message message, Rect *row)
+{
+    Rect room = rect_inset(rect_take_left(row, ROW_ARROW), 2, 0);
+    Point ends[] = {{room.x, rect_center(room).y}, {rect_right(room), rect_center(room).y}};
+    if (message.has_arrow)
+        diagram_arrow(diagram, message.look.message, ends, 2, (ArrowStyle){.width = 2});
+}
+
+static void append_receiver(const Cluster *cluster, HostId host, uint64_t message, Rect *row)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+    uint32_t count =
+        cluster->input->terminal->command.count > 0 ? 1 : compact_tool_hosts(cluster->input, hosts);
+    Rect room =
+        rect_take_left(row, diagram_node_width(cluster->diagram,
+                                               figure_node_look(cluster->model, host), PILL_SMALL));
+    if (count == 1) compact_draw_node(cluster, host, rect_center(room), PILL_SMALL)->id += message;
+    else
+        diagram_label(
+            cluster->diagram, (Point){room.x + 2, rect_center(room).y}, (TextStyle){.size = 18},
+            "%s", count > CLUSTER_NODES_MAX ? "many nodes" : bands_text("%u nodes", count).chars);
+}
+
 void compact_draw_hop_pills(const Cluster *cluster, Rect row)
 {
     Diagram *diagram = cluster->diagram;
     Plan plan = read_messages(cluster, row, PILL_SMALL);
     HostId hosts[COMPACT_HOPS] = {0};
-    float nodes[COMPACT_HOPS] = {0}, total = 0, y = row_y(&plan, 0) - 2;
+    float total = 0;
     uint32_t hops = compact_hop_hosts(cluster, hosts);
     SIM_ASSERT(hops <= COMPACT_HOPS);
-    for (uint32_t i = 0; i < hops; i++) {
-        nodes[i] =
-            diagram_node_width(diagram, figure_node_look(cluster->model, hosts[i]), PILL_SMALL) +
-            10;
-        total += nodes[i];
+    row.h = PILL_SMALL - 4;
+    for (uint32_t i = 0; i < hops; i++)
+        total +=
+            diagram_node_width(diagram, figure_node_look(cluster->model, hosts[i]), PILL_SMALL);
+    for (uint32_t i = 0; i < plan.count; i++) {
+        plan.messages[i].look.number = 0;
+        total += diagram_pill_width(diagram, look_of(&plan.messages[i])) + ROW_ARROW + 4;
     }
-    for (uint32_t i = 0; i < plan.count; i++) total += plan.messages[i].pill.w + 2;
     for (uint32_t i = hops > 1 && total > row.w ? 2 : 0; i < plan.count; i++) {
         PillLook look = look_of(&plan.messages[i]);
         if (plan.messages[i].order > cluster->input->terminal->shown) break;
-        look.width = fmaxf(fminf(look.width, row.w), 1);
         diagram_focus(diagram, true);
-        rect_take_left(&row, diagram_pill(diagram, look, (Point){row.x, y})->bounds.w +
-                                 (i % 2 ? 8.0F : 0));
+        if (i % 2 == 1) append_arrow(diagram, plan.messages[i], &row);
+        look.width = fmaxf(fminf(look.width, row.w), 1);
+        rect_take_left(&row,
+                       diagram_pill(diagram, look, (Point){row.x, rect_center(row).y})->bounds.w +
+                           (i % 2 ? 16.0F : 0));
         if (i % 2 == 1) continue;
-        Point center = {rect_center(rect_take_left(&row, nodes[i / 2])).x, y};
-        compact_draw_node(cluster, hosts[i / 2], center, PILL_SMALL)->id += look.message;
+        append_arrow(diagram, plan.messages[i], &row);
+        append_receiver(cluster, hosts[i / 2], look.message, &row);
     }
 }

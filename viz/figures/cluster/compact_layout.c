@@ -2,7 +2,6 @@
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/runs.h"
-#include "viz/figures/input/areas.h"
 #include "viz/figures/input/outcomes.h"
 
 #include <math.h>
@@ -11,27 +10,34 @@
 #define SIDES_MAX    3U
 #define CELL_LEAST   56.0F
 #define CELL_EASY    72.0F /* with less, single nodes share columns */
+#define FLAT_ROOM    46.0F /* at least, for all labels beside a node */
 #define NODE_GAP     18.0F
 #define PORT_ROOM    88.0F /* in a cell, for a port beside the node and for arrows */
-#define PORT_SHIFT   14.0F
+#define PORT_SHIFT   22.0F
 #define PORT_DIGITS  4U
+#define BAR_TITLE    48.0F
 #define CAPTION      22.0F
 #define ARROW_MARGIN 20.0F /* from the middle of two arrows */
 
-typedef struct Heights {
-    float command, bar, funnel, node;
-    float link;     /* with the note or key of the primary */
-    float outcomes; /* 0: they are left out */
-} Heights;
-
-static const Heights heights[] = {{COMMAND_HIGH, 32, 28, 56, 60, OUTCOMES_HEIGHT},
-                                  {COMMAND_HIGH, 32, 22, 50, 50, OUTCOMES_HEIGHT},
-                                  {COMMAND_LOW, 32, 24, 54, 50, OUTCOMES_HEIGHT},
-                                  {COMMAND_LOW, 30, 18, 44, 44, 30},
-                                  {COMMAND_LOW, 28, 16, 36, 40, 30},
-                                  {COMMAND_LOW, 28, 16, 36, 40, 0},
-                                  {COMMAND_PILLS, 28, 14, 40, 44, 30},
-                                  {COMMAND_PILLS, 28, 8, 32, 38, 0}};
+/* The first one that fits is used. */
+static const CompactStyle styles[] = {
+    {COMMAND_HIGH, PINS_HIGH, 32, 28, 50, 36, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
+    {COMMAND_LOW, PINS_HIGH, 32, 28, 46, 28, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
+    {COMMAND_LOW, PINS_LOW, 30, 24, 42, 24, 30, 3, {4, 2}, true, false},
+    {COMMAND_TIGHT, PINS_LOW, 28, 22, 38, 22, 30, 3, {4, 1}, true, false},
+    {COMMAND_TIGHT, PINS_HIGH, 26, 20, 32, 20, 0, 3, {4, 2}, true, true},
+    {COMMAND_TIGHT, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 2}, true, true},
+    {COMMAND_LANES, PINS_LOW, 26, 18, 34, 20, 0, 3, {4, 1}, true, false},
+    {COMMAND_LANES, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
+    {COMMAND_LANES, 0, 26, 18, 32, 20, 0, 2, {4, 1}, true, true},
+    {COMMAND_TIGHT, 0, 26, 17, 32, 20, 0, 2, {1, 1}, true, true},
+    {COMMAND_PILLS, PINS_LOW, 26, 10, 32, 20, 0, 2, {4, 1}, true, true},
+    {COMMAND_PILLS, 0, 26, 8, 32, 18, 0, 2, {2, 1}, true, false},
+    {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {2, 1}, true, true},
+    {COMMAND_PILLS, 0, 0, 0, 32, 16, 0, 1, {1, 1}, true, false},
+    {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {1, 1}, false, true},
+    {COMMAND_PILLS, 0, 26, 8, 32, 16, 0, 1, {1, 0}, false, false},
+    {COMMAND_PILLS, 0, 26, 8, 32, 16, 0, 1, {0, 0}, false, false}};
 
 /* --- columns --- */
 
@@ -59,26 +65,6 @@ static void append_node(Cluster *cluster, NodeBox node, uint32_t side, bool star
     cluster->nodes[cluster->node_count++] = node;
 }
 
-/* A low area has room for arrows or for replicas. A command with a key keeps its arrows if no replica matters. */
-static bool omits_replicas(const Cluster *cluster)
-{
-    const FigureTerminal *terminal = cluster->input->terminal;
-    const TerminalHops *command = &terminal->command;
-    if (cluster->area.h >= FIGURE_TERMINAL_PHONE.h || command->count == 0 || terminal->revealed)
-        return false;
-    for (const NodeBox *node = cluster->nodes; node < cluster->nodes + cluster->node_count;
-         node++) {
-        if (node->look.is_down ||
-            node->look.role != (node->row > 0 ? NODE_REPLICATES : NODE_OWNS_SLOTS))
-            return false;
-        if (node->row > 0 && node->look.host == terminal->pointed) return false;
-    }
-    for (const TerminalHop *hop = command->hops; hop < command->hops + command->count; hop++) {
-        if (hop->slot == SLOT_COUNT || !figure_is_voter(cluster->model, hop->host)) return false;
-    }
-    return cluster->model->state.rules.count == 0 && cluster->side_count == 1;
-}
-
 /* Nodes that belong to no shard come last on their side, in pairs if there is a second row or too little room. */
 static void regroup(Compact *self)
 {
@@ -86,7 +72,6 @@ static void regroup(Compact *self)
     const Cluster old = *cluster;
     bool is_loose[CLUSTER_NODES_MAX] = {0},
          has_pairs = (float)old.column_count * CELL_EASY > old.area.w;
-    bool has_one_row = omits_replicas(cluster);
     self->is_unformed = true;
     for (uint32_t i = 0; i < old.node_count; i++) {
         const NodeBox *node = &old.nodes[i];
@@ -100,7 +85,6 @@ static void regroup(Compact *self)
     for (uint32_t side = 0; side < old.side_count; side++) {
         for (uint32_t i = 0, column = UINT32_MAX; i < old.node_count; i++) {
             if (is_loose[i] || cluster_side_of(&old, &old.nodes[i]) != side) continue;
-            if (has_one_row && old.nodes[i].row > 0) continue;
             append_node(cluster, old.nodes[i], side, old.nodes[i].column != column);
             column = old.nodes[i].column;
         }
@@ -145,7 +129,8 @@ static float place_columns(Compact *self)
 
 /* --- rows --- */
 
-static bool has_room_for_side_ports(const Compact *self)
+/* Whether the nodes of a row have only ports, and so much room beside them. */
+static bool has_room_beside(const Compact *self, uint32_t row, float room)
 {
     const Cluster *cluster = self->cluster;
     for (uint32_t i = 0; i < cluster->node_count; i++) {
@@ -154,35 +139,50 @@ static bool has_room_for_side_ports(const Compact *self)
                                             (TextStyle){.width = INFINITY});
         float width = diagram_node_width(cluster->diagram, look, cluster->node_size);
         if (strlen(address.chars) > PORT_DIGITS ||
-            (cluster->nodes[i].row == 0 && width + PORT_ROOM > self->cells[i].w))
+            (cluster->nodes[i].row == row && width + room > self->cells[i].w))
             return false;
     }
     return true;
 }
 
-static float footer_height(const Compact *self, const Heights *style)
+static float footer_height(const Compact *self)
 {
     const FigureInput *input = self->cluster->input;
-    if (input->terminal->revealed) return style->outcomes > 0 ? CAPTION : 0;
+    if (input->terminal->revealed) return self->style.footer > 0 ? CAPTION : 0;
     if (self->is_unformed) return CAPTION;
-    return outcomes_exist(input) ? style->outcomes : 0;
+    return outcomes_exist(input) && !self->shows_workload ? self->style.footer : 0;
 }
 
-static bool place_rows(Compact *self, const Heights *style)
+/* A high figure keeps a line free, so that a first note or key moves nothing. */
+static float row_height(const Compact *self, uint32_t row)
+{
+    const Cluster *cluster = self->cluster;
+    float height = self->style.command >= COMMAND_LOW ? cluster->node_size + COMPACT_CARD + 4 : 0;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        if (cluster->nodes[i].row == row) height = fmaxf(height, compact_node_height(self, i));
+    }
+    return height;
+}
+
+static bool place_rows(Compact *self)
 {
     Cluster *cluster = self->cluster;
+    const CompactStyle *style = &self->style;
     Rect room = cluster->area;
-    float size = cluster->node_size;
-    self->has_side_ports = has_room_for_side_ports(self);
-    self->footer = rect_take_bottom(&room, footer_height(self, style));
-    if (self->footer.h >= OUTCOMES_HEIGHT) rect_take_bottom(&room, 10);
+    float size = cluster->node_size, upper = row_height(self, 0);
+    self->footer = rect_take_bottom(&room, footer_height(self));
+    if (self->footer.h > 0) rect_take_bottom(&room, 6);
+    self->tally_room =
+        rect_take_bottom(&room, style->has_tallies ? COMPACT_TALLY * (float)self->tally_count : 0);
+    if (self->tally_room.h > 0) rect_take_bottom(&room, 4);
     self->command = rect_take_top(&room, style->command);
+    rect_take_top(&room, style->pins);
     Rect bar = rect_take_top(&room, cluster->has_bar ? style->bar : 0);
-    float pitch = size + (self->has_side_ports ? 0 : COMPACT_LINE) + style->link;
+    float pitch = style->is_flat ? fmaxf(upper + 6, size + style->link) : upper + style->link;
     float spare =
-        room.h - style->funnel - size - 2 * COMPACT_LINE - 2 - (cluster->row_count > 1 ? pitch : 0);
+        room.h - style->funnel - (cluster->row_count > 1 ? pitch + row_height(self, 1) : upper);
     if (spare < 0) return false;
-    float top = room.y + style->funnel + floorf(fminf(spare / 4, 24));
+    float top = room.y + style->funnel + floorf(fminf(spare / 4, 12));
     Rows rows = {
         bar.y, rect_bottom(room), {top, top + pitch + floorf(fminf(spare / 2, 32))}, {size, size}};
     if (self->is_unformed)
@@ -193,21 +193,77 @@ static bool place_rows(Compact *self, const Heights *style)
         side->rect = (Rect){side->rect.x, bar.y, side->rect.w, rows.bottom - bar.y};
         side->rows = rows;
     }
+    for (uint32_t i = 0; i < cluster->node_count; i++)
+        cluster->nodes[i].rect.y = rows.y[cluster->nodes[i].row];
     return true;
 }
 
-static bool place_nodes(Compact *self)
+static bool place_across(Compact *self)
 {
     Cluster *cluster = self->cluster;
+    bool is_flat = self->style.is_flat;
+    self->has_side_ports[0] = !is_flat && has_room_beside(self, 0, PORT_ROOM);
+    self->has_side_ports[1] = self->has_side_ports[0] && has_room_beside(self, 1, PORT_ROOM);
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         NodeBox *node = &cluster->nodes[i];
         float width = diagram_node_width(cluster->diagram, node->look, cluster->node_size);
-        float x = rect_center(self->cells[i]).x - (self->has_side_ports ? PORT_SHIFT : 0);
+        float x = rect_center(self->cells[i]).x - (self->has_side_ports[0] ? PORT_SHIFT : 0);
         if (width + 4 > self->cells[i].w) return false;
-        node->rect = (Rect){roundf(x - width / 2), cluster->sides[0].rows.y[node->row], width,
+        if (is_flat && count_in_row(cluster, &cluster->columns[node->column], 1) > 1) return false;
+        node->rect = (Rect){roundf(is_flat ? self->cells[i].x : x - width / 2), 0, width,
                             cluster->node_size};
     }
-    return true;
+    return !is_flat || (has_room_beside(self, 0, FLAT_ROOM) && has_room_beside(self, 1, FLAT_ROOM));
+}
+
+/* Whether a drawn hop leads to the second row of this column, or with UINT32_MAX of any. */
+static bool addresses_replica(const Cluster *cluster, uint32_t column)
+{
+    HostId hosts[COMPACT_HOPS] = {0};
+    for (uint32_t i = compact_hop_hosts(cluster, hosts); i-- > 0;) {
+        const NodeBox *node = cluster_node(cluster, hosts[i]);
+        if (node && node->row > 0 && (column == UINT32_MAX || node->column == column)) return true;
+    }
+    return false;
+}
+
+/* Labels beside the nodes leave no way for a pair of arrows to the second row. */
+static bool suits_command(const Compact *self)
+{
+    uint32_t hops = self->cluster->input->terminal->command.count;
+    if (self->style.command < COMMAND_LANES || hops == 0) return true;
+    if (self->style.is_flat && addresses_replica(self->cluster, UINT32_MAX)) return false;
+    return hops == 1 || self->style.command > COMMAND_LANES;
+}
+
+static bool are_owners_below_their_slots(const Cluster *cluster)
+{
+    const Side *side = &cluster->sides[0];
+    Bar bar;
+    cluster_find_runs(cluster, side, &bar);
+    for (uint32_t i = 0; !bar.is_texture && i < bar.count; i++) {
+        const SlotRun *run = &bar.runs[i];
+        if (run->mouth.w <= 0) continue;
+        Rect range = cluster_range_of(cluster, side, run->owner, -1);
+        if (fabsf(rect_center(run->mouth).x - rect_center(range).x) > range.w / 2) return false;
+    }
+    return bar.has_funnels && !bar.is_texture;
+}
+
+/* An arrow from behind the range of another node would seem to assign it, so the bar then stands below the nodes. */
+static void choose_bar_place(Compact *self)
+{
+    Cluster *cluster = self->cluster;
+    Side *side = &cluster->sides[0];
+    if (side->bar.h <= 0 || cluster->side_count > 1 || cluster->model->state.rules.count > 0 ||
+        cluster->input->terminal->revealed || are_owners_below_their_slots(cluster))
+        return;
+    float rise = side->bar.h + self->style.pins + floorf(self->style.funnel / 2);
+    for (uint32_t i = 0; i < cluster->node_count; i++) cluster->nodes[i].rect.y -= rise;
+    for (uint32_t row = 0; row < cluster->row_count; row++) side->rows.y[row] -= rise;
+    side->bar.y = side->rows.bottom - side->bar.h - 2;
+    side->rect = side->bar;
+    self->bar_title = rect_take_left(&side->bar, BAR_TITLE);
 }
 
 bool compact_lay_out(Compact *self)
@@ -220,33 +276,41 @@ bool compact_lay_out(Compact *self)
     }
     regroup(self);
     float cell = place_columns(self);
-    for (size_t i = 0; i < ARRAY_LENGTH(heights) && cell >= CELL_LEAST; i++) {
-        cluster->node_size = fminf(heights[i].node, floorf(cell) - NODE_GAP);
-        if (place_rows(self, &heights[i]) && place_nodes(self)) return true;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        compact_find_keys(cluster, cluster->nodes[i].look, &self->labels[i]);
+        compact_find_notes(self, i);
+    }
+    compact_find_tallies(self);
+    self->shows_workload = compact_shows_workload(cluster->input);
+    for (size_t i = 0; i < ARRAY_LENGTH(styles) && cell >= CELL_LEAST; i++) {
+        self->style = styles[i];
+        if (self->style.bar <= 0 && self->tally_count == 0) continue;
+        if (!compact_has_pin(cluster, -INFINITY, INFINITY)) self->style.pins = 0;
+        cluster->node_size = fminf(styles[i].node, floorf(cell) - NODE_GAP);
+        if (!suits_command(self) || !place_across(self) || !place_rows(self)) continue;
+        choose_bar_place(self);
+        return true;
     }
     return false;
 }
 
-/* Arrows end at a range that has a funnel to the node. Otherwise they pass behind the bar, and between the cells to
- * the second row. */
+/* Arrows pass behind the bar. They descend between the cells to the second row, where a pin is in their way, and
+ * where a redirect needs longer lanes. */
 Landing compact_landing(const Compact *self, const NodeBox *node)
 {
     const Cluster *cluster = self->cluster;
-    const Side *side = cluster_side(cluster, node);
     const Column *column = &cluster->columns[node->column];
     Rect cell = self->cells[node - cluster->nodes];
     float x = rect_center(node->rect).x;
     if (node->row > 0 && count_in_row(cluster, column, 0) > 0) {
         bool is_right = rect_center(cell).x > column->x + column->width / 2 + 1;
-        return (Landing){is_right ? rect_right(cell) - 2 : cell.x + 2, node->rect, 0};
+        return (Landing){self->style.is_flat ? cell.x - 8
+                         : is_right          ? rect_right(cell) - 6
+                                             : cell.x,
+                         node->rect};
     }
-    Bar bar;
-    cluster_find_runs(cluster, side, &bar);
-    for (uint32_t i = 0; !bar.is_texture && i < bar.count; i++) {
-        const SlotRun *run = &bar.runs[i];
-        Rect range = range_rect(side->bar, run->first, run->last);
-        if (run->owner == node->look.host && run->mouth.w > 0 && range.w >= 2 * ARROW_MARGIN)
-            return (Landing){rect_center(range).x, range, range.w / 2 - ARROW_MARGIN};
-    }
-    return (Landing){x, node->rect, 0};
+    bool needs_lanes = node->column == 0 && cluster->input->terminal->command.count > 1;
+    bool is_sideways = self->has_side_ports[0] && !addresses_replica(cluster, node->column) &&
+                       (needs_lanes || compact_has_pin(cluster, cell.x, x + ARROW_MARGIN));
+    return (Landing){is_sideways ? cell.x : x, node->rect};
 }

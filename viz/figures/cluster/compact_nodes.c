@@ -1,189 +1,81 @@
-/* compact_nodes.c -- nodes with their addresses, notes and keys; see compact.h. */
+/* compact_nodes.c -- nodes with their labels and links; see compact.h. */
 #include "viz/figures/cluster/compact.h"
-
-#include "sim/trace/record.h"
-#include "viz/figures/cluster/bands.h"
 
 #include <math.h>
 
-#define RECENT_RECORDS 256U /* of one type */
-#define KEY_CARD       24.0F
+#define LABEL_GAP  4.0F
+#define PORT_WIDTH 48.0F
 
-typedef enum Tone { TONE_PLAIN, TONE_HARM, TONE_NOTICE, TONE_FAIL } Tone;
+/* --- labels --- */
 
-typedef struct Note {
-    Tone tone;
-    FigureText text, brief; /* the second is for a narrow cell, unless it is empty */
-} Note;
+static const TextStyle note_style = {TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
 
-static const RevealedNode *revealed_of(const Cluster *cluster, HostId host)
+static const char *fitting_form(const Diagram *diagram, const Note *note, float width)
 {
-    const Revealed *revealed = cluster->input->terminal->revealed;
-    return revealed ? &revealed->nodes[host] : NULL;
-}
-
-/* --- membership --- */
-
-static bool is_down(const Cluster *cluster, HostId host)
-{
-    return cluster_process(cluster, host)->status == PROCESS_DEAD;
-}
-
-static bool is_empty_and_alone(const Cluster *cluster, HostId host)
-{
-    if (cluster_facts(cluster, host)->slot_count > 0) return false;
-    if (revealed_of(cluster, host) || !state_in_cluster(cluster_process(cluster, host)))
-        return false;
-    for (uint32_t i = 0; i < cluster->model->hosts.count; i++) {
-        if (i != host &&
-            cluster_facts(cluster, (HostId)i)->cluster == cluster_facts(cluster, host)->cluster)
-            return false;
+    for (size_t i = 0; i < ARRAY_LENGTH(note->forms) && note->forms[i].chars[0]; i++) {
+        if (diagram_text_width(diagram, note_style, note->forms[i].chars) <= width)
+            return note->forms[i].chars;
     }
-    return true;
+    return NULL;
 }
 
-/* Whether no other node lists it, and a running member of a cluster has removed it. */
-static bool is_forgotten(const Cluster *cluster, HostId host)
+float compact_label_x(const Compact *self, HostId host, Rect room, float width)
 {
-    const TraceState *state = &cluster->model->state;
-    NodeId node = cluster_process(cluster, host)->node;
-    Records removals = figure_records(cluster->input, TRACE_PEER_REMOVED, 0);
-    TraceRecord record;
-    for (uint32_t i = 0; node != NODE_NONE && i < state->hosts.count; i++) {
-        if (i != host && state_belief(state, (HostId)i, node)->known) return false;
-    }
-    for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&removals, &record); i++) {
-        if (record.host != host && state_host_of(state, record.u.PEER_REMOVED.peer) == host &&
-            !is_down(cluster, record.host) && !is_empty_and_alone(cluster, record.host))
-            return true;
-    }
-    return false;
+    if (self->style.is_flat) return room.x;
+    return fmaxf(rect_center(cluster_node(self->cluster, host)->rect).x - width / 2, room.x);
 }
 
-/* Once a whole cluster is down, the model has neither its slots nor its members, but each nodes.conf has both. */
-bool compact_is_outside(const Cluster *cluster, HostId host)
+static void draw_note(const Compact *self, HostId host, const Note *note, Rect line)
 {
-    return is_empty_and_alone(cluster, host) &&
-           (!is_down(cluster, host) || cluster->model->shards.count == 0 ||
-            is_forgotten(cluster, host));
-}
-
-/* --- notes --- */
-
-static Note flag_note(uint16_t flags)
-{
-    return flags & FLAG_FAIL ? (Note){TONE_FAIL, {"FAIL"}, {""}}
-                             : (Note){TONE_NOTICE, {"PFAIL"}, {""}};
-}
-
-static Note open_slot_note(OpenSlotState open)
-{
-    return (Note){TONE_NOTICE,
-                  bands_text("%s %u", open.importing ? "importing" : "migrating", open.slot),
-                  bands_text("%u %s", open.slot, open.importing ? "in" : "out")};
-}
-
-static Note revealed_note(const RevealedNode *node, NodeLook look)
-{
-    if (node->flags & (FLAG_FAIL | FLAG_PFAIL)) return flag_note(node->flags);
-    if (look.is_down) return (Note){TONE_HARM, {"down"}, {""}};
-    if (node->has_open_slot) return open_slot_note(node->open_slot);
-    if (node->flags & FLAG_REPLICA) {
-        if (node->flags & FLAG_NOFAILOVER) return (Note){TONE_NOTICE, {"nofailover"}, {"manual"}};
-        if (node->link == REVEALED_DOWN) return (Note){TONE_HARM, {"link down"}, {"no link"}};
-        if (node->link == REVEALED_UP) return (Note){TONE_PLAIN, {"link up"}, {""}};
-        return (Note){TONE_PLAIN, {"link unknown"}, {"link?"}};
-    }
-    if (look.role == NODE_OWNS_SLOTS) return (Note){0};
-    if (node->are_slots_known) return (Note){TONE_PLAIN, {"no slots"}, {"empty"}};
-    if (node->flags & FLAG_PRIMARY) return (Note){TONE_PLAIN, {"primary"}, {""}};
-    if (node->process == REVEALED_UP) return (Note){TONE_PLAIN, {"replies"}, {"up"}};
-    return (Note){0};
-}
-
-/* The number of slots matters once the ranges do not show it. */
-static Note owner_note(const Cluster *cluster, HostId host)
-{
-    const HostState *process = cluster_process(cluster, host);
-    RequestResult write = observed_result(process, ACCESS_WRITE);
-    uint16_t slots = cluster_facts(cluster, host)->slot_count;
-    if (process->open_slots.count > 0) return open_slot_note(process->open_slots.items[0]);
-    if (observed_rejects(process, ACCESS_READ))
-        return cluster->model->states_new > 0 ? (Note){TONE_PLAIN, {"starting"}, {""}}
-                                              : (Note){TONE_HARM, {"refuses"}, {""}};
-    if (write == RESULT_PAUSED) return (Note){TONE_PLAIN, {"paused"}, {""}};
-    if (write == RESULT_NO_REPLY) return (Note){TONE_HARM, {"blocked"}, {""}};
-    if (write != RESULT_SERVED) return (Note){TONE_HARM, {"refuses writes"}, {"no writes"}};
-    if (cluster->model->migration.nodes.count == 0) return (Note){0};
-    return (Note){TONE_PLAIN,
-                  bands_text("%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s"),
-                  bands_text("%s", count_text(slots).chars)};
-}
-
-static Note note_of(const Compact *self, NodeLook look)
-{
-    const Cluster *cluster = self->cluster;
-    const RevealedNode *revealed = revealed_of(cluster, look.host);
-    if (revealed) return revealed_note(revealed, look);
-    uint16_t flag = cluster_flag_of(cluster, look.host);
-    bool is_outside = compact_is_outside(cluster, look.host);
-    if (flag != 0) return flag_note(flag);
-    if (is_forgotten(cluster, look.host))
-        return is_outside || look.is_down ? (Note){TONE_PLAIN, {"removed"}, {"out"}}
-                                          : (Note){TONE_PLAIN, {"forgotten"}, {"out"}};
-    if (look.is_down) return (Note){TONE_HARM, {"down"}, {""}};
-    if (look.is_frozen) return (Note){TONE_HARM, {"frozen"}, {""}};
-    if (self->is_unformed || !state_in_cluster(cluster_process(cluster, look.host)))
-        return (Note){0};
-    if (is_outside) return (Note){TONE_PLAIN, {"not joined"}, {"alone"}};
-    if (look.role == NODE_OWNS_SLOTS) return owner_note(cluster, look.host);
-    if (look.role == NODE_WITHOUT_SLOTS) return (Note){TONE_PLAIN, {"no slots"}, {"empty"}};
-    if (cluster_link_is_up(cluster, look.host)) return (Note){0};
-    ReplState link = cluster_process(cluster, look.host)->repl;
-    if (link == REPL_CONNECTING) return (Note){TONE_PLAIN, {"connecting"}, {"no link"}};
-    if (link == REPL_SYNC) return (Note){TONE_PLAIN, {"syncing"}, {"sync"}};
-    return (Note){TONE_PLAIN, {"link down"}, {"no link"}};
-}
-
-static void draw_note(Diagram *diagram, HostId host, const Note *note, Point at, float width)
-{
+    Diagram *diagram = self->cluster->diagram;
     const Theme *colors = &diagram->colors;
     const Color inks[] = {colors->text2, colors->danger_text, colors->ink, colors->danger_ink};
     const Color plates[] = {COLOR_NONE, COLOR_NONE, colors->text, colors->danger};
-    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
-                       .color = inks[note->tone], .on = plates[note->tone]};
-    bool is_brief =
-        note->brief.chars[0] && diagram_text_width(diagram, style, note->text.chars) > width;
-    const char *text = is_brief ? note->brief.chars : note->text.chars;
-    if (diagram_text_width(diagram, style, text) <= width)
-        figure_draw_plate(diagram, host, at, style, text);
+    const char *text = fitting_form(diagram, note, line.w);
+    TextStyle style = note_style;
+    style.color = inks[note->tone];
+    style.on = plates[note->tone];
+    if (!text) return;
+    float x = compact_label_x(self, host, line, diagram_text_width(diagram, style, text));
+    figure_draw_plate(diagram, host,
+                      (Point){x + (self->style.is_flat ? 3.0F : 0), line.y + COMPACT_LINE / 2},
+                      style, text);
 }
 
-/* --- keys --- */
-
-/* Draws the watched key that the node has stored last. One of the present command waits for its last message. */
-static bool draw_key(const Cluster *cluster, HostId host, uint64_t after, Rect room)
+static uint32_t note_count(const Compact *self, uint32_t index)
 {
-    const FigureInput *input = cluster->input;
-    const FigureTerminal *terminal = input->terminal;
-    Records changes = figure_records(input, TRACE_KEY_CHANGED, after);
-    TraceRecord record;
-    for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&changes, &record); i++) {
-        TraceText key = record.u.KEY_CHANGED.key;
-        bool is_new = terminal->command.count > 0 && record.seq > terminal->command.input_seq;
-        if (record.host != host ||
-            (is_new && terminal->shown < figure_message_count(&terminal->command)) ||
-            !watched_state(&input->index->watched, key, host, cluster->model->state.seq).exists)
-            continue;
-        FigureText name = figure_text(key);
-        KeyLook look = {host, name.chars, .state = is_new ? KEY_HIGHLIGHTED : KEY_SHOWN,
-                        .size = TEXT_SIZE_DENSE};
-        float width = diagram_key_width(cluster->diagram, look);
-        if (width > room.w) continue;
-        diagram_key(cluster->diagram, look, rect_inset(room, (room.w - width) / 2, 0));
-        return true;
-    }
-    return false;
+    uint32_t count = self->labels[index].note_count;
+    return count < self->style.notes ? count : self->style.notes;
+}
+
+/* It has no height. */
+static Rect label_room(const Compact *self, uint32_t index)
+{
+    Rect node = self->cluster->nodes[index].rect, cell = self->cells[index];
+    if (self->style.is_flat)
+        return (Rect){rect_right(node) + LABEL_GAP, node.y - 2, cell.w - node.w - LABEL_GAP - 3, 0};
+    float margin = self->has_side_ports[0] ? 14 : 3; /* for arrows between the cells */
+    return (Rect){cell.x + margin, rect_bottom(node) + LABEL_GAP, cell.w - margin - 3, 0};
+}
+
+/* Whether the short note of a node that is down follows the port in its line. */
+static bool shares_line(const Compact *self, uint32_t index)
+{
+    const Note *note = &self->labels[index].notes[0];
+    const char *form =
+        fitting_form(self->cluster->diagram, note, label_room(self, index).w - PORT_WIDTH);
+    return self->style.is_flat && form && self->cluster->nodes[index].look.is_down;
+}
+
+float compact_node_height(const Compact *self, uint32_t index)
+{
+    const Cluster *cluster = self->cluster;
+    uint32_t lines = note_count(self, index) + !self->has_side_ports[cluster->nodes[index].row] -
+                     shares_line(self, index);
+    float height = COMPACT_LINE * (float)lines +
+                   COMPACT_CARD * (float)compact_card_rows(self, index, label_room(self, index).w);
+    return self->style.is_flat ? fmaxf(cluster->node_size, height - 2)
+                               : cluster->node_size + LABEL_GAP + height;
 }
 
 /* --- nodes --- */
@@ -191,7 +83,7 @@ static bool draw_key(const Cluster *cluster, HostId host, uint64_t after, Rect r
 DiagramObject *compact_draw_node(const Cluster *cluster, HostId host, Point center, float size)
 {
     Diagram *diagram = cluster->diagram;
-    const RevealedNode *revealed = revealed_of(cluster, host);
+    const RevealedNode *revealed = compact_revealed(cluster, host);
     NodeLook look = figure_node_look(cluster->model, host);
     bool is_unknown = revealed && !revealed->are_slots_known && !(revealed->flags & FLAG_REPLICA);
     bool is_dashed = is_unknown || compact_is_outside(cluster, host);
@@ -205,40 +97,41 @@ DiagramObject *compact_draw_node(const Cluster *cluster, HostId host, Point cent
     return node;
 }
 
-/* Returns the bottom of what it has drawn. */
+/* Returns the height at which its links begin. */
 static float draw_labelled(const Compact *self, uint32_t index)
 {
     const Cluster *cluster = self->cluster;
     const NodeBox *node = &cluster->nodes[index];
     HostId host = node->look.host;
-    Point center = rect_center(node->rect), at = {rect_right(node->rect) + 8, center.y};
-    float y = rect_bottom(node->rect) + 4, width = self->cells[index].w - 6;
-    TextStyle style = {TEXT_SIZE_DENSE, .width = width};
+    Point center = rect_center(node->rect);
+    Rect room = label_room(self, index);
     compact_draw_node(cluster, host, center, cluster->node_size);
-    if (self->has_side_ports) style = (TextStyle){18, .is_mono = true};
-    if (!self->has_side_ports || node->row > 0) {
-        at = (Point){center.x, y + COMPACT_LINE / 2};
-        style.align = ALIGN_CENTER;
-        y += COMPACT_LINE;
+    if (self->has_side_ports[node->row]) {
+        figure_draw_address(cluster->diagram, cluster->input, host,
+                            (Point){rect_right(node->rect) + 8, center.y},
+                            (TextStyle){18, .is_mono = true});
+    } else {
+        figure_draw_address(
+            cluster->diagram, cluster->input, host,
+            (Point){self->style.is_flat ? room.x + 3 : center.x, room.y + COMPACT_LINE / 2},
+            (TextStyle){TEXT_SIZE_DENSE, .align = self->style.is_flat ? ALIGN_LEFT : ALIGN_CENTER,
+                        .width = room.w});
+        if (!shares_line(self, index)) room.y += COMPACT_LINE;
     }
-    figure_draw_address(cluster->diagram, cluster->input, host, at, style);
-    Note note = note_of(self, node->look);
-    bool has_note = note.text.chars[0] != '\0';
-    bool allows_key = node->row == 0 && note.tone == TONE_PLAIN && !revealed_of(cluster, host);
-    uint64_t after = has_note ? cluster->input->terminal->command.input_seq
-                              : 0; /* only a new key replaces a note */
-    if (allows_key &&
-        draw_key(cluster, host, after, (Rect){center.x - width / 2, y, width, KEY_CARD}))
-        return y + KEY_CARD;
-    if (!has_note) return y;
-    draw_note(cluster->diagram, host, &note, (Point){center.x, y + COMPACT_LINE / 2}, width);
-    return y + COMPACT_LINE;
+    for (uint32_t i = 0; i < note_count(self, index); i++) {
+        Rect line = room;
+        if (i == 0 && shares_line(self, index)) rect_take_left(&line, PORT_WIDTH);
+        draw_note(self, host, &self->labels[index].notes[i], line);
+        room.y += COMPACT_LINE;
+    }
+    float bottom = compact_draw_keys(self, index, room);
+    return self->style.is_flat ? rect_bottom(node->rect) : bottom;
 }
 
 static void draw_link(const Cluster *cluster, const NodeBox *replica, Point from)
 {
     HostId host = replica->look.host;
-    const RevealedNode *revealed = revealed_of(cluster, host);
+    const RevealedNode *revealed = compact_revealed(cluster, host);
     bool is_unknown = revealed && revealed->link == REVEALED_NOTHING;
     Point center = rect_center(replica->rect);
     from.x += (center.x - from.x) / 3;

@@ -1,6 +1,7 @@
 /* outcomes.c -- see outcomes.h. */
 #include "viz/figures/input/outcomes.h"
 
+#include "viz/figures/input/terminal.h"
 #include "viz/scene/measured.h"
 #include "viz/ui/rect.h"
 
@@ -108,7 +109,7 @@ static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
                   count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
 }
 
-void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
+Rect outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
 {
     HostId first;
     uint32_t count = find_clients(input, &first);
@@ -119,7 +120,50 @@ void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
     diagram_focus(diagram, true);
     Rect place =
         rect_take_left(&row, fminf(diagram_client_width(diagram, look) + 8, CLIENT_WIDTH) + 24);
-    diagram_client(diagram, look, (Rect){place.x + 6, place.y + 1, place.w - 24, place.h - 7});
+    Rect screen = {place.x + 6, place.y + 1, place.w - 24, place.h - 7};
+    diagram_client(diagram, look, screen);
     if (row.h >= OUTCOMES_HEIGHT) draw_marks(diagram, input, rect_take_top(&row, row.h / 2 + 2));
     draw_counts(diagram, input, row);
+    return screen;
+}
+
+HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WORDS_HOSTS])
+{
+    const Model *model = input->model;
+    uint32_t end = array_until(&input->index->clients, model->state.seq);
+    HostId last = HOST_NONE;
+    for (uint32_t i = end > RECENT_EVENTS ? end - RECENT_EVENTS : 0; i < end; i++) {
+        ClientOperation operation = input->index->clients.items[i].operation;
+        if (!operation.is_workload || operation.to >= model->hosts.count ||
+            !figure_is_voter(model, operation.to))
+            continue;
+        last = operation.to;
+        bitset_add(hosts, last);
+    }
+    return last;
+}
+
+void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row)
+{
+    const Model *model = input->model;
+    uint32_t count = array_until(&input->index->redirects, model->state.seq);
+    if (count == 0) return;
+    const Redirect *last = &input->index->redirects.items[count - 1];
+    if (last->seq < model->operation.seq || last->seq < input->terminal->subject.begun ||
+        last->by >= model->hosts.count || last->to >= model->hosts.count)
+        return;
+    char text[OBJECT_TEXT_SIZE], lead[OBJECT_TEXT_SIZE];
+    snprintf(lead, sizeof(lead), "%s redirected:", model->state.hosts.items[last->by].name);
+    snprintf(text, sizeof(text), "%s %u %s", last->ask ? "ASK" : "MOVED", last->slot,
+             model->state.hosts.items[last->to].name);
+    TextStyle style = {TEXT_SIZE_DENSE + 1, .color = diagram->colors.text2};
+    PillLook pill = {.kind = last->ask ? PILL_ASK : PILL_REPLY,
+                     .text = text,
+                     .size = TEXT_SIZE_DENSE,
+                     .height = 24};
+    float width = diagram_text_width(diagram, style, lead) + 8, y = rect_center(row).y;
+    if (width + diagram_pill_width(diagram, pill) > row.w) return;
+    diagram_label(diagram, (Point){row.x, y}, style, "%s", lead);
+    diagram_pill(diagram, pill, (Point){row.x + width, y})->kind =
+        OBJECT_LABEL; /* it needs no transition */
 }

@@ -13,7 +13,12 @@ typedef struct Outcomes {
 
 Outcomes outcomes_since(const FigureInput *input, Moment since);
 bool outcomes_exist(const FigureInput *input); /* whether a workload has had a result */
-/* The client, a mark for each of the last quarters of a second, and the counts of the whole run. */
-void outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row);
+/* The client, a mark for each of the last quarters of a second, and the counts of the whole run. Returns the
+ * screen of the client. */
+Rect outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row);
+/* Adds the owners of slots that have answered the latest requests of workloads. Returns the last one, or HOST_NONE. */
+HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WORDS_HOSTS]);
+/* The last redirect since the last operation began, unless that was before the goal of a lab. */
+void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
 
 #endif

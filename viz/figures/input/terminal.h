@@ -2,13 +2,14 @@
 #ifndef INPUT_TERMINAL_H
 #define INPUT_TERMINAL_H
 
-#include "viz/figures/input/input.h"
+#include "viz/figures/input/subject.h"
 #include "viz/model/revealed.h"
 #include "viz/terminal/hops.h"
 
 #define FIGURE_POINTED "pointed" /* the name of the ring around a node */
 
 struct FigureTerminal {
+    FigureSubject subject;
     TerminalHops command;
     uint32_t shown;           /* of its messages; the layout allows for all */
     HostId pointed;           /* HOST_NONE: no line with a node is pointed at */

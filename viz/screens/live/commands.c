@@ -14,7 +14,7 @@ static uint64_t identity_of(const TerminalHops *command)
     return command->tool[0] ? command->tool_seq : command->input_seq;
 }
 
-uint32_t live_commands_advance(LiveFigure *figure, bool is_animated)
+uint32_t live_commands_advance(LiveFigure *figure, const FigureInput *input, bool is_animated)
 {
     if (!figure->commands) {
         figure->commands = mem_alloc(NULL, sizeof(*figure->commands));
@@ -23,7 +23,8 @@ uint32_t live_commands_advance(LiveFigure *figure, bool is_animated)
     FigureTerminal *terminal = &figure->commands->terminal;
     TerminalHops command = {0};
     if (figure->terminal) command = *terminal_status(figure->terminal).hops;
-    if (command.input_seq < figure->revealed_since)
+    terminal->subject = figure_subject(input);
+    if (command.input_seq < figure->revealed_since || command.input_seq < terminal->subject.begun)
         command = (TerminalHops){.tool_host = HOST_NONE};
     bool is_new = identity_of(&command) != identity_of(&terminal->command);
     uint32_t count = figure_message_count(&command);
@@ -50,7 +51,9 @@ static bool shows_lanes(const FigureInput *input)
     if (operation->planned == 0 || input->area.h < FIGURE_ROW_LIMIT || model->islands.count > 1)
         return false;
     if (operation->ended == 0) return command->count == 0 || command->input_seq < operation->seq;
-    return operation->done && command->count == 0 && model->time < operation->ended + RESULT_SPAN;
+    return operation->done && operation->moved > 1 &&
+           operation->seq > input->terminal->subject.begun && command->count == 0 &&
+           model->time < operation->ended + RESULT_SPAN;
 }
 
 /* A replica shares the focus with its primary, which its line names. */
@@ -77,6 +80,12 @@ Model *live_commands_apply(LiveFigure *figure, FigureInput *input)
         input->model = seen = model_revealed_create(input->model, terminal->revealed);
     } else if (shows_lanes(input)) {
         input->kind = FIGURE_SLOTS;
+    }
+    if (commands->has_lanes !=
+        (input->kind == FIGURE_SLOTS)) { /* the two layouts would overlap in a transition */
+        commands->has_lanes = !commands->has_lanes;
+        array_clear(&figure->before.objects);
+        figure->elapsed = figure->change_ms;
     }
     if (terminal->pointed != HOST_NONE && input->kind == FIGURE_CLUSTER)
         focus_on(input, terminal->pointed);

@@ -141,7 +141,7 @@ static uint64_t shape_of(const Diagram *still)
         const DiagramObject *object = &still->objects.items[i];
         ObjectKind kind = object->kind;
         bool has_place = kind == OBJECT_NODE || kind == OBJECT_CLIENT || kind == OBJECT_PARTITION;
-        if (has_place || kind == OBJECT_LINK || kind == OBJECT_PILL)
+        if (has_place || kind == OBJECT_LINK || kind == OBJECT_PILL || kind == OBJECT_KEY)
             hash = hash_u64(hash_u64(hash, object->id), object->state);
         if (has_place) hash = hash_bytes(hash, &object->bounds, sizeof(object->bounds));
     }
@@ -161,7 +161,7 @@ void live_figure_show(DrawList *list, LiveScreen *live, const MotionSource *sour
     bool has_terminal =
         input->kind == FIGURE_CLUSTER && (figure->terminal || figure->revealed_since > 0);
     bool is_animated = !live->is_still && source->model->hosts.count <= ANIMATED_HOSTS;
-    uint32_t message_ms = has_terminal ? live_commands_advance(figure, is_animated) : 0;
+    uint32_t message_ms = has_terminal ? live_commands_advance(figure, input, is_animated) : 0;
     bool is_changing = message_ms == 0 && figure->elapsed < figure->change_ms;
     if (!is_changing) {
         Diagram spare = figure->before;

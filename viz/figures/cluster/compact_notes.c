@@ -1,0 +1,188 @@
+/* compact_notes.c -- the states of nodes, in words; see compact.h. */
+#include "viz/figures/cluster/compact.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/cluster/bands.h"
+
+#define RECENT_RECORDS 256U
+
+/* --- membership --- */
+
+static bool is_empty_and_alone(const Cluster *cluster, HostId host)
+{
+    if (cluster_facts(cluster, host)->slot_count > 0) return false;
+    if (compact_revealed(cluster, host) || !state_in_cluster(cluster_process(cluster, host)))
+        return false;
+    for (uint32_t i = 0; i < cluster->model->hosts.count; i++) {
+        if (i != host &&
+            cluster_facts(cluster, (HostId)i)->cluster == cluster_facts(cluster, host)->cluster)
+            return false;
+    }
+    return true;
+}
+
+/* Whether no other node lists it, and a running member of a cluster has removed it. */
+static bool is_forgotten(const Cluster *cluster, HostId host)
+{
+    const TraceState *state = &cluster->model->state;
+    NodeId node = cluster_process(cluster, host)->node;
+    Records removals = figure_records(cluster->input, TRACE_PEER_REMOVED, 0);
+    TraceRecord record;
+    for (uint32_t i = 0; node != NODE_NONE && i < state->hosts.count; i++) {
+        if (i != host && state_belief(state, (HostId)i, node)->known) return false;
+    }
+    for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&removals, &record); i++) {
+        if (record.host != host && state_host_of(state, record.u.PEER_REMOVED.peer) == host &&
+            !compact_is_down(cluster, record.host) && !is_empty_and_alone(cluster, record.host))
+            return true;
+    }
+    return false;
+}
+
+/* Once a whole cluster is down, the model has neither its slots nor its members, but each nodes.conf has both. */
+bool compact_is_outside(const Cluster *cluster, HostId host)
+{
+    return is_empty_and_alone(cluster, host) &&
+           (!compact_is_down(cluster, host) || cluster->model->shards.count == 0 ||
+            is_forgotten(cluster, host));
+}
+
+/* --- notes --- */
+
+static Note flag_note(uint16_t flags)
+{
+    return flags & FLAG_FAIL ? (Note){TONE_FAIL, {{"FAIL"}}}
+                             : (Note){TONE_NOTICE, {{"PFAIL (fail?)"}, {"PFAIL"}}};
+}
+
+static Note open_slot_note(OpenSlotState open)
+{
+    return (Note){TONE_NOTICE,
+                  {bands_text("%s %u", open.importing ? "importing" : "migrating", open.slot),
+                   bands_text(open.importing ? "importing" : "migrating"),
+                   bands_text("%u %s", open.slot, open.importing ? "in" : "out")}};
+}
+
+static Note revealed_note(const RevealedNode *node, NodeLook look, bool shows_votes)
+{
+    if (node->flags & (FLAG_FAIL | FLAG_PFAIL)) return flag_note(node->flags);
+    if (look.is_down) return (Note){TONE_HARM, {{"down"}}};
+    if (node->has_open_slot) return open_slot_note(node->open_slot);
+    if (node->flags & FLAG_REPLICA) {
+        if (node->link == REVEALED_DOWN) return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
+        if (node->link == REVEALED_UP) return (Note){TONE_PLAIN, {{"link up"}}};
+        return shows_votes ? (Note){0} : (Note){TONE_PLAIN, {{"link unknown"}, {"link?"}}};
+    }
+    if (look.role == NODE_OWNS_SLOTS) return (Note){0};
+    if (node->are_slots_known) return (Note){TONE_PLAIN, {{"no slots"}, {"empty"}}};
+    if (node->flags & FLAG_PRIMARY) return (Note){TONE_PLAIN, {{"primary"}}};
+    if (node->process == REVEALED_UP) return (Note){TONE_PLAIN, {{"running"}, {"up"}}};
+    return (Note){0};
+}
+
+/* The number of slots matters once the ranges do not show it. */
+static Note owner_note(const Cluster *cluster, HostId host)
+{
+    const HostState *process = cluster_process(cluster, host);
+    RequestResult write = observed_result(process, ACCESS_WRITE);
+    uint16_t slots = cluster_facts(cluster, host)->slot_count;
+    if (process->open_slots.count > 0) return open_slot_note(process->open_slots.items[0]);
+    if (observed_rejects(process, ACCESS_READ)) {
+        if (cluster->model->states_new > 0) return (Note){TONE_PLAIN, {{"starting"}}};
+        if (write == RESULT_CLUSTERDOWN)
+            return (Note){TONE_HARM, {{"CLUSTERDOWN"}, {"cluster down"}, {"errors"}}};
+        return (Note){TONE_HARM, {{"refuses clients"}, {"errors"}}};
+    }
+    if (write == RESULT_PAUSED) return (Note){TONE_PLAIN, {{"paused"}}};
+    if (write == RESULT_NO_REPLY) return (Note){TONE_HARM, {{"blocked"}}};
+    if (write != RESULT_SERVED) return (Note){TONE_HARM, {{"refuses writes"}, {"no writes"}}};
+    const FigureSubject *subject = &cluster->input->terminal->subject;
+    if (cluster->model->migration.nodes.count == 0 || subject->shows_votes ||
+        subject->shows_members || (subject->begun > 0 && subject->key_count > 0))
+        return (Note){0};
+    return (Note){TONE_PLAIN,
+                  {bands_text("%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s"),
+                   bands_text("%s", count_text(slots).chars)}};
+}
+
+static bool is_new_replica(const Cluster *cluster, HostId host)
+{
+    TraceRecord change =
+        records_last_of(figure_records(cluster->input, TRACE_ROLE_CHANGED, 0), host);
+    TraceRecord sync = records_last_of(figure_records(cluster->input, TRACE_REPL_SYNCED, 0), host);
+    return change.seq > sync.seq || cluster_process(cluster, host)->since > sync.time;
+}
+
+static Note note_of(const Compact *self, NodeLook look)
+{
+    const Cluster *cluster = self->cluster;
+    const RevealedNode *revealed = compact_revealed(cluster, look.host);
+    if (revealed)
+        return revealed_note(revealed, look, cluster->input->terminal->subject.shows_votes);
+    uint16_t flag = cluster_flag_of(cluster, look.host);
+    bool is_outside = compact_is_outside(cluster, look.host);
+    if (flag != 0) return flag_note(flag);
+    if (is_forgotten(cluster, look.host))
+        return is_outside || look.is_down ? (Note){TONE_PLAIN, {{"removed"}, {"out"}}}
+                                          : (Note){TONE_PLAIN, {{"forgotten"}, {"out"}}};
+    if (look.is_down) return (Note){TONE_HARM, {{"down"}}};
+    if (look.is_frozen) return (Note){TONE_HARM, {{"frozen"}}};
+    if (self->is_unformed || !state_in_cluster(cluster_process(cluster, look.host)))
+        return (Note){0};
+    if (is_outside) return (Note){TONE_PLAIN, {{"not joined"}, {"alone"}}};
+    if (look.role == NODE_OWNS_SLOTS) return owner_note(cluster, look.host);
+    if (look.role == NODE_WITHOUT_SLOTS) return (Note){TONE_PLAIN, {{"no slots"}, {"empty"}}};
+    if (cluster_link_is_up(cluster, look.host)) return (Note){0};
+    ReplState link = cluster_process(cluster, look.host)->repl;
+    if (link == REPL_CONNECTING && is_new_replica(cluster, look.host))
+        return (Note){TONE_PLAIN, {{"connecting"}, {"new"}}};
+    if (link == REPL_SYNC) return (Note){TONE_PLAIN, {{"syncing"}, {"sync"}}};
+    return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
+}
+
+void compact_add_note(NodeLabels *labels, Note note)
+{
+    if (note.forms[0].chars[0] && labels->note_count < ARRAY_LENGTH(labels->notes))
+        labels->notes[labels->note_count++] = note;
+}
+
+static bool never_fails_over(const Cluster *cluster, NodeLook look)
+{
+    const RevealedNode *revealed = compact_revealed(cluster, look.host);
+    if (revealed) return revealed->flags & FLAG_NOFAILOVER;
+    return state_runs_node(cluster_process(cluster, look.host)) &&
+           state_own_entry(&cluster->model->state, look.host)->flags & FLAG_NOFAILOVER;
+}
+
+/* What matters for the keys that are drawn. */
+static Note data_note(const Cluster *cluster, NodeLook look, const NodeLabels *labels)
+{
+    const FigureTerminal *terminal = cluster->input->terminal;
+    for (uint32_t i = 0; i < labels->card_count; i++) {
+        if (labels->cards[i].is_hidden) continue;
+        if (labels->cards[i].style == KEY_AT_RISK)
+            return (Note){TONE_HARM, {{"key stranded"}, {"stranded"}}};
+        if (labels->cards[i].style == KEY_LOST) return (Note){TONE_HARM, {{"data lost"}, {"lost"}}};
+        if (labels->cards[i].style == KEY_STALE)
+            return (Note){TONE_HARM, {{"old value"}, {"stale"}}};
+    }
+    if (!look.is_down || look.role != NODE_OWNS_SLOTS || terminal->revealed ||
+        terminal->subject.key_count == 0 || !model_has_observations(cluster->model) ||
+        cluster_process(cluster, look.host)->observed.condition & CONDITION_DATA_ON_DISK)
+        return (Note){0};
+    return (Note){TONE_PLAIN, {{"no data on disk"}, {"no data"}}};
+}
+
+void compact_find_notes(Compact *self, uint32_t index)
+{
+    const Cluster *cluster = self->cluster;
+    NodeLook look = cluster->nodes[index].look;
+    NodeLabels *labels = &self->labels[index];
+    const RevealedNode *revealed = compact_revealed(cluster, look.host);
+    if (never_fails_over(cluster, look))
+        compact_add_note(labels, (Note){TONE_NOTICE, {{"nofailover"}, {"manual"}}});
+    compact_add_note(labels, note_of(self, look));
+    compact_add_note(labels, data_note(cluster, look, labels));
+    if (revealed && look.is_down && revealed->flags & (FLAG_FAIL | FLAG_PFAIL))
+        compact_add_note(labels, (Note){TONE_HARM, {{"not running"}, {"down"}}});
+}

@@ -1,0 +1,232 @@
+/* compact_tallies.c -- who has voted for a node, and who lists it; see compact.h. */
+#include "viz/figures/cluster/compact.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/cluster/bands.h"
+
+#define TALLY_NODE 28.0F
+#define TALLY_GAP  6.0F
+
+static void add_note(Compact *self, HostId host, Note note)
+{
+    const NodeBox *node = cluster_node(self->cluster, host);
+    if (node) compact_add_note(&self->labels[node - self->cluster->nodes], note);
+}
+
+static void add_tally(Compact *self, NodeTally tally)
+{
+    if (self->tally_count < ARRAY_LENGTH(self->tallies)) self->tallies[self->tally_count++] = tally;
+}
+
+/* --- members --- */
+
+static void find_listers(Compact *self, HostId host)
+{
+    const Cluster *cluster = self->cluster;
+    NodeId id = cluster_process(cluster, host)->node;
+    NodeTally tally = {host, .before = {"is listed by"}};
+    for (uint32_t i = 0; id != NODE_NONE && i < cluster->model->hosts.count; i++) {
+        if (i != host && cluster_node(cluster, (HostId)i) &&
+            state_belief(&cluster->model->state, (HostId)i, id)->known)
+            tally.hosts[tally.count++] = (HostId)i;
+    }
+    if (tally.count == 0) tally.before = bands_text("is listed by no other node");
+    add_tally(self, tally);
+}
+
+static void note_peers(Compact *self, HostId host)
+{
+    const TraceState *state = &self->cluster->model->state;
+    uint32_t count = 0;
+    if (self->is_unformed || !state_runs_node(&state->hosts.items[host])) return;
+    for (uint32_t i = 0; i < state->nodes.count; i++)
+        count += i != state->hosts.items[host].node && state_belief(state, host, (NodeId)i)->known;
+    if (count > 0)
+        add_note(self, host,
+                 (Note){TONE_PLAIN,
+                        {bands_text("knows %u other%s", count, count == 1 ? "" : "s"),
+                         bands_text("knows %u", count)}});
+}
+
+/* --- votes --- */
+
+static void note_vote(Compact *self, HostId voter, HostId candidate)
+{
+    add_note(self, voter,
+             (Note){TONE_NOTICE,
+                    {bands_text("voted for %s", cluster_process(self->cluster, candidate)->name),
+                     {"voted"}}});
+}
+
+static void note_epoch(Compact *self, HostId host)
+{
+    const RevealedNode *revealed = compact_revealed(self->cluster, host);
+    uint64_t epoch = revealed ? revealed->epoch : cluster_facts(self->cluster, host)->epoch;
+    if (epoch > 0 && figure_is_voter(self->cluster->model, host))
+        add_note(self, host, (Note){TONE_PLAIN, {bands_text("epoch %s", count_text(epoch).chars)}});
+}
+
+/* Returns the record of the last takeover; 0 if there was none. */
+static uint64_t find_takeovers(Compact *self, uint64_t since)
+{
+    Records orders = figure_records(self->cluster->input, TRACE_MANUAL_FAILOVER, since);
+    TraceRecord record;
+    uint64_t last = 0;
+    while (records_take_first(&orders, &record)) {
+        if (!record.u.MANUAL_FAILOVER.takeover ||
+            !figure_is_voter(self->cluster->model, record.host))
+            continue;
+        add_tally(self, (NodeTally){record.host, .before = {"took over without a vote"}});
+        last = record.seq;
+    }
+    return last;
+}
+
+static void note_winner(Compact *self, const TraceRecord *start)
+{
+    const Cluster *cluster = self->cluster;
+    Records links =
+        records_between(&cluster->input->index->records, TRACE_SELF_REPL, 0, start->seq);
+    TraceRecord link = records_last_of(links, start->host);
+    HostId old =
+        link.seq > 0 ? figure_host_of(cluster->model, link.u.SELF_REPL.primary) : HOST_NONE;
+    add_note(self, start->host, (Note){TONE_NOTICE, {{"elected"}}});
+    if (old != HOST_NONE && !compact_is_down(cluster, old))
+        add_note(self, old, (Note){TONE_PLAIN, {{"old primary"}}});
+}
+
+/* The last election after record `since`; false if there is none. */
+static bool find_election(Compact *self, uint64_t since)
+{
+    const Cluster *cluster = self->cluster;
+    Records starts = figure_records(cluster->input, TRACE_ELECTION_STARTED, since);
+    TraceRecord start, vote;
+    if (!records_take_last(&starts, &start) || compact_is_down(cluster, start.host)) return false;
+    const HostState *candidate = cluster_process(cluster, start.host);
+    uint64_t epoch = start.u.ELECTION_STARTED.epoch;
+    NodeTally tally = {start.host, .needed = sides_quorum(candidate->size)};
+    Records votes = figure_records(cluster->input, TRACE_VOTE_GRANTED, start.seq);
+    while (tally.count < CLUSTER_NODES_MAX && records_take_first(&votes, &vote)) {
+        if (vote.u.VOTE_GRANTED.candidate != candidate->node || vote.u.VOTE_GRANTED.epoch != epoch)
+            continue;
+        tally.hosts[tally.count++] = vote.host;
+        note_vote(self, vote.host, start.host);
+    }
+    bool has_won =
+        records_last_of(figure_records(cluster->input, TRACE_ELECTION_WON, start.seq), start.host)
+            .seq > 0;
+    tally.before = has_won ? bands_text("won epoch %s:", count_text(epoch).chars)
+                           : bands_text("is not elected:");
+    tally.after =
+        bands_text("%u vote%s, %u needed", tally.count, tally.count == 1 ? "" : "s", tally.needed);
+    if (has_won) note_winner(self, &start);
+    add_tally(self, tally);
+    return true;
+}
+
+/* While a primary is missing. A concealed cluster must have shown all owners. */
+static void find_voters(Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    NodeTally tally = {HOST_NONE, .before = {"Can vote:"}};
+    uint32_t voters = 0, slots = 0;
+    for (const NodeBox *node = cluster->nodes; node < cluster->nodes + cluster->node_count;
+         node++) {
+        const RevealedNode *revealed = compact_revealed(cluster, node->look.host);
+        if (node->row > 0 || !figure_is_voter(cluster->model, node->look.host)) continue;
+        voters++;
+        slots += cluster_facts(cluster, node->look.host)->slot_count;
+        if (!node->look.is_down && !node->look.is_frozen &&
+            !(revealed && revealed->flags & (FLAG_FAIL | FLAG_PFAIL)))
+            tally.hosts[tally.count++] = node->look.host;
+    }
+    tally.needed = sides_quorum(voters);
+    tally.after = bands_text("%u of %u primaries, %u needed", tally.count, voters, tally.needed);
+    if (slots == SLOT_COUNT && tally.count < voters && cluster->side_count == 1)
+        add_tally(self, tally);
+}
+
+static void find_votes(Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    const FigureTerminal *terminal = cluster->input->terminal;
+    uint64_t since = terminal->subject.prepared,
+             takeover = terminal->revealed ? 0 : find_takeovers(self, since);
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        HostId host = cluster->nodes[i].look.host;
+        const RevealedNode *revealed = compact_revealed(cluster, host);
+        if (terminal->subject.key_count == 0) note_epoch(self, host);
+        if (revealed && revealed->has_voted) note_vote(self, host, revealed->candidate);
+    }
+    if (terminal->revealed || !find_election(self, takeover > 0 ? takeover : since))
+        find_voters(self);
+}
+
+void compact_find_tallies(Compact *self)
+{
+    const FigureTerminal *terminal = self->cluster->input->terminal;
+    if (terminal->subject.shows_votes) find_votes(self);
+    if (!terminal->subject.shows_members || terminal->revealed) return;
+    for (uint32_t i = 0; i < terminal->subject.node_count; i++)
+        find_listers(self, terminal->subject.nodes[i]);
+    for (uint32_t i = 0; terminal->subject.node_count == 0 && i < self->cluster->node_count; i++)
+        note_peers(self, self->cluster->nodes[i].look.host);
+}
+
+/* --- drawing --- */
+
+static float width_of(const Cluster *cluster, HostId host)
+{
+    return diagram_node_width(cluster->diagram, figure_node_look(cluster->model, host), TALLY_NODE);
+}
+
+static void append_node(const Cluster *cluster, const NodeTally *tally, HostId host, Rect *row)
+{
+    Point center = rect_center(rect_take_left(row, width_of(cluster, host) + TALLY_GAP));
+    DiagramObject *object = compact_draw_node(cluster, host, center, TALLY_NODE);
+    object->kind = OBJECT_VOTER;
+    object->id += 2U + tally->subject;
+}
+
+static void append_text(Diagram *diagram, const char *text, Color color, Rect *row)
+{
+    TextStyle style = {TEXT_SIZE_DENSE + 1, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .color = color};
+    float width = diagram_text_width(diagram, style, text) + 2 * TALLY_GAP;
+    diagram_focus(diagram, true);
+    if (text[0] && width <= row->w)
+        diagram_label(diagram, rect_center(rect_take_left(row, width)), style, "%s", text);
+}
+
+static void draw_tally(const Cluster *cluster, const NodeTally *tally, Rect row)
+{
+    Diagram *diagram = cluster->diagram;
+    if (tally->subject != HOST_NONE) append_node(cluster, tally, tally->subject, &row);
+    append_text(diagram, tally->before.chars, COLOR_NONE, &row);
+    for (uint32_t i = 0; i < tally->count; i++) {
+        if (width_of(cluster, tally->hosts[i]) + (i + 1 < tally->count ? 48 : TALLY_GAP) > row.w) {
+            append_text(diagram, bands_text("+%u", tally->count - i).chars, COLOR_NONE, &row);
+            return;
+        }
+        append_node(cluster, tally, tally->hosts[i], &row);
+    }
+    for (uint32_t i = tally->count; i < tally->needed && row.w >= TALLY_NODE + TALLY_GAP; i++) {
+        Rect box = rect_inset(rect_take_left(&row, TALLY_NODE + TALLY_GAP), TALLY_GAP / 2,
+                              (row.h - TALLY_NODE) / 2);
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "missing vote");
+        draw_rect(&diagram->list, box, 5, COLOR_NONE,
+                  stroke_dashed(diagram->colors.danger_text, 2, 5, 4));
+    }
+    append_text(diagram, tally->after.chars,
+                tally->count < tally->needed ? diagram->colors.danger_text : COLOR_NONE, &row);
+}
+
+void compact_draw_tallies(const Compact *self)
+{
+    Diagram *diagram = self->cluster->diagram;
+    Rect room = self->tally_room;
+    if (room.h <= 0) return;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "tallies");
+    draw_rect(&diagram->list, rect_inset(room, -2, -1), 6, diagram->colors.panel, STROKE_NONE);
+    for (uint32_t i = 0; i < self->tally_count; i++)
+        draw_tally(self->cluster, &self->tallies[i], rect_take_top(&room, COMPACT_TALLY));
+}
