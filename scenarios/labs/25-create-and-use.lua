@@ -99,6 +99,7 @@ end
 
 goal {
   "Six empty nodes run on 127.0.0.1, ports 7000 to 7005. Make them a cluster of three primaries, each with one replica.",
+  shows = "members",
   hints = { "The nodes must meet, divide the 16,384 slots, and pair up. `redis-cli --cluster` does all three; try `redis-cli --cluster help`.",
     "Use `redis-cli --cluster create` with all six addresses, such as `127.0.0.1:7000`, and `--cluster-replicas 1`. Then answer `yes`." },
   solution = CREATE .. "\nyes",
@@ -117,6 +118,7 @@ goal {
 
 goal {
   "Store Mia's cart: set the key `cart:mia` to `tea`.",
+  keys = { "cart:mia" },
   hints = { "A client connects to one node, and sends it ordinary Redis commands.", "Connect with `redis-cli -p 7000`, then use `SET key value`." },
   solution = "redis-cli -c -p 7000 set cart:mia tea",
   check = function(typed)
@@ -135,6 +137,7 @@ end
 local entry = c:owner(ZOE) == n1 and n2 or n1
 goal {
   ("Ask %s, on port %d, to set `cart:zoe` to `mug`. Follow its reply until the key is stored."):format(entry, entry.port),
+  keys = { "cart:zoe" },
   hints = { "A node never forwards a command. `MOVED` names the key's slot, and the address of its owner.",
     "Repeat the `SET` on the port that `MOVED` names. Or start `redis-cli` with `-c`, which follows redirects for you." },
   solution = function() return cli(c:owner(ZOE) == entry and nodes[3] or entry, "set cart:zoe mug") end,
@@ -216,6 +219,7 @@ end
 
 goal {
   "Crash the primary that owns `cart:mia` with `DEBUG SEGFAULT`, and leave it down. Then `GET` the cart from its successor.",
+  keys = { "cart:mia" },
   hints = { ("`cart:mia` is in slot %d. When its owner has been silent for the node timeout, the other primaries can elect its replica."):format(MIA),
     function() return ("Send `DEBUG SEGFAULT` to port %d. After the failover, connect to another port with `redis-cli -c`, and use `GET`."):format(victim.port) end },
   solution = function() return cli(victim, "debug segfault") end,

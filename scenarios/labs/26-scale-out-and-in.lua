@@ -78,6 +78,7 @@ end
 
 goal {
   "Add the empty node n7, 127.0.0.1:7006, to the cluster as a primary. In this lab, no request of the shop may fail.",
+  shows = "members",
   hints = { "A new node needs to meet only one member, such as 127.0.0.1:7000. Gossip introduces it to the others.",
     "Use `redis-cli --cluster add-node NEW MEMBER`, with two addresses." },
   solution = tool "add-node 127.0.0.1:7006 127.0.0.1:7000",
@@ -182,6 +183,7 @@ end
 local last_listed = now()
 goal {
   ("Remove n2 and its former replica %s from the cluster. Two minutes later, no other node may list them."):format(old_replica),
+  shows = "members",
   hints = { "Each node has its own list of members. All must forget a node within 60 s, or gossip brings it back.",
     "Use `redis-cli --cluster del-node 127.0.0.1:7000 ID`, once for each of the two nodes." },
   solution = tool("del-node 127.0.0.1:7000 %s", old_replica:id()),

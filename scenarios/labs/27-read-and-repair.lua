@@ -8,7 +8,8 @@ local c = cluster { primaries = 3, replicas = 1, formed = true, ip = "127.0.0.1"
 local nodes, n1 = c.nodes, c.n1 -- a typed del-node removes a node from c
 local SLOT, SLOT_KEYS = slot_of "cart:mia", { "cart:mia", "order:16858", "order:69553", "order:78512" }
 local KEYS = { "cart:zoe", "stock:tea", "stock:mug", table.unpack(SLOT_KEYS) } -- some in each shard
-local VALUES = { ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["stock:mug"] = "500", ["cart:mia"] = "tea" }
+local SHARD_KEYS = { "stock:mug", "cart:zoe", "stock:tea" } -- one in each
+local VALUES = { ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["stock:mug"] = "50", ["cart:mia"] = "tea" }
 local crashed = {} -- the nodes that the present goal has stopped
 
 local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
@@ -113,7 +114,7 @@ do -- A failover that is already over.
   wait "1s"
   restore()
   goal {
-    concealed = true,
+    concealed = true, shows = "votes",
     evidence = {
       { "This cluster, on ports 7000 to 7005, had a failover last night. Run `CLUSTER NODES`, and select the line of the node that was promoted.",
         hints = { "The winner of an election gets a new epoch, higher than all others.",
@@ -167,7 +168,7 @@ do -- A migration that has moved one of four keys.
   end
 
   goal {
-    concealed = true,
+    concealed = true, keys = SLOT_KEYS,
     evidence = {
       { "A colleague's reshard was interrupted, and the tool now refuses to move slots. Select a line that shows what was left unfinished.",
         hints = { "A migration marks its slot on the source and on the target. Each shows the mark only on its own line of `CLUSTER NODES`.",
@@ -217,9 +218,12 @@ do -- A replica that cannot log in to its primary.
   local primary = replica:primary()
   replica:admin "CONFIG SET masterauth old-secret"
   replica:admin "CLIENT KILL TYPE master"
+  local key = SHARD_KEYS[1]
+  for _, each in ipairs(SHARD_KEYS) do key = lab.value(each, primary) and each or key end
+  primary:call("SET", key, key == "cart:zoe" and "pot" or "12") -- the replica misses it
   wait "3s"
   goal {
-    concealed = true,
+    concealed = true, keys = { key },
     evidence = {
       { "Every node reports `cluster_state:ok`, but one replica receives no writes. Select a line that proves it.",
         hints = { "`CLUSTER NODES` describes the cluster bus. Replication has its own connection, which only `INFO replication` and `ROLE` describe.",
@@ -301,7 +305,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
   end
 
   goal {
-    concealed = true,
+    concealed = true, shows = "votes", keys = SHARD_KEYS,
     evidence = {
       { "Clients get `CLUSTERDOWN`. A primary has crashed with no data on its disk, but no failover follows. Select the line that shows why.",
         hints = { "Find the failed primary, then look at the flags of its replica.", ("Ask a running node: `%s`."):format(cli(witness, "cluster nodes")) },
@@ -363,7 +367,7 @@ do -- Two of the three primaries crash at once.
   end
 
   goal {
-    concealed = true,
+    concealed = true, shows = "votes", keys = SHARD_KEYS,
     evidence = {
       { "`CLUSTERDOWN` again, and no failover. A restart would lose data, as before. Select a line that shows where the failover is stuck.",
         hints = { "An election needs the flag `fail`, and that needs reports from a majority of the primaries.",
