@@ -81,6 +81,9 @@ static void labs_accept_solutions_and_reject_mistakes(void)
 #define GOAL(check)                                                                                \
     "goal { 'Do it.', hints = { 'a', 'b' }, solution = 'sleep 1', why = 'So.', check = "           \
     "function(typed) " check " end } "
+#define WITH(option)                                                                               \
+    "goal { 'Do it.', hints = { 'a', 'b' }, solution = '', why = 'So.', check = function() "       \
+    "return true end, " option " }"
 #define ONE "lab { 'One' } "
 
 static void mistakes_of_the_author_are_explained(void)
@@ -96,6 +99,9 @@ static void mistakes_of_the_author_are_explained(void)
         {ONE "goal { 'Do it.', check = true }", "expects a function"},
         {ONE "goal { 'Do it.', check = function() return true end }", "two hints"},
         {ONE GOAL(""), "add return"},
+        {ONE WITH("keys = { 1 }"), "keys expects names"},
+        {ONE WITH("keys = { 'a', 'b', 'c', 'd', 'e', 'f', 'g' }"), "room for 6 keys"},
+        {ONE WITH("shows = 'vote'"), "shows must be"},
         {ONE GOAL("return 'No.'"), "lab.miss(text)"},
         {ONE GOAL("return lab.mis 'No.'"), "\"miss\""},
         {ONE GOAL("return lab.waiting 'Soon.'"), "a duration and a sentence"},

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define CARD_PADDING 14.0F
+#define CARD_CUT     104.0F /* from this width, the beginning of a long name is worth showing */
 #define PIN_STEM     7.0F
 #define PIN_STEP     2.0F
 #define PIN_PLACES   56U    /* are tried, alternately to the right and to the left */
@@ -115,7 +116,8 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
     const NodeLabels *labels = &self->labels[index];
     uint32_t rows = 0, most = self->style.cards[self->cluster->nodes[index].row];
     while (rows < most && rows < labels->card_count) {
-        if (!fits(self, labels->cards[rows++].key->name.chars, width)) break;
+        const SubjectKey *key = labels->cards[rows++].key;
+        if (width < CARD_CUT && !fits(self, key->name.chars, width)) break;
     }
     return rows;
 }
@@ -130,9 +132,9 @@ float compact_draw_keys(const Compact *self, uint32_t index, Rect room)
         uint32_t rest = labels->card_count - i;
         FigureText label = bands_text("%s=%s", card->key->name.chars, card->value.chars);
         if (!card->value.chars[0] || !fits(self, label.chars, room.w)) label = card->key->name;
-        if ((i + 1 == rows && rest > 1) || !fits(self, label.chars, room.w))
+        if ((i + 1 == rows && rest > 1) || (room.w < CARD_CUT && !fits(self, label.chars, room.w)))
             label = bands_text("%s%u key%s", i > 0 ? "+" : "", rest, rest == 1 ? "" : "s");
-        if (!fits(self, label.chars, room.w)) break;
+        if (room.w < CARD_CUT && !fits(self, label.chars, room.w)) break;
         draw_card(self, self->cluster->nodes[index].look.host, card, label.chars, room);
         room.y += COMPACT_CARD;
     }

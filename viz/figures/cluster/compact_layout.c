@@ -310,6 +310,7 @@ Landing compact_landing(const Compact *self, const NodeBox *node)
                          node->rect};
     }
     bool needs_lanes = node->column == 0 && cluster->input->terminal->command.count > 1;
+    if (needs_lanes && addresses_replica(cluster, 0)) x = rect_right(node->rect) + ARROW_MARGIN;
     bool is_sideways = self->has_side_ports[0] && !addresses_replica(cluster, node->column) &&
                        (needs_lanes || compact_has_pin(cluster, cell.x, x + ARROW_MARGIN));
     return (Landing){is_sideways ? cell.x : x, node->rect};
