@@ -6,7 +6,7 @@ local c = cluster { primaries = 3, replicas = 1, formed = true, ip = "127.0.0.1"
 local n1, n2, n3 = c.n1, c.n2, c.n3 -- a typed del-node removes a node from c
 local n7 = node { ip = "127.0.0.1", port = 7006, node_timeout = "5s" }
 local n8 = node { ip = "127.0.0.1", port = 7007, node_timeout = "5s" }
-local shop = c:client { name = "shop", rate = 5, keys = "order:{1..300}", mix = { set = 1, get = 1 } }
+local shop = c:client { name = "shop", rate = 15, keys = "order:{1..300}", mix = { set = 1, get = 1 } }
 local DATA = { ["cart:mia"] = "tea", ["stock:mug"] = "500", ["user:zoe"] = "Zoe", ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["user:mia"] = "Mia" }
 local TOLERANCE = 150 -- slots; rebalance ignores differences below 2%
 
