@@ -3,7 +3,7 @@ local resp, tables = require "base.resp", require "base.tables"
 local admin, operation = require "admin.cli", require "admin.operation"
 local consoles, tool_options = require "terminal.tool_console", require "terminal.tool_options"
 local tool_nodes, tool_slots = require "terminal.tool_nodes", require "terminal.tool_slots"
-local sizes = require "terminal.sizes"
+local registry, sizes = require "hosts.registry", require "terminal.sizes"
 local put = operation.put
 
 local tool = {}
@@ -33,6 +33,7 @@ local function call(state, arguments)
   for _, member in ipairs(state.members) do
     if not arguments[member.is_replica and "only_primaries" or "only_replicas"] then
       local reply, err, unreachable = admin.ask(state, member, line)
+      if words[1]:upper() == "INFO" then state.console.section("info", registry.node_hosts[member.node]) end
       put(state, "%s: %s\n", member.address, unreachable and "Failed!" or err and err .. "\n" or raw_text(reply))
     end
   end

@@ -220,6 +220,7 @@ static bool place_across(Compact *self)
 static bool addresses_replica(const Cluster *cluster, uint32_t column)
 {
     HostId hosts[COMPACT_HOPS] = {0};
+    if (cluster->input->terminal->command.count == 0) return false;
     for (uint32_t i = compact_hop_hosts(cluster, hosts); i-- > 0;) {
         const NodeBox *node = cluster_node(cluster, hosts[i]);
         if (node && node->row > 0 && (column == UINT32_MAX || node->column == column)) return true;
