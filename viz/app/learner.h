@@ -28,7 +28,7 @@ typedef struct LearnerStore {
 } LearnerStore;
 
 /* Call it after app_start, before a beat, a goal or free play is shown. The store is copied. A lab and free play then
- * replay their actions over several turns; a lab opens at the goal that it had reached, unless a later one is wanted. */
+ * replay their actions over several turns; a lab opens at the goal it had reached, unless a later one is wanted. */
 void learner_attach(App *app, const LearnerStore *store);
 /* Appends the record of free play for a link; nothing if this is not free play, or if it has no actions. */
 void learner_write_link(App *app, Text *out);
@@ -59,7 +59,7 @@ void learner_add_goal(App *app); /* which the lab has just met */
 void learner_take_run(App *app); /* app->source is another run */
 
 void learner_restore_predictions(App *app);
-/* Restores the cards and the count of tries. Returns the winning or else the last answer or try; NULL if there is none. */
+/* Restores the cards and the count of tries. Returns the winning or else the last answer or try, or NULL. */
 const char *learner_restore_turn(App *app);
 /* A lab or free play begins: its recorded actions are to be replayed, and new ones recorded. */
 void learner_resume(App *app);

@@ -1,10 +1,4 @@
-/* learner_state.h -- what the files behind learner.h share.
- *
- *   learner.c          answers and tries
- *   learner_actions.c  the actions of a lab or of free play, and their replay
- *   learner_store.c    loading and saving
- *   learner_card.c     the rows of the card
- *   learner_input.c    its buttons and keys */
+/* learner_state.h -- what the files behind learner.h share. */
 #ifndef APP_LEARNER_STATE_H
 #define APP_LEARNER_STATE_H
 
