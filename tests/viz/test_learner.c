@@ -342,11 +342,15 @@ static void a_skipped_goal_can_be_finished_later(void)
     meet_goal("c");
     restart(lab, 0);
     CU_ASSERT(draws("2 of 3 points") && !learner_is_done(app));
+    live_bench_click(&bench, LESSON_PLAY, 0);
+    live_bench_enter(&bench, "echo afterwards");
+    live_bench_click(&bench, LIVE_BACK, 0);
 
     live_bench_click(&bench, LESSON_WORK, CARD_FINISH_ROW);
     live_bench_pass(&bench, 0);
     meet_goal("a");
 
+    CU_ASSERT_PTR_NULL(strstr(text_chars(value_of("mine")), "afterwards"));
     CU_ASSERT(card_says("3 of 3 points") && learner_is_done(app));
     live_bench_click(&bench, LESSON_WORK, CARD_START_AGAIN);
     live_bench_pass(&bench, 0);

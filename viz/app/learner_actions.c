@@ -63,9 +63,10 @@ void learner_take_run(App *app)
     learner_match_actions(app);
 }
 
-static bool record_action(WorkRecord *record, const HandCommand *action)
+static bool record_action(App *app, const HandCommand *action)
 {
-    if (action->is_branch) return false;
+    WorkRecord *record = &app->learner->record;
+    if (action->is_branch || (app->lab && !work_is_data_line(action->text))) return false;
     return action->is_line ? work_add_line(record, action->time, action->text)
                            : work_add_command(record, action->time, &action->command);
 }
@@ -76,12 +77,12 @@ void learner_record_actions(App *app)
     Learner *self = app->learner;
     const Source *source = &app->source;
     if (!is_recording(app) || self->recorded >= source->by_hand.count ||
-        (app->lab && !lab_is_shown(app)))
+        (app->lab && (!lab_is_shown(app) || app->lab->is_rewinding)))
         return;
     if (!lab_is_preparing(app)) learner_notify(self, NULL);
     learner_reload(app);
     while (self->recorded < source->by_hand.count &&
-           record_action(&self->record, &source->by_hand.items[self->recorded])) {
+           record_action(app, &source->by_hand.items[self->recorded])) {
         self->recorded++;
         self->is_dirty = true;
     }

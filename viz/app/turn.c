@@ -180,7 +180,7 @@ static void propose(App *app, const char *value, TryEntrance entrance)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     turn->is_solution = false;
-    app->lesson.turn.is_own = turn->turn.forecast_count == 0;
+    app->lesson.turn.is_own |= turn->turn.forecast_count == 0;
     if (turn->turn.forecast_count == 0 || !app->lesson.turn.branches.lesson) {
         turn->tries++;
         request(app, value, entrance);
