@@ -57,6 +57,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
         HostId owner = cluster->model->holder_host[key->slot];
         card->style = KEY_LOST;
         return owner != HOST_NONE && !compact_is_down(cluster, owner) &&
+               !(cluster_process(cluster, owner)->observed.condition & CONDITION_LOADING) &&
                (owner == look.host || owner == cluster_primary_of(cluster, look.host)) &&
                watched_is_lost(&cluster->input->index->watched, trace_text(key->name.chars), seq,
                                &last);

@@ -51,8 +51,8 @@ bool compact_is_outside(const Cluster *cluster, HostId host)
 
 static Note flag_note(uint16_t flags)
 {
-    return flags & FLAG_FAIL ? (Note){TONE_FAIL, {{"FAIL"}}}
-                             : (Note){TONE_NOTICE, {{"PFAIL (fail?)"}, {"PFAIL"}}};
+    if (flags & FLAG_FAIL) return (Note){TONE_FAIL, {{"FAIL"}}};
+    return (Note){TONE_NOTICE, {{"PFAIL (fail?)"}, {"PFAIL"}}};
 }
 
 static Note open_slot_note(OpenSlotState open)
@@ -71,7 +71,8 @@ static Note revealed_note(const RevealedNode *node, NodeLook look, bool shows_vo
     if (node->flags & FLAG_REPLICA) {
         if (node->link == REVEALED_DOWN) return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
         if (node->link == REVEALED_UP) return (Note){TONE_PLAIN, {{"link up"}}};
-        return shows_votes ? (Note){0} : (Note){TONE_PLAIN, {{"link unknown"}, {"link?"}}};
+        if (shows_votes) return (Note){0};
+        return (Note){TONE_PLAIN, {{"link unknown"}, {"link?"}}};
     }
     if (look.role == NODE_OWNS_SLOTS) return (Note){0};
     if (node->are_slots_known) return (Note){TONE_PLAIN, {{"no slots"}, {"empty"}}};

@@ -156,7 +156,11 @@ static void find_votes(Compact *self)
         HostId host = cluster->nodes[i].look.host;
         const RevealedNode *revealed = compact_revealed(cluster, host);
         if (terminal->subject.key_count == 0) note_epoch(self, host);
-        if (revealed && revealed->has_voted) note_vote(self, host, revealed->candidate);
+        /* A log also has the votes of earlier goals. */
+        if (revealed && revealed->has_voted &&
+            records_last_of(figure_records(cluster->input, TRACE_VOTE_GRANTED, since), host).seq >
+                0)
+            note_vote(self, host, revealed->candidate);
     }
     if (terminal->revealed || !find_election(self, takeover > 0 ? takeover : since))
         find_voters(self);
