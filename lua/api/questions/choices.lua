@@ -36,15 +36,18 @@ end
 -- Unlike in a folded text, punctuation counts: "< 5" is not "> 5".
 local function exact(text) return (words.tidy(text):gsub("[%s*`\\]", "")) end
 
----Among the labels 1, 3 and 6, a number cannot also mean a button.
+local function leading_number(label) return (label .. " "):match "^(%d+),?[ %a]" end
+
+---Where most labels are numbers such as 1, 3 and 6, the answer 2 is not a button.
 ---@param offered Choices
 ---@return boolean
 function choices.takes_numbers(offered)
+  local count, has_conflict = 0, false
   for i, label in ipairs(offered.labels) do
     local number = tonumber(exact(label):match "^%d+$")
-    if number and number ~= i and number >= 1 and number <= #offered.labels then return false end
+    if number then count, has_conflict = count + 1, has_conflict or number ~= i and offered.labels[number] ~= nil end
   end
-  return not offered.has_no_buttons
+  return not (offered.has_no_buttons or has_conflict and 2 * count > #offered.labels)
 end
 
 ---@param offered Choices
@@ -60,9 +63,9 @@ local function index_of(offered)
     if i <= #letters then index.marks[letters:sub(i, i)] = i end
     if takes_numbers then index.marks[tostring(i)] = i end
   end
-  for i, label in ipairs(offered.labels) do -- "2" could be short for the label "2 nodes"
-    local number = label:match "^(%d+),?[ %a]"
-    if number and index.marks[number] ~= i then index.marks[number] = nil end
+  for _, label in ipairs(offered.labels) do -- "2" could be short for the label "2 nodes"
+    local number = leading_number(label)
+    if index.marks[number] and leading_number(offered.labels[index.marks[number]]) ~= number then index.marks[number] = nil end
   end
   index.marks["0"] = index.marks["10"] -- its key
   index.marks.yes, index.marks.no = index.marks.n and index.marks.y, index.marks.y and index.marks.n
