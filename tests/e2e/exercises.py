@@ -19,6 +19,7 @@ from typing import Any
 
 Answers = dict[str, str]
 Points = dict[str, int]
+ASKS = re.compile(r"\b(exercise|predict|knob|challenge)\s*\(?\s*\{")
 FORMS = ("letters", "labels", "numbers")
 
 
@@ -49,7 +50,8 @@ class Scenario:
             return list(csv.DictReader(file))
 
     def records(self, answers: Answers) -> list[dict[str, Any]]:
-        self.call("run", "--quiet", "--json", "run.jsonl", *(word for name, answer in answers.items() for word in ("--set", f"{name}={answer}")))
+        settings = [word for name, answer in answers.items() for word in ("--set", f"{name}={answer}")]
+        self.call("run", "--quiet", "--json", "run.jsonl", *settings)
         lines = (self.work / "run.jsonl").read_text().splitlines()
         return [json.loads(line) for line in lines if re.search('"type":"(EXPECT|TURN|PREDICT|OUTCOME)"', line)]
 
@@ -149,7 +151,7 @@ def main() -> int:
     arguments = parser.parse_args()
     checked = failed = 0
     for path in sorted(arguments.folder.resolve().rglob("*.lua")):
-        if (arguments.only and path.stem not in arguments.only) or not re.search(r"\b(exercise|predict|knob|challenge)\s*\(?\s*\{", path.read_text()):
+        if (arguments.only and path.stem not in arguments.only) or not ASKS.search(path.read_text()):
             continue
         with tempfile.TemporaryDirectory() as work:
             try:

@@ -148,7 +148,8 @@ holds "blanks or knobs are graded wrongly" test "$(sed 1d blanks/marks.csv | cut
 holds "a short answer is not noted" grep -q '^Ben.*only 1 of 2' blanks/marks.csv
 printf 'name,predictions,First?\nAnna,b,n1\n' >class.csv
 wants 2 grade blanks.lua --answers class.csv -o conflict
-holds "two different answers are not reported" grep -q '^Anna,1,0,1,2,.*has two answers' conflict/marks.csv
+holds "two different answers are not reported" grep -q 'prediction 1 has two answers, b and n1' err
+holds "a missing letter costs the other predictions" grep -q '^Anna,1,0,1,2,' conflict/marks.csv
 
 # The kinds of exercise that the lessons below lack.
 mkdir kinds
@@ -247,18 +248,18 @@ done
 wants 1 exam --seed 3 -o KILL.txt
 holds "an exam without a command replaces a record" grep -q cause KILL.txt
 
-# A challenge is played, and counts only for those who have submitted moves.
+# A challenge is played, and counts also for those who skip it.
 printf 'name,commands\nA,ecadb\nB,\nC,"c, e"\n' >moves.csv
 wants 0 grade 13 --answers moves.csv -o moves
-holds "challenges are graded wrongly" test "$(tail -n 3 moves/marks.csv | tr '\n' ' ')" = "A,1,1,1, B,,0,0, C,0,0,1, "
+holds "challenges are graded wrongly" test "$(tail -n 3 moves/marks.csv | tr '\n' ' ')" = "A,1,1,1, B,0,0,1, C,0,0,1, "
 holds "a lost try is not explained" grep -q 'each sent the shop' moves/C/marks.txt
 mkdir moves.in
 echo 'answers = vamtma' >moves.in/answers.txt
 wants 0 grade 13 --hand-in moves.in -o moves.json
-holds "a challenge counts although it was not submitted" grep -q '6 of 6 points' moves.json
+holds "skipping lowers the maximum" grep -q '6 of 9 points' moves.json
 echo 'commands = ecadb' >>moves.in/answers.txt
 wants 0 grade 13 --hand-in moves.in -o moves.json
-holds "a submitted challenge does not count" grep -q '7 of 7 points' moves.json
+holds "a submitted challenge does not count" grep -q '7 of 9 points' moves.json
 
 # As in the window, a win needs its forecast.
 cat >forecast.lua <<'END'

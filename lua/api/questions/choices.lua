@@ -54,7 +54,8 @@ end
 ---@return ChoiceIndex
 local function index_of(offered)
   if offered.index then return offered.index end
-  local index = { exact = { [""] = false }, folded = { [""] = false }, marks = {}, size_max = 0 }
+  ---@type ChoiceIndex
+  local index = { exact = {}, folded = {}, marks = {}, size_max = 0 }
   local letters, takes_numbers = choices.letters(offered), choices.takes_numbers(offered)
   for i, label in ipairs(offered.labels) do
     local text, folded = exact(label), core.fold_words(label)
@@ -67,6 +68,7 @@ local function index_of(offered)
     local number = leading_number(label)
     if index.marks[number] and leading_number(offered.labels[index.marks[number]]) ~= number then index.marks[number] = nil end
   end
+  index.exact[""], index.folded[""] = false, false
   index.marks["0"] = index.marks["10"] -- its key
   index.marks.yes, index.marks.no = index.marks.n and index.marks.y, index.marks.y and index.marks.n
   offered.index = index

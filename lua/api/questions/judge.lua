@@ -83,7 +83,7 @@ function TYPES.cards(asked, given)
   if not picks or #picks > most then
     return judge.refuse(asked, given, most > 1 and format("expected %d answers, each %s, or - for a blank", most, form_of(offered)) or "expected " .. form_of(offered))
   end
-  local grade, reasons, labels = { points = 0, cards = {} }, {}, nil
+  local grade, reasons = { points = 0, cards = {} }, {}
   if #picks < most then grade.note = format("%s has only %d of %d answers; the last ones count as blank.", asked.name, #picks, most) end
   for i = 1, most do
     picks[i] = picks[i] or choices.BLANK
@@ -91,7 +91,8 @@ function TYPES.cards(asked, given)
     grade.points, grade.cards[i] = grade.points + card.points, { is_right = card.points == 1, readable = card.readable }
     if card.points == 0 then reasons[#reasons + 1] = format("%d. %s", i, card.why or card.readable == "" and "No answer." or "Not correct.") end
   end
-  grade.plainest, labels = choices.texts(offered, picks)
+  local letters, labels = choices.texts(offered, picks)
+  grade.plainest = letters
   grade.readable = not grade.plainest:find "%a" and "" or asked.choices and table.concat(labels, "; ") or grade.plainest
   grade.sentence = format("%d of %d are correct", grade.points, most)
   if reasons[1] then grade.why = type(asked.why) == "string" and asked.why or table.concat(reasons, "\n") end

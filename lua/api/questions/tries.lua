@@ -23,9 +23,9 @@ function tries.text_of(try) return try.value .. (try.letter and "@" .. try.lette
 ---@return string letters
 ---@return string[] labels
 function tries.read_moves(asked, given, what)
-  local picks, place = choices.read_sequence(asked.choices, given), what .. "=" .. errors.shortened(given, 100)
-  if not picks or #picks == 0 then
-    return fail("%s: expected the labels or numbers of moves, or their letters, each from a to %s", place, choices.letters(asked.choices):sub(-1))
+  local picks, place = choices.read_sequence(asked.choices, given) or {}, what .. "=" .. errors.shortened(given, 100)
+  if #picks == 0 then
+    fail("%s: expected the labels or numbers of moves, or their letters, each from a to %s", place, choices.letters(asked.choices):sub(-1))
   end
   local letters, labels = choices.texts(asked.choices, picks)
   local repeated = letters:find "(.).*%1"
