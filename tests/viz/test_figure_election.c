@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "tests/support/script_run.h"
+#include "viz/figures/diagram/describe.h"
 #include "viz/figures/election/voters.h"
 #include "viz/ui/rect.h"
 
@@ -198,9 +199,16 @@ static void a_portrait_area_has_room_for_both_votes(void)
     const Diagram *still = still_of_beat(&bench, 9);
     CU_ASSERT(diagram_find(still, OBJECT_PILL, N2, "V") &&
               diagram_find(still, OBJECT_PILL, N3, "V"));
+    Text words = {0};
+    diagram_describe(still, &bench.app.model, &words);
+    CU_ASSERT(strstr(words.chars, "A vote from n2.") && !strstr(words.chars, "Message V"));
+    text_clear(&words);
     expect_meter(still, "suspects", "ccs");
     expect_meter(still, "votes", "ccs");
     CU_ASSERT(still_has_text(still_of_beat(&bench, 10), "Vote: "));
+    diagram_describe(still_of_beat(&bench, 0), &bench.app.model, &words);
+    CU_ASSERT(strstr(words.chars, "n1 is a primary") && !strstr(words.chars, "primary, primary"));
+    text_deinit(&words);
     bench_close(&bench);
 }
 

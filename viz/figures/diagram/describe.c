@@ -8,6 +8,14 @@ static const char *host_name(const Model *model, HostId host)
     return host < model->state.hosts.count ? model->state.hosts.items[host].name : "no node";
 }
 
+/* Does the sentence end with these words, as "n1 is a primary" does with the label "primary"? */
+static bool ends_with_words(const Text *sentence, const char *chars, uint32_t size)
+{
+    if (sentence->size <= size) return false;
+    const char *end = sentence->chars + sentence->size - size;
+    return end[-1] == ' ' && memcmp(end, chars, size) == 0;
+}
+
 /* Appends the texts that the object draws, except its `name`, each after `separator`. */
 static void append_texts(const Diagram *still, const DiagramObject *object, const char *name,
                          const char *separator, Text *out)
@@ -17,6 +25,7 @@ static void append_texts(const Diagram *still, const DiagramObject *object, cons
         if (item->kind != DRAW_TEXT || item->count == 0) continue;
         const char *chars = still->list.chars.items + item->first;
         if (strlen(name) == item->count && memcmp(name, chars, item->count) == 0) continue;
+        if (object->kind == OBJECT_NODE && ends_with_words(out, chars, item->count)) continue;
         text_append(out, "%s%.*s", out->size > 0 ? separator : "", (int)item->count, chars);
     }
 }
@@ -60,6 +69,18 @@ static void describe_range(const Model *model, const DiagramObject *range, Text 
     else text_append(out, ": %s %s", states[range->state], host_name(model, range->host));
 }
 
+/* A ballot is the only message that belongs to a host, and its letter is no word. */
+static void describe_message(const Diagram *still, const Model *model, const DiagramObject *pill,
+                             Text *out)
+{
+    if (pill->host != HOST_NONE) {
+        text_append(out, "A vote from %s", host_name(model, pill->host));
+        return;
+    }
+    text_append(out, "Message");
+    append_texts(still, pill, "", " ", out);
+}
+
 static void describe_object(const Diagram *still, const Model *model, const DiagramObject *object,
                             Text *out)
 {
@@ -77,10 +98,7 @@ static void describe_object(const Diagram *still, const Model *model, const Diag
     case OBJECT_KEY: describe_key(model, object, out); break;
     case OBJECT_RANGE: describe_range(model, object, out); break;
     case OBJECT_PARTITION: text_append(out, "A partition"); break;
-    case OBJECT_PILL:
-        text_append(out, "Message");
-        append_texts(still, object, "", " ", out);
-        break;
+    case OBJECT_PILL: describe_message(still, model, object, out); break;
     case OBJECT_FLAG:
         if (object->host != HOST_NONE) text_append(out, "%s:", host_name(model, object->host));
         append_texts(still, object, "", " ", out);
