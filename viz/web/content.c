@@ -88,6 +88,7 @@ static void add_item(cJSON *items, const ContentItem *item, const Model *model,
         web_add_runs(json, "details", text_chars(&item->value), model, palette);
     cJSON_AddStringToObject(json, "value", text_chars(&item->value));
     if (item->action == LIVE_TOGGLE_TERMINAL) cJSON_AddTrueToObject(json, "togglesTerminal");
+    if (item->action == LESSON_WORK) cJSON_AddTrueToObject(json, "concernsWork");
     cJSON_AddNumberToObject(json, "action", item->action);
     cJSON_AddNumberToObject(json, "argument", (double)item->argument);
     cJSON_AddNumberToObject(json, "number", item->number);
@@ -138,10 +139,10 @@ void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Tra
     add_box(branch, transform_rect(transform, folded->bounds));
 }
 
-/* The colours of the theme, by the names of their CSS variables. */
-EXPORT const char *page_colors(void)
+/* The colours of a theme, by the names of their CSS variables. */
+EXPORT const char *page_colors(ThemeName name)
 {
-    const Theme *theme = theme_get(web_app()->ui.theme);
+    const Theme *theme = theme_get(name);
     cJSON *colors = cJSON_CreateObject();
     add_color(colors, "stage", theme->stage);
     add_color(colors, "panel", theme->panel);

@@ -3,7 +3,6 @@
 #include "viz/web/web.h"
 
 #include "viz/app/lab.h"
-#include "viz/course/course.h"
 #include "viz/figures/input/areas.h"
 #include "viz/screens/lesson/settings_strip.h"
 
@@ -20,7 +19,7 @@ EXPORT uint32_t page_beat(void)
     const Walkthrough *walk = &web_app()->walk;
     if (walkthrough_is_shown(web_app()))
         return walk->wanted > 0 && walk->wants_final ? walk->wanted : walk->screen.step + 1;
-    return lesson->is_shown ? lesson->screen.beat + 1 : 0;
+    return lesson->is_shown ? lesson_position(web_app()) + 1 : 0;
 }
 
 /* Shows a beat or the end card; beyond that, the first beat. Free play has no beats, and begins. Any
@@ -59,7 +58,13 @@ EXPORT bool page_conceals(void)
     return lab_conceals(web_app());
 }
 
-/* For a screen without room for the dashboard: shows the same moment as a walkthrough, or its beat of a lesson. */
+/* What page_leave_dashboard opens, after a frame of the dashboard. */
+EXPORT const char *page_other_view(void)
+{
+    return web_app()->ui.other_view;
+}
+
+/* Shows the same moment as a walkthrough, or its beat of a lesson. */
 EXPORT void page_leave_dashboard(void)
 {
     App *app = web_app();
@@ -180,8 +185,7 @@ EXPORT const char *page_lesson(void)
     else lesson_screen_content(screen, &content);
     if (is_walkthrough) web_add_chapters(json);
     node_menu_content(&app->live.menu, &app->model, &menu);
-    cJSON_AddNumberToObject(json, "number", screen->course.number);
-    cJSON_AddNumberToObject(json, "next", course_next(screen->course.number));
+    web_add_work(json);
     add_header(json, screen, has_figure && !is_live && !is_walkthrough, is_lab);
     cJSON_AddStringToObject(json, "title", lesson_screen_title(screen).chars);
     cJSON_AddStringToObject(json, "state", content.state ? content.state : "");
@@ -191,7 +195,6 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isLab", is_lab);
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
-    cJSON_AddBoolToObject(json, "isFinished", app->lesson.has_reached_end);
     cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
     cJSON_AddNumberToObject(json, "selected", app->live.menu.is_open ? app->live.menu.host : -1);
     const Model *model = lesson_screen_source(screen)->model;

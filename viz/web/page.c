@@ -6,6 +6,7 @@
 #include "viz/web/web.h"
 
 #include "viz/app/keys.h"
+#include "viz/app/learner.h"
 #include "viz/screens/run/describe.h"
 #include "viz/screens/run/screen.h"
 
@@ -177,6 +178,10 @@ EXPORT const char *page_script(void)
  * while a long run is on its way. */
 EXPORT bool page_reach(double seconds)
 {
+    if (learner_is_replaying(&app)) {
+        play_turn(&app, &wall);
+        return true;
+    }
     page_show_dashboard();
     source_run_script(&app.source, 0);
     SimTime time = (SimTime)(seconds * 1e9 + 0.5), end = source_end(&app.source);
@@ -282,9 +287,14 @@ EXPORT uint32_t page_panel_color(void)
     return theme_get(app.ui.theme)->panel;
 }
 
-EXPORT void page_next_theme(void)
+EXPORT ThemeName page_theme(void)
 {
-    app.ui.theme = (ThemeName)((app.ui.theme + 1) % THEME_COUNT);
+    return app.ui.theme;
+}
+
+EXPORT void page_set_theme(ThemeName theme)
+{
+    app.ui.theme = theme;
     app.dirty = true;
 }
 

@@ -18,6 +18,10 @@ void web_restart_clock(void); /* after work whose duration must not count as pla
 
 /* lesson.c */
 void page_show_dashboard(void);
+void page_activate(int action, int argument);
+
+/* work.c */
+void web_add_work(cJSON *object);
 
 /* walkthrough.c */
 void web_add_chapters(cJSON *object);

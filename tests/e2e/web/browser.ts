@@ -6,6 +6,7 @@ import { testCourse } from "./course_test";
 import { testDashboard } from "./dashboard_test";
 import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
+import { testHomework } from "./homework_test";
 import { testLabs } from "./lab_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
 import { testOwnCourse } from "./own_course_test";
@@ -13,6 +14,8 @@ import { testPlayground, testWalkthrough } from "./playground_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 import { testTerminal } from "./terminal_test";
+import { testTheme } from "./theme_test";
+import { testWork } from "./work_test";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
   dashboard: testDashboard,
@@ -28,6 +31,9 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   labs: testLabs,
   site: testSite,
   "own-course": testOwnCourse,
+  theme: testTheme,
+  work: testWork,
+  homework: testHomework,
   exam: testExam,
   course: testCourse,
 };

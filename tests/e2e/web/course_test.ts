@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { beatFaults, recordFigureTexts } from "./beat_faults";
-import { type Setup, Tab } from "./tab";
+import { LOW_PHONE, type Setup, Tab } from "./tab";
 
 /** `least` is the smallest text that a figure may have there, in CSS px. */
 const windows = [
@@ -36,7 +36,25 @@ async function checkBranches(tab: Tab, place: string, least: number): Promise<st
   return [...first.faults, ...second.faults, ...first.missing.filter((each) => second.missing.includes(each))];
 }
 
+/** On a low phone, every choice and move that can be taken is in view, and so is the correct answer. */
+async function checkChoices(tab: Tab, what: string, faults: string[]): Promise<void> {
+  const choices = tab.page.locator('.content :is(.choice, .move):is([aria-disabled="false"], .right)');
+  await settle(tab.page);
+  if ((await choices.count()) === 0) return;
+  await tab.page.setViewportSize(LOW_PHONE.viewport!);
+  await settle(tab.page);
+  const hidden = await choices.evaluateAll((all) => {
+    const fold =
+      document.querySelector(".lesson > nav")!.getBoundingClientRect().top -
+      document.querySelector(".lesson")!.scrollTop;
+    return all.filter((each) => each.getBoundingClientRect().bottom > fold + 1).map((each) => each.textContent);
+  });
+  for (const text of hidden) faults.push(`${what}: "${text}" is out of view on a low phone`);
+  await tab.picture(`${what} low`.replaceAll(/\W+/g, "-"));
+}
+
 async function checkState(tab: Tab, what: string, faults: string[]): Promise<void> {
+  await checkChoices(tab, what, faults);
   for (const { least, ...size } of windows) {
     await tab.page.setViewportSize(size);
     await settle(tab.page);

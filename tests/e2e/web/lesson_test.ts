@@ -73,15 +73,24 @@ export async function testKeyboard(setup: Setup): Promise<void> {
   await says(page, /Not quite\. The replica wins the election/);
   await tab.checkAccessibility("a verdict");
 
-  // V opens the dashboard and returns.
+  // V opens the dashboard. V, Back and a button return, and leave no entry in the history.
   await page.keyboard.press("PageDown");
   await says(page, /serves all slots again/);
-  await page.keyboard.press("v");
-  await page.locator("canvas.picture").waitFor();
-  await page.keyboard.press("v");
-  await says(page, /serves all slots again/);
-  await page.keyboard.press("PageDown");
-  await says(page, /End of the lesson.*Your predictions: 0 of 1.*A replica takes over/s);
+  for (const leave of [
+    () => page.keyboard.press("v"),
+    () => page.goBack(),
+    () => buttonNamed(page, "Back to lesson").click(),
+  ]) {
+    await page.keyboard.press("v");
+    await page.locator("canvas.picture").waitFor();
+    await leave();
+    await says(page, /serves all slots again/);
+    await page.waitForFunction(() => history.state === null);
+  }
+  await page.goBack();
+  await isAt(page, 3);
+  await page.keyboard.press("End");
+  await says(page, /What to remember.*A replica takes over.*Your work.*0 of 1 point/s);
   await page.keyboard.press("F10");
   await page.waitForFunction(() => getComputedStyle(document.body).color !== "rgb(236, 239, 243)");
   await tab.checkAccessibility("the end card in the light theme");

@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
+import { doHashSlots } from "./homework_test";
 import { serveSite, TRANSFER_MAX, transferred } from "./site_server";
 import { PHONE, type Setup, Tab } from "./tab";
+import { finish } from "./work_steps";
 
 const leads = (page: Page, text: string) => page.locator(".continue", { hasText: text }).waitFor();
 const isAt = (page: Page, beat: number) => page.waitForFunction((it) => window.slotscope?._page_beat() === it, beat);
@@ -57,8 +59,17 @@ async function testHost(setup: Setup, site: string): Promise<void> {
     await page.keyboard.press("End");
     await page.locator(".lesson.end").waitFor();
     await leaveLesson(page);
-    await leads(page, "Continue: Resharding");
-    assert.equal(await page.getByRole("link", { name: /Done$/ }).getAttribute("href"), "13-a-slot-moves.html");
+    await leads(page, "Moving one slot");
+    assert.equal(await page.locator(".done:visible").count(), 0, "the End key answers nothing");
+
+    // Release 1.0 has stored that lessons 4 and 13 are done, and that lesson 14 is at beat 3.
+    await page.evaluate(() => localStorage.setItem("slotscope /autumn/course/ progress", `0-${Date.now()}-14-3-8208`));
+    await page.reload();
+    await leads(page, "Continue at beat 3: Resharding");
+    const done = await page
+      .getByRole("link", { name: /Done$/ })
+      .evaluateAll((links) => links.map((it) => it.getAttribute("href")));
+    assert.deepEqual(done, ["04-hash-slots.html", "13-a-slot-moves.html"]);
     await tab.picture("start");
     await tab.checkAccessibility("the start screen");
     await tab.checkTouchTargets("the start screen");
@@ -74,6 +85,7 @@ async function testHost(setup: Setup, site: string): Promise<void> {
     await page.reload();
     await leads(page, "Start: Why a cluster?");
     assert.equal(await page.locator(".done:visible").count(), 0);
+    assert.equal(await page.locator(".course .points:not(:empty)").count(), 0);
     const hasEditor = () => server.requests.some(({ path }) => path.endsWith("editor.js"));
     assert.ok(!hasEditor(), "a lesson loads the editor");
     await page.getByRole("link", { name: "Playground" }).tap();
@@ -96,7 +108,10 @@ async function testFolder(setup: Setup, site: string): Promise<void> {
   await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => JSON.parse("") }));
   await page.goto(`file://${site}/04-hash-slots.html`);
   await isAt(page, 1);
-  await page.keyboard.press("End");
+  await page.keyboard.press("F10");
+  await doHashSlots(tab, { errs: false, reloads: false });
+  await finish(page);
+  page.once("dialog", (dialog) => dialog.accept()); // the answers are not saved
   await page.locator(".end nav .next").click();
   await page.waitForURL(/07-[\w-]+\.html$/);
   await isAt(page, 1);
@@ -106,6 +121,8 @@ async function testFolder(setup: Setup, site: string): Promise<void> {
   await page.getByRole("link", { name: "All lessons" }).click();
   await leads(page, "Continue: Clients and redirects");
   assert.equal(await page.locator(".count").innerText(), `1 of ${await page.locator(".course li").count()} done`);
+  assert.match(await page.locator(".work").innerText(), /not saved.*lacks answers of: Hash slots/s);
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
 
   await page.goto(`file://${site}/guide.html`);
   await page.getByRole("link", { name: "slotscope view 9 --set T=2s" }).click();

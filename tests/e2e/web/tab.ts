@@ -12,15 +12,16 @@ export interface Setup {
 }
 
 export const PHONE: BrowserContextOptions = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+/** Between the bars of its browser. */
+export const LOW_PHONE: BrowserContextOptions = { ...PHONE, viewport: { width: 390, height: 664 } };
 const TARGET_MIN = 44;
 
 /** Each tab has a fresh profile. */
 export class Tab {
-  private readonly problems: string[] = [];
-
   private constructor(
     readonly page: Page,
     private readonly setup: Setup,
+    private readonly problems: string[] = [],
   ) {
     page.setDefaultTimeout(30_000);
     page.on("pageerror", (error) => this.problems.push(error.stack ?? error.message));
@@ -33,7 +34,18 @@ export class Tab {
   /** With reduced motion unless the options say otherwise, so that each key press is one beat. */
   static async create(setup: Setup, options: BrowserContextOptions = {}): Promise<Tab> {
     const viewport = { width: 1366, height: 768 };
-    return new Tab(await setup.browser.newPage({ viewport, reducedMotion: "reduce", ...options }), setup);
+    const profile = await setup.browser.newContext({
+      viewport,
+      reducedMotion: "reduce",
+      colorScheme: "dark",
+      ...options,
+    });
+    return new Tab(await profile.newPage(), setup);
+  }
+
+  /** It shares the profile of this tab, and closes with it. */
+  async openAnother(): Promise<Tab> {
+    return new Tab(await this.page.context().newPage(), this.setup, this.problems);
   }
 
   /** Opens a page of browser.sh. */

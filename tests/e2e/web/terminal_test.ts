@@ -76,7 +76,7 @@ async function checkText(tab: Tab): Promise<void> {
   await enter(page, 'get "<i>k</i>"', /^"<img src=x .*>\\x1b\[2J"$/);
   await enter(page, `eval "return {err='<i>\\x1b[31mred'}" 0`, /^\(error\).*<i>\\x1b\[31mred/);
   assert.equal(await page.locator("main :is(img, i), [data-broken]").count(), 0);
-  await page.evaluate(() => window.slotscope._page_next_theme());
+  await page.evaluate(() => window.slotscope._page_set_theme(window.slotscope._page_theme() + 1));
   await page.waitForFunction(() => getComputedStyle(document.body).color !== "rgb(236, 239, 243)");
   await tab.checkAccessibility("the terminal in the light theme");
 }

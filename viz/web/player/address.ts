@@ -1,5 +1,6 @@
 // address.ts -- the page's address keeps the moment: #t=19.5&seed=3&set=T:2s, or #beat=5 in lesson mode.
-// `edit` opens the playground, and `script` is a scenario, compressed.
+// `edit` opens the playground. `script` is a scenario, which opens there too, unless the address has `play`.
+// `work` has the actions of free play.
 import { bytesOf } from "./module";
 
 export interface Address {
@@ -8,7 +9,8 @@ export interface Address {
   seed: bigint | null;
   settings: Map<string, string>;
   isEditing: boolean;
-  script: string | null; // as packScript writes it
+  script: string | null; // as packText writes it
+  work: string | null; // likewise
   name: string | null; // of the script's file
 }
 
@@ -34,14 +36,15 @@ export function readAddress(hash: string): Address {
     beat: /^\d{1,6}$/.test(beat) ? Number(beat) : 0,
     seed: readSeed(fields.get("seed") ?? ""),
     settings,
-    isEditing: fields.has("edit") || fields.has("script"),
+    isEditing: fields.has("edit") || (fields.has("script") && !fields.has("play")),
+    work: fields.get("work"),
     script: fields.get("script"),
     name: /^[^/\\\p{C}]{1,100}$/u.test(name) ? name : null,
   };
 }
 
 export function writeAddress(address: Partial<Address>): string {
-  const { beat = 0, time = null, seed = null, settings = [], name, script } = address,
+  const { beat = 0, time = null, seed = null, settings = [], name, script, work, isEditing } = address,
     fields = new URLSearchParams();
   if (beat > 0) fields.set("beat", String(beat));
   else if (time !== null) fields.set("t", time.toFixed(9).replace(/\.?0+$/, ""));
@@ -49,7 +52,12 @@ export function writeAddress(address: Partial<Address>): string {
   for (const [setting, value] of settings) fields.append("set", `${setting}:${value}`);
   if (name) fields.set("name", name);
   if (script) fields.set("script", script);
-  const parts = [address.isEditing && !script ? "edit" : "", fields.toString().replaceAll("%3A", ":")];
+  if (work) fields.set("work", work);
+  const parts = [
+    isEditing && !script ? "edit" : "",
+    script && !isEditing ? "play" : "",
+    fields.toString().replaceAll("%3A", ":"),
+  ];
   return `#${parts.filter((part) => part !== "").join("&")}`;
 }
 
@@ -59,17 +67,19 @@ export function withBeat(hash: string, beat: number): string {
   return `#${[`beat=${beat}`, ...others].join("&")}`;
 }
 
-export function setAddress(address: string, isNewEntry: boolean): void {
+export const withoutWork = (hash: string): string => hash.replace(/(^#|&)work=[^&]*/, "").replace(/^[#&]?/, "#");
+
+export function setAddress(address: string, isNewEntry: boolean, state: string | null = null): void {
   try {
-    if (isNewEntry) history.pushState(null, "", address);
-    else history.replaceState(null, "", address);
+    if (isNewEntry) history.pushState(state, "", address);
+    else history.replaceState(state, "", address);
   } catch {
     // Browsers limit the rate of changes, and a sandboxed frame has no address. The page goes on.
   }
 }
 
 /** UTF-8, deflated, in base64url. */
-export async function packScript(text: string): Promise<string> {
+export async function packText(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -77,8 +87,11 @@ export async function packScript(text: string): Promise<string> {
 }
 
 /** A short link can inflate to gigabytes, so this reads small pieces and stops at the limit. */
-export async function unpackScript(packed: string): Promise<{ text: string } | { problem: string }> {
-  const damaged = { problem: "The script in this link is damaged or incomplete. Ask for the whole link again." };
+export async function unpackText(
+  packed: string,
+  what: "script" | "record",
+): Promise<{ text: string } | { problem: string }> {
+  const damaged = { problem: `The ${what} in this link is damaged or incomplete. Ask for the whole link again.` };
   try {
     const bytes = bytesOf(packed.replaceAll("-", "+").replaceAll("_", "/"));
     const reader = inPieces(bytes).pipeThrough(new DecompressionStream("deflate-raw")).getReader();
@@ -91,7 +104,7 @@ export async function unpackScript(packed: string): Promise<{ text: string } | {
       size += value.length;
     }
     await reader.cancel();
-    return { problem: "The script in this link is larger than 1 MiB, which is the limit for a scenario." };
+    return { problem: `The ${what} in this link is larger than 1 MiB, which is the limit.` };
   } catch {
     return damaged;
   }

@@ -3,7 +3,8 @@
 // For the site, player.js is also written in two parts: editor.js and site-player.js.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { join, resolve } from "node:path";
 import { build } from "esbuild";
 
 const folder = process.argv[2];
@@ -58,17 +59,32 @@ await build({
   target: "node18",
   logLevel: "warning",
 });
+// The colours are those of the view, so that a page has them before the module has started (theme.ts).
+const slotscope = await createRequire(import.meta.url)(resolve(folder, "module.js"))({
+  wasmBinary: readFileSync(join(folder, "module.wasm")),
+});
+const [dark, light, contrast] = ["dark", "light", "dark"].map((scheme, theme) => {
+  const colors = Object.entries(JSON.parse(slotscope.UTF8ToString(slotscope._page_colors(theme))));
+  return `{color-scheme:${scheme};${colors.map(([name, color]) => `--${name}:${color}`).join(";")}}\n`;
+});
+const chosen = Object.entries({ dark, light, contrast }).map(([name, rule]) => `:root[data-theme=${name}]${rule}`);
+writeFileSync(
+  join(folder, "themes.css"),
+  `:root${dark}@media (prefers-color-scheme:light){:root${light}}${chosen.join("")}`,
+);
 /** @type {(name: string, paths: string[]) => void} */
 const joinStyles = (name, paths) =>
   writeFileSync(join(folder, name), paths.map((path) => readFileSync(path, "utf8")).join(""));
 joinStyles("player.css", [
   join(folder, "fonts.css"),
+  join(folder, "themes.css"),
   "page.css",
   "lesson.css",
   "walkthrough.css",
   "terminal.css",
   "terminal_layout.css",
   "lab.css",
+  "work.css",
   "editor.css",
   "playground.css",
 ]);

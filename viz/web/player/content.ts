@@ -20,6 +20,7 @@ export interface Item {
   argument: number;
   number: number;
   togglesTerminal?: true;
+  concernsWork?: true; // it shows the work, or starts again
 }
 
 interface Part {
@@ -28,6 +29,18 @@ interface Part {
 }
 
 const TAKEAWAY = { width: 340, height: 184 };
+/** These are in the language of the scenario's author, which the page declares. The rest is English. */
+const AUTHORED: Item["kind"][] = [
+  "sentence",
+  "premise",
+  "question",
+  "title",
+  "choice",
+  "move",
+  "takeaway",
+  "goal",
+  "hint",
+];
 const FIELD_LENGTH_MAX = 255;
 const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
   right: ["\u2713", "Correct answer: "],
@@ -168,7 +181,8 @@ export class ItemList {
     readonly root: HTMLElement,
   ) {}
 
-  show(items: Item[]): void {
+  /** `extra` is an element that stands before the item at its index. */
+  show(items: Item[], extra?: { root: HTMLElement; index: number }): void {
     const parts: typeof this.parts = new Map(),
       counts = new Map<string, number>(),
       theme = this.slotscope._page_stage_color();
@@ -177,15 +191,15 @@ export class ItemList {
         key = `${item.kind} ${place}`,
         shown = theme + JSON.stringify(item);
       const part: Part & { shown?: string } = this.parts.get(key) ?? createPart(this.slotscope, item.kind);
+      if (!part.shown && AUTHORED.includes(item.kind)) part.root.lang = document.documentElement.lang;
       if (part.shown !== shown) part.update(item);
       part.shown = shown;
       counts.set(item.kind, place + 1);
       parts.set(key, part);
     }
-    setChildren(
-      this.root,
-      [...parts.values()].map(({ root }) => root),
-    );
+    const children = [...parts.values()].map(({ root }) => root);
+    if (extra) children.splice(extra.index, 0, extra.root);
+    setChildren(this.root, children);
     this.parts = parts;
   }
 }

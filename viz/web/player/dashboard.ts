@@ -1,5 +1,5 @@
 // dashboard.ts -- the dashboard in a page: the picture, and the same in words.
-import { button, element, link } from "./dom";
+import { button, element, link, setText } from "./dom";
 import { InputSource } from "./input";
 import { type Slotscope, withText } from "./module";
 import { showNotices } from "./notices";
@@ -14,6 +14,7 @@ export class Dashboard implements View {
   private readonly painter: Painter;
   private readonly input: InputSource;
   private readonly words = element("dl", "words");
+  private readonly leave = button("", () => this.slotscope._page_leave_dashboard());
   private scale = 0; // of the type; 0: as the size suggests
   private wordsDue = 0;
 
@@ -44,6 +45,7 @@ export class Dashboard implements View {
       tools = element("nav", "tools");
     name.append(element("p", "kind", data.name.replace(/\.lua$/, "")), element("h1", "", data.title));
     header.append(name, element("p", "promise", "Runs in your browser. No data is sent."), tools);
+    tools.append(this.leave);
     if (index) tools.append(link("All lessons", index.href));
     if (data.guide) tools.append(link("Guide", data.guide));
     tools.append(
@@ -91,6 +93,7 @@ export class Dashboard implements View {
       this.resize();
     }
     const list = slotscope._page_frame();
+    setText(this.leave, `Back to ${slotscope.UTF8ToString(slotscope._page_other_view())}`);
     this.painter.paint(list, slotscope._page_stage_color(), this.input.scale * (window.devicePixelRatio || 1));
     if (now > this.wordsDue || slotscope._page_stands()) this.say(now);
   }

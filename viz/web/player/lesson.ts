@@ -5,22 +5,28 @@ import { element } from "./dom";
 import { Figure, type FigureFacts, Shape } from "./figure";
 import { type HeaderFacts, LessonHeader } from "./lesson_header";
 import { listenToKeys, listenToSwipes } from "./lesson_input";
-import { chooseLayout, chooseTerminalLayout, followKeyboard, type Layout } from "./lesson_layout";
+import {
+  chooseLayout,
+  chooseShapeAboveChoices,
+  chooseTerminalLayout,
+  followKeyboard,
+  type Layout,
+} from "./lesson_layout";
 import { readJson, type Slotscope } from "./module";
 import { NodeMenu } from "./node_menu";
 import type { Session, View } from "./session";
 import { Terminal } from "./terminal";
 import { TimeBar } from "./time_bar";
+import { WorkCard, type WorkFacts } from "./work_card";
 
 /** As page_lesson writes it. */
 export interface LessonFacts extends HeaderFacts {
-  number: number; // in the course; 0: not a part of it
-  next: number; // the lesson that follows, or 0
   isLive: boolean;
   isLab: boolean;
   hasTerminal: boolean;
   isLong: boolean; // the text needs a column
-  isFinished: boolean;
+  isDone: boolean;
+  work?: WorkFacts;
   canSelect: boolean;
   selected: number; // the host whose menu is open, or -1
   items: Item[];
@@ -29,6 +35,7 @@ export interface LessonFacts extends HeaderFacts {
   chapters?: string; // of a walkthrough
 }
 
+const isShort = matchMedia("(max-height: 780px)"); // as in lesson.css
 const PHONE_WIDTH = 480;
 const KEYBOARD_HEIGHT = 520; // a phone with less height shows its keyboard
 
@@ -43,6 +50,8 @@ export class LessonView implements View {
   private readonly timeBar: TimeBar;
   private readonly goals: ItemList;
   private readonly terminal: Terminal;
+  private readonly work: WorkCard;
+  private readonly workTools: ItemList;
   private dock: HTMLElement | null = null;
   isLab = false;
   private advice = ""; // of a lab, when it was last scrolled into view
@@ -56,8 +65,9 @@ export class LessonView implements View {
   ) {
     const { slotscope } = session;
     this.slotscope = slotscope;
+    this.workTools = new ItemList(slotscope, element("div", "rows"));
     this.header = new LessonHeader(
-      tools,
+      [this.workTools.root, ...tools],
       (beat) => session.showBeat(beat),
       () => slotscope._page_control_motion(),
     );
@@ -68,6 +78,7 @@ export class LessonView implements View {
     this.navigation = new ItemList(slotscope, element("nav", ""));
     this.menu = new NodeMenu(slotscope, this.figure, this.root);
     this.timeBar = new TimeBar(slotscope);
+    this.work = new WorkCard(slotscope);
     this.root.tabIndex = -1;
     this.root.append(
       this.header.root,
@@ -191,6 +202,8 @@ export class LessonView implements View {
     if (this.hasTerminal) return this.fitBesideTerminal();
     const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
+    if (shape === Shape.Portrait && this.root.matches(".choosing") && isShort.matches && !this.drawsCommands)
+      return this.figure.fit(chooseShapeAboveChoices(this.slotscope, this.figure.root.getBoundingClientRect()));
     const isPhone = shape === Shape.Portrait && this.session.isWalkthrough && this.root.clientWidth < PHONE_WIDTH;
     return this.figure.fit(this.drawsCommands ? Shape.Terminal : isPhone ? Shape.Phone : shape);
   }
@@ -204,29 +217,50 @@ export class LessonView implements View {
   private showText(facts: LessonFacts): void {
     this.isLong = facts.isLong;
     this.isLab = facts.isLab;
-    const items = facts.items.filter((item) => item.kind !== "goal" && !(this.dock && item.togglesTerminal));
-    const { beat, run, original, progress } = this.session,
+    // Only free play has room for the buttons about the work.
+    const tools = facts.items.filter((item) => item.concernsWork && (facts.isLab || !facts.isLive));
+    this.workTools.show(tools);
+    const items = facts.items.filter(
+      (item) => item.kind !== "goal" && !tools.includes(item) && !(this.dock && item.togglesTerminal),
+    );
+    const { beat, isEdited, nameInCourse, progress } = this.session,
       pinsButtons = this.pinsButtons(facts);
     const isNavigation = ({ kind }: Item): boolean =>
       kind === "back" || kind === "next" || (kind === "button" && pinsButtons);
     const offersChoice = facts.items.some((item) => item.action !== 0 && ["choice", "move"].includes(item.kind));
     const screen = `${beat} ${facts.isLive || offersChoice}`;
-    if (run.text === original.text) progress?.record(facts.number, facts.next, beat, facts.isFinished);
+    if (nameInCourse !== "") progress?.record(nameInCourse, beat, { isDone: facts.isDone, isAtEnd: !facts.figure });
+    const showsAnswer = facts.items.some(({ kind, mark }) => kind === "choice" && mark === "right");
+    this.root.classList.toggle(
+      "choosing",
+      (offersChoice || showsAnswer) && !facts.isLive && !this.hasTerminal && !this.session.isWalkthrough,
+    );
     this.root.classList.toggle("lab", facts.isLab);
     this.root.classList.toggle("end", !facts.figure);
     this.root.classList.toggle("diagnosed", facts.isLong && facts.isLive);
-    this.header.show({ ...facts, state: facts.state || (run.text === original.text ? "" : "Edited") }, beat);
+    this.header.show({ ...facts, state: facts.state || (isEdited ? "Edited" : "") }, beat);
     // The diagnosis of a running cluster changes too often to be read aloud.
     const isQuiet = !facts.isLab && (facts.isLive || !this.slotscope._page_stands());
     this.content.root.setAttribute("aria-live", isQuiet ? "off" : "polite");
     this.goals.show(facts.items.filter(({ kind }) => kind === "goal"));
-    this.content.show(items.filter((item) => !isNavigation(item)));
+    this.showContent(
+      items.filter((item) => !isNavigation(item)),
+      facts.work,
+    );
     this.content.root.firstElementChild?.setAttribute("aria-live", "polite");
     this.navigation.show(items.filter(isNavigation));
     if (screen !== this.shown) this.root.scrollTop = this.content.root.scrollTop = 0;
     this.shown = screen;
     this.root.style.setProperty("--goals", String(this.goals.root.childElementCount));
     if (facts.isLab) this.revealAdvice();
+  }
+
+  /** Where the end card scrolls, the work comes before the takeaways, so that Hand in is seen. */
+  private showContent(items: Item[], work?: WorkFacts): void {
+    const takeaway = items.findIndex(({ kind }) => kind === "takeaway"),
+      index = takeaway >= 0 && this.root.dataset.layout !== "below" ? takeaway : items.length;
+    if (work) this.work.show(work);
+    this.content.show(items, work && { root: this.work.root, index });
   }
 
   /** The text of a lab may scroll, and a new task, hint or feedback must be seen. */

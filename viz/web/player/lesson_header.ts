@@ -28,6 +28,7 @@ export class LessonHeader {
       list = element("div", "popup");
     summary.setAttribute("aria-label", "Menu");
     list.append(...tools);
+    this.title.lang = document.documentElement.lang;
     this.more.append(summary, list);
     this.progress.setAttribute("role", "progressbar");
     this.progress.setAttribute("aria-label", "Beat");

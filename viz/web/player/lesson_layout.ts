@@ -7,6 +7,7 @@ const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
 const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
+const PORTRAIT_PREFERENCE = 1.08; // likewise
 const UPRIGHT_MIN = 1.1; // of the height to the width
 const STACKED_BELOW = 640; // of the width
 const LOW_BELOW = 500; // of the height
@@ -23,6 +24,12 @@ export function chooseLayout(slotscope: Slotscope, width: number, height: number
   if (Math.max(beside, above) <= scaleToFit(wide, width, height - HEADER - TEXT_BELOW) * WIDE_PREFERENCE)
     return ["below", Shape.Wide];
   return [above > beside ? "below" : "beside", Shape.Narrow];
+}
+
+/** Many choices leave a phone so little height that the narrow figure is the larger one. */
+export function chooseShapeAboveChoices(slotscope: Slotscope, { width, height }: Size): Shape {
+  const scale = (shape: Shape): number => scaleToFit(frameOf(slotscope, shape), width, height);
+  return scale(Shape.Narrow) > scale(Shape.Portrait) * PORTRAIT_PREFERENCE ? Shape.Narrow : Shape.Portrait;
 }
 
 /** The terminal stands beside the figure, below it, or beside the figure and the text in a low window. */

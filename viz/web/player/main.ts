@@ -5,6 +5,7 @@ import { createMeasure, loadFonts } from "./fonts";
 import { readModule, type Slotscope } from "./module";
 import { Player } from "./player";
 import { type RunData, Session } from "./session";
+import { startTheme } from "./theme";
 
 declare global {
   interface Window {
@@ -45,4 +46,5 @@ async function begin(): Promise<void> {
   else await new Exam(slotscope, (trace, from) => replayExam(slotscope, trace, from)).start();
 }
 
+startTheme();
 void begin();

@@ -1,7 +1,10 @@
 // module.ts -- the simulator and the view as WebAssembly (viz/web/*.c), with types.
 
+import type { WorkStore } from "./work_store";
+
 /** What emscripten makes of them. */
 export interface Slotscope {
+  work: WorkStore; // set by the session, for viz/web/work.c
   HEAPU8: Uint8Array;
   HEAPU16: Uint16Array;
   HEAPU32: Uint32Array;
@@ -43,9 +46,17 @@ export interface Slotscope {
   _page_select_host(host: number): void;
   _page_slide(stop: number, isReleased: number): void;
   _page_type(text: number): void;
-  _page_colors(): number;
+  _page_colors(theme: number): number;
   _page_panel_color(): number;
-  _page_next_theme(): void;
+  _page_theme(): number;
+  _page_set_theme(theme: number): void;
+  _page_other_view(): number;
+  _page_work_attach(linked: number): void;
+  _page_work_save(): void;
+  _page_work_link(): number;
+  _page_work_set_name(name: number): void;
+  _page_work_hand_in(): void;
+  _page_work_finish(row: number): void;
   _page_reach(seconds: number): number;
   _page_trace(size: number): number;
   _page_turn(): void;
@@ -173,6 +184,11 @@ export interface Run {
   trace?: Uint8Array;
   seed: bigint;
   settings: Map<string, string>;
+}
+
+export function isSameRun(a: Run, b: Run): boolean {
+  const key = ({ name, text, seed, settings }: Run): string => JSON.stringify([name, text, `${seed}`, [...settings]]);
+  return key(a) === key(b);
 }
 
 /** Opens a run; returns what is wrong with it, or "". */

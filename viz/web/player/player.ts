@@ -1,15 +1,19 @@
 // player.ts -- chooses the view of a page, lets time pass, and keeps the address and the run in step.
-import { type Address, packScript, readAddress, setAddress, withBeat, writeAddress } from "./address";
+import { type Address, readAddress, setAddress, unpackText, withBeat, withoutWork, writeAddress } from "./address";
 import { Dashboard } from "./dashboard";
-import { button, copyText, element, link } from "./dom";
+import { DashboardHistory } from "./dashboard_history";
+import { button, element, link } from "./dom";
 import { loadEditor } from "./editor_loader";
 import { LessonView } from "./lesson";
-import { isModuleFailure, readJson, readScriptFacts, restartModule } from "./module";
+import { isModuleFailure, isSameRun, restartModule } from "./module";
 import { showNotices } from "./notices";
 import { Playground } from "./playground";
+import { titleOf } from "./script_name";
 import { Seeker } from "./seek";
 import type { Session, View } from "./session";
-import { hasNodeLine } from "./twin";
+import { copyLink } from "./share";
+import { withCarried } from "./site_links";
+import { chooseTheme, currentTheme, themeButton } from "./theme";
 
 /** As LessonRequest in viz/app/lesson.h. */
 const NEXT_LESSON = 1;
@@ -33,7 +37,8 @@ export class Player {
   private messageTimer = 0;
   private view: View | null = null;
   private addressedBeat = 0;
-  private stageColor = 0;
+  private theme = -1; // that the module was last given
+  private readonly dashboardHistory: DashboardHistory | null;
 
   constructor(readonly session: Session) {
     const { slotscope } = session;
@@ -42,6 +47,8 @@ export class Player {
     this.lesson = new LessonView(session, [this.dashboardButton, ...this.actions("Copy link"), ...this.tools()]);
     this.dashboard = new Dashboard(session, this.actions("Copy link to this moment"));
     this.message.setAttribute("role", "status");
+    this.dashboardHistory = isFramed || !session.data.beat ? null : new DashboardHistory(slotscope);
+    slotscope.work.onSave = () => this.followWork();
   }
 
   start(): void {
@@ -56,7 +63,9 @@ export class Player {
     const problem = session.open(session.run);
     if (problem !== "") session.openEmpty();
     if (problem !== "" && session.data.text === undefined) this.announce(problem);
+    this.followTheme();
     void this.obeyAddress(problem !== "");
+    window.addEventListener("pagehide", () => session.slotscope._page_work_save());
     window.addEventListener("hashchange", () => void this.obeyAddress());
     this.turn();
   }
@@ -71,6 +80,7 @@ export class Player {
     this.isWaiting = true;
     this.seeker.cancel();
     await restartModule(this.session.slotscope);
+    this.theme = -1;
     this.obeyMotion();
     this.session.openEmpty();
     this.isWaiting = false;
@@ -85,9 +95,9 @@ export class Player {
   }
 
   private tools(): HTMLElement[] {
-    const { slotscope, data, index } = this.session;
+    const { data, index } = this.session;
     return [
-      button("Change the theme", () => slotscope._page_next_theme()),
+      themeButton(),
       ...(document.fullscreenEnabled ? [button("Full screen", toggleFullScreen)] : []),
       ...(isFramed ? [button("Open in a new tab", () => window.open(location.href, "_blank", "noopener"))] : []),
       ...(data.guide ? [link("Guide", data.guide)] : []),
@@ -112,10 +122,14 @@ export class Player {
   private setEditing(isEditing: boolean): void {
     const { lessonBeat: beat, run, original } = this.session,
       { seed, settings } = run;
+    const linked = readAddress(this.session.isShared ? location.hash : "");
     const hasOptions = !isEditing && run.text === original.text;
-    setAddress(writeAddress({ isEditing, beat, ...(hasOptions ? { seed, settings } : {}) }), !isFramed);
+    setAddress(
+      writeAddress({ ...linked, time: null, isEditing, beat, ...(hasOptions ? { seed, settings } : {}) }),
+      !isFramed,
+    );
     if (!isEditing) this.playground?.root.remove();
-    else void this.openPlayground(readAddress("")).then((isNew) => isNew && this.play(beat));
+    else void this.openPlayground(linked).then((isNew) => isNew && this.play(beat));
   }
 
   /** Returns whether it has opened a new run. */
@@ -152,16 +166,15 @@ export class Player {
   /** What the address does not name is as the page came. */
   private async obeyAddress(hasProblem = false): Promise<void> {
     const { session } = this,
-      { run, original, data } = session,
+      { run, data } = session,
       address = readAddress(location.hash);
-    if (data.text !== undefined && (address.isEditing || data.examples || hasProblem)) {
+    const isPlayground = address.script === null && (data.examples || hasProblem);
+    if (data.text !== undefined && (address.isEditing || isPlayground)) {
       await this.openPlayground(address);
     } else {
       this.playground?.root.remove();
-      const settings = new Map([...original.settings, ...address.settings]),
-        seed = address.seed ?? original.seed;
-      const isSame = seed === run.seed && JSON.stringify([...settings]) === JSON.stringify([...run.settings]);
-      if (!isSame && run.text === original.text) this.announce(session.open({ ...run, seed, settings }));
+      if (address.script === null && address.work === null) this.openAddressed(address, null, null);
+      else await this.openLinked(address);
     }
     const beat = address.time === null ? address.beat || data.beat || Number(this.isEditing) : 0;
     if (beat === 0) {
@@ -176,33 +189,53 @@ export class Player {
     if (session.run !== run && this.view) this.show(this.chooseView(), true);
   }
 
+  private async openLinked(address: Address): Promise<void> {
+    const unpack = async (packed: string | null, what: "script" | "record"): Promise<string | null> => {
+      const result = packed === null ? null : await unpackText(packed, what);
+      if (result && "problem" in result) this.announce(result.problem);
+      return result && "text" in result ? result.text : null;
+    };
+    this.isWaiting = true;
+    const [script, work] = [await unpack(address.script, "script"), await unpack(address.work, "record")];
+    this.isWaiting = false;
+    this.openAddressed(address, script, work);
+  }
+
+  /** An edited script stays, unless the link has one. */
+  private openAddressed(address: Address, script: string | null, work: string | null): void {
+    const { session } = this,
+      { original } = session,
+      isShared = script !== null;
+    const source = isShared ? { name: address.name ?? original.name, text: script, settings: [] } : original;
+    const run = {
+      ...source,
+      seed: address.seed ?? original.seed,
+      settings: new Map([...source.settings, ...address.settings]),
+    };
+    const isOpen = isSameRun(run, session.run) && isShared === session.isShared && work === null;
+    if (isOpen || (session.isEdited && !isShared)) return;
+    const problem = session.open(run, { isShared, work: work ?? "" });
+    if (problem !== "") this.announce(problem);
+    else document.title = `${isShared ? titleOf(run) : session.data.title} - Slotscope`;
+  }
+
+  /** The actions in the address are now out of date, and a reload must restore the stored ones. */
+  private followWork(): void {
+    const { progress, nameInCourse } = this.session;
+    if (nameInCourse !== "") progress?.recordAnswer(nameInCourse);
+    if (readAddress(location.hash).work !== null) setAddress(withoutWork(location.hash), false);
+  }
+
   /** Each beat is an entry of the history, except in the playground, in a lab, and in a frame, which shares it. */
   private followBeat(): void {
     const beat = this.session.lessonBeat;
-    if (beat === 0 || beat === this.addressedBeat) return;
+    if (beat === 0 || beat === this.addressedBeat || this.dashboardHistory?.isLeaving) return;
     this.addressedBeat = beat;
     setAddress(withBeat(location.hash, beat), !isFramed && !this.isEditing && !this.lesson.isLab);
   }
 
-  /** In the playground, the link has the text of the editor; its moment counts only if that text is running. */
   private async copyLink(): Promise<void> {
-    const { session, isEditing } = this,
-      { slotscope, original } = session,
-      beat = isEditing ? session.lessonBeat : session.beat,
-      playground = isEditing ? this.playground : null;
-    const { name, text = "", seed, settings } = playground?.edited ?? session.run,
-      moment = playground?.isRunning === false ? {} : { time: slotscope._page_time(), beat };
-    const hasScript = isEditing || text !== (original.text ?? "");
-    const script = hasScript ? { script: await packScript(text), name: name === original.name ? null : name } : {};
-    setAddress(writeAddress({ ...moment, ...script, seed, settings }), false);
-    const isCopied = await copyText(location.href);
-    const sentences = [
-      isCopied ? "The link is copied." : "The link is in the address bar; copy it from there.",
-      hasScript && "It contains the script, the seed, the settings and this moment.",
-      hasScript && hasNodeLine(text) && "The script has the node IDs, addresses and host names of your cluster.",
-      readScriptFacts(slotscope).changes > 0 && "Changes by hand are not part of it.",
-    ];
-    this.announce(sentences.filter(Boolean).join(" "));
+    this.announce(await copyLink(this.session, this.isEditing ? this.playground : null));
   }
 
   // --- frames ---
@@ -210,16 +243,27 @@ export class Player {
   /** As the loop of the window (viz/app/loop_run.c). */
   private turn(): void {
     requestAnimationFrame(() => this.turn());
-    const { slotscope, next, index, progress } = this.session;
+    const { slotscope, next, index } = this.session;
     if (this.isWaiting) return;
     // The first frame does not wait for the script to run ahead.
     if (!this.seeker.advance() && this.view) slotscope._page_turn();
     const request = slotscope._page_take_request();
     const target = request === NEXT_LESSON ? next : request === ALL_LESSONS ? index : null;
-    if (target && progress) location.assign(progress.carry(target.href));
+    if (target) location.assign(withCarried(target.href));
+    this.followTheme();
     this.show(this.chooseView());
     if (slotscope._page_is_dirty()) this.paint();
+    this.dashboardHistory?.follow(this.view === this.dashboard);
     this.followBeat();
+  }
+
+  /** F10 changes the theme of the module; the menu, the system and other tabs change that of the page. */
+  private followTheme(): void {
+    const { slotscope } = this.session;
+    if (this.theme >= 0 && slotscope._page_theme() !== this.theme) chooseTheme(slotscope._page_theme());
+    if (this.theme === currentTheme()) return;
+    this.theme = currentTheme();
+    slotscope._page_set_theme(this.theme);
   }
 
   private chooseView(): View {
@@ -246,13 +290,8 @@ export class Player {
   }
 
   private paint(): void {
-    const { slotscope } = this.session;
     this.view?.paint();
     if (this.isEditing) this.playground?.refresh();
-    if (slotscope._page_stage_color() === this.stageColor) return;
-    this.stageColor = slotscope._page_stage_color();
-    for (const [name, color] of Object.entries(readJson<Record<string, string>>(slotscope, slotscope._page_colors())))
-      document.documentElement.style.setProperty(`--${name}`, color);
   }
 
   /** How many ms each of the next frames takes, 16 ms of wall time apart. */

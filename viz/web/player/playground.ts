@@ -1,12 +1,14 @@
 // playground.ts -- the editor beside a view of its run. The player puts that view into `pane`.
-import { type Address, readSeed, setAddress, unpackScript } from "./address";
+import { type Address, readSeed, setAddress, unpackText } from "./address";
 import { DiagnosisTab } from "./diagnosis";
 import { button, element, setText } from "./dom";
+import { download } from "./download";
 import { type Draft, Drafts, newDraft } from "./drafts";
 import type { Editor, ScriptError } from "./editor";
-import { type Run, readScriptFacts } from "./module";
+import { isSameRun, type Run, readScriptFacts } from "./module";
 import { PlaygroundBar } from "./playground_bar";
 import { savePage } from "./save";
+import { fileNameOf, titleOf } from "./script_name";
 import type { Session } from "./session";
 import { askForOutput, hasNodeLine, isClusterOutput } from "./twin";
 
@@ -29,17 +31,8 @@ function readError(problem: string, name: string, note: string): ScriptError {
   return { line: Number(line), message, note };
 }
 
-function titleOf({ text, name }: { text: string; name: string }): string {
-  return /^title\s*\(?(["'])(.{1,200}?)\1/m.exec(text)?.[2] ?? name;
-}
-
 function draftOf({ name, text = "", seed, settings }: Run): Draft {
   return newDraft({ name, text, seed: String(seed), settings: Object.fromEntries(settings) });
-}
-
-function isSameRun(a: Run, b: Run): boolean {
-  const key = ({ name, text, seed, settings }: Run): string => JSON.stringify([name, text, `${seed}`, [...settings]]);
-  return key(a) === key(b);
 }
 
 export class Playground {
@@ -72,7 +65,10 @@ export class Playground {
       button("Copy link", () => owner.copyLink()),
     ];
     this.draft = draftOf(session.run);
-    this.bar = new PlaygroundBar({ run, scripts: () => this.scriptRows() }, tools, more);
+    const saveScript = button("Download the script", () =>
+      download(fileNameOf(this.draft, session.original), this.draft.text, "text/x-lua"),
+    );
+    this.bar = new PlaygroundBar({ run, scripts: () => this.scriptRows() }, tools, [saveScript, ...more]);
     this.editor = new window.SlotscopeEditor({
       run,
       edited: () => this.keep({ ...this.draft, text: this.editor.text, isEdited: true }),
@@ -129,7 +125,7 @@ export class Playground {
   }
 
   private async readLink(address: Address, packed: string): Promise<Draft | null> {
-    const result = await unpackScript(packed);
+    const result = await unpackText(packed, "script");
     if ("problem" in result) {
       this.owner.announce(result.problem);
       return null;
@@ -198,8 +194,9 @@ export class Playground {
   }
 
   private async save(): Promise<void> {
-    const { name, text, seed, settings } = this.draft,
-      { data } = this.session;
+    const { text, seed, settings } = this.draft,
+      { data, original } = this.session,
+      name = fileNameOf(this.draft, original);
     const title = text === data.text ? data.title : titleOf(this.draft);
     this.owner.announce(await savePage({ name, title, text, seed, settings, from: 0, beat: 1 }));
   }

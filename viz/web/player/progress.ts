@@ -1,54 +1,71 @@
-// progress.ts -- which lessons of the site are done, and where Continue leads; as viz/app/navigation.c in the window.
-//
-// Firefox gives each file:// page its own storage, and a browser may have none. Links then carry the progress to the next page.
-import { setAddress } from "./address";
+// progress.ts -- which scenarios of the course are done, and where Continue leads; as viz/app/navigation.c in the window.
+import { carry, takeCarried } from "./site_links";
 import { readStored, store } from "./site_storage";
 
-const NAME = "progress"; // in the storage and in the query of a link
-const AFTER_LAST = 100; // the number of no lesson
+const NAME = "course"; // in the storage and in the query of a link
+const NUMBERED = "progress"; // the same of release 1.0
+const NUMBERED_LESSONS = 20;
 
 interface State {
   resetAt: number; // times are ms since 1970
   changedAt: number;
-  lesson: number; // 0: none has been opened; AFTER_LAST once the last one is done
-  beat: number; // from 1
-  done: number; // bit n: lesson n
+  lesson: string; // the name of a scenario; "": none has been opened
+  beat: number; // from 1; 0: it is finished
+  done: string[];
+  answered: string[]; // these have a work record, even if the start screen cannot read it
 }
 
-const encode = ({ resetAt, changedAt, lesson, beat, done }: State): string =>
-  [resetAt, changedAt, lesson, beat, done].join("-");
+const EMPTY: State = { resetAt: 0, changedAt: 0, lesson: "", beat: 1, done: [], answered: [] };
+
+/** Release 1.0 knew a lesson only by its number. No file has such a name. */
+export const numberedName = (number: number): string => `/${number}`;
 
 function decode(text: string | null): State {
-  const numbers = /^\d{1,15}(-\d{1,15}){4}$/.test(text ?? "") ? text!.split("-").map(Number) : [];
-  const [resetAt = 0, changedAt = 0, lesson = 0, beat = 1, done = 0] = numbers;
-  return { resetAt, changedAt, lesson, beat, done };
+  try {
+    const { resetAt, changedAt, lesson, beat, done, answered } = JSON.parse(text ?? "") as State;
+    const hasNames =
+      [done, answered].every(Array.isArray) && [lesson, ...done, ...answered].every((name) => typeof name === "string");
+    const hasNumbers = [resetAt, changedAt, beat].every(Number.isSafeInteger);
+    return hasNames && hasNumbers ? { resetAt, changedAt, lesson, beat, done, answered } : EMPTY;
+  } catch {
+    return EMPTY;
+  }
 }
+
+/** Bit n stands for lesson n. A lesson beyond the last one means that the last one is finished. */
+function decodeNumbered(text: string | null): State {
+  if (!text || !/^\d{1,15}(-\d{1,15}){4}$/.test(text)) return EMPTY;
+  const [resetAt = 0, changedAt = 0, number = 0, beat = 1, bits = 0] = text.split("-").map(Number);
+  const done = [...Array(32).keys()].filter((each) => bits & (1 << each)).map(numberedName);
+  const lesson = number === 0 ? "" : numberedName(number > NUMBERED_LESSONS ? 0 : number);
+  return { resetAt, changedAt, lesson, beat, done, answered: [] };
+}
+
+const union = (a: string[], b: string[]): string[] => [...new Set([...a, ...b])].sort();
 
 /** Several tabs and pages write. What was done before a reset does not come back. */
 function merge(a: State, b: State): State {
   if (a.resetAt !== b.resetAt) return a.resetAt > b.resetAt ? a : b;
-  return { ...(a.changedAt >= b.changedAt ? a : b), done: a.done | b.done };
+  return {
+    ...(a.changedAt > b.changedAt ? a : b),
+    done: union(a.done, b.done),
+    answered: union(a.answered, b.answered),
+  };
 }
 
 export class Progress {
+  isStored = false;
   private state: State;
-  private isStored = false;
   private recorded = ""; // the last beat of this page
   private hasFinished = false;
 
   constructor() {
-    const address = new URL(location.href);
-    this.state = decode(address.searchParams.get(NAME));
+    const numbered = merge(decodeNumbered(takeCarried(NUMBERED)), decodeNumbered(readStored(NUMBERED)));
+    this.state = merge(numbered, decode(takeCarried(NAME)));
     this.synchronize();
-    if (address.searchParams.has(NAME)) {
-      address.searchParams.delete(NAME); // a copied link does not contain it
-      setAddress(address.href, false);
-    }
-    for (const type of ["click", "auxclick"])
-      document.addEventListener(type, (event) => this.prepareLink(event.target), { capture: true });
   }
 
-  get lesson(): number {
+  get lesson(): string {
     return this.state.lesson;
   }
 
@@ -56,50 +73,44 @@ export class Progress {
     return this.state.beat;
   }
 
-  isDone(lesson: number): boolean {
-    return (this.state.done & (1 << lesson)) !== 0;
+  isDone(lesson: string): boolean {
+    return this.state.done.includes(lesson);
+  }
+
+  hasAnswers(lesson: string): boolean {
+    return this.state.answered.includes(lesson);
   }
 
   /** Takes in what other pages have stored, and stores the result. */
   synchronize(): void {
     this.state = merge(this.state, decode(readStored(NAME)));
-    this.isStored = store(NAME, encode(this.state));
+    const text = JSON.stringify(this.state);
+    this.isStored = store(NAME, text);
+    carry(NAME, text, this.isStored);
   }
 
-  /** `lesson` is 0 for any other scenario. Going back in a finished lesson changes nothing. */
-  record(lesson: number, next: number, beat: number, isFinished: boolean): void {
-    const place = `${beat} ${isFinished}`;
-    if (lesson === 0 || this.hasFinished || place === this.recorded) return;
+  /** A lesson is finished once it is done and its end was reached. Going back in it then changes nothing. */
+  record(lesson: string, beat: number, { isDone, isAtEnd }: { isDone: boolean; isAtEnd: boolean }): void {
+    const place = `${beat} ${isDone} ${isAtEnd}`;
+    if (this.hasFinished || place === this.recorded) return;
     this.recorded = place;
-    this.hasFinished = isFinished;
+    this.hasFinished = isDone && isAtEnd;
     this.synchronize();
-    this.change(
-      isFinished ? { lesson: next || AFTER_LAST, beat: 1, done: this.state.done | (1 << lesson) } : { lesson, beat },
-    );
+    this.change({ lesson, beat: this.hasFinished ? 0 : beat, done: union(this.state.done, isDone ? [lesson] : []) });
+  }
+
+  recordAnswer(lesson: string): void {
+    this.synchronize();
+    this.change({ answered: union(this.state.answered, [lesson]) });
   }
 
   reset(): void {
     this.synchronize();
-    this.change({ ...decode(null), resetAt: Math.max(Date.now(), this.state.resetAt + 1) });
-  }
-
-  /** The address by which to open another page. */
-  carry(href: string): string {
-    const target = new URL(href),
-      isInSite = href.startsWith(new URL(".", location.href).href) && target.pathname.endsWith(".html");
-    const isShared = this.isStored && location.protocol !== "file:";
-    if (!isShared && isInSite && target.pathname !== location.pathname)
-      target.searchParams.set(NAME, encode(this.state));
-    return target.href;
+    this.change({ ...EMPTY, resetAt: Math.max(Date.now(), this.state.resetAt + 1) });
   }
 
   private change(fields: Partial<State>): void {
     this.state = { ...this.state, ...fields, changedAt: Math.max(Date.now(), this.state.changedAt + 1) };
     this.synchronize();
-  }
-
-  private prepareLink(clicked: EventTarget | null): void {
-    const link = clicked instanceof Element ? clicked.closest("a") : null;
-    if (link?.href && this.carry(link.href) !== link.href) link.href = this.carry(link.href);
   }
 }

@@ -31,7 +31,8 @@ async function markupOf(elements: Element[], data: RunData): Promise<{ html: str
 /** Returns a sentence about the result. */
 export async function savePage(data: RunData): Promise<string> {
   const [top, rest] = await Promise.all([markupOf([...head, ...editorScripts], data), markupOf(body, data)]);
-  const html = `<!doctype html>\n<html lang="en">\n<head>\n${top.html}\n</head>\n<body>\n${rest.html}\n</body>\n</html>\n`;
+  const language = encodeURIComponent(document.documentElement.lang);
+  const html = `<!doctype html>\n<html lang="${language}">\n<head>\n${top.html}\n</head>\n<body lang="en">\n${rest.html}\n</body>\n</html>\n`;
   const name = `${data.name.replace(/\.lua$/, "")}.html`;
   download(name, html, "text/html");
   return top.isComplete && rest.isComplete

@@ -1,6 +1,7 @@
 // session.ts -- the run of a page, which all of its views show.
-import { bytesOf, openRun, type Run, type Slotscope, withText } from "./module";
+import { bytesOf, isSameRun, openRun, type Run, type Slotscope, withText } from "./module";
 import { Progress } from "./progress";
+import { WorkStore } from "./work_store";
 
 /** The element #run of a page; viz/cli/page.c writes it. */
 export interface RunData {
@@ -33,12 +34,17 @@ export class Session {
   /** The run as the page came. */
   readonly original: Run;
   run: Run;
+  /** Whether the script of the run is from a link that opens without the editor. */
+  isShared = false;
+  /** The name under which the start screen lists the run; "" if it is not a part of the course, or has been changed. */
+  nameInCourse = "";
 
   constructor(
     readonly slotscope: Slotscope,
     readonly data: RunData,
   ) {
     if (data.numbered === false) slotscope._page_hide_numbers();
+    slotscope.work = new WorkStore();
     this.original = this.run = {
       name: data.name,
       text: data.text,
@@ -48,15 +54,28 @@ export class Session {
     };
   }
 
-  /** Returns what is wrong with the run, or "". The previous run stays if something is. */
-  open(run: Run): string {
-    const { slotscope } = this;
-    slotscope._page_set_watchdog(Number(run.text !== this.original.text));
+  /** Returns what is wrong with the run, or "". The previous run stays if something is. `work` is that of a link. */
+  open(run: Run, { isShared = false, work = "" } = {}): string {
+    const { slotscope } = this,
+      isOriginal = run.text === this.original.text;
+    slotscope._page_set_watchdog(Number(!isOriginal || work !== ""));
     const problem = openRun(slotscope, run);
     if (problem !== "") return problem;
     this.run = run;
-    if (this.index) withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
+    this.isShared = isShared;
+    const isInCourse = this.index?.hasAttribute("data-in-course") && !isShared && isSameRun(run, this.original);
+    this.nameInCourse = isInCourse ? run.name.replace(/\.lua$/, "") : "";
+    if (this.index && !isShared)
+      withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
+    // Each edit in the playground is another edition, whose work is not kept.
+    slotscope.work.folder = isShared ? "shared/" : "";
+    if (isShared || (isOriginal && !run.trace && !this.data.examples))
+      withText(slotscope, work, (text) => slotscope._page_work_attach(text));
     return "";
+  }
+
+  get isEdited(): boolean {
+    return !this.isShared && this.run.text !== this.original.text;
   }
 
   /** In place of a run that cannot be shown. */

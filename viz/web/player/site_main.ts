@@ -1,43 +1,80 @@
 // site_main.ts -- site.js, the script of the pages without a player. It shows the progress on the start screen.
-import { Progress } from "./progress";
+import { Assignment, type Entry, findWork, pointsText } from "./assignment";
+import { element } from "./dom";
+import { numberedName, Progress } from "./progress";
+import { readWork, removeAllWork } from "./student";
+import { startTheme } from "./theme";
+
+interface Lesson extends Entry {
+  link: HTMLAnchorElement;
+  isDone: boolean;
+  isLatest: boolean;
+}
 
 const progress = new Progress();
-const lessons = [...document.querySelectorAll<HTMLAnchorElement>(".course a")];
-const numbers = lessons.map((link) => Number(link.querySelector("data")!.value));
+const links = [...document.querySelectorAll<HTMLAnchorElement>(".course a")];
 const part = (selector: string): HTMLElement => document.querySelector(selector)!;
 
-/** After the last lesson, Continue leads to the first one that is not done. */
-function place(): { number: number; beat: number } {
-  if (numbers.includes(progress.lesson)) return { number: progress.lesson, beat: progress.beat };
-  return { number: numbers.find((each) => !progress.isDone(each)) ?? numbers[0]!, beat: 1 };
+function readLesson(link: HTMLAnchorElement): Lesson {
+  const name = link.dataset.name!,
+    names = [name, numberedName(Number(link.dataset.number))],
+    work = findWork(name);
+  const isMarked = names.some((each) => progress.isDone(each));
+  return {
+    link,
+    title: link.querySelector("strong")!.textContent!,
+    work,
+    isMissing: work
+      ? progress.hasAnswers(name) && progress.isDone(name) && !work.done
+      : progress.hasAnswers(name) || readWork(name) !== "",
+    isDone: isMarked || (work?.done ?? false),
+    isLatest: names.includes(progress.lesson),
+  };
 }
 
-function show(): void {
+/** After the last lesson, Continue leads to the first one that is not done. */
+function place(lessons: Lesson[]): { lesson: Lesson; beat: number } {
+  const latest = lessons.findIndex(({ isLatest }) => isLatest),
+    lesson = latest < 0 ? undefined : lessons[latest + Number(progress.beat === 0)];
+  if (lesson) return { lesson, beat: progress.beat };
+  return { lesson: lessons.find(({ isDone }) => !isDone) ?? lessons[0]!, beat: 1 };
+}
+
+function show(assignment: Assignment): void {
   progress.synchronize();
-  const { number, beat } = place(),
-    lesson = lessons[numbers.indexOf(number)]!,
-    hasBegun = progress.lesson > 0;
-  const done = lessons.filter((_, i) => progress.isDone(numbers[i]!)).length;
-  const lead = beat > 1 ? `Continue at ${lesson.dataset.unit ?? "beat"} ${beat}:` : "Continue:";
+  const lessons = links.map(readLesson),
+    { lesson, beat } = place(lessons),
+    hasBegun = progress.lesson !== "";
+  const done = lessons.filter(({ isDone }) => isDone).length;
+  const lead = beat > 1 ? `Continue at ${lesson.link.dataset.unit ?? "beat"} ${beat}:` : "Continue:";
   part(".continue span").textContent = hasBegun ? lead : "Start:";
-  part(".continue strong").textContent = lesson.querySelector("strong")!.textContent;
-  part(".continue").setAttribute("href", lesson.href + (beat > 1 ? `#beat=${beat}` : ""));
+  part(".continue strong").replaceWith(lesson.link.querySelector("strong")!.cloneNode(true));
+  part(".continue").setAttribute("href", lesson.link.href + (beat > 1 ? `#beat=${beat}` : ""));
   part(".count").textContent = done > 0 ? `${done} of ${lessons.length} done` : "";
   part(".reset").hidden = !hasBegun;
-  for (const [i, link] of lessons.entries()) {
-    link.querySelector<HTMLElement>(".done")!.hidden = !progress.isDone(numbers[i]!);
-    link.ariaCurrent = hasBegun && link === lesson ? "step" : null;
+  for (const { link, isDone, work } of lessons) {
+    link.querySelector<HTMLElement>(".done")!.hidden = !isDone;
+    link.querySelector(".points")!.textContent = work?.maximum ? pointsText(work.points, work.maximum) : "";
+    link.ariaCurrent = hasBegun && link === lesson.link ? "step" : null;
   }
+  assignment.show(lessons, progress.isStored);
 }
 
-if (lessons.length > 0) {
+function startCourse(): void {
+  const assignment = new Assignment(part("header .title").textContent!);
+  part(".course").after(assignment.root);
+  for (const link of links) link.querySelector(".done")!.before(element("small", "points"));
   part(".reset").addEventListener("click", () => {
-    if (!confirm("Reset your progress in this course?")) return;
+    if (!confirm("Delete your progress, your answers and your name in this course?")) return;
+    removeAllWork();
     progress.reset();
-    show();
+    show(assignment);
     part(".continue").focus();
   });
-  show();
+  show(assignment);
   // The page may come back from the browser's cache, or a lesson may be open in another tab.
-  for (const type of ["pageshow", "storage"]) window.addEventListener(type, show);
+  for (const type of ["pageshow", "storage"]) window.addEventListener(type, () => show(assignment));
 }
+
+startTheme();
+if (links.length > 0) startCourse();

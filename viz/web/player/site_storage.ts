@@ -20,3 +20,12 @@ export function store(name: string, value: string): boolean {
     return false;
   }
 }
+
+/** Removes all whose names begin with the prefix. */
+export function removeStored(prefix: string): void {
+  try {
+    for (const key of Object.keys(localStorage)) if (key.startsWith(keyOf(prefix))) localStorage.removeItem(key);
+  } catch {
+    // Then nothing was stored.
+  }
+}

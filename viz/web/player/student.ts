@@ -1,10 +1,16 @@
-// student.ts -- the name under which the student hands in, which all pages of a site remember.
-import { readStored, store } from "./site_storage";
+// student.ts -- the student's name and work records in the storage, under the keys of viz/app/learner.h.
+import { readStored, removeStored, store } from "./site_storage";
 
-const NAME = "work ~name"; // as LEARNER_NAME_KEY in viz/app/learner.h
+const PREFIX = "work ";
+export const NAME_KEY = "~name";
 
-export const readStudent = (): string => readStored(NAME) ?? "";
+export const readWork = (key: string): string => readStored(PREFIX + key) ?? "";
+/** Returns whether it is stored. */
+export const keepWork = (key: string, text: string): boolean => store(PREFIX + key, text);
+export const removeAllWork = (): void => removeStored(PREFIX);
+
+export const readStudent = (): string => readWork(NAME_KEY);
 
 export function keepStudent(name: string): void {
-  store(NAME, name);
+  keepWork(NAME_KEY, name);
 }

@@ -5,7 +5,8 @@ import { spanElement, type TerminalFacts } from "./terminal_facts";
 import { TerminalLog } from "./terminal_log";
 import { TerminalPrompt } from "./terminal_prompt";
 
-const KEYS = "Type help for the commands. Tab completes, \u2191 recalls, Esc leaves. Point at a line to explain it. While you type, click a node to insert its ID.";
+const KEYS =
+  "Type help for the commands. Tab completes, \u2191 recalls, Esc leaves. Point at a line to explain it. While you type, click a node to insert its ID.";
 const ANNOUNCED_ROWS = 12;
 
 export class Terminal {

@@ -1,0 +1,148 @@
+// work_test.ts -- the learner's work in single pages: reloads, two tabs, a full or blocked storage, and links.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { press, shows, write } from "./playground_test";
+import { type Setup, Tab } from "./tab";
+import { enter, row } from "./terminal_steps";
+import { choose, finish, handIn, predict, reach, useMenu } from "./work_steps";
+
+const QUESTION = "Which node takes over?";
+
+/** The teacher's scenarios are beside the pages. */
+const grade = ({ build, pages }: Setup, folder: string): string =>
+  execFileSync(join(build, "slotscope"), ["grade", folder, "-o", `${folder}-marks`], { cwd: pages, encoding: "utf8" });
+
+async function answer(page: Page, text: string): Promise<void> {
+  await page.getByLabel("Your answer").fill(text);
+  await page.keyboard.press("Enter");
+}
+
+/** Neither tab loses the work of the other, and the earlier answer is the first one. */
+async function checkTwoTabs(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup),
+    other = await tab.openAnother(),
+    { page } = tab;
+  await tab.open("turns", "#beat=5");
+  await other.open("turns", "#beat=3");
+  await answer(page, "4");
+  await other.page.locator(".field input").fill("aV k:1");
+  await shows(other.page, ".content", "Goal reached");
+  await reach(other.page, "How many primaries");
+  await answer(other.page, "3");
+  assert.equal(await finish(other.page), "1 of 4 points");
+  await finish(page);
+  await press(page, "Hand in");
+  await shows(page, ".hand-in .failed", "name");
+  assert.equal(await handIn(page, "<b>Mia</b> =1/2", join(setup.pages, "tabs")), "b-Mia-b-1-2-turns.slotscope.json");
+  assert.match(grade(setup, "tabs"), /\b1 of 4\b/);
+  await page.reload();
+  await shows(page, ".work", /saved in this browser.*1 of 4 points/);
+  assert.equal(await page.getByLabel("Your name").inputValue(), "<b>Mia</b> =1/2");
+  await tab.close();
+}
+
+async function checkFullStorage(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  await tab.open("beats");
+  await page.evaluate(() => {
+    for (let size = 2 ** 23; size >= 1; size /= 2) {
+      try {
+        localStorage.setItem(String(size), "x".repeat(size));
+      } catch {
+        // A smaller one may fit.
+      }
+    }
+  });
+  await predict(page, QUESTION, 1);
+  await shows(page, ".lesson", "cannot be saved");
+  await finish(page);
+  await shows(page, ".work", /not saved.*1 of 1/);
+  const [dialog] = await Promise.all([
+    page.waitForEvent("dialog"),
+    page.evaluate(() => void setTimeout(() => location.reload())),
+  ]);
+  assert.equal(dialog.type(), "beforeunload");
+  await dialog.dismiss();
+  await tab.close();
+}
+
+/** The sandbox of the manual blocks the storage, and allows Hand in. */
+async function checkSandbox(setup: Setup): Promise<void> {
+  const sandbox = /sandbox="[^"]*"/.exec(readFileSync(join(setup.build, "../docs/howto/embed.md"), "utf8"))![0];
+  writeFileSync(
+    join(setup.pages, "lms.html"),
+    `<iframe src="beats.html#beat=3" ${sandbox} width="1280" height="720"></iframe>`,
+  );
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  await page.goto(`file://${setup.pages}/lms.html`);
+  const frame = page.frames()[1]!;
+  await choose(frame, 1);
+  await page.keyboard.press("End");
+  await frame.locator(".work", { hasText: "not saved" }).waitFor();
+  await handIn(page, "Mia", join(setup.pages, "sandbox"), frame);
+  assert.match(grade(setup, "sandbox"), /\b1 of 1\b/);
+  await tab.close();
+}
+
+async function checkSharedLesson(setup: Setup): Promise<void> {
+  const teacher = await Tab.create(setup),
+    student = await Tab.create(setup),
+    { page } = student;
+  await teacher.load(`file://${setup.build}/site/playground.html`);
+  await write(teacher.page, readFileSync(join(setup.pages, "beats.lua"), "utf8").replace("Beats", "My lesson"));
+  const [script] = await Promise.all([
+    teacher.page.waitForEvent("download"),
+    useMenu(teacher.page, "Download the script"),
+  ]);
+  await script.saveAs(join(setup.pages, script.suggestedFilename()));
+  await useMenu(teacher.page, "Close the editor");
+  await useMenu(teacher.page, "Copy link");
+  await shows(teacher.page, ".message", "It opens without the editor");
+  await student.load(teacher.page.url());
+  await teacher.close();
+  await predict(page, QUESTION, 1);
+  await page.reload();
+  assert.match(await finish(page), /^1 of 1/);
+  assert.equal(await page.locator(".editor").count(), 0, "the script would reveal the answers");
+  assert.equal(await page.title(), "My lesson - Slotscope");
+  assert.equal(await handIn(page, "Mia", join(setup.pages, "shared")), "Mia-my-lesson.slotscope.json");
+  assert.match(grade(setup, "shared"), /\b1 of 1\b/);
+  await useMenu(page, "Edit the script");
+  await shows(page, ".cm-content", "My lesson");
+  await student.close();
+}
+
+async function checkFreePlay(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup),
+    friend = await Tab.create(setup),
+    { page } = tab;
+  await tab.open("free-play");
+  await enter(page, "redis-cli -c -p 7000 set drink tea", "OK");
+  await press(page, "Actions for n5");
+  await press(page, "Crash");
+  await shows(page, "#figure-description", "n5 is down");
+  await page.reload();
+  await shows(page, "#figure-description", "n5 is down");
+  await useMenu(page, "Copy link");
+  await shows(page, ".message", "It contains your actions");
+  const link = page.url();
+  await tab.close();
+  await friend.load(link);
+  await shows(friend.page, "#figure-description", "n5 is down");
+  await enter(friend.page, "redis-cli -c -p 7000 get drink", '"tea"');
+  await friend.page.reload();
+  await row(friend.page, '"tea"').waitFor();
+  await friend.load(link.slice(0, -9));
+  await shows(friend.page, ".message", "damaged or incomplete");
+  await friend.close();
+}
+
+export async function testWork(setup: Setup): Promise<void> {
+  for (const check of [checkTwoTabs, checkFullStorage, checkSandbox, checkSharedLesson, checkFreePlay])
+    await check(setup);
+}

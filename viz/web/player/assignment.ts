@@ -1,0 +1,85 @@
+// assignment.ts -- "Your work" on the start screen: the points, and one hand-in file with the records of all scenarios.
+// The simulator is not loaded here, so the envelope and the file's name repeat lua/work/hand_in.h.
+import { element, setText } from "./dom";
+import { download } from "./download";
+import { downloadSentence, HandInForm } from "./hand_in_form";
+import { keepStudent, readStudent, readWork } from "./student";
+
+const NAME_PART_BYTES = 60;
+
+/** A stored record, with the score that its end card has shown. */
+export interface Work {
+  text: string;
+  points: number;
+  maximum: number;
+  done: boolean;
+}
+
+export interface Entry {
+  title: string;
+  work: Work | null;
+  isMissing: boolean; // it has answers that this page cannot read
+}
+
+export function findWork(scenario: string): Work | null {
+  const text = readWork(scenario);
+  try {
+    const { points, maximum, done } = JSON.parse(text) as Work;
+    return Number.isInteger(points) && Number.isInteger(maximum) ? { text, points, maximum, done } : null;
+  } catch {
+    return null;
+  }
+}
+
+export const pointsText = (points: number, maximum?: number): string =>
+  `${points}${maximum === undefined ? "" : ` of ${maximum}`} ${(maximum ?? points) === 1 ? "point" : "points"}`;
+
+function namePart(text: string): string {
+  const joined = text.match(/[A-Za-z0-9\u00c0-\u1fff\u2070-\u{10ffff}]+/gu)?.join("-") ?? "";
+  const { read } = new TextEncoder().encodeInto(joined, new Uint8Array(NAME_PART_BYTES));
+  return joined.slice(0, read).replace(/-$/, "");
+}
+
+export class Assignment {
+  readonly root = element("section", "work");
+  private readonly points = element("strong", "points");
+  private readonly storage = element("span", "storage");
+  private readonly contents = element("p", "");
+  private readonly missing = element("p", "failed");
+  private readonly form = new HandInForm(keepStudent, (name) => this.handIn(name.trim()));
+  private works: Work[] = [];
+
+  constructor(private readonly title: string) {
+    const summary = element("div", "summary");
+    summary.append(element("h2", "", "Your work"), this.storage, this.points, this.contents, this.missing);
+    this.root.append(summary, this.form.root);
+  }
+
+  show(entries: Entry[], isStored: boolean): void {
+    const works = entries.flatMap(({ work }) => work ?? []),
+      missing = entries.filter(({ isMissing }) => isMissing).map(({ title }) => title);
+    const sum = (field: "points" | "maximum"): number => works.reduce((total, work) => total + work[field], 0);
+    this.works = works;
+    setText(this.points, pointsText(sum("points"), works.length === entries.length ? sum("maximum") : undefined));
+    setText(this.storage, isStored ? "saved in this browser" : "not saved: the browser's storage is blocked or full");
+    setText(this.contents, `The file will contain your answers in ${works.length} of ${entries.length} lessons.`);
+    const advice = `This page lacks answers of: ${missing.join("; ")}. Open each, and hand it in on its end card.`;
+    setText(this.missing, missing.length > 0 ? advice : "");
+    this.form.showName(readStudent());
+    this.form.showMessage("Saves a file for your teacher. Nothing is sent.", false);
+  }
+
+  private handIn(student: string): void {
+    if (this.works.length === 0) {
+      this.form.showMessage("There are no saved answers to hand in.", true);
+    } else if (student === "") {
+      this.form.showMessage("Enter your name or student number first.", true);
+    } else {
+      const name = `${namePart(student) || "student"}-${namePart(this.title) || "work"}.slotscope.json`,
+        records = this.works.map(({ text }) => text).join(",");
+      const file = `{"slotscope":"hand-in","format":1,"student":${JSON.stringify(student)},"records":[${records}]}\n`;
+      download(name, file, "application/json");
+      this.form.showMessage(downloadSentence(name), false);
+    }
+  }
+}

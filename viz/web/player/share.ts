@@ -1,0 +1,39 @@
+// share.ts -- "Copy link".
+import { packText, setAddress, writeAddress } from "./address";
+import { copyText } from "./dom";
+import { readScriptFacts } from "./module";
+import type { Playground } from "./playground";
+import { fileNameOf } from "./script_name";
+import type { Session } from "./session";
+import { hasNodeLine } from "./twin";
+
+/**
+ * Returns sentences about the link. With an open playground, the link has the text of the editor, and its moment counts
+ * only if that text is running.
+ */
+export async function copyLink(session: Session, playground: Playground | null): Promise<string> {
+  const { slotscope, original, data } = session,
+    isEditing = playground !== null,
+    run = playground?.edited ?? session.run;
+  const { text = "", seed, settings } = run,
+    name = isEditing || session.isShared ? run.name : fileNameOf(run, original);
+  const actions = isEditing ? "" : slotscope.UTF8ToString(slotscope._page_work_link()),
+    beat = isEditing ? session.lessonBeat : session.beat;
+  const hasMoment = playground?.isRunning !== false && actions === "",
+    moment = hasMoment ? { time: slotscope._page_time(), beat } : {};
+  const hasScript = isEditing || data.examples !== undefined || text !== (original.text ?? "");
+  const script = hasScript ? { script: await packText(text), name: name === original.name ? null : name } : {};
+  const work = actions === "" ? null : await packText(actions);
+  setAddress(writeAddress({ ...moment, ...script, isEditing, seed, settings, work }), false);
+  const isCopied = await copyText(location.href);
+  const sentences = [
+    isCopied ? "The link is copied." : "The link is in the address bar; copy it from there.",
+    hasScript && "It contains the script, the seed, the settings and this moment.",
+    hasScript && !isEditing && "It opens without the editor.",
+    isEditing && beat > 0 && "For a link that opens without the editor, close the editor first.",
+    hasScript && hasNodeLine(text) && "The script has the node IDs, addresses and host names of your cluster.",
+    work && "It contains your actions, and every line that you typed.",
+    !work && readScriptFacts(slotscope).changes > 0 && "Your manual changes are not part of it.",
+  ];
+  return sentences.filter(Boolean).join(" ");
+}

@@ -1,0 +1,35 @@
+// site_links.ts -- Firefox gives each file:// page its own storage, and a browser may have none. Links then carry small
+// values to the next page of the site, in their query.
+import { setAddress } from "./address";
+
+const carried = new Map<string, string>();
+
+/** What the link to this page has carried. It leaves the address, so that a copied link does not contain it. */
+export function takeCarried(name: string): string | null {
+  const address = new URL(location.href),
+    value = address.searchParams.get(name);
+  address.searchParams.delete(name);
+  if (value !== null) setAddress(address.href, false);
+  return value;
+}
+
+export function carry(name: string, value: string, isStored: boolean): void {
+  if (isStored && location.protocol !== "file:") carried.delete(name);
+  else carried.set(name, value);
+}
+
+/** The address by which to open another page. */
+export function withCarried(href: string): string {
+  const target = new URL(href),
+    isInSite = href.startsWith(new URL(".", location.href).href) && target.pathname.endsWith(".html");
+  if (isInSite && target.pathname !== location.pathname)
+    for (const [name, value] of carried) target.searchParams.set(name, value);
+  return target.href;
+}
+
+function prepareLink({ target }: Event): void {
+  const link = target instanceof Element ? target.closest("a") : null;
+  if (link?.href && withCarried(link.href) !== link.href) link.href = withCarried(link.href);
+}
+
+for (const type of ["click", "auxclick"]) document.addEventListener(type, prepareLink, { capture: true });

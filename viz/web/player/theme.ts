@@ -1,0 +1,59 @@
+// theme.ts -- the theme of all pages of a host: the system's, until the user chooses another one.
+//
+// A line in the head of each page sets data-theme before the first paint. build.mjs writes the colours.
+import { button } from "./dom";
+import { carry, takeCarried } from "./site_links";
+
+const THEMES = ["dark", "light", "contrast"]; // as ThemeName in viz/draw/theme.h
+const KEY = "slotscope theme";
+const prefersLight = matchMedia("(prefers-color-scheme: light)");
+const { dataset } = document.documentElement;
+
+const systemTheme = (): number => THEMES.indexOf(prefersLight.matches ? "light" : "dark");
+
+export function currentTheme(): number {
+  const chosen = THEMES.indexOf(dataset.theme ?? "");
+  return chosen < 0 ? systemTheme() : chosen;
+}
+
+function apply(name: string, isStored: boolean): void {
+  dataset.theme = name;
+  carry("theme", name, isStored);
+}
+
+function keep(name: string): void {
+  try {
+    localStorage.setItem(KEY, name);
+    apply(name, true);
+  } catch {
+    apply(name, false);
+  }
+}
+
+function restore(): void {
+  try {
+    const name = localStorage.getItem(KEY);
+    if (name !== null) apply(name, true);
+  } catch {
+    // Without storage, the theme stays.
+  }
+}
+
+/** After a choice of the system's own theme, pages follow the system again. */
+export function chooseTheme(theme: number): void {
+  keep(theme === systemTheme() ? "system" : THEMES[theme]!);
+}
+
+export function themeButton(): HTMLElement {
+  return button("Change the theme", () => chooseTheme((currentTheme() + 1) % THEMES.length));
+}
+
+/** Once for each page. The start screen, the guide and the exam also get their button. */
+export function startTheme(): void {
+  const carried = takeCarried("theme");
+  if (carried === null) restore();
+  else keep(carried);
+  window.addEventListener("storage", ({ key }) => key === KEY && restore());
+  window.addEventListener("pageshow", ({ persisted }) => persisted && restore());
+  document.querySelector("body > :is(nav, footer)")?.append(themeButton());
+}

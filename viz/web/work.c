@@ -1,0 +1,113 @@
+/* work.c -- the learner's work in a browser: its storage (viz/web/player/work_store.ts) and its card (work_card.ts). */
+#include "viz/web/web.h"
+
+#include "viz/app/learner.h"
+
+#include <stdlib.h>
+
+/* --- storage --- */
+
+EM_JS(char *, js_load, (const char *key),
+      { return allocateUTF8(Module.work.load(UTF8ToString(key))); });
+
+EM_JS(bool, js_save, (const char *key, const char *text),
+      { return Module.work.save(UTF8ToString(key), UTF8ToString(text)); });
+
+EM_JS(char *, js_deliver, (const char *name, const char *text),
+      { return allocateUTF8(Module.work.deliver(UTF8ToString(name), UTF8ToString(text))); });
+
+static void take_text(char *allocated, Text *out)
+{
+    if (allocated) text_append(out, "%s", allocated);
+    free(allocated);
+}
+
+static void load(void *state, const char *key, Text *out)
+{
+    (void)state;
+    take_text(js_load(key), out);
+}
+
+static bool save(void *state, const char *key, const char *text)
+{
+    (void)state;
+    return js_save(key, text);
+}
+
+static bool deliver(void *state, const char *file_name, const char *text, Text *message)
+{
+    (void)state;
+    take_text(js_deliver(file_name, text), message);
+    return true;
+}
+
+/* After page_open: restores the stored work, or that of a link unless it is "", and saves from now on. */
+EXPORT void page_work_attach(const char *linked)
+{
+    LearnerStore store = {
+        .label = "saved in this browser", .load = load, .save = save, .deliver = deliver};
+    learner_attach(web_app(), &store);
+    if (linked[0] != '\0') learner_read_link(web_app(), linked);
+}
+
+/* Before the page is left, so that the start screen finds the present score. */
+EXPORT void page_work_save(void)
+{
+    learner_finish(web_app());
+}
+
+/* The actions of free play for a link, or "". */
+EXPORT const char *page_work_link(void)
+{
+    static Text link;
+    text_clear(&link);
+    learner_write_link(web_app(), &link);
+    return text_chars(&link);
+}
+
+/* --- the card --- */
+
+static void add_row(cJSON *rows, const CardRow *row)
+{
+    static const char *const names[] = {
+        [CARD_MARK_OPEN] = "open", [CARD_MARK_RIGHT] = "correct", [CARD_MARK_WRONG] = "incorrect"};
+    cJSON *json = cJSON_CreateObject(), *marks = cJSON_AddArrayToObject(json, "marks");
+    for (uint32_t i = 0; i < row->mark_count; i++)
+        cJSON_AddItemToArray(marks, cJSON_CreateString(names[row->marks[i]]));
+    cJSON_AddStringToObject(json, "label", row->label);
+    cJSON_AddStringToObject(json, "status", row->status);
+    cJSON_AddBoolToObject(json, "isOpen", row->is_open);
+    cJSON_AddItemToArray(rows, json);
+}
+
+void web_add_work(cJSON *object)
+{
+    const WorkCard *card = learner_shown_card(web_app());
+    cJSON_AddBoolToObject(object, "isDone", learner_is_done(web_app()));
+    if (!card || card->row_count == 0) return;
+    cJSON *work = cJSON_AddObjectToObject(object, "work"),
+          *rows = cJSON_AddArrayToObject(work, "rows");
+    for (uint32_t i = 0; i < card->row_count; i++) add_row(rows, &card->rows[i]);
+    cJSON_AddStringToObject(work, "points", card->points);
+    cJSON_AddStringToObject(work, "storage", card->storage);
+    if (!card->can_hand_in) return;
+    cJSON *form = cJSON_AddObjectToObject(work, "form");
+    cJSON_AddStringToObject(form, "name", card->form.name.chars);
+    cJSON_AddStringToObject(form, "message", text_chars(&card->form.message));
+    cJSON_AddBoolToObject(form, "hasFailed", card->form.has_failed);
+}
+
+EXPORT void page_work_set_name(const char *name)
+{
+    learner_set_name(web_app(), name);
+}
+
+EXPORT void page_work_hand_in(void)
+{
+    page_activate(LESSON_WORK, CARD_SUBMIT);
+}
+
+EXPORT void page_work_finish(int row)
+{
+    page_activate(LESSON_WORK, CARD_FINISH_ROW + row);
+}
