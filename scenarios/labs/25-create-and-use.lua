@@ -157,7 +157,7 @@ goal {
 
 local shared_slot, tag
 goal {
-  "Store Zoe's name and her cart with a single `MSET`. Try the keys `user:zoe` and `cart:zoe`, and change their names if you must.",
+  "Store `user:zoe` and `cart:zoe` with a single `MSET`. Change their names if you must.",
   hints = { "All keys of a command must be in one slot. If a key has a part in braces, its hash tag, only that part is hashed.",
     "Use `MSET key value key value`, with the same tag, such as `{zoe}`, in both keys." },
   solution = "redis-cli -c -p 7000 mset user:{zoe} Zoe cart:{zoe} mug",
@@ -180,8 +180,8 @@ goal {
     if last.command == "MSET" or last.command == "SET" then return lab.miss "Store two different keys in one command: `MSET key value key value`." end
   end,
   why = function()
-    local reason = tag and #tag < 12 and "Only the tag `" .. tag .. "` is hashed, so both" or "Both"
-    return ("%s keys are in slot %d, and stay together when it moves. The old `cart:zoe` is a different key."):format(reason, shared_slot)
+    if not tag or #tag > 12 then return ("Both keys are in slot %d, and stay together when it moves. A common hash tag guarantees that."):format(shared_slot) end
+    return ("Only the tag `%s` is hashed, so both keys are in slot %d, and move together. The braces are part of their names."):format(tag, shared_slot)
   end,
 }
 

@@ -129,7 +129,7 @@ goal {
     if typed.last.tool == "rebalance" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
-  why = "No request failed. While a slot moves, its owner replies `ASK` for keys that have left. Afterwards it replies `MOVED`, and the shop updates its map.",
+  why = "No request failed. A former owner replies `MOVED`, and the shop updates its map. Only in the moment when a slot moves can the reply be `ASK`.",
 }
 
 owners = { n1, n3, n7 }
