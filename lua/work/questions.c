@@ -108,6 +108,24 @@ void work_questions_read(WorkQuestions *questions, Script *script)
     text_deinit(&all);
 }
 
+static bool lacks_goals(void *lab)
+{
+    WorkQuestions goals = {0};
+    work_questions_read(&goals, lab);
+    bool is_empty = goals.list.count == 0;
+    work_questions_deinit(&goals);
+    return is_empty;
+}
+
+bool work_questions_play(WorkQuestions *questions, Script *script, RunGoal goal, Error *err)
+{
+    goal.observe = script_is_lab(script) ? lacks_goals : NULL;
+    goal.state = script;
+    if (!runner_is_ok(runner_advance(script, &goal, err))) return false;
+    work_questions_read(questions, script);
+    return true;
+}
+
 void work_questions_deinit(WorkQuestions *questions)
 {
     for (uint32_t i = 0; i < questions->list.count; i++) {

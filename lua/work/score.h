@@ -2,7 +2,7 @@
 #ifndef WORK_SCORE_H
 #define WORK_SCORE_H
 
-#include "lua/host/script.h"
+#include "lua/run/runner.h"
 #include "lua/work/work.h"
 
 typedef enum WorkQuestionKind {
@@ -33,6 +33,8 @@ typedef struct WorkQuestions {
 /* Replaces *questions, which is zeroed or holds an earlier result, with those that the run has asked so far. That is
  * all of them once a lesson has ended without user actions, or a lab has listed its goals. */
 void work_questions_read(WorkQuestions *questions, Script *script);
+/* The same after running a new script that far. */
+bool work_questions_play(WorkQuestions *questions, Script *script, RunGoal goal, Error *err);
 void work_questions_deinit(WorkQuestions *questions);
 
 typedef enum WorkState {

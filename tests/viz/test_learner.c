@@ -247,7 +247,7 @@ static void other_editions_and_seeds_keep_their_own_work(void)
     restart(LESSON, 0);
     type_at(PREDICTION, "2");
 
-    restart(LESSON "-- edited", PREDICTION);
+    restart(LESSON "exercise { 'new', question = 'And now?', answer = 1 }", PREDICTION);
     CU_ASSERT(draws("another edition") && !draws("your answer"));
     type(&bench, "1");
     attach(app, "mine.lua", LESSON, 7);
@@ -257,8 +257,19 @@ static void other_editions_and_seeds_keep_their_own_work(void)
 
     restart(LESSON, 0);
     CU_ASSERT(card_says("1 of 3 points"));
-    restart(LESSON "-- edited", 0);
+    restart(LESSON "exercise { 'new', question = 'And now?', answer = 1 }", 0);
     CU_ASSERT(card_says("0 of 1 correct"));
+    end();
+}
+
+static void work_outlives_an_edit_that_keeps_the_questions(void)
+{
+    restart(LESSON, 0);
+    type_at(PREDICTION, "2");
+
+    restart(LESSON "beat 'A new sentence.'", PREDICTION);
+
+    CU_ASSERT(draws("your answer") && card_says("1 of 3 points"));
     end();
 }
 
@@ -406,6 +417,7 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, cards_resume_at_the_first_open_one);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
     CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);
+    CU_ADD_TEST(suite, work_outlives_an_edit_that_keeps_the_questions);
     CU_ADD_TEST(suite, a_damaged_or_full_store_is_reported);
     CU_ADD_TEST(suite, two_windows_share_their_first_answers);
     CU_ADD_TEST(suite, a_lab_resumes_with_the_learners_commands);

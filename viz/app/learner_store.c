@@ -3,6 +3,8 @@
  * A stored text that the record does not continue is copied to another key before it is replaced. */
 #include "viz/app/learner_state.h"
 
+#include "lua/host/lab.h"
+#include "lua/host/try.h"
 #include "lua/work/hand_in.h"
 #include "sim/base/hash.h"
 
@@ -51,14 +53,37 @@ static Text load(const Learner *self, const char *key)
     return text;
 }
 
-/* The text becomes the record if it fits the run. Otherwise *id distinguishes it from other texts. */
-static Fit adopt(Learner *self, const char *text, uint64_t *id)
+static bool has_same_questions(const Script *script, const WorkRecord *record)
 {
+    Error err = {{0}};
+    WorkQuestions questions = {0};
+    RunGoal goal = {.until = SIM_TIME_MAX, .limit = RUN_LIMIT_LESSON, .remedy = ""};
+    Script *copy = script_branch(script, (ScriptTry){0}, &err);
+    bool is_same = copy && work_questions_play(&questions, copy, goal, &err) &&
+                   questions.hash == record->summary.questions;
+    work_questions_deinit(&questions);
+    script_destroy(copy);
+    return is_same;
+}
+
+/* Work outlives a corrected sentence and an upgrade. It keeps the edition in which it began, which `grade` reports. */
+static bool fits_edition(const App *app, const WorkRecord *found)
+{
+    const WorkRecord *own = &app->learner->record;
+    const Script *script = app->source.script;
+    if (work_same_edition(found, own) || live_is_free_play(text_chars(&own->scenario))) return true;
+    return (script_has_beats(script) || script_is_lab(script)) && has_same_questions(script, found);
+}
+
+/* The text becomes the record if it fits the run. Otherwise *id distinguishes it from other texts. */
+static Fit adopt(App *app, const char *text, uint64_t *id)
+{
+    Learner *self = app->learner;
     WorkRecord found;
     Error err = {{0}};
     *id = hash_text(HASH_START, text);
     if (!work_parse(&found, text, &err)) return FIT_DAMAGED;
-    if (!work_same_edition(&found, &self->record) || !work_same_options(&found, &self->record)) {
+    if (!work_same_options(&found, &self->record) || !fits_edition(app, &found)) {
         *id = edition_id(&found);
         work_deinit(&found);
         return FIT_OTHER;
@@ -81,7 +106,7 @@ void learner_reload(App *app)
     if (is_known) return;
     text_clear(&self->old_key);
     if (text.size == 0) return;
-    Fit fit = adopt(self, text_chars(&text), &id);
+    Fit fit = adopt(app, text_chars(&text), &id);
     if (fit == FIT_EXACT) {
         learner_match_actions(app);
         return;
@@ -132,13 +157,14 @@ void learner_save(Learner *self)
 }
 
 /* Another edition may have displaced the work on this one. */
-static void load_displaced(Learner *self)
+static void load_displaced(App *app)
 {
+    Learner *self = app->learner;
     Text key = {0};
     uint64_t id;
     append_old_key(self, edition_id(&self->record), &key);
     Text text = load(self, text_chars(&key));
-    if (adopt(self, text_chars(&text), &id) == FIT_EXACT) {
+    if (adopt(app, text_chars(&text), &id) == FIT_EXACT) {
         learner_notify(self, "Your earlier work on this edition is restored.");
         self->is_dirty = true;
     }
@@ -165,7 +191,7 @@ void learner_attach(App *app, const LearnerStore *store)
     Text name = load(self, LEARNER_NAME_KEY);
     Text usual = load(self, text_chars(&self->record.scenario));
     learner_set_name(app, text_chars(&name));
-    if (self->old_key.size > 0) load_displaced(self);
+    if (self->old_key.size > 0) load_displaced(app);
     else if (has_answer(&self->record)) learner_notify(self, "Your earlier answers are restored.");
     else if (self->stored.size == 0 && usual.size > 0)
         learner_notify(self, "Work with another seed or other settings is saved separately.");
@@ -196,11 +222,11 @@ void learner_read_link(App *app, const char *text)
     uint64_t id;
     if (self->records_actions || !live_is_free_play(text_chars(&self->record.scenario))) return;
     bool had_actions = self->record.entries.count > 0;
-    Fit fit = adopt(self, text, &id);
+    Fit fit = adopt(app, text, &id);
     if (fit != FIT_EXACT) {
         learner_notify(self,
                        fit == FIT_OTHER
-                           ? "The actions of this link are for another edition, and are not used."
+                           ? "The actions of this link are for other settings, and are not used."
                            : "The actions of this link cannot be read. Ask for the complete link.");
     } else if (had_actions) {
         learner_set_aside(self, 0);

@@ -13,25 +13,15 @@
 
 /* --- playing --- */
 
-static bool lacks_goals(void *state)
-{
-    Assigned *lab = state;
-    work_questions_read(&lab->questions, lab->script);
-    return lab->questions.list.count == 0;
-}
-
 static bool play(Assigned *scenario, const OptionValue *until, Error *err)
 {
     bool is_lab = script_is_lab(scenario->script);
     RunGoal goal = {.until = until->given ? until->number : SIM_TIME_MAX,
                     .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_LESSON,
-                    .remedy = RUN_REMEDY_UNTIL,
-                    .observe = is_lab ? lacks_goals : NULL,
-                    .state = scenario};
+                    .remedy = RUN_REMEDY_UNTIL};
     if (!is_lab && !script_has_beats(scenario->script)) return true; /* it has no end card */
-    if (!runner_is_ok(runner_advance(scenario->script, &goal, err))) return false;
-    work_questions_read(&scenario->questions, scenario->script);
-    return script_check_solvable(scenario->script, err);
+    return work_questions_play(&scenario->questions, scenario->script, goal, err) &&
+           script_check_solvable(scenario->script, err);
 }
 
 bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err)
