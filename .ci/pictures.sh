@@ -52,7 +52,8 @@ END
     load='local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s", formed = true } c:client { rate = 300 } wait "5s"'
     echo "$load"' c:rolling_restart() wait "10s"' >"$folder/careful.lua"
     echo "$load"' for _, n in ipairs(c.nodes) do n:kill() wait "2s" n:restart() wait "2s" end wait "5s"' >"$folder/careless.lua"
-    printf '%s\n' 'seed 107' 'nodes n1' 'info n2' 'try c.n5:plug_in()' 'try c.n2:failover { takeover = true }' >"$folder/exam.txt"
+    printf '%s\n' 'seed 21 rules 2 attempt 1' 'name Mia Berg' 'nodes n2' 'nodes n5' 'cause partition n5' \
+        'try c.n5:restart()' 'try c.n5:plug_in()' >"$folder/exam.txt"
     "$slotscope" twin tests/unit/twin/samples/sixty-nodes.txt -o "$folder/twin.lua"
     # The drill finds weak places, so its exit status is 1.
     "$slotscope" drill "$folder/twin.lua" --faults zones,nodes,restart,rolling --seeds 1 -o "$folder/drill" || [ $? = 1 ]

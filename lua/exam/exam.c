@@ -1,6 +1,7 @@
 /* exam.c -- see exam.h. */
 #include "lua/exam/exam_inside.h"
 
+#include "lua/exam/causes.h"
 #include "lua/host/guest_script.h"
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/world/client_errors.h"
@@ -13,19 +14,40 @@
 #define RECENT    (10 * SIM_SEC)      /* what the alarm covers */
 #define LONGEST   (15 * 60 * SIM_SEC) /* of a repair */
 
-static const char *const lines[] = {
+_Static_assert(EXAM_CHOICES == EXAM_CAUSES * EXAM_HOSTS, "a choice is a cause with a node");
+
+static const char *const night[] = {
 #include "night.inc"
+    NULL,
+};
+static const char *const faults_1[] = {
+#include "faults_1.inc"
+    NULL,
+};
+static const char *const faults_2[] = {
+#include "faults_2.inc"
     NULL,
 };
 
 /* --- the night --- */
 
-static Script *begin_night(uint64_t seed, Error *err)
+static void append_source(const char *const *lines, Text *out)
+{
+    for (; *lines; lines++) text_append(out, "%s", *lines);
+}
+
+static Script *begin_night(const Exam *exam, Error *err)
 {
     Text source = {0};
     ScriptOptions options = {
-        .seed = seed, .has_level = true, .level = 1, .reproduce = "slotscope exam"};
-    for (const char *const *line = lines; *line; line++) text_append(&source, "%s", *line);
+        .seed = exam->seed, .has_level = true, .level = 1, .reproduce = "slotscope exam"};
+    text_append(&source, "local plan = (function(...)\n");
+    append_source(exam->rules == EXAM_RULES_1 ? faults_1 : faults_2, &source);
+    if (exam->rules == EXAM_RULES_1) text_append(&source, "end)()\n");
+    else
+        text_append(&source, "end)(\"%s\", %u)\n", exam_causes[exam->right / EXAM_HOSTS].word,
+                    exam->right % EXAM_HOSTS + 1);
+    append_source(night, &source);
     Script *script = script_create("night.lua", text_chars(&source), source.size, &options, err);
     text_deinit(&source);
     return script;
@@ -48,7 +70,7 @@ static bool look(Script *script, const ExamStep *step, Error *err)
 /* Nothing in the night is left to chance. */
 Script *exam_copy_night(const Exam *exam, Error *err)
 {
-    Script *copy = begin_night(exam->seed, err);
+    Script *copy = begin_night(exam, err);
     bool fine = copy && run_to(copy, EXAM_ARRIVAL, err);
     for (uint32_t i = 0; fine && i < exam->steps.count; i++)
         fine = look(copy, &exam->steps.items[i], err);
@@ -77,12 +99,21 @@ static void read_alarm(Exam *exam)
         sim_append_client_errors(script_sim(exam->script), exam_now(exam) - RECENT, &exam->errors);
 }
 
-static void read_causes(Exam *exam)
+static void list_all_choices(Exam *exam)
+{
+    for (uint32_t i = 0; i < EXAM_CHOICES; i++) {
+        const char node[] = {'n', (char)('1' + i % EXAM_HOSTS), '\0'};
+        exam_cause_text(i / EXAM_HOSTS, node, &exam->causes[i]);
+    }
+    exam->right = exam_choice_of_seed(exam->seed);
+}
+
+static void read_offered_choices(Exam *exam)
 {
     Text all = {0};
     script_read_global(exam->script, "causes", &all);
     const char *at = text_chars(&all);
-    for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
+    for (uint32_t i = 0; i < EXAM_OFFERED; i++) {
         size_t size = strcspn(at, "\n");
         text_append_bytes(&exam->causes[i], at, (uint32_t)size);
         at += size + (at[size] == '\n');
@@ -104,16 +135,17 @@ bool exam_append_causes(const Exam *exam, Text *out)
     return recovers;
 }
 
-Exam *exam_create(uint64_t seed, Error *err)
+Exam *exam_create(uint64_t seed, ExamRules rules, Error *err)
 {
     Exam *exam = mem_alloc(NULL, sizeof(*exam));
-    *exam = (Exam){.seed = seed, .chosen = EXAM_CAUSES, .began = EXAM_NIGHT};
-    exam->script = begin_night(seed, err);
+    *exam = (Exam){.seed = seed, .rules = rules, .chosen = EXAM_CHOICES, .began = EXAM_NIGHT};
+    if (rules == EXAM_RULES_2) list_all_choices(exam);
+    exam->script = begin_night(exam, err);
     if (!exam->script || !run_to(exam->script, EXAM_ARRIVAL, err)) {
         exam_destroy(exam);
         return NULL;
     }
-    read_causes(exam);
+    if (rules == EXAM_RULES_1) read_offered_choices(exam);
     exam_append_causes(exam, &exam->truth);
     read_alarm(exam);
     return exam;
@@ -125,7 +157,7 @@ void exam_destroy(Exam *exam)
     script_destroy(exam->script);
     script_destroy(exam->translator);
     array_deinit(NULL, &exam->steps);
-    for (uint32_t i = 0; i < EXAM_CAUSES; i++) text_deinit(&exam->causes[i]);
+    for (uint32_t i = 0; i < EXAM_CHOICES; i++) text_deinit(&exam->causes[i]);
     text_deinit(&exam->truth);
     text_deinit(&exam->errors);
     mem_free(NULL, exam, sizeof(*exam));
@@ -151,13 +183,24 @@ bool exam_look(Exam *exam, uint32_t host, ExamLook what, Text *reply, Error *err
     return true;
 }
 
-bool exam_choose_cause(Exam *exam, uint32_t cause, Error *err)
+bool exam_choose_cause(Exam *exam, uint32_t choice, Error *err)
 {
+    SIM_ASSERT(choice < (exam->rules == EXAM_RULES_1 ? EXAM_OFFERED : EXAM_CHOICES));
     if (!is_possible(exam, err)) return false;
-    if (cause >= EXAM_CAUSES) return error_set(err, "expected a number from 1 to %d", EXAM_CAUSES);
-    if (exam->chosen < EXAM_CAUSES) return error_set(err, "you have already selected a diagnosis");
-    exam->chosen = cause;
+    if (exam->chosen < EXAM_CHOICES) return error_set(err, "you have already selected a diagnosis");
+    exam->chosen = choice;
     return true;
+}
+
+static bool is_diagnosis_due(const Exam *exam)
+{
+    return exam->rules == EXAM_RULES_2 && exam->chosen == EXAM_CHOICES && !exam->is_over;
+}
+
+bool exam_check_diagnosed(const Exam *exam, Error *err)
+{
+    return !is_diagnosis_due(exam) ||
+           error_set(err, "submit your diagnosis first: a cause and a node");
 }
 
 static void read_outcome(Script *script, ExamOutcome *outcome)
@@ -167,6 +210,7 @@ static void read_outcome(Script *script, ExamOutcome *outcome)
     outcome->after = read_number(script, "after") * SIM_MS;
     outcome->lost = (uint32_t)read_number(script, "lost");
     outcome->actions = (uint32_t)read_number(script, "actions");
+    outcome->needless = (uint32_t)read_number(script, "needless");
     script_read_global(script, "trouble", &trouble);
     if (trouble.size > 0) error_set(&outcome->trouble, "%s", text_chars(&trouble));
     text_deinit(&trouble);
@@ -208,7 +252,8 @@ bool exam_run_on_copy(const Exam *exam, const char *script, ExamOutcome *outcome
 
 bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err)
 {
-    bool fine = is_possible(exam, err) && exam_run_on_copy(exam, script, outcome, err);
+    bool fine = is_possible(exam, err) && exam_check_diagnosed(exam, err) &&
+                exam_run_on_copy(exam, script, outcome, err);
     exam->tries += fine;
     return fine;
 }
@@ -239,6 +284,11 @@ uint64_t exam_seed(const Exam *exam)
     return exam->seed;
 }
 
+ExamRules exam_rules(const Exam *exam)
+{
+    return exam->rules;
+}
+
 SimSpan exam_error_time(const Exam *exam)
 {
     SimTime end = exam->is_over ? exam->ended : sim_now(script_sim(exam->script));
@@ -257,20 +307,26 @@ void exam_clock_text(SimTime time, Text *out)
                 (unsigned)(seconds / 60 % 60), (unsigned)(seconds % 60));
 }
 
-uint32_t exam_failing(const Exam *exam)
+bool exam_is_failing(const Exam *exam)
 {
-    return exam->failing;
+    return is_diagnosis_due(exam) || exam->failing > 0;
+}
+
+void exam_alarm_text(const Exam *exam, Text *out)
+{
+    if (is_diagnosis_due(exam)) text_append(out, "Requests fail");
+    else text_append(out, "%u%% of requests fail", exam->failing);
 }
 
 const char *exam_errors(const Exam *exam)
 {
-    return text_chars(&exam->errors);
+    return is_diagnosis_due(exam) ? "" : text_chars(&exam->errors);
 }
 
-const char *exam_cause(const Exam *exam, uint32_t cause)
+const char *exam_cause(const Exam *exam, uint32_t choice)
 {
-    SIM_ASSERT(cause < EXAM_CAUSES);
-    return text_chars(&exam->causes[cause]);
+    SIM_ASSERT(choice < EXAM_CHOICES);
+    return text_chars(&exam->causes[choice]);
 }
 
 uint32_t exam_chosen(const Exam *exam)
@@ -298,4 +354,12 @@ const char *exam_truth(const Exam *exam)
 {
     SIM_ASSERT(exam->is_over);
     return text_chars(&exam->truth);
+}
+
+void exam_answer_text(const Exam *exam, Text *out)
+{
+    SIM_ASSERT(exam->is_over);
+    if (exam->rules == EXAM_RULES_1) return;
+    text_append(out, "Correct diagnosis: %s. It is taught in %s.", exam_cause(exam, exam->right),
+                exam_causes[exam->right / EXAM_HOSTS].lesson);
 }

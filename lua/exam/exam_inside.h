@@ -1,6 +1,8 @@
 /* exam_inside.h -- the inside of an Exam, for the files of lua/exam only.
  *
- *   night.lua  the cluster, its faults, what a look shows, the words of a repair
+ *   night.lua  the cluster, what a look shows, the words of a repair
+ *   faults_1.lua, faults_2.lua  the faults under each version of the rules
+ *   causes.c   the list of causes, and the fault of a seed
  *   exam.c     the steps of a student, and copies of the night
  *   marks.c    prices and marks
  *   debriefing.c  why a repair has failed, and a better one
@@ -19,16 +21,17 @@ typedef struct ExamStep { /* what has changed the night so far: looks take time 
 
 struct Exam {
     uint64_t seed;
+    ExamRules rules;
     Script *script;
     /* An empty run, so that reading a line cannot change the exam; NULL until it is needed. */
     Script *translator;
     ARRAY_OF(ExamStep) steps;
     uint32_t looks[EXAM_LOOKS], tries;
-    uint32_t chosen, right; /* causes; EXAM_CAUSES: none */
+    uint32_t chosen, right; /* choices; EXAM_CHOICES: none */
     bool is_over, has_repaired;
     ExamOutcome outcome;
     SimTime began, ended; /* the errors */
-    Text causes[EXAM_CAUSES], truth, errors;
+    Text causes[EXAM_CHOICES], truth, errors;
     uint32_t failing;
 };
 

@@ -13,6 +13,13 @@ uint32_t exam_price(ExamLook look)
     return look_prices[look];
 }
 
+_Static_assert(EXAM_MOST - EXAM_CAUSE_WRONG < EXAM_PASS, "passing needs the right diagnosis");
+
+int exam_wrong_price(const Exam *exam)
+{
+    return exam->rules == EXAM_RULES_2 ? EXAM_CAUSE_WRONG : EXAM_OFFERED_WRONG;
+}
+
 static uint32_t loss_price(uint32_t lost)
 {
     uint32_t i = 0;
@@ -42,11 +49,14 @@ int exam_item(const Exam *exam, ExamItem item, uint32_t *count)
     case EXAM_UNREPAIRED:
         *count = exam->is_over && !exam->outcome.is_served;
         return -(int)(*count * EXAM_PRICE_UNREPAIRED);
+    case EXAM_NEEDLESS:
+        *count = exam->rules == EXAM_RULES_2 ? exam->outcome.needless : 0;
+        return -(int)(*count * EXAM_PRICE_NEEDLESS);
     case EXAM_CAUSE:
         /* Before the end nobody may read from the points whether it was right. */
-        *count = exam->chosen < EXAM_CAUSES;
+        *count = exam->chosen < EXAM_CHOICES || (exam->is_over && exam->rules == EXAM_RULES_2);
         if (*count == 0 || !exam->is_over) return 0;
-        return exam->chosen == exam->right ? EXAM_CAUSE_RIGHT : -EXAM_CAUSE_WRONG;
+        return exam->chosen == exam->right ? EXAM_CAUSE_RIGHT : -exam_wrong_price(exam);
     case EXAM_ITEMS: break;
     }
     SIM_ASSERT(false);
@@ -68,10 +78,12 @@ void exam_item_text(const Exam *exam, ExamItem item, Text *out)
                                                      {"minute of errors", "minutes of errors"},
                                                      {"lost write", "lost writes"},
                                                      {"repair action", "repair actions"},
+                                                     {"on a healthy node", "on healthy nodes"},
                                                      {"errors continue", "errors continue"},
                                                      {"diagnosis", "diagnosis"}};
     uint32_t count;
     exam_item(exam, item, &count);
-    if (item < EXAM_UNREPAIRED) text_append(out, "%u ", count);
+    if (item <= EXAM_NEEDLESS) text_append(out, "%u ", count);
+    if (item == EXAM_CAUSE && exam->chosen == EXAM_CHOICES) text_append(out, "no ");
     text_append(out, "%s", words[item][count != 1]);
 }

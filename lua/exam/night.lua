@@ -3,6 +3,8 @@
 -- exam.c plays it as a scenario of its own. It calls look, repair, stopped and advise, and reads the globals that are set here. Nothing that a
 -- student gets may come from the truth of the simulator: a look shows what a process answers or what its log file says, and a repair has
 -- only the words at the end.
+--
+-- exam.c puts the local `plan` before this text: the result of faults_1.lua or faults_2.lua, depending on the rules.
 title "3 a.m."
 -- A record is graded by playing it again, and a shift of microseconds changes the random course of the night.
 profile { name = "redis-7.0", rules = { ["reports-take-time"] = false } }
@@ -12,7 +14,7 @@ local c = cluster { primaries = 3, replicas = 1, node_timeout = T, appendonly = 
 
 -- What exam.c reads.
 reply, causes, trouble, advice = "", "", "", ""
-right, failing, done, served, after, lost, actions = 0, 0, 0, 0, 0, 0, 0
+right, failing, done, served, after, lost, actions, needless = 0, 0, 0, 0, 0, 0, 0, 0
 
 -- Log files -----------------------------------------------------------------------------------------------------------------------
 
@@ -49,7 +51,7 @@ on("logged", function(e) log(e.node, "%s", e.text) end)
 
 -- Customers -----------------------------------------------------------------------------------------------------------------------
 
-local TAG = ({ "{cart}", "{bill}", "{note}" })[math.random(3)] -- all these keys are in one slot
+local TAG = plan.tag(c) -- all these keys are in one slot
 local slot = slot_of(TAG)
 c:client { name = "stock", rate = 1000, keys = TAG .. "c:{1..60}", mix = { mset = 1 }, in_order = true, limit = 60 }
 wait "1s"
@@ -84,24 +86,12 @@ spawn(monitor)
 wait "2s"
 for i = 1, 3 do
   local replica = c:replicas_of(c[i])[1]
-  if math.random(2) == 1 then
+  if plan.swaps(c, c[i], replica) then
     replica:failover()
     wait_until(function() return replica:role() == "primary" end, "30s")
   end
 end
 wait_until(function() return c:converged() end, "30s")
-
--- Which fault it is, and whom it concerns: a and b are primaries with their replicas ar and br. A slot can only be that of the carts.
-local order = { "port", "disk", "clock", "cut", "frozen", "slot", "copy", "address", "memory" }
-local chosen = order[math.random(#order)]
-local primaries = c:primaries()
-local function two_shards()
-  local first, step = math.random(3), math.random(2)
-  local one, two = primaries[first], primaries[(first + step - 1) % 3 + 1]
-  return one, c:replicas_of(one)[1], two, c:replicas_of(two)[1]
-end
-local a, ar, b, br
-repeat a, ar, b, br = two_shards() until chosen ~= "slot" or a == c:owner(slot)
 
 -- The machine of this node does not start again tonight.
 local is_off = {}
@@ -115,51 +105,14 @@ end
 local blocked = {}
 local function block(node, kind, rule) blocked[#blocked + 1] = { node = node, kind = kind, rule = rule } end
 
--- What is broken, in few words: of the first and the second shard, a primary and its replica each.
-local words_of = {
-  port = function(_, replica) return "the bus port of " .. replica .. " is closed" end,
-  disk = function(primary) return "the disk of " .. primary .. " is full" end,
-  clock = function(_, _, second) return "the clock of " .. second .. " is wrong" end,
-  cut = function(primary, _, second) return primary .. " and " .. second .. " are partitioned from the cluster" end,
-  frozen = function(primary) return "the process of " .. primary .. " is frozen" end,
-  slot = function(primary, _, second) return "a slot is partly migrated from " .. primary .. " to " .. second end,
-  copy = function(primary, replica) return replica .. " has no copy of the data of " .. primary end,
-  address = function(primary) return primary .. " announces an old address" end,
-  memory = function(primary) return "the memory of " .. primary .. " is full" end,
-}
+local is_silent = {} -- nodes that an inspection cannot connect to
 
--- Each fault: what happens in the evening, and what at three o'clock.
-local faults = {
-  port = { function() block(ar, "bus", firewall(ar, { port = "bus" })) end, function() destroy(a) end },
-  disk = { nil, function() a:fill_disk() end },
-  clock = { nil, function()
-      b:set_clock { behind = "4h" }
-      wrong[b] = -4 * 3600
-      destroy(a)
-    end },
-  cut = { nil, function()
-      block(a, "cable", isolate(a))
-      block(b, "cable", isolate(b))
-    end },
-  frozen = { function() ar:kill() end, function() a:freeze() end },
-  slot = { nil, function()
-      b:setslot(slot, "importing", a)
-      a:setslot(slot, "migrating", b)
-      for i = 1, 60 do a:migrate(b, TAG .. "c:" .. i .. ":2") end
-    end },
-  copy = { function()
-      block(a, "client", firewall(a, { port = "client", from = ar }))
-      ar:restart()
-    end, function() a:kill() end },
-  address = { function() ar:kill() end, function()
-      a:call "CONFIG SET cluster-announce-ip 10.0.9.9"
-      a:call "CONFIG REWRITE"
-    end },
-  memory = { nil, function()
-      a:call "CONFIG SET maxmemory 1mb"
-      a:call "CONFIG REWRITE"
-    end },
-}
+-- One key of each cart moves.
+local function open_slot(source, target)
+  target:setslot(slot, "importing", source)
+  source:setslot(slot, "migrating", target)
+  for i = 1, 60 do source:migrate(target, TAG .. "c:" .. i .. ":2") end
+end
 
 -- What an administrator sees --------------------------------------------------------------------------------------------------------
 
@@ -170,7 +123,7 @@ local base = tonumber(c.n1:call("TIME")[1]) - math.floor(now():seconds()) -- Uni
 -- What the process answers within five seconds; nil and why not.
 local function ask(node, line)
   local is_over, answer, why = false, nil, nil
-  if is_off[node] then return nil, "no reply within 5 s" end
+  if is_off[node] or is_silent[node] then return nil, "no reply within 5 s" end
   spawn(function()
     answer, why = node:call(line)
     is_over = true
@@ -180,19 +133,28 @@ local function ask(node, line)
   return answer, why
 end
 
-local shown = { "role", "master_host", "master_link_status", "connected_slaves", "uptime_in_seconds", "used_memory_human", "maxmemory_human",
-  "aof_last_write_status", "rdb_last_bgsave_status", "cluster_state", "cluster_slots_ok", "cluster_slots_pfail", "cluster_slots_fail",
-  "cluster_known_nodes", "cluster_size" }
-
 local function info(node)
   local text, why = ask(node, "INFO")
   local more = text and ask(node, "CLUSTER INFO")
   if not more then return nil, why or "no reply within 5 s" end
   text = text .. more
   local lines = { "clock:" .. clock_of(node) }
-  for _, field in ipairs(shown) do
+  for _, field in ipairs(plan.fields) do
     local value = ("\n" .. text):match("\n" .. field .. ":([^\r\n]*)")
     if value then lines[#lines + 1] = field .. ":" .. value .. (names[value] and " (" .. names[value] .. ")" or "") end
+  end
+  return table.concat(lines, "\n")
+end
+
+-- Each column is as wide as its longest cell.
+local function align(rows)
+  local widths, lines = {}, {}
+  for _, row in ipairs(rows) do
+    for i, cell in ipairs(row) do widths[i] = math.max(widths[i] or 0, #cell) end
+  end
+  for number, row in ipairs(rows) do
+    for i, cell in ipairs(row) do row[i] = cell .. (" "):rep(widths[i] - #cell) end
+    lines[number] = table.concat(row, "  "):gsub(" +$", "")
   end
   return table.concat(lines, "\n")
 end
@@ -201,15 +163,15 @@ end
 local function nodes(node)
   local text, why = ask(node, "CLUSTER NODES")
   if not text then return nil, why end
-  local lines = {}
+  local rows = {}
   for line in text:gmatch "[^\n]+" do
     local id, address, flags, primary, _, pong, _, link, slots = line:match "^(%x+) ([^ @]*)%S* (%S+) (%S+) (%d+) (%d+) (%d+) (%S+) ?(.*)$"
     slots = slots:gsub("%x+", function(word) return #word == 40 and names[word] or word end)
     pong = pong == "0" and "-" or clock_text(MIDNIGHT + tonumber(pong) // 1000 - base)
-    lines[#lines + 1] = string.format("%-4s  %-14s  %-18s  %-7s  %-9s  %-12s  %s", names[id] or "?", address, flags, names[primary] or "-", pong, link, slots)
+    rows[#rows + 1] = { names[id] or "?", address, flags, names[primary] or "-", pong, link, slots }
   end
-  table.sort(lines)
-  return "node  address         flags               primary  last pong  link          slots\n" .. table.concat(lines, "\n"):gsub(" +\n", "\n"):gsub(" +$", "")
+  table.sort(rows, function(x, y) return x[1] < y[1] end)
+  return align { { "node", "address", "flags", "primary", "last pong", "link", "slots" }, table.unpack(rows) }
 end
 
 -- A log file can be read when the process is dead, but not when the machine is.
@@ -224,6 +186,7 @@ function look(number, what)
   reply = ""
   spawn(function()
     local answer, why = looks[what](c[number])
+    if is_off[c[number]] and plan.names_lost_machines then why = "the machine is off" end
     reply = answer or c[number] .. ": " .. why
   end)
 end
@@ -231,6 +194,12 @@ end
 -- What a repair may do ---------------------------------------------------------------------------------------------------------------
 
 local begun, acted = nil, 0 -- when the repair began; how many actions it had so far
+local is_involved = {}      -- the nodes that a repair has a reason to change, and `c` if c:fix() applies
+
+local function count_action(target)
+  acted = acted + 1
+  if not is_involved[target] and not is_off[target] then needless = needless + 1 end
+end
 
 -- Mistakes are told with the line of the student's script.
 local function refuse(text, ...) error(string.format(text, ...), 3) end
@@ -271,7 +240,7 @@ end
 local function action(name, fn)
   methods[name] = function(self, ...)
     local node = node_of(self, name)
-    acted = acted + 1
+    count_action(node)
     if is_off[node] then
       wait "5s"
       return nil, "no answer within 5 s"
@@ -323,7 +292,7 @@ function methods.call(self, ...)
   local node, words = node_of(self, "call"), {}
   for word in table.concat({ ... }, " "):upper():gmatch "%S+" do words[#words + 1] = word end
   local is_reading = reading[words[1]] or (words[1] == "CLUSTER" and reading_cluster[words[2]]) or (words[1] == "CONFIG" and words[2] == "GET")
-  if not is_reading then acted = acted + 1 end
+  if not is_reading then count_action(node) end
   if is_off[node] then
     wait "5s"
     return nil, "no answer within 5 s"
@@ -338,7 +307,7 @@ for i, node in ipairs(c.nodes) do
   cluster_words["n" .. i], cluster_words.nodes[i] = proxy, proxy
 end
 function cluster_words.fix()
-  acted = acted + 1
+  count_action(c)
   return try(c.fix, c)
 end
 local function strict(what, list)
@@ -421,32 +390,19 @@ local function script_of(steps)
   return table.concat(lines, "\n")
 end
 
--- For the debriefing: the repairs that the diagnosis offers, with form feeds between them.
+-- For the debriefing: the course's remedy, then the repairs that the diagnosis offers, with form feeds between them.
 function advise()
   for _, each in ipairs(c:explain().repairs) do advice = advice .. script_of(each.steps) .. "\f" end
 end
 
 -- The night ---------------------------------------------------------------------------------------------------------------------------
 
--- Four causes to choose from, in an order that tells nothing. The wrong ones name nodes by chance, so that a name that comes often tells
--- nothing either.
-local offered = { { chosen, words_of[chosen](a, ar, b, br) } }
-while #offered < 4 do
-  local name, is_new = order[math.random(#order)], true
-  for _, each in ipairs(offered) do is_new = is_new and each[1] ~= name end
-  if is_new then offered[#offered + 1] = { name, words_of[name](two_shards()) } end
-end
-for i = 4, 2, -1 do
-  local k = math.random(i)
-  offered[i], offered[k] = offered[k], offered[i]
-end
-for i, each in ipairs(offered) do
-  causes = causes .. each[2] .. "\n"
-  if each[1] == chosen then right = i end
-end
-local fault = faults[chosen]
+local hidden = plan.fault { c = c, slot = slot, log = log, wrong = wrong, is_silent = is_silent, destroy = destroy, block = block, open_slot = open_slot }
+causes, right = hidden.causes, hidden.right
+if hidden.remedy then advice = hidden.remedy .. "\f" end
+for _, each in ipairs(hidden.involved or {}) do is_involved[each] = true end
 
-if fault[1] then fault[1]() end
+if hidden.evening then hidden.evening() end
 wait(duration "180s" - now())
-fault[2]()
+hidden.outage()
 wait "2h"

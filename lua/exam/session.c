@@ -1,6 +1,7 @@
 /* session.c -- see session.h. */
 #include "lua/exam/session.h"
 
+#include "lua/exam/causes.h"
 #include "lua/exam/debriefing.h"
 #include "lua/exam/record.h"
 #include "lua/exam/translate.h"
@@ -20,33 +21,58 @@ static void append_lines(const char *margin, const char *lines, Text *out)
 static void append_state(const Exam *exam, Text *out)
 {
     exam_clock_text(exam_now(exam), out);
-    text_append(out, "  %u%% of requests fail. %u points left.\n", exam_failing(exam),
-                exam_points(exam));
+    text_append(out, "  ");
+    exam_alarm_text(exam, out);
+    text_append(out, ". %u points left.\n", exam_points(exam));
     append_lines("          Client error: ", exam_errors(exam), out);
+}
+
+static void append_all_causes(const Exam *exam, Text *out)
+{
+    for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
+        text_append(out, "  %-12s ", exam_causes[i].word);
+        exam_cause_text(i, "NODE", out);
+        text_append(out, "\n");
+    }
+    text_append(out, EXAM_LOST_MACHINES "\n");
+    if (exam_chosen(exam) < EXAM_CHOICES)
+        text_append(out, "Your diagnosis: %s\n", exam_cause(exam, exam_chosen(exam)));
+    else
+        text_append(
+            out,
+            "To pass, name the right cause and node before any repair, as in cause frozen n1.\n"
+            "The diagnosis is final. Each action on a healthy node costs %d more points.\n",
+            EXAM_PRICE_NEEDLESS);
 }
 
 static void append_causes(const Exam *exam, Text *out)
 {
     text_append(out, "Possible causes:\n");
-    for (uint32_t i = 0; i < EXAM_CAUSES; i++)
+    if (exam_rules(exam) == EXAM_RULES_2) {
+        append_all_causes(exam, out);
+        return;
+    }
+    for (uint32_t i = 0; i < EXAM_OFFERED; i++)
         text_append(out, "  %u  %s%s\n", i + 1, exam_cause(exam, i),
                     exam_chosen(exam) == i ? "  (your choice)" : "");
 }
 
-static void append_help(Text *out)
+static void append_help(const Exam *exam, Text *out)
 {
+    bool is_first = exam_rules(exam) == EXAM_RULES_1;
     text_append(out,
                 "  info n1     INFO and CLUSTER INFO of n1                   -%u\n"
                 "  nodes n1    CLUSTER NODES of n1                           -%u\n"
                 "  log n1      the log file of n1                            -%u\n"
-                "  cause 2     select a diagnosis, once                      +%d or -%d\n"
+                "  %-58s+%d or -%d\n"
                 "  try ...     test a repair on a copy of the cluster        -%d\n"
                 "  repair ...  repair the cluster and end the exam\n"
+                "  name ...    put your name into the record\n"
                 "  points      show your score\n"
                 "  quit        leave the exam\n"
                 "A repair is a line of Lua, as in try c.n1:restart(). For several lines, type "
                 "try\nalone, then the script, then a line with only a dot.\n"
-                "  c.n1:restart()  :thaw()  :free_disk()  :set_clock()  :plug_in()  :firewall { "
+                "  c.n1:restart()  :thaw()  %s:plug_in()  :firewall { "
                 "bus = \"open\" }\n"
                 "  c.n1:failover { force = true }  :replicate(c.n2)  :meet(c.n2)  :call \"CONFIG "
                 "SET ...\"  c:fix()\n"
@@ -54,7 +80,10 @@ static void append_help(Text *out)
                 "  redis-cli -h n2      INFO      CLUSTER INFO      CLUSTER NODES\n"
                 "  try CLUSTER FAILOVER FORCE      repair redis-cli -h n2 CONFIG SET ...\n",
                 exam_price(EXAM_INFO), exam_price(EXAM_NODES), exam_price(EXAM_LOG),
-                EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG, EXAM_PRICE_TRY);
+                is_first ? "cause 2     select a diagnosis, once"
+                         : "cause ...   diagnose, once, as in cause frozen n1",
+                EXAM_CAUSE_RIGHT, exam_wrong_price(exam), EXAM_PRICE_TRY,
+                is_first ? ":free_disk()  :set_clock()  " : "");
 }
 
 void session_greet(const Session *session, Text *out)
@@ -105,9 +134,10 @@ static void append_outcome(const ExamOutcome *outcome, Text *out)
 static void append_end(const Exam *exam, Text *out)
 {
     text_append(out, "\nThe exam is over. Cause:\n  %s\n", exam_truth(exam));
-    if (exam_chosen(exam) < EXAM_CAUSES)
+    if (exam_chosen(exam) < EXAM_CHOICES)
         text_append(out, "Your diagnosis: %s\n", exam_cause(exam, exam_chosen(exam)));
-    text_append(out, "\n");
+    exam_answer_text(exam, out);
+    text_append(out, exam_rules(exam) == EXAM_RULES_1 ? "\n" : "\n\n");
     session_points(exam, out);
 }
 
@@ -177,13 +207,17 @@ static bool do_look(Session *session, ExamLook look, uint32_t host, Text *out, E
     return fine;
 }
 
-/* `number` 0 lists the causes. */
-static bool do_cause(Session *session, uint32_t number, Text *out, Error *err)
+static bool do_cause(Session *session, const ExamLine *line, Text *out, Error *err)
 {
+    uint32_t number = (uint32_t)line->number;
     if (number == 0) {
         append_causes(session->exam, out);
         return true;
     }
+    if (line->rules != exam_rules(session->exam))
+        return line->rules == EXAM_RULES_1
+                   ? error_set(err, "expected a cause and a node, as in cause frozen n1")
+                   : error_set(err, "expected a number from 1 to %d, as in cause 1", EXAM_OFFERED);
     if (!exam_choose_cause(session->exam, number - 1, err)) return false;
     text_append(out, "Your diagnosis: %s. It is graded at the end.\n",
                 exam_cause(session->exam, number - 1));
@@ -244,11 +278,15 @@ bool session_line(Session *session, const char *line, Text *out, Error *err)
         return refuse_untranslated(session->exam, line, exam_translate_line, err);
     switch (read.kind) {
     case EXAM_LINE_LOOK: return do_look(session, read.look, (uint32_t)read.number, out, err);
-    case EXAM_LINE_CAUSE: return do_cause(session, (uint32_t)read.number, out, err);
+    case EXAM_LINE_CAUSE: return do_cause(session, &read, out, err);
     case EXAM_LINE_TRY: return begin_script(session, SESSION_TRY, read.script, out, err);
     case EXAM_LINE_REPAIR: return begin_script(session, SESSION_REPAIR, read.script, out, err);
     case EXAM_LINE_POINTS: session_points(session->exam, out); break;
-    case EXAM_LINE_HELP: append_help(out); break;
+    case EXAM_LINE_HELP: append_help(session->exam, out); break;
+    case EXAM_LINE_NAME:
+        text_clear(&session->name);
+        text_append_bytes(&session->name, read.name.chars, read.name.size);
+        break;
     case EXAM_LINE_EMPTY:
     case EXAM_LINE_SEED:
     case EXAM_LINE_QUIT: break;
@@ -264,4 +302,5 @@ void session_deinit(Session *session)
     array_deinit(NULL, &session->looks);
     array_deinit(NULL, &session->repairs);
     text_deinit(&session->script);
+    text_deinit(&session->name);
 }

@@ -1,7 +1,7 @@
 /* session.h -- the exam as lines of text: typed in a terminal, or recorded in a file (docs/howto/exam.md).
  *
  *     info n3        nodes n3       log n3         looks
- *     cause 2                                      what is broken
+ *     cause frozen n2                              what is broken
  *     try LINE       repair LINE                   a repair in one line, or in the lines up to a dot */
 #ifndef EXAM_SESSION_H
 #define EXAM_SESSION_H
@@ -29,6 +29,7 @@ typedef struct Session {
     Exam *exam;          /* of the caller */
     SessionScript reads; /* the lines that come belong to this script */
     Text script;
+    Text name; /* of the student */
     ARRAY_OF(SessionLook) looks;
     ARRAY_OF(SessionRepair) repairs;
 } Session;

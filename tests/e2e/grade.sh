@@ -224,6 +224,19 @@ printf 'info n1\ncause 2\n' | "$program" exam --seed 3 -o record.txt >out 2>err
 holds "nothing is recorded" test "$(tr '\n' ' ' <record.txt)" = "seed 3 info n1 cause 2 "
 wants 2 exam record.txt -o record.txt
 
+# Rules 2: the name and the attempt, and a class with both versions of the rules.
+cp "$exams/named.txt" .
+wants 0 grade named.txt careful.txt -o mixed
+holds "the name, the rules or the attempt is missing" grep -q '^Mia Berg,84,.*rules 2; attempt 2' mixed/marks.csv
+holds "the earlier rules are not named" grep -q '^careful,93,.*rules 1' mixed/marks.csv
+holds "no warning of mixed rules" grep -q 'mixes rules' err
+wants 2 grade careful.txt --rules 2 -o strict
+holds "--rules accepts other rules" grep -q 'rules 2 are required' err
+printf 'cause 2\ncause frozen n1\nrepair c.n4:thaw()\n' | "$program" exam --seed 5 --name '=A/<b>' -o named.txt >out 2>err
+holds "the wrong node passes" grep -q '^Points: 46 of 100, failed' out
+holds "the attempt is not counted" test "$(head -3 named.txt | tr '\n' ';')" = 'seed 5 rules 2 attempt 3;name =A/<b>;cause frozen n1;'
+wants 2 exam --name "$(printf 'A\ncause 1')"
+
 # A folder for each student, as course systems make them.
 mkdir -p 'in/Student One' 'in/Student Two'
 printf 'Seed 3 \r\ncause 2 \r\n' >'in/Student One/exam.txt'

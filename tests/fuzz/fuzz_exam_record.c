@@ -17,7 +17,8 @@ static void check_line(const char *text)
     if (!exam_line_read(text, &line, &err)) SIM_ASSERT(err.text[0] != '\0');
     else if (line.kind == EXAM_LINE_LOOK)
         SIM_ASSERT(line.number < EXAM_HOSTS && line.look < EXAM_LOOKS);
-    else if (line.kind == EXAM_LINE_CAUSE) SIM_ASSERT(line.number <= EXAM_CAUSES);
+    else if (line.kind == EXAM_LINE_CAUSE)
+        SIM_ASSERT(line.number <= (line.rules == EXAM_RULES_1 ? EXAM_OFFERED : EXAM_CHOICES));
 }
 
 static void check_record(const char *text)

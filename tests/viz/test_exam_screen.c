@@ -10,9 +10,10 @@
 
 void test_exam_screen_suite(void);
 
-static void open_desk(ExamScreen *desk, uint64_t seed)
+static void open_desk(ExamScreen *desk, uint64_t seed, ExamRules rules)
 {
-    Options options = {.app.source.seed = seed};
+    CommandLine line = {.values[OPTION_RULES] = {.given = true, .number = rules}};
+    Options options = {.line = &line, .app.source.seed = seed};
     Error err = {{0}};
     CU_ASSERT_TRUE_FATAL(exam_open(desk, &options, &err));
     exam_screen_resize(desk, 1280, 720);
@@ -52,7 +53,7 @@ static void type(ExamScreen *desk, const char *text)
 static void the_window_records_what_is_done(void)
 {
     ExamScreen desk;
-    open_desk(&desk, 107);
+    open_desk(&desk, 107, EXAM_RULES_1);
     click(&desk, EXAM_SCREEN_LOOK, 0 * EXAM_LOOKS + EXAM_NODES);
     press(&desk, KEY_TAB); /* n2 */
     type(&desk, "1");
@@ -91,14 +92,14 @@ static bool shows(ExamScreen *desk, const char *words)
 static void the_picture_tells_nothing_before_the_end(void)
 {
     ExamScreen desk;
-    open_desk(&desk, 107);
+    open_desk(&desk, 107, EXAM_RULES_1);
     exam_screen_resize(&desk, 1920, 1080);
     CU_ASSERT_FALSE(shows(&desk, "must agree on FAIL"));
     CU_ASSERT_TRUE(shows(&desk, "hidden until the end"));
     uint32_t items = desk.list.items.count;
     for (uint64_t seed = 1; seed <= 5; seed++) {
         ExamScreen other;
-        open_desk(&other, seed);
+        open_desk(&other, seed, EXAM_RULES_1);
         exam_screen_resize(&other, 1920, 1080);
         show(&other);
         CU_ASSERT_EQUAL(other.list.items.count, items);
@@ -113,7 +114,7 @@ static void the_picture_tells_nothing_before_the_end(void)
 static void an_earlier_reply_is_free(void)
 {
     ExamScreen desk;
-    open_desk(&desk, 107);
+    open_desk(&desk, 107, EXAM_RULES_1);
     click(&desk, EXAM_SCREEN_LOOK, EXAM_INFO);
     click(&desk, EXAM_SCREEN_LOOK, EXAM_LOG);
     uint32_t points = exam_points(desk.session.exam);
@@ -140,12 +141,12 @@ static void a_failed_repair_is_explained_and_replayed(void)
     static App app;
     ExamScreen desk;
     Error err = {{0}};
-    open_desk(&desk, 3);
+    open_desk(&desk, 3, EXAM_RULES_1);
     CU_ASSERT_TRUE(shows(&desk, "CLUSTERDOWN"));
     type(&desk, "1rab");
     draw_at_every_size(&desk);
     CU_ASSERT_FALSE(desk.wants_replay);
-    CU_ASSERT_EQUAL(exam_chosen(desk.session.exam), EXAM_CAUSES);
+    CU_ASSERT_EQUAL(exam_chosen(desk.session.exam), EXAM_CHOICES);
     type(&desk, "b\nc.n4:firewall { bus = 'open' }\nPING");
     click(&desk, EXAM_SCREEN_REPAIR, 0);
     click(&desk, EXAM_SCREEN_REPAIR, 0);
@@ -167,7 +168,7 @@ static void a_failed_repair_is_explained_and_replayed(void)
 static void a_line_with_a_dot_costs_nothing(void)
 {
     ExamScreen desk;
-    open_desk(&desk, 107);
+    open_desk(&desk, 107, EXAM_RULES_1);
     uint32_t points = exam_points(desk.session.exam);
     click(&desk, EXAM_SCREEN_SCRIPT, 0);
     type(&desk, "c.n5:plug_in()\n.");
@@ -179,6 +180,34 @@ static void a_line_with_a_dot_costs_nothing(void)
     exam_screen_close(&desk);
 }
 
+/* In seed 17, n3 migrates a slot, which makes the longest line of CLUSTER NODES. */
+static void a_named_student_selects_cause_and_node(void)
+{
+    ExamScreen desk;
+    open_desk(&desk, 17, EXAM_RULES_2);
+    CU_ASSERT_FALSE(shows(&desk, "TRYAGAIN"));
+    type(&desk, "nMia Berg\n");
+    click(&desk, EXAM_SCREEN_LOOK, 2 * EXAM_LOOKS + EXAM_NODES);
+    CU_ASSERT_TRUE(shows(&desk, "10923-16383 [15500->-n2]"));
+    type(&desk, "\nc:fix()");
+    click(&desk, EXAM_SCREEN_TRY, 0);
+    click(&desk, EXAM_SCREEN_REPAIR, 0);
+    CU_ASSERT_FALSE(desk.asks);
+
+    click(&desk, EXAM_SCREEN_DRAFT, 7);
+    draw_at_every_size(&desk);
+    click(&desk, EXAM_SCREEN_CAUSE, 7 * EXAM_HOSTS + 2);
+    CU_ASSERT_TRUE(shows(&desk, "TRYAGAIN"));
+    click(&desk, EXAM_SCREEN_REPAIR, 0);
+    click(&desk, EXAM_SCREEN_REPAIR, 0);
+
+    CU_ASSERT_STRING_EQUAL(text_chars(&desk.record),
+                           "seed 17 rules 2 attempt 1\nname Mia Berg\nnodes n3\n"
+                           "cause open-slot n3\nrepair\nc:fix()\n.\n");
+    CU_ASSERT_TRUE(shows(&desk, "passed") && shows(&desk, "taught"));
+    exam_screen_close(&desk);
+}
+
 void test_exam_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("desk", NULL, NULL);
@@ -187,6 +216,8 @@ void test_exam_screen_suite(void)
                 the_picture_tells_nothing_before_the_end);
     CU_add_test(suite, "a failed repair is explained and replayed",
                 a_failed_repair_is_explained_and_replayed);
+    CU_add_test(suite, "a named student selects cause and node",
+                a_named_student_selects_cause_and_node);
     CU_add_test(suite, "an earlier reply is free", an_earlier_reply_is_free);
     CU_add_test(suite, "a line with a dot costs nothing", a_line_with_a_dot_costs_nothing);
 }

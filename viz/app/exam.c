@@ -6,7 +6,9 @@
 #include "lua/syntax/source_text.h"
 #include "viz/app/exam.h"
 #include "viz/app/play.h"
+#include "viz/os/files.h"
 #include "viz/os/output.h"
+#include "viz/screens/exam/facts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -32,13 +34,30 @@ bool exam_play_record(ExamScreen *desk, const char *text, Error *err)
     return true;
 }
 
-static uint64_t seed_of(const char *text, const Options *options)
+/* Of the record `text`, or of a new exam if that is empty. */
+static bool find_header(const char *text, const Options *options, ExamHeader *header, Error *err)
 {
     ExamRecord record;
+    Text earlier = {0};
+    const OptionValue *rules = &options->line->values[OPTION_RULES];
     exam_record_read(&record, text);
-    uint64_t seed = record.seed_line > 0 ? record.seed : options->app.source.seed;
+    *header = record.header;
+    if (record.seed_line == 0) header->seed = options->app.source.seed;
     exam_record_deinit(&record);
-    return seed;
+    if (*text != '\0')
+        return !rules->given || rules->number == header->rules ||
+               error_set(err, "%s has rules %d; remove --rules", options->file, (int)header->rules);
+    if (options->record) file_read_head(options->record, EXAM_HEAD_SIZE, &earlier);
+    header->rules = rules->given ? (ExamRules)rules->number : EXAM_RULES_2;
+    header->attempt = exam_next_attempt(text_chars(&earlier), header->seed);
+    text_deinit(&earlier);
+    return true;
+}
+
+static bool take_name(ExamScreen *desk, const OptionValue *name, Error *err)
+{
+    return !name->given || exam_screen_set_name(desk, name->text) ||
+           error_set(err, "%s", desk->message.text);
 }
 
 static bool read_record(const char *path, Text *text, Error *err)
@@ -55,11 +74,14 @@ static bool read_record(const char *path, Text *text, Error *err)
 bool exam_open(ExamScreen *desk, const Options *options, Error *err)
 {
     Text text = {0};
+    ExamHeader header;
     bool ok = (!options->file || read_record(options->file, &text, err)) &&
               (!options->record || output_check(options->record, err)) &&
-              exam_screen_open(desk, seed_of(text_chars(&text), options), err);
+              find_header(text_chars(&text), options, &header, err) &&
+              exam_screen_open_as(desk, &header, err);
     desk->theme = options->app.theme;
-    if (ok && !exam_play_record(desk, text_chars(&text), err)) {
+    if (ok && !(exam_play_record(desk, text_chars(&text), err) &&
+                take_name(desk, &options->line->values[OPTION_NAME], err))) {
         exam_screen_close(desk);
         ok = false;
     }
@@ -67,11 +89,13 @@ bool exam_open(ExamScreen *desk, const Options *options, Error *err)
     return ok;
 }
 
-/* A record with nothing but its seed does not replace an earlier exam. */
+/* A record without a step does not replace an earlier exam. */
 bool exam_write_record(const ExamScreen *desk, const char *path, Error *err)
 {
     const char *record = text_chars(&desk->record);
-    bool is_empty = strchr(record, '\n') == strrchr(record, '\n');
+    const Session *session = &desk->session;
+    bool is_empty = session->looks.count + session->repairs.count == 0 &&
+                    exam_chosen(session->exam) == EXAM_CHOICES;
     if (is_empty && !output_check_own(path, NULL, NULL)) return true;
     return file_write(path, record, desk->record.size, err);
 }
@@ -111,23 +135,42 @@ static void type_key(ExamScreen *desk, const Input *input)
     }
 }
 
+static void finish_name(ExamScreen *desk)
+{
+    if (desk->types_name) exam_screen_set_name(desk, desk->name.chars);
+    desk->types_name = false;
+}
+
+static void type_name(ExamScreen *desk, const Input *input)
+{
+    if (input->kind == INPUT_TEXT) edit_insert(&desk->name, input->text);
+    if (input->kind != INPUT_KEY) return;
+    if (input->key == KEY_BACKSPACE) edit_do(&desk->name, EDIT_CUT_BEFORE);
+    if (input->key == KEY_RETURN || input->key == KEY_TAB || input->key == KEY_ESCAPE)
+        finish_name(desk);
+}
+
 /* A diagnosis is final, so its key must be pressed twice. */
 static void press_letter(ExamScreen *desk, uint32_t key)
 {
     const Exam *exam = desk->session.exam;
     char pressed = desk->letter;
     desk->letter = 0;
-    if (key < 'a' || key >= 'a' + EXAM_CAUSES || exam_is_over(exam) ||
-        exam_chosen(exam) < EXAM_CAUSES)
+    if (key < 'a' || key >= 'a' + exam_cause_count(exam) || exam_is_over(exam) ||
+        exam_chosen(exam) < EXAM_CHOICES)
         return;
     char letter = (char)(key - 'a' + 'A');
-    if (letter == pressed) exam_screen_act(desk, EXAM_SCREEN_CAUSE, key - 'a');
+    uint32_t hosts = exam_hosts_per_cause(exam);
+    desk->draft = key - 'a';
+    if (letter == pressed)
+        exam_screen_act(desk, EXAM_SCREEN_CAUSE, desk->draft * hosts + desk->host % hosts);
     else desk->letter = letter;
 }
 
 static void press(ExamScreen *desk, uint32_t key)
 {
     press_letter(desk, key);
+    if (key == 'n') exam_screen_act(desk, EXAM_SCREEN_NAME, 0);
     if (key == 'r') exam_screen_act(desk, EXAM_SCREEN_REPLAY, 0);
     if (key == KEY_TAB || key == KEY_RIGHT) exam_screen_choose(desk, (desk->host + 1) % EXAM_HOSTS);
     if (key == KEY_LEFT) exam_screen_choose(desk, (desk->host + EXAM_HOSTS - 1) % EXAM_HOSTS);
@@ -140,6 +183,7 @@ static void click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->hits, input->at);
     desk->letter = 0;
+    finish_name(desk);
     if (!hit) {
         desk->types = desk->asks = false;
         return;
@@ -151,11 +195,15 @@ static void click(ExamScreen *desk, const Input *input)
 /* False: the window closes. Esc does not close it: an exam is not to be lost by a key. */
 bool exam_input(ExamScreen *desk, const Input *input)
 {
-    if (input->kind == INPUT_QUIT) return false;
+    if (input->kind == INPUT_QUIT) {
+        finish_name(desk);
+        return false;
+    }
     if (input->kind == INPUT_MOUSE_MOVE) desk->mouse = input->at;
     if (input->kind == INPUT_MOUSE_UP) click(desk, input);
     if (input->kind == INPUT_KEY && input->key == KEY_F10)
         desk->theme = (desk->theme + 1) % THEME_COUNT;
+    else if (desk->types_name) type_name(desk, input);
     else if (input->kind == INPUT_KEY && desk->types) type_key(desk, input);
     else if (input->kind == INPUT_TEXT && desk->types) editor_insert(&desk->editor, input->text);
     else if (input->kind == INPUT_KEY || input->kind == INPUT_TEXT) press(desk, input->key);

@@ -60,13 +60,14 @@ Destination loop_exam(Loop *loop, ExamScreen *desk, const Options *options, Exit
     show(loop, desk, options, exits);
     while (loop_wait(loop, -1, &input) && !loop->is_closed) {
         bool is_escape = input.kind == INPUT_KEY && input.key == KEY_ESCAPE;
-        if (loop_takes_exit(exits, &input) ||
-            (exits && is_escape && !desk->types && !desk->asks && !desk->letter))
+        if (loop_takes_exit(exits, &input) || (exits && is_escape && !desk->types &&
+                                               !desk->types_name && !desk->asks && !desk->letter))
             return DESTINATION_START;
         give_input(loop, desk, options, &input);
         if (desk->wants_replay) replay(loop, desk);
         if (loop->is_closed) break;
         if (desk->dirty) show(loop, desk, options, exits);
     }
+    exam_input(desk, &(Input){.kind = INPUT_QUIT});
     return DESTINATION_QUIT;
 }

@@ -31,6 +31,10 @@ typedef struct Sitting {
     bool is_terminal, is_live; /* live: somebody waits for each answer */
     uint32_t host;             /* that commands of Redis go to */
     double asked;
+    Text name_line; /* of --name */
+    bool
+        may_fall_back; /* to rules 1: the input is piped, and nothing has shown yet which rules it is for */
+    Text piped; /* its lines so far */
 } Sitting;
 
 /* --- the record --- */
@@ -42,6 +46,7 @@ static void save_record(Sitting *sitting)
     const Text *record = &sitting->record;
     FILE *stream = sitting->stream.stream;
     if (!sitting->output || sitting->saved == record->size) return;
+    if (stream && sitting->may_fall_back) return; /* a stream cannot be rewritten */
     sigset_t all, before;
     sigfillset(&all);
     bool ok;
@@ -60,9 +65,11 @@ static void save_record(Sitting *sitting)
 }
 
 /* An earlier exam in the same file stays until the first command of this one. */
-static bool begin_record(Sitting *sitting, uint64_t seed, Error *err)
+static bool begin_record(Sitting *sitting, const ExamHeader *header, Error *err)
 {
-    text_append(&sitting->record, "seed %" PRIu64 "\n", seed);
+    exam_header_write(header, &sitting->record);
+    if (sitting->name_line.size > 0)
+        text_append(&sitting->record, "%s\n", text_chars(&sitting->name_line));
     if (!sitting->output) return true;
     if (!outfile_open(&sitting->stream, sitting->output, err)) return false;
     if (sitting->stream.temporary.size > 0) outfile_abandon(&sitting->stream);
@@ -171,12 +178,71 @@ static bool take_line(Sitting *sitting, const char *line, bool *ok)
         read.kind = EXAM_LINE_EMPTY;
     if (read.kind == EXAM_LINE_QUIT) return false;
     bool is_script = read.kind == EXAM_LINE_TRY || read.kind == EXAM_LINE_REPAIR;
-    if (is_script && read.script[0] == '<')
+    Error err;
+    if (is_script && sitting->is_terminal && !exam_check_diagnosed(sitting->session.exam, &err))
+        cli_refuse("%s, as in cause frozen n1", err.text);
+    else if (is_script && read.script[0] == '<')
         *ok &= carry_out_file(sitting, read.kind == EXAM_LINE_TRY ? "try" : "repair",
                               read.script + 1 + strspn(read.script + 1, " \t"));
     else if (read.kind != EXAM_LINE_SEED) *ok &= carry_out(sitting, line);
     return !exam_is_over(sitting->session.exam);
 }
+
+/* --- piped sessions that were written for rules 1 --- */
+
+/* Clears may_fall_back at the first line that only one version of the rules accepts. */
+static bool needs_rules_1(Sitting *sitting, const char *line)
+{
+    Text translated = {0};
+    ExamLine read;
+    Error ignored;
+    uint32_t host = 0;
+    bool is_read = sitting->session.reads == SESSION_NONE &&
+                   exam_translate_line(sitting->session.exam, line, &host, &translated, &ignored) &&
+                   exam_line_read(text_chars(&translated), &read, NULL);
+    text_deinit(&translated);
+    if (!is_read) return false;
+    ExamRules rules;
+    if (read.kind == EXAM_LINE_SEED) rules = read.header.rules;
+    else if (read.kind == EXAM_LINE_CAUSE && read.number > 0) rules = read.rules;
+    else if (read.kind == EXAM_LINE_TRY) rules = EXAM_RULES_1;
+    else if (read.kind == EXAM_LINE_NAME) rules = EXAM_RULES_2;
+    else return false;
+    sitting->may_fall_back = false;
+    return rules == EXAM_RULES_1;
+}
+
+/* Begins again under rules 1, and repeats the lines so far. */
+static bool fall_back(Sitting *sitting)
+{
+    Error err;
+    Text out = {0};
+    ExamHeader header = {.seed = exam_seed(sitting->session.exam), .rules = EXAM_RULES_1};
+    Exam *exam = exam_create(header.seed, header.rules, &err);
+    if (!exam) {
+        cli_refuse("%s", err.text);
+        return false;
+    }
+    report_warning("this input is written for version 1.0, so the exam begins again under rules 1, "
+                   "with another fault; --rules selects the rules");
+    exam_destroy(sitting->session.exam);
+    session_deinit(&sitting->session);
+    sitting->session = (Session){.exam = exam};
+    sitting->host = sitting->saved = 0;
+    text_clear(&sitting->record);
+    exam_header_write(&header, &sitting->record);
+    session_greet(&sitting->session, &out);
+    show(&out);
+    text_deinit(&out);
+    bool ok = true;
+    for (char *at = sitting->piped.chars; at && *at; at += strlen(at) + 1) {
+        at[strcspn(at, "\n")] = '\0';
+        take_line(sitting, at, &ok);
+    }
+    return ok;
+}
+
+/* --- input --- */
 
 static bool read_input(Sitting *sitting)
 {
@@ -188,9 +254,13 @@ static bool read_input(Sitting *sitting)
         ssize_t size = getline(&line, &capacity, stdin);
         if (size < 0) break;
         while (size > 0 && (line[size - 1] == '\n' || line[size - 1] == '\r')) line[--size] = '\0';
+        if (sitting->may_fall_back && needs_rules_1(sitting, line)) ok = fall_back(sitting);
+        if (sitting->may_fall_back) text_append(&sitting->piped, "%s\n", line);
         goes_on = take_line(sitting, line, &ok);
     }
     free(line);
+    sitting->may_fall_back = false;
+    if (sitting->stream.stream) save_record(sitting);
     return ok;
 }
 
@@ -205,8 +275,9 @@ static bool replay(Sitting *sitting, const ExamRecord *record)
 
 /* --- the command --- */
 
-static bool read_record(const char *path, const OptionValue *seed, ExamRecord *record, Error *err)
+static bool read_record(const char *path, const CommandLine *line, ExamRecord *record, Error *err)
 {
+    const OptionValue *seed = &line->values[OPTION_SEED], *rules = &line->values[OPTION_RULES];
     Text text = {0};
     bool ok = grade_read_text(path, &text, err);
     exam_record_read(record, text_chars(&text));
@@ -214,9 +285,25 @@ static bool read_record(const char *path, const OptionValue *seed, ExamRecord *r
     if (!ok) return false;
     if (record->seed_line == 0)
         return error_set(
-            err, "%s is not a recorded exam: its first line must be a seed, as in seed 7", path);
-    return !seed->given || seed->number == record->seed ||
-           error_set(err, "%s has seed %" PRIu64 "; remove --seed", path, record->seed);
+            err,
+            "%s is not a recorded exam: its first line must be a seed, as in " EXAM_HEADER_EXAMPLE,
+            path);
+    if (rules->given && rules->number != record->header.rules)
+        return error_set(err, "%s has rules %d; remove --rules", path, (int)record->header.rules);
+    return !seed->given || seed->number == record->header.seed ||
+           error_set(err, "%s has seed %" PRIu64 "; remove --seed", path, record->header.seed);
+}
+
+static ExamHeader new_header(const CommandLine *line)
+{
+    Text earlier = {0};
+    const OptionValue *values = line->values;
+    if (values[OPTION_RECORD].given)
+        file_read_head(values[OPTION_RECORD].text, EXAM_HEAD_SIZE, &earlier);
+    ExamHeader header = {values[OPTION_SEED].number, (ExamRules)values[OPTION_RULES].number,
+                         exam_next_attempt(text_chars(&earlier), values[OPTION_SEED].number)};
+    text_deinit(&earlier);
+    return header;
 }
 
 /* `path` is the record that is replayed, or NULL; `trace` is the value of --trace, or NULL. */
@@ -229,6 +316,8 @@ static void append_replay(const Sitting *sitting, const char *path, const char *
         text_append(out, "  slotscope exam ");
         if (path) quote_shell_path(out, path);
         else text_append(out, "--seed %" PRIu64 " </dev/null", exam_seed(sitting->session.exam));
+        if (!path && exam_rules(sitting->session.exam) == EXAM_RULES_1)
+            text_append(out, " --rules 1");
         text_append(out, " --trace night.trace\n");
     }
     text_append(out, "  slotscope view ");
@@ -240,6 +329,8 @@ static int sit(Sitting *sitting, const ExamRecord *record, const char *path, con
 {
     Text out = {0};
     session_greet(&sitting->session, &out);
+    if (sitting->is_live && sitting->output && sitting->name_line.size == 0)
+        text_append(&out, "First put your name into the record, as in name Mia Berg.\n");
     show(&out);
     bool ok = sitting->is_live ? read_input(sitting) : replay(sitting, record);
     if (sitting->session.reads != SESSION_NONE) cli_refuse(EXAM_OPEN_SCRIPT);
@@ -263,19 +354,23 @@ int cmd_exam(const CommandLine *line)
     if (line->values[OPTION_VIEW].given)
         return trace ? cli_refuse("--trace is for the terminal; in the window, R replays the night")
                      : cli_start_view(line);
-    const OptionValue *seed = &line->values[OPTION_SEED], *output = &line->values[OPTION_RECORD];
-    ExamRecord record = {.seed = seed->number};
+    const OptionValue *name = &line->values[OPTION_NAME], *output = &line->values[OPTION_RECORD];
+    ExamRecord record = {.header = new_header(line)};
     const char *path = line->operands.count > 0 ? line->operands.items[0] : "-";
     bool is_live = strcmp(path, "-") == 0;
     Sitting sitting = {
         .output = output->text, .is_terminal = is_live && isatty(STDIN_FILENO), .is_live = is_live};
+    sitting.may_fall_back =
+        is_live && !sitting.is_terminal && !name->given && !line->values[OPTION_RULES].given;
     output_protect(path);
     bool ok = line->operands.count <= 1 ||
               error_set(&err, "too many arguments; expected one recorded exam");
-    ok = ok && (is_live || read_record(path, seed, &record, &err)) &&
-         (!trace || outfile_open(&trace_file, trace, &err)) &&
-         begin_record(&sitting, record.seed, &err) &&
-         (sitting.session.exam = exam_create(record.seed, &err)) != NULL;
+    ok =
+        ok && (is_live || read_record(path, line, &record, &err)) &&
+        (!name->given || exam_name_line(name->text, &sitting.name_line, &err)) &&
+        (!trace || outfile_open(&trace_file, trace, &err)) &&
+        begin_record(&sitting, &record.header, &err) &&
+        (sitting.session.exam = exam_create(record.header.seed, record.header.rules, &err)) != NULL;
     int status = ok ? sit(&sitting, &record, path, trace) : EXIT_BAD_INPUT;
     if (ok && trace) ok = outfile_write_trace(&trace_file, exam_trace(sitting.session.exam), &err);
     outfile_abandon(&trace_file);
@@ -285,6 +380,8 @@ int cmd_exam(const CommandLine *line)
     session_deinit(&sitting.session);
     exam_record_deinit(&record);
     text_deinit(&sitting.pending);
+    text_deinit(&sitting.piped);
+    text_deinit(&sitting.name_line);
     text_deinit(&sitting.record);
     return ok ? status : cli_refuse("%s", err.text);
 }

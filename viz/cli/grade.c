@@ -103,9 +103,12 @@ int cmd_grade(const CommandLine *line)
     bool takes_scenario = values[OPTION_ZIP].given || values[OPTION_SUBMISSION].given;
     bool has_scenario =
         values[OPTION_ANSWERS].given || (takes_scenario && line->operands.count > 0);
-    if (values[OPTION_COURSE].given) return grade_course(line);
-    if (!has_scenario && !takes_scenario && grade_finds_homework(line))
-        return grade_homework(line, NULL);
+    bool has_course = values[OPTION_COURSE].given;
+    bool is_homework =
+        !has_course && !has_scenario && !takes_scenario && grade_finds_homework(line);
+    if (has_course || has_scenario || is_homework) unused_options_warn(line, UNUSED_NO_EXAM, NULL);
+    if (has_course) return grade_course(line);
+    if (is_homework) return grade_homework(line, NULL);
     /* Settings of an exam are refused. */
     if (!has_scenario && line->settings.count == 0) unused_options_warn(line, UNUSED_EXAM, NULL);
     if (values[OPTION_ZIP].given) return grade_make_zip(line);

@@ -28,20 +28,25 @@ typedef ARRAY_OF(Submission) Submissions;
 
 /* --- reading --- */
 
-static Submission read_submission(const char *path, const OptionValue *seed)
+static Submission read_submission(const char *path, const CommandLine *line)
 {
     Text text = {0};
+    const OptionValue *seed = &line->values[OPTION_SEED], *rules = &line->values[OPTION_RULES];
     Submission submission = {.path = {0}};
     text_append(&submission.path, "%s", path);
     if (grade_read_text(path, &text, &submission.unusable)) {
         exam_record_read(&submission.record, text_chars(&text));
         if (submission.record.seed_line == 0)
-            error_set(&submission.unusable,
-                      "this is not a recorded exam: its first line must be a seed, as in seed 7");
-        else if (seed->given && submission.record.seed != seed->number)
+            error_set(&submission.unusable, "this is not a recorded exam: its first line must be a "
+                                            "seed, as in " EXAM_HEADER_EXAMPLE);
+        else if (seed->given && submission.record.header.seed != seed->number)
             error_set(&submission.unusable,
                       "this exam has seed %" PRIu64 ", but seed %" PRIu64 " is required",
-                      submission.record.seed, seed->number);
+                      submission.record.header.seed, seed->number);
+        else if (rules->given && submission.record.header.rules != rules->number)
+            error_set(&submission.unusable,
+                      "this exam has rules %d, but rules %" PRIu64 " are required",
+                      (int)submission.record.header.rules, rules->number);
     }
     text_deinit(&text);
     return submission;
@@ -59,13 +64,13 @@ static void submissions_deinit(Submissions *submissions)
     array_deinit(NULL, submissions);
 }
 
-static bool read_folder(Submissions *submissions, const char *folder, const OptionValue *seed,
+static bool read_folder(Submissions *submissions, const char *folder, const CommandLine *line,
                         Error *err)
 {
     SubmissionFiles files = {0};
     bool ok = submission_files_list(&files, folder, err);
     for (uint32_t i = 0; i < files.count; i++)
-        array_push(NULL, submissions, read_submission(text_chars(&files.items[i]), seed));
+        array_push(NULL, submissions, read_submission(text_chars(&files.items[i]), line));
     submission_files_deinit(&files);
     return ok;
 }
@@ -118,9 +123,19 @@ static void fill_mark(const Exam *exam, QuestionGrade *mark)
                 exam_seed(exam));
     session_points(exam, &mark->question);
     text_append(&mark->given, "%s",
-                exam_chosen(exam) < EXAM_CAUSES ? exam_cause(exam, exam_chosen(exam))
-                                                : "no diagnosis");
+                exam_chosen(exam) < EXAM_CHOICES ? exam_cause(exam, exam_chosen(exam))
+                                                 : "no diagnosis");
     text_append(&mark->sentence, "Cause: %s", exam_truth(exam));
+    if (exam_rules(exam) == EXAM_RULES_2) text_append(&mark->sentence, " ");
+    exam_answer_text(exam, &mark->sentence);
+}
+
+static void note_rules(const ExamHeader *header, GradeReport *paper)
+{
+    if (paper->is_ungraded) return;
+    text_append(&paper->note, "%srules %d", paper->note.size > 0 ? "; " : "", (int)header->rules);
+    if (header->rules != EXAM_RULES_1)
+        text_append(&paper->note, "; attempt %" PRIu64, header->attempt);
 }
 
 static uint32_t cpu_seconds(void *submissions, uint32_t number)
@@ -133,7 +148,7 @@ static bool grade_exam(void *submissions, uint32_t number, GradeReport *paper, E
 {
     const ExamRecord *record = &((Submission *)submissions)[number].record;
     Error why;
-    Session session = {.exam = exam_create(record->seed, &why)};
+    Session session = {.exam = exam_create(record->header.seed, record->header.rules, &why)};
     (void)err;
     paper->is_ungraded = !session.exam;
     if (session.exam) play(&session, record, paper);
@@ -163,12 +178,12 @@ static bool is_attachment(const Submissions *all, uint32_t number)
     return all->items[number].record.seed_line == 0 && records == 1;
 }
 
-static bool add_folder(Submissions *submissions, const char *folder, const OptionValue *seed,
+static bool add_folder(Submissions *submissions, const char *folder, const CommandLine *line,
                        Error *err)
 {
     Submissions found = {0};
     ARRAY_OF(bool) is_skipped = {0};
-    bool ok = read_folder(&found, folder, seed, err);
+    bool ok = read_folder(&found, folder, line, err);
     if (ok && found.count == 0) {
         Submission none = {.unusable = {"this folder has no recorded exam"}};
         text_append(&none.path, "%s%s", folder, folder[strlen(folder) - 1] == '/' ? "" : "/");
@@ -212,15 +227,14 @@ static bool is_lesson(const char *name)
 
 static bool read_class(Submissions *submissions, const CommandLine *line, Error *err)
 {
-    const OptionValue *seed = &line->values[OPTION_SEED];
     for (uint32_t i = 0; i < line->operands.count; i++) {
         struct stat about;
         const char *name = line->operands.items[i];
         bool exists = stat(name, &about) == 0;
         if (!exists && is_lesson(name)) return refuse_scenario(name, err);
         if (!exists || !S_ISDIR(about.st_mode))
-            array_push(NULL, submissions, read_submission(name, seed));
-        else if (!add_folder(submissions, name, seed, err)) return false;
+            array_push(NULL, submissions, read_submission(name, line));
+        else if (!add_folder(submissions, name, line, err)) return false;
     }
     for (uint32_t i = 0; i < submissions->count; i++) {
         if (submissions->items[i].record.seed_line > 0) return true;
@@ -248,7 +262,9 @@ static void begin_book(const Submissions *submissions, Gradebook *book)
     for (uint32_t i = 0; i < submissions->count; i++) {
         GradeReport paper = {0};
         Text about = {0};
-        student_of_path(paths.items, paths.count, i, &paper.student);
+        const Text *name = &submissions->items[i].record.name;
+        if (name->size > 0) text_append(&paper.student, "%s", text_chars(name));
+        else student_of_path(paths.items, paths.count, i, &paper.student);
         text_append(&about, "%s", text_chars(&paper.student));
         array_push(NULL, &paper.about, about);
         begin_paper(&submissions->items[i], &paper);
@@ -277,6 +293,27 @@ static bool print_messages(const Submissions *submissions, Gradebook *book)
     return has_error;
 }
 
+static void report_rules(const Submissions *submissions, Gradebook *book)
+{
+    uint32_t earlier = 0, current = 0;
+    for (uint32_t i = 0; i < submissions->count; i++) {
+        const ExamHeader *header = &submissions->items[i].record.header;
+        note_rules(header, &book->papers.items[i]);
+        if (book->papers.items[i].is_ungraded) continue;
+        if (header->rules == EXAM_RULES_1) earlier++;
+        else current++;
+    }
+    if (current > 0)
+        report_line("%u exam%s under rules 2: passing needs the right cause and node", current,
+                    current > 1 ? "s" : "");
+    if (earlier > 0)
+        report_line("%u exam%s under rules 1, of version 1.0: a repair alone can pass", earlier,
+                    earlier > 1 ? "s" : "");
+    if (earlier > 0 && current > 0)
+        report_warning("this class mixes rules, and rules 1 are easier to pass; marks.csv has the "
+                       "rules of each exam, and --rules 2 refuses the others");
+}
+
 static int mark_class(const CommandLine *line)
 {
     Error err = {{0}};
@@ -289,6 +326,7 @@ static int mark_class(const CommandLine *line)
                       grade_exam};
     ok = ok && grade_jobs_run(&jobs, &err);
     bool has_error = ok && print_messages(&submissions, &book);
+    if (ok) report_rules(&submissions, &book);
     ok = ok && grade_write_book(line, &book, &err);
     gradebook_deinit(&book);
     submissions_deinit(&submissions);
@@ -317,16 +355,16 @@ static int mark_folder(const CommandLine *line)
         .unusable = {"No recorded exam was submitted. slotscope exam -o exam.txt records one."}};
     GradeReport paper = {0};
     double begun = progress_clock();
-    bool ok =
-        read_folder(&files, line->values[OPTION_SUBMISSION].text, &line->values[OPTION_SEED], &err);
+    bool ok = read_folder(&files, line->values[OPTION_SUBMISSION].text, line, &err);
     Submission *chosen = choose_record(&files);
     begin_paper(chosen ? chosen : &none, &paper);
     if (chosen && files.count > 1)
         grade_report_add_note(&paper, "Of %u files, %s is graded.", files.count,
                               text_chars(&chosen->path));
     GradeJobs jobs = {&paper, 1, chosen, cpu_seconds, grade_exam};
-    ok = ok && (!chosen || grade_jobs_run(&jobs, &err)) &&
-         grade_write_results(line, &paper, begun, &err);
+    ok = ok && (!chosen || grade_jobs_run(&jobs, &err));
+    if (chosen) note_rules(&chosen->record.header, &paper);
+    ok = ok && grade_write_results(line, &paper, begun, &err);
     if (chosen) grade_print_errors(text_chars(&chosen->path), &paper);
     grade_report_deinit(&paper);
     submissions_deinit(&files);

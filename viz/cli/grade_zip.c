@@ -151,6 +151,8 @@ static void add_run(Zip *zip, const CommandLine *line, bool has_scenario, bool h
     text_append(&text, " grade \\\n    --hand-in submission -o results/results.json");
     if (line->values[OPTION_SEED].given)
         text_append(&text, " --seed %" PRIu64, line->values[OPTION_SEED].number);
+    if (line->values[OPTION_RULES].given)
+        text_append(&text, " --rules %" PRIu64, line->values[OPTION_RULES].number);
     if (line->values[OPTION_UNTIL].given) {
         text_append(&text, " --until ");
         quote_shell(&text, slice_of(line->values[OPTION_UNTIL].text));

@@ -2,12 +2,14 @@
  * shows it as HTML. Nothing leaves the module before the window would show it. */
 #include "viz/web/web.h"
 
-#include "lua/exam/record.h"
+#include "lua/exam/causes.h"
+#include "lua/work/hand_in.h"
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"
 #include "viz/app/exam.h"
 #include "viz/screens/exam/facts.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static ExamScreen desk;
@@ -20,7 +22,7 @@ EXPORT const char *page_exam_open(const char *text)
     static Error err;
     ExamRecord record;
     exam_record_read(&record, text);
-    if (exam_screen_open(&desk, record.seed, &err)) exam_play_record(&desk, text, &err);
+    if (exam_screen_open_as(&desk, &record.header, &err)) exam_play_record(&desk, text, &err);
     exam_record_deinit(&record);
     return err.text;
 }
@@ -31,6 +33,11 @@ EXPORT uint32_t page_exam_act(uint32_t action, int argument)
     uint32_t recorded = desk.record.size;
     exam_screen_act(&desk, action, argument);
     return desk.record.size > recorded ? EXAM_REPLY_MS : 0;
+}
+
+EXPORT bool page_exam_set_name(const char *name)
+{
+    return exam_screen_set_name(&desk, name);
 }
 
 /* False if the script is too long. */
@@ -90,7 +97,10 @@ static void add_alarm(cJSON *json, const Exam *exam)
     exam_item(exam, EXAM_MINUTES, &minutes);
     add_clock(json, "clock", exam_now(exam));
     cJSON_AddNumberToObject(json, "minutesLeft", exam_minutes_left(&desk));
-    cJSON_AddNumberToObject(json, "failing", exam_failing(exam));
+    Text alarm = {0};
+    exam_alarm_text(exam, &alarm);
+    give_text(json, "alarm", &alarm);
+    cJSON_AddBoolToObject(json, "isFailing", exam_is_failing(exam));
     cJSON_AddNumberToObject(json, "errorMinutes", minutes);
     cJSON_AddStringToObject(json, "errors", exam_errors(exam));
 }
@@ -146,9 +156,34 @@ static void add_reply(cJSON *reply, const SessionLook *look)
 static void add_causes(cJSON *json, const Exam *exam)
 {
     cJSON *causes = cJSON_AddArrayToObject(json, "causes");
-    for (uint32_t cause = 0; cause < EXAM_CAUSES; cause++)
-        cJSON_AddItemToArray(causes, cJSON_CreateString(exam_cause(exam, cause)));
-    if (exam_chosen(exam) < EXAM_CAUSES) cJSON_AddNumberToObject(json, "chosen", exam_chosen(exam));
+    for (uint32_t cause = 0; cause < exam_cause_count(exam); cause++) {
+        Text text = {0};
+        if (exam_rules(exam) == EXAM_RULES_1) text_append(&text, "%s", exam_cause(exam, cause));
+        else exam_cause_text(cause, "the node", &text);
+        cJSON_AddItemToArray(causes, cJSON_CreateString(text_chars(&text)));
+        text_deinit(&text);
+    }
+    cJSON_AddNumberToObject(json, "hostsPerCause", exam_hosts_per_cause(exam));
+    if (exam_chosen(exam) == EXAM_CHOICES) return;
+    cJSON_AddNumberToObject(json, "chosen", exam_chosen(exam));
+    cJSON_AddStringToObject(json, "diagnosis", exam_cause(exam, exam_chosen(exam)));
+}
+
+static void add_record(cJSON *json, const Exam *exam)
+{
+    Text subject = {0}, file = {0};
+    const char *record = text_chars(&desk.record), *name = text_chars(&desk.session.name);
+    cJSON_AddStringToObject(json, "record", record);
+    cJSON_AddStringToObject(json, "name", name);
+    cJSON_AddNumberToObject(json, "attempt", (double)desk.attempt);
+    cJSON_AddNumberToObject(json, "nextAttempt",
+                            (double)exam_next_attempt(record, exam_seed(exam)));
+    text_append(&subject, "exam-%" PRIu64, exam_seed(exam));
+    hand_in_file_name(name, text_chars(&subject), &file);
+    text_cut(&file, file.size - (uint32_t)strlen(HAND_IN_SUFFIX));
+    text_append(&file, ".txt");
+    give_text(json, "fileName", &file);
+    text_deinit(&subject);
 }
 
 static void add_repairs(cJSON *json)
@@ -156,7 +191,8 @@ static void add_repairs(cJSON *json)
     Text script = {0}, examples = {0};
     editor_text(&desk.editor, &script);
     give_text(json, "script", &script);
-    for (uint32_t i = 0; exam_example(i); i++) text_append(&examples, "%s\n", exam_example(i));
+    for (uint32_t i = 0; exam_example(desk.session.exam, i); i++)
+        text_append(&examples, "%s\n", exam_example(desk.session.exam, i));
     give_text(json, "examples", &examples);
     cJSON_AddBoolToObject(json, "asks", desk.asks);
     cJSON *repairs = cJSON_AddArrayToObject(json, "repairs");
@@ -180,14 +216,17 @@ static void add_points(cJSON *json, const Exam *exam)
     cJSON_AddNumberToObject(rules, "pass", EXAM_PASS);
     cJSON_AddNumberToObject(rules, "trial", EXAM_PRICE_TRY);
     cJSON_AddNumberToObject(rules, "right", EXAM_CAUSE_RIGHT);
-    cJSON_AddNumberToObject(rules, "wrong", EXAM_CAUSE_WRONG);
+    cJSON_AddNumberToObject(rules, "wrong", exam_wrong_price(exam));
+    Text summary = {0};
+    exam_rules_text(exam, &summary);
+    give_text(rules, "summary", &summary);
     cJSON_AddNumberToObject(json, "points", exam_points(exam));
     cJSON *items = cJSON_AddArrayToObject(json, "items");
     for (ExamItem item = 0; item < EXAM_ITEMS; item++) {
         uint32_t count;
         Text words = {0};
         int points = exam_item(exam, item, &count);
-        if (item >= EXAM_UNREPAIRED && count == 0) continue;
+        if (item >= EXAM_NEEDLESS && count == 0) continue;
         cJSON *row = append_object(items);
         exam_item_text(exam, item, &words);
         give_text(row, "text", &words);
@@ -198,7 +237,9 @@ static void add_points(cJSON *json, const Exam *exam)
 
 static void add_debriefing(cJSON *json, const Exam *exam)
 {
-    Text outcome = {0};
+    Text outcome = {0}, answer = {0};
+    exam_answer_text(exam, &answer);
+    give_text(json, "answer", &answer);
     exam_screen_debrief(&desk);
     cJSON_AddStringToObject(json, "truth", exam_truth(exam));
     cJSON_AddStringToObject(json, "reason", text_chars(&desk.debriefing.reason));
@@ -215,7 +256,7 @@ EXPORT const char *page_exam(void)
     cJSON *json = cJSON_CreateObject(), *nodes = cJSON_AddArrayToObject(json, "nodes");
     for (uint32_t host = 0; host < EXAM_HOSTS; host++) add_node(append_object(nodes), host);
     cJSON_AddNumberToObject(json, "host", desk.host);
-    cJSON_AddStringToObject(json, "record", text_chars(&desk.record));
+    add_record(json, exam);
     cJSON_AddStringToObject(json, "message", desk.message.text);
     if (reply) add_reply(cJSON_AddObjectToObject(json, "reply"), reply);
     add_alarm(json, exam);

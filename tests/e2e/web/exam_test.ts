@@ -5,7 +5,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PHONE, type Setup, Tab } from "./tab";
 
-const TRUTH = /n3 announces the address 10\.0\.9\.9/; // of seed 7
+const TRUTH = /n6 cannot replicate/; // of seed 7
+const EARLIER_RECORD =
+  "seed 107\ninfo n1\nnodes n1\nnodes n5\ncause 2\ntry c.n5:plug_in()\nrepair c.n5:plug_in() c.n6:plug_in()\n";
 
 export async function testExam(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, PHONE),
@@ -14,13 +16,21 @@ export async function testExam(setup: Setup): Promise<void> {
   const buttonNamed = (name: string | RegExp) => page.getByRole("button", { name });
   const script = page.getByLabel("Your repair");
   await page.goto(`file://${setup.build}/site/exam.html#seed=7`);
-  await says("alarm", /03:02:00.*requests fail.*Client error: request timed out/);
+  await says("alarm", /03:02:00.*Requests fail/);
+  assert.doesNotMatch(await page.content(), /NOREPLICAS/);
+  page.once("dialog", (dialog) => void dialog.accept());
+  await buttonNamed("Start again").tap();
+  await says("attempt", /Attempt 2/);
+  await page.getByLabel("Your name").fill("Mia <b>/Berg");
   await buttonNamed(/NODES.*inspect n1/).tap();
   await says("reply", /n1 at 03:02:00.*myself/s);
   await says("flags", /n1ok/);
-  await page.getByRole("radio", { name: /address/ }).tap();
+  await page.getByRole("radio", { name: /log in/ }).tap();
+  assert.ok(await buttonNamed("Submit the diagnosis").isDisabled());
+  await page.getByRole("radio", { name: "n6" }).tap();
   await buttonNamed("Submit the diagnosis").press("Enter");
   await says("score", /diagnosisgraded at the end/);
+  await says("alarm", /% of requests fail.*Client error: NOREPLICAS/);
 
   // Mistakes cost nothing.
   const points = await page.locator(".total").innerText();
@@ -38,7 +48,7 @@ export async function testExam(setup: Setup): Promise<void> {
   await buttonNamed("Try it on a copy").tap();
   await says("results", /Trial 1.*<b>text<\/b>.*never/s);
 
-  await script.fill("redis-cli -h n3 CONFIG SET cluster-announce-ip 10.0.0.3");
+  await script.fill('redis-cli -h n6 CONFIG SET masterauth ""');
   const before = await page.locator("#exam").innerText();
   await page.reload();
   await says("results", /Trial 1/);
@@ -52,17 +62,30 @@ export async function testExam(setup: Setup): Promise<void> {
   await buttonNamed("Confirm and finish").waitFor();
   await page.keyboard.press("Enter");
   await says("debriefing", TRUTH);
-  await says("results", /Appliedc\.n3:call/);
+  await says("results", /Appliedc\.n6:call/);
+  await says("debriefing", /taught in the lab/);
   await tab.checkAccessibility("the debriefing");
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#submit").tap()]);
   const [record, marks] = [join(setup.pages, "student", download.suggestedFilename()), join(setup.pages, "marks")];
   await download.saveAs(record);
   execFileSync(join(setup.build, "slotscope"), ["grade", record, "--seed", "7", "-o", marks]);
-  const { score } = JSON.parse(readFileSync(join(marks, "student/results.json"), "utf8"));
+  assert.equal(download.suggestedFilename(), "Mia-b-Berg-exam-7.txt");
+  const score = Number(
+    /^Mia <b>\/Berg,(\d+),.*rules 2; attempt 2/m.exec(readFileSync(join(marks, "marks.csv"), "utf8"))?.[1],
+  );
   assert.ok(score >= 60, `the repair earns only ${score} points`);
   await says("debriefing", new RegExp(`: ${score} of 100 points, passed`));
 
   await buttonNamed("Replay the night").tap();
   await page.waitForFunction(() => window.slotscope?._page_time() >= 175);
+
+  // An exam that version 1.0 has stored keeps its rules and its points.
+  await page.evaluate(
+    (text) => localStorage.setItem(`slotscope ${new URL(".", location.href).pathname} exam 107`, text),
+    EARLIER_RECORD,
+  );
+  await page.goto("about:blank");
+  await page.goto(`file://${setup.build}/site/exam.html#seed=107`);
+  await says("debriefing", /: 93 of 100 points, passed/);
   await tab.close();
 }

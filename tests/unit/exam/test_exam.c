@@ -1,5 +1,5 @@
 /* test_exam.c -- the exam "3 a.m.": every night can be repaired, three students get their marks, and nobody learns the
- * truth before the end (lua/exam). */
+ * truth before the end (lua/exam). The nights are those of rules 1; test_exam_strategies.c has rules 2. */
 #include "lua/exam/debriefing.h"
 #include "lua/exam/exam_inside.h"
 #include "lua/exam/record.h"
@@ -20,7 +20,7 @@ void test_exam_suite(void);
 static Exam *begin(uint64_t seed)
 {
     Error err = {{0}};
-    Exam *exam = exam_create(seed, &err);
+    Exam *exam = exam_create(seed, EXAM_RULES_1, &err);
     if (!exam) fprintf(stderr, "seed %u: %s\n", (unsigned)seed, err.text);
     CU_ASSERT_PTR_NOT_NULL_FATAL(exam);
     return exam;
@@ -124,8 +124,8 @@ static void every_night_has_an_alarm_and_a_repair(void)
         ExamOutcome outcome;
         Error err = {{0}};
         Text repair = {0};
-        CU_ASSERT_TRUE(exam_failing(exam) > 0);
-        for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
+        CU_ASSERT_TRUE(exam_is_failing(exam));
+        for (uint32_t i = 0; i < EXAM_OFFERED; i++) {
             CU_ASSERT_TRUE(strlen(exam_cause(exam, i)) > 0);
             for (uint32_t k = 0; k < i; k++)
                 CU_ASSERT_STRING_NOT_EQUAL(exam_cause(exam, i), exam_cause(exam, k));
@@ -245,7 +245,7 @@ static uint32_t play(const char *path, Text *out)
     char *text = script_read_file(path, &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(text);
     exam_record_read(&record, text);
-    Session session = {.exam = begin(record.seed)};
+    Session session = {.exam = begin(record.header.seed)};
     for (uint32_t i = 0; i < record.lines.count; i++) {
         Error err = {{0}};
         const char *line = text_chars(&record.lines.items[i].text);
@@ -309,8 +309,9 @@ static void sixty_points_are_enough_to_pass(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Text out = {0};
         Exam exam = {.is_over = true,
+                     .rules = EXAM_RULES_1,
                      .looks = {[EXAM_INFO] = rows[i].looks},
-                     .chosen = EXAM_CAUSES,
+                     .chosen = EXAM_CHOICES,
                      .outcome = {.is_served = true}};
         session_points(&exam, &out);
         CU_ASSERT_EQUAL(strncmp(text_chars(&out), rows[i].want, strlen(rows[i].want)), 0);
@@ -330,6 +331,10 @@ static void a_record_is_read_as_editors_leave_it(void)
         {"  Seed\t7\xc2\xa0\n Info N1 \ncause 1 \n", 1, 2, 0},
         {"Student One\n\n# exam\nseed: 7\ntry c:fix()\n", 4, 1, 1},
         {"seed 7\nrepair \ntry = 1\nquit = 2\n. \ntry\n.\n", 1, 6, 2},
+        {"Name Mia\nseed 7\ninfo n1\n", 2, 1, 0},
+        {"Seed 7  Rules 2 attempt 3 \nname Mia\n", 1, 1, 0},
+        {"seed 7 rules 3 attempt 1\n", 0, 1, 0},
+        {"seed 7 rules 2 attempt 0\n", 0, 1, 0},
         {"info n1\nseed 7\n", 0, 2, 0},
         {"seed 18446744073709551623\n", 0, 1, 0},
         {"seed 7\nquit\nrepair c:fix()\n", 1, 1, 0},
@@ -338,7 +343,7 @@ static void a_record_is_read_as_editors_leave_it(void)
         ExamRecord record;
         exam_record_read(&record, rows[i].text);
         CU_ASSERT_EQUAL(record.seed_line, rows[i].seed_line);
-        CU_ASSERT_EQUAL(record.seed, rows[i].seed_line > 0 ? 7 : 0);
+        CU_ASSERT_EQUAL(record.header.seed, rows[i].seed_line > 0 ? 7 : 0);
         CU_ASSERT_EQUAL(record.lines.count, rows[i].lines);
         CU_ASSERT_EQUAL(record.scripts, rows[i].scripts);
         exam_record_deinit(&record);
@@ -347,6 +352,9 @@ static void a_record_is_read_as_editors_leave_it(void)
     CU_ASSERT_TRUE(exam_line_read(" Log N6 ", &line, NULL) && line.look == EXAM_LOG &&
                    line.number == 5);
     CU_ASSERT_TRUE(exam_line_read("cause 4 ", &line, NULL) && line.number == 4);
+    CU_ASSERT_TRUE(exam_line_read("Cause Memory N6 ", &line, NULL) && line.number == EXAM_CHOICES);
+    CU_ASSERT_FALSE(exam_line_read("cause memory", &line, NULL) ||
+                    exam_line_read("cause memory n0", &line, NULL));
     CU_ASSERT_FALSE(exam_line_read("cause 5", &line, NULL) ||
                     exam_line_read("info n7", &line, NULL));
 }
@@ -418,7 +426,7 @@ static void a_record_is_not_translated(void)
         text_deinit(&out);
     }
     CU_ASSERT_EQUAL(exam_points(session.exam), points);
-    CU_ASSERT_EQUAL(exam_chosen(session.exam), EXAM_CAUSES);
+    CU_ASSERT_EQUAL(exam_chosen(session.exam), EXAM_CHOICES);
     exam_destroy(session.exam);
     session_deinit(&session);
 }

@@ -9,6 +9,7 @@
 
 bool exam_screen_has_advice(const ExamScreen *desk)
 {
+    if (desk->is_debriefed && exam_rules(desk->session.exam) == EXAM_RULES_2) return true;
     return desk->debriefing.reason.size > 0 || desk->debriefing.script.size > 0;
 }
 
@@ -28,8 +29,10 @@ static void append_debriefing(const ExamScreen *desk, Text *out)
     const Exam *exam = desk->session.exam;
     const Debriefing *debriefing = &desk->debriefing;
     text_append(out, "%s", exam_truth(exam));
-    if (exam_chosen(exam) < EXAM_CAUSES)
+    if (exam_chosen(exam) < EXAM_CHOICES)
         text_append(out, " Your diagnosis: %s.", exam_cause(exam, exam_chosen(exam)));
+    if (exam_rules(exam) == EXAM_RULES_2) text_append(out, "\n\n");
+    exam_answer_text(exam, out);
     if (debriefing->reason.size > 0)
         text_append(out, "\n\n*Why the errors continue:* %s", text_chars(&debriefing->reason));
     if (debriefing->script.size == 0) return;

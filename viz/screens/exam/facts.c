@@ -1,6 +1,8 @@
 /* facts.c -- see facts.h. */
 #include "viz/screens/exam/facts.h"
 
+#include "lua/exam/causes.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -12,15 +14,38 @@ const char *exam_look_title(ExamLook look)
     return titles[look];
 }
 
-const char *exam_example(uint32_t index)
+const char *exam_example(const Exam *exam, uint32_t index)
 {
-    static const char *const examples[] = {"c.n1:restart()",
-                                           "c.n2:firewall { bus = \"open\" }",
-                                           "wait \"10s\"",
-                                           "c.n2:failover { force = true }",
-                                           "redis-cli -h n3 CONFIG SET ...",
-                                           ":thaw() :free_disk() :set_clock() :plug_in() c:fix()"};
+    const char *const examples[] = {"c.n1:restart()",
+                                    "c.n2:firewall { bus = \"open\" }",
+                                    "wait \"10s\"",
+                                    "c.n2:failover { force = true }",
+                                    "redis-cli -h n3 CONFIG SET ...",
+                                    exam_rules(exam) == EXAM_RULES_2
+                                        ? ":thaw() :plug_in() c:fix()"
+                                        : ":thaw() :free_disk() :set_clock() :plug_in() c:fix()"};
     return index < ARRAY_LENGTH(examples) ? examples[index] : NULL;
+}
+
+uint32_t exam_cause_count(const Exam *exam)
+{
+    return exam_rules(exam) == EXAM_RULES_1 ? EXAM_OFFERED : EXAM_CAUSES;
+}
+
+uint32_t exam_hosts_per_cause(const Exam *exam)
+{
+    return exam_rules(exam) == EXAM_RULES_1 ? 1 : EXAM_HOSTS;
+}
+
+void exam_rules_text(const Exam *exam, Text *out)
+{
+    if (exam_rules(exam) == EXAM_RULES_1)
+        text_append(out, "This exam has the rules of version 1.0.");
+    else
+        text_append(out,
+                    "To pass, name the right cause and node before any repair. Each action on a "
+                    "healthy node costs %d more points. " EXAM_LOST_MACHINES,
+                    EXAM_PRICE_NEEDLESS);
 }
 
 /* --- time --- */
@@ -102,8 +127,8 @@ char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other)
 /* "cluster_slots_fail:0" is no bad news. */
 bool exam_line_is_bad(const char *line)
 {
-    static const char *const signs[] = {"fail",    ":err",       "no reply", "does not answer",
-                                        "refused", "status:down"};
+    static const char *const signs[] = {"fail",    ":err",        "no reply",  "does not answer",
+                                        "refused", "status:down", "errorstat", "is off"};
     size_t size = strlen(line);
     if (size > 2 && strcmp(line + size - 2, ":0") == 0) return false;
     for (size_t i = 0; i < ARRAY_LENGTH(signs); i++) {

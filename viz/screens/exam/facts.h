@@ -9,7 +9,13 @@
 #define EXAM_REPLY_MS 500u
 
 const char *exam_look_title(ExamLook look);
-const char *exam_example(uint32_t index); /* a line of a repair; NULL after the last one */
+/* A line of a repair; NULL after the last one. */
+const char *exam_example(const Exam *exam, uint32_t index);
+/* The lists of the diagnosis: a choice is cause * exam_hosts_per_cause + host. */
+uint32_t exam_cause_count(const Exam *exam);
+uint32_t exam_hosts_per_cause(const Exam *exam); /* 1 if the causes name their nodes */
+void exam_rules_text(const Exam *exam,
+                     Text *out); /* what a student must know before the first step */
 
 uint32_t exam_minutes_left(const ExamScreen *desk);
 SimTime exam_errors_end(const ExamScreen *desk); /* now, while the exam lasts */

@@ -1,13 +1,15 @@
-/* nodes.c -- the six nodes with the price of each look, what they have said, and what may be broken (screen.h). */
+/* nodes.c -- the six nodes with the price of each look, and what they have said (screen.h). */
 #include "viz/screens/exam/screen.h"
 
 #include "viz/screens/exam/facts.h"
-#include "viz/ui/control.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
+#include "viz/ui/rich.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#define SMALLEST_TYPE 9.0f
 
 /* --- a card for each node --- */
 
@@ -142,6 +144,22 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui)
 
 /* --- what the chosen node has said --- */
 
+/* The type shrinks until the longest line fits, since the end of a line is often the evidence. */
+static TypeStyle fitting_style(const Ui *ui, const char *words, float width)
+{
+    TypeStyle style = type_style(TYPE_TABLE, false);
+    size_t longest = 0;
+    while (*words != '\0') {
+        size_t size = strcspn(words, "\n");
+        if (size > longest) longest = size;
+        words += size + (words[size] == '\n');
+    }
+    while (style.size > SMALLEST_TYPE &&
+           (float)longest * text_width(ui->metrics, style.face, style.size, "0") > width)
+        style.size -= 0.5f;
+    return style;
+}
+
 /* Lines that find no room stand in a second column. Of a log the end counts. */
 static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
 {
@@ -153,6 +171,7 @@ static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
              skip = is_log && lines > room ? lines - room : 0;
     if (room == 0) return;
     float width = lines > room && !is_log ? rest.w / 2 : rest.w;
+    TypeStyle style = fitting_style(ui, words, width);
     for (uint32_t i = 0; i < lines; i++) {
         Text line = {0};
         size_t size = strcspn(words, "\n");
@@ -161,10 +180,11 @@ static void draw_words(const Ui *ui, Rect rest, const char *words, bool is_log)
         if (i >= skip) {
             uint32_t row = (i - skip) % room, column = (i - skip) / room;
             Point at = {rest.x + (float)column * width, rest.y + (float)(row + 1) * high - 4};
-            label_cut(ui, at, width - 8, TYPE_TABLE,
-                      exam_line_is_bad(text_chars(&line)) ? ui->theme->danger_text
-                                                          : ui->theme->text,
-                      text_chars(&line));
+            Color ink =
+                exam_line_is_bad(text_chars(&line)) ? ui->theme->danger_text : ui->theme->text;
+            if (is_log) label_cut(ui, at, width, TYPE_TABLE, ink, text_chars(&line));
+            else
+                draw_text(ui->list, at, ALIGN_LEFT, style.face, style.size, ink, text_chars(&line));
         }
         text_deinit(&line);
     }
@@ -197,6 +217,11 @@ void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
     if (!look) {
         label_drawf(ui, (Point){head.x, head.y + 16}, ALIGN_LEFT, TYPE_TITLE, theme->text2,
                     "n%u has not been inspected yet", desk->host + 1);
+        Text rules = {0};
+        exam_rules_text(desk->session.exam, &rules);
+        rich_draw(ui, rest, &(RichStyle){.role = TYPE_BODY, .color = theme->text2},
+                  text_chars(&rules));
+        text_deinit(&rules);
         return;
     }
     Text title = {0};
@@ -208,47 +233,4 @@ void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui)
     text_deinit(&title);
     draw_kinds(desk, ui, look, head);
     draw_words(ui, rest, text_chars(&look->reply), look->look == EXAM_LOG);
-}
-
-/* --- what is broken --- */
-
-/* Causes have letters, because the digits are the keys of the inspections. */
-static void draw_cause(const ExamScreen *desk, const Ui *ui, uint32_t cause, Rect rect)
-{
-    const Exam *exam = desk->session.exam;
-    const Theme *theme = ui->theme;
-    ControlState state = exam_chosen(exam) == cause         ? CONTROL_CHOSEN
-                         : exam_chosen(exam) == EXAM_CAUSES ? CONTROL_NORMAL
-                                                            : CONTROL_DISABLED;
-    Color ink = state == CONTROL_CHOSEN   ? theme->ink
-                : state == CONTROL_NORMAL ? theme->text
-                                          : theme->text3;
-    char letter[2] = {(char)('A' + cause), '\0'};
-    control_button(ui, rect, "", state, (Action){EXAM_SCREEN_CAUSE, cause});
-    if (desk->letter == letter[0]) draw_rect(ui->list, rect, 7, COLOR_NONE, stroke_solid(ink, 2));
-    label_in(ui, rect_take_left(&rect, 28), ALIGN_CENTER, 0, TYPE_TABLE, ink, letter);
-    label_in(ui, rect, ALIGN_LEFT, 2, TYPE_TITLE, ink, exam_cause(exam, cause));
-}
-
-void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
-{
-    const Theme *theme = ui->theme;
-    ui_card(ui, desk->causes);
-    Rect rest = rect_inset(desk->causes, 16, 8);
-    Rect head = rect_take_top(&rest, 28);
-    Point right = {rect_right(head), head.y + 20};
-    label_draw(ui, (Point){head.x, right.y}, ALIGN_LEFT, TYPE_STAGE_TITLE, theme->text,
-               "What is broken?");
-    if (desk->letter)
-        label_drawf(ui, right, ALIGN_RIGHT, TYPE_BODY_STRONG, theme->text,
-                    "Press %c again to select it", desk->letter);
-    else
-        label_drawf(ui, right, ALIGN_RIGHT, TYPE_BODY, theme->text2,
-                    "correct: +%d   wrong: -%d   one attempt", EXAM_CAUSE_RIGHT, EXAM_CAUSE_WRONG);
-    float high = (rest.h - 12) / 2;
-    for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
-        uint32_t line = i / 2;
-        Rect row = {rest.x, rest.y + 4 + (float)line * (high + 6), rest.w, high};
-        draw_cause(desk, ui, i, rect_column(row, i % 2, 2, 8));
-    }
 }

@@ -20,6 +20,12 @@ static bool fits_editor(const Editor *editor, const char *text)
 void exam_screen_paste(ExamScreen *desk, const char *text)
 {
     Text plain = {0};
+    if (desk->types_name) {
+        pasted_normalize(text, &plain);
+        edit_insert(&desk->name, text_chars(&plain));
+        text_deinit(&plain);
+        desk->dirty = true;
+    }
     if (!desk->types) return;
     pasted_normalize(text, &plain);
     if (fits_editor(&desk->editor, text_chars(&plain)))

@@ -49,10 +49,10 @@ static void draw_editor(ExamScreen *desk, const Ui *ui, Rect rect)
         draw_code(desk, ui, i, (Point){rect.x + 6, desk->lines.y + (float)i * LINE + 14},
                   rect.w - 12);
     if (is_empty && !desk->types) {
-        for (uint32_t i = 0; i < room && (i == 0 || exam_example(i - 1)); i++)
+        for (uint32_t i = 0; i < room && (i == 0 || exam_example(desk->session.exam, i - 1)); i++)
             label_cut(ui, (Point){rect.x + 44, rect.y + 20 + (float)i * LINE}, rect.w - 60,
                       TYPE_TABLE, theme->text3,
-                      i > 0 ? exam_example(i - 1)
+                      i > 0 ? exam_example(desk->session.exam, i - 1)
                             : "Click here and write your repair, for example:");
     }
     draw_unclip(ui->list);
@@ -167,7 +167,7 @@ void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui)
         uint32_t count;
         int value = exam_item(exam, item, &count);
         Text words = {0};
-        if (item >= EXAM_UNREPAIRED && count == 0) continue;
+        if (item >= EXAM_NEEDLESS && count == 0) continue;
         exam_item_text(exam, item, &words);
         Rect row = {rest.x, rest.y + (float)shown++ * high, rest.w, high};
         float y = row.y + high / 2 + 5;

@@ -1,19 +1,27 @@
 /* screen.c -- see screen.h. */
 #include "viz/screens/exam/screen.h"
 
-#include "lua/exam/record.h"
+#include "lua/exam/causes.h"
 #include "lua/exam/translate.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err)
 {
-    *desk = (ExamScreen){.mouse = {-1000, -1000}, .read = EXAM_LOOKS, .dirty = true};
-    desk->session.exam = exam_create(seed, err);
+    return exam_screen_open_as(desk, &(ExamHeader){seed, EXAM_RULES_2, 1}, err);
+}
+
+bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err)
+{
+    *desk = (ExamScreen){.attempt = header->attempt,
+                         .draft = EXAM_CAUSES,
+                         .mouse = {-1000, -1000},
+                         .read = EXAM_LOOKS,
+                         .dirty = true};
+    desk->session.exam = exam_create(header->seed, header->rules, err);
     if (!desk->session.exam) return false;
-    text_append(&desk->record, "seed %" PRIu64 "\n", seed);
+    exam_header_write(header, &desk->record);
     editor_open(&desk->editor);
     return true;
 }
@@ -43,6 +51,28 @@ bool exam_screen_do(ExamScreen *desk, const char *line)
     text_deinit(&out);
     desk->dirty = true;
     return fine;
+}
+
+bool exam_screen_set_name(ExamScreen *desk, const char *name)
+{
+    Text line = {0};
+    if (strcmp(name, text_chars(&desk->session.name)) == 0) return true;
+    bool ok =
+        exam_name_line(name, &line, &desk->message) && exam_screen_do(desk, text_chars(&line));
+    text_deinit(&line);
+    return ok;
+}
+
+static void diagnose(ExamScreen *desk, uint32_t choice)
+{
+    char line[40];
+    SIM_ASSERT(choice < EXAM_CHOICES);
+    if (exam_rules(desk->session.exam) == EXAM_RULES_1)
+        snprintf(line, sizeof(line), "cause %u", choice + 1);
+    else
+        snprintf(line, sizeof(line), "cause %s n%u", exam_causes[choice / EXAM_HOSTS].word,
+                 choice % EXAM_HOSTS + 1);
+    exam_screen_do(desk, line);
 }
 
 void exam_screen_choose(ExamScreen *desk, uint32_t host)
@@ -109,7 +139,6 @@ static void carry_out(ExamScreen *desk, const char *word)
 
 void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
 {
-    char line[24];
     bool asked = desk->asks;
     desk->asks = false;
     desk->types = action == EXAM_SCREEN_SCRIPT;
@@ -122,14 +151,18 @@ void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
         desk->host = (uint32_t)(argument / EXAM_LOOKS);
         exam_screen_look(desk, (ExamLook)(argument % EXAM_LOOKS));
         break;
-    case EXAM_SCREEN_CAUSE:
-        snprintf(line, sizeof(line), "cause %d", (int)argument + 1);
-        exam_screen_do(desk, line);
+    case EXAM_SCREEN_CAUSE: diagnose(desk, (uint32_t)argument); break;
+    case EXAM_SCREEN_DRAFT: desk->draft = (uint32_t)argument; break;
+    case EXAM_SCREEN_NAME:
+        desk->types_name = true;
+        edit_set(&desk->name, text_chars(&desk->session.name));
         break;
     case EXAM_SCREEN_TRY: carry_out(desk, "try"); break;
     case EXAM_SCREEN_REPAIR:
         if (asked) carry_out(desk, "repair");
-        else desk->asks = !exam_is_over(desk->session.exam);
+        else
+            desk->asks = !exam_is_over(desk->session.exam) &&
+                         exam_check_diagnosed(desk->session.exam, &desk->message);
         break;
     case EXAM_SCREEN_REPLAY: desk->wants_replay = exam_is_over(desk->session.exam); break;
     default: break;

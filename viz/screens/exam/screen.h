@@ -3,7 +3,8 @@
  *   screen.c          what is done, and what is chosen
  *   facts.c    what is derived from the replies
  *   frame.c    the whole picture, and where its parts are
- *   nodes.c    the nodes, what they have said, and what is broken
+ *   nodes.c    the nodes, and what they have said
+ *   diagnosis.c  the lists of causes and nodes
  *   repair.c   the script, tries, points
  *   debriefing.c    the card at the end
  *   paste.c    text from the clipboard
@@ -14,6 +15,7 @@
 #define SCREENS_EXAM_SCREEN_H
 
 #include "lua/exam/debriefing.h"
+#include "lua/exam/record.h"
 #include "lua/exam/session.h"
 #include "viz/draw/draw.h"
 #include "viz/draw/theme.h"
@@ -24,11 +26,13 @@ enum {
     EXAM_SCREEN_NODE = 1, /* argument: the host */
     EXAM_SCREEN_LOOK,     /* host times EXAM_LOOKS plus the look */
     EXAM_SCREEN_READ, /* an earlier reply of the chosen node again, which is free; argument: the look */
-    EXAM_SCREEN_CAUSE,
+    EXAM_SCREEN_CAUSE,  /* submits the diagnosis; argument: the choice */
     EXAM_SCREEN_SCRIPT, /* the text: the keyboard writes there */
     EXAM_SCREEN_TRY,
     EXAM_SCREEN_REPAIR,
-    EXAM_SCREEN_REPLAY
+    EXAM_SCREEN_REPLAY,
+    EXAM_SCREEN_DRAFT, /* marks a cause without submitting it */
+    EXAM_SCREEN_NAME   /* the keyboard writes the name */
 };
 
 #define EXAM_SCREEN_WIDTH_MIN  1100 /* logical px in which every part has room */
@@ -37,6 +41,10 @@ enum {
 typedef struct ExamScreen {
     Session session;
     Text record; /* what was done, as lines: the file that is handed in */
+    uint64_t attempt;
+    EditLine name; /* while it is typed */
+    bool types_name;
+    uint32_t draft; /* the marked cause; EXAM_CAUSES: none */
     Editor editor;
     uint32_t host; /* the chosen node */
     ExamLook read; /* which of its replies is shown; EXAM_LOOKS: the last one */
@@ -49,7 +57,7 @@ typedef struct ExamScreen {
     Error message;     /* why the last wish was not possible; "" */
 
     float width, height;
-    bool small; /* no room for the matrix */
+    bool small; /* the compact layout */
     ThemeName theme;
     Point mouse;
     DrawList list;
@@ -60,10 +68,12 @@ typedef struct ExamScreen {
     Rect nodes, matrix, reply, causes, script, lines, points, night;
 } ExamScreen;
 
-bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err);
+bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err); /* a first attempt */
+bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err);
 void exam_screen_close(ExamScreen *desk);
 /* A line as in session.h: "info n3". False and desk->message when it is not possible. */
 bool exam_screen_do(ExamScreen *desk, const char *line);
+bool exam_screen_set_name(ExamScreen *desk, const char *name); /* fails in the same way */
 /* The action of a click or a key. The caller waits until every answer has taken the same time. */
 void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument);
 void exam_screen_choose(ExamScreen *desk, uint32_t host);

@@ -1,11 +1,13 @@
 // exam.ts -- the exam in a page (docs/howto/exam.md). site_exam.ts has its HTML, and viz/web/exam.c its rules.
 import { readAddress } from "./address";
 import { element, setText } from "./dom";
+import { download } from "./download";
 import { Action, type ExamFacts } from "./exam_facts";
 import * as panels from "./exam_panels";
 import { chooseSeed, emptyExam, loadExam, randomSeed, saveExam } from "./exam_saved";
 import { readJson, type Slotscope, withText } from "./module";
 import { Progress } from "./progress";
+import { keepStudent, readStudent } from "./student";
 
 /** Shows a trace in the dashboard, from a virtual time. */
 export type Replay = (trace: Uint8Array, from: number) => void;
@@ -28,6 +30,7 @@ async function showBusy(text: string): Promise<void> {
 export class Exam {
   private readonly seed = chooseSeed();
   private readonly script = part<HTMLTextAreaElement>("script");
+  private readonly student = part<HTMLInputElement>("student");
   private readonly shown = new Map<string, string>(); // the HTML of each panel
   private facts!: ExamFacts;
   private isBusy = false;
@@ -48,6 +51,11 @@ export class Exam {
     part<HTMLInputElement>("seed").value = String(seed);
     this.read();
     part("causes").append(...panels.causesPanel(this.facts));
+    if (this.facts.hostsPerCause > 1) part("hosts").append(...panels.hostsPanel(this.facts));
+    else part("hosts").hidden = true;
+    setText(part("rules"), this.facts.rules.summary);
+    setText(part("attempt"), `Attempt ${this.facts.attempt}`);
+    this.student.value = this.facts.name || readStudent();
     this.show();
     this.listen();
     part("exam").hidden = false;
@@ -59,18 +67,20 @@ export class Exam {
 
   private listen(): void {
     const onClick = (id: string, act: () => unknown): void => part(id).addEventListener("click", act);
-    onClick("diagnose", () => this.act(Action.Cause, Number(this.selectedCause()?.value)));
+    onClick("diagnose", () => this.act(Action.Cause, this.selectedChoice()));
     onClick("try", () => this.act(Action.Try));
     onClick("repair", () => this.act(Action.Repair));
     onClick("cancel", () => this.act(Action.Script).then(() => part("repair").focus()));
     onClick("download", () => this.download());
     onClick("another", () => location.assign(`#seed=${randomSeed()}`));
     onClick("again", () => {
-      if (!confirm(`Discard this exam, and start again with seed ${this.seed}?`)) return;
-      saveExam(this.seed, emptyExam(this.seed));
+      const { nextAttempt } = this.facts;
+      if (!confirm(`Discard this exam, and start attempt ${nextAttempt} of seed ${this.seed}?`)) return;
+      saveExam(this.seed, emptyExam(this.seed, nextAttempt));
       location.reload();
     });
-    part("causes").addEventListener("change", () => this.showCauses());
+    for (const id of ["causes", "hosts"]) part(id).addEventListener("change", () => this.showCauses());
+    this.student.addEventListener("change", () => this.recordName());
     part("choose").addEventListener("submit", (event) => {
       event.preventDefault();
       location.assign(`#seed=${part<HTMLInputElement>("seed").value}`);
@@ -118,12 +128,18 @@ export class Exam {
     setText(part("saved"), `${where} To submit it, download the record.`);
   }
 
+  private recordName(): void {
+    const { slotscope, student } = this,
+      name = student.value.trim();
+    const isTaken = withText(slotscope, name, (text) => slotscope._page_exam_set_name(text));
+    this.read();
+    student.setCustomValidity(isTaken || name === "" ? "" : this.facts.message);
+    if (isTaken) keepStudent(name);
+  }
+
   private download(): void {
-    const link = element("a", "");
-    link.href = URL.createObjectURL(new Blob([this.facts.record], { type: "text/plain" }));
-    link.download = `exam-${this.seed}.txt`;
-    link.click();
-    URL.revokeObjectURL(link.href);
+    this.recordName();
+    if (this.student.reportValidity()) download(this.facts.fileName, this.facts.record, "text/plain");
   }
 
   private replay(): void {
@@ -144,9 +160,9 @@ export class Exam {
     const { facts } = this,
       focused = document.activeElement?.id ?? "",
       act: panels.Act = (action, argument) => void this.act(action, argument);
-    const [download, replay] = [() => this.download(), () => this.replay()];
+    const [submit, replay] = [() => this.download(), () => this.replay()];
     this.fill("alarm", panels.alarmPanel(facts));
-    this.fill("debriefing", panels.debriefingPanel(facts, download, replay));
+    this.fill("debriefing", panels.debriefingPanel(facts, submit, replay));
     this.fill("nodes", panels.nodesPanel(facts, act));
     this.fill("reply", panels.replyPanel(facts, act));
     this.fill("flags", panels.flagsPanel(facts));
@@ -171,18 +187,27 @@ export class Exam {
     part(id).replaceChildren(...children);
   }
 
-  private selectedCause(): HTMLInputElement | null {
-    return part("causes").querySelector(":checked");
+  /** NaN until the cause and the node are selected. */
+  private selectedChoice(): number {
+    const selected = (id: string): number => Number(part(id).querySelector<HTMLInputElement>(":checked")?.value);
+    const { hostsPerCause } = this.facts;
+    return selected("causes") * hostsPerCause + (hostsPerCause > 1 ? selected("hosts") : 0);
   }
 
   private showCauses(): void {
-    const { chosen, debriefing, rules } = this.facts,
+    const { chosen, hostsPerCause, debriefing, rules } = this.facts,
       isClosed = chosen !== undefined || debriefing !== undefined;
-    for (const [index, choice] of part("causes").querySelectorAll("input").entries())
-      if (isClosed) Object.assign(choice, { disabled: true, checked: index === chosen });
-    setText(part("cause-prices"), `Correct: +${rules.right}, wrong: ${panels.cost(rules.wrong)}, one attempt`);
+    const close = (id: string, checked: number): void => {
+      for (const [index, input] of part(id).querySelectorAll("input").entries())
+        Object.assign(input, { disabled: true, checked: index === checked });
+    };
+    if (isClosed) {
+      close("causes", Math.floor((chosen ?? NaN) / hostsPerCause));
+      close("hosts", (chosen ?? NaN) % hostsPerCause);
+    }
+    setText(part("cause-prices"), `Correct: +${rules.right}, wrong: ${panels.cost(rules.wrong)}, one answer`);
     setText(part("diagnose"), chosen === undefined ? "Submit the diagnosis" : "It is graded at the end");
-    part("diagnose").disabled = isClosed || !this.selectedCause();
+    part("diagnose").disabled = isClosed || Number.isNaN(this.selectedChoice());
     part("diagnose").hidden = debriefing !== undefined;
   }
 

@@ -20,17 +20,24 @@ export interface NodeFacts {
 
 export interface ExamFacts {
   record: string;
+  name: string;
+  fileName: string;
+  attempt: number;
+  nextAttempt: number;
   message: string;
   clock: string;
   minutesLeft: number;
-  failing: number;
+  alarm: string;
+  isFailing: boolean;
   errorMinutes: number;
   errors: string;
   nodes: NodeFacts[];
   host: number; // the selected node
   reply?: { look: number; clock: string; isStale: boolean; lines: { text: string; isBad: boolean }[] };
   causes: string[];
-  chosen?: number;
+  hostsPerCause: number; // 1 if the causes name their nodes
+  chosen?: number; // cause * hostsPerCause + host
+  diagnosis?: string;
   script: string;
   examples: string;
   asks: boolean; // whether the repair shall be applied
@@ -43,7 +50,7 @@ export interface ExamFacts {
     actions: number;
     after?: number;
   }[];
-  rules: { most: number; pass: number; trial: number; right: number; wrong: number };
+  rules: { most: number; pass: number; trial: number; right: number; wrong: number; summary: string };
   points: number;
   items: { text: string; points?: number }[];
   night: {
@@ -55,5 +62,5 @@ export interface ExamFacts {
     replay: number;
     looks: { time: number }[];
   };
-  debriefing?: { truth: string; reason: string; script: string; outcome: string }; // when it is over
+  debriefing?: { truth: string; answer: string; reason: string; script: string; outcome: string }; // when it is over
 }

@@ -25,15 +25,15 @@ function control(id: string, text: string, act: () => void): HTMLButtonElement {
 }
 
 export function alarmPanel(facts: ExamFacts): Node[] {
-  const { failing, errorMinutes } = facts,
+  const { alarm, isFailing, errorMinutes } = facts,
     errors = facts.errors.split("\n").filter(Boolean).join("; ");
   return [
     element("p", "time", facts.clock),
     group(
       "p",
       "failing",
-      element("b", "", `${failing}% of requests fail`),
-      failing > 0 ? ` for ${errorMinutes} min` : `. The errors lasted for ${errorMinutes} min.`,
+      element("b", "", alarm),
+      isFailing ? ` for ${errorMinutes} min` : `. The errors lasted for ${errorMinutes} min.`,
       element("span", "bad", errors && `Client error: ${errors}`),
     ),
     element("p", "remaining", `${facts.minutesLeft} min and ${facts.points} points left`),
@@ -90,12 +90,15 @@ export function flagsPanel({ nodes }: ExamFacts): Node[] {
   ];
 }
 
-export function causesPanel({ causes }: ExamFacts): Node[] {
-  return causes.map((cause, index) => {
-    const choice = Object.assign(element("input", ""), { type: "radio", name: "cause", value: String(index) });
-    return group("label", "", choice, cause);
+function radios(name: string, labels: string[]): Node[] {
+  return labels.map((label, index) => {
+    const choice = Object.assign(element("input", ""), { type: "radio", name, value: String(index) });
+    return group("label", "", choice, label);
   });
 }
+
+export const causesPanel = ({ causes }: ExamFacts): Node[] => radios("cause", causes);
+export const hostsPanel = ({ nodes }: ExamFacts): Node[] => radios("host", [...nodes.keys()].map(nameOf));
 
 export function resultsPanel({ repairs }: ExamFacts): Node[] {
   const titles = ["Results", "Lost writes", "Errors end after", "Actions"];
@@ -151,14 +154,15 @@ export function nightPanel({ night, repairs }: ExamFacts): Node[] {
 }
 
 export function debriefingPanel(facts: ExamFacts, download: () => void, replay: () => void): Node[] {
-  const { debriefing, chosen, causes, points, rules } = facts;
+  const { debriefing, diagnosis, points, rules } = facts;
   if (!debriefing) return [];
-  const { truth, reason, script, outcome } = debriefing,
+  const { truth, answer, reason, script, outcome } = debriefing,
     part = (title: string, ...rest: Node[]): Node[] => [element("h3", "", title), ...rest];
   return [
     element("h2", "", `The exam is over: ${points} of ${rules.most} points, ${verdict(facts)}`),
     ...part("What was broken", element("p", "", truth)),
-    ...(chosen === undefined ? [] : [element("p", "", `Your diagnosis: ${causes[chosen]}.`)]),
+    ...(diagnosis ? [element("p", "", `Your diagnosis: ${diagnosis}.`)] : []),
+    ...(answer ? [element("p", "", answer)] : []),
     ...(reason ? part("Why the errors continue", element("p", "", reason)) : []),
     ...(script ? part("A repair that would have worked", element("pre", "", script), element("p", "", outcome)) : []),
     group(

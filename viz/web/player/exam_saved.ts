@@ -11,7 +11,11 @@ export interface Saved {
 }
 
 export const randomSeed = (): bigint => BigInt(1 + Math.floor(Math.random() * RANDOM_SEED_MAX));
-export const emptyExam = (seed: bigint): Saved => ({ record: `seed ${seed}\n`, draft: "" });
+/** As exam_header_write in lua/exam/record.c. */
+export const emptyExam = (seed: bigint, attempt = 1): Saved => ({
+  record: `seed ${seed} rules 2 attempt ${attempt}\n`,
+  draft: "",
+});
 
 /** The seed of the address; otherwise that of the last exam; otherwise a random one. */
 export function chooseSeed(): bigint {
@@ -22,7 +26,8 @@ export function loadExam(seed: bigint): Saved {
   const empty = emptyExam(seed),
     inHistory: Partial<Saved> | null = history.state;
   const record = readStored(`exam ${seed}`) ?? inHistory?.record;
-  if (!record?.startsWith(empty.record)) return empty;
+  // An exam of version 1.0 continues under its rules, unless it was only opened.
+  if (!record?.match(`^seed ${seed}( rules 2 attempt [1-9]\\d*\n|\n.)`)) return empty;
   return { record, draft: readStored(`repair ${seed}`) ?? inHistory?.draft ?? "" };
 }
 

@@ -95,6 +95,7 @@ export interface Slotscope {
   _page_terminal_take_copied(): number;
   _page_exam_open(record: number): number;
   _page_exam_act(action: number, argument: number): number;
+  _page_exam_set_name(name: number): number;
   _page_exam_set_script(script: number): number;
   _page_exam_trace(size: number): number;
   _page_exam(): number;

@@ -10,7 +10,9 @@ const body = `<nav aria-label="Course">
 <main id="exam" hidden>
 <header>
 <h1>Exam: 3 a.m.</h1>
-<p>An online shop's requests are failing. You see only what its nodes and clients report. Diagnose the fault and repair it.</p>
+<p>An online shop's requests are failing. You see only what is reported. <span id="rules"></span></p>
+<label>Your name <input id="student" autocomplete="name" maxlength="60" pattern=".*\\S.*" required></label>
+<span id="attempt"></span>
 <div id="alarm" aria-live="polite" aria-atomic="true"></div>
 </header>
 <section id="debriefing" tabindex="-1" aria-label="Debriefing" hidden></section>
@@ -27,7 +29,8 @@ const body = `<nav aria-label="Course">
 <div class="column">
 <section>
 <h2 id="cause-title">What is broken? <small id="cause-prices"></small></h2>
-<div id="causes" role="radiogroup" aria-labelledby="cause-title"></div>
+<div id="causes" class="radios" role="radiogroup" aria-labelledby="cause-title"></div>
+<div id="hosts" class="radios" role="radiogroup" aria-label="The faulty node"></div>
 <button type="button" id="diagnose"></button>
 </section>
 <section>

@@ -1,0 +1,304 @@
+/* test_exam_strategies.c -- under rules 2, a student who inspects passes and one who guesses fails (lua/exam).
+ *
+ * THOROUGH=1 plays seeds 1 to 100, and prints how many each strategy passes. */
+#include "lua/exam/causes.h"
+#include "lua/exam/debriefing.h"
+#include "lua/exam/session.h"
+#include "tests/support/depth.h"
+#include "tests/support/script_run.h"
+
+#include <CUnit/CUnit.h>
+
+#include <glob.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+void test_exam_strategies_suite(void);
+
+#define SEEDS             100u
+#define BLIND_PERCENT_MAX 3u
+#define ROW_SIZE          128
+
+static Session begin(uint64_t seed)
+{
+    Error err;
+    Session session = {.exam = exam_create(seed, EXAM_RULES_2, &err)};
+    CU_ASSERT_PTR_NOT_NULL_FATAL(session.exam);
+    return session;
+}
+
+/* Returns the points. */
+static uint32_t finish(Session *session)
+{
+    exam_give_up(session->exam);
+    uint32_t points = exam_points(session->exam);
+    exam_destroy(session->exam);
+    session_deinit(session);
+    return points;
+}
+
+__attribute__((format(printf, 2, 3))) static bool type(Session *session, const char *format, ...)
+{
+    char line[1024];
+    Text out = {0};
+    Error err;
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(line, sizeof(line), format, arguments);
+    va_end(arguments);
+    bool ok = session_line(session, line, &out, &err);
+    text_deinit(&out);
+    return ok;
+}
+
+/* --- a student who reads only the replies, and applies the remedies of the course --- */
+
+/* Nodes are numbers from 1 on. */
+static const char *inspect(Session *session, const char *what, int node)
+{
+    CU_ASSERT_TRUE_FATAL(type(session, "%s n%d", what, node));
+    return text_chars(&session->looks.items[session->looks.count - 1].reply);
+}
+
+static const char *copy_row(const char *list, int node, char row[ROW_SIZE])
+{
+    for (int i = 0; i < node; i++) list += strcspn(list, "\n") + 1;
+    snprintf(row, ROW_SIZE, "%.*s", (int)strcspn(list, "\n"), list);
+    return row;
+}
+
+/* The first node whose row of CLUSTER NODES has this text; 0: none. */
+static int node_with(const char *list, const char *text)
+{
+    char row[ROW_SIZE];
+    for (int node = 1; node <= EXAM_HOSTS; node++) {
+        if (strstr(copy_row(list, node, row), text)) return node;
+    }
+    return 0;
+}
+
+static int replica_of(const char *list, int primary)
+{
+    return node_with(list, (const char[]){' ', 'n', (char)('0' + primary), '\0'});
+}
+
+static bool answer(Session *session, const char *cause, int node, const char *remedy)
+{
+    return type(session, "cause %s n%d", cause, node) &&
+           type(session, "repair local n = c.n%d %s", node, remedy);
+}
+
+static bool solve_failed_primary(Session *session, const char *list, int primary)
+{
+    if (node_with(list, "slave,fail?"))
+        return answer(session, "partition", node_with(list, "myself"), "n:plug_in()");
+    const char *info = inspect(session, "info", primary);
+    if (strstr(info, "refused")) return answer(session, "crashed", primary, "n:restart()");
+    if (strstr(info, "no reply")) return answer(session, "frozen", primary, "n:thaw()");
+    if (strstr(info, "role:master")) return answer(session, "partition", primary, "n:plug_in()");
+    int replica = replica_of(list, primary);
+    if (node_with(list, "nofailover") == replica)
+        return answer(session, "no-failover", replica, "n:failover { force = true }");
+    return strstr(inspect(session, "log", replica), "without enough votes") &&
+           answer(session, "bus-port", replica,
+                  "n:firewall { bus = 'open' } wait '70s' n:failover { force = true }");
+}
+
+/* False if nothing is wrong with this shard. */
+static bool solve_shard(Session *session, const char *list, int primary)
+{
+    char row[ROW_SIZE], remedy[ROW_SIZE];
+    const char *last_range = strrchr(copy_row(list, primary, row), ' ');
+    if (last_range && last_range[-1] != ' ') {
+        snprintf(remedy, sizeof(remedy), "n:call 'CLUSTER ADDSLOTS %ld'",
+                 strtol(last_range, NULL, 10) - 1);
+        if (last_range[1] != '[') return answer(session, "unassigned", primary, remedy);
+    }
+    const char *info = inspect(session, "info", primary);
+    int replica = replica_of(list, primary);
+    if (strstr(info, "no reply"))
+        return answer(session, "client-port", primary, "n:firewall { client = 'open' }");
+    if (strstr(info, "NOREPLICAS") && strstr(inspect(session, "log", replica), "AUTH"))
+        return answer(session, "password", replica, "n:call 'CONFIG SET masterauth \"\"'");
+    if (strstr(info, "TRYAGAIN") && strstr(inspect(session, "nodes", primary), "->-"))
+        return answer(session, "open-slot", primary, "c:fix()");
+    const char *key =
+        strstr(info, "OOM") ? strstr(inspect(session, "log", primary), "report:") : NULL;
+    if (!key) return false;
+    snprintf(remedy, sizeof(remedy), "n:call 'DEL %.*s'", (int)strcspn(key, ","), key);
+    return answer(session, "memory", primary, remedy);
+}
+
+static bool solve(Session *session)
+{
+    char row[ROW_SIZE];
+    const char *list = "";
+    for (int node = 1; !strstr(list, "myself"); node++) list = inspect(session, "nodes", node);
+    int failed = node_with(list, "master,fail");
+    if (failed) return solve_failed_primary(session, list, failed);
+    for (int node = 1; node <= EXAM_HOSTS; node++) {
+        if (strstr(copy_row(list, node, row), "master") && solve_shard(session, list, node))
+            return true;
+    }
+    return false;
+}
+
+/* Without THOROUGH, the first seed of each cause. */
+static void inspections_lead_to_a_pass(void)
+{
+    uint32_t seen[EXAM_CAUSES] = {0}, passed = 0, lowest = EXAM_MOST;
+    for (uint32_t seed = 1; seed <= SEEDS; seed++) {
+        if (seen[exam_choice_of_seed(seed) / EXAM_HOSTS]++ >= test_depth(1, SEEDS)) continue;
+        Session session = begin(seed);
+
+        CU_ASSERT_TRUE(solve(&session));
+
+        CU_ASSERT_EQUAL(exam_outcome(session.exam)->needless, 0);
+        uint32_t points = finish(&session);
+        if (points < EXAM_PASS) fprintf(stderr, "seed %u: %u points\n", seed, points);
+        passed += points >= EXAM_PASS;
+        if (points < lowest) lowest = points;
+    }
+    CU_ASSERT_EQUAL(passed, test_depth(EXAM_CAUSES, SEEDS));
+    CU_ASSERT_TRUE(lowest >= 85);
+    if (test_depth(false, true))
+        printf("inspections: %u passed, with at least %u points\n", passed, lowest);
+}
+
+/* --- blind strategies --- */
+
+#define STOCK_REMEDIES                                                                             \
+    "for _, n in ipairs(c.nodes) do n:firewall { bus = 'open', client = 'open' } n:plug_in() "     \
+    "n:thaw() "                                                                                    \
+    "if not n:role() then n:restart() end n:call 'CONFIG SET maxmemory 0 masterauth \"\"' end "    \
+    "wait '70s' "                                                                                  \
+    "for _, n in ipairs(c.nodes) do if n:role() == 'replica' and n:replication() ~= 'connected' "  \
+    "then "                                                                                        \
+    "n:failover { force = true } end end c:fix()"
+
+static bool diagnose(Session *session, uint32_t choice)
+{
+    return type(session, "cause %s n%u", exam_causes[choice / EXAM_HOSTS].word,
+                choice % EXAM_HOSTS + 1);
+}
+
+/* The choice that is right most often in SEEDS seeds, and how often. */
+static uint32_t best_guess(uint64_t first, uint32_t *count)
+{
+    uint32_t counts[EXAM_CHOICES] = {0}, best = 0;
+    for (uint64_t seed = first; seed < first + SEEDS; seed++) {
+        uint32_t choice = exam_choice_of_seed(seed);
+        if (++counts[choice] > counts[best]) best = choice;
+    }
+    *count = counts[best];
+    return best;
+}
+
+static void no_guess_is_often_right(void)
+{
+    for (uint64_t first = 0; first < 10000; first += 97) {
+        uint32_t count;
+        best_guess(first, &count);
+        CU_ASSERT_TRUE(count <= BLIND_PERCENT_MAX);
+    }
+}
+
+/* Appends all that a student can read at no cost, and the repair that the debriefing offers. */
+static void observe(uint64_t seed, Text *shown, Text *remedy)
+{
+    Error err;
+    Debriefing debriefing;
+    Session session = begin(seed);
+    session_greet(&session, shown);
+    session_line(&session, "help", shown, &err);
+    session_points(session.exam, shown);
+    CU_ASSERT_FALSE(type(&session, "try c:fix()"));
+    exam_give_up(session.exam);
+    debriefing_init(&debriefing, session.exam);
+    CU_ASSERT_TRUE(debriefing.outcome.is_served && debriefing.outcome.needless == 0);
+    text_append(remedy, "%s", text_chars(&debriefing.script));
+    debriefing_deinit(&debriefing);
+    finish(&session);
+}
+
+/* Submits `count` diagnoses from `first` on, and then the repair. */
+static bool passes(uint64_t seed, uint32_t first, uint32_t count, const char *repair)
+{
+    Session session = begin(seed);
+    for (uint32_t i = 0; i < count; i++) CU_ASSERT_EQUAL(diagnose(&session, first + i), i == 0);
+    CU_ASSERT_TRUE(type(&session, "repair %s", repair));
+    CU_ASSERT_TRUE(exam_outcome(session.exam)->is_served);
+    return finish(&session) >= EXAM_PASS;
+}
+
+/* Every seed shows the same for free, so the best guess from that is the best fixed guess. The guessers are even
+ * given the right repair. */
+static void blind_strategies_fail(void)
+{
+    Text first_shown = {0};
+    uint32_t seeds = test_depth(2, SEEDS), count, best = best_guess(1, &count);
+    uint32_t stock = 0, guessed = 0, repeated = 0;
+    for (uint32_t seed = 1; seed <= seeds; seed++) {
+        Text shown = {0}, remedy = {0};
+        observe(seed, &shown, &remedy);
+        if (seed == 1) text_append(&first_shown, "%s", text_chars(&shown));
+        CU_ASSERT_STRING_EQUAL(text_chars(&shown), text_chars(&first_shown));
+        stock += passes(seed, best, 1, STOCK_REMEDIES);
+        guessed += passes(seed, best, 1, text_chars(&remedy));
+        repeated += passes(seed, 0, EXAM_CHOICES, text_chars(&remedy));
+        text_deinit(&shown);
+        text_deinit(&remedy);
+    }
+    uint32_t limit = seeds * BLIND_PERCENT_MAX / 100;
+    CU_ASSERT_TRUE(stock <= limit && guessed <= limit && repeated <= limit);
+    if (seeds == SEEDS)
+        printf("passed: stock remedies %u, best guess %u, repeated diagnoses %u\n", stock, guessed,
+               repeated);
+    text_deinit(&first_shown);
+}
+
+/* --- prices and lessons --- */
+
+/* In seed 5, n4 is frozen, and the machine of n3 is off. */
+static void only_actions_on_healthy_nodes_cost_more(void)
+{
+    uint32_t count;
+    Session session = begin(5);
+
+    answer(&session, "frozen", 4,
+           "n:thaw() c.n3:restart() c.n1:call 'PING' c.n1:thaw() c.n2:call 'SAVE'");
+
+    CU_ASSERT_EQUAL(exam_item(session.exam, EXAM_NEEDLESS, &count), -30);
+    CU_ASSERT_EQUAL(finish(&session), 100 - 2 - 4 * 2 - 30 + 10);
+}
+
+static void every_cause_names_a_part_of_the_course(void)
+{
+    glob_t files;
+    Text course = {0};
+    CU_ASSERT_EQUAL_FATAL(glob("scenarios/*/*.lua", 0, NULL, &files), 0);
+    for (size_t i = 0, size; i < files.gl_pathc; i++) {
+        char *source = script_read_file(files.gl_pathv[i], &size);
+        const char *title = strstr(source, "\ntitle ");
+        if (title) text_append(&course, "%.*s", (int)strcspn(title + 1, "\n"), title + 1);
+        free(source);
+    }
+    for (uint32_t i = 0; i < EXAM_CAUSES; i++) {
+        const char *lesson = exam_causes[i].lesson;
+        CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&course), lesson + strcspn(lesson, "\"")));
+    }
+    text_deinit(&course);
+    globfree(&files);
+}
+
+void test_exam_strategies_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("exam strategies", NULL, NULL);
+    CU_add_test(suite, "inspections lead to a pass", inspections_lead_to_a_pass);
+    CU_add_test(suite, "no guess is often right", no_guess_is_often_right);
+    CU_add_test(suite, "blind strategies fail", blind_strategies_fail);
+    CU_add_test(suite, "only actions on healthy nodes cost more",
+                only_actions_on_healthy_nodes_cost_more);
+    CU_add_test(suite, "every cause names a part of the course",
+                every_cause_names_a_part_of_the_course);
+}
