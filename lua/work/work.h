@@ -36,7 +36,7 @@ typedef enum WorkKind {
 typedef struct WorkEntry {
     WorkKind kind;
     uint32_t number, part, choice; /* each from 1 */
-    uint32_t points;               /* as the learner saw them, until verify.h replaces them */
+    uint32_t points;               /* as the learner saw them, until grading replaces them */
     SimTime time;
     const char *text, *node; /* in a record: its own copies, never NULL */
 } WorkEntry;

@@ -165,7 +165,7 @@ static bool measure(const char *self, const char *lesson)
 int main(int argc, char **argv)
 {
     bool ok = argc > 1 || (measure(argv[0], "scenarios/lessons/13-a-slot-moves.lua") &&
-                           measure(argv[0], "scenarios/lessons/02-up-or-out.lua"));
+                           measure(argv[0], "scenarios/lessons/19-millions-and-the-bill.lua"));
     for (int i = 1; i < argc; i++) ok &= measure(argv[0], argv[i]);
     return !ok;
 }

@@ -157,7 +157,7 @@ class Homework(unittest.TestCase):
             "answer": (QUIZ, [entry("answer", 2, text="12", points=1)], 0),
             "try": (QUIZ, [entry("try", 1, text="2", points=1)], 0),
             "forecast": (QUIZ, [entry("try", 4, text="ba", points=1)], 0),
-            "unclaimed": (QUIZ, [entry("try", 1, text="3")], 1),
+            "revised": (variant(QUIZ, edition="1"), [entry("try", 1, text="3")], 1),
             "idle": (LAB, [met], 0),
             "skipped": (LAB, [entry("skip", second=1), met], 0),
             "lua": (LAB, [entry("lua", second=1, text="lab.solve()"), met], 0),

@@ -1,7 +1,8 @@
 /* homework_judge.c -- replaces the points in the students' records with those of the teacher's copy (homework.h).
  *
  * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. A try costs
- * a run of the lesson, so claimed wins are checked first: after a confirmed win, the other tries cannot matter. */
+ * a run of the lesson, so a lost one, which claims no point, is played only if it could win now: the record is of
+ * another edition, and has no confirmed win. */
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
 #include "lua/work/verify.h"
@@ -128,7 +129,9 @@ static void claim_other_tries(Judge *judge, const Assigned *scenario, Claim clai
 {
     const WorkRecord *record = claim.work->record;
     WorkMark mark = work_mark(record, claim.question);
-    if (claim.question->kind != WORK_ASKS_TRY || mark.state != WORK_WRONG) return;
+    if (claim.question->kind != WORK_ASKS_TRY || mark.state != WORK_WRONG ||
+        work_same_edition(record, &scenario->blank))
+        return;
     if (mark.tries > TRIES_MAX) {
         grade_report_add_note(claim.paper, "%s: only the first %u of %u lost tries were replayed",
                               text_chars(&claim.question->name), TRIES_MAX, mark.tries);
