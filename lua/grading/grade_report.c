@@ -25,10 +25,10 @@ static void remove_cards(QuestionGrade *mark)
     array_deinit(NULL, &mark->cards);
 }
 
-void grade_report_deinit(GradeReport *paper)
+static void drop_marks(GradeReport *paper, uint32_t kept)
 {
-    for (uint32_t i = 0; i < paper->marks.count; i++) {
-        QuestionGrade *mark = &paper->marks.items[i];
+    while (paper->marks.count > kept) {
+        QuestionGrade *mark = &paper->marks.items[--paper->marks.count];
         text_deinit(&mark->name);
         text_deinit(&mark->question);
         text_deinit(&mark->given);
@@ -37,6 +37,11 @@ void grade_report_deinit(GradeReport *paper)
         text_deinit(&mark->readable);
         remove_cards(mark);
     }
+}
+
+void grade_report_deinit(GradeReport *paper)
+{
+    drop_marks(paper, 0);
     for (uint32_t i = 0; i < paper->about.count; i++) text_deinit(&paper->about.items[i]);
     array_deinit(NULL, &paper->marks);
     array_deinit(NULL, &paper->about);
@@ -273,7 +278,6 @@ static const cJSON *unpack_text(const cJSON *value, Text *text)
 
 static const cJSON *unpack_cards(const cJSON *cards, QuestionGrade *mark)
 {
-    remove_cards(mark);
     for (const cJSON *text = cards->child; text;) {
         const cJSON *readable = text->next, *is_right = readable->next;
         question_grade_add_card(mark, text->valuestring, readable->valuestring,
@@ -290,8 +294,9 @@ bool grade_report_unpack(GradeReport *paper, const char *packed)
     paper->is_ungraded = cJSON_IsTrue(values->child);
     const cJSON *value =
         unpack_text(unpack_text(values->child->next, &paper->note), &paper->errors);
+    drop_marks(paper, 0);
     for (uint32_t i = 0; value; i++) {
-        if (i == paper->marks.count) array_push(NULL, &paper->marks, (QuestionGrade){.most = 0});
+        array_push(NULL, &paper->marks, (QuestionGrade){.most = 0});
         QuestionGrade *mark = &paper->marks.items[i];
         Text *texts[] = {&mark->name,     &mark->question, &mark->given,
                          &mark->sentence, &mark->why,      &mark->readable};

@@ -18,10 +18,9 @@ typedef struct QuestionGrade {
     Text sentence;       /* "3 of 5 are correct" */
     Text why;            /* explains what is wrong, or "" */
     uint32_t points, most;
-    Text
-        readable; /* the answer with the labels that the student saw, equal for all spellings; "" if not judged */
-    ARRAY_OF(CardMark)
-    cards; /* one for each point; none if the answer was not judged card by card */
+    /* The answer with the labels that the student saw, equal for all spellings; "" if not judged. */
+    Text readable;
+    ARRAY_OF(CardMark) cards; /* one for each point, if it was judged card by card */
 } QuestionGrade;
 
 typedef struct GradeReport {

@@ -88,7 +88,7 @@ class Homework(unittest.TestCase):
     def test_format_1(self) -> None:
         self.grade(0, str(SAMPLES / "format-1.slotscope.json"))
         self.expect(8, [("Mia Müller", 6)])
-        for text in ("Your answer: Second", "won on try 2", "12 (first of 2 tries)", "2. Safe", "met (1 hint)", "typed: redis-cli -c -p 7000 set b 1"):
+        for text in ("Your answer: Second", "won on try 2", "12 (first of 2 tries)", "2. Safe", "met (1 hint)", "7000 set b 1"):
             self.assertIn(text, self.read("marks/Mia Müller/marks.txt"))
 
     def test_copies_and_parts(self) -> None:
@@ -101,7 +101,8 @@ class Homework(unittest.TestCase):
         self.write("in/Cem.json", hand_in("", LAB))
         self.write("in/more.zip", "PK\3\4")
         self.grade(0, "in", "--course", "week.txt")
-        self.expect(8, [("Ann Lee", 6), ("Ben", 4), ("Cem", 2)], r"\(2\).json.*duplicate", "a.json.*earlier state", "merged", "more.zip.*unpack")
+        messages = r"\(2\).json.*duplicate", "a.json.*earlier state", "merged", "more.zip.*unpack"
+        self.expect(8, [("Ann Lee", 6), ("Ben", 4), ("Cem", 2)], *messages)
         for _ in range(2):
             self.grade(0, "in", "--course", "week.txt", "-o", "in/marks")
             self.assertNotRegex(self.output, "marks.*skipped")
@@ -114,9 +115,10 @@ class Homework(unittest.TestCase):
         self.write("in/cem_31_90001_x.json", hand_in("Cem", QUIZ))
         self.write("in/cem_LATE_32_90002_x.json", hand_in("Cem", BEGUN))
         self.write("in/Dana_3_assignsubmission_file/screen.png", "PNG")
+        self.write("in/Ben_2_assignsubmission_file/y", hand_in("Benny", BEGUN))
         self.grade(2, "in")
-        rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 2), ("Cem", 4), ("Cem", 1), ("Dana", 0)]
-        self.expect(8, rows, "a2.*different work", "Ben_2.*another account", "screen.png.*not a hand-in")
+        rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 2), ("Cem", 4), ("Cem", 1), ("Dana", 0), ("Benny", 1)]
+        self.expect(8, rows, "a2.*different work", "Ben_2.*another account", "screen.png.*not a hand-in", "Benny: .*same account")
 
     def test_unusable_files(self) -> None:
         cases = {
@@ -134,7 +136,7 @@ class Homework(unittest.TestCase):
         self.grade(2, "in")
         self.expect(6, [("Ann", 4)] + [(name, 0) for name in cases], *(f"{name}-file: .*{case[1]}" for name, case in cases.items()))
         self.assertNotIn("slotscope: Ann", self.output)
-        self.grade(0, "in/seed-file", "--seed", "7")
+        self.grade(0, "in/seed-file", "--seed", "7", "--profile", "redis-7.0")
         self.expect(6, [("seed", 4)])
 
     def test_the_teachers_copy_decides(self) -> None:
@@ -143,9 +145,10 @@ class Homework(unittest.TestCase):
         self.write("in/quiz.lua", source.replace("low = 30", "low = 1"))
         self.grade(2, ".", cwd="in")
         self.assertIn("not taken from a folder with students' files", self.output)
-        self.write("quiz.lua", source.replace("Three primaries", "Three nodes"))
+        self.write("quiz.lua", source.replace("high = 35", 'high = 35, why = "A third."'))
         self.grade(0, "in")
         self.expect(6, [("Ann", 4)], "another edition with the same questions")
+        self.assertIn("A third.", self.read("marks/Ann/marks.txt"))
         self.write("course.txt", "own/quiz.lua\n")
         self.write("own/quiz.lua", source.replace("answer = 2", "answer = 1"))
         self.grade(2, "in")
@@ -186,6 +189,20 @@ class Homework(unittest.TestCase):
             self.grade(0, "--hand-in", *arguments, "-o", "results.json")
             self.assertEqual(json.loads(self.read("results.json"))["score"], score)
             self.assertIn(text, self.read("results.json"))
+
+    def test_an_autograder_reveals_no_answer(self) -> None:
+        visible = set()
+        for answer in ("33", "12"):
+            self.write("in/a", hand_in("Ann", variant(QUIZ, entries=[entry("answer", 2, text=answer, points=1)], points=1)))
+            self.grade(0, "quiz.lua", "--hand-in", "in", "-o", "results.json")
+            visible.add(json.loads(self.read("results.json"))["output"])
+        self.assertEqual(len(visible), 1)
+        self.assertIn("differs from the recorded result", self.output)
+
+    def test_a_text_of_version_1_0_has_only_its_questions(self) -> None:
+        self.write("in/answers.txt", "predictions = ba")
+        self.grade(0, "5", "--hand-in", "in", "-o", "results.json")
+        self.assertNotIn("finish", [test["name"] for test in json.loads(self.read("results.json"))["tests"]])
 
     @unittest.skipUnless(sys.platform == "linux", "an autograder runs on Linux")
     def test_autograders(self) -> None:

@@ -7,6 +7,7 @@ static void homework_deinit(Homework *homework)
 {
     for (uint32_t i = 0; i < homework->students.count; i++) {
         grade_report_deinit(&homework->students.items[i].paper);
+        grade_report_deinit(&homework->students.items[i].withheld);
         text_deinit(&homework->students.items[i].files);
         array_deinit(NULL, &homework->students.items[i].work);
     }
@@ -166,10 +167,11 @@ int grade_homework(const CommandLine *line, const Origin *origin)
     if (ok) homework_find_students(&homework);
     ok = ok && homework_judge(&homework, &err);
     for (uint32_t i = 0; ok && i < homework.students.count; i++)
-        homework_report(&homework.assignment, &homework.students.items[i]);
+        homework_report(&homework, &homework.students.items[i]);
     if (ok && submission->given) {
         ok = grade_write_results(line, &homework.students.items[0].paper, begun, &err);
         grade_print_errors(submission->text, &homework.students.items[0].paper);
+        grade_print_errors(submission->text, &homework.students.items[0].withheld);
     } else if (ok) {
         ok = write_class(&homework, &has_error, &err);
     }

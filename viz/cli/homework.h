@@ -29,6 +29,7 @@ typedef struct StudentWork {
 
 typedef struct Student {
     GradeReport paper;
+    GradeReport withheld; /* errors that would show an autograder's user which answers are right */
     const char *account;
     Text files;
     ARRAY_OF(StudentWork) work; /* one for each scenario of the assignment */
@@ -48,6 +49,8 @@ bool homework_read(Homework *homework, const char *path, Error *err);
 void homework_find_students(Homework *homework);
 /* False and *err if no student can be graded. */
 bool homework_judge(Homework *homework, Error *err);
-void homework_report(const Assignment *assignment, Student *student);
+void homework_report(const Homework *homework, Student *student);
+/* The report that takes errors about differences between the replay and the record. */
+GradeReport *homework_differences(const Homework *homework, Student *student);
 
 #endif

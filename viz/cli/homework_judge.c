@@ -25,7 +25,7 @@ typedef struct Claim {
     uint32_t check, mark;
     const WorkQuestion *question;
     const StudentWork *work;
-    GradeReport *paper;
+    GradeReport *paper, *differences;
 } Claim;
 
 typedef struct Judge {
@@ -133,8 +133,9 @@ static void claim_other_tries(Judge *judge, const Assigned *scenario, Claim clai
         work_same_edition(record, &scenario->blank))
         return;
     if (mark.tries > TRIES_MAX) {
-        grade_report_add_note(claim.paper, "%s: only the first %u of %u lost tries were replayed",
-                              text_chars(&claim.question->name), TRIES_MAX, mark.tries);
+        grade_report_add_error(claim.differences,
+                               "%s: only the first %u of %u lost tries were replayed",
+                               text_chars(&claim.question->name), TRIES_MAX, mark.tries);
         mark.tries = TRIES_MAX;
     }
     for (WorkEntry *entry = record->entries.items; mark.tries > 0; entry++) {
@@ -146,6 +147,11 @@ static void claim_other_tries(Judge *judge, const Assigned *scenario, Claim clai
 
 /* --- rounds --- */
 
+GradeReport *homework_differences(const Homework *homework, Student *student)
+{
+    return homework->is_one_student ? &student->withheld : &student->paper;
+}
+
 static void settle(const Claim *claim, const GradeReport *result)
 {
     uint32_t points =
@@ -153,8 +159,9 @@ static void settle(const Claim *claim, const GradeReport *result)
     claim->entry->points = points;
     if (points == claim->points && !result->is_ungraded) return;
     grade_report_add_error(
-        claim->paper, "%s: %s, %s: %s", text_chars(&claim->work->file->path),
-        text_chars(&claim->work->record->scenario), text_chars(&claim->question->name),
+        result->is_ungraded ? claim->paper : claim->differences, "%s: %s, %s: %s",
+        text_chars(&claim->work->file->path), text_chars(&claim->work->record->scenario),
+        text_chars(&claim->question->name),
         result->errors.size > 0 ? text_chars(&result->errors)
                                 : "the replay, which counts, differs from the recorded result; "
                                   "check whether the scenario or the file was changed");
@@ -168,7 +175,9 @@ static bool run_round(Judge *judge, Homework *homework,
         Student *student = &homework->students.items[i];
         for (uint32_t k = 0; k < student->work.count; k++) {
             const Assigned *scenario = &homework->assignment.scenarios.items[k];
-            Claim claim = {.work = &student->work.items[k], .paper = &student->paper};
+            Claim claim = {.work = &student->work.items[k],
+                           .paper = &student->paper,
+                           .differences = homework_differences(homework, student)};
             for (uint32_t q = 0; claim.work->record && q < scenario->questions.list.count; q++) {
                 claim.question = &scenario->questions.list.items[q];
                 collect(judge, scenario, claim);

@@ -38,6 +38,25 @@ static void append_answer(const Assigned *scenario, const WorkQuestion *question
     answer_grade_deinit(&grade);
 }
 
+/* The author's explanation of a wrong answer, as a line. */
+static void append_reason(const Assigned *scenario, const WorkQuestion *question,
+                          const WorkEntry *entry, Text *out)
+{
+    AnswerGrade grade = {0};
+    Error ignored;
+    uint32_t card = entry->kind == WORK_CARD ? entry->part - 1 : 0;
+    if (entry->kind == WORK_PREDICTION || entry->kind == WORK_CARD)
+        script_judge_choice(scenario->script, question->index, card, entry->choice, &grade,
+                            &ignored);
+    else if (entry->kind == WORK_ANSWER && strlen(entry->text) <= TRY_TEXT_MAX)
+        script_judge(scenario->script, question->index, entry->text, &grade, &ignored);
+    if (grade.why.size > 0) {
+        grading_append_plain(out, text_chars(&grade.why));
+        text_append(out, "\n");
+    }
+    answer_grade_deinit(&grade);
+}
+
 static void append_effort(const WorkQuestion *question, WorkMark mark, Text *out)
 {
     if (mark.state == WORK_LATE) text_append(out, " (after the solution was shown)");
@@ -88,6 +107,8 @@ static void fill_mark(const Assigned *scenario, const WorkQuestion *question, Wo
         if (mark.state == WORK_WRONG)
             text_append(&grade->why, "Card %u is wrong: %s\n", question->part, text_chars(&card));
     }
+    if (mark.first && mark.state == WORK_WRONG)
+        append_reason(scenario, question, mark.first, &grade->why);
     text_deinit(&answer);
     text_deinit(&card);
 }
@@ -128,7 +149,8 @@ static void log_entry(const Assigned *scenario, const WorkEntry *entry, Text *ou
     text_append(out, "\n");
 }
 
-static void report_work(const Assigned *scenario, const StudentWork *work, GradeReport *paper)
+static void report_work(const Assigned *scenario, const StudentWork *work, GradeReport *paper,
+                        GradeReport *differences)
 {
     const WorkRecord *record = work->record;
     const char *name = text_chars(&record->scenario), *path = text_chars(&work->file->path);
@@ -140,14 +162,15 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
     /* A summary of fewer questions was saved before the lesson had been simulated to its end. */
     if (seen.points > score.points ||
         (seen.questions == score.questions && seen.points != score.points))
-        grade_report_add_error(paper,
+        grade_report_add_error(differences,
                                "%s: %s does not get the recorded score of %u; check whether the "
                                "scenario or the file was changed",
                                path, name, seen.points);
 }
 
-void homework_report(const Assignment *assignment, Student *student)
+void homework_report(const Homework *homework, Student *student)
 {
+    const Assignment *assignment = &homework->assignment;
     GradeReport *paper = &student->paper;
     text_append(&paper->title, "%s", text_chars(&assignment->title));
     for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
@@ -162,6 +185,7 @@ void homework_report(const Assignment *assignment, Student *student)
                       work_mark(work->record ? work->record : &scenario->blank, question),
                       &paper->marks.items[paper->marks.count - 1]);
         }
-        if (work->record) report_work(scenario, work, paper);
+        if (work->record)
+            report_work(scenario, work, paper, homework_differences(homework, student));
     }
 }

@@ -17,10 +17,32 @@ static void append_options(const WorkRecord *record, Text *out)
         quote_shell_setting(out, record->settings.items[i].name, record->settings.items[i].value);
 }
 
+/* The seed and settings of a record, with the default profile if they name none. */
+static WorkRecord explicit_options(const WorkRecord *record)
+{
+    WorkRecord options = {.seed = record->seed};
+    work_set(&options, (RunSetting){"profile", PROFILE_DEFAULT});
+    for (uint32_t i = 0; i < record->settings.count; i++)
+        work_set(&options, record->settings.items[i]);
+    return options;
+}
+
+static bool has_same_options(const Assigned *scenario, const WorkRecord *record)
+{
+    if (strcmp(trace_header(sim_trace(script_sim(scenario->script)))->profile, PROFILE_DEFAULT) !=
+        0)
+        return work_same_options(record, &scenario->blank);
+    WorkRecord given = explicit_options(record), expected = explicit_options(&scenario->blank);
+    bool is_same = work_same_options(&given, &expected);
+    work_deinit(&given);
+    work_deinit(&expected);
+    return is_same;
+}
+
 static bool check_options(const Assigned *scenario, const WorkRecord *record, Error *err)
 {
     Text given = {0}, expected = {0};
-    if (work_same_options(record, &scenario->blank)) return true;
+    if (has_same_options(scenario, record)) return true;
     append_options(record, &given);
     append_options(&scenario->blank, &expected);
     error_set(err,
@@ -239,6 +261,22 @@ static void note_namesake(const Homework *homework, Student *student)
     }
 }
 
+/* The rows are not merged: the other name may be that of a partner. */
+static void note_shared_account(const Homework *homework, Student *student)
+{
+    for (uint32_t i = 0; student->account[0] && i < homework->students.count; i++) {
+        const Student *other = &homework->students.items[i];
+        if (strcmp(other->account, student->account) != 0 ||
+            words_same(text_chars(&other->paper.student), text_chars(&student->paper.student)))
+            continue;
+        grade_report_add_error(&student->paper,
+                               "%s has the same account but another name, and a row of its own; to "
+                               "merge them, edit \"student\" in one file",
+                               text_chars(&other->files));
+        return;
+    }
+}
+
 void homework_find_students(Homework *homework)
 {
     if (homework->is_one_student) add_student(homework, "", "");
@@ -251,5 +289,6 @@ void homework_find_students(Homework *homework)
     for (uint32_t i = 0; i < homework->students.count; i++) {
         settle(homework, &homework->students.items[i]);
         note_namesake(homework, &homework->students.items[i]);
+        note_shared_account(homework, &homework->students.items[i]);
     }
 }
