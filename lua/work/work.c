@@ -107,9 +107,7 @@ static bool same_entry(const WorkEntry *a, const WorkEntry *b)
 
 bool work_continues(const WorkRecord *later, const WorkRecord *earlier)
 {
-    if (!work_same_edition(later, earlier) || !work_same_options(later, earlier) ||
-        later->entries.count < earlier->entries.count)
-        return false;
+    if (later->entries.count < earlier->entries.count) return false;
     for (uint32_t i = 0; i < earlier->entries.count; i++) {
         if (!same_entry(&later->entries.items[i], &earlier->entries.items[i])) return false;
     }

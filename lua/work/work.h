@@ -69,7 +69,7 @@ void work_set(WorkRecord *record, RunSetting setting);
 
 bool work_same_edition(const WorkRecord *a, const WorkRecord *b); /* text and version */
 bool work_same_options(const WorkRecord *a, const WorkRecord *b); /* seed and settings */
-/* Is `later` the same record, possibly with more entries? */
+/* Does `later` begin with the entries of `earlier`? The edition may have changed in between. */
 bool work_continues(const WorkRecord *later, const WorkRecord *earlier);
 
 /* Appends a copy, in which NULL is "". False if the record is full. */

@@ -96,7 +96,7 @@ class Homework(unittest.TestCase):
         self.write("in/a (2).json", hand_in("Ann Lee", QUIZ))
         self.write("in/a.json", hand_in("Ann Lee", BEGUN))
         self.write("in/mail/ATT0001", hand_in(" ann  LEE", LAB).replace("\n", "\r\n"), "utf-8-sig")
-        self.write("in/b1.txt", hand_in("Ben", BEGUN))
+        self.write("in/b1.txt", hand_in("Ben", variant(BEGUN, edition="1")))
         self.write("in/b2.txt", hand_in("Ben", variant(QUIZ, scenario="quiz (1)")), "utf-16")
         self.write("in/Cem.json", hand_in("", LAB))
         self.write("in/more.zip", "PK\3\4")

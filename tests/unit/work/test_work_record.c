@@ -91,7 +91,9 @@ static void damage_never_gives_other_work(void)
         char kept = json.chars[at];
         json.chars[at] = (char)(kept ^ 1);
         if (hand_in_read(&file, json.chars, NULL) == HAND_IN_OK)
-            CU_ASSERT(work_continues(&file.records.items[0], &record));
+            CU_ASSERT(work_continues(&file.records.items[0], &record) &&
+                      work_same_edition(&file.records.items[0], &record) &&
+                      work_same_options(&file.records.items[0], &record));
         hand_in_deinit(&file);
         json.chars[at] = '\0';
         CU_ASSERT((hand_in_read(&file, json.chars, NULL) == HAND_IN_OK) == (at + 1 == json.size));
