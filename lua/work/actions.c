@@ -162,6 +162,6 @@ bool work_add_goal(WorkRecord *record, uint32_t goal, SimTime begun_at, SimTime 
     bool is_skipped = work_actions_skip(&actions, begun_at, met_at);
     array_deinit(NULL, &actions);
     return !is_skipped &&
-           work_add(record,
-                    (WorkEntry){.kind = WORK_GOAL, .number = goal, .points = 1, .time = met_at});
+           work_add_once(
+               record, (WorkEntry){.kind = WORK_GOAL, .number = goal, .points = 1, .time = met_at});
 }

@@ -3,11 +3,11 @@
 
 bool work_answers(const WorkEntry *entry, const WorkQuestion *question)
 {
-    static const WorkKind kinds[] = {[WORK_ASKS_PREDICTION] = WORK_PREDICTION,
-                                     [WORK_ASKS_TRY] = WORK_TRY,
-                                     [WORK_ASKS_EXERCISE] = WORK_ANSWER,
-                                     [WORK_ASKS_CARD] = WORK_CARD,
-                                     [WORK_ASKS_GOAL] = WORK_GOAL};
+    static const WorkEntryKind kinds[] = {[WORK_ASKS_PREDICTION] = WORK_PREDICTION,
+                                          [WORK_ASKS_TRY] = WORK_TRY,
+                                          [WORK_ASKS_EXERCISE] = WORK_ANSWER,
+                                          [WORK_ASKS_CARD] = WORK_CARD,
+                                          [WORK_ASKS_GOAL] = WORK_GOAL};
     return entry->kind == kinds[question->kind] && entry->number == question->number &&
            entry->part == question->part;
 }

@@ -123,7 +123,7 @@ bool work_append(WorkRecord *record, WorkEntry entry)
     return true;
 }
 
-bool work_add(WorkRecord *record, WorkEntry entry)
+bool work_add_once(WorkRecord *record, WorkEntry entry)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
         const WorkEntry *old = &record->entries.items[i];
@@ -134,7 +134,8 @@ bool work_add(WorkRecord *record, WorkEntry entry)
     return work_append(record, entry);
 }
 
-const WorkEntry *work_find(const WorkRecord *record, WorkKind kind, uint32_t number, uint32_t part)
+const WorkEntry *work_find(const WorkRecord *record, WorkEntryKind kind, uint32_t number,
+                           uint32_t part)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
         const WorkEntry *entry = &record->entries.items[i];

@@ -10,7 +10,7 @@
 
 #define WORK_ENTRIES_MAX 20000u
 
-typedef enum WorkKind {
+typedef enum WorkEntryKind {
     /* `number` counts the PREDICT records of the run, from 1. */
     WORK_PREDICTION, /* `choice` */
     WORK_OUTCOME,    /* its right answer was shown */
@@ -31,10 +31,10 @@ typedef enum WorkKind {
     WORK_LUA,     /* `text`; grading never runs it */
     WORK_REWIND,  /* only the first `number` actions remain in effect */
     WORK_KIND_COUNT
-} WorkKind;
+} WorkEntryKind;
 
 typedef struct WorkEntry {
-    WorkKind kind;
+    WorkEntryKind kind;
     uint32_t number, part, choice; /* each from 1 */
     uint32_t points;               /* as the learner saw them, until grading replaces them */
     SimTime time;
@@ -76,8 +76,9 @@ bool work_continues(const WorkRecord *later, const WorkRecord *earlier);
 bool work_append(WorkRecord *record, WorkEntry entry);
 /* The same for the kinds up to WORK_HINT, but also false if the entry adds nothing: it is already there, or its
  * prediction or card has an answer. */
-bool work_add(WorkRecord *record, WorkEntry entry);
+bool work_add_once(WorkRecord *record, WorkEntry entry);
 /* The first such entry, or NULL. */
-const WorkEntry *work_find(const WorkRecord *record, WorkKind kind, uint32_t number, uint32_t part);
+const WorkEntry *work_find(const WorkRecord *record, WorkEntryKind kind, uint32_t number,
+                           uint32_t part);
 
 #endif

@@ -48,8 +48,8 @@ static bool add_judged(Class *class, const WorkQuestion *question, const char *t
     }
     if (known || script_judge(class->script, question->index, text, &grade, &ignored)) {
         entry.points = known ? known->points : grade.points;
-        work_add(&class->judged, entry);
-        work_add(record, entry);
+        work_add_once(&class->judged, entry);
+        work_add_once(record, entry);
     }
     answer_grade_deinit(&grade);
     return entry.points == question->maximum;
@@ -95,10 +95,11 @@ static void write_student(Class *class, const WorkQuestions *questions, WorkReco
         if (question->kind == WORK_ASKS_TRY || question->kind == WORK_ASKS_EXERCISE)
             add_tries(class, question, record);
         else
-            work_add(record, (WorkEntry){.kind = question->part > 0 ? WORK_CARD : WORK_PREDICTION,
-                                         .number = question->number,
-                                         .part = question->part,
-                                         .choice = 1 + draw(class, 2)});
+            work_add_once(record,
+                          (WorkEntry){.kind = question->part > 0 ? WORK_CARD : WORK_PREDICTION,
+                                      .number = question->number,
+                                      .part = question->part,
+                                      .choice = 1 + draw(class, 2)});
     }
     record->summary = work_score(record, questions);
     hand_in_write(text_file_name(path), record, 1, &json);

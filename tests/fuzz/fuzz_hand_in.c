@@ -66,7 +66,7 @@ static void check_lines(const char *text)
         text_clear(&line);
         text_append_bytes(&line, at, (uint32_t)strcspn(at, "\n"));
         at += line.size;
-        work_append(&record, (WorkEntry){.kind = (WorkKind)(first % WORK_KIND_COUNT),
+        work_append(&record, (WorkEntry){.kind = (WorkEntryKind)(first % WORK_KIND_COUNT),
                                          .number = first / 64,
                                          .points = line.size,
                                          .text = text_chars(&line)});

@@ -63,7 +63,7 @@ void learner_add(App *app, WorkEntry entry)
     Learner *self = app->learner;
     if (self->is_other_run || learner_is_replaying(app)) return;
     learner_reload(app);
-    self->is_dirty |= work_add(&self->record, entry);
+    self->is_dirty |= work_add_once(&self->record, entry);
 }
 
 static uint32_t turn_number(const App *app)
@@ -271,7 +271,7 @@ const char *learner_restore_turn(App *app)
     TurnScreen *turn = &app->lesson.screen.turn;
     const WorkEntry *last = NULL;
     uint32_t number = turn_number(app);
-    WorkKind kind = turn->turn.kind == TURN_EXERCISE ? WORK_ANSWER : WORK_TRY;
+    WorkEntryKind kind = turn->turn.kind == TURN_EXERCISE ? WORK_ANSWER : WORK_TRY;
     if (!record) return NULL;
     restore_cards(turn, record, number);
     for (uint32_t i = 0; i < record->entries.count; i++) {

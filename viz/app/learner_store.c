@@ -122,7 +122,7 @@ void learner_reload(App *app)
 static bool has_own_entry(const WorkRecord *record)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
-        WorkKind kind = record->entries.items[i].kind;
+        WorkEntryKind kind = record->entries.items[i].kind;
         if (kind != WORK_SKIP && kind != WORK_CONTINUE && kind != WORK_REWIND) return true;
     }
     return false;
@@ -175,7 +175,7 @@ static void load_displaced(App *app)
 static bool has_answer(const WorkRecord *record)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
-        WorkKind kind = record->entries.items[i].kind;
+        WorkEntryKind kind = record->entries.items[i].kind;
         if (kind <= WORK_TRY && kind != WORK_OUTCOME) return true;
     }
     return false;

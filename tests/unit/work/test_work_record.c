@@ -25,9 +25,9 @@ static void an_edition_ignores_the_encoding(void)
 /* Letters: r is a right answer, w a wrong one, and s shows the solution. */
 static void expect_mark(WorkQuestionKind kind, const char *letters, WorkState state, uint32_t tries)
 {
-    static const WorkKind answers[] = {WORK_PREDICTION, WORK_TRY, WORK_ANSWER, WORK_CARD};
+    static const WorkEntryKind answers[] = {WORK_PREDICTION, WORK_TRY, WORK_ANSWER, WORK_CARD};
     WorkQuestion question = {.kind = kind, .number = 1, .maximum = 1, .answer = 2};
-    WorkKind solution = kind == WORK_ASKS_PREDICTION ? WORK_OUTCOME : WORK_SOLUTION;
+    WorkEntryKind solution = kind == WORK_ASKS_PREDICTION ? WORK_OUTCOME : WORK_SOLUTION;
     WorkRecord record = {0};
     for (const char *at = letters; *at; at++)
         work_append(&record, (WorkEntry){.kind = *at == 's' ? solution : answers[kind],
@@ -82,7 +82,7 @@ static void damage_never_gives_other_work(void)
     WorkRecord record;
     Text json = {0};
     work_init(&record, "a.lua", slice_of("x()"), UINT64_MAX, &(RunSetting){"T", "5s"}, 1);
-    work_add(&record, (WorkEntry){.kind = WORK_CARD, .number = 2, .part = 3, .choice = 2});
+    work_add_once(&record, (WorkEntry){.kind = WORK_CARD, .number = 2, .part = 3, .choice = 2});
     work_append(&record,
                 (WorkEntry){.kind = WORK_TYPED, .time = 12345, .text = "get \xff", .node = "n1"});
     hand_in_write("Mia", &record, 1, &json);
