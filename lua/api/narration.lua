@@ -231,7 +231,7 @@ function narration.predict(question)
   if reasons then core.note("reasons", 0, reasons) end
   narration.answer_keys.fixed = narration.answer_keys.fixed + 1
   local position = list.add { kind = "prediction", type = "choice", name = name_prediction(question.name), text = question[1], most = 0, seq = number,
-    choices = { labels = { table.unpack(choices) } } }
+    choices = { labels = { table.unpack(choices) } }, reasons = question.why }
   if type(answer) == "number" then list.settle(position, answer) end
   local self = object.new(Question)
   asked[self] = { text = question[1], number = number, position = position, answer = answer, count = #choices, time = core.now() }

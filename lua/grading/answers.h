@@ -12,8 +12,8 @@ typedef struct Answer {
     bool is_second_letter;
     Text second; /* another text from a second column for this question; it may mean the same */
 } Answer;
-typedef ARRAY_OF(
-    Answer) Answers; /* one for each question, and then one for each knob or challenge */
+/* One for each question, and then one for each knob or challenge. */
+typedef ARRAY_OF(Answer) Answers;
 
 /* Both fill *answers, which is empty before, and add errors of form to the paper. */
 void answers_from_row(Answers *answers, const Questions *questions, const AnswerColumns *sheet,

@@ -80,12 +80,19 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     column->question = question;
 }
 
+/* "Time" may be that of the submission, but "Failover time" is the knob with this label. */
 static void match_challenge(AnswerColumns *sheet, uint32_t i)
 {
     Column *column = &sheet->columns.items[i];
-    if (is_answer(column) || column->role != ROLE_UNKNOWN) return;
-    column->question = columns_find_challenge(&sheet->challenges, columns_heading(sheet, i));
-    if (column->question != QUESTION_NONE) column->kind = COLUMN_CHALLENGE;
+    const char *heading = columns_heading(sheet, i);
+    uint32_t found = columns_find_challenge(&sheet->challenges, heading);
+    if (is_answer(column) || found == QUESTION_NONE) return;
+    const Question *challenge = &sheet->challenges.items[found];
+    bool is_exact = heading_match(heading, challenge) == MATCH_EXACT ||
+                    words_same(heading, text_chars(&challenge->label));
+    if (column->role != ROLE_UNKNOWN && !(is_exact && strpbrk(heading, " _"))) return;
+    column->kind = COLUMN_CHALLENGE;
+    column->question = found;
 }
 
 uint32_t columns_find_challenge(const Questions *challenges, const char *heading)
@@ -385,6 +392,20 @@ static void report_column(AnswerColumns *sheet, const Questions *questions, uint
     text_deinit(&names);
 }
 
+static void report_ambiguous_heading(AnswerColumns *sheet, uint32_t i)
+{
+    uint32_t found = columns_find_challenge(&sheet->challenges, columns_heading(sheet, i));
+    if (is_answer(&sheet->columns.items[i]) || found == QUESTION_NONE) return;
+    for (uint32_t k = 0; k < sheet->columns.count; k++) {
+        const Column *other = &sheet->columns.items[k];
+        if (other->kind == COLUMN_CHALLENGE && other->question == found) return;
+    }
+    error_set(
+        columns_add_remark(sheet, false),
+        "column %u, \"%.100s\", is read as data about the student; to grade it, head it \"%s\"",
+        i + 1, columns_heading(sheet, i), text_chars(&sheet->challenges.items[found].question));
+}
+
 bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *err)
 {
     const Questions *questions = quiz->questions;
@@ -392,6 +413,7 @@ bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *e
     uint32_t first = sheet->remarks.count;
     for (uint32_t i = 0; i < sheet->columns.count; i++) {
         const Column *column = &sheet->columns.items[i];
+        report_ambiguous_heading(sheet, i);
         if (looks_like_answer(sheet, quiz, i)) report_column(sheet, questions, i);
         else if (column->kind == COLUMN_ANSWER && questions->items[column->question].most == 0)
             error_set(

@@ -72,7 +72,5 @@ static int l_unread_settings(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_grade_functions[] = {{"file_name", l_file_name},
-                                         {"unread_settings", l_unread_settings},
-
-                                         {NULL, NULL}};
+const luaL_Reg core_grade_functions[] = {
+    {"file_name", l_file_name}, {"unread_settings", l_unread_settings}, {NULL, NULL}};

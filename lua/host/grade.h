@@ -18,7 +18,7 @@ bool script_reads_answers(Script *script);
 typedef struct AnswerKey {
     Text key;          /* equal for exercises that accept the same answers */
     Text right, other; /* two different answers, for --set */
-    bool is_guessed;   /* it is taken as one word, but may be meant as a series of letters */
+    bool is_guessed;   /* it could be a word or a series of letters */
 } AnswerKey;
 /* Of a prediction or an exercise, by its number in judge.h. */
 bool script_answer_key(Script *script, uint32_t number, AnswerKey *key, Error *err);

@@ -136,12 +136,12 @@ holds "grades for an unsolvable exercise" test ! -e unsolvable
 # A blank costs its own point, and leaves the maximum as it is. A knob's column may have its label.
 cat >blanks.lua <<'END'
 beat "A sentence."
-predict { "First?", choices = { "n1", "n2" }, answer = 2 }
+predict { "First?", choices = { "n1", "n2" }, answer = 2, why = { "It is down.", "It runs." } }
 predict { "Second?", choices = { "n1", "n2" }, answer = 1 }
 exercise { "two", question = "Which?", answer = "yn" }
-knob { "T", "Find it.", label = "Node timeout", start = 1, from = 1, to = 9, solution = 5, run = function(v) return "Done.", v == 5 end }
+knob { "time", "Find it.", label = "Failover time", start = 1, from = 1, to = 9, solution = 5, run = function(v) return "Done.", v == 5 end }
 END
-printf 'name,predictions,two,Node timeout\nAnna,21,yn,5\nBen,?a,y,1\nCleo,b-,-n,\n' >class.csv
+printf 'name,predictions,two,Failover time\nAnna,21,yn,5\nBen,?a,y,1\nCleo,b-,-n,\n' >class.csv
 wants 0 grade blanks.lua --answers class.csv -o blanks
 holds "blanks or knobs are graded wrongly" test "$(sed 1d blanks/marks.csv | cut -d, -f1-7 | tr '\n' ' ')" = \
     "Anna,2,1,1,1,5,5 Ben,1,0,1,0,2,5 Cleo,1,1,0,0,2,5 "
@@ -150,6 +150,17 @@ printf 'name,predictions,First?\nAnna,b,n1\n' >class.csv
 wants 2 grade blanks.lua --answers class.csv -o conflict
 holds "two different answers are not reported" grep -q 'prediction 1 has two answers, b and n1' err
 holds "a missing letter costs the other predictions" grep -q '^Anna,1,0,1,2,' conflict/marks.csv
+printf 'name,time,First?\nAnna,5,n1\n' >class.csv
+wants 0 grade blanks.lua --answers class.csv -o ambiguous
+holds "a knob's column is ignored silently" grep -q 'to grade it, head it "Find it."' out
+holds "a wrong prediction is not explained" grep -q 'It is down' ambiguous/Anna/marks.txt
+
+# A guessed type is reported, but not in the JSON on standard output.
+printf 'exercise { "a", question = "?", answer = "MOVED" }\nexercise { "b", question = "?", answer = "rdb" }\n' >guess.lua
+mkdir guess.in
+wants 0 grade guess.lua --hand-in guess.in
+holds "a guessed type is not reported" test "$(grep -c '"a" is graded as one word\|"b" is graded letter by letter' err)" = 2
+holds "the results are no JSON" python3 -c 'import json; json.load(open("out"))'
 
 # The kinds of exercise that the lessons below lack.
 mkdir kinds

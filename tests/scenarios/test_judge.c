@@ -163,6 +163,7 @@ static void a_try_is_written_as_it_was_shown(void)
         {menu, "7", "0/1 Few"},
         {KNOB("start = 1, solution = 2000, from = 1, to = 5000, unit = 'ops/s'"), "2,000 ops/s",
          "1/1 2000 ops/s"},
+        {KNOB("start = 1, solution = 2000, from = 1, to = 5000"), "2.000", "1/1 2000"},
         {KNOB("start = '1s', solution = '2s', from = '1s', to = '9s'"), "1h",
          "expected a value from 1 s to 9 s"},
     };

@@ -37,9 +37,14 @@ static void report_guessed_types(const KeyRun *run)
 {
     for (uint32_t i = 0; i < run->keys.count; i++) {
         if (!run->keys.items[i].is_guessed) continue;
-        report_line("%s: the exercise \"%s\" is graded as one word; for a point per letter, add "
-                    "type = \"cards\"",
-                    text_chars(&run->origin.path), text_chars(&run->questions.items[i].name));
+        const Question *question = &run->questions.items[i];
+        Error warning;
+        error_set(&warning,
+                  "%s: the exercise \"%s\" is graded %s; add type = \"word\" or type = \"cards\" "
+                  "to choose",
+                  text_chars(&run->origin.path), text_chars(&question->name),
+                  question->most > 1 ? "letter by letter" : "as one word");
+        report_warning(warning.text);
     }
 }
 

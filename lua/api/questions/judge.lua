@@ -62,7 +62,7 @@ function judge.card(asked, card, pick)
   local offered = offered_by(asked)
   local letter = choices.texts(offered, { pick })
   local grade = one_point(asked, letter == (asked.key or ""):sub(card, card), letter, offered.labels[pick] or "")
-  local reason = type(asked.why) == "table" and asked.why[card]
+  local reason = asked.reasons and asked.reasons[pick] or type(asked.why) == "table" and asked.why[card]
   if grade.points == 0 and reason then grade.why = tostring(reason) end
   return grade
 end

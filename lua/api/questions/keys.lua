@@ -21,25 +21,30 @@ end
 ---@param options ExerciseOptions
 ---@param answer string
 ---@return boolean
+---@return boolean? is_guessed
 local function is_series(options, answer)
   if options.cards or type(options.why) == "table" or not answer:find "%a%a" then return true end
   local key, seen = words.plain(answer), {}
   for letter in key:gmatch "." do seen[letter] = true end
   local distinct = #tables.names_of(seen)
   local function is_from(letters) return letters ~= "" and not key:find("[^" .. letters .. "]") end
-  if is_from "yn" or is_from "tf" or is_from(choices.ALPHABET:sub(1, math.max(distinct, 6))) or is_from(keys.letters_named(options.question)) then
-    return true
-  end
-  if options.choices and type(options.choices[1]) == "table" or distinct == 1 or 2 * distinct <= #key and distinct <= 4 then return true end
-  return answer == key and (not key:find "[aeiouy]" or #key > 3 and distinct <= 4 and 3 * distinct <= 2 * #key)
+  if is_from "yn" or is_from "tf" or is_from(choices.ALPHABET:sub(1, distinct)) or is_from(keys.letters_named(options.question)) then return true end
+  if options.choices and type(options.choices[1]) == "table" or distinct == 1 then return true end
+  if is_from "a-f" or 2 * distinct <= #key and distinct <= 4 then return true, true end
+  return answer == key and (not key:find "[aeiouy]" or #key > 3 and distinct <= 4 and 3 * distinct <= 2 * #key), true
 end
 
 ---@param options ExerciseOptions
 ---@return string
-local function infer_type(options)
+---@return boolean? is_guessed
+local function type_of(options)
+  if options.type then return options.type end
   local answer = options.answer
   if type(answer) ~= "string" then return duration.is(answer or options.low) and "duration" or "number" end
-  if words.plain(answer):find "^%a+$" then return is_series(options, answer) and "cards" or "word" end
+  if words.plain(answer):find "^%a+$" then
+    local has_cards, is_guessed = is_series(options, answer)
+    return has_cards and "cards" or "word", is_guessed
+  end
   return not tonumber(answer) and duration.parse(answer) and "duration" or "word"
 end
 
@@ -113,7 +118,7 @@ end
 
 function TYPES.word(asked, options)
   if type(options.answer) ~= "string" then return "answer must be a string, not " .. shown(options.answer) end
-  asked.key, asked.is_guessed = options.answer, not options.type and words.plain(options.answer):find "^%a+$" ~= nil
+  asked.key = options.answer
 end
 
 function TYPES.number(asked, options)
@@ -137,7 +142,8 @@ end
 function keys.read(options)
   local name = options[1]
   if (options.answer == nil) == (options.low == nil or options.high == nil) then fail("exercise \"%s\" expects either answer, or low and high", name) end
-  local asked = { kind = "exercise", type = options.type or infer_type(options), name = name, text = options.question, most = 1, why = options.why }
+  local asked = { kind = "exercise", name = name, text = options.question, most = 1, why = options.why }
+  asked.type, asked.is_guessed = type_of(options)
   if not TYPES[asked.type] then fail("exercise \"%s\": unknown type %s%s", name, shown(asked.type), errors.hint(asked.type, tables.names_of(TYPES))) end
   local problem = TYPES[asked.type](asked, options)
   if not problem and (options.cards and not asked.cards or options.choices and not asked.choices) then

@@ -17,7 +17,8 @@ local core = require "core"
 ---@field choices Choices? also the moves of a challenge
 ---@field cards string[]?
 ---@field why any
----@field is_guessed boolean? a word that its author may have meant as letters
+---@field reasons string[]? of a prediction, one for each choice
+---@field is_guessed boolean? its key could be a word or a series of letters
 ---@field label string? of a knob
 ---@field values KnobValues? of a knob
 ---@field limit integer? of the moves
