@@ -76,6 +76,11 @@ async function doSlotMove(tab: Tab, { errs, reloads }: Student): Promise<void> {
   await shows(page, ".work", "2 cards left");
   await tab.checkAccessibility(`the end card on a ${errs ? "phone" : "laptop"}`);
   await tab.checkTouchTargets("the end card");
+  const [card, buttons] = [
+    await page.locator(".work").boundingBox(),
+    await page.locator(".lesson > nav").boundingBox(),
+  ];
+  assert.ok(card!.y + card!.height <= buttons!.y, "the work is seen without scrolling");
   if (errs) return;
   await press(page, "Finish: Exercise");
   await answerCards(page, "32");
@@ -140,6 +145,7 @@ async function doHomework(setup: Setup, student: Student, address: string, folde
   await shows(page, ".start .work .points", `${sum(student.points)} of ${sum(MAXIMA)} points`);
   assert.deepEqual((await page.locator(".course .points").allInnerTexts()).map(numbersIn), expected);
   assert.equal(await page.locator(".count").innerText(), `${student.errs ? 2 : 4} of 4 done`);
+  await shows(page, ".continue", student.errs ? "Moving one slot" : "Hand in your work");
   assert.equal(await handIn(page, student.name, folder), `${student.file}-Week-3-slots.slotscope.json`);
   await tab.checkAccessibility(`the start screen of ${student.file}`);
   await tab.close();

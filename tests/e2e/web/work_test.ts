@@ -37,7 +37,7 @@ async function checkTwoTabs(setup: Setup): Promise<void> {
   await press(page, "Hand in");
   await shows(page, ".hand-in .failed", "name");
   assert.equal(await handIn(page, "<b>Mia</b> =1/2", join(setup.pages, "tabs")), "b-Mia-b-1-2-turns.slotscope.json");
-  assert.match(grade(setup, "tabs"), /\b1 of 4\b/);
+  assert.match(grade(setup, "tabs"), /on average 1\.0 of 4\.0/);
   await page.reload();
   await shows(page, ".work", /saved in this browser.*1 of 4 points/);
   assert.equal(await page.getByLabel("Your name").inputValue(), "<b>Mia</b> =1/2");
@@ -85,7 +85,7 @@ async function checkSandbox(setup: Setup): Promise<void> {
   await page.keyboard.press("End");
   await frame.locator(".work", { hasText: "not saved" }).waitFor();
   await handIn(page, "Mia", join(setup.pages, "sandbox"), frame);
-  assert.match(grade(setup, "sandbox"), /\b1 of 1\b/);
+  assert.match(grade(setup, "sandbox"), /on average 1\.0 of 1\.0/);
   await tab.close();
 }
 
@@ -108,10 +108,13 @@ async function checkSharedLesson(setup: Setup): Promise<void> {
   await predict(page, QUESTION, 1);
   await page.reload();
   assert.match(await finish(page), /^1 of 1/);
+  await useMenu(page, "Ask again");
+  await predict(page, QUESTION, 2);
+  assert.match(await finish(page), /^1 of 1/, "the first answer still counts");
   assert.equal(await page.locator(".editor").count(), 0, "the script would reveal the answers");
   assert.equal(await page.title(), "My lesson - Slotscope");
   assert.equal(await handIn(page, "Mia", join(setup.pages, "shared")), "Mia-my-lesson.slotscope.json");
-  assert.match(grade(setup, "shared"), /\b1 of 1\b/);
+  assert.match(grade(setup, "shared"), /on average 1\.0 of 1\.0/);
   await useMenu(page, "Edit the script");
   await shows(page, ".cm-content", "My lesson");
   await student.close();

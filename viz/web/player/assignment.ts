@@ -52,6 +52,7 @@ export class Assignment {
   constructor(private readonly title: string) {
     const summary = element("div", "summary");
     summary.append(element("h2", "", "Your work"), this.storage, this.points, this.contents, this.missing);
+    this.root.id = "work";
     this.root.append(summary, this.form.root);
   }
 

@@ -30,17 +30,7 @@ interface Part {
 
 const TAKEAWAY = { width: 340, height: 184 };
 /** These are in the language of the scenario's author, which the page declares. The rest is English. */
-const AUTHORED: Item["kind"][] = [
-  "sentence",
-  "premise",
-  "question",
-  "title",
-  "choice",
-  "move",
-  "takeaway",
-  "goal",
-  "hint",
-];
+const AUTHORED: Item["kind"][] = ["sentence", "premise", "question", "choice", "move", "takeaway", "goal", "hint"];
 const FIELD_LENGTH_MAX = 255;
 const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
   right: ["\u2713", "Correct answer: "],

@@ -257,8 +257,8 @@ export class LessonView implements View {
 
   /** Where the end card scrolls, the work comes before the takeaways, so that Hand in is seen. */
   private showContent(items: Item[], work?: WorkFacts): void {
-    const takeaway = items.findIndex(({ kind }) => kind === "takeaway"),
-      index = takeaway >= 0 && this.root.dataset.layout !== "below" ? takeaway : items.length;
+    const comesFirst = this.layout[0] !== "below" && items.some(({ kind }) => kind === "takeaway"),
+      index = comesFirst ? items.findIndex(({ kind }) => kind === "title") : items.length;
     if (work) this.work.show(work);
     this.content.show(items, work && { root: this.work.root, index });
   }

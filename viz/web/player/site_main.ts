@@ -32,30 +32,45 @@ function readLesson(link: HTMLAnchorElement): Lesson {
   };
 }
 
-/** After the last lesson, Continue leads to the first one that is not done. */
-function place(lessons: Lesson[]): { lesson: Lesson; beat: number } {
+/** After the last lesson, Continue leads to the first one that is not done; null if there is none. */
+function place(lessons: Lesson[]): { lesson: Lesson; beat: number } | null {
   const latest = lessons.findIndex(({ isLatest }) => isLatest),
-    lesson = latest < 0 ? undefined : lessons[latest + Number(progress.beat === 0)];
-  if (lesson) return { lesson, beat: progress.beat };
-  return { lesson: lessons.find(({ isDone }) => !isDone) ?? lessons[0]!, beat: 1 };
+    lesson = latest < 0 ? undefined : lessons[latest + Number(progress.beat === 0)],
+    open = lessons.find(({ isDone }) => !isDone);
+  if (!open) return null;
+  return lesson ? { lesson, beat: progress.beat } : { lesson: open, beat: 1 };
+}
+
+function showContinue(lead: string, title: Node, address: string): void {
+  part(".continue span").textContent = lead;
+  part(".continue strong").replaceWith(title);
+  part(".continue").setAttribute("href", address);
 }
 
 function show(assignment: Assignment): void {
   progress.synchronize();
   const lessons = links.map(readLesson),
-    { lesson, beat } = place(lessons),
+    next = place(lessons),
     hasBegun = progress.lesson !== "";
   const done = lessons.filter(({ isDone }) => isDone).length;
-  const lead = beat > 1 ? `Continue at ${lesson.link.dataset.unit ?? "beat"} ${beat}:` : "Continue:";
-  part(".continue span").textContent = hasBegun ? lead : "Start:";
-  part(".continue strong").replaceWith(lesson.link.querySelector("strong")!.cloneNode(true));
-  part(".continue").setAttribute("href", lesson.link.href + (beat > 1 ? `#beat=${beat}` : ""));
+  if (next) {
+    const { beat } = next,
+      { link } = next.lesson,
+      lead = beat > 1 ? `Continue at ${link.dataset.unit ?? "beat"} ${beat}:` : "Continue:";
+    showContinue(
+      hasBegun ? lead : "Start:",
+      link.querySelector("strong")!.cloneNode(true),
+      link.href + (beat > 1 ? `#beat=${beat}` : ""),
+    );
+  } else {
+    showContinue("All done:", element("strong", "", "Hand in your work"), `#${assignment.root.id}`);
+  }
   part(".count").textContent = done > 0 ? `${done} of ${lessons.length} done` : "";
   part(".reset").hidden = !hasBegun;
   for (const { link, isDone, work } of lessons) {
     link.querySelector<HTMLElement>(".done")!.hidden = !isDone;
     link.querySelector(".points")!.textContent = work?.maximum ? pointsText(work.points, work.maximum) : "";
-    link.ariaCurrent = hasBegun && link === lesson.link ? "step" : null;
+    link.ariaCurrent = hasBegun && link === next?.lesson.link ? "step" : null;
   }
   assignment.show(lessons, progress.isStored);
 }

@@ -32,7 +32,7 @@ export class WorkCard {
       (name) => withText(slotscope, name, (text) => slotscope._page_work_set_name(text)),
       () => slotscope._page_work_hand_in(),
     );
-    summary.append(element("h3", "", "Your work"), this.storage, this.points, this.rows);
+    summary.append(element("h2", "", "Your work"), this.storage, this.points, this.rows);
     this.root.append(summary, this.form.root);
   }
 
