@@ -3,6 +3,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/exam.h"
+#include "viz/screens/exam/facts.h"
 
 #include <CUnit/CUnit.h>
 
@@ -208,6 +209,17 @@ static void a_named_student_selects_cause_and_node(void)
     exam_screen_close(&desk);
 }
 
+/* In seed 4, n3 is down, and n4 may not replace it. */
+static void nofailover_is_no_failure(void)
+{
+    ExamScreen desk;
+    open_desk(&desk, 4, EXAM_RULES_2);
+    type(&desk, "2");
+    CU_ASSERT_EQUAL(exam_flag(&desk, 0, 2), '!');
+    CU_ASSERT_EQUAL(exam_flag(&desk, 0, 3), '.');
+    exam_screen_close(&desk);
+}
+
 void test_exam_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("desk", NULL, NULL);
@@ -218,6 +230,7 @@ void test_exam_screen_suite(void)
                 a_failed_repair_is_explained_and_replayed);
     CU_add_test(suite, "a named student selects cause and node",
                 a_named_student_selects_cause_and_node);
+    CU_add_test(suite, "nofailover is no failure", nofailover_is_no_failure);
     CU_add_test(suite, "an earlier reply is free", an_earlier_reply_is_free);
     CU_add_test(suite, "a line with a dot costs nothing", a_line_with_a_dot_costs_nothing);
 }

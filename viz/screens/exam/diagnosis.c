@@ -73,6 +73,6 @@ void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui)
     for (uint32_t i = 0; i < exam_cause_count(exam); i++) {
         Rect row = {rest.x, rest.y + (i < columns ? 0 : rest.h / 2), rest.w, rest.h / 2};
         rect_take_bottom(&row, GAP);
-        draw_cause(desk, ui, i, rect_column(row, i % columns, columns, GAP));
+        draw_cause(desk, ui, i, rect_column(row, i < columns ? i : i - columns, columns, GAP));
     }
 }

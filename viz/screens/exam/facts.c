@@ -121,7 +121,7 @@ char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other)
     if (!line || sscanf(line, " %*s %*s %63s", flags) != 1) return ' ';
     if (strstr(flags, "myself")) return ' ';
     if (strstr(flags, "fail?")) return '?';
-    return strstr(flags, "fail") ? '!' : '.';
+    return strstr(flags, ",fail") ? '!' : '.'; /* not "nofailover" */
 }
 
 /* "cluster_slots_fail:0" is no bad news. */

@@ -70,7 +70,7 @@ export function replyPanel({ reply, nodes, host }: ExamFacts, act: Act): Node[] 
   });
   const lines = group("pre", "", ...reply.lines.map(({ text, isBad }) => element("span", isBad ? "bad" : "", text)));
   lines.translate = false;
-  if (reply.look === LOOK_NODES) Object.assign(lines, { className: "columns", tabIndex: 0 }); // it scrolls
+  if (reply.look === LOOK_NODES) lines.className = "columns";
   return [group("div", "buttons", title, ...kinds), lines];
 }
 
