@@ -104,6 +104,10 @@ layout 0 054 'Name,Question 1,Response 1,Question 2,Response 2,Question 3,Respon
     "B,$who : first ; second,b,$many,2731,$each,vam" \
     "C,$each,GET [b] at n2 -> MOVED; GET a at n1 -> The value,$who : second ; first,b,$many,2731"
 
+printf 'name,slots,T\nA,2731,5s\n' >class.csv
+wants 0 grade quiz.lua --answers class.csv -o unknown
+holds "a column without a question is not named" grep -q 'not graded: T$' out
+
 for count in 10001 200000; do
     awk -v count=$count 'BEGIN { print "name,slots"; while (count--) print "s" count ",1" }' >class.csv
     wants 2 grade quiz.lua --answers class.csv -o large

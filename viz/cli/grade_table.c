@@ -138,6 +138,22 @@ static void print_missing(const Table *table)
     text_deinit(&names);
 }
 
+/* Such a column may have the answers to a question of another edition. */
+static void print_unknown(const Table *table)
+{
+    Text names = {0};
+    for (uint32_t i = 1; table->sheet.has_heading && i < table->sheet.columns.count; i++) {
+        const Column *column = &table->sheet.columns.items[i];
+        const char *heading = columns_heading(&table->sheet, i);
+        if (column->kind < COLUMN_ANSWER && column->role == ROLE_UNKNOWN && *heading)
+            text_append(&names, "%s%s", names.size > 0 ? ", " : "", heading);
+    }
+    if (names.size > 0)
+        report_line("%s: these columns match no question, and are not graded: %s", table->file,
+                    text_chars(&names));
+    text_deinit(&names);
+}
+
 /* Returns whether there was an error among the messages. */
 static bool print_messages(Table *table)
 {
@@ -149,6 +165,7 @@ static bool print_messages(Table *table)
         has_error |= remark->is_error;
     }
     print_missing(table);
+    if (!has_error) print_unknown(table);
     grade_note_repeats(&table->book, table->identities.items, table->places.items);
     for (uint32_t i = 0; i < table->book.papers.count; i++)
         has_error |=
