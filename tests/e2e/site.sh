@@ -64,6 +64,10 @@ mistake '#9\n4' ":1: write a lesson's number without #"
 mistake 'language: Deutsch\n4' ':1: "Deutsch" is not a language code'
 mistake 'Exam.lua' ':1: the site needs the name Exam.html'
 mistake 'late.lua' ':1: class/late.lua:3: late'
+echo 'beat "One." exercise { "a", question = "Q?", low = 9, high = 2 }' >class/unsolvable.lua
+mistake 'unsolvable.lua' ':1: '
+echo 'lab { "A" } goal { "Go.", hints = { "a", "b" }, solution = "ls", why = "c", check = function() return true end } error "late"' >class/lab.lua
+mistake 'lab.lua' ':1: class/lab.lua:1: late'
 
 # The teacher's files and edits stay.
 echo 9 >class/course.txt

@@ -1,6 +1,8 @@
 /* site.c -- `slotscope site`: write a course as a folder of pages; see site.h. */
 #include "viz/cli/site.h"
 
+#include "lua/host/judge.h"
+#include "lua/host/lab.h"
 #include "lua/syntax/beats.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/page.h"
@@ -11,11 +13,6 @@
 #include <strings.h>
 
 static const char *const free_play[] = {"free-play", "empty-nodes"};
-
-static const char *string_of(const cJSON *object, const char *key)
-{
-    return cJSON_GetStringValue(cJSON_GetObjectItem(object, key));
-}
 
 const SiteRun *site_find_run(const Site *site, const char *name)
 {
@@ -35,9 +32,9 @@ const char *site_run_language(const Site *site, const SiteRun *run)
 static bool add_run(Site *site, SiteRun run)
 {
     if (!run.json) return false;
-    run.is_lab = beats_has_goals(slice_of(string_of(run.json, "text")));
+    run.is_lab = beats_has_goals(slice_of(site_string(run.json, "text")));
     text_append(&run.title, "%s%s", run.is_lab && run.is_shipped ? "Lab: " : "",
-                string_of(run.json, "title"));
+                site_string(run.json, "title"));
     if (!site->is_standard) cJSON_AddFalseToObject(run.json, "numbered");
     array_push(NULL, &site->runs, run);
     return true;
@@ -63,10 +60,15 @@ static bool check_lesson(const CourseScenario *scenario, Error *err)
     RunGoal goal = {.until = SIM_TIME_MAX,
                     .limit = RUN_LIMIT_ANALYSIS,
                     .remedy = "it was checked only that far"};
-    RunStatus status = script_has_beats(script) ? runner_advance(script, &goal, err) : RUN_FINISHED;
-    if (status != RUN_FAILED && !runner_is_ok(status)) report_warning(err->text);
+    bool has_end_card = script_has_beats(script) || script_is_lab(script);
+    RunStatus status = has_end_card ? runner_advance(script, &goal, err) : RUN_STOPPED;
+    if (!has_end_card)
+        error_set(err, "%s has no beat or goal, so it gives no points and is never marked as done",
+                  text_chars(&scenario->path));
+    if (!has_end_card || status == RUN_LIMITED) report_warning(err->text);
+    bool ok = status == RUN_FINISHED ? script_check_solvable(script, err) : status != RUN_FAILED;
     script_destroy(script);
-    return status != RUN_FAILED;
+    return ok;
 }
 
 static bool add_entry(Site *site, const CourseScenario *scenario, Error *err)
@@ -117,7 +119,7 @@ static bool add_playground(Site *site, Error *err)
         if (!whole) return false;
         cJSON *example = cJSON_CreateObject();
         for (size_t k = 0; k < ARRAY_LENGTH(keys); k++)
-            cJSON_AddStringToObject(example, keys[k], string_of(whole, keys[k]));
+            cJSON_AddStringToObject(example, keys[k], site_string(whole, keys[k]));
         cJSON_AddItemToArray(examples, example);
         cJSON_Delete(whole);
     }
@@ -169,7 +171,7 @@ static void add_run_page(Site *site, uint32_t index)
     uint32_t entry_count = site->course.scenarios.count;
     Text *out = site_files_add(&site->files, run->name, ".html");
     SIM_ASSERT(out != NULL);
-    html_begin(out, language, NULL, string_of(run->json, "title"));
+    html_begin(out, language, NULL, site_string(run->json, "title"));
     html_link_style(out, "", "player.css");
     text_append(out, "<link rel=\"index\" href=\"index.html\"%s>\n",
                 index < entry_count ? " data-in-course" : "");

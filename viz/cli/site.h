@@ -39,6 +39,8 @@ typedef struct Site {
 } Site;
 
 /* site.c */
+/* "" if the object has no such string. */
+const char *site_string(const cJSON *object, const char *key);
 const SiteRun *site_find_run(const Site *site, const char *name);
 const char *site_run_language(const Site *site, const SiteRun *run);
 

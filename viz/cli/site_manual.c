@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-static const char *string_of(const cJSON *object, const char *key)
+const char *site_string(const cJSON *object, const char *key)
 {
     const char *value = cJSON_GetStringValue(cJSON_GetObjectItem(object, key));
     return value ? value : "";
@@ -52,7 +52,7 @@ bool site_publishes(const Site *site, const char *page)
     if (!site_manual_has(site, page)) return false;
     if (strcmp(page, "paper-exam") == 0) return site->has_answers;
     if (site->is_standard) return true;
-    const char *scenario = string_of(find_page(site, page), "guideOf");
+    const char *scenario = site_string(find_page(site, page), "guideOf");
     if (*scenario != '\0') return site->has_answers && plays_shipped(site, scenario);
     return strcmp(page, "guide") != 0 && strcmp(page, "teaching") != 0;
 }
@@ -69,9 +69,9 @@ void site_begin_page(Text *out, const char *language, const char *title, const c
 static void append_parts(Text *out, const Site *site, const cJSON *first)
 {
     for (const cJSON *part = first; part; part = part->next) {
-        const char *needs = string_of(part, "needs");
+        const char *needs = site_string(part, "needs");
         if (*needs == '\0' || site_publishes(site, needs) || plays_shipped(site, needs))
-            text_append(out, "%s", string_of(part, "text"));
+            text_append(out, "%s", site_string(part, "text"));
     }
 }
 
@@ -79,9 +79,9 @@ static void append_page(Text *out, const Site *site, const cJSON *page)
 {
     Text title = {0};
     append_parts(&title, site, first_of(page, "title"));
-    site_begin_page(out, HTML_ENGLISH, text_chars(&title), string_of(page, "kind"));
+    site_begin_page(out, HTML_ENGLISH, text_chars(&title), site_string(page, "kind"));
     append_parts(out, site, first_of(page, "body"));
-    html_link_script(out, "", string_of(page, "script"));
+    html_link_script(out, "", site_string(page, "script"));
     html_end(out);
     text_deinit(&title);
 }
@@ -105,7 +105,7 @@ bool site_add_manual(Site *site, const char *page, Error *err)
         if (!add_attachment(site, file->valuestring, err)) return false;
     }
     for (const cJSON *part = first_of(json, "body"); part; part = part->next) {
-        if (!site_add_manual(site, string_of(part, "needs"), err)) return false;
+        if (!site_add_manual(site, site_string(part, "needs"), err)) return false;
     }
     return true;
 }
