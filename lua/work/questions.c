@@ -58,6 +58,7 @@ static void add_turn(WorkQuestions *questions, Script *script, uint32_t index, u
                         index, number);
         text_append(&question.choices, "%s", asked.choices);
         question.needs_forecast = turn.forecast_count > 0;
+        question.tries_each_keystroke = turn.kind == TURN_TEXT && !question.needs_forecast;
         array_push(NULL, &questions->list, question);
     }
     turn_deinit(&turn);

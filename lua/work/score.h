@@ -21,6 +21,7 @@ typedef struct WorkQuestion {
     uint32_t answer;       /* of a prediction or a card: the right choice, from 1 */
     uint32_t index;        /* for script_judge */
     bool needs_forecast;
+    bool tries_each_keystroke;
     Text name, text;
     Text choices; /* one label a line */
 } WorkQuestion;

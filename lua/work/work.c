@@ -5,6 +5,8 @@
 #include "sim/base/crc64.h"
 #include "sim/base/version.h"
 
+#include <strings.h>
+
 static const char *copy_string(const char *chars)
 {
     if (!chars || !chars[0]) return "";
@@ -22,7 +24,7 @@ static void free_string(const char *chars)
 Slice work_scenario_name(const char *path)
 {
     Slice name = slice_of(text_file_name(path));
-    if (name.size > 4 && strcmp(name.chars + name.size - 4, ".lua") == 0) name.size -= 4;
+    if (name.size > 4 && strcasecmp(name.chars + name.size - 4, ".lua") == 0) name.size -= 4;
     return name;
 }
 
@@ -126,10 +128,13 @@ bool work_append(WorkRecord *record, WorkEntry entry)
 bool work_add_once(WorkRecord *record, WorkEntry entry)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
-        const WorkEntry *old = &record->entries.items[i];
-        if (old->kind == entry.kind && old->number == entry.number && old->part == entry.part &&
-            strcmp(old->text, entry.text ? entry.text : "") == 0)
-            return false;
+        WorkEntry *old = &record->entries.items[i];
+        if (old->kind != entry.kind || old->number != entry.number || old->part != entry.part ||
+            strcmp(old->text, entry.text ? entry.text : "") != 0)
+            continue;
+        bool has_changed = old->points != entry.points; /* an edition has corrected the key */
+        old->points = entry.points;
+        return has_changed;
     }
     return work_append(record, entry);
 }

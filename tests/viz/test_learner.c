@@ -183,7 +183,7 @@ static void a_revealed_answer_gives_no_point(void)
     restart(LESSON, 0);
     type_at(PREDICTION, " ");
     type_at(KNOB, "w");
-    CU_ASSERT(card_says("Not tried"));
+    CU_ASSERT(card_says("Solution shown"));
 
     restart(LESSON, 0);
     type_at(PREDICTION, "2");
@@ -308,6 +308,18 @@ static void two_windows_share_their_first_answers(void)
     end();
 }
 
+static void a_reset_elsewhere_is_not_undone(void)
+{
+    restart(LESSON, 0);
+    type_at(PREDICTION, "2");
+    save(NULL, "mine", "");
+
+    type_at(EXERCISE, "42");
+
+    CU_ASSERT(card_says("1 of 3 points"));
+    end();
+}
+
 /* --- labs and free play --- */
 
 static bool has_output(const char *words)
@@ -342,6 +354,22 @@ static void a_lab_resumes_with_the_learners_commands(void)
     CU_ASSERT_EQUAL(handed_in_points(), 1);
     press(&bench, KEY_END);
     CU_ASSERT(draws("Store-b") && has_output("(integer) 77"));
+    end();
+}
+
+static void an_edited_lab_resumes_only_if_its_goals_are_still_met(void)
+{
+    Text edited = {0};
+    restart(lab, 0);
+    meet_goal("a");
+
+    text_append(&edited, "%s-- edited", lab);
+    restart(edited.chars, 0);
+    CU_ASSERT(draws("Store-b"));
+    strstr(edited.chars, "'1' end")[1] = '2';
+    restart(edited.chars, 0);
+    CU_ASSERT(draws("Store-a") && draws("another edition"));
+    text_deinit(&edited);
     end();
 }
 
@@ -421,6 +449,8 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, a_damaged_or_full_store_is_reported);
     CU_ADD_TEST(suite, two_windows_share_their_first_answers);
     CU_ADD_TEST(suite, a_lab_resumes_with_the_learners_commands);
+    CU_ADD_TEST(suite, a_reset_elsewhere_is_not_undone);
+    CU_ADD_TEST(suite, an_edited_lab_resumes_only_if_its_goals_are_still_met);
     CU_ADD_TEST(suite, a_skipped_goal_can_be_finished_later);
     CU_ADD_TEST(suite, free_play_resumes_in_turns_and_starts_again);
 }

@@ -109,8 +109,11 @@ static void record_outcome(App *app)
     uint64_t question = is_unchanged_lesson(app) ? revealed_question(app) : 0;
     if (question == 0) return;
     uint32_t number = records_up_to(app, TRACE_PREDICT, question).count;
-    if (!work_find(&app->learner->record, WORK_OUTCOME, number, 0))
-        learner_add(app, (WorkEntry){.kind = WORK_OUTCOME, .number = number});
+    Learner *self = app->learner;
+    if (work_find(&self->record, WORK_OUTCOME, number, 0)) return;
+    learner_add(app, (WorkEntry){.kind = WORK_OUTCOME, .number = number});
+    if (self->store.save && !work_find(&self->record, WORK_PREDICTION, number, 0))
+        learner_notify(self, "You have skipped this question, so it earns no point.");
 }
 
 /* --- the score --- */

@@ -17,6 +17,7 @@ typedef struct Counts {
     uint32_t all, cards;
     uint32_t in_state[WORK_RIGHT + 1];
     WorkMark last;
+    bool hides_tries;
 } Counts;
 
 static Group group_of(WorkQuestionKind kind)
@@ -46,7 +47,8 @@ static void describe_tries(CardRow *row, WorkMark mark)
     add_mark(row, mark.state);
     if (mark.state == WORK_RIGHT)
         snprintf(row->status, sizeof(row->status), "Won on try %u", mark.tries);
-    else if (mark.state == WORK_OPEN) snprintf(row->status, sizeof(row->status), "Not tried");
+    else if (mark.state == WORK_OPEN && !mark.saw_solution)
+        snprintf(row->status, sizeof(row->status), "Not tried");
     else
         snprintf(row->status, sizeof(row->status), "%s",
                  mark.saw_solution ? "Solution shown" : "Not won yet");
@@ -58,7 +60,8 @@ static void describe(CardRow *row, Group group, const Counts *counts)
     static const char *const results[GROUP_COUNT] = {"correct", "won", "correct", "met"};
     uint32_t open = counts->in_state[WORK_OPEN];
     uint32_t late = counts->in_state[WORK_LATE];
-    if (group == GROUP_TURNS && counts->all == 1) describe_tries(row, counts->last);
+    if (group == GROUP_TURNS && counts->all == 1 && !counts->hides_tries)
+        describe_tries(row, counts->last);
     else if (open > 0)
         snprintf(row->status, sizeof(row->status), "%u %s%s left", open,
                  counts->cards == counts->all ? "card" : nouns[group], open == 1 ? "" : "s");
@@ -90,6 +93,7 @@ static void add_row(App *app, Group group)
         const WorkQuestion *question = &self->questions.list.items[i];
         if (group_of(question->kind) != group) continue;
         counts.last = work_mark(&self->record, question);
+        counts.hides_tries |= question->tries_each_keystroke;
         counts.all++;
         counts.cards += question->kind == WORK_ASKS_CARD;
         counts.in_state[counts.last.state]++;

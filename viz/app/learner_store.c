@@ -6,6 +6,7 @@
 #include "lua/host/lab.h"
 #include "lua/host/try.h"
 #include "lua/work/hand_in.h"
+#include "lua/work/verify.h"
 #include "sim/base/hash.h"
 
 #include <inttypes.h>
@@ -66,13 +67,25 @@ static bool has_same_questions(const Script *script, const WorkRecord *record)
     return is_same;
 }
 
+static bool meets_same_goals(const Script *lab, WorkRecord *record)
+{
+    Error err = {{0}};
+    bool is_same = work_verify_goals(record, lab, &err);
+    for (uint32_t i = 0; i < record->entries.count; i++)
+        is_same &=
+            record->entries.items[i].kind != WORK_GOAL || record->entries.items[i].points > 0;
+    return is_same;
+}
+
 /* Work outlives a corrected sentence and an upgrade. It keeps the edition in which it began, which `grade` reports. */
-static bool fits_edition(const App *app, const WorkRecord *found)
+static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
     const Script *script = app->source.script;
     if (work_same_edition(found, own) || live_is_free_play(text_chars(&own->scenario))) return true;
-    return (script_has_beats(script) || script_is_lab(script)) && has_same_questions(script, found);
+    if (script_is_lab(script))
+        return has_same_questions(script, found) && meets_same_goals(script, found);
+    return script_has_beats(script) && has_same_questions(script, found);
 }
 
 /* The text becomes the record if it fits the run. Otherwise *id distinguishes it from other texts. */
@@ -93,6 +106,17 @@ static Fit adopt(App *app, const char *text, uint64_t *id)
     return FIT_EXACT;
 }
 
+/* On a shared computer, the next student must not inherit the answers. */
+static void follow_reset(App *app)
+{
+    Learner *self = app->learner;
+    work_deinit(&self->record);
+    learner_init_record(&app->source, &self->record);
+    learner_set_name(app, "");
+    learner_match_actions(app);
+    learner_notify(self, "Your saved work has been reset. Open this again to start afresh.");
+}
+
 void learner_reload(App *app)
 {
     Learner *self = app->learner;
@@ -105,10 +129,15 @@ void learner_reload(App *app)
     self->stored = text;
     if (is_known) return;
     text_clear(&self->old_key);
-    if (text.size == 0) return;
+    if (text.size == 0) {
+        follow_reset(app);
+        return;
+    }
     Fit fit = adopt(app, text_chars(&text), &id);
     if (fit == FIT_EXACT) {
         learner_match_actions(app);
+        if (self->is_dirty)
+            learner_notify(self, "The commands here replace those of another window; points stay.");
         return;
     }
     learner_set_aside(self, id);

@@ -133,6 +133,7 @@ void lesson_go_to(App *app, uint32_t beat)
         lab_go_to(app, beat);
         return;
     }
+    turn_complete_own(app);
     need_beat(app, beat);
     screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
     if (screen->source.shows_other_branch) lesson_screen_switch_branch(screen);

@@ -156,6 +156,11 @@ void turn_complete(App *app)
     while (app->lesson.screen.turn.is_working) turn_work(app);
 }
 
+void turn_complete_own(App *app)
+{
+    if (app->lesson.turn.is_own) turn_complete(app);
+}
+
 /* --- the controls --- */
 
 static void set_controls(TurnScreen *turn, TraceText value)
@@ -357,6 +362,7 @@ static void solve(App *app)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     TraceText solution = turn->turn.solution, why = turn->turn.hint;
+    turn_complete_own(app);
     app->lesson.turn.is_own = false;
     if (turn->turn.kind != TURN_CARDS) learner_add_to_turn(app, (WorkEntry){.kind = WORK_SOLUTION});
     if (turn->turn.kind == TURN_EXERCISE) {

@@ -31,6 +31,8 @@ bool turn_is_busy(const App *app);
 void turn_work(App *app);
 /* Computes the try that has been requested, if there is one. */
 void turn_complete(App *app);
+/* The same only for a try of the learner, which counts even if she does not wait for it. */
+void turn_complete_own(App *app);
 /* For a slide: adds the examples of a knob to its curve. */
 void turn_try_examples(App *app);
 
