@@ -164,10 +164,13 @@ goal {
 members = those(members, function(node) return node ~= n2 and node ~= old_replica end)
 needed = members
 
+local ids = { [n2] = n2:id(), [old_replica] = old_replica:id() } -- CLUSTER RESET HARD changes an ID
+
 local function removal(node)
-  local listing = those(members, function(member) return member:sees(node) end)
+  local id = n1:nodes():find(ids[node], 1, true) and ids[node] or n1:sees(node) and node:id() or ids[node]
+  local listing = those(members, function(member) return member:sees(node) or member:nodes():find(id, 1, true) end)
   if #listing == 0 then return end
-  local forget = tool("call 127.0.0.1:7000 cluster forget %s", node:id())
+  local forget = tool("call 127.0.0.1:7000 cluster forget %s", id)
   if node:status() ~= "running" or not has_met(node) then
     return lab.miss("%s still lists %s: stopping or resetting a node does not remove it. Send `CLUSTER FORGET` to all with `--cluster call`.",
       listing[1], node), forget

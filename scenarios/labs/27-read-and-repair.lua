@@ -344,11 +344,15 @@ do -- Two of the three primaries crash at once.
   wait "12s"
 
   local function is_refusal(text, node) return text:find(node.port .. ": Connection refused") end
-  local function lists_processes(line) return line.text:find "^%s*ps%f[%A]" or line.text:find "^%s*pgrep" end
+  local survivors = #c:running()
+  local function lists_processes(line) return select(2, line.output:gsub("%-server [%d.:]+ %[cluster%]", "")) == survivors end
+  local function finds_no_process(line, node)
+    return line.output == "" and (line.text:find "%f[%a]ps%f[%A]" or line.text:find "pgrep") and line.text:find(node.port, 1, true)
+  end
 
   local confirmed = {}
   local function confirm(line, command)
-    if lists_processes(command) and select(2, command.output:gsub("%[cluster%]", "")) == #c:running() then return true end
+    if lists_processes(command) then return true end
     for _, node in ipairs { a, b } do
       if is_refusal(line, node) then
         confirmed[node] = true
@@ -362,7 +366,8 @@ do -- Two of the three primaries crash at once.
     local last = takeover_line(typed)
     if not last then return true end
     for i = 1, last do
-      if lists_processes(typed.lines[i]) or is_refusal(typed.lines[i].output, typed.lines[last].node == replica_a and a or b) then return true end
+      local line, primary = typed.lines[i], typed.lines[last].node == replica_a and a or b
+      if lists_processes(line) or finds_no_process(line, primary) or is_refusal(line.output, primary) then return true end
     end
   end
 

@@ -7,7 +7,7 @@
 #include <errno.h>
 #include <sys/stat.h>
 
-/* Moodle: "Anna Berg_4711_assignsubmission_file/". Canvas: "berganna_4711_98765_NAME" or "berganna_LATE_4711_...". */
+/* Moodle: "Anna Berg_4711_assignsubmission_file/". Canvas: "berganna_4711_987_NAME" or "berganna_LATE_4711_...". */
 static void find_account(const char *path, Text *account)
 {
     const char *end = strstr(path, "_assignsubmission_"), *start = end;
