@@ -343,7 +343,8 @@ static void all_keys_of_a_command_have_pins_and_copies(void)
     Play play;
     play_open(&play, CLUSTER "cli '-p 7001 mset user:zoe 1 cart:zoe 2' "
                              "terminal 'redis-cli -p 7002 mset a{zoe} 1 b{zoe} 2' wait '1s' mark() "
-                             "c.n3:kill() mark() c.n3:restart() wait '8s' mark()");
+                             "c.n3:kill() mark() c.n3:restart() wait '8s' mark() "
+                             "cli('-c -p 7000 get ' .. ('x'):rep(40))");
     const Diagram *still = next(&play);
     CU_ASSERT(has_pin(still, "slot 7633") && has_pin(still, "slot 10358"));
     CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), 0);
@@ -354,6 +355,7 @@ static void all_keys_of_a_command_have_pins_and_copies(void)
     CU_ASSERT_EQUAL(key_style(next(&play), 2, "a{zoe}"), KEY_ABSENT);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), 4);
     CU_ASSERT_EQUAL(key_style(next(&play), 2, "a{zoe}"), KEY_LOST);
+    CU_ASSERT_FALSE(has_pin(next(&play), "slot 14558"));
     play_close(&play);
 }
 
@@ -419,6 +421,16 @@ static void the_tool_makes_every_member_forget_a_node(void)
     play_close(&play);
 }
 
+static void a_reset_node_is_listed_by_its_old_id(void)
+{
+    Play play;
+    play_open(&play,
+              CLUSTER GOAL(
+                  "shows = 'members'") "c.n4:call 'CLUSTER RESET HARD' wait '3s' mark()" LAST_GOAL);
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_VOTER), 1 + 5);
+    play_close(&play);
+}
+
 static void processes_and_logs_are_evidence(void)
 {
     Play play;
@@ -454,5 +466,6 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, the_keys_of_a_goal_are_split_stranded_or_stale);
     CU_ADD_TEST(suite, votes_are_counted_against_the_quorum);
     CU_ADD_TEST(suite, the_tool_makes_every_member_forget_a_node);
+    CU_ADD_TEST(suite, a_reset_node_is_listed_by_its_old_id);
     CU_ADD_TEST(suite, processes_and_logs_are_evidence);
 }

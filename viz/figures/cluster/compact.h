@@ -113,6 +113,9 @@ Landing compact_landing(const Compact *self, const NodeBox *node);
 
 /* Whether a node has no slots, knows no other node and is known to none. */
 bool compact_is_outside(const Cluster *cluster, HostId host);
+/* Adds the other hosts that list it, also by the ID that it had before a reset. */
+void compact_find_listers(const Cluster *cluster, HostId host,
+                          uint64_t listers[BITSET_WORDS_HOSTS]);
 void compact_find_notes(Compact *self, uint32_t index); /* after its keys */
 void compact_add_note(NodeLabels *labels, Note note);
 

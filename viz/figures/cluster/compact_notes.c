@@ -21,16 +21,27 @@ static bool is_empty_and_alone(const Cluster *cluster, HostId host)
     return true;
 }
 
+void compact_find_listers(const Cluster *cluster, HostId host, uint64_t listers[BITSET_WORDS_HOSTS])
+{
+    const TraceState *state = &cluster->model->state;
+    for (uint32_t id = 0; id < state->nodes.count; id++) {
+        if (state_host_of(state, (NodeId)id) != host) continue;
+        for (uint32_t i = 0; i < state->hosts.count; i++) {
+            if (i != host && state_belief(state, (HostId)i, (NodeId)id)->known)
+                bitset_add(listers, i);
+        }
+    }
+}
+
 /* Whether no other node lists it, and a running member of a cluster has removed it. */
 static bool is_forgotten(const Cluster *cluster, HostId host)
 {
     const TraceState *state = &cluster->model->state;
-    NodeId node = cluster_process(cluster, host)->node;
+    uint64_t listers[BITSET_WORDS_HOSTS] = {0};
     Records removals = figure_records(cluster->input, TRACE_PEER_REMOVED, 0);
     TraceRecord record;
-    for (uint32_t i = 0; node != NODE_NONE && i < state->hosts.count; i++) {
-        if (i != host && state_belief(state, (HostId)i, node)->known) return false;
-    }
+    compact_find_listers(cluster, host, listers);
+    if (bitset_count(listers, BITSET_WORDS_HOSTS) > 0) return false;
     for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&removals, &record); i++) {
         if (record.host != host && state_host_of(state, record.u.PEER_REMOVED.peer) == host &&
             !compact_is_down(cluster, record.host) && !is_empty_and_alone(cluster, record.host))
@@ -99,7 +110,7 @@ static Note owner_note(const Cluster *cluster, HostId host)
     if (write != RESULT_SERVED) return (Note){TONE_HARM, {{"refuses writes"}, {"no writes"}}};
     const FigureSubject *subject = &cluster->input->terminal->subject;
     if (cluster->model->migration.nodes.count == 0 || subject->shows_votes ||
-        subject->shows_members || (subject->begun > 0 && subject->key_count > 0))
+        subject->shows_members || subject->names_keys)
         return (Note){0};
     return (Note){TONE_PLAIN,
                   {bands_text("%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s"),
@@ -180,9 +191,12 @@ void compact_find_notes(Compact *self, uint32_t index)
     NodeLook look = cluster->nodes[index].look;
     NodeLabels *labels = &self->labels[index];
     const RevealedNode *revealed = compact_revealed(cluster, look.host);
-    if (never_fails_over(cluster, look))
-        compact_add_note(labels, (Note){TONE_NOTICE, {{"nofailover"}, {"manual"}}});
-    compact_add_note(labels, note_of(self, look));
+    Note state = note_of(self, look), manual = {0};
+    if (never_fails_over(cluster, look)) manual = (Note){TONE_NOTICE, {{"nofailover"}, {"manual"}}};
+    bool is_cause =
+        look.role == NODE_REPLICATES && (state.tone == TONE_PLAIN || state.tone == TONE_HARM);
+    compact_add_note(labels, is_cause ? manual : state);
+    compact_add_note(labels, is_cause ? state : manual);
     compact_add_note(labels, data_note(cluster, look, labels));
     if (revealed && look.is_down && revealed->flags & (FLAG_FAIL | FLAG_PFAIL))
         compact_add_note(labels, (Note){TONE_HARM, {{"not running"}, {"down"}}});

@@ -23,11 +23,11 @@ static void add_tally(Compact *self, NodeTally tally)
 static void find_listers(Compact *self, HostId host)
 {
     const Cluster *cluster = self->cluster;
-    NodeId id = cluster_process(cluster, host)->node;
+    uint64_t listers[BITSET_WORDS_HOSTS] = {0};
     NodeTally tally = {host, .before = {"is listed by"}};
-    for (uint32_t i = 0; id != NODE_NONE && i < cluster->model->hosts.count; i++) {
-        if (i != host && cluster_node(cluster, (HostId)i) &&
-            state_belief(&cluster->model->state, (HostId)i, id)->known)
+    compact_find_listers(cluster, host, listers);
+    for (uint32_t i = 0; i < cluster->model->hosts.count; i++) {
+        if (bitset_has(listers, i) && cluster_node(cluster, (HostId)i))
             tally.hosts[tally.count++] = (HostId)i;
     }
     if (tally.count == 0) tally.before = bands_text("is listed by no other node");
@@ -124,7 +124,7 @@ static bool find_election(Compact *self, uint64_t since)
     return true;
 }
 
-/* While a primary is missing. A concealed cluster must have shown all owners. */
+/* While a primary is missing. A concealed cluster must have shown all owners, and more than a suspicion. */
 static void find_voters(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -134,10 +134,11 @@ static void find_voters(Compact *self)
          node++) {
         const RevealedNode *revealed = compact_revealed(cluster, node->look.host);
         if (node->row > 0 || !figure_is_voter(cluster->model, node->look.host)) continue;
+        if (revealed && revealed->flags & FLAG_PFAIL && !node->look.is_down) return;
         voters++;
         slots += cluster_facts(cluster, node->look.host)->slot_count;
         if (!node->look.is_down && !node->look.is_frozen &&
-            !(revealed && revealed->flags & (FLAG_FAIL | FLAG_PFAIL)))
+            !(revealed && revealed->flags & FLAG_FAIL))
             tally.hosts[tally.count++] = node->look.host;
     }
     tally.needed = sides_quorum(voters);
@@ -155,7 +156,7 @@ static void find_votes(Compact *self)
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         HostId host = cluster->nodes[i].look.host;
         const RevealedNode *revealed = compact_revealed(cluster, host);
-        if (terminal->subject.key_count == 0) note_epoch(self, host);
+        if (!terminal->subject.names_keys) note_epoch(self, host);
         /* A log also has the votes of earlier goals. */
         if (revealed && revealed->has_voted &&
             records_last_of(figure_records(cluster->input, TRACE_VOTE_GRANTED, since), host).seq >

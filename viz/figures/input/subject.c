@@ -7,9 +7,9 @@
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
 
-#define RECENT_RECORDS  256U
-#define RECENT_KEYS     4U
-#define FIRST_KEY_FIELD 3U /* of a request */
+#define RECENT_RECORDS 256U
+#define RECENT_KEYS    4U
+#define SLOT_FIELD     2U /* of a request; its keys follow */
 
 static bool equals(TraceText text, const char *word)
 {
@@ -70,6 +70,7 @@ static void read_goal(FigureSubject *self, const FigureInput *input)
         if (equals(record.u.LAB.kind, "met")) self->is_met = true;
         if (!equals(record.u.LAB.kind, "goal")) continue;
         read_options(self, record.u.LAB.rows);
+        self->names_keys = self->key_count > 0;
         self->begun = record.seq;
         self->prepared = records.count > 0 ? records.seqs[records.count - 1] : 0;
         return;
@@ -78,22 +79,22 @@ static void read_goal(FigureSubject *self, const FigureInput *input)
 
 /* --- typed keys --- */
 
-/* False if the request has no key. */
+/* False if the request has no key. Of a long key, only the slot is recorded. */
 static bool read_request(FigureSubject *self, const TerminalEvent *event, bool is_last)
 {
     for (uint32_t i = 0; i < SUBJECT_KEYS_MAX; i++) {
-        Slice key = terminal_event_field(event, FIRST_KEY_FIELD + i);
-        if (key.size == 0) return i > 0;
+        Slice key = terminal_event_field(event, SLOT_FIELD + 1 + i);
+        if (key.size == 0) break;
         add_key(self, (TraceText){key.chars, key.size}, is_last);
     }
-    return true;
+    return terminal_event_field(event, SLOT_FIELD).size > 0;
 }
 
 static void read_typed(FigureSubject *self, const FigureInput *input)
 {
     Records records = figure_records(input, TRACE_TERMINAL, self->begun);
     TraceRecord record;
-    uint32_t most = self->key_count > 0 ? 0 : RECENT_KEYS;
+    uint32_t most = self->names_keys ? 0 : RECENT_KEYS;
     bool is_last = true, has_succeeded = false;
     for (uint32_t i = 0; i < RECENT_RECORDS && (is_last || self->key_count < most) &&
                          records_take_last(&records, &record);

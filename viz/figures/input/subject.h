@@ -16,7 +16,7 @@ typedef struct SubjectKey {
 typedef struct FigureSubject {
     uint64_t prepared,
         begun; /* the records at which the goal's preparation and the goal began; 0: no goal */
-    bool is_met, shows_votes, shows_members;
+    bool is_met, names_keys, shows_votes, shows_members;
     HostId nodes[SUBJECT_NODES_MAX];   /* the first ones that the task names */
     SubjectKey keys[SUBJECT_KEYS_MAX]; /* by slot */
     uint32_t node_count, key_count;
