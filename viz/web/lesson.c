@@ -29,7 +29,6 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
     const LessonScreen *screen = &app->lesson.screen;
-    bool had_reached_end = app->lesson.has_reached_end;
     if (app->live.is_open && !app->live.screen.has_lesson && !app->walk.is_open && !app->lab) {
         if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
     } else if (!lesson_show(app, beat - 1) && !live_open_free_play(app, true) &&
@@ -37,7 +36,6 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
         if (beat > 1) walkthrough_go_to(app, beat - 1, true);
         else walkthrough_play_step(app, 0);
     } else if (screen->beats.count > 0 && beat > screen->beats.count + 1 && !screen->failure) {
-        app->lesson.has_reached_end = had_reached_end;
         lesson_go_to(app, 0);
     }
     web_restart_clock();

@@ -3,29 +3,37 @@
 
 #include "viz/app/learner.h"
 
-#include <stdlib.h>
-
 /* --- storage --- */
 
-EM_JS(char *, js_load, (const char *key),
-      { return allocateUTF8(Module.work.load(UTF8ToString(key))); });
+/* Returns the size of a text, which js_copy_result then copies. So does js_deliver. */
+EM_JS(uint32_t, js_load, (const char *key), {
+    Module.result = Module.work.load(UTF8ToString(key));
+    return lengthBytesUTF8(Module.result);
+});
 
 EM_JS(bool, js_save, (const char *key, const char *text),
       { return Module.work.save(UTF8ToString(key), UTF8ToString(text)); });
 
-EM_JS(char *, js_deliver, (const char *name, const char *text),
-      { return allocateUTF8(Module.work.deliver(UTF8ToString(name), UTF8ToString(text))); });
+EM_JS(uint32_t, js_deliver, (const char *name, const char *text), {
+    Module.result = Module.work.deliver(UTF8ToString(name), UTF8ToString(text));
+    return lengthBytesUTF8(Module.result);
+});
 
-static void take_text(char *allocated, Text *out)
+EM_JS(void, js_copy_result, (char *chars, uint32_t room),
+      { stringToUTF8(Module.result, chars, room); });
+
+static void append_result(uint32_t size, Text *out)
 {
-    if (allocated) text_append(out, "%s", allocated);
-    free(allocated);
+    char *chars = mem_alloc(NULL, size + 1);
+    js_copy_result(chars, size + 1);
+    text_append_bytes(out, chars, size);
+    mem_free(NULL, chars, size + 1);
 }
 
 static void load(void *state, const char *key, Text *out)
 {
     (void)state;
-    take_text(js_load(key), out);
+    append_result(js_load(key), out);
 }
 
 static bool save(void *state, const char *key, const char *text)
@@ -37,7 +45,7 @@ static bool save(void *state, const char *key, const char *text)
 static bool deliver(void *state, const char *file_name, const char *text, Text *message)
 {
     (void)state;
-    take_text(js_deliver(file_name, text), message);
+    append_result(js_deliver(file_name, text), message);
     return true;
 }
 

@@ -59,7 +59,7 @@ export function beatFaults(least: number): { faults: string[]; missing: string[]
     for (const other of parts.slice(0, i)) if (meet(box, other.box)) faults.push(`${name} overlaps ${other.name}`);
   }
   const content = find(".content")!,
-    sentence = find(".content > :is(.sentence, .question, .title)");
+    sentence = find(".content > :is(.sentence, .question, .title), .work h2");
   if (content.scrollWidth > content.clientWidth) faults.push("the text is wider than its room");
   if (!sentence?.textContent) return { faults: [...faults, "there is no sentence"], missing };
   if (!holds(boxOf(".content"), sentence.getBoundingClientRect())) faults.push("the sentence is cut off");

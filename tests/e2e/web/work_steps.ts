@@ -36,7 +36,7 @@ export async function predict(page: Page, question: string, choice: number): Pro
 
 /** Returns the points of the end card, such as "7 of 9 points". */
 export async function finish(page: Page): Promise<string> {
-  await reach(page, "Your work");
+  await reach(page, "Hand in");
   return page.locator(".work .points").innerText();
 }
 

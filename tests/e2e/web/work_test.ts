@@ -101,6 +101,9 @@ async function checkSharedLesson(setup: Setup): Promise<void> {
   ]);
   await script.saveAs(join(setup.pages, script.suggestedFilename()));
   await useMenu(teacher.page, "Close the editor");
+  await shows(teacher.page, ".message", "edited script are not saved");
+  await teacher.page.keyboard.press("End");
+  await teacher.page.locator(".end").waitFor();
   await useMenu(teacher.page, "Copy link");
   await shows(teacher.page, ".message", "It opens without the editor");
   await student.load(teacher.page.url());
@@ -117,6 +120,10 @@ async function checkSharedLesson(setup: Setup): Promise<void> {
   assert.match(grade(setup, "shared"), /on average 1\.0 of 1\.0/);
   await useMenu(page, "Edit the script");
   await shows(page, ".cm-content", "My lesson");
+  await press(page, "Run");
+  await useMenu(page, "Close the editor");
+  await shows(page, ".work", /saved in this browser.*1 of 1/);
+  assert.match(page.url(), /play&.*script=/);
   await student.close();
 }
 

@@ -19,6 +19,7 @@ import { chooseTheme, currentTheme, themeButton } from "./theme";
 const NEXT_LESSON = 1;
 const ALL_LESSONS = 2;
 const MESSAGE_MS = 8000;
+const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -120,14 +121,16 @@ export class Player {
 
   /** The run stays as it is, unless the playground has kept another one. */
   private setEditing(isEditing: boolean): void {
-    const { lessonBeat: beat, run, original } = this.session,
+    const { lessonBeat: beat, run, original, shared, isShared, isEdited, data } = this.session,
       { seed, settings } = run;
-    const linked = readAddress(this.session.isShared ? location.hash : "");
+    const linked = shared && isShared ? shared.address : readAddress("");
     const hasOptions = !isEditing && run.text === original.text;
     setAddress(
       writeAddress({ ...linked, time: null, isEditing, beat, ...(hasOptions ? { seed, settings } : {}) }),
       !isFramed,
     );
+    if (!isEditing && isEdited && beat > 0)
+      this.announce(NOT_SAVED + (data.examples || shared ? "" : " Reload the page to return to the original."));
     if (!isEditing) this.playground?.root.remove();
     else void this.openPlayground(linked).then((isNew) => isNew && this.play(beat));
   }
@@ -214,7 +217,8 @@ export class Player {
     };
     const isOpen = isSameRun(run, session.run) && isShared === session.isShared && work === null;
     if (isOpen || (session.isEdited && !isShared)) return;
-    const problem = session.open(run, { isShared, work: work ?? "" });
+    session.shared = isShared ? { text: script, address: { ...address, work: null } } : null;
+    const problem = session.open(run, work ?? "");
     if (problem !== "") this.announce(problem);
     else document.title = `${isShared ? titleOf(run) : session.data.title} - Slotscope`;
   }

@@ -1,4 +1,5 @@
 // session.ts -- the run of a page, which all of its views show.
+import type { Address } from "./address";
 import { bytesOf, isSameRun, openRun, type Run, type Slotscope, withText } from "./module";
 import { Progress } from "./progress";
 import { WorkStore } from "./work_store";
@@ -34,8 +35,8 @@ export class Session {
   /** The run as the page came. */
   readonly original: Run;
   run: Run;
-  /** Whether the script of the run is from a link that opens without the editor. */
-  isShared = false;
+  /** The script of a link that opens without the editor, with its address. */
+  shared: { text: string; address: Address } | null = null;
   /** The name under which the start screen lists the run; "" if it is not a part of the course, or has been changed. */
   nameInCourse = "";
 
@@ -43,7 +44,6 @@ export class Session {
     readonly slotscope: Slotscope,
     readonly data: RunData,
   ) {
-    if (data.numbered === false) slotscope._page_hide_numbers();
     slotscope.work = new WorkStore();
     this.original = this.run = {
       name: data.name,
@@ -55,16 +55,17 @@ export class Session {
   }
 
   /** Returns what is wrong with the run, or "". The previous run stays if something is. `work` is that of a link. */
-  open(run: Run, { isShared = false, work = "" } = {}): string {
+  open(run: Run, work = ""): string {
     const { slotscope } = this,
       isOriginal = run.text === this.original.text;
     slotscope._page_set_watchdog(Number(!isOriginal || work !== ""));
+    if (this.data.numbered === false) slotscope._page_hide_numbers();
     const problem = openRun(slotscope, run);
     if (problem !== "") return problem;
     this.run = run;
-    this.isShared = isShared;
+    const { isShared } = this;
     const isInCourse = this.index?.hasAttribute("data-in-course") && !isShared && isSameRun(run, this.original);
-    this.nameInCourse = isInCourse ? run.name.replace(/\.lua$/, "") : "";
+    this.nameInCourse = isInCourse ? run.name.replace(/\.lua$/i, "") : "";
     if (this.index && !isShared)
       withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
     // Each edit in the playground is another edition, whose work is not kept.
@@ -72,6 +73,10 @@ export class Session {
     if (isShared || (isOriginal && !run.trace && !this.data.examples))
       withText(slotscope, work, (text) => slotscope._page_work_attach(text));
     return "";
+  }
+
+  get isShared(): boolean {
+    return this.shared !== null && this.shared.text === this.run.text;
   }
 
   get isEdited(): boolean {

@@ -19,16 +19,19 @@ export async function copyLink(session: Session, playground: Playground | null):
     name = isEditing || session.isShared ? run.name : fileNameOf(run, original);
   const actions = isEditing ? "" : slotscope.UTF8ToString(slotscope._page_work_link()),
     beat = isEditing ? session.lessonBeat : session.beat;
-  const hasMoment = playground?.isRunning !== false && actions === "",
-    moment = hasMoment ? { time: slotscope._page_time(), beat } : {};
   const hasScript = isEditing || data.examples !== undefined || text !== (original.text ?? "");
+  // A shared lesson opens at its beginning, since a later beat may show an answer and so cost its point.
+  const isForStudents = hasScript && !isEditing && session.lessonBeat > 0;
+  const hasMoment = playground?.isRunning !== false && actions === "" && !isForStudents,
+    moment = hasMoment ? { time: slotscope._page_time(), beat } : {};
   const script = hasScript ? { script: await packText(text), name: name === original.name ? null : name } : {};
   const work = actions === "" ? null : await packText(actions);
   setAddress(writeAddress({ ...moment, ...script, isEditing, seed, settings, work }), false);
   const isCopied = await copyText(location.href);
   const sentences = [
     isCopied ? "The link is copied." : "The link is in the address bar; copy it from there.",
-    hasScript && "It contains the script, the seed, the settings and this moment.",
+    hasScript &&
+      `It contains the script, the seed${hasMoment ? ", the settings and this moment" : " and the settings"}.`,
     hasScript && !isEditing && "It opens without the editor.",
     isEditing && beat > 0 && "For a link that opens without the editor, close the editor first.",
     hasScript && hasNodeLine(text) && "The script has the node IDs, addresses and host names of your cluster.",

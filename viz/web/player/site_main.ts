@@ -9,6 +9,7 @@ interface Lesson extends Entry {
   link: HTMLAnchorElement;
   isDone: boolean;
   isLatest: boolean;
+  asksNothing: boolean;
 }
 
 const progress = new Progress();
@@ -28,6 +29,7 @@ function readLesson(link: HTMLAnchorElement): Lesson {
       ? progress.hasAnswers(name) && progress.isDone(name) && !work.done
       : progress.hasAnswers(name) || readWork(name) !== "",
     isDone: isMarked || (work?.done ?? false),
+    asksNothing: progress.isDone(name) && !progress.hasAnswers(name) && !work,
     isLatest: names.includes(progress.lesson),
   };
 }
@@ -72,7 +74,10 @@ function show(assignment: Assignment): void {
     link.querySelector(".points")!.textContent = work?.maximum ? pointsText(work.points, work.maximum) : "";
     link.ariaCurrent = hasBegun && link === next?.lesson.link ? "step" : null;
   }
-  assignment.show(lessons, progress.isStored);
+  assignment.show(
+    lessons.filter(({ asksNothing }) => !asksNothing),
+    progress.isStored,
+  );
 }
 
 function startCourse(): void {
