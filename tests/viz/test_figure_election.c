@@ -206,7 +206,7 @@ static void a_portrait_area_has_room_for_both_votes(void)
     expect_meter(still, "suspects", "ccs");
     expect_meter(still, "votes", "ccs");
     CU_ASSERT(still_has_text(still_of_beat(&bench, 10), "Vote: "));
-    diagram_describe(still_of_beat(&bench, 0), &bench.app.model, &words);
+    diagram_describe(still_of_beat(&bench, 1), &bench.app.model, &words);
     CU_ASSERT(strstr(words.chars, "n1 is a primary") && !strstr(words.chars, "primary, primary"));
     text_deinit(&words);
     bench_close(&bench);

@@ -183,6 +183,8 @@ EXPORT const char *page_lesson(void)
     else lesson_screen_content(screen, &content);
     if (is_walkthrough) web_add_chapters(json);
     node_menu_content(&app->live.menu, &app->model, &menu);
+    if (is_walkthrough && walk_screen_episode(&app->walk.screen)->kind == EPISODE_END)
+        app->lesson.has_reached_end = true;
     web_add_work(json);
     add_header(json, screen, has_figure && !is_live && !is_walkthrough, is_lab);
     cJSON_AddStringToObject(json, "title", lesson_screen_title(screen).chars);

@@ -28,6 +28,8 @@ async function checkTwoTabs(setup: Setup): Promise<void> {
   await tab.open("turns", "#beat=5");
   await other.open("turns", "#beat=3");
   await answer(page, "4");
+  // A page saves with its next frame, which a person cannot overtake by changing the tab.
+  await other.page.waitForFunction(() => Object.keys(localStorage).some((key) => key.endsWith("work turns")));
   await other.page.locator(".field input").fill("aV k:1");
   await shows(other.page, ".content", "Goal reached");
   await reach(other.page, "How many primaries");

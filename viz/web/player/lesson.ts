@@ -229,7 +229,11 @@ export class LessonView implements View {
       kind === "back" || kind === "next" || (kind === "button" && pinsButtons);
     const offersChoice = facts.items.some((item) => item.action !== 0 && ["choice", "move"].includes(item.kind));
     const screen = `${beat} ${facts.isLive || offersChoice}`;
-    if (nameInCourse !== "") progress?.record(nameInCourse, beat, { isDone: facts.isDone, isAtEnd: !facts.figure });
+    if (nameInCourse !== "")
+      progress?.record(nameInCourse, beat, {
+        isDone: facts.isDone,
+        isAtEnd: !facts.figure || (facts.isDone && this.session.isWalkthrough),
+      });
     const showsAnswer = facts.items.some(({ kind, mark }) => kind === "choice" && mark === "right");
     this.root.classList.toggle(
       "choosing",
