@@ -1,5 +1,6 @@
 // homework_test.ts -- from a course file to the grades. Three students do the homework on its site and hand it in, and
 // `slotscope grade` gives the points that their end cards have shown. HOMEWORK=FOLDER keeps all files.
+// Without THOROUGH=1, only the student who reloads takes part.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -33,7 +34,7 @@ const STUDENTS: Student[] = [
   { name: "Mia Berg", file: "Mia-Berg", errs: false, reloads: false, points: MAXIMA },
   { name: "Zo\u00eb O'Neil", file: "Zo\u00eb-O-Neil", errs: true, reloads: false, points: [4, 5, 2, 0] },
   { name: "Li Wei", file: "Li-Wei", errs: false, reloads: true, points: [7, 9, 5, 1] },
-];
+].filter(({ reloads }) => reloads || process.env.THOROUGH);
 
 /** Each digit is the choice for one card. */
 async function answerCards(page: Page, choices: string): Promise<void> {

@@ -96,7 +96,7 @@ async function giveEvidence(setup: Setup): Promise<void> {
   await row(page, new RegExp(`master .* ${Math.max(...epochs)} connected`)).click();
   await row(page, "slave").hover();
   await press(page, "This line proves it");
-  await shows(page, ".content", "has the highest epoch");
+  await shows(page, ".content", `has the highest, ${Math.max(...epochs)}`);
   await tab.checkAccessibility("a lab");
   await tab.close();
 }

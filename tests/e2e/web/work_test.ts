@@ -134,7 +134,7 @@ async function checkFreePlay(setup: Setup): Promise<void> {
     friend = await Tab.create(setup),
     { page } = tab;
   await tab.open("free-play");
-  await enter(page, "redis-cli -c -p 7000 set drink tea", "OK");
+  await enter(page, "redis-cli -c -h n1 set drink tea", "OK");
   await press(page, "Actions for n5");
   await press(page, "Crash");
   await shows(page, "#figure-description", "n5 is down");
@@ -146,7 +146,7 @@ async function checkFreePlay(setup: Setup): Promise<void> {
   await tab.close();
   await friend.load(link);
   await shows(friend.page, "#figure-description", "n5 is down");
-  await enter(friend.page, "redis-cli -c -p 7000 get drink", '"tea"');
+  await enter(friend.page, "redis-cli -c -h n1 get drink", '"tea"');
   await friend.page.reload();
   await row(friend.page, '"tea"').waitFor();
   await friend.load(link.slice(0, -9));
