@@ -168,7 +168,8 @@ end
 function servers.pgrep(process, arguments)
   local found = matching(process, select(2, read_signal(arguments, "^[afl]+$")))
   local has_titles = tables.find(arguments, function(word) return word:find "^%-f?[al]" end)
-  for _, node in ipairs(found) do process.write(pid_of(node) .. (has_titles and " " .. title_of(node) or "") .. "\n") end
+  if has_titles then process.section "processes" end
+  process.write(table.concat(tables.map(found, function(node) return pid_of(node) .. (has_titles and " " .. title_of(node) or "") .. "\n" end)))
   return #found > 0 and 0 or 1
 end
 
