@@ -69,6 +69,7 @@ local function record_request(state, request)
     end
   end
   local name = request.name == "DEBUG" and request.words[2] and "DEBUG " .. label(request.words[2]:upper(), 10) or request.name
+  if name == "CLUSTER FAILOVER" and request.words[3] then name = "FAILOVER " .. label(request.words[3]:upper(), 8) end
   transcript.record("request", registry.node_hosts[state.node], name, request.slot, table.concat(keys, "\t"))
 end
 

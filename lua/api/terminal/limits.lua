@@ -6,6 +6,8 @@ return {
   queued_lines = 1000,
   queued_bytes = 256 * KIB,
   stages = 8, -- of a pipeline
+  expanded_words = 17000, -- of a command with {A..B}; enough for all slots
+  expanded_word_bytes = 64,
   repeats = 1000,
   redirects = 100,
   watched_keys = 32,

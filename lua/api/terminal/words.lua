@@ -6,6 +6,7 @@ local SUBSTITUTION = "This terminal has no command substitution; run the inner c
 local SEQUENCE = "This terminal runs one command for each line; type the commands on separate lines."
 local REDIRECTION = "This terminal has no redirection; use | grep or | head, or put a value with < or > in quotes."
 local SUBSHELL = "This terminal has no subshells; put a value with parentheses in quotes."
+local RANGE = ("This terminal expands one plain range in a short word, as in {7000..7005}, to at most %d words; list the values."):format(limits.expanded_words)
 local OPERATORS = { ["`"] = SUBSTITUTION, [";"] = SEQUENCE, ["&"] = SEQUENCE, ["<"] = REDIRECTION, [">"] = REDIRECTION,
   ["("] = SUBSHELL, [")"] = SUBSHELL }
 local TYPOGRAPHIC = { ["\u{201C}"] = '"', ["\u{201D}"] = '"', ["\u{201E}"] = '"', ["\u{2018}"] = "'", ["\u{2019}"] = "'",
@@ -96,21 +97,28 @@ local function read_part(line, at)
   end
   local problem = sign == "<" and words.placeholder(line, at) or OPERATORS[sign] or sign == "$" and expansion_problem(line, at)
   if problem then return nil, problem end
-  if sign == "{" and line:find("^{%d+%.%.%d+}", at) then
-    return nil, "This terminal does not expand {1..9}; " .. (line:lower():find "addslots" and "use CLUSTER ADDSLOTSRANGE." or "list the values.")
-  end
   return line:match("^(.[^%s\"'\\$`;&<>(){|]*)()", at)
 end
 
----@return string?, any
-local function read_word(line, at)
-  local parts = {}
+---Appends a word to the stage; with a range such as {7000..7005}, one word for each number. Returns the next position, or nil and a sentence.
+---@return integer?, string?
+local function read_word(line, at, stage)
+  local parts, range = {}, nil
   repeat
-    local part, after = read_part(line, at)
+    local first, last, after = line:match("^{(%d+)%.%.(%d+)}()", at)
+    local part = "" ---@type string?
+    if first and (range or #first > 9 or #last > 9 or first:find "^0." or last:find "^0.") then return nil, RANGE end
+    if first then range = { #parts + 1, tonumber(first), tonumber(last) } else part, after = read_part(line, at) end
     if not part then return nil, after end
     parts[#parts + 1], at = part, after
   until not line:find("^[^%s|&]", at)
-  return table.concat(parts), at
+  local index, first, last = table.unpack(range or { 0, 0, 0 })
+  if range and (#stage + math.abs(last - first) > limits.expanded_words or #parts + #table.concat(parts) > limits.expanded_word_bytes) then return nil, RANGE end
+  for number = first, last, first <= last and 1 or -1 do
+    parts[index] = number
+    stage[#stage + 1] = table.concat(parts)
+  end
+  return at
 end
 
 ---@param line string
@@ -129,9 +137,9 @@ function words.parse(line)
     elseif #stage > 0 and line:find("^&%s*$", at) then
       stages.is_background, at = true, at + 1
     else
-      local word, after = read_word(line, at)
-      if not word then return nil, after end
-      stage[#stage + 1], at = word, after
+      local after, problem = read_word(line, at, stage)
+      if not after then return nil, problem end
+      at = after
     end
     at = line:find("%S", at)
   end

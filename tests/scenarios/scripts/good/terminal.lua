@@ -20,7 +20,7 @@ prints("$ ./Redis-cli \u{2014}raw\u{A0}\u{2013}h 10.0.0.2 echo a\r\n", "a\n")
 
 for _, row in ipairs {
   { "$(x)", "substitution" }, { '"`x`"', "substitution" }, { "$ID", "$ID" }, { "1 > file", "redirection" }, { "1; ls", "separate lines" },
-  { "1 && ls", "separate lines" }, { "<node-id>", "a node ID" }, { "'a", "not closed" }, { "addslots {0..9}", "ADDSLOTSRANGE" }, { "1 &", "background" },
+  { "1 && ls", "separate lines" }, { "<node-id>", "a node ID" }, { "'a", "not closed" }, { "{0..99999}", "one plain range" }, { "1 &", "background" },
   { "1 |", "missing" }, { "1 | awk", "awk" }, { "1 | grep", "needs a pattern" }, { "1 | grep '['", "not closed" }, { "1 | grep -P a", "-P" },
   { "1 | head -n x", "number" }, { "1 | grep a b", "quotes" },
 } do advises("redis-cli -h n1 set bar " .. row[1], row[2], 2) end
@@ -83,6 +83,7 @@ advises("redis-server --port 7006 --save '' &", "10.0.0.7:7006", 0)
 prints("redis-cli -h n7 config get cluster-node-timeout | tail -1", "2000\n")
 prints("kill 1007\nsleep 1\ngrep -c SIGTERM 7006/redis.log", "1\n")
 prints("grep -c myself n1/nodes.conf", "1\n")
+prints("redis-cli -h n1 --raw eval 'return table.concat(ARGV, \" \")' 0 a:{9..11} {2..1} '{1..2}'", "a:9 a:10 a:11 2 1 {1..2}\n")
 prints("head -2 n1/redis.conf", "port 6379\ncluster-enabled yes\n")
 prints("ls n1 -l\nls n1/redis.log", "nodes.conf  redis.conf  redis.log\nn1/redis.log\n")
 prints("cat README.md", "cat: README.md: No such file or directory\n", 1)
