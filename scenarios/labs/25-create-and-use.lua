@@ -23,7 +23,7 @@ local function stopped_node(except) return first_node(function(node) return node
 
 local function ask_to_start(node)
   local line = (node:status() == "frozen" and "pkill -CONT -f %d" or "redis-server %d/redis.conf"):format(node.port)
-  return lab.miss("%s is not running, and this goal needs it. Bring it back with `%s`.", node, line), line
+  return lab.miss("%s is not running, and this goal needs it. In the shell, run `%s`.", node, line), line
 end
 
 -- The first range of slots that no primary claims.
@@ -174,8 +174,8 @@ goal {
     if last.command == "MSET" and last.error:find "^CROSSSLOT" then
       if #last.words ~= 5 then return lab.miss "These keys are in different slots. Use two keys, each followed by one value." end
       local a, b = slot_of(last.words[2]), slot_of(last.words[4])
-      return lab.miss("The keys are in slots %d and %d. A command needs one slot%s. Give both the same hash tag, in braces.",
-        a, b, c:owner(a) == c:owner(b) and ", even if one node owns both" or "")
+      return lab.miss("They are in slots %d and %d, %s. Give both keys the same hash tag, in braces.",
+        a, b, c:owner(a) == c:owner(b) and "which could later move apart" or "on different nodes")
     end
     if last.command == "MSET" or last.command == "SET" then return lab.miss "Store two different keys in one command: `MSET key value key value`." end
   end,
@@ -193,14 +193,24 @@ end
 wait_until(function() return c:owner(MIA) and is_replicated(c:owner(MIA)) end, "20s")
 lab.assume(c:owner(MIA), "The owner of `cart:mia` has stopped too early.")
 
-local victim, early_requests = c:owner(MIA), 0
+local victim, early_requests, last_seen = c:owner(MIA), 0, now()
 
 local function before_crash()
   local verdict, line = missing_part()
-  if stopped_node() then return lab.miss("%s is down, but `cart:mia` belongs to %s. First undo that with `%s`.", stopped_node(), victim, line), line end
+  if stopped_node() then return lab.miss("%s is down, but `cart:mia` belongs to %s. In the shell (`exit` redis-cli), run `%s`.", stopped_node(), victim, line), line end
   if verdict then return verdict, line end
   if not lab.value "cart:mia" then return lab.miss "`cart:mia` is gone. Set it to `tea` again first.", cli(victim, "set cart:mia tea") end
   if not is_replicated(victim) then return lab.waiting("10s", "The replica of %s is still copying its data.", victim) end
+end
+
+-- The outage plays in real time, so that the learner can watch it and send requests.
+local function during_outage()
+  local silence = (now() - last_seen).ns // 1000000000
+  if first_node(function(node) return node ~= victim and node:sees(victim) and node:sees(victim).fail end) then
+    return lab.waiting("0s", "A majority of the primaries has declared %s failed. Its replica now needs their votes.", victim)
+  end
+  if silence < 5 then return lab.waiting("0s", "%s has been silent for %d s. It might only be slow, so the others wait for the node timeout of 5 s.", victim, silence) end
+  return lab.waiting("0s", "After the node timeout, the primaries suspect %s, and compare their suspicions.", victim)
 end
 
 local function after_failover(typed, owner)
@@ -218,7 +228,7 @@ local function after_failover(typed, owner)
 end
 
 goal {
-  "Crash the primary that owns `cart:mia` with `DEBUG SEGFAULT`, and leave it down. Then `GET` the cart from its successor.",
+  "Crash the owner of `cart:mia` with `DEBUG SEGFAULT` (enabled for this lab), and leave it down. Then `GET` the cart.",
   keys = { "cart:mia" },
   hints = { ("`cart:mia` is in slot %d. When its owner has been silent for the node timeout, the other primaries can elect its replica."):format(MIA),
     function() return ("Send `DEBUG SEGFAULT` to port %d. After the failover, connect to another port with `redis-cli -c`, and use `GET`."):format(victim.port) end },
@@ -226,13 +236,13 @@ goal {
   check = function(typed)
     local owner = c:owner(MIA)
     if victim:status() == "running" then
-      victim, early_requests = owner or victim, #typed.requests
+      victim, early_requests, last_seen = owner or victim, #typed.requests, now()
       return before_crash()
     end
     if owner and owner ~= victim and owner:state() == "ok" then return after_failover(typed, owner) end
     early_requests = #typed.requests
     if stopped_node(victim) then return ask_to_start(victim) end
-    return lab.waiting("10s", "When %s has been silent for 5 s, the other primaries can elect its replica.", victim)
+    return during_outage()
   end,
   why = function()
     return ("%s had a copy of the cart. But a primary replies before it copies, so a write just before the crash could have been lost."):format(c:owner(MIA))

@@ -71,7 +71,10 @@ local function has_met(node) return node:info().cluster_known_nodes > 1 end
 
 local function not_added(node, last)
   if node:slots() > 0 then return lab.failed("%s has claimed slots that already have an owner. A new node must join empty.", node) end
-  if last.tool == "add-node" then
+  if last.tool == "add-node" and last.output:find "No such %a+ ID" then
+    return lab.miss "Redis knows no names such as `n7`. Give the node's 40-character ID: click the node, or copy it from `CLUSTER NODES`."
+  end
+  if last.tool == "add-node" and not last.output:find("Adding node 127.0.0.1:" .. node.port, 1, true) then
     return lab.miss("%s has not joined. `add-node` takes the new address first, `127.0.0.1:%d`, and then that of a member.", node, node.port)
   end
 end
@@ -129,7 +132,7 @@ goal {
     if typed.last.tool == "rebalance" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
-  why = "No request failed. A former owner replies `MOVED`, and the shop updates its map. Only in the moment when a slot moves can the reply be `ASK`.",
+  why = "No request failed. Each slot moved with its keys, and its former owner redirects the shop with `MOVED` (or, during the move itself, `ASK`).",
 }
 
 owners = { n1, n3, n7 }
@@ -157,7 +160,8 @@ goal {
   end,
   why = function()
     if not n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
-    return ("n2 became a replica of %s, which took its last slot. It can now leave without an outage, but it is still a member."):format(n2:primary())
+    return ("A primary that loses its last slot follows the new owner, here %s%s. Both old nodes are now spare, but still members.")
+      :format(n2:primary(), old_replica:primary() == n2:primary() and ", and so does its replica" or "")
   end,
 }
 
@@ -176,7 +180,7 @@ local function removal(node)
       listing[1], node), forget
   end
   if #listing < #members then
-    return lab.miss("%s still lists %s. All members must forget it within 60 s, or gossip brings it back: send `CLUSTER FORGET` with `--cluster call`.",
+    return lab.miss("%s still lists %s, and gossip brings it back after 60 s. Until then `del-node` fails; use `--cluster call ADDRESS cluster forget ID`.",
       listing[1], node),
       cli(node, "cluster reset\n") .. forget
   end

@@ -11,6 +11,7 @@ local KEYS = { "cart:zoe", "stock:tea", "stock:mug", table.unpack(SLOT_KEYS) } -
 local SHARD_KEYS = { "stock:mug", "cart:zoe", "stock:tea" } -- one in each
 local VALUES = { ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["stock:mug"] = "50", ["cart:mia"] = "tea" }
 local crashed = {} -- the nodes that the present goal has stopped
+local past_epoch -- of the election that the learner investigates
 
 local function cli(node, command, ...) return ("redis-cli -p %d " .. command):format(node.port, ...) end
 local function pick(list) return table.remove(list, math.random(#list)) end
@@ -25,6 +26,9 @@ local function lost(key) return lab.failed("`%s` is lost: it was deleted, its no
 
 local function rule()
   if #c ~= #nodes then return lab.failed "This lab needs the same six nodes throughout." end
+  if past_epoch and first_node(function(node) return node:status() == "running" and node:epoch() > past_epoch end) then
+    return lab.failed "Your command has begun a new epoch, which hides last night's. Investigate before you change anything."
+  end
   for _, key in ipairs(KEYS) do
     if not first_node(function(node) return lab.value(key, node) end) then
       local restarted = first_node(function(node) return crashed[node] and node:slots() > 0 end)
@@ -76,7 +80,7 @@ local function restore()
     if node:status() == "frozen" then node:thaw() elseif node:status() ~= "running" then node:restart() end
     node:call("CONFIG", "SET", "cluster-replica-no-failover", "no", "masterauth", "")
   end
-  crashed = {}
+  crashed, past_epoch = {}, nil
   for _ = 1, 5 do
     if wait_until(is_healthy, "20s") then break end
     for _, node in ipairs(nodes) do
@@ -113,6 +117,7 @@ do -- A failover that is already over.
   wait_until(function() return new:role() == "primary" end, "60s")
   wait "1s"
   restore()
+  past_epoch = new:epoch()
   goal {
     concealed = true, shows = "votes",
     evidence = {
@@ -126,7 +131,7 @@ do -- A failover that is already over.
           if node and node:primary() then return lab.miss("%s is a replica (`slave`). The promoted node is a `master` now.", node) end
           return node and lab.miss("%s is a primary, but another one has a higher epoch: the number before `connected`.", node)
         end,
-        why = ("Yes: an election gives its winner a new epoch, and %s has the highest, %d. (A reshard also raises one.)"):format(new, new:epoch()) },
+        why = ("Found: an election gives its winner a new epoch, and %s has the highest, %d. (A reshard also raises one.)"):format(new, new:epoch()) },
       { ("Which node did %s replace? It has restarted since. Select its line."):format(new),
         hints = { "An old primary that returns becomes a replica of its successor.",
           ("Find the line in which the ID of %s, `%s`, follows `slave`."):format(new, new:id():sub(1, 6)) },
@@ -136,7 +141,7 @@ do -- A failover that is already over.
           if node then return node == old or lab.miss("Not %s. The old primary has come back as a replica of %s.", node, new) end
           return line:find(old:id()) and line:lower():find "fail"
         end,
-        why = ("Yes: %s found its slots taken, and became a replica of %s."):format(old, new) },
+        why = ("Found: %s found its slots taken, and became a replica of %s."):format(old, new) },
       { ("Who voted for %s? Select a log line that records a vote. Each node has a log, such as `7000/redis.log`."):format(new),
         hints = { "Only primaries vote, and each logs its own vote. The log calls it a failover authorization.",
           ("Use `cat` or `grep auth` on the log of %s or %s, the other two primaries."):format(voters[1], voters[2]) },
@@ -178,7 +183,7 @@ do -- A migration that has moved one of four keys.
           if line:find("%[" .. SLOT .. "%-[<>]") or line:find(" " .. SLOT .. "%.?$") then return true end
           return subject(line) and lab.miss "This line has no mark. A node shows only its own marks, so ask each primary, or use `--cluster check`."
         end,
-        why = ("Yes: slot %d is open. It is migrating from %s to %s, and each has some of its keys."):format(SLOT, source, target) },
+        why = ("Found: slot %d is open. It is migrating from %s to %s, and each has some of its keys."):format(SLOT, source, target) },
     },
     ("Close slot %d, so that one primary owns it and has all four of its keys."):format(SLOT),
     hints = { "The keys must be on one node before the marks go. Otherwise clients cannot reach some of them.",
@@ -206,7 +211,10 @@ do -- A migration that has moved one of four keys.
       return lab.miss("Removing a mark moves no key: `%s` is still on %s, where clients cannot reach it. Open the slot again.", keys_on(other)[1], other),
         cli(other, "cluster setslot %d importing %s\n", SLOT, owner:id()) .. cli(owner, "cluster setslot %d migrating %s", SLOT, other:id())
     end,
-    why = function()
+    why = function(typed)
+      if typed.last.tool == "fix" and c:owner(SLOT) == source then
+        return ("`fix` chose the node with the most keys, %s, so it undid the move. The tool drives a migration, not the nodes: an open slot never closes by itself."):format(source)
+      end
       return ("%s owns slot %d and has all its keys. The tool drives a migration, not the nodes, so an open slot never closes by itself."):format(c:owner(SLOT), SLOT)
     end,
   }
@@ -235,7 +243,7 @@ do -- A replica that cannot log in to its primary.
           if line:find "connected_slaves:0" then return lab.miss "On a primary, that is suspicious; on a replica, it is normal. Find the replica's `master_link_status`." end
           return subject(line) and lab.miss "`connected` refers to the cluster bus here, not to replication. Ask the replicas for `INFO replication`."
         end,
-        why = ("Yes: %s has no replication link to %s, although it still answers heartbeats."):format(replica, primary) },
+        why = ("Found: %s has no replication link to %s, although it still answers heartbeats."):format(replica, primary) },
     },
     ("Make %s replicate %s again. Its log, `%d/redis.log`, has the cause. This cluster must work without a password."):format(replica, primary, replica.port),
     hints = { ("Read `tail %d/redis.log`: the replica sends a password, but its primary has none."):format(replica.port),
@@ -314,7 +322,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
           if line:find "nofailover" then return true end
           return subject(line) == primary and lab.miss("That is the crashed primary, %s. Why does its replica not take over? Read the replica's flags.", primary)
         end,
-        why = ("Yes: `nofailover` means that %s has `cluster-replica-no-failover yes`, so it starts no election."):format(replica) },
+        why = ("Found: `nofailover` means that %s has `cluster-replica-no-failover yes`, so it starts no election."):format(replica) },
     },
     ("Restore service without losing a key: %s has the only copy. Then restart %s, and make sure that the next failover is automatic."):format(replica, primary),
     hints = { ("The order matters. If %s returns while it is still the primary, %s copies its empty data."):format(primary, replica),
@@ -325,7 +333,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
       if primary:slots() > 0 then return serving() end
       if replica:primary() ~= primary then return lab.failed("%s is no longer a replica of %s, so it cannot replace it.", replica, primary) end
       if not replica:nodes():find "myself,slave,nofailover" or typed.last.node == replica and failover_option(typed.last) == "force" then
-        return lab.waiting("3s", "%s is asking the primaries for their votes.", replica)
+        return lab.waiting("0s", "%s is asking the primaries for their votes.", replica)
       end
       return refused_failover(typed.last, replica)
     end,
@@ -356,7 +364,7 @@ do -- Two of the three primaries crash at once.
     for _, node in ipairs { a, b } do
       if is_refusal(line, node) then
         confirmed[node] = true
-        return confirmed[a] and confirmed[b] or lab.progress("Yes: nothing listens on port %d. Now prove the same for %s.", node.port, node == a and b or a)
+        return confirmed[a] and confirmed[b] or lab.progress("Found: nothing listens on port %d. Now prove the same for %s.", node.port, node == a and b or a)
       end
     end
     return lab.miss("A silent node may still run. Connect to ports %d and %d, or select any line of the whole list of `ps`.", a.port, b.port)
@@ -382,13 +390,13 @@ do -- Two of the three primaries crash at once.
           if crashed[subject(line)] and line:find "fail" or line:find "slots_pfail:[1-9]" then return true end
           return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
         end,
-        why = ("Yes: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
+        why = ("Found: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
       { ("Before you override the majority, make sure that %s and %s are down, and not only cut off. Select a line that proves it."):format(a, b),
         hints = { "`fail?` means only that a node is silent. Behind a partition, it could still accept writes.",
           ("List the running servers with `ps`, or send `PING` to ports %d and %d."):format(a.port, b.port) },
         solution = "ps",
         check = confirm,
-        why = "Yes: neither process runs, so neither can accept writes beside a successor." },
+        why = "Found: neither process runs, so neither can accept writes beside a successor." },
     },
     ("Make the cluster serve all slots again, without losing a key. %s and %s have no data on their disks."):format(a, b),
     hints = { "One replica must take its primary's slots without an election. Then two of three primaries run, and can elect the other.",
@@ -399,11 +407,11 @@ do -- Two of the three primaries crash at once.
         return lab.failed "`TAKEOVER` before checking that the primary is down: had it only been cut off, both would accept writes, and one side's would be lost."
       end
       if #c:primaries() >= 3 then return serving() end
-      if #c:primaries() == 2 then return lab.waiting("10s", "Two of three primaries run now. That is a majority, which can elect the other replica.") end
+      if #c:primaries() == 2 then return lab.waiting("0s", "Two of three primaries run now. That is a majority, which can elect the other replica.") end
       local verdict = refused_failover(typed.last, replica_a)
       return verdict or failover_option(typed.last) == "force" and lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness)
     end,
-    why = "One `TAKEOVER` restores the majority, which can elect the second replica. It skips the vote, so use it only when the old primary is certainly down.",
+    why = "One `TAKEOVER` restored the majority. It skips the vote: had the old primaries only been cut off, a slot would have two owners, and writes could be lost.",
   }
   takeaway { "Ask more than one node.", "Open slots and broken links show only on the nodes involved.", witness, replica_a, replica_b }
   takeaway { "Promote, then restart.", "A primary that returns empty erases the data of its replica.", a, replica_a }

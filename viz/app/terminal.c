@@ -50,7 +50,11 @@ TerminalModel *app_terminal_model(App *app)
 
 TerminalStatus app_terminal_status(App *app)
 {
-    return terminal_status(app_terminal_model(app));
+    TerminalStatus status = terminal_status(app_terminal_model(app));
+    /* A highlighted line would look selected, and might be the answer. */
+    if (lab_is_shown(app) && lab_state_wants_evidence(&app->lab->screen.state))
+        status.current_row = TERMINAL_NO_ROW;
+    return status;
 }
 
 TerminalOptions *app_terminal_options(App *app)

@@ -60,7 +60,7 @@ static void add_hint(App *app, TerminalStatus status, StyledText *text)
 static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *explanation)
 {
     const AppTerminal *self = app->terminal;
-    TerminalStatus status = terminal_status(self->model);
+    TerminalStatus status = app_terminal_status(app);
     const char *reason = obstacle(app, status);
     bool has_news = self->notice.size > 0 || self->choices.shown.size > 0;
     scene->footer = self->choices.shown.size > 0 ? &self->choices : &explanation->text;

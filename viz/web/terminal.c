@@ -101,7 +101,7 @@ EXPORT const char *page_terminal(void)
 {
     App *app = web_app();
     const TerminalModel *model = terminal();
-    TerminalStatus status = terminal_status(model);
+    TerminalStatus status = app_terminal_status(app);
     uint32_t pointed = app_terminal_pointed_row(app);
     cJSON *json = cJSON_CreateObject();
     cJSON_AddNumberToObject(json, "revision", status.revision);

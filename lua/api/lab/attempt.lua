@@ -68,7 +68,7 @@ local function show_state(self)
   local wait = self.wait
   show(self, "hints", hints.rows(self.task, self.verdict, self.input))
   show_feedback(self)
-  show(self, "wait", self.verdict.kind == "waiting" and "until\t" .. wait.last + (core.now() > wait.last and WAIT_MARGIN or 0) or "")
+  show(self, "wait", self.verdict.kind == "waiting" and self.verdict.span > 0 and "until\t" .. wait.last + (core.now() > wait.last and WAIT_MARGIN or 0) or "")
 end
 
 ---@param self table
