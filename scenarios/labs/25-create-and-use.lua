@@ -229,7 +229,7 @@ end
 
 goal {
   "Crash the owner of `cart:mia` with `DEBUG SEGFAULT` (enabled for this lab), and leave it down. Then `GET` the cart.",
-  keys = { "cart:mia" },
+  keys = { "cart:mia" }, shows = "votes",
   hints = { ("`cart:mia` is in slot %d. When its owner has been silent for the node timeout, the other primaries can elect its replica."):format(MIA),
     function() return ("Send `DEBUG SEGFAULT` to port %d. After the failover, connect to another port with `redis-cli -c`, and use `GET`."):format(victim.port) end },
   solution = function() return cli(victim, "debug segfault") end,

@@ -351,7 +351,11 @@ static void all_keys_of_a_command_have_pins_and_copies(void)
     CU_ASSERT_EQUAL(still_count(draw(&play, LOW_AREA), OBJECT_LINK), 3);
     CU_ASSERT(has_pin(next(&play), "slot 14558") && !has_pin(still, "slot 7633"));
     CU_ASSERT_EQUAL(key_style(still, 2, "b{zoe}"), KEY_HIGHLIGHTED);
-    CU_ASSERT_EQUAL(still_count(draw(&play, FIGURE_TERMINAL_PHONE), OBJECT_KEY), 4);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), 4);
+    CU_ASSERT_EQUAL(key_style(draw(&play, FIGURE_TERMINAL_PHONE), 2, "b{zoe}"), KEY_HIGHLIGHTED);
+    CU_ASSERT(still_has_text(still, "2 keys")); /* on the replica */
+    CU_ASSERT(still_has_text(draw(&play, FIGURE_TERMINAL_ROW), "slot 14558") &&
+              still_has_text(still, "copy"));
     CU_ASSERT_EQUAL(key_style(next(&play), 2, "a{zoe}"), KEY_ABSENT);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_KEY), 4);
     CU_ASSERT_EQUAL(key_style(next(&play), 2, "a{zoe}"), KEY_LOST);
@@ -421,6 +425,21 @@ static void the_tool_makes_every_member_forget_a_node(void)
     play_close(&play);
 }
 
+static void a_goal_keeps_earlier_keys_and_its_workload(void)
+{
+    Play play;
+    play_open(&play, CLUSTER "terminal 'redis-cli -p 7002 set a 1' c:client { rate = 20 } " GOAL(
+                         "keys = { 'b' }, shows = 'votes'") "mark() cli '-p 7000 ping' c.n1:kill() "
+                                                            "wait '1100ms' mark()" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(key_style(still, 2, "a") == KEY_SHOWN && !has_pin(still, "slot 15495"));
+    float top = diagram_find(still, OBJECT_CLIENT, HOST_NONE, NULL)->bounds.y;
+    CU_ASSERT(has_pill(next(&play), "PONG") && still_has_text(still, "its map"));
+    CU_ASSERT_DOUBLE_EQUAL(diagram_find(still, OBJECT_CLIENT, 6, NULL)->bounds.y, top, 1);
+    CU_ASSERT(still_has_text(next(&play), "silent for 1 s"));
+    play_close(&play);
+}
+
 static void a_reset_node_is_listed_by_its_old_id(void)
 {
     Play play;
@@ -466,6 +485,7 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, the_keys_of_a_goal_are_split_stranded_or_stale);
     CU_ADD_TEST(suite, votes_are_counted_against_the_quorum);
     CU_ADD_TEST(suite, the_tool_makes_every_member_forget_a_node);
+    CU_ADD_TEST(suite, a_goal_keeps_earlier_keys_and_its_workload);
     CU_ADD_TEST(suite, a_reset_node_is_listed_by_its_old_id);
     CU_ADD_TEST(suite, processes_and_logs_are_evidence);
 }

@@ -44,6 +44,7 @@ static void reveal_role(Revealed *facts, HostId host, const Belief *entry, uint1
     if ((node->flags ^ entry->flags) & ROLE_FLAGS) {
         forget_slots(facts, host);
         node->has_open_slot = false;
+        node->epoch = 0;
     }
     if (node->primary != entry->primary) node->link = REVEALED_NOTHING;
     node->primary = entry->primary;

@@ -36,16 +36,26 @@ static void draw_command(const Compact *self)
         if (node) landings[i] = compact_landing(self, node);
         else has_arrows = false;
     }
-    if (self->shows_workload) compact_draw_workload(self);
+    if (self->shows_workload && (self->footer.h > 0 || figure_message_count(command) == 0))
+        compact_draw_workload(self);
     else if (!has_arrows) compact_draw_hop_pills(cluster, self->command);
     else if (command->count == 0 && figure_message_count(command) > 0) compact_draw_tool(self);
     else compact_draw_hops(cluster, self->command, landings);
+}
+
+static void draw_typed_row(const Cluster *cluster, Rect row)
+{
+    if (figure_message_count(&cluster->input->terminal->command) == 0) return;
+    rect_take_top(&row, 4);
+    draw_caption(cluster->diagram, rect_take_left(&row, 48), "you");
+    compact_draw_hop_pills(cluster, row);
 }
 
 static void draw_footer(const Compact *self)
 {
     const Cluster *cluster = self->cluster;
     if (cluster->input->terminal->revealed) draw_caption(cluster->diagram, self->footer, CONCEALED);
+    else if (self->shows_workload) draw_typed_row(cluster, self->footer);
     else if (!self->is_unformed) outcomes_draw(cluster->diagram, cluster->input, self->footer);
     else
         draw_caption(cluster->diagram, self->footer,
@@ -106,16 +116,23 @@ static void draw_headline(const Cluster *cluster, Rect row)
                          .chars);
     else if (figure_message_count(&terminal->command) > 0) compact_draw_hop_pills(cluster, row);
     else if (terminal->revealed) draw_caption(cluster->diagram, row, CONCEALED);
+    else compact_draw_only_path(cluster, row);
 }
 
-static void draw_rows(const Cluster *cluster)
+static void draw_rows(Compact *self)
 {
+    const Cluster *cluster = self->cluster;
     Diagram *diagram = cluster->diagram;
     Rect room = cluster->area;
     HostId hosts[HOSTS_MAX] = {0};
     float width = ROW_CELL;
-    if (room.h >= COMMAND_PILLS + ROW_PITCH)
-        draw_headline(cluster, rect_take_top(&room, COMMAND_PILLS));
+    if (compact_draw_paths(cluster)) return;
+    if (room.h >= COMMAND_PILLS + ROW_PITCH) {
+        Rect headline = rect_take_top(&room, COMMAND_PILLS);
+        self->tally_room = (Rect){headline.x, headline.y - 5, headline.w, COMPACT_TALLY};
+        if (self->tally_count == 1) compact_draw_tallies(self);
+        else draw_headline(cluster, headline);
+    }
     uint32_t others, count = choose_nodes(cluster->input, HOSTS_MAX, hosts, &others);
     for (uint32_t i = 0; i < count; i++)
         width = fmaxf(
@@ -181,8 +198,8 @@ void compact_draw(Cluster *cluster)
     bool is_low = cluster->area.h < FIGURE_ROW_LIMIT;
     cluster->is_overview = true; /* it draws clients and notes itself */
     cluster->diagram->is_dense = true;
-    if (!is_low && compact_lay_out(&self)) draw_columns(&self);
-    else if (is_low || cluster->input->terminal->revealed) draw_rows(cluster);
+    if (compact_lay_out(&self) && !is_low) draw_columns(&self);
+    else if (is_low || cluster->input->terminal->revealed) draw_rows(&self);
     else draw_bands(cluster);
     figure_draw_pointed(cluster->diagram, cluster->input);
 }

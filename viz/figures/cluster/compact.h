@@ -6,6 +6,7 @@
  *   compact_layout.c the places of sides, columns and nodes
  *   compact_notes.c  the states of nodes, in words
  *   compact_keys.c   the keys of each node, and the pins at their slots
+ *   compact_paths.c  the way from a key to its slot, owner and copy, in one line
  *   compact_tallies.c who has voted for a node, and who lists it
  *   compact_nodes.c  nodes with their labels and links
  *   compact_hops.c   redis-cli, and the messages of its command
@@ -60,6 +61,7 @@ typedef struct NodeTally {
     FigureText before, after;
     HostId hosts[CLUSTER_NODES_MAX];
     uint32_t count, needed;
+    float elapsed; /* the filled part of a meter, instead of nodes; 0: none */
 } NodeTally;
 
 typedef struct CompactStyle {
@@ -80,7 +82,7 @@ typedef struct Compact {
     uint32_t tally_count;
     bool has_side_ports[2]; /* by row: they stand beside the nodes */
     bool is_unformed;       /* there are only empty nodes that are alone */
-    bool shows_workload;    /* in place of the command */
+    bool shows_workload;    /* in a lab it has the place of the command, which is then the footer */
 } Compact;
 
 /* Where the arrows of a hop end. */
@@ -127,6 +129,11 @@ float compact_draw_keys(const Compact *self, uint32_t index, Rect room); /* retu
 bool compact_has_pin(const Cluster *cluster, float left, float right);
 void compact_draw_pins(const Compact *self); /* after the arrows, which they avoid */
 
+/* --- compact_paths.c --- */
+
+void compact_draw_only_path(const Cluster *cluster, Rect row); /* if exactly one key has a pin */
+bool compact_draw_paths(const Cluster *cluster); /* with the command; false if that has no keys */
+
 /* --- compact_tallies.c --- */
 
 void compact_find_tallies(Compact *self); /* also adds notes */
@@ -155,7 +162,6 @@ Rect compact_segment(const Point ends[2]);
 
 /* Adds the nodes to which the last --cluster has sent commands, and returns their number. */
 uint32_t compact_tool_hosts(const FigureInput *input, uint64_t hosts[BITSET_WORDS_HOSTS]);
-bool compact_shows_workload(const FigureInput *input);
 void compact_draw_tool(const Compact *self);
 void compact_draw_workload(const Compact *self);
 

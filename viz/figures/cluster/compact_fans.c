@@ -45,18 +45,6 @@ static bool is_long_over(const FigureInput *input)
            input->model->time >= command_end(input).time + TOOL_SPAN;
 }
 
-bool compact_shows_workload(const FigureInput *input)
-{
-    const FigureTerminal *terminal = input->terminal;
-    const TerminalHops *command = &terminal->command;
-    if (terminal->revealed || command->count > 0 || command->tool_is_running ||
-        !outcomes_exist(input))
-        return false;
-    return figure_message_count(command) == 0 || terminal->subject.is_met ||
-           figure_records(input, TRACE_OPERATION_MOVED, command->tool_seq).count > 0 ||
-           is_long_over(input);
-}
-
 static void draw_branch(const Compact *self, const NodeBox *node, Point from, uint64_t message,
                         ArrowStyle style)
 {
@@ -120,5 +108,7 @@ void compact_draw_workload(const Compact *self)
     draw_fan(self, hosts, (Point){rect_center(screen).x, rect_bottom(screen) + 7}, 0);
     rect_take_left(&room, screen.w + 24);
     if (self->command.h >= COMMAND_LOW)
+        outcomes_draw_map(cluster->diagram, cluster->input, rect_take_top(&room, 26), 66);
+    if (self->command.h >= COMMAND_HIGH)
         outcomes_draw_redirect(cluster->diagram, cluster->input, rect_take_top(&room, 34));
 }

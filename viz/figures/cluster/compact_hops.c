@@ -253,7 +253,7 @@ static void try_variant(Plan plan, const Landing *landings, bool is_stacked, Pla
 static Plan best_plan(Plan plan, float width, const Landing *landings)
 {
     Plan best = {.cost = INFINITY};
-    float home = rect_right(plan.room) - width - 6;
+    float home = rect_right(plan.room) - width + (plan.count > 2 ? 8.0F : -6.0F);
     uint32_t steps = (uint32_t)(fmaxf(home - plan.room.x + FIGURE_BLEED / 2, 0) / CLIENT_STEP);
     for (uint32_t step = 0; step <= steps && plan.cost < best.cost; step++) {
         plan.screen = (Rect){home - CLIENT_STEP * (float)step, plan.room.y + 2, width,

@@ -64,7 +64,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     }
     bool is_new = terminal->command.input_seq > 0 && state.seq > terminal->command.input_seq &&
                   state.change != KEY_INITIAL;
-    if (terminal->subject.key_count == 1) card->value = figure_text(state.value);
+    if (key->is_pinned && terminal->subject.pin_count == 1) card->value = figure_text(state.value);
     if (is_new) card->source = state.from;
     card->style = is_stranded(cluster, look, key->slot)    ? KEY_AT_RISK
                   : is_stale(cluster, key, state)          ? KEY_STALE
@@ -98,10 +98,12 @@ static void draw_card(const Compact *self, HostId host, const KeyCard *card, con
           width = fminf(least, room.w);
     Rect rect = {compact_label_x(self, host, room, width), room.y + 1, width, COMPACT_CARD - 2};
     if (card->is_hidden) return;
+    bool had_focus = diagram_focus(diagram, diagram->in_focus && !card->key->is_earlier);
     DiagramObject *object = diagram_key(diagram,
                                         (KeyLook){host, card->key->name.chars, label,
                                                   .state = card->style, .size = TEXT_SIZE_DENSE},
                                         rect);
+    diagram_focus(diagram, had_focus);
     if (!source) return;
     object->entrance = ENTRANCE_FLY;
     object->origin = rect_center(source->rect);
@@ -116,6 +118,11 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
 {
     const NodeLabels *labels = &self->labels[index];
     uint32_t rows = 0, most = self->style.cards[self->cluster->nodes[index].row];
+    /* Where the keys are only a reminder, they leave the room to a tally. */
+    bool are_earlier = self->tally_count > 0 && most > 1;
+    for (uint32_t i = 0; i < labels->card_count; i++)
+        are_earlier = are_earlier && labels->cards[i].key->is_earlier;
+    if (are_earlier) most = 1;
     while (rows < most && rows < labels->card_count) {
         const SubjectKey *key = labels->cards[rows++].key;
         if (width < CARD_CUT && !fits(self, key->name.chars, width)) break;

@@ -26,6 +26,8 @@ static const CompactStyle styles[] = {
     {COMMAND_LOW, PINS_LOW, 30, 24, 42, 24, 30, 3, {4, 2}, true, false},
     {COMMAND_TIGHT, PINS_LOW, 28, 22, 38, 22, 30, 3, {4, 1}, true, false},
     {COMMAND_TIGHT, PINS_HIGH, 26, 20, 32, 20, 0, 3, {4, 2}, true, true},
+    {COMMAND_TIGHT, PINS_HIGH, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
+    {COMMAND_LANES, PINS_HIGH, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
     {COMMAND_TIGHT, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 2}, true, true},
     {COMMAND_LANES, PINS_LOW, 26, 18, 34, 20, 0, 3, {4, 1}, true, false},
     {COMMAND_LANES, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
@@ -149,8 +151,9 @@ static float footer_height(const Compact *self)
 {
     const FigureInput *input = self->cluster->input;
     if (input->terminal->revealed) return self->style.footer > 0 ? CAPTION : 0;
+    if (self->shows_workload) return self->style.command >= COMMAND_LANES ? COMMAND_PILLS - 4 : 0;
     if (self->is_unformed) return CAPTION;
-    return outcomes_exist(input) && !self->shows_workload ? self->style.footer : 0;
+    return outcomes_exist(input) ? self->style.footer : 0;
 }
 
 /* A high figure keeps a line free, so that a first note or key moves nothing. */
@@ -232,7 +235,7 @@ static bool addresses_replica(const Cluster *cluster, uint32_t column)
 static bool suits_command(const Compact *self)
 {
     uint32_t hops = self->cluster->input->terminal->command.count;
-    if (self->style.command < COMMAND_LANES || hops == 0) return true;
+    if (self->style.command < COMMAND_LANES || hops == 0 || self->shows_workload) return true;
     if (self->style.is_flat && addresses_replica(self->cluster, UINT32_MAX)) return false;
     return hops == 1 || self->style.command > COMMAND_LANES;
 }
@@ -282,7 +285,8 @@ bool compact_lay_out(Compact *self)
         compact_find_notes(self, i);
     }
     compact_find_tallies(self);
-    self->shows_workload = compact_shows_workload(cluster->input);
+    self->shows_workload = cluster->input->terminal->subject.begun > 0 &&
+                           !cluster->input->terminal->revealed && outcomes_exist(cluster->input);
     for (size_t i = 0; i < ARRAY_LENGTH(styles) && cell >= CELL_LEAST; i++) {
         self->style = styles[i];
         if (self->style.bar <= 0 && self->tally_count == 0) continue;

@@ -4,8 +4,11 @@
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/bands.h"
 
-#define TALLY_NODE 28.0F
-#define TALLY_GAP  6.0F
+#include <math.h>
+
+#define METER_WIDTH 100.0F
+#define TALLY_NODE  28.0F
+#define TALLY_GAP   6.0F
 
 static void add_note(Compact *self, HostId host, Note note)
 {
@@ -95,11 +98,10 @@ static void note_winner(Compact *self, const TraceRecord *start)
         add_note(self, old, (Note){TONE_PLAIN, {{"old primary"}}});
 }
 
-/* The last election after record `since`; false if there is none. */
-static bool find_election(Compact *self, uint64_t since)
+/* The last election among these starts; false if there is none. */
+static bool find_election(Compact *self, Records starts, bool has_notes)
 {
     const Cluster *cluster = self->cluster;
-    Records starts = figure_records(cluster->input, TRACE_ELECTION_STARTED, since);
     TraceRecord start, vote;
     if (!records_take_last(&starts, &start) || compact_is_down(cluster, start.host)) return false;
     const HostState *candidate = cluster_process(cluster, start.host);
@@ -110,16 +112,17 @@ static bool find_election(Compact *self, uint64_t since)
         if (vote.u.VOTE_GRANTED.candidate != candidate->node || vote.u.VOTE_GRANTED.epoch != epoch)
             continue;
         tally.hosts[tally.count++] = vote.host;
-        note_vote(self, vote.host, start.host);
+        if (has_notes) note_vote(self, vote.host, start.host);
     }
     bool has_won =
         records_last_of(figure_records(cluster->input, TRACE_ELECTION_WON, start.seq), start.host)
             .seq > 0;
-    tally.before = has_won ? bands_text("won epoch %s:", count_text(epoch).chars)
-                           : bands_text("is not elected:");
+    tally.before = bands_text(has_won ? "is elected:" : "is not elected:");
+    if (has_won && !cluster->input->terminal->subject.names_keys)
+        tally.before = bands_text("won epoch %s:", count_text(epoch).chars);
     tally.after =
         bands_text("%u vote%s, %u needed", tally.count, tally.count == 1 ? "" : "s", tally.needed);
-    if (has_won) note_winner(self, &start);
+    if (has_won && has_notes) note_winner(self, &start);
     add_tally(self, tally);
     return true;
 }
@@ -147,6 +150,42 @@ static void find_voters(Compact *self)
         add_tally(self, tally);
 }
 
+/* The clock of a primary that has stopped, until it is suspected. */
+static bool find_silence(Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    for (const NodeBox *node = cluster->nodes; node < cluster->nodes + cluster->node_count;
+         node++) {
+        HostId host = node->look.host;
+        const HostState *process = cluster_process(cluster, host);
+        SimSpan silence = cluster->model->time - process->since,
+                timeout = process->node_timeout_ms * SIM_MS;
+        if (process->status == PROCESS_RUNNING || !figure_is_voter(cluster->model, host) ||
+            cluster_flag_of(cluster, host) != 0 || timeout == 0)
+            continue;
+        add_tally(self,
+                  (NodeTally){host,
+                              bands_text("silent for %s s", count_text(silence / SIM_SEC).chars),
+                              bands_text("node timeout %g s", process->node_timeout_ms / 1000.0),
+                              .elapsed = fminf(fmaxf((float)silence / (float)timeout, 0.01F), 1)});
+        return true;
+    }
+    return false;
+}
+
+/* A goal that began with an election keeps it. Notes could not say to which of two they belong. */
+static bool find_elections(Compact *self, uint64_t takeover)
+{
+    const FigureInput *input = self->cluster->input;
+    const FigureSubject *subject = &input->terminal->subject;
+    Records before = records_between(&input->index->records, TRACE_ELECTION_STARTED,
+                                     subject->prepared, subject->begun);
+    Records during = figure_records(input, TRACE_ELECTION_STARTED,
+                                    takeover > subject->begun ? takeover : subject->begun);
+    bool has_earlier = find_election(self, before, during.count == 0 && takeover == 0);
+    return find_election(self, during, !has_earlier) || has_earlier;
+}
+
 static void find_votes(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -163,7 +202,7 @@ static void find_votes(Compact *self)
                 0)
             note_vote(self, host, revealed->candidate);
     }
-    if (terminal->revealed || !find_election(self, takeover > 0 ? takeover : since))
+    if (terminal->revealed || !(find_silence(self) || find_elections(self, takeover)))
         find_voters(self);
 }
 
@@ -207,6 +246,13 @@ static void draw_tally(const Cluster *cluster, const NodeTally *tally, Rect row)
     Diagram *diagram = cluster->diagram;
     if (tally->subject != HOST_NONE) append_node(cluster, tally, tally->subject, &row);
     append_text(diagram, tally->before.chars, COLOR_NONE, &row);
+    if (tally->elapsed > 0) {
+        Rect meter = rect_inset(rect_take_left(&row, METER_WIDTH), 2, 10);
+        diagram_object(diagram, OBJECT_SHAPE, tally->subject, "silence");
+        draw_rect(&diagram->list, meter, 3, COLOR_NONE, stroke_solid(diagram->colors.text2, 1.5F));
+        meter.w *= tally->elapsed;
+        draw_rect(&diagram->list, meter, 3, diagram->colors.danger_text, STROKE_NONE);
+    }
     for (uint32_t i = 0; i < tally->count; i++) {
         if (width_of(cluster, tally->hosts[i]) + (i + 1 < tally->count ? 48 : TALLY_GAP) > row.w) {
             append_text(diagram, bands_text("+%u", tally->count - i).chars, COLOR_NONE, &row);

@@ -13,6 +13,7 @@
 #define MARK_SPAN     ((SimSpan)250 * SIM_MS)
 #define MARK_RADIUS   10.0F
 #define RECENT_EVENTS 256U
+#define MAP_PARTS     256U   /* a more fragmented map is not drawn */
 #define CLIENT_WIDTH  110.0F /* at most */
 
 /* A frame has no time to sum up a whole run, so all but its last ticks come from the cache. */
@@ -141,6 +142,26 @@ HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WOR
         bitset_add(hosts, last);
     }
     return last;
+}
+
+void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title)
+{
+    HostId client;
+    if (find_clients(input, &client) != 1) return;
+    const ClientMap *map = &input->model->state.hosts.items[client].client_map;
+    if (map->count == 0 || map->count > MAP_PARTS) return;
+    diagram_label(diagram, (Point){row.x, rect_center(row).y},
+                  (TextStyle){TEXT_SIZE_DENSE + 1, .color = diagram->colors.text2}, "its map");
+    rect_take_left(&row, title);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "map");
+    for (uint32_t i = 0; i < map->count; i++) {
+        uint16_t last =
+            (uint16_t)((i + 1 < map->count ? map->items[i + 1].first : SLOT_COUNT) - 1U);
+        if (map->items[i].host == HOST_NONE) continue;
+        draw_rect(&diagram->list, range_rect(rect_inset(row, 0, 6), map->items[i].first, last), 0,
+                  diagram_fill(diagram, model_shard_of(input->model, map->items[i].host)),
+                  STROKE_NONE);
+    }
 }
 
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row)

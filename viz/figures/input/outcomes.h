@@ -18,6 +18,8 @@ bool outcomes_exist(const FigureInput *input); /* whether a workload has had a r
 Rect outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row);
 /* Adds the owners of slots that have answered the latest requests of workloads. Returns the last one, or HOST_NONE. */
 HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WORDS_HOSTS]);
+/* The slot map of the client, if there is only one, after a title of this width. */
+void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title);
 /* The last redirect since the last operation began, unless that was before the goal of a lab. */
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
 

@@ -7,8 +7,8 @@
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
 
-#define RECENT_RECORDS 256U
-#define RECENT_KEYS    4U
+#define RECENT_RECORDS 1024U
+#define RECENT_KEYS    5U
 #define SLOT_FIELD     2U /* of a request; its keys follow */
 
 static bool equals(TraceText text, const char *word)
@@ -24,7 +24,8 @@ static void add_key(FigureSubject *self, TraceText name, bool is_pinned)
         return;
     }
     if (self->key_count == SUBJECT_KEYS_MAX) return;
-    SubjectKey key = {figure_text(name), keyslot_of(name.chars, name.size), is_pinned};
+    SubjectKey key = {figure_text(name), keyslot_of(name.chars, name.size), is_pinned,
+                      .is_earlier = !is_pinned};
     uint32_t at = self->key_count++;
     for (; at > 0 && self->keys[at - 1].slot > key.slot; at--) self->keys[at] = self->keys[at - 1];
     self->keys[at] = key;
@@ -56,8 +57,10 @@ static void read_options(FigureSubject *self, TraceText rows)
         self->shows_votes = equals(row.cells[1], "votes");
         self->shows_members = equals(row.cells[1], "members");
     }
-    for (uint32_t i = 0; i < self->key_count; i++)
+    for (uint32_t i = 0; i < self->key_count; i++) {
+        self->keys[i].is_earlier = false;
         self->keys[i].is_pinned = self->keys[0].slot == self->keys[self->key_count - 1].slot;
+    }
 }
 
 static void read_goal(FigureSubject *self, const FigureInput *input)
@@ -92,14 +95,14 @@ static bool read_request(FigureSubject *self, const TerminalEvent *event, bool i
 
 static void read_typed(FigureSubject *self, const FigureInput *input)
 {
-    Records records = figure_records(input, TRACE_TERMINAL, self->begun);
+    Records records = figure_records(input, TRACE_TERMINAL, 0);
     TraceRecord record;
-    uint32_t most = self->names_keys ? 0 : RECENT_KEYS;
     bool is_last = true, has_succeeded = false;
-    for (uint32_t i = 0; i < RECENT_RECORDS && (is_last || self->key_count < most) &&
+    for (uint32_t i = 0; i < RECENT_RECORDS && (is_last || self->key_count < RECENT_KEYS) &&
                          records_take_last(&records, &record);
          i++) {
         TerminalEvent event = terminal_event(&record);
+        if (record.seq < self->begun) is_last = false;
         if (slice_is(event.kind, "reply"))
             has_succeeded = slice_is(terminal_event_field(&event, 1), "ok");
         if (!slice_is(event.kind, "request")) continue;
@@ -113,5 +116,6 @@ FigureSubject figure_subject(const FigureInput *input)
     FigureSubject self = {0};
     read_goal(&self, input);
     read_typed(&self, input);
+    for (uint32_t i = 0; i < self.key_count; i++) self.pin_count += self.keys[i].is_pinned;
     return self;
 }

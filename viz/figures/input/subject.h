@@ -10,7 +10,8 @@
 typedef struct SubjectKey {
     FigureText name;
     uint16_t slot;
-    bool is_pinned; /* its slot is marked on the bar */
+    bool is_pinned;  /* its slot is marked on the bar */
+    bool is_earlier; /* neither the goal nor the last command names it */
 } SubjectKey;
 
 typedef struct FigureSubject {
@@ -19,11 +20,10 @@ typedef struct FigureSubject {
     bool is_met, names_keys, shows_votes, shows_members;
     HostId nodes[SUBJECT_NODES_MAX];   /* the first ones that the task names */
     SubjectKey keys[SUBJECT_KEYS_MAX]; /* by slot */
-    uint32_t node_count, key_count;
+    uint32_t node_count, key_count, pin_count;
 } FigureSubject;
 
-/* The keys are those of the goal and of the last command with keys. If the goal has none, those of earlier commands
- * that succeeded are added. */
+/* The keys are those of the goal and of its last command with keys, and a few of earlier commands that succeeded. */
 FigureSubject figure_subject(const FigureInput *input);
 
 #endif

@@ -232,7 +232,10 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
         rect_take_left(&row, screen.w + 24);
         if (is_high) outcomes_draw_redirect(diagram, input, row);
     }
+    Rect map = rect_take_top(&room, is_high && screen.w > 0 ? 26 : 0);
     lay_out(&layout, diagram, room);
+    rect_take_left(&map, 10);
+    if (map.h > 0) outcomes_draw_map(diagram, input, map, layout.bar.x - map.x);
     draw_requests(diagram, &layout, rect_bottom(screen) + 6);
     diagram_label(diagram, (Point){layout.label_x, rect_center(layout.bar).y},
                   (TextStyle){18, .align = ALIGN_CENTER, .color = diagram->colors.text2}, "all");
