@@ -140,6 +140,9 @@ async function checkFreePlay(setup: Setup): Promise<void> {
   await shows(page, "#figure-description", "n5 is down");
   await page.reload();
   await shows(page, "#figure-description", "n5 is down");
+  await useMenu(page, "Dashboard");
+  await page.getByRole("button", { name: "Back to free play" }).waitFor();
+  await page.goBack();
   await useMenu(page, "Copy link");
   await shows(page, ".message", "It contains your actions");
   const link = page.url();
