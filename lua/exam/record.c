@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#define HEAD_SIZE     4096
 #define NAME_SIZE_MAX 200
 #define PREAMBLE_MAX  5 /* lines before the seed that are no comments */
 
@@ -242,4 +243,14 @@ uint64_t exam_next_attempt(const char *earlier, uint64_t seed)
     uint64_t attempt = is_same ? record.header.attempt + 1 : 1;
     exam_record_deinit(&record);
     return attempt < UINT32_MAX ? attempt : UINT32_MAX;
+}
+
+ExamHeader exam_new_header(uint64_t seed, ExamRules rules, const char *path,
+                           bool (*read_head)(const char *path, uint32_t max, Text *head))
+{
+    Text earlier = {0};
+    if (path) read_head(path, HEAD_SIZE, &earlier);
+    ExamHeader header = {seed, rules, exam_next_attempt(text_chars(&earlier), seed)};
+    text_deinit(&earlier);
+    return header;
 }

@@ -63,7 +63,9 @@ typedef struct ExamRecord {
 void exam_record_read(ExamRecord *record, const char *text);
 void exam_record_deinit(ExamRecord *record);
 /* The attempt of an exam that replaces a file. `earlier` is its start, and may be any text. */
-#define EXAM_HEAD_SIZE 4096
 uint64_t exam_next_attempt(const char *earlier, uint64_t seed);
+/* The header of a new exam that is recorded in `path`, which may be NULL. */
+ExamHeader exam_new_header(uint64_t seed, ExamRules rules, const char *path,
+                           bool (*read_head)(const char *path, uint32_t max, Text *head));
 
 #endif

@@ -243,10 +243,23 @@ holds "the earlier rules are not named" grep -q '^careful,93,.*rules 1' mixed/ma
 holds "no warning of mixed rules" grep -q 'mixes rules' err
 wants 2 grade careful.txt --rules 2 -o strict
 holds "--rules accepts other rules" grep -q 'rules 2 are required' err
+printf 'Name,lost\nMia,33\n' >one.csv
+wants 0 grade quiz.lua --answers one.csv --rules 2 -o unused
+holds "a table ignores --rules silently" grep -q "no exam is graded" err
 printf 'cause 2\ncause frozen n1\nrepair c.n4:thaw()\n' | "$program" exam --seed 5 --name '=A/<b>' -o named.txt >out 2>err
 holds "the wrong node passes" grep -q '^Points: 46 of 100, failed' out
 holds "the attempt is not counted" test "$(head -3 named.txt | tr '\n' ';')" = 'seed 5 rules 2 attempt 3;name =A/<b>;cause frozen n1;'
 wants 2 exam --name "$(printf 'A\ncause 1')"
+echo 'repair c.n5:plug_in()' | "$program" exam --seed 107 >out 2>err
+holds "a piped repair of version 1.0 fails without a warning" grep -q 'no diagnosis.*--rules 1' err
+mkdir -p lms/Ann_123
+printf 'seed 5 rules 2\nname m\ncause frozen n4\nrepair c.n4:thaw()\nname mia\n' >lms/Ann_123/e.txt
+wants 0 grade lms -o traced
+holds "a typed name hides the folder" grep -q '^mia,100,.*lms/Ann_123/e.txt' traced/marks.csv
+wants 0 exam lms/Ann_123/e.txt -o copy.txt
+holds "a copy lacks the last name" test "$(grep '^name' copy.txt)" = 'name mia'
+wants 0 exam lms/Ann_123/e.txt --name Bob -o copy.txt
+holds "--name does not replace the name" test "$(grep '^name' copy.txt)" = 'name Bob'
 
 # A folder for each student, as course systems make them.
 mkdir -p 'in/Student One' 'in/Student Two'

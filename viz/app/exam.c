@@ -38,7 +38,6 @@ bool exam_play_record(ExamScreen *desk, const char *text, Error *err)
 static bool find_header(const char *text, const Options *options, ExamHeader *header, Error *err)
 {
     ExamRecord record;
-    Text earlier = {0};
     const OptionValue *rules = &options->line->values[OPTION_RULES];
     exam_record_read(&record, text);
     *header = record.header;
@@ -47,10 +46,8 @@ static bool find_header(const char *text, const Options *options, ExamHeader *he
     if (*text != '\0')
         return !rules->given || rules->number == header->rules ||
                error_set(err, "%s has rules %d; remove --rules", options->file, (int)header->rules);
-    if (options->record) file_read_head(options->record, EXAM_HEAD_SIZE, &earlier);
-    header->rules = rules->given ? (ExamRules)rules->number : EXAM_RULES_2;
-    header->attempt = exam_next_attempt(text_chars(&earlier), header->seed);
-    text_deinit(&earlier);
+    *header = exam_new_header(header->seed, rules->given ? (ExamRules)rules->number : EXAM_RULES_2,
+                              options->record, file_read_head);
     return true;
 }
 

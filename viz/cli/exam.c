@@ -31,7 +31,7 @@ typedef struct Sitting {
     bool is_terminal, is_live; /* live: somebody waits for each answer */
     uint32_t host;             /* that commands of Redis go to */
     double asked;
-    Text name_line; /* of --name */
+    Text name_line; /* of --name, or of the replayed record */
     bool
         may_fall_back; /* to rules 1: the input is piped, and nothing has shown yet which rules it is for */
     Text piped; /* its lines so far */
@@ -177,6 +177,7 @@ static bool take_line(Sitting *sitting, const char *line, bool *ok)
     if (sitting->session.reads != SESSION_NONE || !exam_line_read(line, &read, NULL))
         read.kind = EXAM_LINE_EMPTY;
     if (read.kind == EXAM_LINE_QUIT) return false;
+    if (read.kind == EXAM_LINE_NAME && !sitting->is_live) return true; /* see take_name */
     bool is_script = read.kind == EXAM_LINE_TRY || read.kind == EXAM_LINE_REPAIR;
     Error err;
     if (is_script && sitting->is_terminal && !exam_check_diagnosed(sitting->session.exam, &err))
@@ -259,6 +260,10 @@ static bool read_input(Sitting *sitting)
         goes_on = take_line(sitting, line, &ok);
     }
     free(line);
+    /* Falling back here would let a repair alone pass. */
+    if (sitting->may_fall_back && sitting->session.repairs.count > 0)
+        report_warning(
+            "this input has no diagnosis, so it cannot pass; --rules 1 is the exam of version 1.0");
     sitting->may_fall_back = false;
     if (sitting->stream.stream) save_record(sitting);
     return ok;
@@ -294,16 +299,13 @@ static bool read_record(const char *path, const CommandLine *line, ExamRecord *r
            error_set(err, "%s has seed %" PRIu64 "; remove --seed", path, record->header.seed);
 }
 
-static ExamHeader new_header(const CommandLine *line)
+/* --name replaces the name of a replayed record. */
+static bool take_name(Sitting *sitting, const OptionValue *name, const ExamRecord *record,
+                      Error *err)
 {
-    Text earlier = {0};
-    const OptionValue *values = line->values;
-    if (values[OPTION_RECORD].given)
-        file_read_head(values[OPTION_RECORD].text, EXAM_HEAD_SIZE, &earlier);
-    ExamHeader header = {values[OPTION_SEED].number, (ExamRules)values[OPTION_RULES].number,
-                         exam_next_attempt(text_chars(&earlier), values[OPTION_SEED].number)};
-    text_deinit(&earlier);
-    return header;
+    if (!name->given && record->name.size == 0) return true;
+    return exam_name_line(name->given ? name->text : text_chars(&record->name), &sitting->name_line,
+                          err);
 }
 
 /* `path` is the record that is replayed, or NULL; `trace` is the value of --trace, or NULL. */
@@ -355,7 +357,9 @@ int cmd_exam(const CommandLine *line)
         return trace ? cli_refuse("--trace is for the terminal; in the window, R replays the night")
                      : cli_start_view(line);
     const OptionValue *name = &line->values[OPTION_NAME], *output = &line->values[OPTION_RECORD];
-    ExamRecord record = {.header = new_header(line)};
+    ExamRecord record = {.header = exam_new_header(line->values[OPTION_SEED].number,
+                                                   (ExamRules)line->values[OPTION_RULES].number,
+                                                   output->text, file_read_head)};
     const char *path = line->operands.count > 0 ? line->operands.items[0] : "-";
     bool is_live = strcmp(path, "-") == 0;
     Sitting sitting = {
@@ -367,7 +371,7 @@ int cmd_exam(const CommandLine *line)
               error_set(&err, "too many arguments; expected one recorded exam");
     ok =
         ok && (is_live || read_record(path, line, &record, &err)) &&
-        (!name->given || exam_name_line(name->text, &sitting.name_line, &err)) &&
+        take_name(&sitting, name, &record, &err) &&
         (!trace || outfile_open(&trace_file, trace, &err)) &&
         begin_record(&sitting, &record.header, &err) &&
         (sitting.session.exam = exam_create(record.header.seed, record.header.rules, &err)) != NULL;

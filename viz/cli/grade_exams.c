@@ -314,6 +314,18 @@ static void report_rules(const Submissions *submissions, Gradebook *book)
                        "rules of each exam, and --rules 2 refuses the others");
 }
 
+/* A student can type any name, so the path identifies her in the course system. */
+static void note_paths(const Submissions *submissions, Gradebook *book)
+{
+    for (uint32_t i = 0; i < submissions->count; i++) {
+        const Submission *submission = &submissions->items[i];
+        Text *note = &book->papers.items[i].note;
+        if (submission->record.name.size > 0)
+            text_append(note, "%sfile %s", note->size > 0 ? "; " : "",
+                        text_chars(&submission->path));
+    }
+}
+
 static int mark_class(const CommandLine *line)
 {
     Error err = {{0}};
@@ -327,6 +339,7 @@ static int mark_class(const CommandLine *line)
     ok = ok && grade_jobs_run(&jobs, &err);
     bool has_error = ok && print_messages(&submissions, &book);
     if (ok) report_rules(&submissions, &book);
+    if (ok) note_paths(&submissions, &book);
     ok = ok && grade_write_book(line, &book, &err);
     gradebook_deinit(&book);
     submissions_deinit(&submissions);
