@@ -4,6 +4,7 @@
 #include "lua/exam/causes.h"
 #include "lua/host/guest_script.h"
 #include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/commands/command.h"
 #include "sim/world/client_errors.h"
 
 #include <inttypes.h>
@@ -36,6 +37,27 @@ static void append_source(const char *const *lines, Text *out)
     for (; *lines; lines++) text_append(out, "%s", *lines);
 }
 
+/* A field of a Lua table: whether the flags of the command rule out a change of data or configuration. */
+static void append_command(const CommandRow *row, Text *out)
+{
+    bool reads =
+        (row->flags & CF_READONLY) || !(row->flags & (CF_WRITE | CF_ADMIN | CF_MAY_REPLICATE));
+    text_append(out, "[\"%s\"] = %s, ", row->name, reads ? "true" : "false");
+}
+
+/* The arguments of faults_2.lua. */
+static void append_arguments(const Exam *exam, Text *out)
+{
+    text_append(out, "\"%s\", %u, { ", exam_causes[exam->right / EXAM_HOSTS].word,
+                exam->right % EXAM_HOSTS + 1);
+    for (uint32_t i = 0; i < command_count(); i++) {
+        const CommandRow *row = command_at(i), *sub;
+        if (!command_sub(row, 0) || row->arity == -1) append_command(row, out);
+        for (uint32_t j = 0; (sub = command_sub(row, j)) != NULL; j++) append_command(sub, out);
+    }
+    text_append(out, "}");
+}
+
 static Script *begin_night(const Exam *exam, Error *err)
 {
     Text source = {0};
@@ -43,10 +65,9 @@ static Script *begin_night(const Exam *exam, Error *err)
         .seed = exam->seed, .has_level = true, .level = 1, .reproduce = "slotscope exam"};
     text_append(&source, "local plan = (function(...)\n");
     append_source(exam->rules == EXAM_RULES_1 ? faults_1 : faults_2, &source);
-    if (exam->rules == EXAM_RULES_1) text_append(&source, "end)()\n");
-    else
-        text_append(&source, "end)(\"%s\", %u)\n", exam_causes[exam->right / EXAM_HOSTS].word,
-                    exam->right % EXAM_HOSTS + 1);
+    text_append(&source, "end)(");
+    if (exam->rules == EXAM_RULES_2) append_arguments(exam, &source);
+    text_append(&source, ")\n");
     append_source(night, &source);
     Script *script = script_create("night.lua", text_chars(&source), source.size, &options, err);
     text_deinit(&source);

@@ -75,6 +75,17 @@ local function offer(c, chosen, sentence)
   end
 end
 
+local READING = { info = true, ping = true, get = true, role = true, time = true, dbsize = true, exists = true, ttl = true }
+local READING_CLUSTER = { info = true, nodes = true, slots = true, shards = true, keyslot = true, countkeysinslot = true,
+  getkeysinslot = true, myid = true }
+
+---@param name string
+---@param subcommand string
+---@return boolean?
+function plan.only_reads(name, subcommand)
+  return READING[name] or (name == "cluster" and READING_CLUSTER[subcommand]) or (name == "config" and subcommand == "get")
+end
+
 function plan.tag() return ({ "{cart}", "{bill}", "{note}" })[math.random(3)] end
 
 function plan.swaps() return math.random(2) == 1 end

@@ -1,6 +1,6 @@
 -- The faults of rules 2: the `plan` of night.lua. causes.c lists them, and selects the cause and the node for a seed.
 -- Records are graded by replaying them, so a change that affects a night needs new rules.
-local cause, number = ...
+local cause, number, reads_by_flags = ...
 
 local plan = {
   names_lost_machines = true,
@@ -9,6 +9,19 @@ local plan = {
     "errorstat_TRYAGAIN", "cluster_state", "cluster_slots_assigned", "cluster_slots_pfail", "cluster_slots_fail" },
 }
 local ON_REPLICA = { ["bus-port"] = true, ["no-failover"] = true, password = true }
+
+-- The flag `admin` does not distinguish reading from changing. These subcommands read, as in CLIENT LIST.
+local ADMIN_READS = { get = true, list = true, len = true, replicas = true, slaves = true, ["count-failure-reports"] = true,
+  doctor = true, latest = true, history = true, histogram = true, graph = true, users = true, getuser = true }
+
+---@param name string
+---@param subcommand string
+---@return boolean?
+function plan.only_reads(name, subcommand)
+  local reads = reads_by_flags[name .. "|" .. subcommand]
+  if reads == nil then return reads_by_flags[name] end
+  return reads or ADMIN_READS[subcommand]
+end
 
 local function configure(node, directive)
   node:call("CONFIG SET " .. directive)
@@ -26,13 +39,16 @@ local function name_on(c, primary, format)
 end
 
 -- Each gets the faulty node and the other node of its shard. In a remedy, @ is the faulty node.
+-- A repair may act on those two and on `involved`, and apply the actions of `anywhere` to all nodes.
 local faults = {}
 
 faults["bus-port"] = function(night, replica, primary)
   return {
-    evening = function() night.block(replica, "bus", firewall(replica, { port = "bus" })) end,
+    -- As in the incident, opening the port includes the time until TCP tries to connect again: up to 64 s.
+    evening = function() night.block(replica, "bus", firewall(replica, { port = "bus" }), "70s") end,
     outage = function() night.destroy(primary) end,
-    remedy = '@:firewall { bus = "open" }\nwait "70s"\n@:failover { force = true }',
+    remedy = '@:firewall { bus = "open" }\n@:failover { force = true }',
+    anywhere = { "firewall", "config set cluster-replica-validity-factor", "config rewrite" },
   }
 end
 
@@ -43,6 +59,7 @@ faults["client-port"] = function(night, primary)
       night.is_silent[primary] = true
     end,
     remedy = '@:firewall { client = "open" }',
+    anywhere = { "firewall" },
   }
 end
 
@@ -72,9 +89,12 @@ end
 
 faults["no-failover"] = function(night, replica, primary)
   return {
-    evening = function() configure(replica, "cluster-replica-no-failover yes") end,
+    evening = function() -- as in the lab, its data never gets too old, so correcting the setting is enough
+      configure(replica, "cluster-replica-no-failover yes cluster-replica-validity-factor 0")
+    end,
     outage = function() night.destroy(primary) end,
     remedy = "@:failover { force = true }",
+    anywhere = { "config set cluster-replica-no-failover", "config set cluster-slave-no-failover", "config rewrite" },
   }
 end
 
@@ -84,11 +104,12 @@ function faults.password(night, replica, primary)
       for _, node in ipairs(night.c.nodes) do configure(node, "min-replicas-to-write 1") end
     end,
     outage = function()
-      configure(replica, "masterauth old-secret")
+      replica:call "CONFIG SET masterauth old-secret"
       replica:call "CLIENT KILL TYPE master"
       night.log(replica, "unable to AUTH with masterauth: primary %s has no password", primary)
     end,
     remedy = [[@:call 'CONFIG SET masterauth ""']],
+    anywhere = { "config set masterauth", "config set min-replicas-to-write", "config rewrite" },
   }
 end
 
@@ -98,7 +119,8 @@ faults["open-slot"] = function(night, source)
   return {
     outage = function() night.open_slot(source, target) end,
     remedy = "c:fix()",
-    involved = { night.c, table.unpack(primaries) }, -- SETSLOT NODE goes to every primary
+    involved = { night.c, target },
+    anywhere = { "setslot", "cluster setslot" },
   }
 end
 
@@ -112,10 +134,11 @@ function faults.unassigned(night, primary)
     end,
     remedy = ('@:call "CLUSTER ADDSLOTS %d"'):format(slot),
     involved = { night.c },
+    anywhere = { "setslot", "cluster setslot", "addslotsrange", "cluster addslots" },
   }
 end
 
-function faults.memory(night, primary, replica)
+function faults.memory(night, primary)
   local key = name_on(night.c, primary, "report:%d")
   return {
     evening = function()
@@ -126,7 +149,7 @@ function faults.memory(night, primary, replica)
       night.log(primary, "nightly job: stored the key %s, which it can rebuild", key)
     end,
     remedy = ('@:call "DEL %s"'):format(key),
-    involved = { replica }, -- a higher limit belongs on both
+    anywhere = { "config set maxmemory", "config rewrite" },
   }
 end
 
@@ -147,9 +170,10 @@ end
 ---@return table fault
 function plan.fault(night)
   local node = night.c[number]
-  local fault = faults[cause](night, node, node:primary() or night.c:replicas_of(node)[1])
+  local other = node:primary() or night.c:replicas_of(node)[1]
+  local fault = faults[cause](night, node, other)
   fault.remedy = fault.remedy:gsub("@", "c." .. node)
-  fault.involved = { node, table.unpack(fault.involved or {}) }
+  fault.involved = { node, other, table.unpack(fault.involved or {}) }
   return fault
 end
 

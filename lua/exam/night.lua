@@ -103,7 +103,9 @@ end
 
 -- What the network does to a node, until somebody mends it.
 local blocked = {}
-local function block(node, kind, rule) blocked[#blocked + 1] = { node = node, kind = kind, rule = rule } end
+local function block(node, kind, rule, repair_time)
+  blocked[#blocked + 1] = { node = node, kind = kind, rule = rule, repair_time = repair_time }
+end
 
 local is_silent = {} -- nodes that an inspection cannot connect to
 
@@ -195,10 +197,16 @@ end
 
 local begun, acted = nil, 0 -- when the repair began; how many actions it had so far
 local is_involved = {}      -- the nodes that a repair has a reason to change, and `c` if c:fix() applies
+local anywhere = {}         -- how the actions begin that a repair has a reason to apply to every node
 
-local function count_action(target)
+-- `what` is the name of the method or the command in lower case, and `other` is a node that it names.
+local function count_action(target, what, other)
   acted = acted + 1
-  if not is_involved[target] and not is_off[target] then needless = needless + 1 end
+  if is_involved[target] or is_off[target] or (what == "forget" and is_off[other]) then return end
+  for _, start in ipairs(anywhere) do
+    if what:sub(1, #start) == start then return end
+  end
+  needless = needless + 1
 end
 
 -- Mistakes are told with the line of the student's script.
@@ -240,7 +248,7 @@ end
 local function action(name, fn)
   methods[name] = function(self, ...)
     local node = node_of(self, name)
-    count_action(node)
+    count_action(node, name, real[(...)])
     if is_off[node] then
       wait "5s"
       return nil, "no answer within 5 s"
@@ -253,6 +261,7 @@ local function mend(node, kind)
     if fault.node == node and fault.kind == kind then
       fault.rule:heal()
       table.remove(blocked, i)
+      if fault.repair_time then wait(fault.repair_time) end
       return
     end
   end
@@ -286,13 +295,10 @@ action("setslot", function(node, number, state, other) return node:setslot(numbe
 action("addslotsrange", function(node, low, high) return node:addslotsrange(low, high) end)
 
 -- Commands that only read are free: nothing that they answer leaves the script.
-local reading = { INFO = true, PING = true, GET = true, ROLE = true, TIME = true, DBSIZE = true, EXISTS = true, TTL = true }
-local reading_cluster = { INFO = true, NODES = true, SLOTS = true, SHARDS = true, KEYSLOT = true, COUNTKEYSINSLOT = true, GETKEYSINSLOT = true, MYID = true }
 function methods.call(self, ...)
   local node, words = node_of(self, "call"), {}
-  for word in table.concat({ ... }, " "):upper():gmatch "%S+" do words[#words + 1] = word end
-  local is_reading = reading[words[1]] or (words[1] == "CLUSTER" and reading_cluster[words[2]]) or (words[1] == "CONFIG" and words[2] == "GET")
-  if not is_reading then count_action(node) end
+  for word in table.concat({ ... }, " "):lower():gmatch "%S+" do words[#words + 1] = word end
+  if not plan.only_reads(words[1] or "", words[2] or "") then count_action(node, table.concat(words, " ")) end
   if is_off[node] then
     wait "5s"
     return nil, "no answer within 5 s"
@@ -307,7 +313,7 @@ for i, node in ipairs(c.nodes) do
   cluster_words["n" .. i], cluster_words.nodes[i] = proxy, proxy
 end
 function cluster_words.fix()
-  count_action(c)
+  count_action(c, "fix")
   return try(c.fix, c)
 end
 local function strict(what, list)
@@ -398,7 +404,7 @@ end
 -- The night ---------------------------------------------------------------------------------------------------------------------------
 
 local hidden = plan.fault { c = c, slot = slot, log = log, wrong = wrong, is_silent = is_silent, destroy = destroy, block = block, open_slot = open_slot }
-causes, right = hidden.causes, hidden.right
+causes, right, anywhere = hidden.causes, hidden.right, hidden.anywhere or {}
 if hidden.remedy then advice = hidden.remedy .. "\f" end
 for _, each in ipairs(hidden.involved or {}) do is_involved[each] = true end
 

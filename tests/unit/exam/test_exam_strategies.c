@@ -101,7 +101,7 @@ static bool solve_failed_primary(Session *session, const char *list, int primary
         return answer(session, "no-failover", replica, "n:failover { force = true }");
     return strstr(inspect(session, "log", replica), "without enough votes") &&
            answer(session, "bus-port", replica,
-                  "n:firewall { bus = 'open' } wait '70s' n:failover { force = true }");
+                  "n:firewall { bus = 'open' } n:failover { force = true }");
 }
 
 /* False if nothing is wrong with this shard. */
@@ -163,6 +163,77 @@ static void inspections_lead_to_a_pass(void)
     CU_ASSERT_TRUE(lowest >= 85);
     if (test_depth(false, true))
         printf("inspections: %u passed, with at least %u points\n", passed, lowest);
+}
+
+/* --- other repairs --- */
+
+#define ON_ALL(action) "for _, each in ipairs(c.nodes) do " action " end "
+#define CONFIGURE_ALL(setting)                                                                     \
+    ON_ALL("each:call 'CONFIG SET " setting "' each:call 'CONFIG REWRITE'")
+
+/* n is the faulty node, and `other` the other node of its shard. */
+static const struct {
+    uint32_t seed;
+    const char *script;
+} other_repairs[] = {
+    {4, "n:call 'CONFIG SET cluster-replica-no-failover no'"},
+    {16, CONFIGURE_ALL("maxmemory 100mb")},
+    {7, CONFIGURE_ALL("masterauth \"\"")},
+    {4,
+     "n:failover { force = true } wait '5s' " ON_ALL("if each:role() then each:forget(other) end")},
+    {1, "other:failover { force = true }"},
+    {1, ON_ALL("each:firewall { client = 'open' }")},
+    {10, ON_ALL("each:firewall { bus = 'open' }") "n:failover { force = true }"},
+    {10, "n:firewall { bus = 'open' } wait '70s' n:failover { force = true }"},
+    {10, "n:firewall { bus = 'open' } n:failover { takeover = true }"},
+    {10, "n:firewall { bus = 'open' } " CONFIGURE_ALL("cluster-replica-validity-factor 0")},
+    {21, "n:plug_in() n:restart()"},
+    {21, "n:plug_in() n:meet(c.n2)"},
+    {8, "other:restart() n:restart()"},
+    {5, "n:restart()"},
+    {4, "n:failover { takeover = true }"},
+    {4, CONFIGURE_ALL("cluster-replica-no-failover no")},
+    {7, "n:restart()"},
+    {7, "other:call 'CONFIG SET min-replicas-to-write 0'"},
+    {7, CONFIGURE_ALL("min-replicas-to-write 0")},
+    {2,
+     "local slot, id = n:call('CLUSTER NODES'):match '(%d+)%->%-(%x+)' local to for i, each in "
+     "ipairs(c.nodes) do if each:call 'CLUSTER MYID' == id then to = i end end n:call('MIGRATE', "
+     "'10.0.0.' .. to, 6379, '', 0, 5000, 'KEYS', table.unpack(n:call('CLUSTER', 'GETKEYSINSLOT', "
+     "slot, 9999))) c.nodes[to]:setslot(tonumber(slot), 'node', c.nodes[to]) " ON_ALL(
+         "each:call('CLUSTER', 'SETSLOT', slot, 'NODE', id)")},
+    {3, "c:fix()"},
+    {3, "local slot = tonumber(n:call('CLUSTER NODES'):match '%d%-(%d+) %d') + 1 " ON_ALL(
+            "each:setslot(slot, 'node', n)")},
+    {16, "n:call 'CONFIG SET maxmemory 0'"},
+    {16, "n:call('UNLINK', n:call('KEYS report:*')[1])"},
+};
+
+static void other_repairs_pass_too(void)
+{
+    for (uint32_t i = 0; i < test_depth(5, ARRAY_LENGTH(other_repairs)); i++) {
+        char script[900];
+        uint32_t choice = exam_choice_of_seed(other_repairs[i].seed);
+        int node = (int)(choice % EXAM_HOSTS) + 1, other = 0;
+        Session session = begin(other_repairs[i].seed);
+        const char *list = "";
+        for (int asked = 1; !strstr(list, "myself"); asked++)
+            list = inspect(&session, "nodes", asked);
+        for (int each = 1; each <= EXAM_HOSTS; each++) {
+            if (replica_of(list, each) == node || replica_of(list, node) == each) other = each;
+        }
+        inspect(&session, "log", node);
+        snprintf(script, sizeof(script), "local other = c.n%d %s", other, other_repairs[i].script);
+
+        CU_ASSERT_TRUE(answer(&session, exam_causes[choice / EXAM_HOSTS].word, node, script));
+
+        ExamOutcome outcome = *exam_outcome(session.exam);
+        uint32_t points = finish(&session);
+        bool ok =
+            outcome.is_served && outcome.needless == 0 && !outcome.trouble.text[0] && points >= 70;
+        if (!ok) fprintf(stderr, "%s: %u points %s\n", script, points, outcome.trouble.text);
+        CU_ASSERT_TRUE(ok);
+    }
 }
 
 /* --- blind strategies --- */
@@ -272,6 +343,48 @@ static void only_actions_on_healthy_nodes_cost_more(void)
     CU_ASSERT_EQUAL(finish(&session), 100 - 2 - 4 * 2 - 30 + 10);
 }
 
+/* In seed 16, n1 is full, and n2 belongs to another shard. */
+static void only_the_faulty_setting_is_free_on_all_nodes(void)
+{
+    Session session = begin(16);
+
+    answer(&session, "memory", 1,
+           "n:call 'CONFIG SET maxmemory 0' c.n2:call 'CONFIG SET maxmemory 0' c.n2:call 'CONFIG "
+           "SET hz 20' c.n2:forget(c.n3)");
+
+    CU_ASSERT_EQUAL(exam_outcome(session.exam)->needless, 2);
+    finish(&session);
+}
+
+static void reading_is_no_action(void)
+{
+    for (ExamRules rules = EXAM_RULES_1; rules <= EXAM_RULES_2; rules++) {
+        Error err;
+        Session session = {.exam = exam_create(5, rules, &err)};
+
+        type(&session, "repair for _, line in ipairs { %s, %s, %s } do c.n1:call(line) end",
+             "'ROLE', 'config get hz', 'CLUSTER NODES'",
+             "'CLIENT LIST', 'SCAN 0', 'CLUSTER LINKS', 'KEYS a', 'MGET a', 'MEMORY USAGE a', "
+             "'CLUSTER REPLICAS a', 'SLOWLOG GET'",
+             "'DEL list', 'CONFIG SET hz 10', 'CONFIG \"SET\" hz 10', 'EVAL return 0'");
+
+        CU_ASSERT_EQUAL(exam_outcome(session.exam)->actions, rules == EXAM_RULES_1 ? 8 + 4 : 4);
+        finish(&session);
+    }
+}
+
+/* The sign that the incident closed-bus-port teaches. In seed 1, the client port of n3 is closed. */
+static void a_closed_client_port_sets_no_flag(void)
+{
+    Session session = begin(1);
+
+    CU_ASSERT_PTR_NOT_NULL(strstr(inspect(&session, "info", 3), "no reply"));
+    const char *list = inspect(&session, "nodes", 1);
+
+    CU_ASSERT_TRUE(strstr(list, "myself") && !strstr(list, "fail"));
+    finish(&session);
+}
+
 static void every_cause_names_a_part_of_the_course(void)
 {
     glob_t files;
@@ -295,6 +408,11 @@ void test_exam_strategies_suite(void)
 {
     CU_pSuite suite = CU_add_suite("exam strategies", NULL, NULL);
     CU_add_test(suite, "inspections lead to a pass", inspections_lead_to_a_pass);
+    CU_add_test(suite, "other repairs pass too", other_repairs_pass_too);
+    CU_add_test(suite, "only the faulty setting is free on all nodes",
+                only_the_faulty_setting_is_free_on_all_nodes);
+    CU_add_test(suite, "reading is no action", reading_is_no_action);
+    CU_add_test(suite, "a closed client port sets no flag", a_closed_client_port_sets_no_flag);
     CU_add_test(suite, "no guess is often right", no_guess_is_often_right);
     CU_add_test(suite, "blind strategies fail", blind_strategies_fail);
     CU_add_test(suite, "only actions on healthy nodes cost more",
