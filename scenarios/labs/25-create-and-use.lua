@@ -205,11 +205,10 @@ end
 
 -- The outage plays in real time, so that the learner can watch it and send requests.
 local function during_outage()
-  local silence = (now() - last_seen).ns // 1000000000
   if first_node(function(node) return node ~= victim and node:sees(victim) and node:sees(victim).fail end) then
     return lab.waiting("0s", "A majority of the primaries has declared %s failed. Its replica now needs their votes.", victim)
   end
-  if silence < 5 then return lab.waiting("0s", "%s has been silent for %d s. It might only be slow, so the others wait for the node timeout of 5 s.", victim, silence) end
+  if now() - last_seen < "5s" then return lab.waiting("0s", "%s might only be slow, so the others wait for the node timeout.", victim) end
   return lab.waiting("0s", "After the node timeout, the primaries suspect %s, and compare their suspicions.", victim)
 end
 
