@@ -13,7 +13,9 @@ void hand_in_form_reset(HandInForm *form)
 {
     form->has_failed = false;
     text_clear(&form->message);
-    text_append(&form->message, "Saves a file for your teacher.\nNothing is sent.");
+    text_append(&form->message, "Saves %s.\nNothing is sent.",
+                form->is_for_one_scenario ? "a file of this lesson only"
+                                          : "a file for your teacher");
 }
 
 static void draw_name(Diagram *page, const HandInForm *form, Rect rect)
