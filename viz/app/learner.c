@@ -18,7 +18,8 @@ void learner_init_record(const Source *source, WorkRecord *record)
 void learner_create(App *app)
 {
     Learner *self = app->learner = mem_alloc(NULL, sizeof(*self));
-    *self = (Learner){.card.can_hand_in = app->source.script != NULL};
+    *self = (Learner){.card.can_hand_in = app->source.script != NULL,
+                      .card.form.is_for_one_scenario = true};
     learner_init_record(&app->source, &self->record);
     hand_in_form_reset(&self->card.form);
     app->lesson.screen.work = &self->card;

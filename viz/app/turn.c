@@ -346,7 +346,7 @@ static void check_answer(App *app)
                               (uint32_t)strcspn(text_chars(&grade.why), "\n")};
         if (grade.points < most && turn->tries++ == 0)
             why = turn->turn.first_hint.size > 0 ? turn->turn.first_hint
-                                                 : trace_text("Try once more.");
+                                                 : trace_text("Try once more, for practice.");
         set_message(turn, grade.points == most ? "**Correct.** " : "**Not quite.** ", "");
         if (most > 1 && grade.points < most)
             text_append(&turn->message, "%s. ", text_chars(&grade.sentence));

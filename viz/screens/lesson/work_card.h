@@ -41,6 +41,7 @@ typedef struct HandInForm {
     Text
         message; /* plain text below the button: what it does, where the file is, or why there is none */
     bool has_failed;
+    bool is_for_one_scenario;
 } HandInForm;
 
 typedef struct WorkCard {
