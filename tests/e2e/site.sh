@@ -42,6 +42,17 @@ wants 0 page 'class/sub/a #1.lua' --player ./ --language pt-BR -o page.html
 has page.html '<html lang="pt-BR">'
 wants 2 page 4 --player ./ --language German -o page.html
 
+# The points are the maximum of `grade`.
+cp "$root"/tests/scenarios/hand-ins/*.lua class
+printf 'quiz.lua\nstore.lua\n8\n' >class/points.txt
+wants 0 site class/points.txt -o points
+holds "the points are $(cat err)" test "$(xargs <err)" = \
+    'quiz: 6 points store: 2 points 08-primaries-and-replicas: 7 points Total: 15 points'
+holds "the output is not the path" test "$(cat out)" = points/index.html
+seq 9 >class/points.txt
+wants 0 site class/points.txt -o points
+holds "a long course is played" test "$(grep -c point err)" = 0
+
 # The same course, as other editors save it.
 for encoding in UTF-16 WINDOWS-1252; do
     printf '#Übung <i>\r\nLanguage = de\r\n\r\n - Hash slots\302\240\r\n##\tA & B\r\nsub\\a #1|<u>\r\nincidents/big-key.lua' |

@@ -4,6 +4,7 @@
 #include "lua/host/judge.h"
 #include "lua/host/lab.h"
 #include "lua/syntax/beats.h"
+#include "lua/work/score.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/page.h"
 #include "viz/os/files.h"
@@ -11,6 +12,8 @@
 
 #include <string.h>
 #include <strings.h>
+
+#define COUNTED_MAX 8 /* shipped scenarios that are played only to count their points */
 
 static const char *const free_play[] = {"free-play", "empty-nodes"};
 
@@ -51,8 +54,14 @@ static bool check_name(const Site *site, const char *name, Error *err)
                      name);
 }
 
+static void count_points(SiteRun *run, const WorkQuestions *questions)
+{
+    run->points = work_score(&(WorkRecord){0}, questions).maximum;
+    run->is_counted = true;
+}
+
 /* Students must not be the first to reach an error in a late beat. Other scenarios may be endless. */
-static bool check_lesson(const CourseScenario *scenario, Error *err)
+static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *err)
 {
     Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_STREAMED,
                                   (ScriptOptions){.seed = 1}, err);
@@ -67,14 +76,43 @@ static bool check_lesson(const CourseScenario *scenario, Error *err)
                   text_chars(&scenario->path));
     if (!has_end_card || status == RUN_LIMITED) report_warning(err->text);
     bool ok = status == RUN_FINISHED ? script_check_solvable(script, err) : status != RUN_FAILED;
+    WorkQuestions questions = {0};
+    if (ok && has_end_card) work_questions_read(&questions, script);
+    if (status != RUN_LIMITED) count_points(run, &questions);
+    work_questions_deinit(&questions);
     script_destroy(script);
     return ok;
+}
+
+static bool count_shipped(const CourseScenario *scenario, SiteRun *run, Error *err)
+{
+    Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_MEASURED,
+                                  (ScriptOptions){.seed = 1}, err);
+    if (!script) return false;
+    WorkQuestions questions = {0};
+    RunGoal goal = {.until = SIM_TIME_MAX, .limit = RUN_LIMIT_NONE};
+    bool ok = !(script_has_beats(script) || script_is_lab(script)) ||
+              work_questions_play(&questions, script, goal, err);
+    count_points(run, &questions);
+    work_questions_deinit(&questions);
+    script_destroy(script);
+    return ok;
+}
+
+static bool is_cheap_to_count(const CourseFile *course)
+{
+    uint32_t shipped = 0;
+    for (uint32_t i = 0; i < course->scenarios.count; i++)
+        shipped += course->scenarios.items[i].is_shipped;
+    return shipped <= COUNTED_MAX;
 }
 
 static bool add_entry(Site *site, const CourseScenario *scenario, Error *err)
 {
     SiteRun run = {.name = text_chars(&scenario->name), .is_shipped = scenario->is_shipped};
-    if (!run.is_shipped && !(check_name(site, run.name, err) && check_lesson(scenario, err)))
+    if (!run.is_shipped && !(check_name(site, run.name, err) && check_lesson(scenario, &run, err)))
+        return false;
+    if (run.is_shipped && is_cheap_to_count(&site->course) && !count_shipped(scenario, &run, err))
         return false;
     run.json =
         page_create_run(text_chars(&scenario->path), &scenario->source, &run.has_credentials, err);
@@ -233,6 +271,21 @@ static bool build(Site *site, const char *path, Error *err)
     return site_read_manual(site, err) && add_runs(site, path, err) && add_files(site, err);
 }
 
+static void print_points(const Site *site)
+{
+    uint32_t total = 0;
+    bool is_complete = true;
+    for (uint32_t i = 0; i < site->course.scenarios.count; i++) {
+        const SiteRun *run = &site->runs.items[i];
+        if (run->is_counted)
+            report_print(stderr, "%s: %u point%s\n", run->name, run->points,
+                         run->points == 1 ? "" : "s");
+        total += run->points;
+        is_complete &= run->is_counted;
+    }
+    if (is_complete) report_print(stderr, "Total: %u point%s\n", total, total == 1 ? "" : "s");
+}
+
 static void print_result(const Site *site, const char *folder)
 {
     const char *slash = *text_file_name(folder) == '\0' ? "" : "/";
@@ -242,6 +295,7 @@ static void print_result(const Site *site, const char *folder)
         if (site->runs.items[i].has_credentials) report_credentials(text_chars(&path));
         text_deinit(&path);
     }
+    print_points(site);
     report_line("%s%sindex.html", folder, slash);
 }
 

@@ -25,6 +25,8 @@ typedef struct SiteRun {
     Text title;
     cJSON *json;
     bool is_shipped, is_lab, has_credentials;
+    bool is_counted; /* its points are known */
+    uint32_t points;
 } SiteRun;
 
 typedef struct Site {
