@@ -15,6 +15,7 @@ void gradebook_deinit(Gradebook *book)
     for (uint32_t i = 0; i < book->headings.count; i++) text_deinit(&book->headings.items[i]);
     array_deinit(NULL, &book->papers);
     array_deinit(NULL, &book->headings);
+    array_deinit(NULL, &book->identity);
 }
 
 /* --- the table --- */

@@ -12,7 +12,9 @@
 typedef struct Gradebook {
     ARRAY_OF(GradeReport) papers;
     ARRAY_OF(Text)
-    headings;       /* of what the class's file says about each student: Paper.about has as many */
+    headings; /* of what the class's file says about each student: Paper.about has as many */
+    /* Which headings identify a student; if none is listed, the first. */
+    ARRAY_OF(uint32_t) identity;
     char separator; /* of the table; the class's file has the same */
     bool is_exam;   /* its marks are not questions, so none is listed as missed */
 } Gradebook;

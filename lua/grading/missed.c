@@ -53,6 +53,7 @@ static void add_if_missed(MissedQuestions *list, const Gradebook *book, MissedQu
         const char *answer = wrong_answer(mark, entry.card);
         entry.graded++;
         entry.missed += answer != NULL;
+        entry.blank += answer && !*answer && (mark->given.size == 0 || mark->cards.count > 0);
         if (answer && *answer) array_push(NULL, &answers, answer);
     }
     entry.unanswered = entry.missed - answers.count;

@@ -13,6 +13,7 @@ typedef struct MissedQuestion { /* its texts belong to the gradebook */
     const char *card_text; /* or "" */
     uint32_t graded, missed;
     uint32_t unanswered; /* of those missed: blank or malformed */
+    uint32_t blank;      /* of those */
     const char *answer;  /* the most common wrong one; "" if there is none */
     uint32_t answer_count;
 } MissedQuestion;

@@ -48,6 +48,47 @@ holds "the folder of a former student remains" test ! -e marks/D
 holds "the row of a former student is lost" grep -q '^D,' marks/earlier/2/marks.csv
 holds "an earlier edit is replaced" cmp edited/marks.csv marks/earlier/1/marks.csv
 
+# merged EDITED EXPECTED LAST_LINE ROW...: A and B have 0 points, the table is edited, and the rows are graded.
+grade 0 base name,slots A,1 B,2
+merged() {
+    rm -rf merged && cp -R base merged
+    printf '%b\n' "$1" | tee edited.csv >merged/marks.csv
+    printf '%b\n' "$2" >expected.csv
+    last=$3
+    shift 3
+    grade 0 merged name,slots "$@"
+    holds "$last: the table is $(cat merged/marks.csv)" cmp expected.csv merged/marks.csv
+    holds "$last: the edited table is lost" cmp edited.csv merged/earlier/1/marks.csv
+    tail -n 1 out >last
+    holds "the output ends with $(cat last), not $last" grep -qF "$last" last
+}
+top=name,slots,points,of,note
+merged 'points;name\n0,00;B\n0,5;A' 'points;name\n1;B\n"0,5";A\n0;"'"'"'=C"' 'all grades' A,1 B,2731 =C,1
+merged 'name,points\nA,5\nB,0' 'name,points\nA,5\nB,0' 'A, "points": your "5" stays, but the result changed from "0" to "1"' A,2731 B,2
+merged "$top,grade\nA,0,0,1,,F" "$top,grade\nA,1,1,1,,F" 'A, "grade": your "F" stays, but other points' A,2731
+merged 'name,points\nA,0\nB,0\nC,5' 'name,points\nA,0\nB,0\nC,5' 'C, "points": your "5" stays' A,1 B,2 C,3
+merged 'name,points\nA,5\nB,0' 'name,points\nA,5\nC,0' 'A is no longer graded' C,1
+merged 'name,points\nA,0' 'name,points\nA,0\nB,1' 'B: the row that you deleted is added' A,1 B,2731
+merged 'name,points\nA,0' 'name,points\nA,1' 'B: the row that you deleted is left out' A,2731 B,2
+merged 'name,points\nA,5\nB,0' 'name,points\nA,5\nB,0\nB,1' 'all grades' A,1 B,2 B,2731
+merged 'name,slots,sum,of,note\nA,0,0,1' 'name,slots,sum,of,note,points\nA,0,0,1,,0' '"points" is added again' A,1
+unmerged() { merged "$1" "$top\nA,1,1,1,\nB,0,0,1," "$2" A,2731 B,2; }
+unmerged 'name,points\nA,0\nB,=B2+1' 'B has a formula in "points"'
+unmerged 'name,points\nAnn,5\nB,0' 'the row of A is missing'
+unmerged 'name,points\nA,5\nA,0\nB,0' 'A has several rows'
+unmerged 'A,5\nB,0\nname,points' 'lacks the heading "name"'
+unmerged 'name,points,points\nA,5,0\nB,0,0' 'several columns'
+unmerged 'name,points\nA,"5\nB,0' 'line 2 has an unclosed'
+unmerged '' 'it is empty'
+echo C >>base/.slotscope-table
+unmerged 'name,points\nA,5\nB,0' '.slotscope-table is missing or changed'
+
+# A login distinguishes equal names, even without its leading zeros.
+grade 0 ids group,name,login,slots x,A,01,1 x,A,02,1
+printf 'name,login,points\nA,2,5\nA,1,0\n' >ids/marks.csv
+grade 0 ids group,name,login,slots x,A,01,2731 x,A,02,1
+holds "an edit goes to another student" test "$(xargs <ids/marks.csv)" = 'name,login,points A,02,5 A,01,1'
+
 # Version 1.0 wrote no checksums.
 grade 0 old name,slots A,1 B,2 C,3
 rm old/.slotscope-grades old/missed.csv
@@ -80,7 +121,9 @@ replies;3;1;4;1;;0;What does each request get?;GET [b] at n2
 END
 holds "missed.csv differs" cmp expected.csv missed/missed.csv
 holds "the most missed card is not printed" grep -q '4 of 4 missed replies, card 2: GET b, at n1' out
-holds "its wrong answer is not printed" grep -q '2 answered "MOVED"; 1 gave no valid answer' out
+holds "its wrong answer is not printed" grep -q '2 answered "MOVED"; 1 did not answer$' out
+grade 2 invalid name,winner,replies A,b,vam B,b, C,b,xyz D,b,v-m
+holds "blank and malformed answers count together" grep -q '2 did not answer; 1 gave no valid answer$' out
 
 # layout STATUS POINTS ROW...
 layout() {

@@ -107,6 +107,40 @@ class Homework(unittest.TestCase):
             self.grade(0, "in", "--course", "week.txt", "-o", "in/marks")
             self.assertNotRegex(self.output, "marks.*skipped")
 
+    def test_a_copy_changes_no_report(self) -> None:
+        files = {"a": SAMPLE, "b": hand_in("Ben", variant(BEGUN, edition="1")), "c": hand_in("Cem", variant(QUIZ, seed="7"), LAB)}
+        reports = []
+        for suffix in (".json", " (1).json"):
+            for name, text in files.items():
+                self.write(f"inbox/{name}{suffix}", text)
+            self.grade(2, "inbox", "--course", "week.txt")
+            reports.append({path: path.read_bytes() for path in self.folder.glob("marks/*/*")})
+        self.assertEqual(reports[0], reports[1])
+        self.assertNotIn(b"inbox", b"".join(reports[0].values()))
+        self.assertNotIn("Work on", self.read("marks/Ben/marks.txt"))
+        lines = self.output.splitlines()
+        self.assertEqual([line for line in lines if "inbox/a" in line], ["inbox/a (1).json is a duplicate"])
+        self.assertEqual([line for line in lines if "not handed in" in line], ["Ben: not handed in: store"])
+
+    def test_corrections_survive_late_files(self) -> None:
+        self.write("in/mia", SAMPLE)
+        self.grade(0, "in")
+        head, mia = csv.reader(self.read("marks/marks.csv").splitlines())
+        mia[head.index("points")] = "7"
+        rows = [[*head, "Prüfung"], ["Zoë"], [*mia, '"+1; ""gut""\nso"']]
+        for encoding, separator in (("cp1252", ";"), ("utf-16", "\t")):
+            self.write("marks/marks.csv", "".join(separator.join(row) + "\r\n" for row in rows), encoding)
+            for name in (f"Ann {encoding}", f"Ben {encoding}"):
+                self.write(f"in/{name}", hand_in(name, BEGUN))
+                self.grade(0, "in")
+                self.assertNotIn("Check your edits", self.output)
+            table = csv.DictReader(self.read("marks/marks.csv").splitlines(keepends=True), delimiter=separator)
+            expected = [("Zoë", "", ""), ("Mia Müller", "7", '+1; "gut"\nso'), (f"Ann {encoding}", "1", ""), (f"Ben {encoding}", "1", "")]
+            self.assertEqual([(row["student"], row["points"], row["Prüfung"]) for row in table], expected)
+            for path in self.folder.glob(f"in/* {encoding}"):
+                path.unlink()
+            self.grade(0, "in")
+
     def test_one_name(self) -> None:
         self.write("in/a1", hand_in("Ann", QUIZ))
         self.write("in/a2", hand_in("Ann", OTHER))

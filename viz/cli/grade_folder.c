@@ -1,6 +1,8 @@
 /* grade_folder.c -- see grade_folder.h. */
 #include "viz/cli/grade_folder.h"
 
+#include "lua/grading/merge.h"
+#include "lua/syntax/source_text.h"
 #include "sim/base/hash.h"
 #include "viz/os/files.h"
 #include "viz/os/report.h"
@@ -18,6 +20,7 @@
 #define FILE_SIZE_MAX     ((size_t)256 << 20)
 #define REPORT_NAME       "marks.txt"
 #define RESULTS_NAME      "results.json"
+#define BASE_NAME         ".slotscope-table" /* the last marks.csv, without edits */
 #define NAMES_SHOWN       10
 
 typedef struct ResultFile {
@@ -33,6 +36,7 @@ typedef enum FileState {
     FILE_REPLACEABLE, /* absent, or as it was written */
     FILE_EDITED,      /* and its result is the same as before */
     FILE_CONFLICTING, /* edited, and its result has changed */
+    FILE_MERGED,      /* likewise, but the new file has the edits */
     FILE_UNVERIFIED,  /* it differs from the new contents, and has no checksum */
     FILE_OBSOLETE,    /* it has grades of a student who is no longer graded */
     FILE_STATE_COUNT
@@ -40,6 +44,8 @@ typedef enum FileState {
 
 typedef struct Folder {
     const char *path;
+    const Gradebook *book;
+    Text *warnings;
     ResultFiles before, now;
     Text earlier; /* "marks/earlier/2", once it exists */
     Text scratch;
@@ -88,6 +94,11 @@ static const ResultFile *find_file(const ResultFiles *files, const ResultFile *f
 {
     if (files->count == 0) return NULL;
     return bsearch(file, files->items, files->count, sizeof(*files->items), compare_files);
+}
+
+static bool is_table(const ResultFile *file)
+{
+    return strcmp(text_chars(&file->name), GRADEBOOK_TABLE_NAME) == 0;
 }
 
 static void files_deinit(ResultFiles *files)
@@ -202,8 +213,7 @@ static FileState state_of(Folder *folder, const ResultFile *file)
     if (found == file->checksum) return FILE_CURRENT;
     if (written == CHECKSUM_UNKNOWN) return FILE_UNVERIFIED;
     if (found != written) return written == file->checksum ? FILE_EDITED : FILE_CONFLICTING;
-    bool loses_rows = folder->counts[FILE_OBSOLETE] > 0 &&
-                      strcmp(text_chars(&file->name), GRADEBOOK_TABLE_NAME) == 0;
+    bool loses_rows = folder->counts[FILE_OBSOLETE] > 0 && is_table(file);
     return loses_rows ? FILE_OBSOLETE : FILE_REPLACEABLE;
 }
 
@@ -291,16 +301,70 @@ static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
     return true;
 }
 
+/* Unlike grade_read_table, it does not protect the file from being replaced. */
+static bool load_text(const char *path, Text *text, Error *err)
+{
+    ByteWriter bytes = {0};
+    SourceProblem ignored;
+    bool ok = file_load(path, FILE_SIZE_MAX, &bytes, err) &&
+              (source_text_read((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text,
+                                &ignored) ||
+               error_set(err, "it is not CSV in a known encoding"));
+    bytes_deinit(&bytes);
+    return ok;
+}
+
+static bool merge_table(Folder *folder, const ResultFile *file, Text *merged)
+{
+    ByteWriter base = {0};
+    Text edited = {0}, conflicts = {0};
+    Error why = {"its unedited copy " BASE_NAME " is missing or changed"};
+    const char *path = path_of(folder, BASE_NAME);
+    bool ok = is_regular(path) && file_load(path, FILE_SIZE_MAX, &base, NULL) &&
+              hash_bytes(HASH_START, base.bytes, base.size) == checksum_before(folder, file);
+    path = path_of(folder, GRADEBOOK_TABLE_NAME);
+    ok = ok && load_text(path, &edited, &why) &&
+         gradebook_merge(folder->book, (Slice){(const char *)base.bytes, (uint32_t)base.size},
+                         slice_of(text_chars(&edited)), merged, &conflicts, &why);
+    if (!ok)
+        text_append(
+            folder->warnings,
+            "Your edits of %s could not be merged: %s. Copy them from %s/" GRADEBOOK_TABLE_NAME
+            "\n",
+            path, why.text, text_chars(&folder->earlier));
+    if (conflicts.size > 0)
+        text_append(folder->warnings, "Check your edits in %s:\n%s", path, text_chars(&conflicts));
+    bytes_deinit(&base);
+    text_deinit(&edited);
+    text_deinit(&conflicts);
+    return ok;
+}
+
+static bool replace_file(Folder *folder, const ResultFile *file, FileState state, Error *err)
+{
+    const char *name = text_chars(&file->name);
+    Text merged = {0};
+    if (state == FILE_CONFLICTING && is_table(file)) {
+        if (!make_earlier(folder, err)) return false;
+        if (merge_table(folder, file, &merged)) state = FILE_MERGED;
+    }
+    const Text *contents = state == FILE_MERGED ? &merged : &file->contents;
+    bool ok = state == FILE_REPLACEABLE || move_to_earlier(folder, name, state, err);
+    const char *path = path_of(folder, name);
+    ok =
+        ok && make_parent(path, err) && file_write(path, text_chars(contents), contents->size, err);
+    text_deinit(&merged);
+    return ok;
+}
+
 static bool write_file(Folder *folder, const ResultFile *file, Error *err)
 {
     const char *name = text_chars(&file->name);
     FileState state = state_of(folder, file);
     if (state == FILE_EDITED) count_file(folder, name, state);
-    if (state == FILE_CURRENT || state == FILE_EDITED) return true;
-    if (state != FILE_REPLACEABLE && !move_to_earlier(folder, name, state, err)) return false;
-    const char *path = path_of(folder, name);
-    return make_parent(path, err) &&
-           file_write(path, text_chars(&file->contents), file->contents.size, err);
+    else if (state != FILE_CURRENT && !replace_file(folder, file, state, err)) return false;
+    return !is_table(file) || file_write(path_of(folder, BASE_NAME), text_chars(&file->contents),
+                                         file->contents.size, err);
 }
 
 typedef enum WriteStage { STAGE_BEGUN, STAGE_COMPLETE } WriteStage;
@@ -342,6 +406,7 @@ static void print_changes(Folder *folder)
         [FILE_EDITED] = "Edited files whose results have not changed stay in",
         [FILE_CONFLICTING] =
             "Edited files have new results, which lack your edits. Your versions moved to",
+        [FILE_MERGED] = "Your edits are merged into the new table. Your version is kept in",
         [FILE_UNVERIFIED] =
             "Files that may contain edits have new results. The old versions moved to",
         [FILE_OBSOLETE] = "Results of students who are no longer graded moved to"};
@@ -357,9 +422,9 @@ static void print_changes(Folder *folder)
 }
 
 bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
-                        Error *err)
+                        Text *warnings, Error *err)
 {
-    Folder folder = {.path = path};
+    Folder folder = {.path = path, .book = book, .warnings = warnings};
     render_files(&folder, book, missed);
     read_checksums(&folder);
     if (folder.before.count == 0) find_unlisted(&folder);

@@ -2,7 +2,7 @@
  *
  * The folder lists a checksum of each file as it was written. Only a file that still matches is replaced. Any other
  * stays if its result is the same as before, and otherwise moves to a new folder earlier/N. So do the reports of
- * students who are no longer graded. */
+ * students who are no longer graded. The edits of marks.csv are also merged into the new table. */
 #ifndef CLI_GRADE_FOLDER_H
 #define CLI_GRADE_FOLDER_H
 
@@ -10,9 +10,10 @@
 
 #define GRADE_CHECKSUMS_NAME ".slotscope-grades"
 
-/* Prints what it has kept or moved, also after a failure. Changes nothing if a foreign file is in the way. */
+/* Prints what it has kept or moved, also after a failure. Changes nothing if a foreign file is in the way.
+ * Appends lines to *warnings about edits that need a check, for the end of the output. */
 bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
-                        Error *err);
+                        Text *warnings, Error *err);
 
 /* Have grades been written to this folder? It may hold submissions, too. */
 bool grade_folder_exists(const char *folder);

@@ -59,17 +59,20 @@ static void print_missed(const MissedQuestion *entry)
         append_excerpt(&line, slice_of(entry->answer));
         text_append(&line, "\"%s", entry->unanswered > 0 ? "; " : "");
     }
-    if (entry->unanswered > 0) text_append(&line, "%u gave no valid answer", entry->unanswered);
+    uint32_t invalid = entry->unanswered - entry->blank;
+    if (entry->blank > 0)
+        text_append(&line, "%u did not answer%s", entry->blank, invalid > 0 ? "; " : "");
+    if (invalid > 0) text_append(&line, "%u gave no valid answer", invalid);
     report_line("    %s", text_chars(&line));
     text_deinit(&line);
 }
 
 /* --- files --- */
 
-static bool write_folder(const char *folder, const Gradebook *book, Error *err)
+static bool write_folder(const char *folder, const Gradebook *book, Text *warnings, Error *err)
 {
     MissedQuestions missed = missed_find(book);
-    bool ok = grade_folder_write(folder, book, &missed, err);
+    bool ok = grade_folder_write(folder, book, &missed, warnings, err);
     if (ok && missed.count > 0)
         report_line(
             "Most missed, with the most common wrong answer (all are in %s/" GRADEBOOK_MISSED_NAME
@@ -93,15 +96,20 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
     }
     if (graded == 0 || most == 0)
         return error_set(err, "no student could be graded, so nothing was written");
-    if (!write_folder(folder, book, err)) return false;
-    report_line("%u student%s, on average %.1f of %.1f points", count, count == 1 ? "" : "s",
-                (double)sum / count, (double)most / count);
-    if (graded < count)
-        report_line("%u of them could not be graded and got 0 points", count - graded);
-    report_line("%s/" GRADEBOOK_TABLE_NAME
-                " contains all grades; each student's report is in a subfolder",
-                folder);
-    return true;
+    Text warnings = {0};
+    bool ok = write_folder(folder, book, &warnings, err);
+    if (ok) {
+        report_line("%u student%s, on average %.1f of %.1f points", count, count == 1 ? "" : "s",
+                    (double)sum / count, (double)most / count);
+        if (graded < count)
+            report_line("%u of them could not be graded and got 0 points", count - graded);
+        report_line("%s/" GRADEBOOK_TABLE_NAME
+                    " contains all grades; each student's report is in a subfolder",
+                    folder);
+    }
+    report_print(stdout, "%s", text_chars(&warnings));
+    text_deinit(&warnings);
+    return ok;
 }
 
 bool grade_write_results(const CommandLine *line, const GradeReport *paper, double begun,

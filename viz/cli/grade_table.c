@@ -40,6 +40,8 @@ static void copy_about(Table *table)
         if (!is_used || sheet->columns.items[i].kind >= COLUMN_ANSWER) continue;
         Text heading = {0};
         text_append(&heading, "%s", sheet->has_heading ? columns_heading(sheet, i) : "student");
+        if (sheet->columns.items[i].kind == COLUMN_NAME)
+            array_push(NULL, &table->book.identity, table->book.headings.count);
         array_push(NULL, &table->book.headings, heading);
         for (uint32_t k = 0; k < sheet->students.count; k++) {
             Text cell = {0};

@@ -9,6 +9,7 @@ static void homework_deinit(Homework *homework)
         grade_report_deinit(&homework->students.items[i].paper);
         grade_report_deinit(&homework->students.items[i].withheld);
         text_deinit(&homework->students.items[i].files);
+        text_deinit(&homework->students.items[i].notices);
         array_deinit(NULL, &homework->students.items[i].work);
     }
     for (uint32_t i = 0; i < homework->files.count; i++) {
@@ -100,19 +101,6 @@ static void print_scenarios(const Homework *homework)
                     scenarios);
 }
 
-/* The errors are a subsequence of the note's lines. */
-static void print_notes(const GradeReport *paper)
-{
-    const char *error = text_chars(&paper->errors);
-    for (const char *at = text_chars(&paper->note); *at;) {
-        size_t size = strcspn(at, "\n");
-        if (strcspn(error, "\n") == size && strncmp(at, error, size) == 0)
-            error += size + (error[size] == '\n');
-        else report_line("%s: %.*s", text_chars(&paper->student), (int)size, at);
-        at += size + (at[size] == '\n');
-    }
-}
-
 /* Adds a cell to the last row; the first row also adds its heading. */
 static void add_cell(Gradebook *book, const char *heading, const char *value)
 {
@@ -144,9 +132,10 @@ static void add_row(Gradebook *book, const Assignment *assignment, Student *stud
 static bool write_class(Homework *homework, bool *has_error, Error *err)
 {
     Gradebook book = {0};
+    homework_print_copies(homework);
     for (uint32_t i = 0; i < homework->students.count; i++) {
         Student *student = &homework->students.items[i];
-        print_notes(&student->paper);
+        homework_print_notices(student);
         *has_error |= grade_print_errors(text_chars(&student->paper.student), &student->paper);
         add_row(&book, &homework->assignment, student);
     }

@@ -4,6 +4,7 @@
  * - homework_files.c     reads what was handed in
  * - homework_students.c  decides whose work each record is, and whether it counts
  * - homework_judge.c     replaces the points that the records claim
+ * - homework_notes.c     notes and errors about the files
  * - homework_report.c    turns records into marks */
 #ifndef CLI_HOMEWORK_H
 #define CLI_HOMEWORK_H
@@ -19,11 +20,14 @@ typedef struct HomeworkFile {
     HandInStatus status;
     Error problem; /* unless the status is HAND_IN_OK */
     bool is_exam;
+    uint32_t replaced; /* records for which a copy or a later state counts */
+    bool is_outdated;  /* one of them has a later state */
 } HomeworkFile;
 
 typedef struct StudentWork {
     WorkRecord *record; /* in its file; NULL: none */
-    const HomeworkFile *file;
+    HomeworkFile *file;
+    bool is_handed_in; /* even if it cannot be graded */
     bool is_ambiguous; /* an autograder has got different versions, so none counts */
 } StudentWork;
 
@@ -32,6 +36,8 @@ typedef struct Student {
     GradeReport withheld; /* errors that would show an autograder's user which answers are right */
     const char *account;
     Text files;
+    Text notices;               /* lines for the teacher */
+    bool is_merged;             /* from several files */
     ARRAY_OF(StudentWork) work; /* one for each scenario of the assignment */
 } Student;
 
@@ -52,5 +58,14 @@ bool homework_judge(Homework *homework, Error *err);
 void homework_report(const Homework *homework, Student *student);
 /* The report that takes errors about differences between the replay and the record. */
 GradeReport *homework_differences(const Homework *homework, Student *student);
+
+/* Only the teacher sees `path`. A report has each sentence once, so a copy of a file does not change it. */
+void homework_note(Student *student, const char *path, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+void homework_error(GradeReport *paper, const char *path, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+void homework_note_missing(const Homework *homework, Student *student);
+void homework_print_copies(const Homework *homework);
+void homework_print_notices(const Student *student);
 
 #endif

@@ -158,13 +158,13 @@ static void settle(const Claim *claim, const GradeReport *result)
         claim->mark < result->marks.count ? result->marks.items[claim->mark].points : 0;
     claim->entry->points = points;
     if (points == claim->points && !result->is_ungraded) return;
-    grade_report_add_error(
-        result->is_ungraded ? claim->paper : claim->differences, "%s: %s, %s: %s",
-        text_chars(&claim->work->file->path), text_chars(&claim->work->record->scenario),
-        text_chars(&claim->question->name),
-        result->errors.size > 0 ? text_chars(&result->errors)
-                                : "the replay, which counts, differs from the recorded result; "
-                                  "check whether the scenario or the file was changed");
+    homework_error(result->is_ungraded ? claim->paper : claim->differences,
+                   text_chars(&claim->work->file->path), "%s, %s: %s",
+                   text_chars(&claim->work->record->scenario), text_chars(&claim->question->name),
+                   result->errors.size > 0
+                       ? text_chars(&result->errors)
+                       : "the replay, which counts, differs from the recorded result; "
+                         "check whether the scenario or the file was changed");
 }
 
 static bool run_round(Judge *judge, Homework *homework,

@@ -155,17 +155,20 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
     const WorkRecord *record = work->record;
     const char *name = text_chars(&record->scenario), *path = text_chars(&work->file->path);
     WorkSummary score = work_score(record, &scenario->questions), seen = record->summary;
-    text_append(&paper->appendix, "\nWork on %s (%s), from %s\n", name,
-                score.is_done ? "done" : "not done", path);
+    Text log = {0};
     for (uint32_t i = 0; i < record->entries.count; i++)
-        log_entry(scenario, &record->entries.items[i], &paper->appendix);
+        log_entry(scenario, &record->entries.items[i], &log);
+    if (log.size > 0)
+        text_append(&paper->appendix, "\nWork on %s (%s)\n%s", name,
+                    score.is_done ? "done" : "not done", text_chars(&log));
+    text_deinit(&log);
     /* A summary of fewer questions was saved before the lesson had been simulated to its end. */
     if (seen.points > score.points ||
         (seen.questions == score.questions && seen.points != score.points))
-        grade_report_add_error(differences,
-                               "%s: %s does not get the recorded score of %u; check whether the "
-                               "scenario or the file was changed",
-                               path, name, seen.points);
+        homework_error(differences, path,
+                       "%s does not get the recorded score of %u; check whether the "
+                       "scenario or the file was changed",
+                       name, seen.points);
 }
 
 void homework_report(const Homework *homework, Student *student)

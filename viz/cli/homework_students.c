@@ -84,27 +84,39 @@ static bool conflicts(const StudentWork *work, const WorkRecord *record)
            !work_continues(work->record, record);
 }
 
-static void keep_later(GradeReport *paper, StudentWork *work, StudentWork added)
+/* Of equal records, that in the fuller file counts, and then that in "a.json" rather than "a (1).json". */
+static bool replaces(const WorkRecord *record, const HomeworkFile *file, const StudentWork *work)
 {
-    const char *name = text_chars(&added.record->scenario);
-    if (!work->record) {
-        *work = added;
-    } else if (conflicts(work, added.record)) {
-        work->is_ambiguous = true;
-        grade_report_add_error(
-            paper, "%s is not graded: %s and %s have different work on it; hand in only one", name,
-            text_chars(&work->file->path), text_chars(&added.file->path));
-    } else {
-        uint32_t before = work->record->entries.count, now = added.record->entries.count;
-        const HomeworkFile *dropped = now > before ? work->file : added.file;
-        if (now > before) *work = (StudentWork){added.record, added.file, work->is_ambiguous};
-        grade_report_add_note(
-            paper, "%s: %s is %s of the work in %s, which counts", text_chars(&dropped->path), name,
-            now == before ? "a duplicate" : "an earlier state", text_chars(&work->file->path));
-    }
+    if (record->entries.count != work->record->entries.count)
+        return record->entries.count > work->record->entries.count;
+    if (file->contents.records.count != work->file->contents.records.count)
+        return file->contents.records.count > work->file->contents.records.count;
+    return file->path.size < work->file->path.size;
 }
 
-static void add_record(const Homework *homework, Student *student, const HomeworkFile *file,
+static void keep_later(GradeReport *paper, StudentWork *work, WorkRecord *record,
+                       HomeworkFile *file)
+{
+    if (conflicts(work, record)) {
+        work->is_ambiguous = true;
+        grade_report_add_error(
+            paper, "%s is not graded: %s and %s have different work on it; hand in only one",
+            text_chars(&record->scenario), text_file_name(text_chars(&work->file->path)),
+            text_file_name(text_chars(&file->path)));
+        return;
+    }
+    if (work->record) {
+        bool counts = replaces(record, file, work);
+        HomeworkFile *dropped = counts ? work->file : file;
+        dropped->replaced++;
+        dropped->is_outdated |= record->entries.count != work->record->entries.count;
+        if (!counts) return;
+    }
+    work->record = record;
+    work->file = file;
+}
+
+static void add_record(const Homework *homework, Student *student, HomeworkFile *file,
                        WorkRecord *record)
 {
     const char *path = text_chars(&file->path), *name = text_chars(&record->scenario);
@@ -113,31 +125,32 @@ static void add_record(const Homework *homework, Student *student, const Homewor
     Error why;
     if (index == ASSIGNED_NONE) {
         if (homework->is_assigned)
-            grade_report_add_note(paper, "%s: %s is not part of the assignment", path, name);
+            homework_note(student, path, "%s is not part of the assignment", name);
         else
-            grade_report_add_error(
-                paper, "%s: %s is not graded: %s; name your copy or its course file with --course",
-                path, name,
+            homework_error(
+                paper, path,
+                "%s is not graded: %s; name your copy or its course file with --course", name,
                 homework->is_here ? "scenarios are not taken from a folder with students' files"
                                   : "that scenario was not found");
         return;
     }
     const Assigned *scenario = &homework->assignment.scenarios.items[index];
+    student->work.items[index].is_handed_in = true;
     if (!check_record(scenario, record, &why)) {
         if (has_usable(&homework->assignment, index, &file->contents))
-            grade_report_add_note(
-                paper,
-                "%s: a second record of %s, with other options or of another edition, is ignored",
-                path, name);
-        else grade_report_add_error(paper, "%s: %s is not graded: %s", path, name, why.text);
+            homework_note(
+                student, path,
+                "a second record of %s, with other options or of another edition, is ignored",
+                name);
+        else homework_error(paper, path, "%s is not graded: %s", name, why.text);
         return;
     }
     if (!work_same_edition(record, &scenario->blank))
-        grade_report_add_note(paper,
-                              "%s: %s is from another edition with the same questions, and is "
-                              "graded on the present one",
-                              path, name);
-    keep_later(paper, &student->work.items[index], (StudentWork){record, file, false});
+        homework_note(student, path,
+                      "%s is from another edition with the same questions, and is "
+                      "graded on the present one",
+                      name);
+    keep_later(paper, &student->work.items[index], record, file);
 }
 
 /* --- one file --- */
@@ -192,18 +205,20 @@ static void append_name(const Homework *homework, uint32_t index, Text *name)
 
 static void add_file(Homework *homework, uint32_t index)
 {
-    const HomeworkFile *file = &homework->files.items[index];
+    HomeworkFile *file = &homework->files.items[index];
     const char *path = text_chars(&file->path);
     Text name = {0};
     append_name(homework, index, &name);
     Student *student = student_of(homework, file, text_chars(&name));
     text_append(&student->files, "%s%s", student->files.size > 0 ? ", " : "", path);
     if (file->status != HAND_IN_OK)
-        grade_report_add_error(&student->paper, "%s: %s", path, file->problem.text);
+        homework_error(&student->paper, path, "problem with %s: %s",
+                       homework->is_one_student ? text_file_name(path) : "a file",
+                       file->problem.text);
     else if (file->contents.student.size == 0)
-        grade_report_add_note(&student->paper, "%s has no student's name", path);
+        homework_note(student, path, "the file has no student's name");
     else if (homework->is_one_student)
-        grade_report_add_note(&student->paper, "%s was handed in by %s", path, text_chars(&name));
+        homework_note(student, path, "handed in by %s", text_chars(&name));
     for (uint32_t i = 0; i < file->contents.records.count; i++)
         add_record(homework, student, file, &file->contents.records.items[i]);
     text_deinit(&name);
@@ -218,7 +233,7 @@ static void add_foreign(Homework *homework, uint32_t index)
         needs_row &= strcmp(homework->students.items[i].account, text_chars(&file->account)) != 0;
     if (homework->is_one_student)
         grade_report_add_note(&homework->students.items[0].paper, "%s is skipped: %s",
-                              text_chars(&file->path), file->problem.text);
+                              text_file_name(text_chars(&file->path)), file->problem.text);
     else if (needs_row) add_file(homework, index);
     else report_line("%s is skipped: %s", text_chars(&file->path), file->problem.text);
 }
@@ -228,15 +243,13 @@ static void add_foreign(Homework *homework, uint32_t index)
 static void settle(const Homework *homework, Student *student)
 {
     const HomeworkFile *first = NULL;
-    bool is_merged = false;
     for (uint32_t i = 0; i < student->work.count; i++) {
         StudentWork *work = &student->work.items[i];
         if (work->is_ambiguous) work->record = NULL;
         if (work->record && !first) first = work->file;
-        is_merged |= work->record && work->file != first;
+        student->is_merged |= work->record && work->file != first;
     }
-    if (is_merged)
-        grade_report_add_note(&student->paper, "merged from %s", text_chars(&student->files));
+    if (first) homework_note_missing(homework, student);
     student->paper.is_ungraded = !first;
     if (!first && student->paper.errors.size == 0)
         grade_report_add_error(
@@ -251,11 +264,10 @@ static void note_namesake(const Homework *homework, Student *student)
         if (other == student ||
             !words_same(text_chars(&other->paper.student), text_chars(&student->paper.student)))
             continue;
-        grade_report_add_error(
-            &student->paper,
-            "%s has the same name but %s, and a row of its own; for one student, keep "
-            "one version, and for two, edit \"student\" in their files",
-            text_chars(&other->files),
+        homework_error(
+            &student->paper, text_chars(&other->files),
+            "a second submission has the same name but %s, and a row of its own; for one student, "
+            "keep one version, and for two, edit \"student\" in their files",
             strcmp(other->account, student->account) == 0 ? "different work" : "another account");
         return;
     }
@@ -269,10 +281,9 @@ static void note_shared_account(const Homework *homework, Student *student)
         if (strcmp(other->account, student->account) != 0 ||
             words_same(text_chars(&other->paper.student), text_chars(&student->paper.student)))
             continue;
-        grade_report_add_error(&student->paper,
-                               "%s has the same account but another name, and a row of its own; to "
-                               "merge them, edit \"student\" in one file",
-                               text_chars(&other->files));
+        homework_error(&student->paper, text_chars(&other->files),
+                       "a second submission has the same account but another name, and a row of "
+                       "its own; to merge them, edit \"student\" in one file");
         return;
     }
 }
