@@ -76,11 +76,11 @@ static void explain_error(LineSentence *sentence)
             "@s is migrating slot @v and lacks the key; send `asking`, then the command, to @n.";
     if (pattern[0] != '\0') set_redirect(sentence, word_at(error, 1), word_at(error, 2));
     else if (sentence->block->result == TERMINAL_RESULT_REFUSED)
-        pattern = "@s accepts no connection; try another node.";
+        pattern = "The connection to @s is refused; lost packets would cause a timeout.";
     else if (sentence->block->result == TERMINAL_RESULT_CLOSED)
         pattern = "The connection to @s ended without a reply.";
     else if (scan_starts(error, "ERR Unknown node ") && word_at(error, 3).size != NODE_ID_SIZE)
-        pattern = "A node ID has 40 characters. While you type, a click on a node inserts its ID.";
+        pattern = TERMINAL_ID_ADVICE;
     for (size_t i = 0; i < ARRAY_LENGTH(errors) && pattern[0] == '\0'; i++) {
         if (scan_starts(error, errors[i].start)) pattern = errors[i].pattern;
     }

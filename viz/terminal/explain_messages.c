@@ -2,6 +2,8 @@
 #include "sim/base/scan.h"
 #include "viz/terminal/sentence.h"
 
+#define NO_SUCH_ID "No such node ID "
+
 /* The first row whose words occur in the line applies. @n and @o are the first two nodes that the line names, and @v
  * is what follows the words, up to a blank or a full stop. */
 typedef struct MessageSentence {
@@ -62,8 +64,7 @@ static const MessageSentence tool_messages[] = {
     {" has slots in migrating state ", "@n is the source of an unfinished migration of slot @v."},
     {" has slots in importing state ", "@n is the target of an unfinished migration of slot @v."},
     {"The following slots are open", "The keys of an open slot may be divided between two nodes."},
-    {"No such node ID",
-     "The node at the given address does not list this ID, or has forgotten it."},
+    {NO_SUCH_ID, "The node at the given address does not list this ID, or has forgotten it."},
     {"No such master ", "The option needs the ID of a primary, not its name or port."},
     {" is not known or not a ",
      "The tool needs the ID of a primary; a click on a node inserts it."},
@@ -103,5 +104,6 @@ void terminal_explain_message(LineSentence *sentence)
     sentence->value = (Slice){rest.chars, scan_until(rest, 0, " .")};
     sentence->value.size -= scan_ends(sentence->value, ",");
     find_nodes(sentence);
-    terminal_say(sentence, row->pattern);
+    bool is_short = strcmp(row->words, NO_SUCH_ID) == 0 && sentence->value.size != NODE_ID_SIZE;
+    terminal_say(sentence, is_short ? TERMINAL_ID_ADVICE : row->pattern);
 }

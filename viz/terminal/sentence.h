@@ -6,6 +6,9 @@
 
 #include "viz/terminal/nodes.h"
 
+#define TERMINAL_ID_ADVICE                                                                         \
+    "A node ID has 40 characters. While you type, a click on a node inserts its ID."
+
 typedef struct LineSentence {
     const TerminalModel *terminal;
     const TerminalBlock *block;

@@ -77,8 +77,9 @@ end
 ---What to do about an address at which no server listens.
 ---@param host string
 ---@param port integer
+---@param is_at_prompt boolean? of redis-cli
 ---@return string
-function addresses.advice(host, port)
+function addresses.advice(host, port, is_at_prompt)
   local node, other = addresses.find(host, port), tables.find(addresses.nodes(), addresses.listens)
   local ip, digits = host:match "^([^:]+):(%d+)$"
   if ip then return format("Give the host and the port separately: -h %s -p %s", errors.shortened(ip, 60), errors.shortened(digits, 10)) end
@@ -86,7 +87,7 @@ function addresses.advice(host, port)
   local same_port = tables.find(addresses.in_folder(tostring(port)), addresses.listens)
   local example = addresses.example(not node and (named(host) or same_port) or nil)
   return format("%s; %s is at %s (%s).", node and node.name .. " is not running" or "No node has this address", example.name, example.address,
-    example.options)
+    (is_at_prompt and "exit, then redis-cli " or "") .. example.options)
 end
 
 return addresses

@@ -81,9 +81,12 @@ local function record_reply(state, request, reply, redirect)
     #request.line + 16 * #request.words + (reply.value and 4 * #reply.text or 0))
 end
 
-local function report_refusal(state)
+local function report_refusal(state, is_redirected)
   state.process.warn(addresses.refusal(state.options.program, state.host, state.port))
-  state.process.note(addresses.advice(state.host, state.port))
+  if is_redirected and state.node then
+    return state.process.note("%s is not running, but the nodes redirect to it until a failover; wait, then ask a running node again.", state.node)
+  end
+  state.process.note(addresses.advice(state.host, state.port, state.is_interactive))
 end
 
 -- Sends a command that the user has not typed, and prints only its error.
@@ -102,8 +105,9 @@ end
 
 ---@param state table
 ---@param request table? that needs the connection
+---@param redirect table? that has led there
 ---@return boolean is_connected
-function client.connect(state, request)
+function client.connect(state, request, redirect)
   client.disconnect(state)
   local node, options = addresses.find(state.host, state.port), state.options
   state.node = node
@@ -113,7 +117,7 @@ function client.connect(state, request)
       record_request(state, request)
       record_reply(state, request, { status = "refused" })
     end
-    report_refusal(state)
+    report_refusal(state, redirect ~= nil)
     return false
   end
   local host = registry.node_hosts[node]
@@ -133,7 +137,7 @@ end
 local function exchange(state, request)
   local process, redirect = state.process, nil
   for _ = 0, limits.redirects do
-    if (redirect or not state.conn) and not client.connect(state, request) then return nil end
+    if (redirect or not state.conn) and not client.connect(state, request, redirect) then return nil end
     if redirect and redirect.kind == "ASK" and not prepare(state, "ASKING") then return nil end
     record_request(state, request)
     local reply = call(state, request.line)

@@ -2,7 +2,7 @@
 local core = require "core"
 local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
-local addresses, transcript = require "terminal.addresses", require "terminal.transcript"
+local addresses, limits, transcript = require "terminal.addresses", require "terminal.limits", require "terminal.transcript"
 local refuse = require("terminal.process").refuse
 
 local files = {}
@@ -65,33 +65,54 @@ local function follow(process, host, position)
   end
 end
 
----Writes the file of the first filter into the pipe.
----@param process table
----@param program string
----@param filter table
----@return boolean exists
-function files.read(process, program, filter)
-  local example = addresses.example().folder .. "/redis.log"
-  if #filter.files ~= 1 then refuse("%s reads one file, such as %s, or the output of a command before |.", program, example) end
-  local folder, name = files.split(filter.files[1])
-  local node = files.owner(folder)
-  if not node then
-    process.warn(("%s: %s: No such file or directory\n"):format(program, filter.files[1]))
-    process.note("Each node has a folder with redis.log, redis.conf and nodes.conf, as in %s.", example)
-    return false
-  end
+local function write_file(process, filter, node, name)
   local host = registry.node_hosts[node]
   transcript.remember("files", { node = node, name = name }, 0)
-  if name ~= "redis.log" then
-    process.write(name == "nodes.conf" and node:conf() or complete_conf(node, core.redis_conf(host)))
-    return true
-  end
+  if name ~= "redis.log" then return process.write(name == "nodes.conf" and node:conf() or complete_conf(node, core.redis_conf(host))) end
   local text, position = core.log(host, 0)
   process.section("log", host)
   process.write(text)
   if filter.follows then
     filter.finish()
     process.block(follow, process, host, position)
+  end
+end
+
+-- Expands a final * of the folder, as in */redis.log or 700*/*.log.
+local function expand(paths)
+  local found = {}
+  for _, path in ipairs(paths) do
+    local start, name = path:sub(1, 100):gsub("/%*%.log$", "/redis.log"):match "^(%w*)%*/(.*)"
+    local before = #found
+    for _, node in ipairs(start and addresses.nodes() or {}) do
+      if addresses.folder(node):sub(1, #start) == start then found[#found + 1] = addresses.folder(node) .. "/" .. name end
+    end
+    if #found == before then found[#found + 1] = path end
+    if #found > limits.files then refuse("A command reads at most %d files; name fewer folders.", limits.files) end
+  end
+  return found
+end
+
+---Writes the files of the first filter into the pipe.
+---@param process table
+---@param program string
+---@param filter table
+---@return boolean exists
+function files.read(process, program, filter)
+  local example, paths, emit = addresses.example().folder .. "/redis.log", expand(filter.files), filter.emit
+  if #paths == 0 or #paths > 1 and not filter.is_stateless then
+    refuse("%s reads one file, such as %s, or the output of a command before |.", program, example)
+  end
+  for _, path in ipairs(paths) do
+    local folder, name = files.split(path)
+    local node = files.owner(folder)
+    if not node then
+      process.warn(("%s: %s: No such file or directory\n"):format(program, path))
+      process.note("Each node has a folder with redis.log, redis.conf and nodes.conf, as in %s.", example)
+      return false
+    end
+    if #paths > 1 and program ~= "cat" then filter.emit = function(line, section) emit(path .. ":" .. line, section) end end
+    write_file(process, filter, node, name)
   end
   return true
 end

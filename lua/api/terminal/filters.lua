@@ -1,5 +1,5 @@
 -- grep, head, tail, wc -l and cat. Each function reads the arguments and returns a filter: `files`, take(line, section),
--- and perhaps finish() -> status. terminal/pipe.lua adds emit(line, section) and charge(work).
+-- perhaps finish() -> status, and `is_stateless` if no line affects another. terminal/pipe.lua adds emit(line, section) and charge(work).
 local core = require "core"
 local errors, limits = require "base.errors", require "terminal.limits"
 local refuse, shown = require("terminal.process").refuse, errors.shown
@@ -70,7 +70,7 @@ end
 ---@param arguments string[]
 ---@return table
 function filters.cat(arguments)
-  local filter = { files = select(2, read_options("cat", arguments, "", "")) }
+  local filter = { files = select(2, read_options("cat", arguments, "", "")), is_stateless = true }
   function filter.take(line, section) filter.emit(line, section) end
   return filter
 end
@@ -154,6 +154,7 @@ function filters.grep(arguments)
   local search = new_search(filter, given)
   local print_line, before = new_printer(filter, given, search), new_window("grep", count_of("grep", given.B or given.C or "0"))
   local after, most = count_of("grep", given.A or given.C or "0"), given.q and 1 or given.m and count_of("grep", given.m)
+  filter.is_stateless = not (given.c or given.m or given.n or given.A or given.B or given.C)
   function filter.take(line, section)
     number = number + 1
     if count ~= most and (search(line, 1) == nil) == (given.v ~= nil) then

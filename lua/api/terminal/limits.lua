@@ -8,6 +8,7 @@ return {
   stages = 8, -- of a pipeline
   expanded_words = 17000, -- of a command with {A..B}; enough for all slots
   expanded_word_bytes = 64,
+  files = 32, -- of one command
   repeats = 1000,
   redirects = 100,
   watched_keys = 32,
