@@ -113,7 +113,7 @@ goal {
       return lab.miss "Nothing was created. The tool needs all six addresses as `IP:PORT`, and the whole word `yes` as your answer."
     end
   end,
-  why = "Each of the 16,384 slots has one owner, and every node knows all owners. There is no coordinator: the nodes keep each other informed.",
+  why = "Each of the 16,384 slots now has one owner, and each owner has a replica. redis-cli only set this up; the nodes run without it.",
 }
 
 goal {
@@ -193,7 +193,7 @@ end
 wait_until(function() return c:owner(MIA) and is_replicated(c:owner(MIA)) end, "20s")
 lab.assume(c:owner(MIA), "The owner of `cart:mia` has stopped too early.")
 
-local victim, early_requests, last_seen = c:owner(MIA), 0, now()
+local victim, early_requests = c:owner(MIA), 0
 
 local function before_crash()
   local verdict, line = missing_part()
@@ -201,15 +201,6 @@ local function before_crash()
   if verdict then return verdict, line end
   if not lab.value "cart:mia" then return lab.miss "`cart:mia` is gone. Set it to `tea` again first.", cli(victim, "set cart:mia tea") end
   if not is_replicated(victim) then return lab.waiting("10s", "The replica of %s is still copying its data.", victim) end
-end
-
--- The outage plays in real time, so that the learner can watch it and send requests.
-local function during_outage()
-  if first_node(function(node) return node ~= victim and node:sees(victim) and node:sees(victim).fail end) then
-    return lab.waiting("0s", "A majority of the primaries has declared %s failed. Its replica now needs their votes.", victim)
-  end
-  if now() - last_seen < "5s" then return lab.waiting("0s", "%s might only be slow, so the others wait for the node timeout.", victim) end
-  return lab.waiting("0s", "After the node timeout, the primaries suspect %s, and compare their suspicions.", victim)
 end
 
 local function after_failover(typed, owner)
@@ -223,7 +214,7 @@ local function after_failover(typed, owner)
     return lab.miss("%s is down, so it cannot even redirect you. Connect to a running node, such as port %d.", victim, owner.port), line
   end
   if typed.last.error:find "^MOVED" then return lab.progress("The slot has a new owner. Ask it on port %d, or use `redis-cli -c`.", owner.port), line end
-  return lab.progress("%s has replaced %s. Now connect to a running node, and read `cart:mia`.", owner, victim), line
+  return lab.progress("%s has replaced %s by a majority vote. Now ask a running node for the cart.", owner, victim), line
 end
 
 goal {
@@ -235,16 +226,16 @@ goal {
   check = function(typed)
     local owner = c:owner(MIA)
     if victim:status() == "running" then
-      victim, early_requests, last_seen = owner or victim, #typed.requests, now()
+      victim, early_requests = owner or victim, #typed.requests
       return before_crash()
     end
     if owner and owner ~= victim and owner:state() == "ok" then return after_failover(typed, owner) end
     early_requests = #typed.requests
     if stopped_node(victim) then return ask_to_start(victim) end
-    return during_outage()
+    return lab.waiting("0s", "%s might only be slow, so the others wait 5 s. Until they vote, no node serves the cart.", victim)
   end,
   why = function()
-    return ("%s had a copy of the cart. But a primary replies before it copies, so a write just before the crash could have been lost."):format(c:owner(MIA))
+    return ("Timeout, majority, election: now %s serves its copy of the cart. Only a write that %s had not yet copied would be lost."):format(c:owner(MIA), victim)
   end,
 }
 

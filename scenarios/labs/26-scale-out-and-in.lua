@@ -93,7 +93,7 @@ goal {
     end
     return agreed(n7)
   end,
-  why = "n7 met one member, and gossip did the rest. Joining brings it no slots and no requests: a cluster never rebalances by itself.",
+  why = "n7 is a member, but it has no slots, so the shop sends it no requests. A cluster never rebalances by itself.",
 }
 members[#members + 1] = n7
 
@@ -114,7 +114,7 @@ goal {
     if n7:slots() > 0 then return lab.miss "n7 already owns slots, and has the only copy of their keys. Add its replica now." end
     return not_added(n8, typed.last)
   end,
-  why = "n8 now copies every key that n7 receives. Without a replica, a crash of n7 would leave its slots unserved, and stop the cluster.",
+  why = "n8 now copies every key that n7 receives. That is why the replica comes before the slots: from the first slot on, n8 can replace n7 after a crash.",
 }
 members[#members + 1] = n8
 
@@ -132,7 +132,7 @@ goal {
     if typed.last.tool == "rebalance" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
-  why = "No request failed. Each slot moved with its keys, and its former owner redirects the shop with `MOVED` (or, during the move itself, `ASK`).",
+  why = "No request failed. Slots moved one at a time with their keys. A former owner redirects the shop with `MOVED`, and the shop corrects its map.",
 }
 
 owners = { n1, n3, n7 }
@@ -173,6 +173,10 @@ local ids = { [n2] = n2:id(), [old_replica] = old_replica:id() } -- CLUSTER RESE
 local function removal(node)
   local id = n1:nodes():find(ids[node], 1, true) and ids[node] or n1:sees(node) and node:id() or ids[node]
   local listing = those(members, function(member) return member:sees(node) or member:nodes():find(id, 1, true) end)
+  if #listing == 0 and node:status() == "running" and has_met(node) then
+    return lab.progress("No member lists %s, but it still lists them, and a replica keeps copying. Send it `CLUSTER RESET`, or stop it.", node),
+      cli(node, "cluster reset")
+  end
   if #listing == 0 then return end
   local forget = tool("call 127.0.0.1:7000 cluster forget %s", id)
   if node:status() ~= "running" or not has_met(node) then

@@ -142,8 +142,8 @@ do -- A failover that is already over.
           return line:find(old:id()) and line:lower():find "fail"
         end,
         why = ("Found: %s found its slots taken, and became a replica of %s."):format(old, new) },
-      { ("Who voted for %s? Select a log line that records a vote. Each node has a log, such as `7000/redis.log`."):format(new),
-        hints = { "Only primaries vote, and each logs its own vote. The log calls it a failover authorization.",
+      { ("Who voted for %s? Select a log line that records a vote. The logs are `*/redis.log`, and call a vote `auth`."):format(new),
+        hints = { "Only primaries vote, and each logs its own vote as a failover authorization.",
           ("Use `cat` or `grep auth` on the log of %s or %s, the other two primaries."):format(voters[1], voters[2]) },
         solution = ("grep granted %d/redis.log"):format(voters[1].port),
         check = function(line)
@@ -183,7 +183,7 @@ do -- A migration that has moved one of four keys.
           if line:find("%[" .. SLOT .. "%-[<>]") or line:find(" " .. SLOT .. "%.?$") then return true end
           return subject(line) and lab.miss "This line has no mark. A node shows only its own marks, so ask each primary, or use `--cluster check`."
         end,
-        why = ("Found: slot %d is open. It is migrating from %s to %s, and each has some of its keys."):format(SLOT, source, target) },
+        why = ("Found: slot %d is open. It is migrating from %s to %s. Only these two know that, and each has some of its keys."):format(SLOT, source, target) },
     },
     ("Close slot %d, so that one primary owns it and has all four of its keys."):format(SLOT),
     hints = { "The keys must be on one node before the marks go. Otherwise clients cannot reach some of them.",
@@ -208,14 +208,15 @@ do -- A migration that has moved one of four keys.
         if rest == "" then return lab.progress("%s has all keys. Now assign the slot to it.", other), cli(other, "cluster setslot %d node %s", SLOT, other:id()) end
         return lab.progress("%s still has keys of the slot.", owner), cli(owner, "migrate 127.0.0.1 %d \"\" 0 5000 replace keys %s", other.port, rest)
       end
-      return lab.miss("Removing a mark moves no key: `%s` is still on %s, where clients cannot reach it. Open the slot again.", keys_on(other)[1], other),
+      return lab.miss("Removing a mark moves no key: `%s` is still on %s, where clients cannot reach it. %s", keys_on(other)[1], other,
+          is_marked(other) and "Try `--cluster fix`." or "Set both marks again with `CLUSTER SETSLOT`."),
         cli(other, "cluster setslot %d importing %s\n", SLOT, owner:id()) .. cli(owner, "cluster setslot %d migrating %s", SLOT, other:id())
     end,
     why = function(typed)
       if typed.last.tool == "fix" and c:owner(SLOT) == source then
-        return ("`fix` chose the node with the most keys, %s, so it undid the move. The tool drives a migration, not the nodes: an open slot never closes by itself."):format(source)
+        return ("`fix` chose the node with the most keys, %s, so it undid the move. Nodes never finish such a migration by themselves."):format(source)
       end
-      return ("%s owns slot %d and has all its keys. The tool drives a migration, not the nodes, so an open slot never closes by itself."):format(c:owner(SLOT), SLOT)
+      return ("%s owns slot %d and has all its keys. Nodes never finish such a migration by themselves: a tool or you must."):format(c:owner(SLOT), SLOT)
     end,
   }
 end
@@ -235,7 +236,7 @@ do -- A replica that cannot log in to its primary.
     evidence = {
       { "Every node reports `cluster_state:ok`, but one replica receives no writes. Select a line that proves it.",
         hints = { "`CLUSTER NODES` describes the cluster bus. Replication has its own connection, which only `INFO replication` and `ROLE` describe.",
-          "Send `INFO replication` to each replica, and read `master_link_status`." },
+          "Run `redis-cli -p PORT info replication | grep link` for each replica." },
         solution = cli(replica, "info replication | grep link_status"),
         check = function(line)
           if line:find "link_status:down" or line:find "link_down_since" or line:find "Unable to AUTH" then return true end
@@ -245,9 +246,9 @@ do -- A replica that cannot log in to its primary.
         end,
         why = ("Found: %s has no replication link to %s, although it still answers heartbeats."):format(replica, primary) },
     },
-    ("Make %s replicate %s again. Its log, `%d/redis.log`, has the cause. This cluster must work without a password."):format(replica, primary, replica.port),
-    hints = { ("Read `tail %d/redis.log`: the replica sends a password, but its primary has none."):format(replica.port),
-      "That password is the replica's setting `masterauth`. Make it empty with `CONFIG SET`." },
+    ("Make %s replicate %s again; this cluster uses no passwords. `%d/redis.log` has the error, and `CONFIG GET *auth*` the setting behind it."):format(replica, primary, replica.port),
+    hints = { "The replica sends the password in its setting `masterauth`, but its primary has none. A `CONFIG SET` is not in redis.conf.",
+      ("On port %d, make `masterauth` an empty string with `CONFIG SET`."):format(replica.port) },
     solution = cli(replica, "config set masterauth \"\""),
     check = function(typed)
       if replica:role() == "primary" then return lab.failed("%s is no longer a replica. Promoting a stale copy discards the writes that it has missed.", replica) end
@@ -269,7 +270,7 @@ do -- A replica that cannot log in to its primary.
       if password and password ~= "" then return lab.miss("%s has no password, so it rejects any. Set an empty string: `\"\"`.", primary) end
       return (password or replica:replication() == "sync") and lab.waiting("5s", "%s is connecting to its primary again.", replica)
     end,
-    why = "The replica has caught up. `cluster_state:ok` says nothing about replication, so monitor `master_link_status` too. `CONFIG REWRITE` saves a setting.",
+    why = "An old `masterauth` made the replica's login fail; now it has caught up. `cluster_state` was `ok` throughout, so monitor `master_link_status` too.",
   }
 end
 
@@ -364,7 +365,7 @@ do -- Two of the three primaries crash at once.
     for _, node in ipairs { a, b } do
       if is_refusal(line, node) then
         confirmed[node] = true
-        return confirmed[a] and confirmed[b] or lab.progress("Found: nothing listens on port %d. Now prove the same for %s.", node.port, node == a and b or a)
+        return confirmed[a] and confirmed[b] or lab.progress("The machine itself refused port %d, and it has no firewall; a timeout would prove nothing. Now prove the same for %s.", node.port, node == a and b or a)
       end
     end
     return lab.miss("A silent node may still run. Connect to ports %d and %d, or select any line of the whole list of `ps`.", a.port, b.port)
@@ -391,12 +392,12 @@ do -- Two of the three primaries crash at once.
           return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
         end,
         why = ("Found: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
-      { ("Before you override the majority, make sure that %s and %s are down, and not only cut off. Select a line that proves it."):format(a, b),
+      { ("A replica can take over without votes, but that is safe only if %s and %s are dead, not just cut off. Select a line that proves it."):format(a, b),
         hints = { "`fail?` means only that a node is silent. Behind a partition, it could still accept writes.",
           ("List the running servers with `ps`, or send `PING` to ports %d and %d."):format(a.port, b.port) },
         solution = "ps",
         check = confirm,
-        why = "Found: neither process runs, so neither can accept writes beside a successor." },
+        why = "Found: their own machine reports that neither runs. Mere silence, such as a timeout, would not prove that." },
     },
     ("Make the cluster serve all slots again, without losing a key. %s and %s have no data on their disks."):format(a, b),
     hints = { "One replica must take its primary's slots without an election. Then two of three primaries run, and can elect the other.",

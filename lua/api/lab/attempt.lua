@@ -60,7 +60,8 @@ end
 ---@param self table
 local function show_feedback(self)
   local verdict = self.answer or self.verdict
-  show(self, "feedback", verdict.text and "text\t" .. verdict.text .. (verdict.kind == "miss" and "" or "\ngood\ttrue") or "")
+  local flags = (verdict.kind == "miss" and "" or "\ngood\ttrue") .. (verdict.ends_task and "\nprevious\ttrue" or "")
+  show(self, "feedback", verdict.text and "text\t" .. verdict.text .. flags or "")
 end
 
 ---@param self table
@@ -93,6 +94,7 @@ local function take_evidence(self)
   self.answer = judge_evidence(self, line)
   if self.answer.kind ~= "met" then return end
   self.answer = verdicts.progress(hints.resolve(self.task.why, self.input) or "Correct.")
+  self.answer.ends_task = true
   show_feedback(self) -- for a transcript; the next task repeats it for the screen
   if self.index < #self.tasks then begin_task(self, self.index + 1) else self.is_proven = true end
 end

@@ -33,6 +33,12 @@ static void add_verdict(const LabState *state, Content *content)
     else if (text.size > 0) content_add(content, CONTENT_WARNING, text);
 }
 
+static bool concerns_previous_task(const LabState *state)
+{
+    return state->phase == LAB_WORKING &&
+           lab_state_row_count(state, state->verdict, "previous") > 0;
+}
+
 static void add_hint(const LabScreen *lab, Content *content)
 {
     const LabState *state = &lab->state;
@@ -94,9 +100,11 @@ void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Conten
         return;
     }
     snprintf(content->clock, sizeof(content->clock), "%s", paces[lab->pace]);
+    bool is_verdict_first = lesson_screen_is_bare(lesson) && concerns_previous_task(state);
+    if (is_verdict_first) add_verdict(state, content);
     if (state->phase != LAB_MET || !lesson_screen_is_bare(lesson))
         content_add(content, CONTENT_SENTENCE, lab_state_row(state, state->task, "text", 0));
-    add_verdict(state, content);
+    if (!is_verdict_first) add_verdict(state, content);
     if (state->phase == LAB_WORKING && lab->hint > 0) add_hint(lab, content);
     if (!lab_state_is_concealed(state))
         mark_names(lesson->source.model, content, state->goal_count);
