@@ -175,7 +175,7 @@ static void messages_appear_in_turn_and_stay(void)
 
 static void only_a_reply_has_an_arrow_back(void)
 {
-    static const char *const ends[] = {"CROSSSLOT", "cannot connect", "no reply yet"};
+    static const char *const ends[] = {"CROSSSLOT", "connection refused", "no reply yet"};
     Play play;
     play_open(&play, CLUSTER
               "cli '-p 7000 mset b 1 c 2' c.n2:kill() cli '-p 7001 ping' "
@@ -420,7 +420,9 @@ static void the_tool_makes_every_member_forget_a_node(void)
     CU_ASSERT_EQUAL(still_count(still, OBJECT_VOTER), 1 + 5);
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_VOTER), 1 + 4);
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_VOTER, 0, NULL));
-    CU_ASSERT(still_has_text(next(&play), "listed by no other node"));
+    CU_ASSERT(still_has_text(next(&play), "listed by no member"));
+    CU_ASSERT(has_label(still, 3, "forgotten") && still_has_text(still, "copies"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_LINK, 3, NULL));
     CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 5);
     play_close(&play);
 }
@@ -430,13 +432,31 @@ static void a_goal_keeps_earlier_keys_and_its_workload(void)
     Play play;
     play_open(&play, CLUSTER "terminal 'redis-cli -p 7002 set a 1' c:client { rate = 20 } " GOAL(
                          "keys = { 'b' }, shows = 'votes'") "mark() cli '-p 7000 ping' c.n1:kill() "
-                                                            "wait '1100ms' mark()" LAST_GOAL);
+                                                            "wait '1100ms' mark() "
+                                                            "terminal 'redis-cli -p 7001 get b' "
+                                                            "wait '6s' mark()" LAST_GOAL);
     const Diagram *still = next(&play);
     CU_ASSERT(key_style(still, 2, "a") == KEY_SHOWN && !has_pin(still, "slot 15495"));
-    float top = diagram_find(still, OBJECT_CLIENT, HOST_NONE, NULL)->bounds.y;
+    const DiagramObject *client = diagram_find(still, OBJECT_CLIENT, 6, NULL);
+    float top = client ? client->bounds.y : 0;
     CU_ASSERT(has_pill(next(&play), "PONG") && still_has_text(still, "its map"));
-    CU_ASSERT_DOUBLE_EQUAL(diagram_find(still, OBJECT_CLIENT, 6, NULL)->bounds.y, top, 1);
+    client = diagram_find(still, OBJECT_CLIENT, 6, NULL);
+    CU_ASSERT(client && client->bounds.y == top);
     CU_ASSERT(still_has_text(next(&play), "silent for 1 s"));
+    CU_ASSERT(still_has_text(next(&play), "replaced") && !still_has_text(still, "not yet"));
+    CU_ASSERT_FALSE(has_pill(still, "MOVED n1"));
+    play_close(&play);
+}
+
+static void a_goal_about_all_members_ends_with_their_links(void)
+{
+    Play play;
+    play_open(
+        &play, CLUSTER
+        "lab { 'One', 'Two' } goal { 'Look.', hints = { 'A.', 'B.' }, solution = '', "
+        "why = 'C.', check = function() return true end, shows = 'members' } mark()" LAST_GOAL);
+    const DiagramObject *bus = diagram_find(next(&play), OBJECT_SHAPE, HOST_NONE, "bus");
+    CU_ASSERT(bus && bus->count == 6 * 5 / 2);
     play_close(&play);
 }
 
@@ -486,6 +506,7 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, votes_are_counted_against_the_quorum);
     CU_ADD_TEST(suite, the_tool_makes_every_member_forget_a_node);
     CU_ADD_TEST(suite, a_goal_keeps_earlier_keys_and_its_workload);
+    CU_ADD_TEST(suite, a_goal_about_all_members_ends_with_their_links);
     CU_ADD_TEST(suite, a_reset_node_is_listed_by_its_old_id);
     CU_ADD_TEST(suite, processes_and_logs_are_evidence);
 }

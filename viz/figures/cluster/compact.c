@@ -45,7 +45,10 @@ static void draw_command(const Compact *self)
 
 static void draw_typed_row(const Cluster *cluster, Rect row)
 {
-    if (figure_message_count(&cluster->input->terminal->command) == 0) return;
+    const FigureTerminal *terminal = cluster->input->terminal;
+    if (figure_message_count(&terminal->command) == 0 ||
+        (terminal->subject.is_met && terminal->command.count == 0))
+        return;
     rect_take_top(&row, 4);
     draw_caption(cluster->diagram, rect_take_left(&row, 48), "you");
     compact_draw_hop_pills(cluster, row);
@@ -66,7 +69,7 @@ static void draw_footer(const Compact *self)
 static void draw_columns(const Compact *self)
 {
     const Cluster *cluster = self->cluster;
-    draw_command(self);
+    if (!compact_draw_mesh(self)) draw_command(self);
     for (const Side *side = cluster->sides; side < cluster->sides + cluster->side_count; side++) {
         Rect gap = {side->rect.x - COMPACT_SIDE_GAP, side->rect.y, COMPACT_SIDE_GAP,
                     side->rect.h - 6};
@@ -130,7 +133,7 @@ static void draw_rows(Compact *self)
     if (room.h >= COMMAND_PILLS + ROW_PITCH) {
         Rect headline = rect_take_top(&room, COMMAND_PILLS);
         self->tally_room = (Rect){headline.x, headline.y - 5, headline.w, COMPACT_TALLY};
-        if (self->tally_count == 1) compact_draw_tallies(self);
+        if (self->tally_count > 0) compact_draw_tallies(self);
         else draw_headline(cluster, headline);
     }
     uint32_t others, count = choose_nodes(cluster->input, HOSTS_MAX, hosts, &others);

@@ -7,6 +7,7 @@
  *   compact_notes.c  the states of nodes, in words
  *   compact_keys.c   the keys of each node, and the pins at their slots
  *   compact_paths.c  the way from a key to its slot, owner and copy, in one line
+ *   compact_mesh.c   the links of the cluster bus
  *   compact_tallies.c who has voted for a node, and who lists it
  *   compact_nodes.c  nodes with their labels and links
  *   compact_hops.c   redis-cli, and the messages of its command
@@ -61,7 +62,8 @@ typedef struct NodeTally {
     FigureText before, after;
     HostId hosts[CLUSTER_NODES_MAX];
     uint32_t count, needed;
-    float elapsed; /* the filled part of a meter, instead of nodes; 0: none */
+    float elapsed;                     /* the filled part of a meter, instead of nodes; 0: none */
+    const struct NodeFailure *failure; /* its timeline, instead of nodes; NULL */
 } NodeTally;
 
 typedef struct CompactStyle {
@@ -113,9 +115,9 @@ Landing compact_landing(const Compact *self, const NodeBox *node);
 
 /* --- compact_notes.c --- */
 
-/* Whether a node has no slots, knows no other node and is known to none. */
+/* Whether a node has no slots, and is alone or has been forgotten by all members. */
 bool compact_is_outside(const Cluster *cluster, HostId host);
-/* Adds the other hosts that list it, also by the ID that it had before a reset. */
+/* Adds the other members that list it, also by the ID that it had before a reset. */
 void compact_find_listers(const Cluster *cluster, HostId host,
                           uint64_t listers[BITSET_WORDS_HOSTS]);
 void compact_find_notes(Compact *self, uint32_t index); /* after its keys */
@@ -133,6 +135,11 @@ void compact_draw_pins(const Compact *self); /* after the arrows, which they avo
 
 void compact_draw_only_path(const Cluster *cluster, Rect row); /* if exactly one key has a pin */
 bool compact_draw_paths(const Cluster *cluster); /* with the command; false if that has no keys */
+
+/* --- compact_mesh.c --- */
+
+/* In place of the command, once a goal about all members is met; false at other times. */
+bool compact_draw_mesh(const Compact *self);
 
 /* --- compact_tallies.c --- */
 

@@ -72,8 +72,10 @@ static Message reply_of(const Cluster *cluster, const TerminalHop *hop, uint32_t
         break;
     case TERMINAL_RESULT_REFUSED:
     case TERMINAL_RESULT_CLOSED:
-        reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "cannot connect"
+        reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "connection refused"
                                                                        : "connection lost");
+        if (number > 2 && hop->result == TERMINAL_RESULT_REFUSED)
+            reply.text = bands_text("refused"); /* the redirect needs room too */
         reply.look.number = 0;
         reply.look.kind = PILL_ERROR;
         reply.has_arrow = false;
@@ -349,12 +351,12 @@ void compact_draw_hop_pills(const Cluster *cluster, Rect row)
         plan.messages[i].look.number = 0;
         total += diagram_pill_width(diagram, look_of(&plan.messages[i])) + ROW_ARROW + 4;
     }
-    for (uint32_t i = hops > 1 && total > row.w ? 2 : 0; i < plan.count; i++) {
+    for (uint32_t i = hops > 1 && total > row.w + FIGURE_BLEED ? 2 : 0; i < plan.count; i++) {
         PillLook look = look_of(&plan.messages[i]);
         if (plan.messages[i].order > cluster->input->terminal->shown) break;
         diagram_focus(diagram, true);
         if (i % 2 == 1) append_arrow(diagram, plan.messages[i], &row);
-        look.width = fmaxf(fminf(look.width, row.w), 1);
+        look.width = fmaxf(fminf(look.width, row.w + FIGURE_BLEED), 1);
         rect_take_left(&row,
                        diagram_pill(diagram, look, (Point){row.x, rect_center(row).y})->bounds.w +
                            (i % 2 ? 16.0F : 0));

@@ -36,6 +36,7 @@ static const CompactStyle styles[] = {
     {COMMAND_PILLS, PINS_LOW, 26, 10, 32, 20, 0, 2, {4, 1}, true, true},
     {COMMAND_PILLS, 0, 26, 8, 32, 18, 0, 2, {2, 1}, true, false},
     {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {2, 1}, true, true},
+    {COMMAND_PILLS, 0, 0, 6, 32, 20, 0, 1, {1, 1}, true, true},
     {COMMAND_PILLS, 0, 0, 0, 32, 16, 0, 1, {1, 1}, true, false},
     {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {1, 1}, false, true},
     {COMMAND_PILLS, 0, 26, 8, 32, 16, 0, 1, {1, 0}, false, false},
@@ -236,6 +237,7 @@ static bool suits_command(const Compact *self)
 {
     uint32_t hops = self->cluster->input->terminal->command.count;
     if (self->style.command < COMMAND_LANES || hops == 0 || self->shows_workload) return true;
+    if (self->style.is_flat && hops > 1 && self->tally_count > 0) return false; /* too crowded */
     if (self->style.is_flat && addresses_replica(self->cluster, UINT32_MAX)) return false;
     return hops == 1 || self->style.command > COMMAND_LANES;
 }

@@ -88,7 +88,7 @@ DiagramObject *compact_draw_node(const Cluster *cluster, HostId host, Point cent
     bool is_unknown = revealed && !revealed->are_slots_known && !(revealed->flags & FLAG_REPLICA);
     bool is_dashed = is_unknown || compact_is_outside(cluster, host);
     if (is_dashed) look.shard = SHARD_NONE;
-    if (is_dashed) look.role = NODE_WITHOUT_SLOTS;
+    if (is_unknown) look.role = NODE_WITHOUT_SLOTS;
     if (is_unknown && !look.is_down) look.badge = BADGE_SUSPECTED;
     diagram_focus(diagram, figure_in_focus(cluster->input, host));
     DiagramObject *node = diagram_node(diagram, look, center, size);

@@ -21,25 +21,39 @@ static bool is_empty_and_alone(const Cluster *cluster, HostId host)
     return true;
 }
 
+/* It owns slots, or an owner lists it. Without a running owner, every node counts. */
+static bool is_member(const Cluster *cluster, HostId host)
+{
+    const Model *model = cluster->model;
+    NodeId id = cluster_process(cluster, host)->node;
+    for (uint32_t i = 0; id != NODE_NONE && i < model->hosts.count; i++) {
+        if (figure_is_voter(model, (HostId)i) && state_belief(&model->state, (HostId)i, id)->known)
+            return true;
+    }
+    return model->covered == 0;
+}
+
 void compact_find_listers(const Cluster *cluster, HostId host, uint64_t listers[BITSET_WORDS_HOSTS])
 {
     const TraceState *state = &cluster->model->state;
     for (uint32_t id = 0; id < state->nodes.count; id++) {
         if (state_host_of(state, (NodeId)id) != host) continue;
         for (uint32_t i = 0; i < state->hosts.count; i++) {
-            if (i != host && state_belief(state, (HostId)i, (NodeId)id)->known)
+            if (i != host && state_belief(state, (HostId)i, (NodeId)id)->known &&
+                is_member(cluster, (HostId)i))
                 bitset_add(listers, i);
         }
     }
 }
 
-/* Whether no other node lists it, and a running member of a cluster has removed it. */
+/* Whether no member lists it, and a running one has removed it. */
 static bool is_forgotten(const Cluster *cluster, HostId host)
 {
     const TraceState *state = &cluster->model->state;
     uint64_t listers[BITSET_WORDS_HOSTS] = {0};
     Records removals = figure_records(cluster->input, TRACE_PEER_REMOVED, 0);
     TraceRecord record;
+    if (removals.count == 0 || compact_revealed(cluster, host)) return false;
     compact_find_listers(cluster, host, listers);
     if (bitset_count(listers, BITSET_WORDS_HOSTS) > 0) return false;
     for (uint32_t i = 0; i < RECENT_RECORDS && records_take_last(&removals, &record); i++) {
@@ -53,9 +67,9 @@ static bool is_forgotten(const Cluster *cluster, HostId host)
 /* Once a whole cluster is down, the model has neither its slots nor its members, but each nodes.conf has both. */
 bool compact_is_outside(const Cluster *cluster, HostId host)
 {
+    if (cluster_facts(cluster, host)->slot_count == 0 && is_forgotten(cluster, host)) return true;
     return is_empty_and_alone(cluster, host) &&
-           (!compact_is_down(cluster, host) || cluster->model->shards.count == 0 ||
-            is_forgotten(cluster, host));
+           (!compact_is_down(cluster, host) || cluster->model->shards.count == 0);
 }
 
 /* --- notes --- */
@@ -133,10 +147,12 @@ static Note note_of(const Compact *self, NodeLook look)
         return revealed_note(revealed, look, cluster->input->terminal->subject.shows_votes);
     uint16_t flag = cluster_flag_of(cluster, look.host);
     bool is_outside = compact_is_outside(cluster, look.host);
+    if (is_forgotten(cluster, look.host)) {
+        if (look.role == NODE_WITHOUT_SLOTS || look.is_down)
+            return (Note){TONE_PLAIN, {{"removed"}, {"out"}}};
+        return (Note){TONE_PLAIN, {{"forgotten"}, {"out"}}};
+    }
     if (flag != 0) return flag_note(flag);
-    if (is_forgotten(cluster, look.host))
-        return is_outside || look.is_down ? (Note){TONE_PLAIN, {{"removed"}, {"out"}}}
-                                          : (Note){TONE_PLAIN, {{"forgotten"}, {"out"}}};
     if (look.is_down) return (Note){TONE_HARM, {{"down"}}};
     if (look.is_frozen) return (Note){TONE_HARM, {{"frozen"}}};
     if (self->is_unformed || !state_in_cluster(cluster_process(cluster, look.host)))
@@ -197,6 +213,14 @@ void compact_find_notes(Compact *self, uint32_t index)
         look.role == NODE_REPLICATES && (state.tone == TONE_PLAIN || state.tone == TONE_HARM);
     compact_add_note(labels, is_cause ? manual : state);
     compact_add_note(labels, is_cause ? state : manual);
+    HostId primary = cluster_primary_of(cluster, look.host);
+    if (primary != HOST_NONE && !look.is_down && cluster_link_is_up(cluster, look.host) &&
+        is_forgotten(cluster, look.host))
+        compact_add_note(
+            labels, (Note){TONE_HARM,
+                           {bands_text("still copies %s", cluster_process(cluster, primary)->name),
+                            {"still copies"},
+                            {"copies"}}});
     compact_add_note(labels, data_note(cluster, look, labels));
     if (revealed && look.is_down && revealed->flags & (FLAG_FAIL | FLAG_PFAIL))
         compact_add_note(labels, (Note){TONE_HARM, {{"not running"}, {"down"}}});

@@ -39,12 +39,16 @@ static void append_node(const Cluster *cluster, HostId host, const char *word, R
     else figure_draw_address(diagram, cluster->input, host, at, style);
 }
 
+/* After a command that was not executed, what is stored would look like its result. */
 static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
 {
+    const TerminalHops *command = &cluster->input->terminal->command;
+    bool shows_data =
+        command->count == 0 || command->hops[command->count - 1].result == TERMINAL_RESULT_OK;
     Diagram *diagram = cluster->diagram;
     HostId owner = cluster->model->holder_host[key->slot];
     KeyLook look = {owner, key->name.chars, key->name.chars, .size = TEXT_SIZE_DENSE,
-                    .state = has_key(cluster, key, owner) ? KEY_SHOWN : KEY_ABSENT};
+                    .state = shows_data && has_key(cluster, key, owner) ? KEY_SHOWN : KEY_ABSENT};
     diagram_focus(diagram, true);
     diagram_key(diagram, look, rect_inset(rect_take_left(&row, PATH_KEY), 0, 3));
     append_arrow(diagram, &row);
@@ -53,7 +57,7 @@ static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
                   key->slot);
     if (owner == HOST_NONE) return;
     append_node(cluster, owner, NULL, &row);
-    for (uint32_t i = 0; i < cluster->model->hosts.count; i++) {
+    for (uint32_t i = 0; shows_data && i < cluster->model->hosts.count; i++) {
         if (cluster_primary_of(cluster, (HostId)i) == owner && has_key(cluster, key, (HostId)i))
             append_node(cluster, (HostId)i, "copy", &row);
     }

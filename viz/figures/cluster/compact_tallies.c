@@ -33,8 +33,35 @@ static void find_listers(Compact *self, HostId host)
         if (bitset_has(listers, i) && cluster_node(cluster, (HostId)i))
             tally.hosts[tally.count++] = (HostId)i;
     }
-    if (tally.count == 0) tally.before = bands_text("is listed by no other node");
+    if (tally.count == 0) tally.before = bands_text("is listed by no member");
     add_tally(self, tally);
+}
+
+/* The node of its first handshake in this goal, whichever of the two began it. */
+static void note_first_contact(Compact *self, HostId host)
+{
+    const Cluster *cluster = self->cluster;
+    const TraceState *state = &cluster->model->state;
+    Records handshakes = figure_records(cluster->input, TRACE_HANDSHAKE_ADDED,
+                                        cluster->input->terminal->subject.begun);
+    TraceRecord record;
+    while (records_take_first(&handshakes, &record)) {
+        const AddrState *target = &state->addrs.items[record.u.HANDSHAKE_ADDED.addr];
+        for (uint32_t i = 0; i < self->tallies[0].count; i++) {
+            HostId other = self->tallies[0].hosts[i];
+            const AddrState *own =
+                &state->addrs
+                     .items[cluster_process(cluster, record.host == host ? other : host)->addr];
+            if ((record.host != host && record.host != other) || !addr_same_ip(own, target) ||
+                own->port != target->port)
+                continue;
+            const char *name = cluster_process(cluster, host)->name;
+            add_note(self, other,
+                     (Note){TONE_NOTICE,
+                            {bands_text("met %s first", name), bands_text("met %s", name)}});
+            return;
+        }
+    }
 }
 
 static void note_peers(Compact *self, HostId host)
@@ -173,6 +200,24 @@ static bool find_silence(Compact *self)
     return false;
 }
 
+/* The last primary that has failed during the goal, and is still down or was replaced. */
+static void find_timeline(Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    const Failovers *facts = &cluster->input->index->facts->failovers;
+    TraceRecord goal;
+    trace_get(cluster->model->trace, cluster->input->terminal->subject.begun, &goal);
+    for (uint32_t i = facts->failures.count; self->tally_count == 0 && i-- > 0;) {
+        const NodeFailure *failure = &facts->failures.items[i];
+        if (failure->down < goal.time || failure->suspect > cluster->model->time ||
+            !cluster_node(cluster, failure->host))
+            continue;
+        if (failure->replaced > 0 ||
+            (!failure->is_cleared && figure_is_voter(cluster->model, failure->host)))
+            add_tally(self, (NodeTally){failure->host, .failure = failure});
+    }
+}
+
 /* A goal that began with an election keeps it. Notes could not say to which of two they belong. */
 static bool find_elections(Compact *self, uint64_t takeover)
 {
@@ -183,7 +228,11 @@ static bool find_elections(Compact *self, uint64_t takeover)
     Records during = figure_records(input, TRACE_ELECTION_STARTED,
                                     takeover > subject->begun ? takeover : subject->begun);
     bool has_earlier = find_election(self, before, during.count == 0 && takeover == 0);
-    return find_election(self, during, !has_earlier) || has_earlier;
+    if (!has_earlier) find_timeline(self);
+    const NodeFailure *failure = self->tallies[0].failure;
+    if (failure && failure->asked == 0 && failure->replaced == 0)
+        return false; /* any election was for another node */
+    return find_election(self, during, !has_earlier && !failure) || has_earlier;
 }
 
 static void find_votes(Compact *self)
@@ -213,6 +262,7 @@ void compact_find_tallies(Compact *self)
     if (!terminal->subject.shows_members || terminal->revealed) return;
     for (uint32_t i = 0; i < terminal->subject.node_count; i++)
         find_listers(self, terminal->subject.nodes[i]);
+    if (terminal->subject.node_count == 1) note_first_contact(self, terminal->subject.nodes[0]);
     for (uint32_t i = 0; terminal->subject.node_count == 0 && i < self->cluster->node_count; i++)
         note_peers(self, self->cluster->nodes[i].look.host);
 }
@@ -241,11 +291,35 @@ static void append_text(Diagram *diagram, const char *text, Color color, Rect *r
         diagram_label(diagram, rect_center(rect_take_left(row, width)), style, "%s", text);
 }
 
+/* Steps that have not come yet are dimmed. */
+static void draw_timeline(const Cluster *cluster, const NodeFailure *failure, Rect row)
+{
+    static const char *const names[] = {"silent", "suspected", "FAIL", "replaced"};
+    const SimTime times[] = {failure->down, failure->suspect, failure->failed, failure->replaced};
+    Diagram *diagram = cluster->diagram;
+    for (uint32_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        Rect cell = rect_column(row, i, ARRAY_LENGTH(names), 22);
+        Point at = rect_center(cell), ends[] = {{cell.x - 20, at.y}, {cell.x - 2, at.y}};
+        TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+        bool has_come = times[i] >= failure->down && times[i] <= cluster->model->time;
+        diagram_focus(diagram, has_come);
+        if (i > 0)
+            diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){diagram->colors.text2, .width = 2});
+        diagram_label(diagram, (Point){at.x, at.y - 8}, style, "%s", names[i]);
+        style.color = diagram->colors.text2;
+        diagram_label(diagram, (Point){at.x, at.y + 9}, style, "%s",
+                      has_come
+                          ? bands_text("%.1f s", (double)(times[i] - failure->down) / SIM_SEC).chars
+                          : "not yet");
+    }
+}
+
 static void draw_tally(const Cluster *cluster, const NodeTally *tally, Rect row)
 {
     Diagram *diagram = cluster->diagram;
     if (tally->subject != HOST_NONE) append_node(cluster, tally, tally->subject, &row);
     append_text(diagram, tally->before.chars, COLOR_NONE, &row);
+    if (tally->failure) draw_timeline(cluster, tally->failure, row);
     if (tally->elapsed > 0) {
         Rect meter = rect_inset(rect_take_left(&row, METER_WIDTH), 2, 10);
         diagram_object(diagram, OBJECT_SHAPE, tally->subject, "silence");
@@ -278,6 +352,6 @@ void compact_draw_tallies(const Compact *self)
     if (room.h <= 0) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "tallies");
     draw_rect(&diagram->list, rect_inset(room, -2, -1), 6, diagram->colors.panel, STROKE_NONE);
-    for (uint32_t i = 0; i < self->tally_count; i++)
+    for (uint32_t i = 0; i < self->tally_count && room.h > 0; i++)
         draw_tally(self->cluster, &self->tallies[i], rect_take_top(&room, COMPACT_TALLY));
 }

@@ -82,15 +82,13 @@ static void read_goal(FigureSubject *self, const FigureInput *input)
 
 /* --- typed keys --- */
 
-/* False if the request has no key. Of a long key, only the slot is recorded. */
-static bool read_request(FigureSubject *self, const TerminalEvent *event, bool is_last)
+static void read_request(FigureSubject *self, const TerminalEvent *event, bool is_last)
 {
     for (uint32_t i = 0; i < SUBJECT_KEYS_MAX; i++) {
         Slice key = terminal_event_field(event, SLOT_FIELD + 1 + i);
         if (key.size == 0) break;
         add_key(self, (TraceText){key.chars, key.size}, is_last);
     }
-    return terminal_event_field(event, SLOT_FIELD).size > 0;
 }
 
 static void read_typed(FigureSubject *self, const FigureInput *input)
@@ -102,12 +100,12 @@ static void read_typed(FigureSubject *self, const FigureInput *input)
                          records_take_last(&records, &record);
          i++) {
         TerminalEvent event = terminal_event(&record);
-        if (record.seq < self->begun) is_last = false;
+        if (record.seq < self->begun || slice_is(event.kind, "tool")) is_last = false;
         if (slice_is(event.kind, "reply"))
             has_succeeded = slice_is(terminal_event_field(&event, 1), "ok");
         if (!slice_is(event.kind, "request")) continue;
-        if ((is_last || has_succeeded) && read_request(self, &event, is_last)) is_last = false;
-        has_succeeded = false;
+        if (is_last || has_succeeded) read_request(self, &event, is_last);
+        is_last = has_succeeded = false;
     }
 }
 

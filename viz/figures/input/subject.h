@@ -23,7 +23,7 @@ typedef struct FigureSubject {
     uint32_t node_count, key_count, pin_count;
 } FigureSubject;
 
-/* The keys are those of the goal and of its last command with keys, and a few of earlier commands that succeeded. */
+/* The keys are those of the goal and of its last command, and a few of earlier commands that succeeded. */
 FigureSubject figure_subject(const FigureInput *input);
 
 #endif

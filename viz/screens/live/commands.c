@@ -1,6 +1,7 @@
 /* commands.c -- see commands.h. */
 #include "viz/screens/live/commands.h"
 
+#include "sim/trace/record.h"
 #include "viz/figures/input/areas.h"
 #include "viz/terminal/terminal.h"
 
@@ -14,6 +15,17 @@ static uint64_t identity_of(const TerminalHops *command)
     return command->tool[0] ? command->tool_seq : command->input_seq;
 }
 
+/* An error or a redirect from before a promotion would contradict the new roles. */
+static bool is_outdated(const FigureInput *input, const TerminalHops *command)
+{
+    if (command->count == 0 || command->is_running) return false;
+    const TerminalHop *last = &command->hops[command->count - 1];
+    const Promotion *promotion =
+        failovers_last(&input->index->facts->failovers, input->model->state.seq, HOST_NONE);
+    return last->result != TERMINAL_RESULT_OK && promotion && promotion->seq > last->reply_seq &&
+           promotion->seq > last->request_seq;
+}
+
 uint32_t live_commands_advance(LiveFigure *figure, const FigureInput *input, bool is_animated)
 {
     if (!figure->commands) {
@@ -24,7 +36,8 @@ uint32_t live_commands_advance(LiveFigure *figure, const FigureInput *input, boo
     TerminalHops command = {0};
     if (figure->terminal) command = *terminal_status(figure->terminal).hops;
     terminal->subject = figure_subject(input);
-    if (command.input_seq < figure->revealed_since || command.input_seq < terminal->subject.begun)
+    if (command.input_seq < figure->revealed_since || command.input_seq < terminal->subject.begun ||
+        is_outdated(input, &command))
         command = (TerminalHops){.tool_host = HOST_NONE};
     bool is_new = identity_of(&command) != identity_of(&terminal->command);
     uint32_t count = figure_message_count(&command);
@@ -42,6 +55,20 @@ uint32_t live_commands_advance(LiveFigure *figure, const FigureInput *input, boo
     return MESSAGE_MS;
 }
 
+/* In a lab they stay until the next line, unless a source has lost its lane. */
+static bool keeps_lanes(const FigureInput *input)
+{
+    const OperationModel *operation = &input->model->operation;
+    for (uint32_t i = 0; i < operation->parts.count; i++) {
+        HostId source = operation->parts.items[i].from;
+        if (source >= input->model->hosts.count || !figure_is_voter(input->model, source))
+            return false;
+    }
+    return input->terminal->subject.begun > 0 &&
+           figure_records(input, TRACE_OPERATION_MOVED, input->terminal->command.input_seq).count >
+               0;
+}
+
 /* The lanes show neither a partition nor a later command. */
 static bool shows_lanes(const FigureInput *input)
 {
@@ -53,16 +80,20 @@ static bool shows_lanes(const FigureInput *input)
     if (operation->ended == 0) return command->count == 0 || command->input_seq < operation->seq;
     return operation->done && operation->moved > 1 &&
            operation->seq > input->terminal->subject.begun && command->count == 0 &&
-           model->time < operation->ended + RESULT_SPAN;
+           (model->time < operation->ended + RESULT_SPAN || keeps_lanes(input));
 }
 
-/* A replica shares the focus with its primary, which its line names. */
+/* A replica shares the focus with its primary, which its line names, and a candidate with its voters. */
 static void focus_on(FigureInput *input, HostId host)
 {
     HostId primary = figure_host_of(input->model, input->model->hosts.items[host].primary);
     input->names_node = true;
     bitset_add(input->named, host);
     if (primary != HOST_NONE) bitset_add(input->active, primary);
+    for (uint32_t i = 0; input->terminal->revealed && i < input->model->hosts.count; i++) {
+        const RevealedNode *node = &input->terminal->revealed->nodes[i];
+        if (node->has_voted && node->candidate == host) bitset_add(input->active, i);
+    }
 }
 
 Model *live_commands_apply(LiveFigure *figure, FigureInput *input)
