@@ -113,7 +113,7 @@ goal {
       return lab.miss "Nothing was created. The tool needs all six addresses as `IP:PORT`, and the whole word `yes` as your answer."
     end
   end,
-  why = "Each of the 16,384 slots now has one owner, and each owner has a replica. redis-cli only set this up; the nodes run without it.",
+  why = "Each of the 16,384 slots has one owner. redis-cli only set this up; the nodes now inform each other over the cluster bus.",
 }
 
 goal {
@@ -231,7 +231,8 @@ goal {
     end
     if owner and owner ~= victim and owner:state() == "ok" then return after_failover(typed, owner) end
     early_requests = #typed.requests
-    if stopped_node(victim) then return ask_to_start(victim) end
+    local replica = first_node(function(node) return node:status() == "running" and node:primary() == victim end)
+    if stopped_node(victim) and not (replica and #c:primaries() >= 2) then return ask_to_start(victim) end
     return lab.waiting("0s", "%s might only be slow, so the others wait 5 s. Until they vote, no node serves the cart.", victim)
   end,
   why = function()

@@ -193,7 +193,7 @@ end
 
 local last_listed = now()
 goal {
-  ("Remove n2 and its former replica %s from the cluster. Two minutes later, no other node may list them."):format(old_replica),
+  ("Remove n2 and its former replica %s from the cluster. Two minutes later, no member may list them."):format(old_replica),
   shows = "members",
   hints = { "Each node has its own list of members. All must forget a node within 60 s, or gossip brings it back.",
     "Use `redis-cli --cluster del-node 127.0.0.1:7000 ID`, once for each of the two nodes." },

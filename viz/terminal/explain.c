@@ -76,7 +76,7 @@ static void explain_error(LineSentence *sentence)
             "@s is migrating slot @v and lacks the key; send `asking`, then the command, to @n.";
     if (pattern[0] != '\0') set_redirect(sentence, word_at(error, 1), word_at(error, 2));
     else if (sentence->block->result == TERMINAL_RESULT_REFUSED)
-        pattern = "The connection to @s is refused; lost packets would cause a timeout.";
+        pattern = "No server listens at the address of @s.";
     else if (sentence->block->result == TERMINAL_RESULT_CLOSED)
         pattern = "The connection to @s ended without a reply.";
     else if (scan_starts(error, "ERR Unknown node ") && word_at(error, 3).size != NODE_ID_SIZE)
