@@ -36,8 +36,11 @@ SimSpan host_check_span(lua_State *L, int arg)
 static bool has_word(const char *line, size_t size, const char *word)
 {
     size_t length = strlen(word);
+    char quote = '\0';
     for (size_t i = 0; i + length <= size; i++) {
-        if (line[i] == '-' && line[i + 1] == '-') return false;
+        if (quote && line[i] == quote && line[i - 1] != '\\') quote = '\0';
+        else if (!quote && (line[i] == '"' || line[i] == '\'')) quote = line[i];
+        if (!quote && line[i] == '-' && line[i + 1] == '-') return false;
         bool begins = i == 0 || !(isalnum((unsigned char)line[i - 1]) || line[i - 1] == '_');
         char next = i + length < size ? line[i + length] : ' ';
         bool ends = !(isalnum((unsigned char)next) || next == '_');

@@ -193,7 +193,7 @@ end
 wait_until(function() return c:owner(MIA) and is_replicated(c:owner(MIA)) end, "20s")
 lab.assume(c:owner(MIA), "The owner of `cart:mia` has stopped too early.")
 
-local victim, early_requests = c:owner(MIA), 0
+local victim, early_requests, has_new_victim = c:owner(MIA), 0, false
 
 local function before_crash()
   local verdict, line = missing_part()
@@ -201,6 +201,12 @@ local function before_crash()
   if verdict then return verdict, line end
   if not lab.value "cart:mia" then return lab.miss "`cart:mia` is gone. Set it to `tea` again first.", cli(victim, "set cart:mia tea") end
   if not is_replicated(victim) then return lab.waiting("10s", "The replica of %s is still copying its data.", victim) end
+end
+
+local function was_ordered(typed)
+  for _, request in ipairs(typed.requests) do
+    if request.reply and table.concat(request.words, " "):lower():find "^cluster failover ." then return true end
+  end
 end
 
 local function after_failover(typed, owner)
@@ -214,7 +220,7 @@ local function after_failover(typed, owner)
     return lab.miss("%s is down, so it cannot even redirect you. Connect to a running node, such as port %d.", victim, owner.port), line
   end
   if typed.last.error:find "^MOVED" then return lab.progress("The slot has a new owner. Ask it on port %d, or use `redis-cli -c`.", owner.port), line end
-  return lab.progress("%s has replaced %s by a majority vote. Now ask a running node for the cart.", owner, victim), line
+  return lab.progress("%s has replaced %s%s. Now ask a running node for the cart.", owner, victim, was_ordered(typed) and "" or " by a majority vote"), line
 end
 
 goal {
@@ -226,17 +232,24 @@ goal {
   check = function(typed)
     local owner = c:owner(MIA)
     if victim:status() == "running" then
+      has_new_victim = has_new_victim or owner and owner ~= victim
       victim, early_requests = owner or victim, #typed.requests
-      return before_crash()
+      local verdict, line = before_crash()
+      return verdict or has_new_victim and lab.progress("All nodes run, and %s owns the cart now. Crash it, and leave it down.", victim), line
     end
     if owner and owner ~= victim and owner:state() == "ok" then return after_failover(typed, owner) end
     early_requests = #typed.requests
     local replica = first_node(function(node) return node:status() == "running" and node:primary() == victim end)
-    if stopped_node(victim) and not (replica and #c:primaries() >= 2) then return ask_to_start(victim) end
+    if stopped_node(victim) and not (replica and #c:primaries() >= 2) then
+      local _, line = ask_to_start(victim)
+      return lab.miss("No failover is possible: %s. To start over, run `%s` in the shell.",
+        replica and "one primary of three is no majority" or "the replica is down too", line), line
+    end
     return lab.waiting("0s", "%s might only be slow, so the others wait 5 s. Until they vote, no node serves the cart.", victim)
   end,
-  why = function()
-    return ("Timeout, majority, election: now %s serves its copy of the cart. Only a write that %s had not yet copied would be lost."):format(c:owner(MIA), victim)
+  why = function(typed)
+    return ("%s %s serves its copy of the cart. Only a write that %s had not yet copied would be lost.")
+      :format(was_ordered(typed) and "Now" or "Timeout, majority, election: now", c:owner(MIA), victim)
   end,
 }
 

@@ -24,7 +24,7 @@ local function those(nodes, condition)
   return found
 end
 
-local function rule()
+local function rule(typed)
   local stopped = those(needed, function(node) return node:status() ~= "running" end)[1]
   if shop.failed > 0 then
     return lab.failed("A request of the shop has failed%s. Every slot needs a running owner at all times.", stopped and " while " .. stopped.name .. " was down" or "")
@@ -49,6 +49,10 @@ local function rule()
   for _, node in ipairs(owners) do
     if node:slots() == 0 then return lab.failed("%s has lost all its slots, but it must remain a primary.", node) end
   end
+  local wrong_id = typed.last.tool and typed.last.output:match "No such %a+ %a+ (%S+)"
+  if wrong_id and #wrong_id ~= 40 then
+    return lab.miss "Redis knows no names such as `n7`. Give the node's whole ID, 40 characters: click the node, or copy it from `CLUSTER NODES`."
+  end
 end
 
 lab { "Add a primary", "Give it a replica", "Move a quarter", "Empty n2", "Remove two nodes", rule = rule }
@@ -71,9 +75,6 @@ local function has_met(node) return node:info().cluster_known_nodes > 1 end
 
 local function not_added(node, last)
   if node:slots() > 0 then return lab.failed("%s has claimed slots that already have an owner. A new node must join empty.", node) end
-  if last.tool == "add-node" and last.output:find "No such %a+ ID" then
-    return lab.miss "Redis knows no names such as `n7`. Give the node's 40-character ID: click the node, or copy it from `CLUSTER NODES`."
-  end
   if last.tool == "add-node" and not last.output:find("Adding node 127.0.0.1:" .. node.port, 1, true) then
     return lab.miss("%s has not joined. `add-node` takes the new address first, `127.0.0.1:%d`, and then that of a member.", node, node.port)
   end
@@ -129,7 +130,7 @@ goal {
     if math.abs(slots - 4096) <= TOLERANCE then return agreed(n7) end
     if slots > 4096 then return lab.miss("n7 owns %d slots, %d too many. `--cluster rebalance` evens out the shares.", slots, slots - 4096) end
     if slots > 0 then return lab.progress("n7 owns %d of its 4,096 slots. Move %d more.", slots, 4096 - slots) end
-    if typed.last.tool == "rebalance" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
+    if typed.last.output:find "No rebalancing" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
   why = "No request failed. Slots moved one at a time with their keys. A former owner redirects the shop with `MOVED`, and the shop corrects its map.",
@@ -146,7 +147,7 @@ goal {
   solution = function() return tool("rebalance 127.0.0.1:7000 --cluster-weight %s=0", n2:id()) end,
   check = function(typed)
     if n2:slots() > 0 then
-      if typed.last.tool == "del-node" then return lab.miss "`del-node` refuses a node that owns slots, because their keys would be lost. Move the slots first." end
+      if typed.last.output:find "is not empty" then return lab.miss "`del-node` refuses a node that owns slots, because their keys would be lost. Move the slots first." end
       if typed.last.tool == "rebalance" then return lab.miss "n2 keeps a share unless its weight is 0: add `--cluster-weight ID=0`, with its ID." end
       return typed.last.tool == "reshard" and lab.progress("n2 still owns %d slots.", n2:slots())
     end

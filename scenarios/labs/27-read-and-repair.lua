@@ -238,7 +238,8 @@ do -- A replica that cannot log in to its primary.
         hints = { "`CLUSTER NODES` describes the cluster bus. Replication has its own connection, which only `INFO replication` and `ROLE` describe.",
           "Run `redis-cli -p PORT info replication | grep link` for each replica." },
         solution = cli(replica, "info replication | grep link_status"),
-        check = function(line)
+        check = function(line, command)
+          if command.node == replica and command.command == "ROLE" and (line:find "connect" or line:find "handshake") then return true end
           if line:find "link_status:down" or line:find "link_down_since" or line:find "Unable to AUTH" then return true end
           if line:find "link_status:up" then return lab.miss "This replica is connected to its primary. Ask the other two." end
           if line:find "connected_slaves:0" then return lab.miss "On a primary, that is suspicious; on a replica, it is normal. Find the replica's `master_link_status`." end
@@ -263,7 +264,7 @@ do -- A replica that cannot log in to its primary.
       if replica:replication() == "connected" then return serving() end
       local last = typed.last
       local password = last.reply == "OK" and table.concat(last.words, " "):lower():match "^config set %a+auth (.*)"
-      if last.command == "CONFIG" and last.text:lower():find "requirepass" then
+      if last.command == "CONFIG" and last.reply == "OK" and last.text:lower():find "requirepass" then
         return lab.miss "`requirepass` is the password that a node demands. The one that a replica sends is `masterauth`."
       end
       if password and last.node ~= replica then return lab.miss("`CONFIG SET` changes only the node that gets it. Send it to %s, on port %d.", replica, replica.port) end
@@ -319,7 +320,8 @@ do -- A crash, with a replica that is configured not to replace its primary.
       { "Clients get `CLUSTERDOWN`. A primary has crashed with no data on its disk, but no failover follows. Select the line that shows why.",
         hints = { "Find the failed primary, then look at the flags of its replica.", ("Ask a running node: `%s`."):format(cli(witness, "cluster nodes")) },
         solution = cli(witness, "cluster nodes | grep :%d", replica.port),
-        check = function(line)
+        check = function(line, command)
+          if command.node == replica and command.text:find "no%-failover" and line:find "yes" then return true end
           if line:find "nofailover" then return true end
           return subject(line) == primary and lab.miss("That is the crashed primary, %s. Why does its replica not take over? Read the replica's flags.", primary)
         end,
@@ -335,6 +337,9 @@ do -- A crash, with a replica that is configured not to replace its primary.
       if replica:primary() ~= primary then return lab.failed("%s is no longer a replica of %s, so it cannot replace it.", replica, primary) end
       if not replica:nodes():find "myself,slave,nofailover" or typed.last.node == replica and failover_option(typed.last) == "force" then
         return lab.waiting("0s", "%s is asking the primaries for their votes.", replica)
+      end
+      if typed.last.reply == "OK" and typed.last.text:find "no%-failover" and typed.last.node ~= replica then
+        return lab.miss("`CONFIG SET` changes only the node that gets it. Send it to %s, on port %d.", replica, replica.port)
       end
       return refused_failover(typed.last, replica)
     end,

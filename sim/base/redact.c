@@ -255,8 +255,8 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
 bool redact_typed(Text *out, Slice before, Slice line)
 {
     Text command = {0}, shown = {0};
-    /* At the prompt of redis-cli, every line is a Redis command. */
-    text_append(&command, "redis-cli ");
+    /* At the prompt of redis-cli, every line is a Redis command. `grep auth FILE` is none. */
+    text_append(&command, before.size == 0 && scan_starts(line, "grep ") ? " " : "redis-cli ");
     if (before.size > 0) text_append_bytes(&command, before.chars, before.size);
     redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
     uint32_t start = shown.size;

@@ -31,6 +31,21 @@ function files.owner(folder)
   return nodes[1]
 end
 
+-- Expands a final * or ? of the folder, as in */redis.log or 700?/*.log.
+local function expand(paths)
+  local found = {}
+  for _, path in ipairs(paths) do
+    local start, name = path:sub(1, 100):gsub("^%./", ""):gsub("/%*%.log$", "/redis.log"):match "^(%w*[*?])/(.*)"
+    local before = #found
+    for _, node in ipairs(start and addresses.nodes() or {}) do
+      if addresses.folder(node):find("^" .. start:gsub("[*?]", { ["*"] = "", ["?"] = ".$" })) then found[#found + 1] = addresses.folder(node) .. "/" .. name end
+    end
+    if #found == before then found[#found + 1] = path end
+    if #found > limits.files then refuse("A command reads at most %d files; name fewer folders.", limits.files) end
+  end
+  return found
+end
+
 ---@param process table
 ---@param arguments string[]
 function files.list(process, arguments)
@@ -39,8 +54,8 @@ function files.list(process, arguments)
   if #operands > 2 then refuse "ls lists one folder at a time here." end
   if not path or path == "." or path == "./" then
     names = tables.map(addresses.nodes(), addresses.folder)
-  elseif files.owner((files.split(path))) then
-    names = { path }
+  elseif files.owner((files.split(expand { path }[1]))) then
+    names = expand { path }
   elseif not files.owner(path:sub(-100):match "([^/]+)/?$") then
     refuse("There is no folder %s; ls lists one for each node.", errors.shown(path))
   end
@@ -78,21 +93,6 @@ local function write_file(process, filter, node, name)
   end
 end
 
--- Expands a final * of the folder, as in */redis.log or 700*/*.log.
-local function expand(paths)
-  local found = {}
-  for _, path in ipairs(paths) do
-    local start, name = path:sub(1, 100):gsub("/%*%.log$", "/redis.log"):match "^(%w*)%*/(.*)"
-    local before = #found
-    for _, node in ipairs(start and addresses.nodes() or {}) do
-      if addresses.folder(node):sub(1, #start) == start then found[#found + 1] = addresses.folder(node) .. "/" .. name end
-    end
-    if #found == before then found[#found + 1] = path end
-    if #found > limits.files then refuse("A command reads at most %d files; name fewer folders.", limits.files) end
-  end
-  return found
-end
-
 ---Writes the files of the first filter into the pipe.
 ---@param process table
 ---@param program string
@@ -100,8 +100,9 @@ end
 ---@return boolean exists
 function files.read(process, program, filter)
   local example, paths, emit = addresses.example().folder .. "/redis.log", expand(filter.files), filter.emit
-  if #paths == 0 or #paths > 1 and not filter.is_stateless then
-    refuse("%s reads one file, such as %s, or the output of a command before |.", program, example)
+  if #paths == 0 then refuse("%s reads one file, such as %s, or the output of a command before |.", program, example) end
+  if #paths > 1 and not filter.is_stateless then
+    refuse("In this form, %s reads one file, such as %s; for several, begin with cat FILES |.", program, example)
   end
   for _, path in ipairs(paths) do
     local folder, name = files.split(path)

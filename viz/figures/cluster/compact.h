@@ -125,6 +125,7 @@ void compact_add_note(NodeLabels *labels, Note note);
 
 /* --- compact_keys.c --- */
 
+bool compact_is_stale(const Cluster *cluster, const SubjectKey *key, HostId host);
 void compact_find_keys(const Cluster *cluster, NodeLook look, NodeLabels *labels);
 uint32_t compact_card_rows(const Compact *self, uint32_t index, float width);
 float compact_draw_keys(const Compact *self, uint32_t index, Rect room); /* returns their bottom */

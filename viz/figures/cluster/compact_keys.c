@@ -43,6 +43,11 @@ static bool is_stale(const Cluster *cluster, const SubjectKey *key, KeyState cop
     return original.exists && strcmp(value.chars, figure_text(original.value).chars) != 0;
 }
 
+bool compact_is_stale(const Cluster *cluster, const SubjectKey *key, HostId host)
+{
+    return is_stale(cluster, key, state_on(cluster, key, host, cluster->model->state.seq));
+}
+
 /* False if the node has no card for the key at record `seq`. */
 static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCard *card)
 {

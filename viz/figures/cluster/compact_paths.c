@@ -47,6 +47,8 @@ static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
         command->count == 0 || command->hops[command->count - 1].result == TERMINAL_RESULT_OK;
     Diagram *diagram = cluster->diagram;
     HostId owner = cluster->model->holder_host[key->slot];
+    if (command->count > 1 && command->hops[command->count - 2].result == TERMINAL_RESULT_ASK)
+        owner = command->hops[command->count - 1].host;
     KeyLook look = {owner, key->name.chars, key->name.chars, .size = TEXT_SIZE_DENSE,
                     .state = shows_data && has_key(cluster, key, owner) ? KEY_SHOWN : KEY_ABSENT};
     diagram_focus(diagram, true);
@@ -59,7 +61,8 @@ static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
     append_node(cluster, owner, NULL, &row);
     for (uint32_t i = 0; shows_data && i < cluster->model->hosts.count; i++) {
         if (cluster_primary_of(cluster, (HostId)i) == owner && has_key(cluster, key, (HostId)i))
-            append_node(cluster, (HostId)i, "copy", &row);
+            append_node(cluster, (HostId)i,
+                        compact_is_stale(cluster, key, (HostId)i) ? "stale" : "copy", &row);
     }
 }
 

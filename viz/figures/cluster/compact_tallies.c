@@ -218,6 +218,11 @@ static void find_timeline(Compact *self)
     }
 }
 
+static bool has_come(const Compact *self, SimTime time)
+{
+    return time > 0 && time <= self->cluster->model->time;
+}
+
 /* A goal that began with an election keeps it. Notes could not say to which of two they belong. */
 static bool find_elections(Compact *self, uint64_t takeover)
 {
@@ -230,7 +235,7 @@ static bool find_elections(Compact *self, uint64_t takeover)
     bool has_earlier = find_election(self, before, during.count == 0 && takeover == 0);
     if (!has_earlier) find_timeline(self);
     const NodeFailure *failure = self->tallies[0].failure;
-    if (failure && failure->asked == 0 && failure->replaced == 0)
+    if (failure && !has_come(self, failure->asked) && !has_come(self, failure->replaced))
         return false; /* any election was for another node */
     return find_election(self, during, !has_earlier && !failure) || has_earlier;
 }
@@ -352,6 +357,10 @@ void compact_draw_tallies(const Compact *self)
     if (room.h <= 0) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "tallies");
     draw_rect(&diagram->list, rect_inset(room, -2, -1), 6, diagram->colors.panel, STROKE_NONE);
-    for (uint32_t i = 0; i < self->tally_count && room.h > 0; i++)
+    /* If only one of two fits, a node that is still listed matters more. */
+    bool skips_first = self->cluster->input->terminal->subject.shows_members &&
+                       self->tally_count > 1 && room.h <= COMPACT_TALLY &&
+                       self->tallies[0].count == 0;
+    for (uint32_t i = skips_first; i < self->tally_count && room.h > 0; i++)
         draw_tally(self->cluster, &self->tallies[i], rect_take_top(&room, COMPACT_TALLY));
 }
