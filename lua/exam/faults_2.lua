@@ -134,7 +134,7 @@ function faults.unassigned(night, primary)
     end,
     remedy = ('@:call "CLUSTER ADDSLOTS %d"'):format(slot),
     involved = { night.c },
-    anywhere = { "setslot", "cluster setslot", "addslotsrange", "cluster addslots" },
+    anywhere = { "setslot", "cluster setslot", "addslotsrange", "cluster addslots", "cluster addslotsrange" },
   }
 end
 

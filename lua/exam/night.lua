@@ -204,7 +204,7 @@ local function count_action(target, what, other)
   acted = acted + 1
   if is_involved[target] or is_off[target] or (what == "forget" and is_off[other]) then return end
   for _, start in ipairs(anywhere) do
-    if what:sub(1, #start) == start then return end
+    if (what .. " "):sub(1, #start + 1) == start .. " " then return end
   end
   needless = needless + 1
 end
