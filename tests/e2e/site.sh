@@ -80,6 +80,11 @@ mistake 'unsolvable.lua' ':1: '
 echo 'lab { "A" } goal { "Go.", hints = { "a", "b" }, solution = "ls", why = "c", check = function() return true end } error "late"' >class/lab.lua
 mistake 'lab.lua' ':1: class/lab.lua:1: late'
 
+echo 'beat "One." exercise { "a", question = "Which file?", answer = "rdb" }' >class/word.lua
+echo word.lua >class/course.txt
+wants 0 site class/course.txt -o word
+holds "a word that is graded as letters gets no warning" grep -q 'letter by letter' err
+
 # The teacher's files and edits stay.
 echo 9 >class/course.txt
 echo mine | tee site/CNAME >site/09-anatomy-of-a-failover.html

@@ -316,7 +316,7 @@ static void a_reset_elsewhere_is_not_undone(void)
 
     type_at(EXERCISE, "42");
 
-    CU_ASSERT(card_says("1 of 3 points"));
+    CU_ASSERT(card_says("not saved") && value_of("mine")->size == 0);
     end();
 }
 

@@ -110,11 +110,11 @@ static Fit adopt(App *app, const char *text, uint64_t *id)
 static void follow_reset(App *app)
 {
     Learner *self = app->learner;
-    work_deinit(&self->record);
-    learner_init_record(&app->source, &self->record);
+    self->store.load = NULL;
+    self->store.save = NULL;
+    self->card.can_hand_in = false;
     learner_set_name(app, "");
-    learner_match_actions(app);
-    learner_notify(self, "Your saved work has been reset. Open this again to start afresh.");
+    learner_notify(self, "Your work has been reset. Nothing is saved until you open this again.");
 }
 
 void learner_reload(App *app)

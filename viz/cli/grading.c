@@ -33,17 +33,20 @@ uint32_t grading_cpu_seconds(clock_t begun)
     return CPU_SECONDS + (uint32_t)(CPU_FACTOR * (clock() - begun) / CLOCKS_PER_SEC);
 }
 
-static void report_guessed_types(const KeyRun *run)
+void grading_report_guessed_types(Script *script, const char *path)
 {
-    for (uint32_t i = 0; i < run->keys.count; i++) {
-        if (!run->keys.items[i].is_guessed) continue;
-        const Question *question = &run->questions.items[i];
+    for (uint32_t i = 0; i < script_question_count(script); i++) {
+        AnswerKey key = {.key = {0}};
         Error warning;
+        bool is_guessed = script_question(script, i).kind == QUESTION_EXERCISE &&
+                          script_answer_key(script, i, &key, &warning) && key.is_guessed;
+        answer_key_deinit(&key);
+        if (!is_guessed) continue;
+        ScriptQuestion question = script_question(script, i);
         error_set(&warning,
                   "%s: the exercise \"%s\" is graded %s; add type = \"word\" or type = \"cards\" "
                   "to choose",
-                  text_chars(&run->origin.path), text_chars(&question->name),
-                  question->most > 1 ? "letter by letter" : "as one word");
+                  path, question.name, question.most > 1 ? "letter by letter" : "as one word");
         report_warning(warning.text);
     }
 }
@@ -52,7 +55,7 @@ bool grading_play(Grading *grading, Error *err)
 {
     clock_t begun = clock();
     if (!answer_keys_find(&grading->keys, &grading->origin, err)) return false;
-    report_guessed_types(grading->keys.run);
+    grading_report_guessed_types(grading->keys.run->script, text_chars(&grading->origin.path));
     grading->cpu_seconds = (1 + grading->keys.run->challenges.count) * grading_cpu_seconds(begun);
     grading_append_title(grading->keys.run->script, text_chars(&grading->origin.path),
                          &grading->title);

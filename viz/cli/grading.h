@@ -38,5 +38,7 @@ void grading_append_title(Script *script, const char *path, Text *out);
 void grading_append_plain(Text *out, const char *prose);
 /* The limit for one more run of a scenario whose first run, begun at this clock(), has just ended. */
 uint32_t grading_cpu_seconds(clock_t begun);
+/* Warns of each exercise of a finished run whose key could be a word or a series of letters. */
+void grading_report_guessed_types(Script *script, const char *path);
 
 #endif

@@ -6,6 +6,7 @@
 #include "lua/syntax/beats.h"
 #include "lua/work/score.h"
 #include "viz/cli/cli.h"
+#include "viz/cli/grading.h"
 #include "viz/cli/page.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
@@ -57,6 +58,7 @@ static bool check_name(const Site *site, const char *name, Error *err)
 static void count_points(SiteRun *run, const WorkQuestions *questions)
 {
     run->points = work_score(&(WorkRecord){0}, questions).maximum;
+    run->questions = questions->hash;
     run->is_counted = true;
 }
 
@@ -78,6 +80,8 @@ static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *er
     bool ok = status == RUN_FINISHED ? script_check_solvable(script, err) : status != RUN_FAILED;
     WorkQuestions questions = {0};
     if (ok && has_end_card) work_questions_read(&questions, script);
+    if (ok && status == RUN_FINISHED)
+        grading_report_guessed_types(script, text_chars(&scenario->path));
     if (status != RUN_LIMITED) count_points(run, &questions);
     work_questions_deinit(&questions);
     script_destroy(script);

@@ -27,6 +27,7 @@ typedef struct SiteRun {
     bool is_shipped, is_lab, has_credentials;
     bool is_counted; /* its points are known */
     uint32_t points;
+    uint64_t questions; /* their hash */
 } SiteRun;
 
 typedef struct Site {

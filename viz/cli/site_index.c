@@ -32,6 +32,8 @@ static void append_tile(Text *out, const Site *site, uint32_t index)
     text_append(out, "<li><a");
     html_append_href(out, run->name);
     html_append_attribute(out, "data-name", run->name);
+    if (run->is_counted)
+        text_append(out, " data-questions=\"%016llx\"", (unsigned long long)run->questions);
     if (number > 0) text_append(out, " data-number=\"%u\"", number);
     text_append(out, "%s>", run->is_lab ? " data-unit=\"goal\"" : "");
     append_title(out, site, run);

@@ -149,6 +149,11 @@ async function doHomework(setup: Setup, student: Student, address: string, folde
   await shows(page, ".continue", student.errs ? "Moving one slot" : "Hand in your work");
   assert.equal(await handIn(page, student.name, folder), `${student.file}-Week-3-slots.slotscope.json`);
   await tab.checkAccessibility(`the start screen of ${student.file}`);
+  await page.evaluate(() => {
+    document.querySelector(".course a")!.setAttribute("data-questions", "0");
+    dispatchEvent(new Event("pageshow"));
+  });
+  await shows(page, ".course .points", "The questions have changed");
   await tab.close();
 }
 

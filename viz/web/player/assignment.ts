@@ -13,6 +13,7 @@ export interface Work {
   points: number;
   maximum: number;
   done: boolean;
+  questions: string; // their hash
 }
 
 export interface Entry {
@@ -24,8 +25,8 @@ export interface Entry {
 export function findWork(scenario: string): Work | null {
   const text = readWork(scenario);
   try {
-    const { points, maximum, done } = JSON.parse(text) as Work;
-    return Number.isInteger(points) && Number.isInteger(maximum) ? { text, points, maximum, done } : null;
+    const { points, maximum, done, questions } = JSON.parse(text) as Work;
+    return Number.isInteger(points) && Number.isInteger(maximum) ? { text, points, maximum, done, questions } : null;
   } catch {
     return null;
   }

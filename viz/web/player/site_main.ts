@@ -8,6 +8,7 @@ import { startTheme } from "./theme";
 interface Lesson extends Entry {
   link: HTMLAnchorElement;
   isDone: boolean;
+  isOutdated: boolean; // the stored work answers other questions
   isLatest: boolean;
   asksNothing: boolean;
 }
@@ -19,14 +20,17 @@ const part = (selector: string): HTMLElement => document.querySelector(selector)
 function readLesson(link: HTMLAnchorElement): Lesson {
   const name = link.dataset.name!,
     names = [name, numberedName(Number(link.dataset.number))],
-    work = findWork(name);
-  const isMarked = names.some((each) => progress.isDone(each));
+    found = findWork(name);
+  const isOutdated = Boolean(found?.maximum && link.dataset.questions && found.questions !== link.dataset.questions),
+    work = found && isOutdated ? { ...found, points: 0, done: false } : found;
+  const isMarked = !isOutdated && names.some((each) => progress.isDone(each));
   return {
     link,
     title: link.querySelector("strong")!.textContent!,
     work,
+    isOutdated,
     isMissing: work
-      ? progress.hasAnswers(name) && progress.isDone(name) && !work.done
+      ? !isOutdated && progress.hasAnswers(name) && progress.isDone(name) && !work.done
       : progress.hasAnswers(name) || readWork(name) !== "",
     isDone: isMarked || (work?.done ?? false),
     asksNothing: progress.isDone(name) && !progress.hasAnswers(name) && !work,
@@ -69,9 +73,10 @@ function show(assignment: Assignment): void {
   }
   part(".count").textContent = done > 0 ? `${done} of ${lessons.length} done` : "";
   part(".reset").hidden = !hasBegun;
-  for (const { link, isDone, work } of lessons) {
+  for (const { link, isDone, isOutdated, work } of lessons) {
     link.querySelector<HTMLElement>(".done")!.hidden = !isDone;
-    link.querySelector(".points")!.textContent = work?.maximum ? pointsText(work.points, work.maximum) : "";
+    const points = work?.maximum ? pointsText(work.points, work.maximum) : "";
+    link.querySelector(".points")!.textContent = isOutdated ? "The questions have changed; answer them again" : points;
     link.ariaCurrent = hasBegun && link === next?.lesson.link ? "step" : null;
   }
   assignment.show(
