@@ -248,7 +248,7 @@ goal {
     return lab.waiting("0s", "%s might only be slow, so the others wait 5 s. Until they vote, no node serves the cart.", victim)
   end,
   why = function(typed)
-    return ("%s %s serves its copy of the cart. Only a write that %s had not yet copied would be lost.")
+    return ("%s %s serves its copy of the cart. A write that %s had acknowledged but not copied would be lost.")
       :format(was_ordered(typed) and "Now" or "Timeout, majority, election: now", c:owner(MIA), victim)
   end,
 }

@@ -133,7 +133,7 @@ goal {
     if typed.last.output:find "No rebalancing" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
-  why = "No request failed. Slots moved one at a time with their keys. A former owner redirects the shop with `MOVED`, and the shop corrects its map.",
+  why = "No request failed. While a slot is half moved, `ASK` redirects a request whose key has left; afterwards, `MOVED` corrects the shop's map.",
 }
 
 owners = { n1, n3, n7 }
@@ -161,7 +161,7 @@ goal {
   end,
   why = function()
     if not n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
-    return ("A primary that loses its last slot follows the new owner, here %s%s. Both old nodes are now spare, but still members.")
+    return ("n2 becomes a replica of %s, which took its last slot%s. Both old nodes are now spare, but still members.")
       :format(n2:primary(), old_replica:primary() == n2:primary() and ", and so does its replica" or "")
   end,
 }
@@ -175,7 +175,7 @@ local function removal(node)
   local id = n1:nodes():find(ids[node], 1, true) and ids[node] or n1:sees(node) and node:id() or ids[node]
   local listing = those(members, function(member) return member:sees(node) or member:nodes():find(id, 1, true) end)
   if #listing == 0 and node:status() == "running" and has_met(node) then
-    return lab.progress("No member lists %s, but it still lists them, and a replica keeps copying. Send it `CLUSTER RESET`, or stop it.", node),
+    return lab.progress("The members have forgotten %s, but as a replica it keeps copying. Send it `CLUSTER RESET`, or stop it.", node),
       cli(node, "cluster reset")
   end
   if #listing == 0 then return end

@@ -141,8 +141,8 @@ do -- A failover that is already over.
           if node then return node == old or lab.miss("Not %s. The old primary has come back as a replica of %s.", node, new) end
           return line:find(old:id()) and line:lower():find "fail"
         end,
-        why = ("Found: %s found its slots taken, and became a replica of %s."):format(old, new) },
-      { ("Who voted for %s? Select a log line that records a vote. The logs are `*/redis.log`, and call a vote `auth`."):format(new),
+        why = ("Found: when %s returned, it found its slots taken, and became a replica of %s."):format(old, new) },
+      { ("Who voted for %s? Select a log line that records a vote. Search `*/redis.log` for `auth`, the log's word for a vote."):format(new),
         hints = { "Only primaries vote, and each logs its own vote as a failover authorization.",
           ("Use `cat` or `grep auth` on the log of %s or %s, the other two primaries."):format(voters[1], voters[2]) },
         solution = ("grep granted %d/redis.log"):format(voters[1].port),
@@ -245,7 +245,7 @@ do -- A replica that cannot log in to its primary.
           if line:find "connected_slaves:0" then return lab.miss "On a primary, that is suspicious; on a replica, it is normal. Find the replica's `master_link_status`." end
           return subject(line) and lab.miss "`connected` refers to the cluster bus here, not to replication. Ask the replicas for `INFO replication`."
         end,
-        why = ("Found: %s has no replication link to %s, although it still answers heartbeats."):format(replica, primary) },
+        why = ("Found: %s has no replication link to %s. `CLUSTER NODES` shows only the cluster bus, a separate connection."):format(replica, primary) },
     },
     ("Make %s replicate %s again; this cluster uses no passwords. `%d/redis.log` has the error, and `CONFIG GET *auth*` the setting behind it."):format(replica, primary, replica.port),
     hints = { "The replica sends the password in its setting `masterauth`, but its primary has none. A `CONFIG SET` is not in redis.conf.",

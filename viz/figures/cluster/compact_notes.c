@@ -163,7 +163,7 @@ static Note note_of(const Compact *self, NodeLook look)
     if (cluster_link_is_up(cluster, look.host)) return (Note){0};
     ReplState link = cluster_process(cluster, look.host)->repl;
     if (link == REPL_CONNECTING && is_new_replica(cluster, look.host))
-        return (Note){TONE_PLAIN, {{"connecting"}, {"no link"}}};
+        return (Note){TONE_PLAIN, {{"connecting"}, {"linking"}}};
     if (link == REPL_SYNC) return (Note){TONE_PLAIN, {{"syncing"}, {"sync"}}};
     return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
 }
