@@ -292,7 +292,8 @@ static FigureText lead_of(const LessonScreen *screen)
 
 static FigureText heading_of(const LessonScreen *screen)
 {
-    return has_takeaways(screen) ? (FigureText){"What to remember"} : lead_of(screen);
+    if (!has_takeaways(screen)) return lead_of(screen);
+    return (FigureText){"What to remember"};
 }
 
 void end_card_seek(LessonScreen *screen)
