@@ -2,6 +2,7 @@
 #ifndef CLI_SERVE_H
 #define CLI_SERVE_H
 
+#include "sim/analysis/report/chaos_outcome.h"
 #include "sim/gateway/free_ports.h"
 #include "sim/gateway/gateway.h"
 #include "viz/cli/cli.h"
@@ -101,6 +102,8 @@ void serve_control_begin(Serving *serving); /* just before the command starts */
 bool serve_control_turn(Serving *serving, Error *err);
 void serve_control_end(Serving *serving);   /* after the command, or Ctrl-C */
 void serve_control_close(Serving *serving); /* also if it was never opened */
+/* NULL without --chaos; complete after serve_control_end. */
+const ChaosOutcome *serve_control_outcome(const Serving *serving);
 
 /* --- serve_report.c: the report on the clients --- */
 

@@ -6,6 +6,7 @@
 
 struct ServeControl { /* exists only with --chaos */
     bool has_begun;
+    ChaosOutcome outcome;
 };
 
 static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply)
@@ -52,6 +53,11 @@ void serve_control_end(Serving *serving)
                 ? "the run ended too soon; the first one comes up to 0.4 s after the first "
                   "client connects, if the cluster is healthy"
                 : "no client has connected to a node");
+}
+
+const ChaosOutcome *serve_control_outcome(const Serving *serving)
+{
+    return serving->control ? &serving->control->outcome : NULL;
 }
 
 void serve_control_close(Serving *serving)

@@ -1,0 +1,18 @@
+/* chaos_outcome.h -- what `serve --chaos` has done, for the report (docs/reference/slotscope-command.md). */
+#ifndef ANALYSIS_REPORT_CHAOS_OUTCOME_H
+#define ANALYSIS_REPORT_CHAOS_OUTCOME_H
+
+#include "sim/base/array.h"
+#include "sim/base/text.h"
+
+typedef ARRAY_OF(Text) ChaosTexts;
+
+typedef struct ChaosOutcome {
+    uint32_t faults;
+    bool is_default;             /* --faults was not given */
+    ChaosTexts tried, not_tried; /* the kinds, as --faults names them */
+    ChaosTexts repairs;          /* the time, the cause and the remedy of each, as sentences */
+    Text failure;                /* why the cluster has failed, as sentences; empty if it has not */
+} ChaosOutcome;
+
+#endif
