@@ -1,0 +1,41 @@
+/* audit_unanswered.h -- the writes of real clients that got no reply: were they executed, and executed again?
+ *
+ * A write is one request here, or one transaction. Its retry is the next equal request of the same program within a
+ * minute that the node does not refuse. EVAL equals the EVALSHA of its script. */
+#ifndef WORLD_AUDIT_UNANSWERED_H
+#define WORLD_AUDIT_UNANSWERED_H
+
+#include "sim/base/array.h"
+#include "sim/world/sim.h"
+
+typedef enum UnansweredResult {
+    UNANSWERED_NOT_EXECUTED, /* the node has not read it, or has refused it */
+    UNANSWERED_NO_CHANGE,    /* executed, but it changed no key */
+    UNANSWERED_DISCARDED,    /* executed, but the cluster no longer has the change */
+    UNANSWERED_APPLIED,      /* executed, and the cluster has no second execution */
+    UNANSWERED_IDEMPOTENT,   /* executed again without a further effect, as SET or SADD */
+    UNANSWERED_DUPLICATED,   /* executed again with a further effect, as INCR or LPUSH */
+    UNANSWERED_RESULT_COUNT
+} UnansweredResult;
+
+/* The texts are valid until the run goes on. */
+typedef struct UnansweredWrite {
+    const char *program;
+    const char *request; /* the command and its first key: "INCR hits", "EXEC hits" */
+    const char *kind;    /* of its error in REAL_ERRORS: "timeout", REAL_LOST_REPLY */
+    SimTime sent, failed;
+    SimTime retried; /* when it was sent again; SIM_TIME_NEVER */
+    HostId node;
+    UnansweredResult result;
+    /* The program also sends this request when none has failed, so the retry may have been a new request. */
+    bool is_ambiguous;
+} UnansweredWrite;
+typedef ARRAY_OF(UnansweredWrite) UnansweredWrites;
+
+#define UNANSWERED_MAX 100000u
+
+/* Appends the first UNANSWERED_MAX of the run in the order of their failures, on the plain heap. Returns the number of
+ * further ones, whose results are unknown. */
+uint64_t sim_audit_unanswered(const Sim *sim, UnansweredWrites *writes);
+
+#endif
