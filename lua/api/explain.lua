@@ -18,7 +18,7 @@ function registry.Cluster.methods.explain(self, options)
   diagnosis.time, diagnosis.recovers_in = span(diagnosis.time), span(diagnosis.recovers_in)
   for _, cause in ipairs(diagnosis.causes) do
     cause.nodes = tables.map(cause.nodes, host)
-    object.strict(cause, "a cause")
+    object.strict(cause, "a cause", { defect = true, defect_text = true })
   end
   local quorum = diagnosis.quorum
   if quorum then

@@ -34,6 +34,10 @@ static void set_causes(lua_State *L, const Diagnosis *diagnosis)
         host_set_text(L, "text", text_chars(&cause->text));
         set_boolean(L, "decisive", cause->is_decisive);
         set_hosts(L, "nodes", &cause->hosts);
+        if (cause->defect != DEFECT_NONE) {
+            host_set_text(L, "defect", defect_id(cause->defect));
+            host_set_text(L, "defect_text", text_chars(&cause->defect_text));
+        }
         lua_rawseti(L, -2, i + 1);
     }
     lua_setfield(L, -2, "causes");

@@ -209,6 +209,9 @@ static void add_cause(cJSON *object, const Cause *cause, const char *const *name
     add_hosts(object, "nodes", &cause->hosts, names);
     cJSON_AddBoolToObject(object, "decisive", cause->is_decisive);
     explanation_add_prose(object, "text", &cause->text);
+    if (cause->defect == DEFECT_NONE) return;
+    cJSON_AddStringToObject(object, "defect", defect_id(cause->defect));
+    explanation_add_prose(object, "defect_text", &cause->defect_text);
 }
 
 static void add_quorum(cJSON *object, const Quorum *quorum, const char *const *names)

@@ -24,6 +24,17 @@ const char *cause_rule(CauseKind kind)
     return kinds[kind].rule;
 }
 
+const char *defect_id(DefectKind defect)
+{
+    static const char *const ids[DEFECT_KIND_COUNT] = {
+#define DEFECT(NAME, id, versions) [DEFECT_##NAME] = (id),
+#include "sim/analysis/diagnosis/defects.def"
+#undef DEFECT
+    };
+    SIM_ASSERT(defect < DEFECT_KIND_COUNT);
+    return ids[defect];
+}
+
 void cause_append_plain(const Cause *cause, Text *out)
 {
     for (uint32_t i = 0; i < cause->text.size; i++) {
@@ -56,6 +67,7 @@ void diagnosis_deinit(Diagnosis *diagnosis)
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         array_deinit(NULL, &diagnosis->causes.items[i].hosts);
         text_deinit(&diagnosis->causes.items[i].text);
+        text_deinit(&diagnosis->causes.items[i].defect_text);
     }
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         repair_deinit(&diagnosis->repairs.items[i]);
@@ -99,6 +111,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
         if (survey->facts->lists) find_list_causes(&findings);
         find_delays(&findings);
         if (survey->facts->lists) find_unexplained_disagreement(&findings);
+        find_defects(&findings);
         summarize(&findings);
     }
     findings_sort(&findings);

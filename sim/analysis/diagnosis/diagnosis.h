@@ -16,6 +16,14 @@ typedef enum CauseKind {
     CAUSE_KIND_COUNT
 } CauseKind;
 
+typedef enum DefectKind {
+    DEFECT_NONE,
+#define DEFECT(NAME, id, versions) DEFECT_##NAME,
+#include "sim/analysis/diagnosis/defects.def"
+#undef DEFECT
+    DEFECT_KIND_COUNT
+} DefectKind;
+
 typedef ARRAY_OF(HostId) Hosts;
 
 typedef struct Cause {
@@ -25,6 +33,9 @@ typedef struct Cause {
     bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
     uint32_t more;    /* further cases of this kind, whose subjects end `hosts` */
     uint16_t slot;    /* of CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
+
+    DefectKind defect; /* its origin; of node lists, a possible one */
+    Text defect_text;  /* names that defect, and gives the evidence */
 } Cause;
 
 typedef enum Impact {
@@ -113,6 +124,7 @@ bool diagnosis_is_healthy(const Diagnosis *diagnosis);
 bool diagnosis_wants_repair(const Diagnosis *diagnosis);
 const char *cause_id(CauseKind kind);
 const char *cause_rule(CauseKind kind);
+const char *defect_id(DefectKind defect);               /* NULL for DEFECT_NONE */
 void cause_append_plain(const Cause *cause, Text *out); /* its text without markup */
 void diagnosis_deinit(Diagnosis *diagnosis);
 

@@ -69,6 +69,8 @@ void facts_of_sim(Facts *facts, const Sim *sim)
                      .slots = sim_slot_sets(sim),
                      .has_beliefs = true,
                      .has_conditions = true,
+                     .trace = sim_trace(sim),
+                     .seq = trace_count(sim_trace(sim)),
                      .sim = sim};
     state_init(&facts->state, NULL);
     sim_truth_in_brief(sim, &facts->state);

@@ -32,6 +32,9 @@ typedef struct Facts {
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */
     bool has_beliefs;    /* false: a trace of level 0 */
 
+    const Trace *trace; /* NULL: from lists */
+    uint64_t seq;       /* the last record that these facts include */
+
     const Sim *sim;       /* NULL: from a trace */
     HostHistory *history; /* from a trace: by HostId */
     bool has_acl_users;   /* from a trace: so the passwords of replication are not known */

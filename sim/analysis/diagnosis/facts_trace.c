@@ -340,7 +340,9 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
 void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time)
 {
     *facts = (Facts){.has_beliefs = trace_header(trace)->level > 0,
-                     .has_conditions = trace_has_observations(trace)};
+                     .has_conditions = trace_has_observations(trace),
+                     .trace = trace,
+                     .seq = seq};
     state_init(&facts->state, NULL);
     trace_state_at(trace, seq, &facts->state);
     facts->now = time > facts->state.time ? time : facts->state.time;

@@ -85,6 +85,7 @@ void diagnosis_shorten(Diagnosis *diagnosis)
         if (causes[i].hosts.count > 0) array_push(NULL, &last->hosts, causes[i].hosts.items[0]);
         array_deinit(NULL, &causes[i].hosts);
         text_deinit(&causes[i].text);
+        text_deinit(&causes[i].defect_text);
     }
     diagnosis->causes.count = kept;
     for (uint32_t i = 0; i < kept; i++) {

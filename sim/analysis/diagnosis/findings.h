@@ -6,6 +6,7 @@
  *   why_network.c      partitions, firewalls, addresses
  *   why_nodes.c        processes, replication, membership
  *   why_lists.c        what only the node lists of a real cluster have
+ *   why_defects.c      known defects of the servers
  *   standalone.c       servers without cluster mode
  *   summary.c          impact and outlook */
 #ifndef DIAGNOSIS_FINDINGS_H
@@ -57,6 +58,7 @@ void find_unexplained_disagreement(Findings *findings); /* after all other cause
 void find_standalone(Findings *findings, const uint64_t *hosts);
 /* Last, because it depends on what else was found. */
 void find_delays(Findings *findings);
+void find_defects(Findings *findings); /* adds no cause */
 void summarize(Findings *findings);
 /* A run whose chosen hosts have no cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);

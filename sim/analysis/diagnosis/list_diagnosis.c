@@ -57,8 +57,10 @@ static void insert_all_names(ListDiagnosis *out)
     Remarks *remarks[] = {&out->disagreements, &out->risks, &out->limits};
     insert_names(out, &diagnosis->clients);
     insert_names(out, &diagnosis->forecast);
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         insert_names(out, &diagnosis->causes.items[i].text);
+        insert_names(out, &diagnosis->causes.items[i].defect_text);
+    }
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         Repair *repair = &diagnosis->repairs.items[i];
         insert_names(out, &repair->title);

@@ -47,6 +47,8 @@ static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
     const Hosts *hosts = &cause->hosts;
     const char *rule = cause_rule(cause->kind);
     add_item(outline, index, &cause->text);
+    if (cause->defect != DEFECT_NONE)
+        add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&cause->defect_text));
     Text *details = add_line(outline, OUTLINE_PROSE, IN_ITEM, "Cause: ");
     text_append(details, "%s", cause_id(cause->kind));
     for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
@@ -54,6 +56,9 @@ static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
     if (hosts->count > NAMES_MAX) text_append(details, " and %u more", hosts->count - NAMES_MAX);
     text_append(details, "%s.", hosts->count > 0 ? ")" : "");
     if (rule[0] != '\0') text_append(details, " Rule: protocol %s.", rule);
+    if (cause->defect != DEFECT_NONE)
+        text_append(details, " Before a repair, see docs/reference/known-defects.md#%s.",
+                    defect_id(cause->defect));
 }
 
 /* The risks stand before the script, so that they are read first. */

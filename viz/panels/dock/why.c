@@ -49,6 +49,8 @@ static void draw_causes(Page *page, const Diagnosis *diagnosis)
         const Cause *cause = &diagnosis->causes.items[i];
         margin_note(page, TYPE_BODY, theme->text3, cause_rule(cause->kind));
         paragraph(page, INDENT, TYPE_BODY, theme->text2, text_chars(&cause->text));
+        if (cause->defect != DEFECT_NONE)
+            paragraph(page, INDENT, TYPE_BODY, theme->text2, text_chars(&cause->defect_text));
     }
 }
 
