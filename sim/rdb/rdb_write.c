@@ -149,27 +149,27 @@ static void put_zset_listpack(const Zset *zset, uint8_t version, ByteWriter *out
 #define NODE_PACKED  2
 
 /* How many elements from `first` on fit into one node, when they came from that side. */
-static uint32_t fitting(const List *list, uint32_t first)
+static uint32_t fitting(const List *list, uint32_t first, ListLimit limit)
 {
     uint64_t size = LISTPACK_FRAME;
     uint32_t at = first;
-    for (; at < list_count(list); at++) {
+    for (; at < list_count(list) && at - first < limit.count; at++) {
         Slice item = list_at(list, at);
-        if (at > first && size + item.size + NODE_RESERVE > LIST_NODE_BYTES) break;
+        if (at > first && size + item.size + NODE_RESERVE > limit.bytes) break;
         size += listpack_word_size(item);
     }
     return at - first;
 }
 
-static void put_list(const List *list, ByteWriter *out)
+static void put_list(const List *list, ListLimit limit, ByteWriter *out)
 {
     uint32_t nodes = 0, count = list_count(list);
-    for (uint32_t at = 0; at < count; at += fitting(list, at)) nodes++;
+    for (uint32_t at = 0; at < count; at += fitting(list, at, limit)) nodes++;
     rdb_put_length(out, nodes);
     for (uint32_t at = 0, size; at < count; at += size) {
         ByteWriter block = {.mem = out->mem};
         size_t start = listpack_begin(&block);
-        size = fitting(list, at);
+        size = fitting(list, at, limit);
         for (uint32_t i = 0; i < size; i++) listpack_add(&block, list_at(list, at + i));
         listpack_end(&block, start, size);
         rdb_put_length(out, NODE_PACKED);
@@ -183,7 +183,7 @@ void rdb_put_value(const Value *value, uint8_t version, ByteWriter *out)
     switch (value->type) {
     case VALUE_NONE: break;
     case VALUE_STRING: rdb_put_string(out, blob_slice(value->u.string)); break;
-    case VALUE_LIST: put_list(value->u.list, out); break;
+    case VALUE_LIST: put_list(value->u.list, value_list_limit(value), out); break;
     case VALUE_SET:
         if (type == RDB_SET) put_dict(value->u.set, false, out);
         else if (type == RDB_SET_LISTPACK) put_dict_listpack(value->u.set, false, out);

@@ -14,6 +14,7 @@
 #include "sim/server/price.h"
 #include "sim/server/server_inside.h"
 #include "sim/store/glob.h"
+#include "sim/store/list.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -305,6 +306,7 @@ void configure_keyspaces(Server *server)
                           .version = server->parts.node->cfg.version,
                           .is_cluster = server_in_cluster(server),
                           .hash_seed = hash_seed_of(server)};
+    limits.list = list_limit_of((int64_t)kept_number(server, "list-max-listpack-size"));
     keyspace_set_limits(server->parts.keys, &limits);
 }
 

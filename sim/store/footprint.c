@@ -90,12 +90,13 @@ static uint64_t average(uint64_t bytes, uint64_t count)
 
 /* --- values --- */
 
-static uint64_t list_size(const Meter *meter, const List *list)
+static uint64_t list_size(const Meter *meter, const List *list, ListLimit limit)
 {
     uint64_t bytes = list_packed_bytes(list), count = list_count(list);
     if (!list_is_large(list)) return block(meter, LISTPACK_FRAME + bytes);
-    uint64_t each = average(bytes, count), room = LIST_NODE_BYTES - LISTPACK_FRAME;
+    uint64_t each = average(bytes, count), room = limit.bytes - LISTPACK_FRAME;
     uint64_t per_node = each > 0 && each < room ? room / each : 1;
+    if (per_node > limit.count) per_node = limit.count;
     uint64_t full = QUICKLIST_NODE_SIZE + block(meter, LISTPACK_FRAME + per_node * each);
     uint64_t rest = count % per_node;
     return QUICKLIST_SIZE + count / per_node * full +
@@ -187,7 +188,7 @@ static uint64_t value_size(const Meter *meter, const Value *value)
     switch (value->type) {
     case VALUE_NONE: break;
     case VALUE_STRING: return is_integer(value) ? 0 : sds_block(meter, value->u.string.size);
-    case VALUE_LIST: return list_size(meter, value->u.list);
+    case VALUE_LIST: return list_size(meter, value->u.list, value_list_limit(value));
     case VALUE_SET: return set_size(meter, value);
     case VALUE_HASH: return hash_size(meter, value);
     case VALUE_ZSET: return zset_size(meter, value);

@@ -13,6 +13,7 @@
 #include "sim/store/footprint.h"
 #include "sim/store/journal.h"
 #include "sim/store/provenance.h"
+#include "sim/store/list.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -585,6 +586,8 @@ const ValueLimits *keyspace_limits(const Keyspace *keyspace)
 void keyspace_touch(Keyspace *keyspace, Key *key)
 {
     if (keyspace->shared->has_limits) key->value.limits = &keyspace->shared->limits;
+    if (key->value.type == VALUE_LIST)
+        list_update_encoding(key->value.u.list, value_list_limit(&key->value));
     uint64_t memory = footprint_of_key(key);
     keyspace->shared->memory += memory - key->memory;
     key->memory = memory;

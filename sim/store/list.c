@@ -19,14 +19,12 @@ static void count_added(List *list, Slice bytes)
 {
     list->bytes += bytes.size;
     list->packed_bytes += listpack_word_size(bytes);
-    if (list->packed_bytes + LISTPACK_FRAME > LIST_NODE_BYTES) list->is_large = true;
 }
 
 static void count_removed(List *list, Blob blob)
 {
     list->bytes -= blob.size;
     list->packed_bytes -= listpack_word_size(blob_slice(blob));
-    if (list->packed_bytes + LISTPACK_FRAME <= LIST_NODE_BYTES / 2) list->is_large = false;
 }
 
 static uint32_t place_of(const List *list, uint32_t index)
@@ -60,6 +58,25 @@ uint64_t list_bytes(const List *list)
 uint64_t list_packed_bytes(const List *list)
 {
     return list->packed_bytes;
+}
+
+/* A number of elements, or -1 to -5 for 4 to 64 KiB. */
+ListLimit list_limit_of(int64_t max_listpack_size)
+{
+    ListLimit limit = {LIST_NODE_BYTES, UINT32_MAX};
+    if (max_listpack_size >= 0)
+        limit.count = max_listpack_size > 0 ? (uint32_t)max_listpack_size : 1;
+    else limit.bytes = 2048U << (max_listpack_size < -5 ? 5 : -max_listpack_size);
+    return limit;
+}
+
+void list_update_encoding(List *list, ListLimit limit)
+{
+    uint64_t size = list->packed_bytes + LISTPACK_FRAME;
+    bool is_half =
+        limit.count == UINT32_MAX ? size <= limit.bytes / 2 : list->count <= limit.count / 2;
+    if (size > limit.bytes || list->count > limit.count) list->is_large = true;
+    else if (is_half) list->is_large = false;
 }
 
 bool list_is_large(const List *list)

@@ -198,7 +198,8 @@ uint64_t value_bytes(const Value *value)
 
 static const ValueLimits *limits_of(const Value *value)
 {
-    static const ValueLimits usual = {512, 64, 128, 64, 512, 0, 0, PROFILE_REDIS_7_0, false, 0};
+    static const ValueLimits usual = {512,   64, 128,   64, 512, 0, 0, PROFILE_REDIS_7_0,
+                                      false, 0,  {0, 0}};
     return value->limits ? value->limits : &usual;
 }
 
@@ -214,6 +215,13 @@ static const char *string_encoding(Slice text, StringForm form)
 static bool is_small(const DictHistory *history, uint64_t entries, uint64_t longest)
 {
     return history->most <= entries && history->longest <= longest;
+}
+
+ListLimit value_list_limit(const Value *value)
+{
+    ListLimit limit = limits_of(value)->list;
+    if (limit.bytes > 0) return limit;
+    return (ListLimit){LIST_NODE_BYTES, UINT32_MAX};
 }
 
 Profile value_version(const Value *value)

@@ -39,6 +39,10 @@ typedef enum StringForm {
     STRING_GROWN    /* changed in place by APPEND, SETRANGE, SETBIT: raw */
 } StringForm;
 
+typedef struct ListLimit { /* of one listpack of a list */
+    uint32_t bytes, count;
+} ListLimit;
+
 /* Up to here a value keeps its compact form: the directives hash-max-listpack-entries and the like.
  */
 typedef struct ValueLimits {
@@ -47,6 +51,7 @@ typedef struct ValueLimits {
     Profile version;    /* whose encodings and memory layout values have */
     bool is_cluster;    /* newer versions then have tables for each slot */
     uint64_t hash_seed; /* of the process (hash_order.h) */
+    ListLimit list;     /* all 0: the default */
 } ValueLimits;
 
 typedef struct Value {
@@ -90,5 +95,6 @@ bool value_is_loose(const Value *value);
 bool value_is_intset(const Value *value);
 bool value_has_expiring_fields(const Value *value);
 Profile value_version(const Value *value);
+ListLimit value_list_limit(const Value *value);
 
 #endif
