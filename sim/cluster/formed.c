@@ -7,6 +7,8 @@
 #include "sim/cluster/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
+#include "sim/base/hash.h"
+#include "sim/config/rule.h"
 
 #define RUNNING_SINCE_MS 3600000 /* one hour: every delay after a start is long over (§5.7) */
 
@@ -94,6 +96,18 @@ static void add_links(Node *self, const FormedCluster *cluster, NodeEnv *env)
     }
 }
 
+/* The smallest of one random number for each member, which every member can compute (§13.3). */
+static uint32_t agreed_secret(const FormedCluster *cluster, const NodeEnv *env)
+{
+    uint32_t least = UINT32_MAX;
+    for (uint32_t i = 0; i < cluster->count; i++) {
+        const char *id = env->directory->nodes.items[cluster->members[i].node].id;
+        uint32_t secret = (uint32_t)hash_bytes(HASH_START, id, NODE_ID_SIZE) | 1;
+        if (secret < least) least = secret;
+    }
+    return least;
+}
+
 Node *node_create_formed(HostId host, AddrId addr, const NodeConfig *config,
                          const FormedCluster *cluster, NodeEnv *env)
 {
@@ -101,6 +115,7 @@ Node *node_create_formed(HostId host, AddrId addr, const NodeConfig *config,
     Node *self = node_new(host, addr, config, env);
     self->self = cluster->members[cluster->me].node;
     self->knows_ip = true;
+    if (rule_on(env->rules, RULE_SECRET_SENT)) self->secret = agreed_secret(cluster, env);
     add_members(self, cluster, env);
     add_relations(self, cluster, env);
     add_links(self, cluster, env);

@@ -10,6 +10,7 @@
 #include "sim/cluster/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/repl/repl_state.h"
+#include "sim/repl/stop_points.h"
 
 /* The buffer grows in blocks of these sizes, as INFO of the real servers shows. */
 #define BLOCK_OF_VALKEY 20464
@@ -108,6 +109,7 @@ bool channel_finish(Repl *repl, NodeEnv *env)
     close_channel(repl, env);
     for (uint32_t i = 0; i < repl->channel.buffer.count; i++)
         follow_on_stream(repl, &repl->channel.buffer.items[i], env);
+    if (repl->channel.buffer.count > 0) stop_points_reach(repl, STOP_ON_STREAMING, env);
     channel_free(repl, env->mem);
     return is_connected;
 }
@@ -131,6 +133,7 @@ void channel_on_link_up(Repl *repl, NodeEnv *env)
     conf.is_rdb_channel = true;
     conf.channel = repl->channel.kind;
     repl_send(repl, repl->channel.link, conf, env);
+    stop_points_reach(repl, STOP_BEFORE_RDB_CHANNEL, env); /* PSYNC follows the reply */
 }
 
 void channel_stop(Repl *repl, NodeEnv *env)

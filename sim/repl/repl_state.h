@@ -177,6 +177,9 @@ struct Repl {
     StreamPause stream_pause;
     ARRAY_OF(ReplMsg) paused_stream; /* what has come from the primary during that pause */
 
+    uint32_t stop_points; /* a bit for each enabled StopPoint */
+    bool wants_stop;
+
     Blob own_password, primary_password;
 
     ReplState noted_state;

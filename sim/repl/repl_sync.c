@@ -10,6 +10,7 @@
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"
 #include "sim/repl/repl_state.h"
+#include "sim/repl/stop_points.h"
 
 #define RDB_EMPTY_BYTES 175 /* magic, auxiliary fields, end of file, checksum */
 #define RDB_MARK_BYTES  87  /* $EOF:<40> before and <40> after a diskless transfer */
@@ -94,6 +95,7 @@ static bool is_next(const Attached *attached, bool channels)
 /* startBgsaveForReplication: all replicas that wait get the data set of this instant. */
 static void start(Repl *repl, bool channels, NodeEnv *env)
 {
+    stop_points_reach(repl, STOP_AFTER_FORK, env);
     if (!repl->cfg.repl_diskless && !channels) {
         repl->wants_save = true;
         return;

@@ -179,20 +179,12 @@ bool auth_refuses_hello(const Request *request)
     return true;
 }
 
-/* Nodes agree on the smallest secret among them (§13.3). Simplified: it follows from the smallest ID that the node
- * knows, so that nodes with the same view have the same one. */
-void auth_append_secret(const Server *server, const NodeEnv *env, Text *out)
+/* 40 hexadecimal digits, which sort as Node.secret does. */
+void auth_append_secret(const Server *server, Text *out)
 {
-    const Node *node = server->parts.node;
-    const NodeEntry *entries = env->directory->nodes.items;
-    const char *least = entries[node->self].id;
-    for (uint32_t i = 0; i < node->known.count; i++) {
-        PeerRef ref = node->known.items[i];
-        if (ref & PEER_HANDSHAKE) continue;
-        if (memcmp(entries[ref].id, least, NODE_ID_SIZE) < 0) least = entries[ref].id;
-    }
-    for (uint64_t i = 0; i < 3; i++)
-        text_append(out, "%016" PRIx64, hash_bytes(HASH_START + i, least, NODE_ID_SIZE));
+    uint32_t secret = server->parts.node->secret;
+    text_append(out, "%08" PRIx32 "%016" PRIx64 "%016" PRIx64, secret, hash_u64(HASH_START, secret),
+                hash_u64(HASH_START + 1, secret));
 }
 
 /* AUTH "internal connection" secret */
@@ -200,7 +192,12 @@ static void log_in_node(Request *request)
 {
     Text secret = {.mem = request->server->mem};
     Client *client = request->client;
-    auth_append_secret(request->server, request->env, &secret);
+    if (!server_in_cluster(request->server)) {
+        reply_error(&client->reply,
+                    "ERR Cannot authenticate as an internal connection on non-cluster instances");
+        return;
+    }
+    auth_append_secret(request->server, &secret);
     if (slice_equal(request->argv[2], (Slice){text_chars(&secret), secret.size})) {
         client->is_internal = client->authenticated = true;
         client->user = NULL;

@@ -290,7 +290,7 @@ bool auth_login(Request *request, Slice user, Slice password); /* false after an
 bool auth_refuses_hello(const Request *request);
 /* A node of the same cluster logs in with this name, and with a secret that all of them know. */
 #define AUTH_INTERNAL_USER "internal connection"
-void auth_append_secret(const Server *server, const NodeEnv *env, Text *out);
+void auth_append_secret(const Server *server, Text *out);
 
 /* connection.c */
 void reply_unknown_subcommand(Reply *reply, Slice name, Slice command);

@@ -44,10 +44,10 @@ static void say(Server *server, OutboundId conn, const char *word, Slice a, Slic
     send_words(server, conn, words, count);
 }
 
-static void log_in(Server *server, OutboundId conn, const NodeEnv *env)
+static void log_in(Server *server, OutboundId conn)
 {
     Text secret = {.mem = server->mem};
-    auth_append_secret(server, env, &secret);
+    auth_append_secret(server, &secret);
     Slice words[] = {slice_of("AUTH"), slice_of(AUTH_INTERNAL_USER), all_of(&secret)};
     send_words(server, conn, words, 3);
     text_deinit(&secret);
@@ -252,7 +252,7 @@ static void on_main_news(Server *server, const OutboundNews *news, NodeEnv *env)
     bool fails = slottask_fails_at(server, POINT_IMPORT_MAIN, task->state);
     task->heard_ms = server->slottasks.clock_ms;
     if (!fails && news->kind == CONN_UP) {
-        log_in(server, news->id, env);
+        log_in(server, news->id);
         slottask_enter(server, task, TASK_AUTH_REPLY, env);
     } else if (!fails && news->kind == CONN_BYTES) {
         text_append_bytes(&task->main.input, news->bytes.chars, news->bytes.size);
@@ -275,7 +275,7 @@ static void on_rdb_news(Server *server, const OutboundNews *news, NodeEnv *env)
     bool fails = !transfers && slottask_fails_at(server, POINT_IMPORT_RDB, task->rdb.state);
     task->heard_ms = server->slottasks.clock_ms;
     if (!fails && news->kind == CONN_UP) {
-        log_in(server, news->id, env);
+        log_in(server, news->id);
         task->rdb.state = TASK_AUTH_REPLY;
     } else if (!fails && news->kind == CONN_BYTES) {
         text_append_bytes(&task->rdb.input, news->bytes.chars, news->bytes.size);
