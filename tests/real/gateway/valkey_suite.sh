@@ -1,9 +1,3 @@
 #!/bin/sh
-# The cluster tests of Valkey 9.1 (tests/unit/cluster), with a virtual node in place of each valkey-server. They are not part of this
-# repository: TESTS is the folder `tests` of Valkey's source.
-#   tests/real/gateway/valkey_suite.sh TESTS BUILD [UNIT...]     as in: tests/real/gateway/valkey_suite.sh ~/valkey/tests build base links
-#   VALKEY=PATH   the real valkey-server, with valkey-cli beside it (default: the one in BUILD/servers). REAL=1 runs the tests on it
-#   JOBS=8        units that run at the same time. Each uses 100 ports from PORT=24000 on, and those 10000 higher
-#   LIMIT=400     seconds for one unit. ONLY=REGEXP selects steps by name
-#   LOGS=FOLDER   keeps the output of each unit and the logs of its servers
-exec python3 -B "$(dirname "$0")/suite/valkey_suite.py" "$@"
+# Another name of unit_suite.sh.
+exec "$(dirname "$0")/unit_suite.sh" "$@"

@@ -1,10 +1,10 @@
-"""Puts a virtual node behind each valkey-server that one unit of Valkey's tests starts.
+"""Puts a virtual node behind each server that a unit of tests/unit/cluster starts.
 
 The tests start, signal and watch processes, and read their standard output. So each server is a process that does nothing
-(valkey-server.sh), and the supervisor keeps it and its node in step:
+(server.sh), and the supervisor keeps it and its node in step:
 
 - The process reports its start and SIGTERM on a pipe. It cannot report SIGSTOP and SIGKILL, so `kill` (kill.sh) reports each signal.
-- When a node ends by itself, the supervisor kills its process.
+- When a node ends by itself, the supervisor kills its process. When it stops by itself, the supervisor stops its process.
 - `slotscope serve --logs` appends a node's log to the standard output of its process, before it sends the replies that follow.
 
 A server that starts again in the same folder is the same node, with its nodes.conf and its data. These lie on its virtual disk.
@@ -30,6 +30,7 @@ class Server:
     node: str
     pid: int
     is_terminated: bool = False
+    is_stopped: bool = False
     was_dead: bool = False  # at the last poll; a node that restarts is dead for a few milliseconds
 
 
@@ -45,8 +46,9 @@ def is_alive(pid: int) -> bool:
 
 
 class Supervisor:
-    def __init__(self, program: Path, work: Path, port: int, copies_nodes_conf: bool) -> None:
+    def __init__(self, program: Path, profile: str, work: Path, port: int, copies_nodes_conf: bool) -> None:
         self.program, self.work, self.port, self.copies_nodes_conf = program, work, port, copies_nodes_conf
+        self.profile = profile
         self.pipe = os.open(work / "events", os.O_RDWR | os.O_NONBLOCK)
         self.gateway: subprocess.Popen[bytes] | None = None
         self.control: Control | None = None
@@ -62,7 +64,7 @@ class Supervisor:
     def start_gateway(self) -> None:
         """Each group of servers gets a new one, so that a failure does not spread to the next group."""
         self.stop_gateway()
-        (self.work / "control.lua").write_text('profile "valkey-9.1"\nnode { name = "control" }\n')
+        (self.work / "control.lua").write_text(f'profile "{self.profile}"\nnode {{ name = "control" }}\n')
         with open(self.work / "serve.log", "ab") as output:
             command = [str(self.program), "serve", "control.lua", "--port", str(self.port), "--logs", "logs"]
             self.gateway = subprocess.Popen(command, cwd=self.work, stdout=output, stderr=output)
@@ -120,6 +122,7 @@ class Supervisor:
     def send(self, verb: str, server: Server) -> None:
         with contextlib.suppress(Refused):  # as a signal, it does nothing to a node in another state
             self.ask(verb, server.node)
+        server.is_stopped = verb == "FREEZE"
 
     def on_event(self, kind: str, argument: str, pid: str) -> None:
         server = self.servers.get(int(pid))
@@ -149,6 +152,9 @@ class Supervisor:
                 del self.servers[server.pid]
             elif is_dead and (server.was_dead or server.is_terminated):
                 self.end(server)
+            elif states.get(server.node) == "frozen" and not server.is_stopped:
+                server.is_stopped = True
+                os.kill(server.pid, signal.SIGSTOP)
             server.was_dead = is_dead
         for folder, node in self.nodes.items() if self.copies_nodes_conf else ():
             with contextlib.suppress(IsADirectoryError, Refused):

@@ -1,8 +1,7 @@
-"""Runs units of Valkey's cluster tests side by side, and counts their steps. ../valkey_suite.sh describes the arguments."""
+"""Runs units of the cluster tests of Redis 8.6 or Valkey side by side. ../unit_suite.sh describes the arguments."""
 import contextlib
 import os
 import queue
-import re
 import shutil
 import signal
 import subprocess
@@ -14,18 +13,21 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
+from steps import Result, count
 from supervisor import Supervisor
 
 HERE = Path(__file__).resolve().parent
 PORTS = 100  # of one job
-RUNNER_PORTS = 32  # the first ones: Valkey's test runner takes one of them, and the gateway's control node the last
+RUNNER_PORTS = 32  # the first ones: the test runner takes one of them, and the gateway's control node the last
+PROFILES = {"redis": "redis-8.6", "valkey": "valkey-9.1"}  # by product
 
 
 @dataclass
 class Settings:
+    product: str
     tests: Path
     program: Path
-    valkey: Path
+    server: Path
     is_real: bool
     limit_s: int
     only: str
@@ -33,34 +35,21 @@ class Settings:
     stop: threading.Event
 
 
-@dataclass
-class Result:
-    steps: int
-    passed: int
-    failures: list[str]
-    remark: str
-
-    @property
-    def counted(self) -> int:
-        """The passed steps for the total. Loops can make more steps than valkey_units.txt lists; these must not hide a failure."""
-        return max(min(self.passed, self.steps - len(self.failures)), 0)
-
-
-def read_units() -> dict[str, int]:
-    rows = [line.split() for line in (HERE / "valkey_units.txt").read_text().splitlines() if not line.startswith("#")]
+def read_units(product: str) -> dict[str, int]:
+    rows = [line.split() for line in (HERE / f"{product}_units.txt").read_text().splitlines() if not line.startswith("#")]
     return {name: int(steps) for name, steps in rows}
 
 
 def prepare(work: Path, settings: Settings) -> dict[str, str]:
-    """Lays out a source tree of Valkey in `work`. Returns the environment of the tests."""
+    """Lays out a source tree of the server in `work`. Returns the environment of the tests."""
     for folder in ("tests/tmp", "src", "bin", "logs"):
         (work / folder).mkdir(parents=True)
     for folder in ("assets", "helpers", "support", "unit/cluster"):
         shutil.copytree(settings.tests / folder, work / "tests" / folder)
     shutil.copy(settings.tests / "test_helper.tcl", work / "tests")
-    for tool in ("valkey-cli", "valkey-benchmark"):
-        (work / "src" / tool).symlink_to(settings.valkey.with_name(tool))
-    (work / "src/valkey-server").symlink_to(settings.valkey if settings.is_real else HERE / "valkey-server.sh")
+    for tool in (f"{settings.product}-cli", f"{settings.product}-benchmark"):
+        (work / "src" / tool).symlink_to(settings.server.with_name(tool))
+    (work / f"src/{settings.product}-server").symlink_to(settings.server if settings.is_real else HERE / "server.sh")
     if not settings.is_real:
         (work / "bin/kill").symlink_to(HERE / "kill.sh")
     os.mkfifo(work / "events")
@@ -75,9 +64,11 @@ def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
     command = ["tclsh", "tests/test_helper.tcl", "--single", f"unit/cluster/{unit}", "--clients", "1", "--durable", "--dont-clean"]
     command += ["--baseport", str(port + RUNNER_PORTS), "--portcount", str(PORTS - RUNNER_PORTS)]
     command += [] if settings.is_real else ["--tags", "-ipv6"]  # these steps count as not reached; their failure would end the unit
+    command += ["--tags", "-modules", "--skipfile", str(HERE / "redis_skipped.txt")] if settings.product == "redis" else []
+    command += ["--config", "pidfile", "server.pid"] if settings.is_real else []  # instead of one in /var/run
     command += ["--only", "/" + settings.only] if settings.only else []
     reads_nodes_conf = "cluster-config-file" in (work / f"tests/unit/cluster/{unit}.tcl").read_text()
-    supervisor = Supervisor(settings.program, work, port + RUNNER_PORTS - 1, reads_nodes_conf)
+    supervisor = Supervisor(settings.program, PROFILES[settings.product], work, port + RUNNER_PORTS - 1, reads_nodes_conf)
     deadline = time.monotonic() + settings.limit_s
     with open(work / "output", "wb") as output:
         runner = subprocess.Popen(command, cwd=work, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
@@ -91,19 +82,6 @@ def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
             os.killpg(runner.pid, signal.SIGKILL)
         runner.wait()
         supervisor.close()
-
-
-def count(output: str, steps: int, remark: str) -> Result:
-    """A set-up step does not count. If it fails, the steps that depend on it are not reached."""
-    passed = [name for name in re.findall(r"\[ok\]: (.*)", output) if not name.startswith("Setup start_cluster")]
-    errors = re.findall(r"(?<!\*\*\* )\[(?:err|exception)\]: (.*)\n(.*)", output)
-    is_step = [" in tests/unit/cluster/" in name and not name.startswith("Setup start_cluster") for name, _ in errors]
-    texts = [f"{name.partition(' in tests/')[0]}: {reason}"[:240] for name, reason in errors]
-    others = [text for text, counts in zip(texts, is_step, strict=True) if not counts]
-    failures = [text for text, counts in zip(texts, is_step, strict=True) if counts]
-    if not remark and not errors and "Test Summary" not in output:
-        remark = "Valkey's test runner has failed; LOGS keeps its output"
-    return Result(steps, len(passed), failures, "; ".join(filter(None, [remark, *others[:1]])))
 
 
 def keep_logs(work: Path, to: Path) -> None:
@@ -136,20 +114,21 @@ def run_unit(unit: str, steps: int, ports: "queue.Queue[int]", settings: Setting
 
 
 def main(arguments: list[str]) -> int:
-    units = read_units()
     if len(arguments) < 2 or not Path(arguments[0], "unit/cluster").is_dir():
-        print(*(line[2:] for line in (HERE.parent / "valkey_suite.sh").read_text().splitlines()[1:-1]), sep="\n")
+        print(*(line[2:] for line in (HERE.parent / "unit_suite.sh").read_text().splitlines()[1:-1]), sep="\n")
         return 2
+    product = "valkey" if Path(arguments[0], "support/valkey.tcl").exists() else "redis"
+    units = read_units(product)
     build, logs = Path(arguments[1]).resolve(), os.environ.get("LOGS")
-    settings = Settings(tests=Path(arguments[0]).resolve(), program=build / "slotscope",
-                        valkey=Path(os.environ.get("VALKEY", build / "servers/valkey/bin/valkey-server")).absolute(),
+    settings = Settings(product=product, tests=Path(arguments[0]).resolve(), program=build / "slotscope",
+                        server=Path(os.environ.get(product.upper(), build / f"servers/{product}/bin/{product}-server")).absolute(),
                         is_real=bool(os.environ.get("REAL")), limit_s=int(os.environ.get("LIMIT", "400")),
                         only=os.environ.get("ONLY", ""), logs=Path(logs).resolve() if logs else None, stop=threading.Event())
-    if not settings.valkey.with_name("valkey-cli").exists():
-        sys.exit(f"there is no valkey-cli beside {settings.valkey}; set VALKEY to the path of valkey-server 9.1")
+    if not settings.server.with_name(f"{product}-cli").exists():
+        sys.exit(f"there is no {product}-cli beside {settings.server}; set {product.upper()} to the path of the server of {PROFILES[product]}")
     chosen = arguments[2:] or list(units)
     if unknown := [unit for unit in chosen if unit not in units]:
-        sys.exit(f"there is no unit {unknown[0]}; {HERE / 'valkey_units.txt'} lists them")
+        sys.exit(f"there is no unit {unknown[0]}; {HERE}/{product}_units.txt lists them")
     jobs, first = int(os.environ.get("JOBS", "8")), int(os.environ.get("PORT", "24000"))
     ports: queue.Queue[int] = queue.Queue()
     for job in range(min(jobs, len(chosen))):
