@@ -49,6 +49,34 @@ static bool imports(const Request *request)
            (restores && request->server->current->receipt.program == PROGRAM_NONE);
 }
 
+/* For a command that stores the values of its other keys in one key: the position of that key. Otherwise 0. */
+static uint32_t destination_of(const Request *request)
+{
+    /* clang-format off */
+    static const uint8_t positions[COMMAND_COUNT] = {
+        [COMMAND_RENAME] = 2, [COMMAND_RENAMENX] = 2, [COMMAND_COPY] = 2, [COMMAND_BITOP] = 2, [COMMAND_PFMERGE] = 1,
+        [COMMAND_SDIFFSTORE] = 1, [COMMAND_SINTERSTORE] = 1, [COMMAND_SUNIONSTORE] = 1, [COMMAND_ZRANGESTORE] = 1,
+        [COMMAND_ZDIFFSTORE] = 1, [COMMAND_ZINTERSTORE] = 1, [COMMAND_ZUNIONSTORE] = 1, [COMMAND_GEOSEARCHSTORE] = 1};
+    /* clang-format on */
+    for (uint32_t i = 2; command_is(request->row, COMMAND_SORT) && i + 1 < request->argc; i++)
+        if (slice_is(request->argv[i], "store")) return i + 1;
+    size_t number = (size_t)(request->row - command_rows);
+    return number < COMMAND_COUNT ? positions[number] : 0;
+}
+
+static void note_sources(const Request *request)
+{
+    KeyPositions at = {0};
+    uint32_t destination = destination_of(request);
+    if (destination == 0) return;
+    Keyspace *keys = server_keys(request->server, request->client);
+    command_keys(request->row, request->argv, request->argc, &at, request->server->mem);
+    for (uint32_t i = 0; i < at.count; i++)
+        if (at.items[i] != destination)
+            provenance_copy(keys, request->argv[at.items[i]], request->now_ms);
+    array_deinit(request->server->mem, &at);
+}
+
 bool receipts_begin_command(const Request *request)
 {
     Server *server = request->server;
@@ -58,6 +86,7 @@ bool receipts_begin_command(const Request *request)
         origin->request = ++origin->provenance->request_count;
     if (!(request->row->flags & CF_WRITE)) return false;
     if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
+    if (server->current->receipt.sink) note_sources(request);
     origin->is_recording = true;
     /* Keys that no client has written, such as those of DEBUG POPULATE, move and are flushed without a record. */
     origin->skips_new_keys = imports(request) || (effect_of(request->row) == FLUSHES &&
@@ -91,6 +120,15 @@ static void note_deletions(const Request *request, Keyspace *keys, CommandEffect
     provenance_flush(keys, slots, command_is(request->row, COMMAND_FLUSHALL));
 }
 
+static void note_effect(const Request *request, CommandEffect effect, RequestEffect *sum)
+{
+    bool is_in_script = scripting_runs(request->server, request->client);
+    idempotence_note_change(sum, request->row, request->argv, request->argc);
+    if (is_in_script) idempotence_note_assignment(sum, request->row, request->argv, request->argc);
+    if (effect == REPLACES || effect == DELETES)
+        idempotence_note_replacement(sum, request->argv[1]);
+}
+
 static void commit(const Request *request, Keyspace *keys, CommandEffect effect)
 {
     ReceiptState *state = &request->server->current->receipt;
@@ -102,6 +140,9 @@ static void commit(const Request *request, Keyspace *keys, CommandEffect effect)
                      .refs = state->program == PROGRAM_NONE && imports(request) ? NULL
                                                                                 : &state->writes};
     provenance_commit(keys, &writer);
+    if (!state->sink) return;
+    state->lineage = keyspace_origin(keys)->lineage;
+    note_effect(request, effect, &state->effect);
 }
 
 void receipts_end_command(const Request *request, bool is_dirty)
@@ -143,6 +184,8 @@ void receipts_on_flush(Server *server, Client *client, bool is_muted)
                        .reply_end = state->reply_bytes + (is_muted ? 0 : reply->size),
                        .row = client->last,
                        .error = error_of(reply, is_muted, server->mem),
+                       .lineage = state->lineage,
+                       .effect = state->effect,
                        .client = client->number,
                        .write_count = state->writes.count,
                        .has_reply = !is_muted && reply->size > 0,
@@ -153,6 +196,7 @@ void receipts_on_flush(Server *server, Client *client, bool is_muted)
     for (uint32_t i = 0; i < state->writes.count; i++)
         array_push(server->mem, &state->sink->writes, state->writes.items[i]);
     array_clear(&state->writes);
+    state->effect = (RequestEffect){0};
     state->is_open = state->has_blocked = state->is_unconfirmed = false;
 }
 

@@ -6,6 +6,7 @@
 #define SERVER_RECEIPTS_H
 
 #include "sim/commands/command.h"
+#include "sim/server/idempotence.h"
 #include "sim/store/provenance.h"
 
 typedef struct Server Server;
@@ -18,6 +19,8 @@ typedef struct Receipt {
     uint64_t reply_end;    /* in all bytes that it is sent */
     const CommandRow *row; /* NULL: an unknown command */
     Blob error;            /* the beginning of an error reply, without the "-"; else empty */
+    Lineage lineage;       /* of the data after its last write */
+    RequestEffect effect;
     uint32_t client;
     uint32_t write_count; /* so many WriteRefs belong to it */
     bool has_reply, is_queued;
@@ -35,6 +38,8 @@ typedef struct ReceiptState { /* of a Client */
     uint8_t program;
     bool is_open, has_blocked, is_unconfirmed;
     uint64_t reply_bytes;
+    Lineage lineage;
+    RequestEffect effect;
     WriteRefs writes;
 } ReceiptState;
 

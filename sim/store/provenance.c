@@ -247,6 +247,20 @@ void provenance_export(Keyspace *keys, const Key *key)
     if (history && history->server == HOST_NONE) history->exported = keyspace_origin(keys)->lineage;
 }
 
+void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms)
+{
+    DataOrigin *origin = keyspace_origin(keys);
+    KeyHistory *history = find(keys, name, hash_of(name));
+    if (!history || history->count == 0) return;
+    Lineages copies = {&origin->lineage, 1, 1};
+    Holding holding = {&copies, keyspace_find(keys, name), now_ms};
+    uint8_t *fates = mem_alloc(NULL, history->count);
+    provenance_judge(origin->provenance, history, &holding, fates);
+    for (uint32_t i = 0; i < history->count; i++)
+        if (fates[i] == FATE_LOST) history->runs[i].flags |= WRITE_COPIED;
+    mem_free(NULL, fates, history->count);
+}
+
 /* Simplified: the deletion of a missing key is not replicated, so it cannot be lost either. */
 static void note_deleted(Provenance *provenance, KeyHistory *history)
 {
@@ -283,12 +297,18 @@ static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
     return NULL;
 }
 
+const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref)
+{
+    const KeyHistory *history = *place_of(provenance, ref.hash);
+    while (history && history->id != ref.key) history = history->next;
+    return history;
+}
+
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref)
 {
     if (ref.number > provenance->compacted_count) return &ref.history->runs[ref.run];
-    for (KeyHistory *history = *place_of(provenance, ref.hash); history; history = history->next)
-        if (history->id == ref.key) return find_run(history, ref);
-    return NULL;
+    const KeyHistory *history = provenance_find_key(provenance, ref);
+    return history ? find_run(history, ref) : NULL;
 }
 
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,

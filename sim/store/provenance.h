@@ -26,7 +26,8 @@ typedef enum WriteFlag {
     WRITE_REMOVES = 2,  /* it does not exist afterwards */
     WRITE_REPLACES = 4, /* the result does not depend on the old value: SET, DEL */
     WRITE_DROPS = 8,    /* the server has given the key up: it migrated, or its slot did */
-    WRITE_IMPORTS = 16  /* the key has migrated here */
+    WRITE_IMPORTS = 16, /* the key has migrated here */
+    WRITE_COPIED = 32   /* a value that lacks the write was stored in another key */
 } WriteFlag;
 
 /* Successive writes of one program to one key. */
@@ -41,10 +42,10 @@ typedef struct WriteRun {
     uint64_t acked;       /* writes whose reply has reached the client */
     uint64_t discarded;   /* of those: counted by provenance_count_losses */
     uint32_t unacked;     /* writes whose reply has not */
-    uint32_t unconfirmed; /* of `acked`: the next WAIT of the client reported too few copies */
+    uint32_t unconfirmed; /* of `acked`: the next WAIT of the client has not confirmed them */
     uint32_t digest;      /* of the short string that the last write has set; else 0 */
     uint8_t program, flags;
-    bool is_missing; /* at the last such count */
+    bool is_missing; /* at the last such count, or at its acknowledgement since */
 } WriteRun;
 
 typedef struct KeyHistory {
@@ -133,10 +134,14 @@ void provenance_discard(Provenance *provenance);
 void provenance_remove(Keyspace *keys, const Key *key, KeyChange change);
 /* The key is sent to another server. This one needs no Provenance. */
 void provenance_export(Keyspace *keys, const Key *key);
+/* A client is about to store the value of this key in another one, where lost writes will still show. */
+void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms);
 /* A client has deleted this key, or all keys of these slots (NULL: of all), whether they existed or not. */
 void provenance_delete(Keyspace *keys, Slice name);
 void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases);
 
+/* NULL if the key has been forgotten. */
+const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
 /* The run that has this write; NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
 /* The last run of a key in this copy that has a write of the program without a reply; NULL. */
@@ -164,6 +169,8 @@ typedef struct Holding {
     uint64_t now_ms;
 } Holding;
 
+/* Has the key migrated to another server with this write? */
+bool provenance_is_exported(const Provenance *provenance, const KeyHistory *history, Lineage write);
 /* Sets one WriteFate for each run of the key. */
 void provenance_judge(const Provenance *provenance, const KeyHistory *history,
                       const Holding *holding, uint8_t *fates);

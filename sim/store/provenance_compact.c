@@ -1,7 +1,8 @@
 /* provenance_compact.c -- merges the writes of a key that every copy of the data has together or lacks together.
  *
  * Every future copy descends from one that exists, so such writes share their fate for good. A key that is created and
- * removed within such a series leaves nothing to lose, and those writes are forgotten. */
+ * removed within such a series leaves nothing to lose, and those writes are forgotten unless they were missing
+ * before the removal. */
 #include "sim/store/provenance.h"
 
 #include <stdlib.h>
@@ -135,7 +136,7 @@ static uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
         run.is_missing |= series[at].is_missing;
         run.unacked += series[at].unacked;
         run.unconfirmed += series[at].unconfirmed;
-        run.flags |= series[at].flags & WRITE_REPLACES;
+        run.flags |= series[at].flags & (WRITE_REPLACES | WRITE_COPIED);
         memmove(series + at, series + at + 1, (--count - at) * sizeof(*series));
     }
     series[count] = run;
@@ -152,27 +153,58 @@ static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t 
     }
 }
 
-static bool has_write_at_risk(const WriteRun *series, uint32_t count)
+/* The discarded writes of real clients stay for their report. */
+static bool has_missing_write(const WriteRun *series, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (series[i].is_missing && series[i].acked > series[i].discarded) return true;
+        if (series[i].is_missing &&
+            (series[i].acked > series[i].discarded || series[i].program != PROGRAM_NONE))
+            return true;
     return false;
+}
+
+/* Joins two adjacent series that each create and remove the key, as those of a lock do. Returns the new length. */
+static uint32_t join_lives(WriteRun *series, uint32_t count, uint32_t more)
+{
+    uint32_t length = count;
+    series[count - 1].flags &= (uint8_t)~WRITE_REMOVES;
+    series[count].flags &= (uint8_t)~WRITE_CREATES;
+    for (uint32_t i = 0; i < more; i++) length = join(series, length, series[count + i]);
+    return length;
+}
+
+static bool is_all_missing(const WriteRun *series, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (!series[i].is_missing) return false;
+    return true;
 }
 
 static void merge_runs(const Compaction *compaction, KeyHistory *history)
 {
     WriteRun *runs = history->runs;
     uint32_t start = 0, length = 0; /* of the last series */
+    uint32_t life = 0,
+             life_end = 0; /* the last one that creates and removes the key, and is missing */
     for (uint32_t i = 0; i < history->count; i++) {
         if (length > 0 && !continues(compaction, &runs[start + length - 1], &runs[i])) {
             start += length;
             length = 0;
         }
         length = join(runs + start, length, runs[i]);
-        if (runs[start].flags & WRITE_CREATES && runs[start + length - 1].flags & WRITE_REMOVES &&
-            !has_write_at_risk(runs + start, length)) {
+        if (!(runs[start].flags & WRITE_CREATES && runs[start + length - 1].flags & WRITE_REMOVES))
+            continue;
+        if (!has_missing_write(runs + start, length)) {
             forget_series(history, runs + start, length);
             length = 0;
+        } else if (is_all_missing(runs + start, length)) {
+            if (start > 0 && life_end == start &&
+                share_fate(compaction, runs[start - 1].last, runs[start].last)) {
+                length = join_lives(runs + life, start - life, length);
+                start = life;
+            }
+            life = start;
+            life_end = start + length;
         }
     }
     history->count = start + length;

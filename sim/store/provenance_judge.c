@@ -75,8 +75,19 @@ static void mark_obsolete(const KeyHistory *history, const Holding *holding, uin
         is_obsolete = is_obsolete || lineage_write(run->last) < history->replaced ||
                       (is_last && has_same_result(run, holding));
         is_last = false;
-        if (is_obsolete) fates[i] = FATE_OBSOLETE;
+        if (is_obsolete && !(run->flags & WRITE_COPIED)) fates[i] = FATE_OBSOLETE;
     }
+}
+
+bool provenance_is_exported(const Provenance *provenance, const KeyHistory *history, Lineage write)
+{
+    for (uint32_t i = history->count; history->exported != 0 && i-- > 0;) {
+        const WriteRun *run = &history->runs[i];
+        if (lineage_write(run->last) < lineage_write(write)) break;
+        if (run->flags & WRITE_IMPORTS && provenance_contains(provenance, run->source, write))
+            return true;
+    }
+    return false;
 }
 
 void provenance_judge(const Provenance *provenance, const KeyHistory *history,

@@ -73,21 +73,15 @@ static bool is_plainly_kept(const LossCount *count, const KeyHistory *history)
     return true;
 }
 
-static bool has_moved(const KeyHistory *history)
-{
-    for (uint32_t i = 0; i < history->count; i++)
-        if (history->runs[i].flags & (WRITE_DROPS | WRITE_IMPORTS)) return true;
-    return false;
-}
-
 /* provenance_judge excuses the writes of a key that has been deleted or has expired. Those that were at risk before
  * that still count, since clients of the other copies have missed them. */
 static void keep_risks(LossCount *count, const KeyHistory *history)
 {
-    if (has_moved(history)) return;
     for (uint32_t i = 0; i < history->count; i++) {
         const WriteRun *run = &history->runs[i];
-        if (!run->is_missing || is_held(count, run)) continue;
+        if (!run->is_missing || is_held(count, run) ||
+            provenance_is_exported(count->provenance, history, run->last))
+            continue;
         count->fates.items[i] = FATE_LOST;
         if (run->last > count->outdated[lineage_branch(run->last)].reach)
             count->fates_of_all.items[i] = FATE_LOST;

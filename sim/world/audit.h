@@ -8,6 +8,7 @@
  *   audit_conns.c    pairs the requests of a connection with the receipts of its server, and with replies
  *   audit_counts.c   counts them, and finds repeated requests
  *   audit_outages.c  time without service
+ *   audit_unanswered.c  writes without a reply (audit_unanswered.h)
  *   audit_writes.c   acknowledged writes that the cluster lacks */
 #ifndef WORLD_AUDIT_H
 #define WORLD_AUDIT_H
@@ -32,7 +33,7 @@ void sim_audit_end(Sim *sim);
 
 typedef enum AuditVerdict {
     AUDIT_LOST,
-    AUDIT_OBSOLETE,    /* lost, but the key was replaced later, or would be gone anyway */
+    AUDIT_OBSOLETE, /* lost, but the key was replaced or removed later, or would be gone anyway */
     AUDIT_UNAVAILABLE, /* no running node serves the key; some copy has the write */
     AUDIT_AT_RISK      /* the outcome of a failover that may follow decides */
 } AuditVerdict;

@@ -34,6 +34,7 @@ struct AuditConn {
     WriteRefs writes;
     uint32_t done_sendings, done_receipts, done_writes;
     uint32_t waited_writes; /* so many of `writes` precede the last WAIT */
+    Transaction transaction;
     uint64_t received;
     SimTime progress; /* the client cannot have been waiting in vain before this */
     SimTime finished; /* it has sent its FIN then; SIM_TIME_NEVER */
@@ -235,9 +236,10 @@ static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
     conn->dealings->acked += count;
 }
 
-static void take_wait(Sim *sim, AuditConn *conn, const Receipt *receipt)
+/* A WAIT has reported too few copies, has failed, or has got no reply. */
+static void mark_unconfirmed(Sim *sim, AuditConn *conn)
 {
-    for (uint32_t i = conn->waited_writes; receipt->is_unconfirmed && i < conn->done_writes; i++) {
+    for (uint32_t i = conn->waited_writes; i < conn->done_writes; i++) {
         WriteRun *run = provenance_find(sim->observer.provenance, conn->writes.items[i]);
         if (run && run->unconfirmed < run->acked) run->unconfirmed++;
     }
@@ -251,7 +253,8 @@ static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimT
         conn->has_data_replies = conn->dealings->has_data_replies = true;
         sim->audit->programs.items[conn->dealings->program].polling.last_success = sim->now;
     } else if (is_wait(receipt->row)) {
-        take_wait(sim, conn, receipt);
+        if (receipt->is_unconfirmed) mark_unconfirmed(sim, conn);
+        conn->waited_writes = conn->done_writes;
     } else if (command_is(receipt->row, COMMAND_MULTI)) {
         conn->was_redirected = false;
     } else if (asks_for_topology(receipt->row)) {
@@ -268,6 +271,7 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     SimTime since = receipt->has_blocked ? sim->now : waiting_since(conn, sent);
     bool has_failed = receipt->error.size > 0, is_late = sim->now - since >= OVERDUE;
     if (!has_failed) take_success(sim, conn, receipt, sent);
+    else if (is_wait(receipt->row)) mark_unconfirmed(sim, conn);
     if (!has_failed && !is_late && !program->failures && program->outage_count == 0) return;
     Slice bytes = {unanswered_bytes(conn).chars, (uint32_t)(receipt->request_end - conn->answered)};
     Asked asked;
@@ -310,12 +314,33 @@ static void trim(AuditConn *conn)
     }
 }
 
+static const WriteRef *first_write(const Receipt *receipt, const WriteRefs *writes, uint32_t index)
+{
+    return receipt->write_count > 0 ? &writes->items[index] : NULL;
+}
+
+static EndedRequest ended_request(AuditConn *conn, const Asked *asked, uint64_t end)
+{
+    return (EndedRequest){conn->dealings, &conn->transaction, asked, end, sent_time(conn, end)};
+}
+
+static void note_answered(Sim *sim, AuditConn *conn, const Receipt *receipt)
+{
+    Slice bytes = {unanswered_bytes(conn).chars, (uint32_t)(receipt->request_end - conn->answered)};
+    if (bytes.size == 0) return;
+    Asked asked = {.bytes = bytes, .row = receipt->row};
+    EndedRequest request = ended_request(conn, &asked, receipt->request_end);
+    unanswered_note_reply(sim, &request, receipt,
+                          first_write(receipt, &conn->writes, conn->done_writes));
+}
+
 static void take_replies(Sim *sim, AuditConn *conn)
 {
     for (; conn->done_receipts < conn->receipts.count; conn->done_receipts++) {
         Receipt *receipt = &conn->receipts.items[conn->done_receipts];
         if (receipt->reply_end > conn->received) break;
         if (receipt->has_reply) take_reply(sim, conn, receipt);
+        note_answered(sim, conn, receipt);
         conn->expects_close = conn->expects_close || leads_to_close(receipt->row);
         conn->answered = receipt->request_end;
         conn->done_writes += receipt->write_count;
@@ -334,6 +359,9 @@ void audit_take_receipts(Sim *sim)
         if (!conn || conn->number != receipt->client) conn = conns_at(sim, receipt->client)->audit;
         write += receipt->write_count;
         if (!conn) {
+            unanswered_note_receipt(
+                sim, conns_at(sim, receipt->client), receipt,
+                first_write(receipt, &receipts->writes, write - receipt->write_count));
             blob_free(sim->mem, &receipt->error);
             continue;
         }
@@ -364,6 +392,24 @@ static void release(Sim *sim, AuditConn *conn)
     mem_free(sim->mem, conn, sizeof(*conn));
 }
 
+static void note_unanswered(Sim *sim, AuditConn *conn, const char *kind)
+{
+    Conn *of = conns_at(sim, conn->number);
+    Slice all = unanswered_bytes(conn), rest = all;
+    Asked asked;
+    while (parse(sim, &rest, &asked)) {
+        EndedRequest request = ended_request(conn, &asked, conn->answered + all.size - rest.size);
+        unanswered_note_failure(sim, &request, of, kind);
+        if (is_wait(asked.row)) mark_unconfirmed(sim, conn);
+    }
+    for (uint32_t i = conn->done_receipts, write = conn->done_writes; i < conn->receipts.count;
+         i++) {
+        const Receipt *receipt = &conn->receipts.items[i];
+        unanswered_note_receipt(sim, of, receipt, first_write(receipt, &conn->writes, write));
+        write += receipt->write_count;
+    }
+}
+
 /* All requests without a reply fail. */
 static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
 {
@@ -380,6 +426,7 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
         outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
     }
     text_deinit(&detail);
+    note_unanswered(sim, conn, kind);
 }
 
 /* A blocking command waits by design, and a client that does not read delays its own replies. */
@@ -396,6 +443,7 @@ static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan patience, const c
     SimTime since;
     if (!find_wait(sim, conn, &asked, &since) || sim->now - since < patience) return false;
     if (waits_in_vain(sim, conn, &asked)) fail_requests(sim, conn, kind, since);
+    else if (is_wait(asked.row)) mark_unconfirmed(sim, conn);
     return true;
 }
 

@@ -8,9 +8,8 @@
 #include <string.h>
 
 #define KEY_SHOWN    64u
-#define KINDS_MAX    32u            /* in one tick; further kinds count as ERR */
-#define FAILURES_MAX 50000u         /* failed requests that are remembered, ... */
-#define RETRY_WITHIN (60 * SIM_SEC) /* ... each for so long after its last failure */
+#define KINDS_MAX    32u    /* in one tick; further kinds count as ERR */
+#define FAILURES_MAX 50000u /* failed requests that are remembered, each for RETRY_WITHIN */
 #define EXPIRE_EVERY (10 * SIM_SEC)
 
 static void note_news(Sim *sim)
@@ -71,16 +70,19 @@ static void append_word(Text *out, Slice word)
     if (word.size > KEY_SHOWN) text_append(out, "…");
 }
 
-/* The command and its first key: values and passwords stay out of reports. */
-static void describe(const Asked *asked, Text *out)
+void audit_describe_key(Slice key, Text *out)
+{
+    text_append(out, " ");
+    append_word(out, key);
+}
+
+void audit_describe_request(const Asked *asked, Text *out)
 {
     if (!asked || !asked->name.chars) return;
     if (!asked->row) append_word(out, asked->name);
     for (const char *at = asked->row ? asked->row->name : ""; *at; at++)
         text_append(out, "%c", *at == '|' ? ' ' : *at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
-    if (!asked->key.chars) return;
-    text_append(out, " ");
-    append_word(out, asked->key);
+    if (asked->key.chars) audit_describe_key(asked->key, out);
 }
 
 static ErrorTally *find_tally(const Dealings *dealings, RealEnd end, Slice kind)
@@ -105,7 +107,7 @@ void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, co
             .end = end, .first = sim->now, .request.mem = sim->mem, .reply.mem = sim->mem};
         SIM_ASSERT(kind.size < sizeof(added.kind));
         memcpy(added.kind, kind.chars, kind.size);
-        describe(asked, &added.request);
+        audit_describe_request(asked, &added.request);
         text_append_bytes(&added.reply, reply.chars, reply.size);
         array_push(sim->mem, &dealings->errors, added);
         tally = &dealings->errors.items[dealings->errors.count - 1];

@@ -8,7 +8,8 @@
 #include "sim/world/world.h"
 
 #define AUDIT_TICK   (125 * SIM_MS)
-#define LATENCY_BINS 32 /* one for each power of two, in microseconds */
+#define RETRY_WITHIN (60 * SIM_SEC) /* of a failure; a later equal request is a new one */
+#define LATENCY_BINS 32             /* one for each power of two, in microseconds */
 
 typedef struct ErrorTally {
     RealEnd end;
@@ -65,12 +66,15 @@ typedef struct Program {
 
 typedef struct AuditConn AuditConn; /* audit_conns.c */
 
+typedef struct Unanswered Unanswered; /* audit_unanswered.c */
+
 typedef struct Audit {
     ARRAY_OF(Program) programs; /* by number; the first is PROGRAM_NONE */
     ARRAY_OF(Dealings *) dealings;
     ARRAY_OF(AuditConn *) conns;
-    Receipts receipts; /* of the present turn */
-    Slices words;      /* of the request that was parsed last */
+    Unanswered *unanswered; /* NULL before the first write */
+    Receipts receipts;      /* of the present turn */
+    Slices words;           /* of the request that was parsed last */
     Text scratch;
     SimTime replies_due;
     bool has_tick, has_news, has_ended;
@@ -114,6 +118,9 @@ void audit_end_conns(Sim *sim);
 
 /* --- audit_counts.c --- */
 
+/* The command and its first key: values and passwords stay out of reports. */
+void audit_describe_request(const Asked *asked, Text *out);
+void audit_describe_key(Slice key, Text *out); /* after a space */
 void audit_count_reply(Sim *sim, Dealings *dealings, SimSpan took);
 /* `asked` may be NULL; an empty `kind` is not an error that the program sees. */
 void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, const Asked *asked,
@@ -124,6 +131,37 @@ typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Att
 bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt);
 void audit_record_errors(Sim *sim);
 void audit_record_replies(Sim *sim);
+
+/* --- audit_unanswered.c --- */
+
+typedef struct Transaction { /* of a connection */
+    uint64_t digest;         /* of its queued writes; 0: none */
+    bool is_open;
+} Transaction;
+
+typedef struct EndedRequest {
+    const Dealings *dealings;
+    Transaction *transaction;
+    const Asked *asked; /* with a reply, only its bytes and its row */
+    uint64_t end;       /* as Receipt.request_end */
+    SimTime sent;
+} EndedRequest;
+
+/* Each request of a connection goes to one of these, in order. `write` is the first one of the receipt, or NULL. */
+void unanswered_note_reply(Sim *sim, const EndedRequest *request, const Receipt *receipt,
+                           const WriteRef *write);
+void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, const char *kind);
+/* For a connection whose requests have failed: its server has ended one, or is about to read. */
+void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const WriteRef *write);
+void unanswered_on_input(Sim *sim, const Conn *conn);
+
+/* --- audit_writes.c --- */
+
+typedef struct Judging Judging; /* valid until the run goes on */
+Judging *judging_create(const Sim *sim);
+void judging_destroy(Judging *judging);
+/* Is the write, which has led to `lineage`, part of the data that clients are served from? */
+bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage);
 
 /* --- audit_outages.c --- */
 

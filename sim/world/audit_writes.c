@@ -18,19 +18,20 @@ typedef struct HostFacts {
     HostId primary;         /* HOST_NONE: it is no running replica */
 } HostFacts;
 
-typedef struct Judging {
+struct Judging {
     const Sim *sim;
     const uint64_t *hosts;
     AuditLosses *losses;
     HostFacts *facts; /* by host */
     ARRAY_OF(Service *) services;
-    Lineages all_copies, copies;
+    Lineages all_copies, current_copies, copies;
     ARRAY_OF(uint8_t) fates, other_fates;
     /* Of the present key: */
     const KeyHistory *history;
     Holding holding;
     HostId owner;
-} Judging;
+    bool is_served;
+};
 
 /* --- the nodes --- */
 
@@ -159,6 +160,29 @@ static bool has_left_open_slot(const Judging *judging)
     return false;
 }
 
+static bool is_in_copies(const Judging *judging, const Lineages *copies, Lineage write)
+{
+    for (uint32_t i = 0; i < copies->count; i++)
+        if (provenance_contains(judging->sim->observer.provenance, copies->items[i], write))
+            return true;
+    return false;
+}
+
+/* A write that observe_writes.c has found missing still counts after its key has expired or been deleted. */
+static void find_fates(const Judging *judging, const Holding *holding, uint8_t *fates)
+{
+    const Provenance *provenance = judging->sim->observer.provenance;
+    const KeyHistory *history = judging->history;
+    provenance_judge(provenance, history, holding, fates);
+    for (uint32_t i = 0; i < history->count; i++) {
+        const WriteRun *run = &history->runs[i];
+        if (fates[i] == FATE_KEPT && run->is_missing &&
+            !is_in_copies(judging, holding->copies, run->last) &&
+            !provenance_is_exported(provenance, history, run->last))
+            fates[i] = FATE_OBSOLETE;
+    }
+}
+
 #define FATE_DISPUTED (FATE_LOST + 1)
 
 /* Marks the writes whose fate would differ if a replica of the owner took over. */
@@ -170,11 +194,12 @@ static void mark_disputed(Judging *judging)
         Lineage lineage = lineage_of(judging, (HostId)i);
         Lineages copies = {&lineage, 1, 1};
         Holding holding = {&copies, key_at(judging, (HostId)i), judging->holding.now_ms};
-        provenance_judge(judging->sim->observer.provenance, history, &holding,
-                         judging->other_fates.items);
+        find_fates(judging, &holding, judging->other_fates.items);
         for (uint32_t k = 0; k < history->count; k++) {
-            bool is_lost = judging->fates.items[k] == FATE_LOST;
-            if (is_lost != (judging->other_fates.items[k] == FATE_LOST))
+            uint8_t fate = judging->fates.items[k], other = judging->other_fates.items[k];
+            bool is_at_risk =
+                history->runs[k].is_missing && fate == FATE_KEPT && other != FATE_KEPT;
+            if (is_at_risk || (fate == FATE_LOST) != (other == FATE_LOST))
                 judging->fates.items[k] = FATE_DISPUTED;
         }
     }
@@ -207,15 +232,13 @@ static void judge_unavailable(Judging *judging)
 {
     const KeyHistory *history = judging->history;
     const WriteRun *last = &history->runs[history->count - 1];
-    Holding holding = {.copies = &judging->all_copies};
-    provenance_judge(judging->sim->observer.provenance, history, &holding, judging->fates.items);
     for (uint32_t i = 0; i < history->count; i++) {
         WriteFate fate = judging->fates.items[i];
         if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
         else if (fate == FATE_OBSOLETE) /* a deletion is missed if the key comes back */
             add_loss(judging, &history->runs[i],
                      history->runs[i].flags & WRITE_REMOVES ? AUDIT_UNAVAILABLE : AUDIT_OBSOLETE);
-        else if (!(last->flags & WRITE_REMOVES))
+        else if (!(last->flags & WRITE_REMOVES) || history->runs[i].is_missing)
             add_loss(judging, &history->runs[i], AUDIT_UNAVAILABLE);
     }
 }
@@ -229,17 +252,25 @@ static bool has_lost_run(const Judging *judging)
     return false;
 }
 
-static void judge_key(Judging *judging, const KeyHistory *history)
+/* Sets the fates of the key's runs. */
+static void select_key(Judging *judging, const KeyHistory *history)
 {
-    if (history->count == 0) return;
     judging->history = history;
     array_reserve(NULL, &judging->fates, history->count);
     array_reserve(NULL, &judging->other_fates, history->count);
-    bool is_served = find_copies(judging);
-    if (is_served)
-        provenance_judge(judging->sim->observer.provenance, history, &judging->holding,
-                         judging->fates.items);
-    if (!is_served || (has_lost_run(judging) && has_left_open_slot(judging))) {
+    judging->is_served = find_copies(judging);
+    if (judging->is_served) find_fates(judging, &judging->holding, judging->fates.items);
+    if (judging->is_served && !(has_lost_run(judging) && has_left_open_slot(judging))) return;
+    judging->is_served = false;
+    judging->holding = (Holding){.copies = &judging->all_copies};
+    find_fates(judging, &judging->holding, judging->fates.items);
+}
+
+static void judge_key(Judging *judging, const KeyHistory *history)
+{
+    if (history->count == 0) return;
+    select_key(judging, history);
+    if (!judging->is_served) {
         judge_unavailable(judging);
         return;
     }
@@ -252,7 +283,51 @@ static void judge_key(Judging *judging, const KeyHistory *history)
     }
 }
 
+/* A key that has been removed may have no run for the write; then the copies alone decide. */
+bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage)
+{
+    const Provenance *provenance = judging->sim->observer.provenance;
+    const KeyHistory *history = provenance_find_key(provenance, write);
+    const WriteRun *run = provenance_find(provenance, write);
+    if (run) {
+        if (history != judging->history) select_key(judging, history);
+        if (judging->fates.items[run - history->runs] != FATE_KEPT) return false;
+        if (is_in_copies(judging, judging->holding.copies, lineage) ||
+            provenance_is_exported(provenance, history, run->last))
+            return true;
+    }
+    return is_in_copies(judging, &judging->current_copies, lineage);
+}
+
 /* --- all keys --- */
+
+Judging *judging_create(const Sim *sim)
+{
+    Judging *judging = mem_alloc(NULL, sizeof(*judging));
+    judging->sim = sim;
+    judging->facts = mem_alloc(NULL, sim->hosts.count * sizeof(HostFacts));
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        judging->facts[i].primary = primary_of(sim, &sim->hosts.items[i]);
+        judging->facts[i].is_endangered = is_endangered(sim, (HostId)i);
+    }
+    observe_list_copies(sim, &judging->all_copies);
+    observe_list_current_copies(sim, &judging->current_copies);
+    return judging;
+}
+
+void judging_destroy(Judging *judging)
+{
+    for (uint32_t i = 0; i < judging->services.count; i++)
+        mem_free(NULL, judging->services.items[i], sizeof(Service));
+    mem_free(NULL, judging->facts, judging->sim->hosts.count * sizeof(HostFacts));
+    array_deinit(NULL, &judging->services);
+    array_deinit(NULL, &judging->all_copies);
+    array_deinit(NULL, &judging->current_copies);
+    array_deinit(NULL, &judging->copies);
+    array_deinit(NULL, &judging->fates);
+    array_deinit(NULL, &judging->other_fates);
+    mem_free(NULL, judging, sizeof(*judging));
+}
 
 static int compare_losses(const void *first, const void *second)
 {
@@ -266,26 +341,14 @@ void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses
     if (!sim->audit || !sim->observer.provenance || sim->observer.provenance->key_count == 0)
         return;
     const Provenance *provenance = sim->observer.provenance;
-    size_t facts_size = sim->hosts.count * sizeof(HostFacts);
-    Judging judging = {
-        .sim = sim, .hosts = hosts, .losses = losses, .facts = mem_alloc(NULL, facts_size)};
-    for (uint32_t i = 0; i < sim->hosts.count; i++) {
-        judging.facts[i].primary = primary_of(sim, &sim->hosts.items[i]);
-        judging.facts[i].is_endangered = is_endangered(sim, (HostId)i);
-    }
-    observe_list_copies(sim, &judging.all_copies);
+    Judging *judging = judging_create(sim);
+    judging->hosts = hosts;
+    judging->losses = losses;
     for (uint32_t i = 0; i < provenance->places; i++)
         for (const KeyHistory *history = provenance->table[i]; history; history = history->next)
-            judge_key(&judging, history);
+            judge_key(judging, history);
     if (losses->count > 1) qsort(losses->items, losses->count, sizeof(AuditLoss), compare_losses);
-    for (uint32_t i = 0; i < judging.services.count; i++)
-        mem_free(NULL, judging.services.items[i], sizeof(Service));
-    mem_free(NULL, judging.facts, facts_size);
-    array_deinit(NULL, &judging.services);
-    array_deinit(NULL, &judging.all_copies);
-    array_deinit(NULL, &judging.copies);
-    array_deinit(NULL, &judging.fates);
-    array_deinit(NULL, &judging.other_fates);
+    judging_destroy(judging);
 }
 
 uint64_t sim_audit_acked(const Sim *sim, const uint64_t *hosts, const char *program)

@@ -31,6 +31,8 @@ void observe_attach(Sim *sim, HostId host);
 void observe_compact(Sim *sim);
 /* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
 void observe_list_copies(const Sim *sim, Lineages *copies);
+/* Only those that clients are served from, or would be after a failover or a restart. */
+void observe_list_current_copies(const Sim *sim, Lineages *copies);
 
 /* One more write of the run is acknowledged; it stands for `weight` writes. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);

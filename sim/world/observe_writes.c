@@ -66,6 +66,8 @@ void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
     run->acked += weight;
     run->unacked--;
     if (!run->is_missing && !writer->is_replaced && !writer->is_detached) return;
+    /* The key of a real client may be gone before the next count, as a lock is. */
+    run->is_missing |= run->program != PROGRAM_NONE;
     sim->observer.has_late_ack = true;
     observe_want_sample(sim);
 }
@@ -243,6 +245,15 @@ static void list_copies(const Sim *sim, DataCopies *copies)
             bitset_add(awaited, (uint32_t)(primary - sim->hosts.items));
     }
     list_messages(sim, awaited, &copies->outdated);
+}
+
+void observe_list_current_copies(const Sim *sim, Lineages *copies)
+{
+    DataCopies all = {.current = *copies};
+    list_copies(sim, &all);
+    *copies = all.current;
+    array_deinit(NULL, &all.outdated);
+    array_deinit(NULL, &all.keyspaces);
 }
 
 /* --- the records --- */

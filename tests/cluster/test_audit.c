@@ -56,6 +56,7 @@ static void check_row(const Row *row)
         printf("%s: %" PRIu64 " acked, %" PRIu64 " lost, %" PRIu64 " superseded\n", row->cut_off,
                app->acked, lost, superseded);
     CU_ASSERT_TRUE(is_right && client_undecided(app) == 0);
+    CU_ASSERT_EQUAL(real_discarded(&fixture), lost + superseded);
     for (uint32_t i = 0; i < app->losses.count; i++) {
         CU_ASSERT_TRUE(is_caused_by(app->losses.items[i].cause, "cut: n1"));
         CU_ASSERT_EQUAL(app->losses.items[i].step->window, LOSS_MINORITY);
@@ -75,11 +76,17 @@ static void each_kind_of_write_is_judged(void)
         {"SET b 1 EX 2\n", "DEL b\n", "PING\n", 2, 0, 1},
         {"SET b 1 EX 2\n", "PERSIST b\n", "PING\n", 2, 1, 0},
         {"PING\n", "SET b 1 EX 1000\n", "PING\n", 1, 1, 0},
-        {"PING\n", "SET b 1 PX 50\n", "PING\n", 1, 0, 0},
+        {"PING\n", "SET b 1 PX 50\n", "PING\n", 1, 0, 1},
         {"PING\n", "SET b 1\n", "DEL b\n", 1, 0, 1},
         {"PING\n", "SET b 1\n", "FLUSHALL\n", 1, 0, 1},
         {"MSET b 1 {b}2 1\n", "FLUSHALL\n", "PING\n", 4, 2, 0},
-        {"PING\n", "RPUSH b job\nLPOP b\n", "PING\n", 2, 0, 0},
+        {"PING\n", "RPUSH b job\nLPOP b\n", "PING\n", 2, 0, 2},
+        {"SET b 1\nDEL b\n", "SET b 2 NX\nDEL b\nSET b 3 NX\nDEL b\n", "SET b 4\n", 7, 0, 4},
+        {"RPUSH b 1\n", "RPUSH b 2\n", "RENAME b {b}2\nSET b 1\n", 5, 1, 0},
+        {"RPUSH b 1\n", "RPUSH b 2\n", "SORT b STORE {b}2\nDEL b\n", 4, 1, 0},
+        {"SADD b 1\n", "SADD b 2\n", "SUNIONSTORE b b {b}2\n", 3, 1, 0},
+        {"SADD {b}2 1\n", "SADD b 2\n", "SUNIONSTORE b {b}2\n", 3, 0, 1},
+        {"SET b 1\n", "SET b 2\n", "SET b 3\nRENAME b {b}2\n", 5, 0, 1},
         {"RPUSH b old\n", "RPUSH b new\n", "LPOP b\n", 3, 1, 0},
         {"RPUSH b job\n", "BLPOP b 0\n", "PING\n", 2, 1, 0},
         {"SET b 1\n", "RENAME b {b}2\n", "PING\n", 3, 2, 0},

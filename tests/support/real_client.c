@@ -2,6 +2,7 @@
 #include "tests/support/real_client.h"
 
 #include "sim/base/assert.h"
+#include "sim/trace/record.h"
 #include "sim/world/gate.h"
 
 FixtureConfig real_config(uint64_t seed, uint32_t replicas)
@@ -61,6 +62,18 @@ void real_talk(Fixture *fixture, HostId host, const char *lines, Text *out)
     real_send(fixture, conn, lines);
     real_receive(fixture, conn, 2 * SIM_MS, out);
     real_close(fixture, conn);
+}
+
+uint64_t real_discarded(const Fixture *fixture)
+{
+    const Trace *trace = sim_trace(fixture->sim);
+    uint64_t count = 0;
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_WRITES_DISCARDED) count += record.u.WRITES_DISCARDED.count;
+    }
+    return count;
 }
 
 const ReportedClient *real_report(Fixture *fixture, ClientReport *report)

@@ -18,6 +18,8 @@ void real_close(Fixture *fixture, uint32_t conn);
 /* All of these on a new connection, waiting 2 ms. */
 void real_talk(Fixture *fixture, HostId host, const char *lines, Text *out);
 
+/* The discarded writes of all clients, as the trace has them. */
+uint64_t real_discarded(const Fixture *fixture);
 /* The report on "app"; client_report_deinit frees it. */
 const ReportedClient *real_report(Fixture *fixture, ClientReport *report);
 
