@@ -29,11 +29,11 @@ end
 ---@param options DropReplyOptions
 function real_clients.drop_reply(options)
   check.table(options, "drop_reply", "drop_reply { from = c.n1 }")
-  check.options(options, { from = "any", to = "any", count = "number" }, "drop_reply")
+  check.options(options, { from = "any", to = "any", count = "number", writes_only = "boolean" }, "drop_reply")
   local host = registry.host_of(options.from, "drop_reply: from")
   local program = options.to == nil and "" or registry.real_programs[registry.client_hosts[options.to]]
   if not program then fail("drop_reply: to must be a result of real_clients, not %s", shown(options.to)) end
-  local why = core.drop_reply(host, program, check.integer(options.count or 1, 0, COUNT_MAX, "drop_reply: count"))
+  local why = core.drop_reply(host, program, check.integer(options.count or 1, 0, COUNT_MAX, "drop_reply: count"), options.writes_only)
   if why then fail("drop_reply: %s", why) end
 end
 

@@ -1496,6 +1496,7 @@ function real_clients(program) end
 ---@field from Node
 ---@field to? Client A result of real_clients. Default: all real clients.
 ---@field count? integer Default: 1. 0 cancels the drops that wait at this node.
+---@field writes_only? boolean Replies to reads pass.
 
 ---Executes the next data command of a real client, and resets its connection instead of replying.
 ---@param options DropReplyOptions

@@ -174,6 +174,7 @@ static void emit_drop_reply(ScriptWriter *writer, const Command *command)
         text_append(&writer->text, ", to = real_clients ");
         quote_lua(&writer->text, command->text);
     }
+    if (command->text2.size > 0) text_append(&writer->text, ", writes_only = true");
     text_append(&writer->text, ", count = %u }", command->u.number);
     writer_end(writer);
 }

@@ -44,6 +44,14 @@ void api_push_require(lua_State *L)
     lua_getfield(L, LUA_REGISTRYINDEX, "api.require");
 }
 
+void api_push_function(lua_State *L, const char *module, const char *name)
+{
+    api_push_require(L);
+    lua_pushstring(L, module);
+    lua_call(L, 1, 1);
+    lua_getfield(L, -1, name);
+}
+
 static void push_core(lua_State *L)
 {
     static const luaL_Reg *const parts[] = {
@@ -54,7 +62,7 @@ static void push_core(lua_State *L)
         core_warnings_functions, core_lesson_functions,    core_try_functions,
         core_explain_functions,  core_text_functions,      core_poll_functions,
         reply_functions,         core_control_functions,   core_terminal_functions,
-        core_audit_functions,    core_lab_functions};
+        core_audit_functions,    core_lab_functions,       core_chaos_functions};
     lua_newtable(L);
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) luaL_setfuncs(L, parts[i], 0);
     sandbox_meter_core(L);

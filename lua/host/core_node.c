@@ -2,6 +2,7 @@
  * are in lua/api. */
 #include "lua/host/host.h"
 
+#include "sim/world/gate.h"
 #include "sim/base/bitset.h"
 #include "sim/config/conffile.h"
 #include "sim/config/ports.h"
@@ -334,10 +335,11 @@ static int l_message_fault(lua_State *L)
     return submit_or_say(L, &command);
 }
 
-/* core.drop_reply(host, program, count) -> nil, or why not */
+/* core.drop_reply(host, program, count, only writes) -> nil, or why not */
 static int l_drop_reply(lua_State *L)
 {
     Command command = {.kind = CMD_DROP_REPLY, .host = host_check_host(L, 1)};
+    if (lua_toboolean(L, 4)) command.text2 = slice_of(GATE_WRITES_ONLY);
     command.text = slice_of(luaL_checkstring(L, 2));
     command.u.number = (uint32_t)luaL_checkinteger(L, 3);
     return submit_or_say(L, &command);

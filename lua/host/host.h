@@ -8,7 +8,8 @@
  *   api.c             loads the modules of lua/api, which are written on the table `core`
  *   command_to_lua.c  the Lua line of a command
  *   user_action.c     a Lua line that the user enters during a run
- *   script_control.c  the command SLOTSCOPE, and --chaos
+ *   script_control.c  the command SLOTSCOPE
+ *   script_chaos.c    serve --chaos
  *   change.c          the script after a change by hand
  *   guest_script.c    a second script with a restricted API, for the exam
  *   skip_fault.c      a fault that this branch omits
@@ -313,13 +314,14 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_judge_functions[], core_invariant_functions[], core_nemesis_functions[],
     core_warnings_functions[], core_lesson_functions[], core_try_functions[],
     core_explain_functions[], core_poll_functions[], core_text_functions[],
-    core_control_functions[], core_terminal_functions[], reply_functions[];
+    core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
 /* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* the private require() of the modules */
+void api_push_function(lua_State *L, const char *module, const char *name); /* above its module */
 
 int sandbox_count_places(const char *format, size_t size); /* %s, %d, ... in a format */
 SimTime host_wake_time(lua_State *L);                      /* now and argument 1, a span */

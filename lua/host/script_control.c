@@ -41,14 +41,6 @@ const luaL_Reg core_control_functions[] = {{"node_timeout", l_node_timeout},
 
 /* --- calls of the modules --- */
 
-static void push_function(lua_State *L, const char *module, const char *name)
-{
-    api_push_require(L);
-    lua_pushstring(L, module);
-    lua_call(L, 1, 1);
-    lua_getfield(L, -1, name);
-}
-
 typedef struct ControlRequest {
     const Slices *words;
     int64_t *ticket;
@@ -72,7 +64,7 @@ static void reply_lines(lua_State *L, int list, bool as_status, Reply *reply)
 static int run_verb(lua_State *L)
 {
     ControlRequest *request = lua_touserdata(L, 1);
-    push_function(L, "control.verbs", "run");
+    api_push_function(L, "control.verbs", "run");
     lua_createtable(L, (int)request->words->count, 0);
     for (uint32_t i = 1; i < request->words->count; i++) {
         lua_pushlstring(L, request->words->items[i].chars, request->words->items[i].size);
@@ -97,51 +89,4 @@ bool script_control(Script *script, const Slices *words, int64_t *ticket, Reply 
     if (host_call_by_hand(script, run_verb, &request, &err)) return request.is_answered;
     reply_error(reply, "ERR %s", err.text);
     return true;
-}
-
-/* --- chaos --- */
-
-typedef struct ChaosStatus {
-    uint32_t faults;
-    bool is_repairing;
-} ChaosStatus;
-
-static int begin_chaos(lua_State *L)
-{
-    push_function(L, "control.chaos", "begin");
-    lua_call(L, 0, 0);
-    return 0;
-}
-
-static int stop_chaos(lua_State *L)
-{
-    ChaosStatus *status = lua_touserdata(L, 1);
-    push_function(L, "control.chaos", "stop");
-    lua_call(L, 0, 2);
-    *status = (ChaosStatus){(uint32_t)lua_tointeger(L, -2), lua_toboolean(L, -1) != 0};
-    return 0;
-}
-
-static int do_nothing(lua_State *L)
-{
-    (void)L;
-    return 0;
-}
-
-bool script_chaos_begin(Script *script, Error *err)
-{
-    return host_call_by_hand(script, begin_chaos, NULL, err);
-}
-
-void script_chaos_continue(Script *script)
-{
-    if (script->failed) host_call_by_hand(script, do_nothing, NULL, NULL);
-}
-
-bool script_chaos_stop(Script *script, uint32_t *faults)
-{
-    ChaosStatus status = {0};
-    host_call_by_hand(script, stop_chaos, &status, NULL);
-    *faults = status.faults;
-    return status.is_repairing;
 }

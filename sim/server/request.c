@@ -596,6 +596,8 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     tracking_remember(request);
     server->current->totals.commands += request->client->block == BLOCK_NONE;
     server->current->totals.data_commands += (request->flags & (CF_WRITE | CF_READONLY)) != 0;
+    if (request->flags & CF_WRITE)
+        server->current->totals.last_write = server->current->totals.data_commands;
     server->current = outer;
     uint32_t now = request->client->reply.out.size;
     bool nests = command_is(request->row, COMMAND_EXEC);

@@ -246,10 +246,20 @@ static void mark_unconfirmed(Sim *sim, AuditConn *conn)
     conn->waited_writes = conn->done_writes;
 }
 
+static void sample_usage(Sim *sim, const AuditConn *conn, const Receipt *receipt)
+{
+    Slice bytes = unanswered_bytes(conn);
+    Asked asked;
+    if (!audit_samples_usage(sim) || !parse(sim, &bytes, &asked)) return;
+    bool writes = receipt->write_count > 0 || receipt->row->flags & CF_WRITE;
+    audit_note_usage(sim, asked.slot, writes ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY);
+}
+
 static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimTime sent)
 {
     acknowledge(sim, conn, receipt->write_count);
     if (has_keys(receipt->row)) {
+        sample_usage(sim, conn, receipt);
         conn->has_data_replies = conn->dealings->has_data_replies = true;
         sim->audit->programs.items[conn->dealings->program].polling.last_success = sim->now;
     } else if (is_wait(receipt->row)) {

@@ -5,6 +5,7 @@
 #include "sim/server/receipts.h"
 #include "sim/trace/real_end.h"
 #include "sim/world/audit.h"
+#include "sim/world/audit_usage.h"
 #include "sim/world/world.h"
 
 #define AUDIT_TICK   (125 * SIM_MS)
@@ -77,6 +78,7 @@ typedef struct Audit {
     Slices words;           /* of the request that was parsed last */
     Text scratch;
     SimTime replies_due;
+    AuditUsage *usage; /* NULL: no key has been used */
     bool has_tick, has_news, has_ended;
 } Audit;
 

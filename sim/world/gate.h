@@ -20,6 +20,8 @@
 #include "sim/base/slice.h"
 #include "sim/world/sim.h"
 
+#define GATE_WRITES_ONLY "writes" /* Command.text2 of CMD_DROP_REPLY: replies to reads pass */
+
 #define GATE_PROGRAM_SIZE 24u
 
 typedef struct GateNews {

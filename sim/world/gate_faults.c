@@ -70,7 +70,8 @@ static void begin_counting(Sim *sim, HostId number)
 
 uint32_t command_drop_reply(Sim *sim, const Command *command)
 {
-    ReplyDrop drop = {program_name(command->text), command->host, command->u.number};
+    ReplyDrop drop = {program_name(command->text), command->host, command->u.number,
+                      slice_is(command->text2, GATE_WRITES_ONLY)};
     if (drop.count > 0) {
         array_push(sim->mem, &sim->gate.drops, drop);
         begin_counting(sim, drop.host);
@@ -91,12 +92,14 @@ static bool concerns(const ReplyDrop *drop, const Conn *conn)
 bool gate_drops_reply(Sim *sim, Conn *conn)
 {
     if (conn->gate.dropped_reply) return false; /* its reset is under way */
-    uint64_t executed = server_data_commands(world_host(sim, conn->to)->server, conn->number);
+    const Server *server = world_host(sim, conn->to)->server;
+    uint64_t executed = server_data_commands(server, conn->number);
     if (executed <= conn->gate.data_commands) return false;
+    bool has_written = server_last_write(server, conn->number) > conn->gate.data_commands;
     conn->gate.data_commands = executed;
     for (uint32_t i = 0; i < sim->gate.drops.count; i++) {
         ReplyDrop *drop = &sim->gate.drops.items[i];
-        if (!concerns(drop, conn)) continue;
+        if (!concerns(drop, conn) || (drop->writes_only && !has_written)) continue;
         if (--drop->count == 0) array_remove(&sim->gate.drops, i);
         conn->gate.dropped_reply = true;
         return true;

@@ -123,6 +123,7 @@ static int run(Serving *serving)
         narrator_finish(serving->narrator);
         serve_flush(serving);
         serve_scenario_judge(serving);
+        serve_control_judge(serving);
     } else {
         outcome->status = EXIT_BAD_INPUT;
         outcome->problem = err;

@@ -18,6 +18,8 @@ typedef struct ServePlan {
     uint64_t seed;     /* --chaos without --seed picks one */
     const char *const *command; /* the words after `--` */
     uint32_t command_count;     /* 0: there is no command */
+    bool has_chaos;
+    uint32_t chaos_kinds; /* lua/host/script_chaos.h */
     bool has_free_ports;
     bool has_control;
     uint16_t control_port; /* 0: any free one */
@@ -101,6 +103,7 @@ void serve_control_configure(Serving *serving, GatewayConfig *config);
 void serve_control_begin(Serving *serving); /* just before the command starts */
 bool serve_control_turn(Serving *serving, Error *err);
 void serve_control_end(Serving *serving);   /* after the command, or Ctrl-C */
+void serve_control_judge(Serving *serving); /* a failed cluster, in serving->outcome */
 void serve_control_close(Serving *serving); /* also if it was never opened */
 /* NULL without --chaos; complete after serve_control_end. */
 const ChaosOutcome *serve_control_outcome(const Serving *serving);

@@ -1,4 +1,5 @@
 /* serve_plan.c -- the options of `slotscope serve`: their combinations, and the defaults that depend on them. */
+#include "lua/host/script_chaos.h"
 #include "sim/base/ip.h"
 #include "sim/base/quote.h"
 #include "sim/base/redact.h"
@@ -20,7 +21,7 @@ static const OptionId shape_options[] = {OPTION_PRIMARIES, OPTION_REPLICAS, OPTI
 static const OptionId windowless_options[] = {
     OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT, OPTION_READY_FILE,
     OPTION_TIMEOUT,   OPTION_ANNOUNCE, OPTION_CONTROL_PORT, OPTION_CHAOS,
-    OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS};
+    OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS, OPTION_FAULTS};
 
 /* The name of the first of these options that is given, or NULL. */
 static const char *first_given(const CommandLine *line, const OptionId *ids, size_t count)
@@ -80,8 +81,7 @@ static bool read_shape(const CommandLine *line, ServePlan *plan, Error *err)
     if (timeout->number == 0 || timeout->number % SIM_MS != 0 || timeout->number > NODE_TIMEOUT_MAX)
         return error_set(err, "--node-timeout %s: expected whole milliseconds, from 1ms to 1h",
                          timeout->text);
-    plan->is_generated =
-        !plan->has_file && (shape || plan->command_count > 0 || line->values[OPTION_CHAOS].given);
+    plan->is_generated = !plan->has_file && (shape || plan->command_count > 0 || plan->has_chaos);
     return true;
 }
 
@@ -131,9 +131,11 @@ static bool check_view(const CommandLine *line, const ServePlan *plan, Error *er
 bool serve_plan(const CommandLine *line, ServePlan *plan, Error *err)
 {
     const OptionValue *seed = &line->values[OPTION_SEED];
-    bool picks_seed = line->values[OPTION_CHAOS].given && !seed->given;
-    *plan =
-        (ServePlan){.seed = picks_seed ? 1 + uv_hrtime() / 1000 % PICKED_SEED_MAX : seed->number};
+    const OptionValue *faults = &line->values[OPTION_FAULTS];
+    *plan = (ServePlan){.seed = seed->number,
+                        .has_chaos = line->values[OPTION_CHAOS].given || faults->given};
+    if (plan->has_chaos && !seed->given) plan->seed = 1 + uv_hrtime() / 1000 % PICKED_SEED_MAX;
+    if (!script_chaos_read_kinds(faults->text, &plan->chaos_kinds, err)) return false;
     if (!read_operands(line, plan, err)) return false;
     read_ports(line, plan);
     if (line->values[OPTION_TIMEOUT].given && plan->command_count == 0)

@@ -1,29 +1,23 @@
 -- `slotscope serve --chaos`: one fault at a time, each repaired before the next (docs/reference/slotscope-command.md).
--- A fault depends only on the seed and its number. It names a slot, and hits whichever node is its primary by then.
+-- The seed and the number of a fault select its kind and a slot. It hits whichever node is the primary of that slot by then.
 local core = require "core"
 local duration, tables = require "base.duration", require "base.tables"
-local narration = require "narration"
-local health, operations = require "control.health", require "control.operations"
-local selection, client_faults = require "control.selection", require "control.client_faults"
+local health, selection = require "control.health", require "control.selection"
+local kinds, repair, task = require "control.chaos_kinds", require "control.chaos_repair", require "control.chaos_task"
 local MS, SECOND = duration.MILLISECOND, duration.SECOND
+local announce, await = task.announce, task.await
 
 local chaos = {}
-local POLL = 20 * MS
 local STANDALONE_TIMEOUT = 2 * SECOND -- sets the pace where there is no node timeout
-local RESHARD_SLOTS = 200
+local RECENT = 10 * SECOND -- a slot is in use for so long after a request, plus two node timeouts
 local DRAWS_EACH = 8 -- of one fault
 local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- of core.draw; nemesis has the positive ones
-local state = { faults = 0, is_stopped = false, is_repairing = false }
+local DEFAULT_KINDS = { "kill", "power", "failover", "reshard", "latency", "lost-reply" }
+local LAST_RANK = 3
+local selected, entry -- the names of --faults, or nil; the node of REDIS_URL
+local state = { faults = 0, tried = {}, skipped = {}, is_repairing = false, is_overdue = false }
 
-local function announce(text, ...) narration.say("%s", "chaos: " .. text:format(...)) end
-
-local function await(condition, limit)
-  local deadline = core.now() + limit
-  while not condition() and core.now() < deadline do core.sleep(POLL) end
-  return condition()
-end
-
-local function hold(span) await(function() return state.is_stopped end, span) end
+-- The schedule --
 
 -- The card at `index` (from 0) of an endless series of shuffled decks with the cards 1 to `size`.
 local function card(stream, index, size)
@@ -32,88 +26,28 @@ local function card(stream, index, size)
   return deck[index % size + 1]
 end
 
--- Each kind gets the fault: { node, target (its description), slot, shards, timeout, draw }.
--- It returns when it has undone what it did.
-local KINDS = {}
-
-function KINDS.freeze(fault)
-  local span = math.min(fault.timeout // 3, SECOND)
-  announce("freeze %s for %s", fault.target, duration.format(span))
-  fault.node:freeze()
-  hold(span)
-  if fault.node:status() == "frozen" then fault.node:thaw() end
-end
-
--- The node returns only after its replica has taken over: without its data, it would otherwise empty that replica.
-local function crash(method, words)
-  return function(fault)
-    if fault.shards < 3 or not operations.successor(fault.node) then return KINDS.freeze(fault) end
-    announce("%s %s", words, fault.target)
-    fault.node[method](fault.node)
-    await(function() return selection.owner(fault.slot) ~= fault.node end, 10 * fault.timeout + 10 * SECOND)
-    await(function() return not health.problem() end, fault.timeout + 5 * SECOND)
-    if fault.node:status() ~= "dead" then return end
-    announce("start %s again", fault.node.name)
-    fault.node:restart()
+local function first_round()
+  local round = {}
+  for rank = 1, LAST_RANK do
+    for index = 0, #selected - 1 do
+      local name = selected[card(STREAM_KIND, index, #selected)]
+      if (kinds[name].rank or LAST_RANK) == rank then round[#round + 1] = name end
+    end
   end
-end
-KINDS.kill = crash("kill", "kill")
-KINDS.power_off = crash("power_off", "power off")
-
-function KINDS.failover(fault)
-  local replica = selection.in_cluster(fault.node) and operations.successor(fault.node)
-  if not replica then return KINDS.lose_reply(fault) end
-  announce("fail over from %s to its replica %s", fault.target, replica.name)
-  operations.failover(replica)
+  return round
 end
 
-function KINDS.reshard(fault)
-  local distance = fault.shards > 1 and fault.draw(fault.shards - 1) * 16384 // fault.shards or 0
-  local to = selection.owner((fault.slot + distance) % 16384)
-  if to == fault.node then to = tables.find(selection.primaries(), function(node) return node ~= fault.node end) end
-  if not to or not selection.in_cluster(to) then return KINDS.latency(fault) end
-  local last, limit = fault.slot, math.min(fault.slot + RESHARD_SLOTS - 1, 16383)
-  while last < limit and selection.owner(last + 1) == fault.node do last = last + 1 end
-  if last - fault.slot + 1 >= fault.node:slots() then return KINDS.latency(fault) end -- it would lose its shard
-  announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
-  operations.reshard(fault.slot, last, to, MS // 2)
+-- Even a short test meets the first fault, so that one is a crash.
+local function kind_of(number)
+  if selected then return first_round()[number + 1] or selected[card(STREAM_KIND, number, #selected)] end
+  return number == 0 and "kill" or DEFAULT_KINDS[card(STREAM_KIND, number - 1, #DEFAULT_KINDS)]
 end
 
-function KINDS.latency(fault)
-  local delay = (40 + 10 * fault.draw(16)) * MS
-  announce("delay the replies of %s by %s for %s", fault.target, duration.format(delay), duration.format(fault.timeout))
-  client_faults.set_latency(fault.node, delay)
-  hold(fault.timeout)
-  client_faults.set_latency(fault.node, 0)
+-- The shards take turns; with --faults, separately for each kind.
+local function shard_of(number, name, shards)
+  if not selected then return card(STREAM_SHARD, number, shards) end
+  return card(STREAM_SHARD - tables.index_of(selected, name), number // #selected, shards)
 end
-
-function KINDS.lose_reply(fault)
-  announce("lose the next reply of %s", fault.target)
-  client_faults.lose_replies(fault.node, 1)
-  hold(fault.timeout // 2)
-  client_faults.lose_replies(fault.node, 0)
-end
-
-local DECK = { "kill", "power_off", "failover", "reshard", "latency", "lose_reply" }
-
--- Even a short test meets the first fault, so that one is a crash. The shards take turns.
-local function inject(number, timeout)
-  local draws, primaries = 1, selection.primaries()
-  local function draw(most)
-    draws = draws + 1
-    return core.draw(STREAM_FAULT, number * DRAWS_EACH + draws, most)
-  end
-  local shards = #primaries
-  local shard = card(STREAM_SHARD, number, shards)
-  local slot = (shard - 1) * 16384 // shards + draw(16384 // shards) - 1
-  local node = selection.owner(slot) or primaries[shard]
-  local target = selection.in_cluster(node) and ("%s (the primary of slot %d)"):format(node.name, slot) or node.name
-  local kind = number == 0 and "kill" or DECK[card(STREAM_KIND, number - 1, #DECK)]
-  KINDS[kind] { node = node, target = target, slot = slot, shards = shards, timeout = timeout, draw = draw }
-end
-
-local function is_healed() return #selection.primaries() > 0 and not health.problem() end
-local function may_go_on() return state.is_stopped or is_healed() end
 
 local function pause_before(number, timeout)
   local permille = core.draw(STREAM_FAULT, number * DRAWS_EACH + 1, 1000)
@@ -121,31 +55,95 @@ local function pause_before(number, timeout)
   return math.max(timeout, SECOND) // 2000 * (1000 + permille)
 end
 
+-- Moves a fault that would miss the application to the next slot in use.
+local function aim(fault, kind)
+  local span = RECENT + 2 * fault.timeout
+  local written = kind.needs_writes and core.used_slot(fault.slot, span, true)
+  local used = written or core.used_slot(fault.slot, span, false)
+  if not used then return end
+  local is_in_range = not kind.slots or used >= fault.slot and used < fault.slot + kind.slots
+  if not is_in_range or selection.owner(used) ~= selection.owner(fault.slot) then fault.slot = used end
+  fault.has_writes = used == written
+end
+
+local function new_fault(number, name, timeout)
+  local draws, primaries = 1, selection.primaries()
+  local fault = { shards = #primaries, timeout = timeout, entry = entry, has_writes = false }
+  function fault.draw(most)
+    draws = draws + 1
+    return core.draw(STREAM_FAULT, number * DRAWS_EACH + draws, most)
+  end
+  local shard = shard_of(number, name, fault.shards)
+  fault.slot = (shard - 1) * 16384 // fault.shards + fault.draw(16384 // fault.shards) - 1
+  if selected then aim(fault, kinds[name]) end
+  fault.node = selection.owner(fault.slot) or primaries[shard]
+  return fault
+end
+
+-- The task --
+
+local function inject(number, timeout)
+  local name = kind_of(number)
+  local fault = new_fault(number, name, timeout)
+  local obstacle = kinds[name].obstacle and kinds[name].obstacle(fault)
+  if obstacle and selected then
+    if not state.skipped[name] then announce("skip the fault \"%s\": %s", name, obstacle) end
+    state.skipped[name] = true
+    return
+  end
+  if obstacle then name = kinds[name].substitute end
+  state.faults, state.tried[name] = state.faults + 1, true
+  kinds[name].inject(fault)
+end
+
+local function is_healed() return #selection.primaries() > 0 and not health.problem() end
+local function may_go_on() return task.is_stopped or is_healed() end
+local function has_target() return task.is_stopped or core.used_slot(0, RECENT, false) end
+
+local function await_turn(number, timeout)
+  if selected and number == 0 then await(has_target, timeout) end
+  task.hold(pause_before(number, timeout))
+  if await(may_go_on, state.is_overdue and 0 or 4 * timeout + 10 * SECOND) then return end
+  announce("no further fault until the cluster has healed: %s", health.problem() or "there is no primary")
+  await(may_go_on, duration.MAX)
+end
+
 local function play()
-  while true do
+  for number = 0, math.maxinteger do
     local timeout = health.node_timeout() or STANDALONE_TIMEOUT
-    hold(pause_before(state.faults, timeout))
-    if not await(may_go_on, 10 * timeout + 30 * SECOND) then
-      announce("no further fault until the cluster has healed: %s", health.problem() or "there is no primary")
-      await(may_go_on, duration.MAX)
+    await_turn(number, timeout)
+    if task.is_stopped then return end
+    state.is_repairing = true
+    local ok, err = pcall(inject, number, timeout)
+    if not ok then
+      announce("%s", tostring(err))
+      repair.request()
     end
-    if state.is_stopped then return end
-    state.faults, state.is_repairing = state.faults + 1, true
-    local ok, err = pcall(inject, state.faults - 1, timeout)
-    if not ok then announce("%s", tostring(err)) end
-    await(is_healed, 4 * timeout + 30 * SECOND)
+    state.is_overdue = not await(is_healed, 4 * timeout + 30 * SECOND)
     state.is_repairing = false
   end
 end
 
-function chaos.begin() core.spawn(true, play) end
+---@param names string[]? the kinds of --faults
+function chaos.begin(names)
+  selected, entry = names, selection.nodes(selection.is_running)[1]
+  core.spawn(true, play)
+  core.spawn(true, repair.watch)
+end
 
 ---Lets no further fault begin.
----@return integer faults
 ---@return boolean is_repairing
 function chaos.stop()
-  state.is_stopped = true
-  return state.faults, state.is_repairing
+  task.is_stopped = true
+  return state.is_repairing
+end
+
+---@return integer faults
+---@return table<string, boolean> tried
+---@return string[] repairs
+---@return string? failure
+function chaos.outcome()
+  return state.faults, state.tried, repair.done, state.faults > 0 and repair.failure(state.is_overdue) or nil
 end
 
 return chaos

@@ -18,8 +18,9 @@ end
 ---A count of 0 cancels what is pending.
 ---@param node Node
 ---@param count integer
-function client_faults.lose_replies(node, count)
-  real.drop_reply { from = node, count = count }
+---@param writes_only boolean?
+function client_faults.lose_replies(node, count, writes_only)
+  real.drop_reply { from = node, count = count, writes_only = writes_only }
   if not tables.index_of(losing, node) then losing[#losing + 1] = node end
 end
 

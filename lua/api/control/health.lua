@@ -5,7 +5,7 @@ local selection = require "control.selection"
 local format, host_of = string.format, registry.node_hosts
 
 local health = {}
-health.operations = {} -- the names of the failovers and reshards that are in progress
+health.operations = {} -- the names of the failovers, reshards and replacements that are in progress
 health.terminating = {} -- node -> true from SIGTERM until its process has ended
 
 local function transient_problem()
@@ -45,6 +45,9 @@ function health.problem()
   for _, node in ipairs(selection.nodes()) do problem = problem or node_problem(node) end
   return problem
 end
+
+---@return boolean
+function health.is_moving_slots() return tables.index_of(health.operations, "reshard") ~= nil end
 
 ---The largest node timeout in ns; nil without cluster mode.
 ---@return integer?

@@ -1,4 +1,4 @@
--- The failover and the reshard of SLOTSCOPE and --chaos. They wait, so they must run in a task.
+-- The failover, the reshard and the replacement of SLOTSCOPE and --chaos. They wait, so they must run in a task.
 local core = require "core"
 local duration, errors, object = require "base.duration", require "base.errors", require "base.object"
 local registry, tables = require "hosts.registry", require "base.tables"
@@ -8,6 +8,7 @@ local fail = errors.fail
 local operations = {}
 local POLL = 5 * duration.MILLISECOND
 local FAILOVER_TIMEOUT = 6 * duration.SECOND -- the servers give up after 5 s
+local PORTS_TRIED, LISTEN_TIME = 20, 100 * duration.MILLISECOND
 
 local function in_progress(name, work)
   table.insert(health.operations, name)
@@ -53,6 +54,43 @@ function operations.reshard(first, last, to, pace)
     local result, err = cluster:reshard(options)
     registry.members[cluster] = nil
     if not result then fail("the reshard has failed: %s", err) end
+  end)
+end
+
+-- A process whose port another program has taken ends at once.
+local function start_like(old)
+  for _ = 1, PORTS_TRIED do
+    local node = require("admin.replace").new_node(old, old.zone, "replace")
+    core.sleep(LISTEN_TIME)
+    if node:status() ~= "dead" then return node end
+    selection.replaced[node] = true
+  end
+  return fail("no new node has started on %d ports; use --port 0", PORTS_TRIED)
+end
+
+-- The members as `primary` knows them: the scenario does not list those that redis-cli has joined.
+local function run_steps(primary, steps)
+  local executor, cluster = require "admin.executor", object.new(registry.Cluster)
+  local nodes = selection.nodes(function(node) return node == primary or primary:sees(node) end)
+  registry.members[cluster] = { nodes = nodes, names = {} }
+  local result, err = executor.run(cluster, "replace", {}, function(state)
+    return executor.execute(state, function() return { table.unpack(steps, #state.done + 1) } end)
+  end)
+  registry.members[cluster] = nil
+  if not result then fail("the replacement has failed: %s", err) end
+end
+
+---Replaces a dead node without slots by a new replica of `primary`.
+---@param old Node
+---@param primary Node
+function operations.replace(old, primary)
+  in_progress("replacement", function()
+    local new, cluster, membership = start_like(old), registry.first_cluster, require "admin.membership"
+    local is_listed = cluster and tables.index_of(cluster.nodes, old)
+    if is_listed then membership.set_listed(cluster, new, true) end
+    run_steps(primary, { { "remove", old }, { "add", new }, { "follow", new, other = primary } })
+    if is_listed then membership.set_listed(cluster, old, false) end
+    selection.replaced[old] = true
   end)
 end
 

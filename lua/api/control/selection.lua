@@ -6,6 +6,7 @@ local fail, shown, host_of = errors.fail, errors.shown, registry.node_hosts
 
 local selection = {}
 selection.EXAMPLES = "n2, 7001, PRIMARY OF cart:mia or REPLICAS"
+selection.replaced = {} -- node -> true if --chaos has taken it out of the cluster; no verb sees it
 
 ---@class Words The words of a request; `at` is the index of the next one.
 ---@field at integer
@@ -37,7 +38,7 @@ function selection.nodes(keep)
   local nodes = {}
   for host = 0, registry.host_count - 1 do
     local node = registry.by_host[host]
-    if registry.is_node(node) and (not keep or keep(node)) then nodes[#nodes + 1] = node end
+    if not selection.replaced[node] and registry.is_node(node) and (not keep or keep(node)) then nodes[#nodes + 1] = node end
   end
   return nodes
 end

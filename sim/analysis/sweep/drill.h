@@ -37,6 +37,9 @@ const char *drill_kind_word(DrillKind kind);
 const char *drill_kind_title(DrillKind kind);
 /* "zones,restart" as a bit for each kind; NULL: the usual ones. False and *err for any other word. */
 bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
+/* The same for a --faults with other names; it only adds bits. */
+bool drill_read_names(const char *words, const char *const *names, uint32_t count, uint32_t *kinds,
+                      Error *err);
 
 /* --- the cluster before any fault --- */
 

@@ -23,37 +23,42 @@ const char *drill_kind_title(DrillKind kind)
     return all_kinds[kind].title;
 }
 
-static bool add_kind(const char *word, size_t size, uint32_t *kinds, Error *err)
+static bool refuse_name(Slice word, const char *const *names, uint32_t count, Error *err)
 {
     char copy[24];
-    const char *names[DRILL_KINDS];
-    for (uint32_t i = 0; i < DRILL_KINDS; i++) {
-        names[i] = all_kinds[i].word;
-        if (strlen(names[i]) != size || memcmp(names[i], word, size) != 0) continue;
-        *kinds |= 1u << i;
-        return true;
-    }
-    snprintf(copy, sizeof(copy), "%.*s", (int)size, word);
-    const char *near = text_nearest(copy, names, DRILL_KINDS);
+    snprintf(copy, sizeof(copy), "%.*s", (int)word.size, word.chars);
+    const char *near = text_nearest(copy, names, count);
     Text list = {0};
-    for (uint32_t i = 0; i < DRILL_KINDS; i++) text_append(&list, "%s%s", i ? ", " : "", names[i]);
+    for (uint32_t i = 0; i < count; i++) text_append(&list, "%s%s", i ? ", " : "", names[i]);
     error_set(err, "--faults: \"%s\" is unknown; %s%s%sthe kinds are %s", copy,
               near ? "did you mean " : "", near ? near : "", near ? "? " : "", text_chars(&list));
     text_deinit(&list);
     return false;
 }
 
-bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err)
+bool drill_read_names(const char *words, const char *const *names, uint32_t count, uint32_t *kinds,
+                      Error *err)
 {
-    *kinds = 0;
-    for (uint32_t i = 0; !words && i < DRILL_KINDS; i++)
-        if (all_kinds[i].is_usual) *kinds |= 1u << i;
     while (words) {
-        size_t size = strcspn(words, ",");
-        if (!add_kind(words, size, kinds, err)) return false;
-        words = words[size] ? words + size + 1 : NULL;
+        Slice word = {words, (uint32_t)strcspn(words, ",")};
+        uint32_t i = 0;
+        while (i < count && !slice_equal(word, slice_of(names[i]))) i++;
+        if (i == count) return refuse_name(word, names, count, err);
+        *kinds |= 1u << i;
+        words = words[word.size] ? words + word.size + 1 : NULL;
     }
     return true;
+}
+
+bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err)
+{
+    const char *names[DRILL_KINDS];
+    *kinds = 0;
+    for (uint32_t i = 0; i < DRILL_KINDS; i++) {
+        names[i] = all_kinds[i].word;
+        if (!words && all_kinds[i].is_usual) *kinds |= 1u << i;
+    }
+    return drill_read_names(words, names, DRILL_KINDS, kinds, err);
 }
 
 /* --- zones and machines --- */

@@ -1,5 +1,6 @@
 /* test_control.c -- each verb of SLOTSCOPE, and --chaos, in virtual time (docs/reference/slotscope-command.md).
  * tests/e2e/serve_control.py tests the same command on sockets. */
+#include "lua/host/script_chaos.h"
 #include "lua/host/script_control.h"
 #include "sim/trace/record.h"
 
@@ -210,18 +211,35 @@ static void nodes_are_added_and_read(void)
 
 /* --- chaos --- */
 
+/* `list` is that of --faults, or NULL. */
+static void begin_chaos(Script *script, const char *list)
+{
+    Error err = {{0}};
+    uint32_t kinds;
+    CU_ASSERT(script_chaos_read_kinds(list, &kinds, &err));
+    CU_ASSERT(script_chaos_begin(script, kinds, &err));
+}
+
+static ChaosOutcome end_chaos_after(Script *script, SimSpan span)
+{
+    ChaosOutcome outcome = {0};
+    run_for(script, span);
+    while (script_chaos_stop(script)) run_for(script, 50 * SIM_MS);
+    script_chaos_outcome(script, &outcome);
+    return outcome;
+}
+
 /* Appends what the run says, a line each. Afterwards the cluster must be whole. */
 static void play_chaos(const char *source, uint64_t seed, SimSpan span, Text *said)
 {
     static const Step whole[] = {{"WAIT HEALED 0", "+OK"}, {"NODES DEAD FROZEN", "*0\r\n"}};
-    Error err = {{0}};
-    uint32_t faults;
     Script *script = start(source, seed);
     const Trace *trace = sim_trace(script_sim(script));
-    CU_ASSERT(script_chaos_begin(script, &err));
-    run_for(script, span);
-    while (script_chaos_stop(script, &faults)) run_for(script, 50 * SIM_MS);
-    CU_ASSERT(faults > 0);
+    begin_chaos(script, NULL);
+    ChaosOutcome outcome = end_chaos_after(script, span);
+    CU_ASSERT(outcome.faults > 0);
+    CU_ASSERT(outcome.not_tried.count >= 3);
+    script_chaos_outcome_deinit(&outcome);
     for (size_t i = 0; i < ARRAY_LENGTH(whole); i++) check_step(script, &whole[i]);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;

@@ -194,6 +194,12 @@ static void dropped_reply_is_of_an_executed_data_command(void)
     drop.u.number = 0;
     fixture_submit(&fixture, &drop);
     CU_ASSERT_STRING_EQUAL(ask(&fixture, shop, "INCR b\r\n", SIM_MS).text, ":5\r\n");
+
+    drop.u.number = 1;
+    drop.text2 = slice_of(GATE_WRITES_ONLY);
+    fixture_submit(&fixture, &drop);
+    CU_ASSERT_STRING_EQUAL(ask(&fixture, shop, "EXISTS b\r\n", SIM_MS).text, ":1\r\n");
+    CU_ASSERT_TRUE(ask(&fixture, shop, "INCR b\r\n", SIM_MS).last.dropped_reply);
     check_replay_and_close(&fixture);
 }
 

@@ -1,0 +1,181 @@
+-- The kinds of fault of `serve --chaos`, by their names in --faults (docs/reference/slotscope-command.md).
+local duration, tables = require "base.duration", require "base.tables"
+local faults, task = require "faults", require "control.chaos_task"
+local health, operations = require "control.health", require "control.operations"
+local selection, client_faults = require "control.selection", require "control.client_faults"
+local MS, SECOND = duration.MILLISECOND, duration.SECOND
+local announce, await, hold = task.announce, task.await, task.hold
+
+---@class ChaosFault
+---@field node Node the primary of the slot
+---@field slot integer
+---@field shards integer
+---@field timeout integer the node timeout in ns
+---@field draw fun(most: integer): integer
+---@field has_writes boolean real clients are known to write to the shard
+---@field entry Node the node of REDIS_URL
+
+---@class ChaosKind
+---@field inject fun(fault: ChaosFault) returns when it has undone what it did
+---@field obstacle? fun(fault: ChaosFault): string? why it is not possible
+---@field substitute? string what a bare --chaos injects in that case
+---@field needs_writes? boolean it does most harm to a shard that is written to
+---@field slots? integer it affects only so many slots
+---@field rank? integer with --faults, the first round begins with the lowest
+
+---@type table<string, ChaosKind>
+local kinds = {}
+local RESHARD_SLOTS = 200
+local REPLACEMENTS_MAX = 1000 -- each takes a host of the run, and a port
+local replacements = 0
+
+local function target(fault)
+  if not selection.in_cluster(fault.node) then return fault.node.name end
+  return ("%s (the primary of slot %d)"):format(fault.node.name, fault.slot)
+end
+
+local function heal(rule)
+  if not faults.is_healed(rule) then rule:heal() end
+end
+
+-- Faults that end in an automatic failover --
+
+local function no_replica(fault)
+  if not selection.in_cluster(fault.node) then return fault.node.name .. " runs without cluster mode" end
+  return not operations.successor(fault.node) and fault.node.name .. " has no replica" or nil
+end
+
+local function no_election(fault)
+  return no_replica(fault) or fault.shards < 3 and "a failover needs three shards" or nil
+end
+
+local function await_takeover(fault)
+  return await(function() return selection.owner(fault.slot) ~= fault.node end, 10 * fault.timeout + 10 * SECOND)
+end
+
+local function await_agreement(fault) await(function() return not health.problem() end, fault.timeout + 5 * SECOND) end
+
+-- Only after its replica has taken over: without its data, the node would otherwise empty that replica.
+local function start_again(fault)
+  await_agreement(fault)
+  if fault.node:status() ~= "dead" then return end
+  announce("start %s again", fault.node.name)
+  fault.node:restart()
+end
+
+local function crash(method, words)
+  return function(fault)
+    announce("%s %s", words, target(fault))
+    fault.node[method](fault.node)
+    await_takeover(fault)
+    start_again(fault)
+  end
+end
+kinds.kill = { inject = crash("kill", "kill"), obstacle = no_election, substitute = "freeze", rank = 1 }
+kinds.power = { inject = crash("power_off", "power off"), obstacle = no_election, substitute = "freeze" }
+
+kinds.partition = { obstacle = no_election, needs_writes = true, rank = 2, inject = function(fault)
+  announce("cut %s off from the other nodes; clients still reach it", target(fault))
+  local partition = faults.isolate(fault.node)
+  await_takeover(fault)
+  hold(fault.timeout // 4)
+  announce("end the partition")
+  heal(partition)
+end }
+
+-- Latency would lose nothing: what is in flight arrives before the takeover.
+kinds.lag = { obstacle = no_election, needs_writes = true, rank = 2, inject = function(fault)
+  announce("stall the replication of %s for 1 s, and then kill it", target(fault))
+  local stall = faults.firewall(fault.node, { port = "client", from = selection.replicas_of(fault.node) })
+  hold(SECOND)
+  if task.is_stopped or not selection.is_running(fault.node) then return heal(stall) end
+  fault.node:kill()
+  await_takeover(fault)
+  heal(stall)
+  start_again(fault)
+end }
+
+local function no_replacement(fault)
+  return no_election(fault) or replacements == REPLACEMENTS_MAX and REPLACEMENTS_MAX .. " nodes have been replaced" or nil
+end
+
+-- An application that knows only REDIS_URL could not start again without that node.
+local function spare_entry(fault)
+  local replica = operations.successor(fault.node)
+  announce("fail over from %s to %s, because the node of REDIS_URL is never replaced", fault.node.name, replica.name)
+  operations.failover(replica)
+  fault.node = replica
+  await_agreement(fault)
+  hold(SECOND) -- clients follow the redirection
+end
+
+kinds.replace = { obstacle = no_replacement, rank = 2, inject = function(fault)
+  if fault.node == fault.entry then spare_entry(fault) end
+  if task.is_stopped or health.problem() then return end
+  announce("kill %s, which stays down", target(fault))
+  fault.node:kill()
+  if not await_takeover(fault) then return start_again(fault) end
+  await_agreement(fault)
+  if fault.node:status() ~= "dead" then return end
+  announce("replace %s with a new replica on another port", fault.node.name)
+  replacements = replacements + 1
+  operations.replace(fault.node, selection.owner(fault.slot))
+end }
+
+-- Operations --
+
+kinds.failover = { obstacle = no_replica, substitute = "lost-reply", inject = function(fault)
+  local replica = operations.successor(fault.node)
+  announce("fail over from %s to its replica %s", target(fault), replica.name)
+  operations.failover(replica)
+end }
+
+local function last_to_move(fault)
+  local last, limit = fault.slot, math.min(fault.slot + RESHARD_SLOTS - 1, 16383)
+  while last < limit and selection.owner(last + 1) == fault.node do last = last + 1 end
+  return last
+end
+
+local function other_primary(fault)
+  return tables.find(selection.primaries(), function(node) return node ~= fault.node and selection.in_cluster(node) end)
+end
+
+local function no_reshard(fault)
+  if not other_primary(fault) then return "there is no other shard" end
+  return last_to_move(fault) - fault.slot + 1 >= fault.node:slots() and fault.node.name .. " has too few slots" or nil
+end
+
+kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD_SLOTS, inject = function(fault)
+  local to = selection.owner((fault.slot + fault.draw(fault.shards - 1) * 16384 // fault.shards) % 16384)
+  local last = last_to_move(fault)
+  if to == fault.node then to = other_primary(fault) end
+  announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
+  operations.reshard(fault.slot, last, to, MS // 2)
+end }
+
+-- Faults that only clients notice --
+
+kinds.freeze = { inject = function(fault)
+  local span = math.min(fault.timeout // 3, SECOND)
+  announce("freeze %s for %s", target(fault), duration.format(span))
+  fault.node:freeze()
+  hold(span)
+  if fault.node:status() == "frozen" then fault.node:thaw() end
+end }
+
+kinds.latency = { inject = function(fault)
+  local delay = (40 + 10 * fault.draw(16)) * MS
+  announce("delay the replies of %s by %s for %s", target(fault), duration.format(delay), duration.format(fault.timeout))
+  client_faults.set_latency(fault.node, delay)
+  hold(fault.timeout)
+  client_faults.set_latency(fault.node, 0)
+end }
+
+kinds["lost-reply"] = { needs_writes = true, rank = 2, inject = function(fault)
+  announce("lose the next reply of %s%s", target(fault), fault.has_writes and " to a write" or "")
+  client_faults.lose_replies(fault.node, 1, fault.has_writes)
+  hold(fault.has_writes and math.max(fault.timeout, SECOND) or fault.timeout // 2)
+  client_faults.lose_replies(fault.node, 0)
+end }
+
+return kinds

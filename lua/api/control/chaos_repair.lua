@@ -1,0 +1,79 @@
+-- Repairs what the protocol leaves broken under `serve --chaos`, with the diagnosis and its repairs.
+local core = require "core"
+local duration, tables, registry = require "base.duration", require "base.tables", require "hosts.registry"
+local health, selection, task = require "control.health", require "control.selection", require "control.chaos_task"
+local MS, SECOND = duration.MILLISECOND, duration.SECOND
+
+local repair = {}
+repair.done = {} -- a text for each
+local ATTEMPTS_MAX = 3 -- until the cluster has healed
+-- Stopped nodes, network faults and settings are not among them: the test or its scenario may want those.
+local REPAIRED_CAUSES = { ["uncovered-slots"] = true, ["two-owners"] = true, ["import-blocked"] = true, ["open-slot"] = true }
+local attempts, is_requested = 0, false
+
+local function diagnose(with_repairs)
+  local cluster = registry.first_cluster
+  return (core.explain(cluster and registry.scope(cluster, "explain"), with_repairs))
+end
+
+local function plain(text) return (text:gsub("[*`]", "")) end
+
+local function repairable_cause(diagnosis)
+  local cause = diagnosis.causes[1]
+  if not cause or diagnosis.outlook ~= "stays" and not diagnosis.needs_repair then return nil end
+  return (cause.defect or REPAIRED_CAUSES[cause.id]) and cause or nil
+end
+
+local function is_other_than_command(step) return not step.lua:find ":admin%(" and not step.lua:find ":migrate_keys%(" end
+
+local function is_harmless(plan) return not plan.loss and not tables.find(plan.steps, is_other_than_command) end
+
+local function attempt()
+  local diagnosis = diagnose(true)
+  local cause, plan = repairable_cause(diagnosis), tables.find(diagnosis.repairs, is_harmless)
+  if not cause then return end
+  attempts = attempts + 1
+  if not plan then return end
+  local text = plain(("%s Repair: %s."):format(cause.text, (plan.title:gsub("^%u", string.lower))))
+  task.announce("the cluster does not recover by itself. %s", text)
+  repair.done[#repair.done + 1] = ("%.3f s: %s"):format(core.now() / SECOND, text)
+  for _, step in ipairs(plan.steps) do core.compile_step(step.lua)() end
+  core.sleep(plan.steps[#plan.steps].after + SECOND)
+end
+
+local function needs_attempt()
+  if health.is_moving_slots() or core.has_partition() then return false end
+  if not is_requested and not health.problem() then
+    attempts = 0
+    return false
+  end
+  local is_needed = attempts < ATTEMPTS_MAX and repairable_cause(diagnose(false)) ~= nil
+  is_requested = is_requested and is_needed
+  return is_needed
+end
+
+---The task that watches the cluster. It acts on what it has seen twice, since messages may be in flight.
+function repair.watch()
+  local interval, was_needed = math.max(250, 5 * #selection.nodes()) * MS, false
+  while true do
+    core.sleep(interval)
+    local is_needed = needs_attempt()
+    if is_needed and was_needed then attempt() end
+    was_needed = is_needed and not was_needed
+  end
+end
+
+---Asks for a diagnosis even if the cluster has healed: a failed operation may have left a slot open.
+function repair.request() is_requested = true end
+
+---Why the cluster does not serve all slots, if it will not do so by itself. With `is_overdue`, no forecast excuses it.
+---@param is_overdue boolean
+---@return string?
+function repair.failure(is_overdue)
+  if not health.problem() then return nil end
+  local diagnosis = diagnose(false)
+  if diagnosis.impact == "none" or diagnosis.outlook ~= "stays" and not is_overdue then return nil end
+  return plain(diagnosis.clients .. (diagnosis.causes[1] and " " .. diagnosis.causes[1].text or ""))
+end
+
+return repair

@@ -1,0 +1,143 @@
+/* script_chaos.c -- see script_chaos.h. */
+#include "lua/host/script_chaos.h"
+
+#include "lua/host/host.h"
+#include "sim/analysis/sweep/drill.h"
+#include "sim/world/audit_usage.h"
+
+/* Those of chaos_kinds.lua. Their order is part of what a seed selects. */
+static const char *const kind_names[] = {"kill",    "power",      "failover",  "reshard",
+                                         "latency", "lost-reply", "partition", "lag",
+                                         "replace", "all"};
+#define KIND_COUNT ((uint32_t)ARRAY_LENGTH(kind_names) - 1)
+
+bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err)
+{
+    *kinds = CHAOS_DEFAULT_KINDS;
+    if (!drill_read_names(list, kind_names, KIND_COUNT + 1, kinds, err)) return false;
+    if (*kinds >> KIND_COUNT) *kinds = (1u << KIND_COUNT) - 1;
+    return true;
+}
+
+/* --- the part of `core` --- */
+
+/* core.used_slot(from, span, only writes) -> a slot or nil, as sim_audit_used_slot */
+static int l_used_slot(lua_State *L)
+{
+    SlotAccess access = lua_toboolean(L, 3) ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY;
+    uint32_t slot = sim_audit_used_slot(host_of(L)->sim, (uint32_t)luaL_checkinteger(L, 1), access,
+                                        (SimSpan)luaL_checkinteger(L, 2));
+    if (slot == SLOT_COUNT) return 0;
+    lua_pushinteger(L, slot);
+    return 1;
+}
+
+/* core.compile_step(the line of a step of a repair) -> a function, which sees the built-in globals */
+static int l_compile_step(lua_State *L)
+{
+    Slice line = host_text(L, 1);
+    if (luaL_loadbufferx(L, line.chars, line.size, "=command", "t") != LUA_OK) return lua_error(L);
+    api_push_require(L);
+    lua_pushliteral(L, "init");
+    lua_call(L, 1, 1);
+    lua_setupvalue(L, -2, 1);
+    return 1;
+}
+
+const luaL_Reg core_chaos_functions[] = {
+    {"used_slot", l_used_slot}, {"compile_step", l_compile_step}, {NULL, NULL}};
+
+/* --- calls of the module --- */
+
+static int call_begin(lua_State *L)
+{
+    const uint32_t *kinds = lua_touserdata(L, 1);
+    api_push_function(L, "control.chaos", "begin");
+    if (*kinds == CHAOS_DEFAULT_KINDS) lua_pushnil(L);
+    else lua_newtable(L);
+    for (uint32_t i = 0, count = 0; i < KIND_COUNT; i++) {
+        if (!(*kinds >> i & 1)) continue;
+        lua_pushstring(L, kind_names[i]);
+        lua_rawseti(L, -2, ++count);
+    }
+    lua_call(L, 1, 0);
+    return 0;
+}
+
+bool script_chaos_begin(Script *script, uint32_t kinds, Error *err)
+{
+    return host_call_by_hand(script, call_begin, &kinds, err);
+}
+
+static int do_nothing(lua_State *L)
+{
+    (void)L;
+    return 0;
+}
+
+void script_chaos_continue(Script *script)
+{
+    if (script->failed) host_call_by_hand(script, do_nothing, NULL, NULL);
+}
+
+static int call_stop(lua_State *L)
+{
+    bool *is_repairing = lua_touserdata(L, 1);
+    api_push_function(L, "control.chaos", "stop");
+    lua_call(L, 0, 1);
+    *is_repairing = lua_toboolean(L, -1);
+    return 0;
+}
+
+bool script_chaos_stop(Script *script)
+{
+    bool is_repairing = false;
+    host_call_by_hand(script, call_stop, &is_repairing, NULL);
+    return is_repairing;
+}
+
+static void add_text(ChaosTexts *texts, const char *chars)
+{
+    Text text = {0};
+    text_append(&text, "%s", chars);
+    array_push(NULL, texts, text);
+}
+
+static int call_outcome(lua_State *L)
+{
+    enum { FAULTS = -4, TRIED, REPAIRS, FAILURE };
+    ChaosOutcome *outcome = lua_touserdata(L, 1);
+    api_push_function(L, "control.chaos", "outcome");
+    lua_call(L, 0, 4);
+    outcome->faults = (uint32_t)lua_tointeger(L, FAULTS);
+    if (!lua_isnil(L, FAILURE)) text_append(&outcome->failure, "%s", lua_tostring(L, FAILURE));
+    for (uint32_t i = 0; i < KIND_COUNT; i++) {
+        bool is_tried = lua_getfield(L, TRIED, kind_names[i]) != LUA_TNIL;
+        add_text(is_tried ? &outcome->tried : &outcome->not_tried, kind_names[i]);
+        lua_pop(L, 1);
+    }
+    for (lua_Integer i = 1; lua_rawgeti(L, REPAIRS, i) != LUA_TNIL; i++) {
+        add_text(&outcome->repairs, lua_tostring(L, -1));
+        lua_pop(L, 1);
+    }
+    return 0;
+}
+
+void script_chaos_outcome(Script *script, ChaosOutcome *outcome)
+{
+    host_call_by_hand(script, call_outcome, outcome, NULL);
+}
+
+static void texts_deinit(ChaosTexts *texts)
+{
+    for (uint32_t i = 0; i < texts->count; i++) text_deinit(&texts->items[i]);
+    array_deinit(NULL, texts);
+}
+
+void script_chaos_outcome_deinit(ChaosOutcome *outcome)
+{
+    texts_deinit(&outcome->tried);
+    texts_deinit(&outcome->not_tried);
+    texts_deinit(&outcome->repairs);
+    text_deinit(&outcome->failure);
+}
