@@ -94,7 +94,8 @@ static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *bu
     (void)buffer;
     if (size == 0) return;
     clock_catch_up(gateway);
-    sim_audit_note_disconnect(gateway->sim, client->host, client->program);
+    if (size > 0) sim_audit_note_late_request(gateway->sim, client->host, client->program);
+    else sim_audit_note_disconnect(gateway->sim, client->host, client->program);
     clients_remove(&gateway->orphans, client);
     if (size > 0 && uv_fileno((uv_handle_t *)stream, &fd) == 0)
         (void)setsockopt(fd, SOL_SOCKET, SO_LINGER, &abortive, sizeof(abortive));

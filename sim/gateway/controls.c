@@ -1,11 +1,14 @@
 /* controls.c -- connects the relays of clients (relay.h) and the control port to the gateway. */
 #include "sim/gateway/gateway_inside.h"
 
+#include "sim/world/audit.h"
+
 /* A verb that starts a node fails if its port cannot be opened. */
 static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply)
 {
     Gateway *gateway = state;
     Error err = {{0}};
+    if (*ticket == 0) sim_audit_note_control(gateway->sim);
     bool is_done = gateway->config.obey(gateway->config.state, words, ticket, reply);
     if (!ports_follow(gateway, &err) && is_done && reply->errors == 0) {
         text_clear(&reply->out);

@@ -87,7 +87,10 @@ static void note_disconnect(Sim *sim, const Command *command)
 {
     char name[REAL_PROGRAM_SIZE] = "";
     if (command->text.size > 0) memcpy(name, command->text.chars, command->text.size);
-    outage_note_disconnect(sim, audit_dealings(sim, name, command->host));
+    Dealings *dealings = audit_dealings(sim, name, command->host);
+    outage_note_disconnect(sim, dealings);
+    if (dealings->outage && command->u.number == AUDIT_LATE_REQUEST)
+        dealings->outage->may_have_paused = false;
 }
 
 bool allow_audit(Sim *sim, const Command *command, Error *err)
@@ -96,7 +99,7 @@ bool allow_audit(Sim *sim, const Command *command, Error *err)
     if (step >= AUDIT_STEP_COUNT) return error_set(err, "an audit has no step %u", step);
     if (step == AUDIT_BEGIN) return !sim->audit || error_set(err, "the audit has begun already");
     if (!sim->audit || sim->audit->has_ended) return error_set(err, "no audit is in progress");
-    if (step != AUDIT_DISCONNECT) return true;
+    if (step != AUDIT_DISCONNECT && step != AUDIT_LATE_REQUEST) return true;
     bool is_node = command->host < sim->hosts.count && !sim_host_is_client(sim, command->host);
     return (is_node && command->text.size < REAL_PROGRAM_SIZE) ||
            error_set(err, "a closed connection needs a node and the name of a program");
@@ -107,11 +110,16 @@ uint32_t command_audit(Sim *sim, const Command *command)
     switch ((AuditStep)command->u.number) {
     case AUDIT_BEGIN: begin(sim); break;
     case AUDIT_FLUSH: flush(sim); break;
+    case AUDIT_CONTROL: sim->audit->controlled_until = sim->now + AUDIT_GRACE; break;
+    case AUDIT_LATE_REQUEST:
     case AUDIT_DISCONNECT: note_disconnect(sim, command); break;
     case AUDIT_END:
         audit_end_conns(sim);
+        audit_end_failures(sim);
+        outages_end(sim);
         flush(sim);
         sim->audit->has_ended = true;
+        sim->audit->ended = sim->now;
         break;
     case AUDIT_STEP_COUNT: break;
     }
@@ -138,6 +146,17 @@ void sim_audit_flush(Sim *sim)
 void sim_audit_note_disconnect(Sim *sim, HostId host, const char *program)
 {
     submit(sim, AUDIT_DISCONNECT, host, program);
+}
+
+void sim_audit_note_late_request(Sim *sim, HostId host, const char *program)
+{
+    submit(sim, AUDIT_LATE_REQUEST, host, program);
+}
+
+void sim_audit_note_control(Sim *sim)
+{
+    if (sim->audit && sim->audit->controlled_until + AUDIT_TICK < sim->now + AUDIT_GRACE)
+        submit(sim, AUDIT_CONTROL, HOST_NONE, "");
 }
 
 void sim_audit_end(Sim *sim)

@@ -9,6 +9,7 @@
  *   audit_counts.c   counts them, and finds repeated requests
  *   audit_outages.c  time without service
  *   audit_unanswered.c  writes without a reply (audit_unanswered.h)
+ *   audit_recovery.c abandoned requests, and outages that outlast their faults
  *   audit_writes.c   acknowledged writes that the cluster lacks */
 #ifndef WORLD_AUDIT_H
 #define WORLD_AUDIT_H
@@ -19,9 +20,11 @@
 /* Command.u.number of CMD_AUDIT. Append only. */
 typedef enum AuditStep {
     AUDIT_BEGIN,
-    AUDIT_FLUSH,      /* all that has been counted is recorded now */
-    AUDIT_DISCONNECT, /* text: a program, that finds its connection to the host closed */
-    AUDIT_END,        /* requests that still wait have failed, and outages end */
+    AUDIT_FLUSH,        /* all that has been counted is recorded now */
+    AUDIT_DISCONNECT,   /* text: a program, that finds its connection to the host closed */
+    AUDIT_END,          /* requests that still wait have failed, and outages end */
+    AUDIT_LATE_REQUEST, /* as AUDIT_DISCONNECT, but it has sent a request on that connection */
+    AUDIT_CONTROL,      /* a client sends SLOTSCOPE */
     AUDIT_STEP_COUNT
 } AuditStep;
 
@@ -29,6 +32,8 @@ typedef enum AuditStep {
 void sim_audit_begin(Sim *sim);
 void sim_audit_flush(Sim *sim);
 void sim_audit_note_disconnect(Sim *sim, HostId host, const char *program);
+void sim_audit_note_late_request(Sim *sim, HostId host, const char *program);
+void sim_audit_note_control(Sim *sim);
 void sim_audit_end(Sim *sim);
 
 typedef enum AuditVerdict {

@@ -191,11 +191,10 @@ static void take_redirection(Sim *sim, AuditConn *conn, const Asked *asked, Slic
     if (asked->slot == SLOT_COUNT) return;
     NodeId owner = sim_owner_seen(sim, conn->dealings->host, (uint16_t)asked->slot);
     HostId target = owner == NODE_NONE ? HOST_NONE : sim_node_host(sim, owner);
-    if (target == HOST_NONE || host_has_process(world_host(sim, target))) return;
-    /* The client is sent to a closed port, where its attempt leaves no trace. */
+    if (target == HOST_NONE) return;
     const char *program = sim->audit->programs.items[conn->dealings->program].name;
-    outage_note_failure(sim, audit_dealings(sim, program, target), asked->slot, OUTAGE_OF_SHARD,
-                        sim->now);
+    if (target != conn->dealings->host)
+        outage_note_redirection(sim, audit_dealings(sim, program, target), asked->slot);
 }
 
 static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice error, SimTime since)
@@ -282,7 +281,9 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     bool has_failed = receipt->error.size > 0, is_late = sim->now - since >= OVERDUE;
     if (!has_failed) take_success(sim, conn, receipt, sent);
     else if (is_wait(receipt->row)) mark_unconfirmed(sim, conn);
-    if (!has_failed && !is_late && !program->failures && program->outage_count == 0) return;
+    bool is_sample = has_keys(receipt->row) && outage_note_reply(sim, conn->dealings);
+    if (!has_failed && !is_late && !is_sample && !program->failures && program->outage_count == 0)
+        return;
     Slice bytes = {unanswered_bytes(conn).chars, (uint32_t)(receipt->request_end - conn->answered)};
     Asked asked;
     parse(sim, &bytes, &asked); /* a protocol error has no words */

@@ -145,6 +145,13 @@ static void forget_failures(Sim *sim, Program *program)
     program->failures = NULL;
 }
 
+static FailedRequest failure_of(const DictEntry *entry)
+{
+    FailedRequest request;
+    memcpy(&request, entry->value.chars, sizeof(request));
+    return request;
+}
+
 /* Under continual faults, the requests that are never repeated would otherwise accumulate. */
 static void expire_failures(Sim *sim, Program *program)
 {
@@ -152,14 +159,32 @@ static void expire_failures(Sim *sim, Program *program)
     program->next_expiry = sim->now + EXPIRE_EVERY;
     Slices digests = {0};
     dict_list_expired(program->failures, sim->now / SIM_MS, FAILURES_MAX, &digests, sim->mem);
-    for (uint32_t i = 0; i < digests.count; i++)
+    for (uint32_t i = 0; i < digests.count; i++) {
+        FailedRequest request = failure_of(dict_find(program->failures, digests.items[i]));
+        recovery_note_unsuccessful(sim, program, &request);
         dict_remove(program->failures, digests.items[i], sim->mem);
+    }
     array_deinit(sim->mem, &digests);
     if (dict_count(program->failures) == 0) forget_failures(sim, program);
 }
 
+void audit_end_failures(Sim *sim)
+{
+    for (uint32_t i = 0; i < sim->audit->programs.count; i++) {
+        Program *program = &sim->audit->programs.items[i];
+        const DictEntry *entry;
+        for (uint32_t at = 0; program->failures && (entry = dict_next(program->failures, &at));) {
+            FailedRequest request = failure_of(entry);
+            recovery_note_unsuccessful(sim, program, &request);
+        }
+    }
+}
+
 static void renew_failure(const Sim *sim, Program *program, DictEntry *entry)
 {
+    FailedRequest request = {sim->now, program->last_host, entry->value.size > 0};
+    dict_set_value(program->failures, entry, (Slice){(const char *)&request, sizeof(request)},
+                   sim->mem);
     dict_set_expiry(program->failures, entry, (sim->now + RETRY_WITHIN) / SIM_MS);
 }
 
@@ -185,12 +210,10 @@ bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, 
         if (attempt == ATTEMPT_FAILED) remember_failure(sim, program, digest);
         return false;
     }
-    program->repeated += entry->value.size == 0;
+    program->repeated += !failure_of(entry).is_repeated;
     program->succeeded += attempt == ATTEMPT_SUCCEEDED;
-    if (attempt == ATTEMPT_FAILED) {
-        renew_failure(sim, program, entry);
-        dict_set_value(program->failures, entry, slice_of("r"), sim->mem);
-    } else dict_remove(program->failures, digest, sim->mem);
+    if (attempt == ATTEMPT_FAILED) renew_failure(sim, program, entry);
+    else dict_remove(program->failures, digest, sim->mem);
     if (dict_count(program->failures) == 0) forget_failures(sim, program);
     note_news(sim);
     return true;

@@ -6,10 +6,12 @@
 #include "sim/trace/real_end.h"
 #include "sim/world/audit.h"
 #include "sim/world/audit_usage.h"
+#include "sim/world/audit_recovery.h"
 #include "sim/world/world.h"
 
 #define AUDIT_TICK   (125 * SIM_MS)
 #define RETRY_WITHIN (60 * SIM_SEC) /* of a failure; a later equal request is a new one */
+#define AUDIT_GRACE  (2 * SIM_SEC)  /* a program that is silent for longer is idle */
 #define LATENCY_BINS 32             /* one for each power of two, in microseconds */
 
 typedef struct ErrorTally {
@@ -30,10 +32,30 @@ typedef struct Outage {
     uint32_t slot;    /* whose owner shows whether it lasts; SLOT_COUNT: no cluster */
     bool needs_write; /* the node refuses only writes */
     bool has_new_failure, is_unserved;
-    bool is_presumed; /* nothing shows yet that the program needs the node */
-    bool needs_round; /* it is presumed from a single request for the topology */
+    bool is_presumed;     /* nothing shows yet that the program needs the node */
+    bool needs_round;     /* it is presumed from a single request for the topology */
+    bool is_steady;       /* it has interrupted steady use, so only a success ends it */
+    bool may_have_paused; /* ... unless the program has stopped its work to inject the fault */
+    bool ignores_moved;
+    HostId successor; /* another node that has served the slots, from `moved_at` (0: none) on */
+    SimTime moved_at;
+    SimSpan served_for, stale_for; /* the slots were served; and the program's map was outdated */
+    SimSpan longest_wait;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } Outage;
+
+/* Events without a long pause between them. Those of one tick count once. */
+typedef struct Series {
+    SimTime first, last;
+    uint32_t count;
+} Series;
+
+/* A value of Program.failures. */
+typedef struct FailedRequest {
+    SimTime time;
+    HostId node;
+    bool is_repeated;
+} FailedRequest;
 
 /* One program at one node. */
 typedef struct Dealings {
@@ -46,7 +68,10 @@ typedef struct Dealings {
     SimTime brief_time; /* the last of them */
     LatencyBin replies[LATENCY_BINS]; /* this and `errors`: not recorded yet */
     ARRAY_OF(ErrorTally) errors;
-    Outage *outage; /* NULL: none */
+    Outage *outage;       /* NULL: none */
+    SimTime last_success; /* of a request with a key, to within a tick; 0: none */
+    uint32_t last_slot;
+    Series redirections; /* to this node, since the program last sent it a request with a key */
 } Dealings;
 
 /* A series of requests for the topology in quick succession. Requests at almost the same time are one round. */
@@ -58,6 +83,8 @@ typedef struct Polling {
 typedef struct Program {
     char name[REAL_PROGRAM_SIZE];
     uint32_t outage_count;
+    Series successes; /* of requests with a key; an outage is no pause */
+    Recovery recovery;
     Polling polling;
     Dict *failures;      /* digests of failed requests that have not succeeded since; NULL: none */
     SimTime next_expiry; /* of those that are too old */
@@ -77,8 +104,9 @@ typedef struct Audit {
     Receipts receipts;      /* of the present turn */
     Slices words;           /* of the request that was parsed last */
     Text scratch;
-    SimTime replies_due;
     AuditUsage *usage; /* NULL: no key has been used */
+    SimTime replies_due, ended;
+    SimTime controlled_until; /* until then, a client may have injected a fault itself */
     bool has_tick, has_news, has_ended;
 } Audit;
 
@@ -131,6 +159,7 @@ void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, co
 typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
 /* Returns whether the same request has failed before. */
 bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt);
+void audit_end_failures(Sim *sim);
 void audit_record_errors(Sim *sim);
 void audit_record_replies(Sim *sim);
 
@@ -174,8 +203,22 @@ void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScop
                          SimTime since);
 void outage_note_disconnect(Sim *sim, Dealings *dealings);
 void outage_note_topology_request(Sim *sim, const Dealings *dealings);
-void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked);
+/* A node has replied MOVED for this slot. */
+void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot);
+/* The node has replied to a request with a key. Returns whether a success must be noted even without an outage. */
+bool outage_note_reply(Sim *sim, Dealings *dealings);
+void outage_note_success(Sim *sim, Dealings *dealings, const Asked *asked);
 bool outages_on_tick(Sim *sim); /* false: there is nothing to follow */
 void outages_record(Sim *sim);
+void outages_end(Sim *sim);
+bool outage_lasts(const Sim *sim, const Dealings *dealings);
+
+/* --- audit_recovery.c --- */
+
+typedef enum OutageEnd { OUTAGE_RECOVERED, OUTAGE_LEFT_OPEN } OutageEnd;
+void recovery_on_served_tick(Sim *sim, const Dealings *dealings);
+void recovery_on_outage_end(Sim *sim, const Dealings *dealings, OutageEnd end);
+/* The audit stops waiting for the success of this request. */
+void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest *request);
 
 #endif

@@ -2,8 +2,8 @@
  *
  * A library waits between its attempts, and the kernel refuses those to a dead node unseen. So failed requests alone
  * cover little of an outage. It begins with the first of them, and ends with the next success in the slots of that
- * node. If the program takes longer than GRACE to come back, it is taken to be idle: the outage then ends with the
- * last failure, or when the slots are served again. */
+ * node. A program that was not using them steadily, and takes longer than AUDIT_GRACE to come back, is taken to be
+ * idle: the outage then ends with the last failure, or when the slots are served again. */
 #include "sim/world/audit_inside.h"
 
 #include "sim/cluster/peers.h"
@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-#define GRACE        (2 * SIM_SEC)
+#define STEADY_MIN   3u /* ticks of a Series */
 #define FORGET_AFTER (60 * SIM_SEC)
 /* A program that has just used so many connections one after the other would go on, if the node accepted them. */
 #define BRIEF_COUNT_MIN 5u
@@ -77,9 +77,36 @@ static void forget(Sim *sim, Dealings *dealings)
     sim->audit->programs.items[dealings->program].outage_count--;
 }
 
+static bool needs_success(const Outage *outage)
+{
+    return outage->is_steady && !outage->may_have_paused && !outage->is_presumed;
+}
+
 static bool is_over(const Sim *sim, const Outage *outage)
 {
-    return sim->now - outage->troubled > GRACE;
+    return !needs_success(outage) && sim->now - outage->troubled > AUDIT_GRACE;
+}
+
+bool outage_lasts(const Sim *sim, const Dealings *dealings)
+{
+    return dealings->outage && !dealings->outage->is_presumed && !is_over(sim, dealings->outage);
+}
+
+static void extend(Series *series, SimTime now)
+{
+    if (now - series->last > AUDIT_GRACE) series->count = 0;
+    if (series->count == 0) series->first = now;
+    series->count += series->count == 0 || now / AUDIT_TICK > series->last / AUDIT_TICK;
+    series->last = now;
+}
+
+/* `slots` are those of the node, or NULL without a cluster. */
+static bool was_in_steady_use(const Sim *sim, const Dealings *dealings, const uint64_t *slots,
+                              SimTime time)
+{
+    return sim->audit->programs.items[dealings->program].successes.count >= STEADY_MIN &&
+           dealings->last_success > 0 && time <= dealings->last_success + AUDIT_GRACE &&
+           (!slots || bitset_has(slots, dealings->last_slot));
 }
 
 /* NULL if no slot depends on the node. */
@@ -88,6 +115,7 @@ static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope sc
     bool is_cluster = sim_host_config(sim, dealings->host)->cluster_enabled;
     const uint64_t *slots =
         is_cluster && scope != OUTAGE_OF_SLOT ? slots_of(sim, dealings->host) : NULL;
+    bool has_request = slot < SLOT_COUNT;
     if (slot == SLOT_COUNT && slots) slot = bitset_next(slots, SLOT_COUNT, 0);
     if (is_cluster && slot == SLOT_COUNT) return NULL;
     if (dealings->outage) forget(sim, dealings);
@@ -96,6 +124,8 @@ static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope sc
     outage->troubled = sim->now;
     outage->slot = is_cluster ? slot : SLOT_COUNT;
     outage->needs_write = scope == OUTAGE_OF_WRITES;
+    outage->is_steady = scope == OUTAGE_OF_SHARD && was_in_steady_use(sim, dealings, slots, since);
+    outage->may_have_paused = !has_request && since < sim->audit->controlled_until;
     if (slots) memcpy(outage->slots, slots, sizeof(outage->slots));
     if (is_cluster) bitset_add(outage->slots, slot);
     dealings->outage = outage;
@@ -113,8 +143,12 @@ void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScop
         if (begin(sim, dealings, slot, scope, since)) record_so_far(sim, dealings);
         return;
     }
-    if (slot < SLOT_COUNT) bitset_add(outage->slots, slot);
+    if (slot < SLOT_COUNT) {
+        bitset_add(outage->slots, slot);
+        outage->may_have_paused = false;
+    }
     if (since < outage->began) outage->began = since;
+    if (sim->now - since > outage->longest_wait) outage->longest_wait = sim->now - since;
     outage->troubled = sim->now;
     outage->is_presumed = false;
     outage->has_new_failure = outage->has_new_failure || sim->now > outage->recorded;
@@ -125,6 +159,28 @@ void outage_note_disconnect(Sim *sim, Dealings *dealings)
 {
     if (dealings->has_data_replies && !audit_node_answers(sim, dealings->host))
         outage_note_failure(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, sim->now);
+}
+
+void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot)
+{
+    Series *series = &target->redirections;
+    /* The client is sent to a closed port, where its attempt leaves no trace. */
+    if (!host_has_process(world_host(sim, target->host)))
+        outage_note_failure(sim, target, slot, OUTAGE_OF_SHARD, sim->now);
+    if (!audit_node_answers(sim, target->host)) series->count = 0;
+    extend(series, sim->now);
+    if (series->count < STEADY_MIN || sim->now - series->first <= AUDIT_GRACE) return;
+    outage_note_failure(sim, target, slot, OUTAGE_OF_SHARD, series->first);
+    target->outage->ignores_moved = true;
+    if (target->outage->served_for == 0) target->outage->served_for = sim->now - series->first;
+}
+
+bool outage_note_reply(Sim *sim, Dealings *dealings)
+{
+    sim->audit->programs.items[dealings->program].recovery.uses_keys = true;
+    dealings->redirections.count = 0;
+    return dealings->last_success == 0 ||
+           sim->now / AUDIT_TICK > dealings->last_success / AUDIT_TICK;
 }
 
 static bool is_closed_primary(const Sim *sim, HostId host)
@@ -194,14 +250,25 @@ static bool ends(const Dealings *failed, const Dealings *served, const Asked *as
     return outage->slot < SLOT_COUNT ? bitset_has(outage->slots, asked->slot) : failed == served;
 }
 
-void outage_note_success(Sim *sim, const Dealings *dealings, const Asked *asked)
+void outage_note_success(Sim *sim, Dealings *dealings, const Asked *asked)
 {
     if (!asked->key.chars) return;
+    Program *program = &sim->audit->programs.items[dealings->program];
+    extend(&program->successes, sim->now);
+    dealings->last_success = sim->now;
+    dealings->last_slot = asked->slot;
+    if (program->outage_count == 0) return;
     for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
         Dealings *failed = sim->audit->dealings.items[i];
-        const Outage *outage = failed->outage;
-        if (!outage || failed->program != dealings->program || !ends(failed, dealings, asked))
+        Outage *outage = failed->outage;
+        if (!outage || failed->program != dealings->program) continue;
+        if (!ends(failed, dealings, asked)) {
+            if (outage->served_for > 0 && !is_over(sim, outage) &&
+                program->successes.count >= STEADY_MIN)
+                outage->may_have_paused = false; /* it is at work on other nodes */
             continue;
+        }
+        if (outage_lasts(sim, failed)) recovery_on_outage_end(sim, failed, OUTAGE_RECOVERED);
         if (!is_over(sim, outage) && !outage->needs_round)
             record(sim, failed, sim->now - outage->began, true);
         else if (!outage->is_presumed) record(sim, failed, 0, true);
@@ -217,7 +284,13 @@ static void presume_outage(Sim *sim, Dealings *dealings)
     dealings->brief_count = 0;
     if (host->since > dealings->brief_time + BRIEF_WITHIN) return;
     Outage *outage = begin(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, host->since);
-    if (outage) outage->is_presumed = true;
+    if (outage) outage->is_presumed = !needs_success(outage);
+}
+
+/* It lasts without further failures. */
+static bool is_evident(const Outage *outage)
+{
+    return outage->is_unserved || needs_success(outage);
 }
 
 static void follow(Sim *sim, Dealings *dealings)
@@ -227,13 +300,16 @@ static void follow(Sim *sim, Dealings *dealings)
         if (sim->now - outage->troubled > FORGET_AFTER) forget(sim, dealings);
         return;
     }
+    if (needs_success(outage))
+        sim->audit->programs.items[dealings->program].successes.last = sim->now;
     bool was_unserved = outage->is_unserved;
     outage->is_unserved = !is_served(sim, dealings);
     if (outage->is_unserved) outage->troubled = sim->now;
-    bool is_due = outage->is_unserved ? sim->now - outage->recorded >= SIM_SEC
-                                      : was_unserved || outage->has_new_failure;
+    else recovery_on_served_tick(sim, dealings);
+    bool is_due = is_evident(outage) ? sim->now - outage->recorded >= SIM_SEC
+                                     : was_unserved || outage->has_new_failure;
     if (is_due) record_so_far(sim, dealings);
-    else if (outage->is_unserved) sim->audit->has_news = true;
+    else if (is_evident(outage)) sim->audit->has_news = true;
 }
 
 bool outages_on_tick(Sim *sim)
@@ -253,7 +329,16 @@ void outages_record(Sim *sim)
     for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
         const Dealings *dealings = sim->audit->dealings.items[i];
         const Outage *outage = dealings->outage;
-        if (outage && (outage->is_unserved || outage->has_new_failure))
-            record_so_far(sim, dealings);
+        if (outage && (is_evident(outage) || outage->has_new_failure)) record_so_far(sim, dealings);
+    }
+}
+
+void outages_end(Sim *sim)
+{
+    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+        const Dealings *dealings = sim->audit->dealings.items[i];
+        if (!outage_lasts(sim, dealings)) continue;
+        recovery_on_outage_end(sim, dealings, OUTAGE_LEFT_OPEN);
+        if (dealings->outage->served_for > AUDIT_GRACE) record_so_far(sim, dealings);
     }
 }

@@ -379,8 +379,9 @@ static void check_manual_failover(const char *request)
     real_report(&fixture, &report);
 
     CU_ASSERT_PTR_NOT_NULL(strstr(report.events[1].text, "takes over"));
-    CU_ASSERT_TRUE(is_caused_by(report_cause_of_failure(&report, primary, sim_now(fixture.sim)),
-                                "manual failover from n4 to n1"));
+    CU_ASSERT_TRUE(is_caused_by(
+        report_cause_of_denial(&report, primary, sim_now(fixture.sim), trace_text("UNBLOCKED")),
+        "manual failover from n4 to n1"));
     client_report_deinit(&report);
     fixture_close(&fixture);
 }

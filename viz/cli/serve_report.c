@@ -1,16 +1,17 @@
 /* serve_report.c -- the report on the clients at the end of `slotscope serve` (docs/reference/serve-report.md). */
 #include "viz/cli/serve.h"
 
-#include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/report/client_report.h"
 #include "sim/base/redact.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define EVENTS_SHOWN  12u
-#define DETAILS_SHOWN 6u
-#define LABEL_WIDTH   15
+#define EVENTS_SHOWN   8u
+#define DETAILS_SHOWN  2u
+#define CLIENTS_SHOWN  3u /* in full */
+#define CLIENTS_LISTED 9u
+#define LABEL_WIDTH    15
 
 struct ServeReport {
     OutFile json, junit;
@@ -103,25 +104,89 @@ static void print_outcome(const ClientReport *report, Printer *printer)
     text_deinit(&lines);
 }
 
+/* The lines are not wrapped, so that a log can be searched for them and the last one can be copied. */
+static void print_verdict(const ClientReport *report, Printer *printer)
+{
+    static const Style styles[] = {[SUMMARY_PLAIN] = STYLE_PLAIN,
+                                   [SUMMARY_GOOD] = STYLE_GOOD,
+                                   [SUMMARY_WARNING] = STYLE_DOUBT,
+                                   [SUMMARY_BAD] = STYLE_BAD};
+    ReportVerdict verdict;
+    uint32_t width = printer->width;
+    report_verdict_init(&verdict, report);
+    printer->width = UINT32_MAX;
+    for (uint32_t i = 0; i < verdict.count; i++) {
+        SummaryLine *line = &verdict.lines[i];
+        text_append(&line->text, "\n");
+        print_section(printer, line->label, &line->text, styles[line->tone]);
+    }
+    printer->width = width;
+    report_verdict_deinit(&verdict);
+}
+
+typedef enum Priority {
+    HAS_FINDINGS,
+    IS_AFFECTED,
+    USES_KEYS,
+    USES_NO_KEYS,
+    PRIORITY_COUNT
+} Priority;
+
+static Priority priority_of(const ClientReport *report, const ReportedClient *client)
+{
+    if (report_has_advice(report, client)) return HAS_FINDINGS;
+    if (!client->recovery.uses_keys && report->clients.count > 1) return USES_NO_KEYS;
+    return client->error_count + client->outages.count + client->losses.count > 0 ? IS_AFFECTED
+                                                                                  : USES_KEYS;
+}
+
+static void list_client(const ReportedClient *client, Text *out)
+{
+    text_append(out, "%s: ", client->name);
+    report_append_count(out, client->totals.operations, "successful request");
+    text_append(out, ", ");
+    report_append_count(out, client->error_count, "error");
+    text_append(out, ", ");
+    report_append_count(out, client_ever_lost(client), "lost write");
+    text_append(out, "\n");
+}
+
+static void print_clients(const ClientReport *report, Printer *printer)
+{
+    Text others = {0};
+    uint32_t count = 0;
+    for (Priority priority = 0; priority < PRIORITY_COUNT; priority++) {
+        for (uint32_t i = 0; i < report->clients.count; i++) {
+            const ReportedClient *client = &report->clients.items[i];
+            if (priority_of(report, client) != priority) continue;
+            if (count < CLIENTS_SHOWN && priority != USES_NO_KEYS)
+                print_client(report, client, printer);
+            else if (count < CLIENTS_LISTED) list_client(client, &others);
+            count++;
+        }
+    }
+    if (count > CLIENTS_LISTED)
+        text_append(&others, "(%" PRIu32 " more; --json lists all)\n", count - CLIENTS_LISTED);
+    if (count == 0) text_append(&others, "none has sent a request\n");
+    if (others.size > 0) {
+        text_append(&printer->out, "\n");
+        print_section(printer, "clients", &others, count == 0 ? STYLE_DOUBT : STYLE_PLAIN);
+    }
+    text_deinit(&others);
+}
+
 static void print_report(const ClientReport *report, Printer *printer)
 {
     Text lines = {0};
     text_append(&printer->out, "\n");
     printer_rule(printer, "report");
-    ClientImpact impact = impact_of(report->metrics, SIM_TIME_NEVER);
-    if (impact_exists(&impact)) {
-        impact_append(&impact, &lines);
-        text_append(&lines, "\n");
-        print_section(printer, "impact", &lines, STYLE_PLAIN);
-    }
+    print_verdict(report, printer);
+    text_append(&printer->out, "\n");
     report_describe_events(report, EVENTS_SHOWN, &lines);
     print_section(printer, "faults", &lines, STYLE_PLAIN);
-    if (report->clients.count == 0) {
-        text_append(&lines, "none has sent a request\n");
-        print_section(printer, "clients", &lines, STYLE_DOUBT);
-    }
-    for (uint32_t i = 0; i < report->clients.count; i++)
-        print_client(report, &report->clients.items[i], printer);
+    report_describe_repairs(report, DETAILS_SHOWN, &lines);
+    print_section(printer, "repairs", &lines, STYLE_PLAIN);
+    print_clients(report, printer);
     print_outcome(report, printer);
     text_deinit(&lines);
 }
@@ -139,8 +204,8 @@ static bool write_file(OutFile *file, const ClientReport *report,
     return is_written;
 }
 
-/* --fail-on-loss. Without it, a run that passes in spite of lost writes says so. */
-static void judge_losses(Serving *serving, ClientReport *report)
+/* Applies --fail-on-loss. Returns whether a command passes only because that option is missing. */
+static bool judge_losses(Serving *serving, ClientReport *report)
 {
     ServeOutcome *outcome = &serving->outcome;
     uint64_t lost = 0, undecided = 0;
@@ -148,14 +213,8 @@ static void judge_losses(Serving *serving, ClientReport *report)
         lost += client_ever_lost(&report->clients.items[i]);
         undecided += client_undecided(&report->clients.items[i]);
     }
-    if (outcome->status != EXIT_FINE || lost + undecided == 0) return;
-    if (!serving->line->values[OPTION_FAIL_ON_LOSS].given) {
-        if (lost > 0 && outcome->has_command)
-            fputs("slotscope: acknowledged writes were lost; add --fail-on-loss to fail the "
-                  "run for that\n",
-                  stderr);
-        return;
-    }
+    if (outcome->status != EXIT_FINE || lost + undecided == 0) return false;
+    if (!serving->line->values[OPTION_FAIL_ON_LOSS].given) return lost > 0 && outcome->has_command;
     if (lost > 0)
         error_set(&outcome->problem, "%" PRIu64 " acknowledged write%s lost", lost,
                   lost == 1 ? " was" : "s were");
@@ -165,6 +224,7 @@ static void judge_losses(Serving *serving, ClientReport *report)
                   "end the test with SLOTSCOPE WAIT HEALED",
                   undecided, undecided == 1 ? " is" : "s are");
     report->outcome.status = outcome->status = EXIT_NOT_HELD;
+    return false;
 }
 
 bool serve_report_write(Serving *serving, Error *err)
@@ -178,12 +238,17 @@ bool serve_report_write(Serving *serving, Error *err)
                           .problem = served->problem.text,
                           .has_command = served->has_command && served->has_started,
                           .command_status = served->command_status,
-                          .status = served->status};
+                          .status = served->status,
+                          .chaos = serve_control_outcome(serving)};
     ClientReport report;
     client_report_init(&report, script_sim(serving->script), &outcome);
+    bool ignores_loss = judge_losses(serving, &report);
     if (served->has_started) print_report(&report, &serving->printer);
     serve_flush(serving);
-    judge_losses(serving, &report);
+    if (ignores_loss)
+        fputs("slotscope: acknowledged writes were lost; add --fail-on-loss to fail the run for "
+              "that\n",
+              stderr);
     bool has_json = write_file(&serving->report->json, &report, client_report_json, err);
     bool has_junit = write_file(&serving->report->junit, &report, client_report_junit, err);
     client_report_deinit(&report);

@@ -35,6 +35,13 @@ static void append_attribute(Text *out, const char *name, const char *value)
     text_append(out, "\"");
 }
 
+static void append_time(Text *out, SimSpan time)
+{
+    text_append(out, " time=\"");
+    text_append_time(out, time);
+    text_append(out, "\"");
+}
+
 void junit_add(JunitSuite *suite, const JunitCase *test)
 {
     static const char *const elements[JUNIT_RESULT_COUNT] = {"system-out", "failure", "error",
@@ -44,6 +51,8 @@ void junit_add(JunitSuite *suite, const JunitCase *test)
     text_append(out, "    <testcase");
     append_attribute(out, "classname", test->group);
     append_attribute(out, "name", test->name);
+    append_time(out, test->time);
+    suite->time += test->time;
     if (test->result == JUNIT_PASSED && !(test->details && test->details[0] != '\0')) {
         text_append(out, "/>\n");
         return;
@@ -62,6 +71,7 @@ void junit_write(const JunitSuite *suite, const char *name, Text *out)
     for (uint32_t i = 0; i < JUNIT_RESULT_COUNT; i++) all += counts[i];
     text_append(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite");
     append_attribute(out, "name", name);
+    append_time(out, suite->time);
     text_append(out, " tests=\"%u\" failures=\"%u\" errors=\"%u\" skipped=\"%u\">\n", all,
                 counts[JUNIT_FAILED], counts[JUNIT_ERROR], counts[JUNIT_SKIPPED]);
     text_append_bytes(out, text_chars(&suite->cases), suite->cases.size);

@@ -19,12 +19,14 @@ typedef struct JunitCase {
     JunitResult result;
     const char *message; /* one line; required unless it has passed */
     const char *details; /* may be NULL */
+    SimSpan time;
 } JunitCase;
 
 /* All zero is empty. */
 typedef struct JunitSuite {
     Text cases;
     uint32_t counts[JUNIT_RESULT_COUNT];
+    SimSpan time;
 } JunitSuite;
 
 void junit_add(JunitSuite *suite, const JunitCase *test);

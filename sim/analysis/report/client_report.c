@@ -9,7 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define OUTAGE_MIN SIM_MS /* a shorter one is a single failed request and its retry */
+#define SAME_REQUEST (500 * SIM_MS) /* from its sending to its reply, or to that of its EXEC */
+#define OUTAGE_MIN   SIM_MS         /* a shorter one is a single failed request and its retry */
 
 static bool is_text(const Text *text, TraceText other)
 {
@@ -27,6 +28,7 @@ static ReportedClient *client_named(ClientReport *report, TraceText name)
     ReportedClient added = {0};
     snprintf(added.name, sizeof(added.name), "%.*s", (int)name.size, name.chars);
     added.acked = sim_audit_acked(report->sim, NULL, added.name);
+    added.recovery = sim_audit_recovery(report->sim, added.name);
     array_push(NULL, &report->clients, added);
     return &report->clients.items[report->clients.count - 1];
 }
@@ -43,14 +45,47 @@ static void list_clients(ClientReport *report)
 
 /* --- records --- */
 
-static const Annotation *cause_of(const ClientReport *report, const TraceRecord *record)
+ClientOutage *client_outage_at(const ReportedClient *client, HostId node, SimTime time)
+{
+    for (uint32_t i = client->outages.count; i-- > 0;) {
+        ClientOutage *outage = &client->outages.items[i];
+        if (outage->node == node && outage->from <= time) return time <= outage->to ? outage : NULL;
+    }
+    return NULL;
+}
+
+/* EXECABORT follows the error of a queued command. */
+static const Annotation *cause_of_abort(const ReportedClient *client, SimTime time)
+{
+    for (uint32_t i = client->errors.count; i-- > 0;) {
+        const ErrorGroup *group = &client->errors.items[i];
+        if (group->is_denial && group->first <= time && time <= group->last + SAME_REQUEST)
+            return group->cause;
+    }
+    return NULL;
+}
+
+/* An outage that begins with an error reply gets the cause of that reply. */
+static const Annotation *assign_cause(const ClientReport *report, ReportedClient *client,
+                                      const TraceRecord *record)
 {
     const TraceREAL_ERRORS *errors = &record->u.REAL_ERRORS;
     SimTime time = record->time - errors->first_ago;
-    if (errors->end == REAL_REJECTED) return NULL;
+    if (errors->end == REAL_REJECTED)
+        return trace_text_equal(errors->kind, trace_text("EXECABORT"))
+                   ? cause_of_abort(client, time)
+                   : NULL;
     if (trace_text_equal(errors->kind, trace_text(REAL_LOST_REPLY)))
         return report_lost_reply(report, record->host, time);
-    return report_cause_of_failure(report, record->host, time);
+    ClientOutage *outage = client_outage_at(client, record->host, time);
+    bool is_first = outage && !outage->has_error && time <= outage->from + SAME_REQUEST;
+    if (outage) outage->has_error = true;
+    if (errors->end != REAL_DENIED)
+        return report_cause_of_outage(report, record->host,
+                                      (Stretch){outage ? outage->from : time, time});
+    const Annotation *cause = report_cause_of_denial(report, record->host, time, errors->kind);
+    if (is_first) outage->cause = cause;
+    return cause;
 }
 
 static void take_errors(const ClientReport *report, ReportedClient *client,
@@ -59,7 +94,7 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
     const TraceREAL_ERRORS *errors = &record->u.REAL_ERRORS;
     if (errors->kind.size == 0 || errors->end == REAL_MOVED || errors->end == REAL_ASKED) return;
     SimTime first = record->time - errors->first_ago, last = record->time - errors->last_ago;
-    const Annotation *cause = cause_of(report, record);
+    const Annotation *cause = assign_cause(report, client, record);
     ErrorGroup *group = NULL;
     for (uint32_t i = client->errors.count; !group && i-- > 0;) {
         ErrorGroup *each = &client->errors.items[i];
@@ -67,7 +102,10 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
     }
     if (!group) {
         array_push(NULL, &client->errors,
-                   (ErrorGroup){.cause = cause, .first = first, .node = record->host});
+                   (ErrorGroup){.cause = cause,
+                                .first = first,
+                                .is_denial = errors->end == REAL_DENIED,
+                                .node = record->host});
         group = &client->errors.items[client->errors.count - 1];
         text_append_bytes(&group->kind, errors->kind.chars, errors->kind.size);
     }
@@ -84,8 +122,7 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
 }
 
 /* Each record repeats the outage so far. One without a span that says `recovered` refers to the last outage. */
-static void take_outage(const ClientReport *report, ReportedClient *client,
-                        const TraceRecord *record)
+static void take_outage(ClientReport *report, ReportedClient *client, const TraceRecord *record)
 {
     const TraceREAL_OUTAGE *told = &record->u.REAL_OUTAGE;
     SimTime from = record->time - told->span;
@@ -107,6 +144,9 @@ static void take_outage(const ClientReport *report, ReportedClient *client,
     if (from < outage->from) outage->from = from;
     outage->to = record->time;
     outage->recovered = told->recovered;
+    outage->is_open = !told->recovered && record->time == sim_audit_ended(report->sim);
+    /* The trace may go on after the clients have ended. */
+    if (outage->is_open) report->impact.is_open = true;
 }
 
 static void take_expectation(ClientReport *report, const TraceRecord *record, Dict *places)
@@ -139,12 +179,12 @@ static void take_retries(ReportedClient *client, const TraceREAL_RETRIES *retrie
 static void read_records(ClientReport *report)
 {
     const Trace *trace = sim_trace(report->sim);
+    ARRAY_OF(uint64_t) errors = {0}; /* their causes depend on the outages */
     Dict *places = dict_create(NULL);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
-        if (record.type == TRACE_REAL_ERRORS)
-            take_errors(report, client_named(report, record.u.REAL_ERRORS.program), &record);
+        if (record.type == TRACE_REAL_ERRORS) array_push(NULL, &errors, seq);
         if (record.type == TRACE_REAL_OUTAGE)
             take_outage(report, client_named(report, record.u.REAL_OUTAGE.program), &record);
         if (record.type == TRACE_REAL_RETRIES)
@@ -152,6 +192,12 @@ static void read_records(ClientReport *report)
                          &record.u.REAL_RETRIES);
         if (record.type == TRACE_EXPECT) take_expectation(report, &record, places);
     }
+    for (uint32_t i = 0; i < errors.count; i++) {
+        TraceRecord record;
+        trace_get(trace, errors.items[i], &record);
+        take_errors(report, client_named(report, record.u.REAL_ERRORS.program), &record);
+    }
+    array_deinit(NULL, &errors);
     dict_destroy(places, NULL);
 }
 
@@ -224,18 +270,30 @@ static void read_losses(ClientReport *report)
     dict_destroy(seen, NULL);
 }
 
+static void read_unanswered(ClientReport *report)
+{
+    report->untracked = sim_audit_unanswered(report->sim, &report->unanswered);
+    for (uint32_t i = 0; i < report->unanswered.count; i++) {
+        const UnansweredWrite *write = &report->unanswered.items[i];
+        client_named(report, trace_text(write->program))->unanswered[write->result]++;
+    }
+}
+
 /* --- life --- */
 
 void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome)
 {
     *report = (ClientReport){.sim = sim, .outcome = *outcome, .metrics = metrics_create()};
     metrics_read(report->metrics, sim_trace(sim));
+    report->impact = impact_of(report->metrics, SIM_TIME_NEVER);
     report_list_events(report);
     report_find_manual_failovers(report);
     report_list_unserved(report);
     list_clients(report);
     read_records(report);
     read_losses(report);
+    read_unanswered(report);
+    report_list_findings(report);
     for (uint32_t i = 0; i < report->clients.count; i++) arrange(&report->clients.items[i]);
 }
 
@@ -259,11 +317,16 @@ void client_report_deinit(ClientReport *report)
         client_deinit_lists(&report->clients.items[i]);
     for (uint32_t i = 0; i < report->expectations.count; i++)
         text_deinit(&report->expectations.items[i].text);
+    for (uint32_t i = 0; i < report->findings.count; i++)
+        text_deinit(&report->findings.items[i].text);
+    array_deinit(NULL, &report->findings);
+    array_deinit(NULL, &report->unanswered);
     array_deinit(NULL, &report->clients);
     array_deinit(NULL, &report->expectations);
     mem_free(NULL, report->events, report->event_count * sizeof(*report->events));
     mem_free(NULL, report->faults, report->event_count * sizeof(const Fault *));
     mem_free(NULL, report->replaced, report->event_count * sizeof(*report->replaced));
+    mem_free(NULL, report->disrupts_until, report->event_count * sizeof(SimTime));
     array_deinit(NULL, &report->unserved);
     losses_deinit_real(&report->losses);
     metrics_destroy(report->metrics);

@@ -4,15 +4,19 @@
  * ledger. Its own part is to name the fault behind each error, outage and loss.
  *
  *   client_report.c     reads the run       report_unserved.c  periods in which attempts are invisible
- *   report_causes.c     faults              report_lines.c     the sentences
- *   report_failovers.c  manual failovers    report_json.c, report_junit.c */
+ *   report_causes.c     faults              report_findings.c  what each client has done wrong, or suffered
+ *   report_failovers.c  manual failovers    report_verdict.c   the first ten lines
+ *   report_lines.c      the details         report_json.c, report_junit.c */
 #ifndef ANALYSIS_REPORT_CLIENT_REPORT_H
 #define ANALYSIS_REPORT_CLIENT_REPORT_H
 
 #include "sim/analysis/branch/losses.h"
-#include "sim/analysis/metrics/metrics.h"
+#include "sim/analysis/metrics/impact.h"
+#include "sim/analysis/report/chaos_outcome.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/real_end.h"
+#include "sim/world/audit_recovery.h"
+#include "sim/world/audit_unanswered.h"
 
 #define VERDICT_COUNT (AUDIT_AT_RISK + 1)
 
@@ -24,6 +28,7 @@ typedef struct ErrorGroup { /* of one kind, with one cause */
     uint64_t count;
     uint64_t unknown; /* of them: writes without a reply */
     SimTime first, last;
+    bool is_denial;      /* replies that are due to the state of the node */
     HostId node;         /* this and the next: of the first one */
     Text request, reply; /* either may be empty */
 } ErrorGroup;
@@ -33,6 +38,8 @@ typedef struct ClientOutage {
     HostId node;
     const Annotation *cause;
     bool recovered; /* a later request for the same slots has succeeded */
+    bool is_open;   /* it lasted until the clients ended */
+    bool has_error;
 } ClientOutage;
 
 /* A period in which attempts to connect may have failed unobserved. */
@@ -59,10 +66,35 @@ typedef struct ReportedClient {
     uint64_t acked, error_count;
     uint64_t by_verdict[VERDICT_COUNT];
     uint64_t failed, repeated, succeeded; /* distinct requests, as REAL_RETRIES counts them */
+    uint64_t unanswered[UNANSWERED_RESULT_COUNT];
+    Recovery recovery;
     ARRAY_OF(ErrorGroup) errors;
     ARRAY_OF(ClientOutage) outages;
     ARRAY_OF(LossGroup) losses;
 } ReportedClient;
+
+/* The lines of the verdict that list findings. */
+typedef enum FindingTopic {
+    TOPIC_DISCARDED,
+    TOPIC_DUPLICATES,
+    TOPIC_RETRIES,
+    TOPIC_RECOVERY,
+    TOPIC_COUNT
+} FindingTopic;
+
+typedef struct FindingType {
+    const char *id;
+    FindingTopic topic;
+    const char *advice; /* NULL: the application has nothing to change */
+} FindingType;
+
+typedef struct ClientFinding {
+    const FindingType *type;
+    const ReportedClient *client;
+    uint64_t count;
+    const Annotation *cause;
+    Text text; /* a sentence that begins with the client's name */
+} ClientFinding;
 
 typedef struct Expectation {
     SimTime time;
@@ -77,25 +109,34 @@ typedef struct RunOutcome {
     const char *problem;   /* a sentence, or "" */
     bool has_command;
     int command_status, status;
+    const ChaosOutcome *chaos; /* NULL without --chaos */
 } RunOutcome;
 
 typedef struct ClientReport {
     const Sim *sim;
     RunOutcome outcome;
     Metrics *metrics;
+    ClientImpact impact;
     RealLosses losses;
-    Annotation *events;   /* faults, failovers and operations, in the order of their starts */
-    const Fault **faults; /* by event; NULL if it is none of the trace */
-    HostId *replaced;     /* by event: the old primary of a manual failover, or HOST_NONE */
+    UnansweredWrites unanswered;
+    uint64_t untracked;      /* further writes without a reply */
+    Annotation *events;      /* faults, failovers and operations, in the order of their starts */
+    const Fault **faults;    /* by event; NULL if it is none of the trace */
+    HostId *replaced;        /* by event: the old primary of a manual failover, or HOST_NONE */
+    SimTime *disrupts_until; /* by event: it has left slots unserved until then, or 0 */
     uint32_t event_count;
     ARRAY_OF(Unserved) unserved; /* in the order of their starts */
     ARRAY_OF(ReportedClient) clients;
     ARRAY_OF(Expectation) expectations;
+    ARRAY_OF(ClientFinding) findings; /* the most important of each topic first */
 } ClientReport;
 
 /* The report is valid until the run goes on. */
 void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome);
 void client_report_deinit(ClientReport *report);
+
+/* The outage of the client at this node and time, or NULL. */
+ClientOutage *client_outage_at(const ReportedClient *client, HostId node, SimTime time);
 
 /* A write that was lost counts even if its key was overwritten or deleted later, as by the teardown of a test. */
 static inline uint64_t client_ever_lost(const ReportedClient *client)
@@ -113,8 +154,10 @@ static inline uint64_t client_undecided(const ReportedClient *client)
 void report_list_events(ClientReport *report);
 /* The lost reply of this node at that time. */
 const Annotation *report_lost_reply(const ClientReport *report, HostId node, SimTime time);
-/* Why a request to this node failed at that time. */
-const Annotation *report_cause_of_failure(const ClientReport *report, HostId node, SimTime time);
+/* Why the node replied with this kind of error. */
+const Annotation *report_cause_of_denial(const ClientReport *report, HostId node, SimTime time,
+                                         TraceText kind);
+/* Why the node did not reply in this span. */
 const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span);
 /* `step` is NULL for an undecided write. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
@@ -125,9 +168,42 @@ const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLo
 void report_find_manual_failovers(ClientReport *report);
 void report_list_unserved(ClientReport *report);
 
+/* --- report_findings.c, report_verdict.c --- */
+
+void report_list_findings(ClientReport *report);
+/* Does a finding ask for a change of this client (NULL: of any)? */
+bool report_has_advice(const ClientReport *report, const ReportedClient *client);
+
+#define SUMMARY_LINES_MAX 10
+
+typedef enum SummaryTone { SUMMARY_PLAIN, SUMMARY_GOOD, SUMMARY_WARNING, SUMMARY_BAD } SummaryTone;
+
+typedef struct SummaryLine {
+    const char *label;
+    SummaryTone tone;
+    Text text; /* without a line feed */
+} SummaryLine;
+
+typedef struct ReportVerdict {
+    SummaryLine lines[SUMMARY_LINES_MAX];
+    uint32_t count;
+} ReportVerdict;
+
+void report_verdict_init(ReportVerdict *verdict, const ClientReport *report);
+void report_verdict_deinit(ReportVerdict *verdict);
+
+/* --- report_lines.c: parts of sentences --- */
+
+void report_append_count(Text *out, uint64_t count, const char *noun); /* "2 writes" */
+void report_append_cause(Text *out, const Annotation *cause); /* " Cause: n1 killed at 1.000 s." */
+void report_append_key(Text *out, Slice key);
+
 /* --- report_lines.c: each appends sentences that end with a line feed; at most `most` details --- */
 
 void report_describe_events(const ClientReport *report, uint32_t most, Text *out);
+/* These two may append nothing. */
+void report_describe_repairs(const ClientReport *report, uint32_t most, Text *out);
+void report_describe_findings(const ClientReport *report, const ReportedClient *client, Text *out);
 void report_describe_totals(const ReportedClient *client, Text *out);
 void report_describe_errors(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out);

@@ -8,17 +8,33 @@
 #include <stdio.h>
 
 #define AFTERMATH (10 * SIM_SEC) /* so long after its end an event may still cause errors */
-#define HANDOVER  SIM_SEC        /* the old primary learns of a manual failover within this time */
+#define HANDOVER  SIM_SEC        /* the nodes learn of a failover within this time */
 
-/* Higher is more likely. */
-typedef enum Suspicion {
+/* How an event is related to a node and a span of time. */
+typedef enum Relation {
     UNRELATED,
+    AUTOMATIC_FAILOVER, /* it is the result of a fault */
     AFTERMATH_ELSEWHERE,
-    AFTERMATH_HERE,
     ACTIVE_ELSEWHERE,
+    DISRUPTS_CLUSTER, /* it has left slots of another node unserved */
+    AFTERMATH_HERE,
     DEGRADES_HERE,
-    STOPS_HERE
-} Suspicion;
+    STOPS_HERE,
+    RELATION_COUNT
+} Relation;
+
+/* For each symptom, the relations from the least to the most likely. */
+typedef Relation Ranking[RELATION_COUNT];
+static const Ranking FOR_SILENCE = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
+                                    ACTIVE_ELSEWHERE, DISRUPTS_CLUSTER,   AFTERMATH_HERE,
+                                    DEGRADES_HERE,    STOPS_HERE};
+static const Ranking FOR_CLUSTERDOWN = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
+                                        ACTIVE_ELSEWHERE, AFTERMATH_HERE,     DEGRADES_HERE,
+                                        DISRUPTS_CLUSTER, STOPS_HERE};
+/* The node depends on its replicas, its primary, or a migration. */
+static const Ranking FOR_DEPENDENCY = {UNRELATED,      AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
+                                       AFTERMATH_HERE, DISRUPTS_CLUSTER,   ACTIVE_ELSEWHERE,
+                                       DEGRADES_HERE,  STOPS_HERE};
 
 /* --- events --- */
 
@@ -41,6 +57,9 @@ static void list_lost_replies(const Sim *sim, Annotations *list)
         snprintf(event.text, sizeof(event.text), "%s loses a reply",
                  sim_host_name(sim, record.host));
         uint32_t at = list->count; /* the records of one tick are not in order */
+        /* The reads and the writes of a pipeline have a record each. */
+        if (at > 0 && list->items[at - 1].from == time && list->items[at - 1].host == record.host)
+            continue;
         array_push(NULL, list, event);
         for (; at > 0 && list->items[at - 1].from > time; at--)
             list->items[at] = list->items[at - 1];
@@ -88,58 +107,77 @@ static bool concerns(const Fault *fault, HostId node)
     return bitset_has(fault->rule->from, node) || bitset_has(fault->rule->to, node);
 }
 
-static bool stops_service(const Fault *fault)
+static uint32_t count_nodes(const Sim *sim, const uint64_t *hosts)
 {
-    return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE || fault_is_cut(fault);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < sim_host_count(sim); i++)
+        count += bitset_has(hosts, i) && !sim_host_is_client(sim, (HostId)i);
+    return count;
 }
 
-/* `fault` is NULL for a failover or an operation. The event began no later than `span` ends. */
-static Suspicion suspicion_of(const Annotation *event, const Fault *fault, HostId node,
-                              Stretch span)
+/* The fault concerns the node. A cut between nodes does not stop its larger side. */
+static bool stops(const Sim *sim, const Fault *fault, HostId node)
 {
-    bool is_here = fault && concerns(fault, node);
-    if (event->to >= span.from && event->kind != ANNOTATION_FAILOVER)
-        return !is_here ? ACTIVE_ELSEWHERE : stops_service(fault) ? STOPS_HERE : DEGRADES_HERE;
-    if (event->to < span.from && span.from - event->to > AFTERMATH) return UNRELATED;
+    if (!fault_is_cut(fault)) return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
+    const NetRuleState *rule = fault->rule;
+    bool is_target = bitset_has(rule->to, node);
+    if (rule->port != PORT_ANY) return is_target;
+    uint32_t others = count_nodes(sim, is_target ? rule->from : rule->to);
+    return others == 0 || count_nodes(sim, is_target ? rule->to : rule->from) <= others;
+}
+
+/* The event began no later than `span` ends. */
+static Relation relation_of(const ClientReport *report, uint32_t index, HostId node, Stretch span)
+{
+    const Annotation *event = &report->events[index];
+    const Fault *fault = report->faults[index];
+    HostId replaced = report->replaced[index];
+    SimTime until = report->disrupts_until[index], end = event->to;
+    if (!fault && event->kind == ANNOTATION_FAULT)
+        return UNRELATED; /* a lost reply explains only itself */
+    bool is_here = fault ? concerns(fault, node)
+                         : replaced != HOST_NONE && (node == replaced || node == event->host);
+    if (fault && is_here && end >= span.from && stops(report->sim, fault, node)) return STOPS_HERE;
+    if (until > 0 && until + HANDOVER >= span.from && (!is_here || end >= span.from))
+        return DISRUPTS_CLUSTER;
+    if (is_here && !fault) end += HANDOVER; /* a manual failover */
+    if (end < span.from && span.from - end > AFTERMATH && until < span.from) return UNRELATED;
+    if (event->kind == ANNOTATION_FAILOVER && replaced == HOST_NONE) return AUTOMATIC_FAILOVER;
+    if (end >= span.from) return is_here ? DEGRADES_HERE : ACTIVE_ELSEWHERE;
     return is_here ? AFTERMATH_HERE : AFTERMATH_ELSEWHERE;
 }
 
-/* A manual failover is not the result of a fault: it disturbs the clients of its two nodes by itself. */
-static Suspicion suspicion_of_manual(const Annotation *event, Stretch span)
-{
-    if (event->to + HANDOVER >= span.from) return DEGRADES_HERE;
-    return span.from - event->to > AFTERMATH ? UNRELATED : AFTERMATH_HERE;
-}
-
 /* The latest of the most likely events for what happened to the node in this span. */
-static const Annotation *find_cause(const ClientReport *report, HostId node, Stretch span)
+static const Annotation *find_cause(const ClientReport *report, HostId node, Stretch span,
+                                    const Ranking ranking)
 {
-    const Annotation *cause = NULL;
-    Suspicion highest = AFTERMATH_ELSEWHERE;
-    for (uint32_t i = 0; i < report->event_count && report->events[i].from <= span.to; i++) {
-        const Annotation *event = &report->events[i];
-        const Fault *fault = report->faults[i];
-        if (!fault && event->kind == ANNOTATION_FAULT)
-            continue; /* a lost reply explains only itself */
-        HostId replaced = report->replaced[i];
-        bool is_manual = replaced != HOST_NONE && (node == replaced || node == event->host);
-        Suspicion suspicion =
-            is_manual ? suspicion_of_manual(event, span) : suspicion_of(event, fault, node, span);
-        if (suspicion < highest) continue;
-        highest = suspicion;
-        cause = event;
-    }
-    return cause;
+    const Annotation *latest[RELATION_COUNT] = {0};
+    for (uint32_t i = 0; i < report->event_count && report->events[i].from <= span.to; i++)
+        latest[relation_of(report, i, node, span)] = &report->events[i];
+    for (uint32_t rank = RELATION_COUNT - 1; rank > 0; rank--)
+        if (latest[ranking[rank]]) return latest[ranking[rank]];
+    return NULL;
 }
 
-const Annotation *report_cause_of_failure(const ClientReport *report, HostId node, SimTime time)
+const Annotation *report_cause_of_denial(const ClientReport *report, HostId node, SimTime time,
+                                         TraceText kind)
 {
-    return find_cause(report, node, (Stretch){time, time});
+    static const struct {
+        const char *kind;
+        const Relation *ranking;
+    } rows[] = {{"CLUSTERDOWN", FOR_CLUSTERDOWN},
+                {"MASTERDOWN", FOR_CLUSTERDOWN},
+                {"NOREPLICAS", FOR_DEPENDENCY},
+                {"TRYAGAIN", FOR_DEPENDENCY}};
+    const Relation *ranking = FOR_SILENCE;
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
+        if (trace_text_equal(kind, trace_text(rows[i].kind))) ranking = rows[i].ranking;
+    return find_cause(report, node, (Stretch){time, time}, ranking);
 }
 
 const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span)
 {
-    return find_cause(report, node, span);
+    return find_cause(report, node, span, FOR_SILENCE);
 }
 
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
@@ -148,10 +186,11 @@ const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLo
     SimTime now = sim_now(report->sim);
     if (!step)
         return find_cause(report, write->owner == HOST_NONE ? write->by : write->owner,
-                          (Stretch){now, now});
+                          (Stretch){now, now}, FOR_CLUSTERDOWN);
     if (step->window == LOSS_FINDING) /* its step is not known */
-        return find_cause(report, write->by, (Stretch){write->last, step->step});
+        return find_cause(report, write->by, (Stretch){write->last, step->step}, FOR_SILENCE);
     SimTime before = step->step > AFTERMATH ? step->step - AFTERMATH : 0;
     return find_cause(report, step->from,
-                      (Stretch){before > step->acked ? before : step->acked, step->step});
+                      (Stretch){before > step->acked ? before : step->acked, step->step},
+                      FOR_SILENCE);
 }

@@ -2,7 +2,6 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/export/json.h"
-#include "sim/analysis/metrics/impact.h"
 
 #include <inttypes.h>
 
@@ -96,6 +95,7 @@ static void add_outages(const ClientReport *report, cJSON *parent, const Reporte
         add_seconds(object, "to", outage->to);
         add_node(report, object, "node", outage->node);
         cJSON_AddBoolToObject(object, "recovered", outage->recovered);
+        cJSON_AddBoolToObject(object, "open", outage->is_open);
         add_cause(report, object, outage->cause);
     }
 }
@@ -140,6 +140,17 @@ static void add_verdicts(cJSON *object, const uint64_t *by_verdict)
     add_count(object, "superseded_writes", by_verdict[AUDIT_OBSOLETE]);
 }
 
+static void add_unanswered(cJSON *parent, const ReportedClient *client)
+{
+    static const char *const names[UNANSWERED_RESULT_COUNT] = {
+        [UNANSWERED_NOT_EXECUTED] = "not_executed", [UNANSWERED_NO_CHANGE] = "no_change",
+        [UNANSWERED_DISCARDED] = "discarded",       [UNANSWERED_APPLIED] = "applied",
+        [UNANSWERED_IDEMPOTENT] = "idempotent",     [UNANSWERED_DUPLICATED] = "duplicated"};
+    cJSON *object = cJSON_AddObjectToObject(parent, "unanswered_writes");
+    for (uint32_t i = 0; i < UNANSWERED_RESULT_COUNT; i++)
+        add_count(object, names[i], client->unanswered[i]);
+}
+
 static void fill_client(const ClientReport *report, cJSON *object, const ReportedClient *client)
 {
     cJSON_AddStringToObject(object, "name", client->name);
@@ -151,6 +162,7 @@ static void fill_client(const ClientReport *report, cJSON *object, const Reporte
     add_outages(report, object, client);
     add_count(object, "acknowledged_writes", client->acked);
     add_verdicts(object, client->by_verdict);
+    add_unanswered(object, client);
     cJSON *list = cJSON_AddArrayToObject(object, "losses");
     for (uint32_t i = 0; i < client->losses.count; i++)
         fill_loss(report, append_object(list), &client->losses.items[i]);
@@ -173,9 +185,46 @@ static void add_outcome(const ClientReport *report, cJSON *root)
     else cJSON_AddNullToObject(root, "command_status");
     if (outcome->problem[0] != '\0') cJSON_AddStringToObject(root, "problem", outcome->problem);
     else cJSON_AddNullToObject(root, "problem");
-    ClientImpact impact = impact_of(report->metrics, SIM_TIME_NEVER);
-    impact_add_json(&impact, root);
+    impact_add_json(&report->impact, root);
     text_deinit(&seed);
+}
+
+static void add_findings(const ClientReport *report, cJSON *root)
+{
+    ReportVerdict verdict;
+    report_verdict_init(&verdict, report);
+    cJSON *lines = cJSON_AddObjectToObject(root, "summary");
+    for (uint32_t i = 0; i < verdict.count; i++)
+        add_text(lines, verdict.lines[i].label, &verdict.lines[i].text);
+    report_verdict_deinit(&verdict);
+    cJSON *list = cJSON_AddArrayToObject(root, "findings");
+    for (uint32_t i = 0; i < report->findings.count; i++) {
+        const ClientFinding *finding = &report->findings.items[i];
+        cJSON *object = append_object(list);
+        cJSON_AddStringToObject(object, "kind", finding->type->id);
+        cJSON_AddStringToObject(object, "client", finding->client->name);
+        add_count(object, "count", finding->count);
+        add_text(object, "text", &finding->text);
+        if (finding->type->advice) cJSON_AddStringToObject(object, "advice", finding->type->advice);
+        else cJSON_AddNullToObject(object, "advice");
+        add_cause(report, object, finding->cause);
+    }
+}
+
+static void add_texts(cJSON *object, const char *name, const ChaosTexts *texts)
+{
+    cJSON *list = cJSON_AddArrayToObject(object, name);
+    for (uint32_t i = 0; i < texts->count; i++) add_text(list, "", &texts->items[i]);
+}
+
+static void fill_chaos(cJSON *object, const ChaosOutcome *chaos)
+{
+    add_count(object, "faults", chaos->faults);
+    add_texts(object, "tried", &chaos->tried);
+    add_texts(object, "not_tried", &chaos->not_tried);
+    add_texts(object, "repairs", &chaos->repairs);
+    if (chaos->failure.size > 0) add_text(object, "cluster_failure", &chaos->failure);
+    else cJSON_AddNullToObject(object, "cluster_failure");
 }
 
 static void add_expectations(const ClientReport *report, cJSON *root)
@@ -214,6 +263,10 @@ void client_report_json(const ClientReport *report, Text *out)
         for (uint32_t k = 0; k < VERDICT_COUNT; k++)
             by_verdict[k] += report->clients.items[i].by_verdict[k];
     add_verdicts(root, by_verdict);
+    add_findings(report, root);
+    if (report->outcome.chaos)
+        fill_chaos(cJSON_AddObjectToObject(root, "chaos"), report->outcome.chaos);
+    else cJSON_AddNullToObject(root, "chaos");
     cJSON *events = cJSON_AddArrayToObject(root, "events");
     for (uint32_t i = 0; i < report->event_count; i++)
         fill_event(report, append_object(events), &report->events[i]);

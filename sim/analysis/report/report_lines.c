@@ -12,7 +12,7 @@
 
 /* --- words --- */
 
-static void append_count(Text *out, uint64_t count, const char *noun)
+void report_append_count(Text *out, uint64_t count, const char *noun)
 {
     text_append(out, "%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
 }
@@ -27,12 +27,18 @@ static void append_times(Text *out, SimTime from, SimTime to)
     text_append(out, " s");
 }
 
-static void append_cause(Text *out, const Annotation *cause)
+void report_append_cause(Text *out, const Annotation *cause)
 {
     if (!cause) return;
     text_append(out, " Cause: %s at ", cause->text);
     append_times(out, cause->from, cause->from);
     text_append(out, ".");
+}
+
+void report_append_key(Text *out, Slice key)
+{
+    resp_append_quoted(out, (Slice){key.chars, key.size < KEY_SHOWN ? key.size : KEY_SHOWN});
+    if (key.size > KEY_SHOWN) text_append(out, "…");
 }
 
 static const char *name_of(const ClientReport *report, HostId host)
@@ -70,13 +76,32 @@ void report_describe_events(const ClientReport *report, uint32_t most, Text *out
         text_append(out, "A dead node refuses connections; those errors cannot be counted.\n");
 }
 
+void report_describe_repairs(const ClientReport *report, uint32_t most, Text *out)
+{
+    const ChaosOutcome *chaos = report->outcome.chaos;
+    if (!chaos) return;
+    for (uint32_t i = skip_early(chaos->repairs.count, most, out); i < chaos->repairs.count; i++)
+        text_append(out, "%s\n", text_chars(&chaos->repairs.items[i]));
+}
+
+void report_describe_findings(const ClientReport *report, const ReportedClient *client, Text *out)
+{
+    for (uint32_t i = 0; i < report->findings.count; i++) {
+        const ClientFinding *finding = &report->findings.items[i];
+        if (finding->client != client) continue;
+        text_append(out, "%s", text_chars(&finding->text));
+        report_append_cause(out, finding->cause);
+        text_append(out, "\n");
+    }
+}
+
 void report_describe_totals(const ReportedClient *client, Text *out)
 {
-    append_count(out, client->totals.operations, "successful request");
+    report_append_count(out, client->totals.operations, "successful request");
     text_append(out, ", ");
-    append_count(out, client->totals.moved + client->totals.asked, "redirection");
+    report_append_count(out, client->totals.moved + client->totals.asked, "redirection");
     text_append(out, ", ");
-    append_count(out, client->acked, "acknowledged write");
+    report_append_count(out, client->acked, "acknowledged write");
     text_append(out, "\n");
 }
 
@@ -106,12 +131,7 @@ static void describe_error(const ClientReport *report, const ErrorGroup *group, 
         text_append(out, ", %s%s to %s (%s).", group->count > 1 ? "such as " : "",
                     text_chars(&group->request), name_of(report, group->node),
                     text_chars(&group->reply));
-    if (group->unknown > 0) {
-        text_append(out, " ");
-        append_count(out, group->unknown, "write");
-        text_append(out, " may or may not have been executed.");
-    }
-    append_cause(out, group->cause);
+    report_append_cause(out, group->cause);
     text_append(out, "\n");
 }
 
@@ -120,14 +140,32 @@ static void describe_retries(const ReportedClient *client, Text *out)
     if (client->failed == 0) return;
     if (client->repeated == 0) {
         text_append(out, "No retry reached a node: ");
-        append_count(out, client->failed, "request");
+        report_append_count(out, client->failed, "request");
         text_append(out, " failed and %s not sent again.\n", client->failed == 1 ? "was" : "were");
         return;
     }
     text_append(out, "Retries: of ");
-    append_count(out, client->failed, "failed request");
+    report_append_count(out, client->failed, "failed request");
     text_append(out, ", the client sent %" PRIu64 " again, and %" PRIu64 " succeeded in the end.\n",
                 client->repeated, client->succeeded);
+}
+
+static void describe_unanswered(const ReportedClient *client, Text *out)
+{
+    static const char *const results[UNANSWERED_RESULT_COUNT] = {
+        [UNANSWERED_NOT_EXECUTED] = "not executed",
+        [UNANSWERED_NO_CHANGE] = "executed without effect",
+        [UNANSWERED_DISCARDED] = "executed and discarded",
+        [UNANSWERED_APPLIED] = "executed once",
+        [UNANSWERED_IDEMPOTENT] = "executed again without effect",
+        [UNANSWERED_DUPLICATED] = "executed again"};
+    uint32_t start = out->size;
+    for (uint32_t i = 0; i < UNANSWERED_RESULT_COUNT; i++)
+        if (client->unanswered[i] > 0)
+            text_append(out, "%s %" PRIu64 " %s",
+                        out->size == start ? "Writes without a reply:" : ",", client->unanswered[i],
+                        results[i]);
+    if (out->size > start) text_append(out, ".\n");
 }
 
 void report_describe_errors(const ClientReport *report, const ReportedClient *client, uint32_t most,
@@ -143,6 +181,7 @@ void report_describe_errors(const ClientReport *report, const ReportedClient *cl
     for (uint32_t i = skip_early(client->errors.count, most, out); i < client->errors.count; i++)
         describe_error(report, &client->errors.items[i], out);
     describe_retries(client, out);
+    describe_unanswered(client, out);
 }
 
 /* --- outages --- */
@@ -157,32 +196,25 @@ static bool is_unobserved(const ReportedClient *client, const Unserved *period)
     return true;
 }
 
-static uint32_t count_unobserved(const ClientReport *report, const ReportedClient *client)
+/* Only the longest such period. */
+static void describe_unobserved(const ClientReport *report, const ReportedClient *client, Text *out)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < report->unserved.count; i++)
-        count += is_unobserved(client, &report->unserved.items[i]);
-    return count;
-}
-
-static void describe_unobserved(const ClientReport *report, const ReportedClient *client,
-                                uint32_t most, Text *out)
-{
-    uint32_t first = skip_early(count_unobserved(report, client), most, out), count = 0;
+    const Unserved *longest = NULL;
     for (uint32_t i = 0; i < report->unserved.count; i++) {
         const Unserved *period = &report->unserved.items[i];
-        if (!is_unobserved(client, period) || count++ < first) continue;
-        append_times(out, period->from, period->to);
-        text_append(out, ": for %s, ",
-                    duration_text(period->to - period->from, DURATION_MEASURED).chars);
-        if (period->slots == 0) text_append(out, "clients could not connect to some nodes");
-        else
-            text_append(out, "the cluster did not serve %" PRIu32 " slots%s", period->slots,
-                        period->slots < SLOT_COUNT ? " or more" : "");
-        text_append(out, "; this client may have waited unobserved.");
-        append_cause(out, period->cause);
-        text_append(out, "\n");
+        if (is_unobserved(client, period) &&
+            (!longest || period->to - period->from > longest->to - longest->from))
+            longest = period;
     }
+    if (!longest) return;
+    append_times(out, longest->from, longest->to);
+    if (longest->slots == 0) text_append(out, ": clients could not connect to some nodes");
+    else
+        text_append(out, ": the cluster did not serve %" PRIu32 " slots%s", longest->slots,
+                    longest->slots < SLOT_COUNT ? " or more" : "");
+    text_append(out, "; this client may have waited unobserved.");
+    report_append_cause(out, longest->cause);
+    text_append(out, "\n");
 }
 
 void report_describe_outages(const ClientReport *report, const ReportedClient *client,
@@ -198,10 +230,10 @@ void report_describe_outages(const ClientReport *report, const ReportedClient *c
         const ClientOutage *outage = &client->outages.items[i];
         append_times(out, outage->from, outage->to);
         text_append(out, ": the keys of %s.", name_of(report, outage->node));
-        append_cause(out, outage->cause);
+        report_append_cause(out, outage->cause);
         text_append(out, "%s\n", outage->recovered ? "" : " No later request for them succeeded.");
     }
-    describe_unobserved(report, client, most, out);
+    describe_unobserved(report, client, out);
 }
 
 /* --- writes --- */
@@ -244,12 +276,10 @@ void report_explain_loss(const ClientReport *report, const LossGroup *group, Tex
 
 static void append_keys(const ClientReport *report, const LossGroup *group, Text *out)
 {
-    append_count(out, group->writes.count, "key");
+    report_append_count(out, group->writes.count, "key");
     for (uint32_t i = 0; i < group->writes.count && i < KEYS_NAMED; i++) {
-        Slice key = report->losses.writes.items[group->writes.items[i]].key;
         text_append(out, i == 0 ? " (" : ", ");
-        resp_append_quoted(out, (Slice){key.chars, key.size < KEY_SHOWN ? key.size : KEY_SHOWN});
-        if (key.size > KEY_SHOWN) text_append(out, "…");
+        report_append_key(out, report->losses.writes.items[group->writes.items[i]].key);
     }
     text_append(out, group->writes.count > KEYS_NAMED ? ", …)" : ")");
 }
@@ -262,16 +292,15 @@ static void describe_loss(const ClientReport *report, const LossGroup *group, Te
                                                         [AUDIT_AT_RISK] = "undecided"};
     append_times(out, group->first, group->last);
     text_append(out, ": ");
-    append_count(out, group->count, "write");
+    report_append_count(out, group->count, "write");
     text_append(out, " to ");
     append_keys(report, group, out);
     text_append(out, " on %s, %s: ", name_of(report, group->by), verdicts[group->verdict]);
     report_explain_loss(report, group, out);
     text_append(out, ".");
-    append_cause(out, group->cause);
+    report_append_cause(out, group->cause);
     if (group->unconfirmed > 0)
-        text_append(out, " For %" PRIu64 " of them, WAIT had reported too few replicas.",
-                    group->unconfirmed);
+        text_append(out, " WAIT had not confirmed %" PRIu64 " of them.", group->unconfirmed);
     text_append(out, "\n");
 }
 

@@ -1,6 +1,7 @@
 /* report_unserved.c -- the periods in which a client may have failed unobserved (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/analysis/facts/unserved.h"
 #include "sim/base/bitset.h"
 
@@ -13,35 +14,55 @@ static void insert(ClientReport *report, Unserved period)
     report->unserved.items[at] = period;
 }
 
-/* The first exit of a process in this period, or else one that precedes it and still lasts. */
-static const Annotation *find_exit(const ClientReport *report, SimTime from, SimTime to)
+/* When a replica took over from the node of this fault, or SIM_TIME_NEVER. */
+static SimTime replaced_at(const ClientReport *report, const Fault *fault)
 {
-    const Annotation *earlier = NULL;
-    for (uint32_t i = 0; i < report->event_count && report->events[i].from < to; i++) {
-        const Annotation *event = &report->events[i];
-        if (!report->faults[i] || report->faults[i]->kind != FAULT_EXIT) continue;
-        if (event->from >= from) return event;
-        if (event->to > from) earlier = event;
+    const Failovers *failovers = &metrics_facts(report->metrics)->failovers;
+    for (uint32_t i = 0; !fault->rule && i < failovers->promotions.count; i++) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->replaced == fault->host && promotion->time >= fault->from)
+            return promotion->time;
     }
-    return earlier;
+    return SIM_TIME_NEVER;
 }
 
-/* Adjacent outages of the cluster are one period. */
+/* A process takes its slots with it at once; a cut does so after the node timeout. */
+static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t count)
+{
+    if (fault_is_cut(fault)) return fault->from <= parts[0].from && parts[0].from <= fault->to;
+    for (uint32_t i = 0; i < count; i++)
+        if (parts[i].from == fault->from)
+            return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
+    return false;
+}
+
+/* The parts are adjacent outages of the cluster. */
+static void take_period(ClientReport *report, const UnservedPeriod *parts, uint32_t count)
+{
+    Unserved period = {.from = parts[0].from, .to = parts[count - 1].to, .slots = SLOT_COUNT};
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t slots = bitset_count(parts[i].slots, UNSERVED_WORDS);
+        if (slots < period.slots) period.slots = slots;
+    }
+    for (uint32_t i = 0; i < report->event_count && report->events[i].from < period.to; i++) {
+        const Fault *fault = report->faults[i];
+        if (!fault || !disrupts(fault, parts, count)) continue;
+        SimTime replaced = replaced_at(report, fault);
+        report->disrupts_until[i] = replaced < period.to ? replaced : period.to;
+        if (!period.cause && fault->kind == FAULT_EXIT) period.cause = &report->events[i];
+    }
+    if (period.cause) insert(report, period);
+}
+
 static void list_slots(ClientReport *report)
 {
     UnservedSlots outages = {0};
     unserved_read(&outages, sim_trace(report->sim));
-    for (uint32_t i = 0; i < outages.list.count;) {
-        Unserved period = {.from = outages.list.items[i].from,
-                           .to = outages.list.items[i].from,
-                           .slots = SLOT_COUNT};
-        for (; i < outages.list.count && outages.list.items[i].from == period.to; i++) {
-            period.to = outages.list.items[i].to;
-            uint32_t count = bitset_count(outages.list.items[i].slots, UNSERVED_WORDS);
-            if (count < period.slots) period.slots = count;
-        }
-        period.cause = find_exit(report, period.from, period.to);
-        if (period.cause) insert(report, period);
+    const UnservedPeriod *parts = outages.list.items;
+    for (uint32_t first = 0, end = 1; end <= outages.list.count; end++) {
+        if (end < outages.list.count && parts[end].from == parts[end - 1].to) continue;
+        take_period(report, parts + first, end - first);
+        first = end;
     }
     unserved_deinit(&outages);
 }
@@ -66,6 +87,7 @@ static bool blocks_clients(const Sim *sim, const Fault *fault)
 void report_list_unserved(ClientReport *report)
 {
     SimTime now = sim_now(report->sim);
+    report->disrupts_until = mem_alloc(NULL, report->event_count * sizeof(SimTime));
     list_slots(report);
     for (uint32_t i = 0; i < report->event_count; i++) {
         const Annotation *event = &report->events[i];

@@ -1,0 +1,230 @@
+/* report_findings.c -- what each client has done wrong or suffered, as one sentence with a cause (client_report.h). */
+#include "sim/analysis/report/client_report.h"
+
+#include "sim/base/duration.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define AT_ONCE                                                                                    \
+    (500 * SIM_MS) /* a command that fails sooner in an outage has not waited for its end */
+
+/* In each topic, the most important comes first. */
+typedef enum Kind {
+    DISCARDED,
+    UNDECIDED,
+    UNCONFIRMED,
+    DUPLICATED,
+    NO_RETRY,
+    GAVE_UP,
+    STALE_MAP,
+    IGNORES_MOVED,
+    NO_TIMEOUT,
+    NOT_RECOVERED,
+    SLOW_RECOVERY,
+    KIND_COUNT
+} Kind;
+
+static const FindingType TYPES[KIND_COUNT] = {
+    [DISCARDED] = {"discarded_writes", TOPIC_DISCARDED,
+                   "Confirm locks and other critical writes with WAIT."},
+    [UNDECIDED] = {"undecided_writes", TOPIC_DISCARDED, NULL},
+    [UNCONFIRMED] = {"unconfirmed_writes", TOPIC_DISCARDED, NULL},
+    [DUPLICATED] = {"duplicate_writes", TOPIC_DUPLICATES, "Make retried writes idempotent."},
+    [NO_RETRY] = {"no_retry", TOPIC_RETRIES, "Retry after connection errors and CLUSTERDOWN."},
+    [GAVE_UP] = {"gave_up", TOPIC_RETRIES, "Retry for longer than a failover takes."},
+    [STALE_MAP] = {"stale_slot_map", TOPIC_RECOVERY,
+                   "Reload the slot map after a connection error."},
+    [IGNORES_MOVED] = {"stale_slot_map", TOPIC_RECOVERY, "Follow MOVED, as a cluster client does."},
+    [NO_TIMEOUT] = {"no_timeout", TOPIC_RECOVERY, "Set a short timeout for requests."},
+    [NOT_RECOVERED] = {"not_recovered", TOPIC_RECOVERY, "Keep reconnecting after a failure."},
+    [SLOW_RECOVERY] = {"slow_recovery", TOPIC_RECOVERY,
+                       "Shorten the connect timeout and the backoff."}};
+
+/* Returns its sentence, which the caller completes. */
+static Text *add(ClientReport *report, const ReportedClient *client, Kind kind, uint64_t count,
+                 const Annotation *cause)
+{
+    ClientFinding finding = {
+        .type = &TYPES[kind], .client = client, .count = count, .cause = cause};
+    text_append(&finding.text, "%s: ", client->name);
+    array_push(NULL, &report->findings, finding);
+    return &report->findings.items[report->findings.count - 1].text;
+}
+
+static const Annotation *cause_at(const ClientReport *report, const ReportedClient *client,
+                                  HostId node, SimTime time)
+{
+    const ClientOutage *outage = client_outage_at(client, node, time);
+    return outage ? outage->cause : report_cause_of_outage(report, node, (Stretch){time, time});
+}
+
+/* --- writes --- */
+
+static uint64_t count_of(const LossGroup *group, Kind kind)
+{
+    if (!group->step) return kind == UNDECIDED ? group->count : 0;
+    if (kind == UNDECIDED) return 0;
+    return kind == UNCONFIRMED ? group->unconfirmed : group->count - group->unconfirmed;
+}
+
+static void find_losses(ClientReport *report, const ReportedClient *client, Kind kind)
+{
+    const LossGroup *largest = NULL;
+    uint64_t total = 0, explained = 0;
+    for (uint32_t i = 0; i < client->losses.count; i++) {
+        const LossGroup *group = &client->losses.items[i];
+        total += count_of(group, kind);
+        if (count_of(group, kind) > (largest ? count_of(largest, kind) : 0)) largest = group;
+    }
+    if (!largest) return;
+    for (uint32_t i = 0; i < client->losses.count; i++)
+        if (client->losses.items[i].cause == largest->cause)
+            explained += count_of(&client->losses.items[i], kind);
+    Text *out = add(report, client, kind, total, largest->cause);
+    if (kind == UNDECIDED) text_append(out, "undecided for ");
+    report_append_count(out, total, kind == UNCONFIRMED ? "write" : "acknowledged write");
+    if (kind != UNDECIDED) text_append(out, " lost");
+    if (kind == UNCONFIRMED) text_append(out, " that WAIT had not confirmed");
+    text_append(out, total > 1 ? " (such as " : " (");
+    report_append_key(out, report->losses.writes.items[largest->writes.items[0]].key);
+    text_append(out, "), ");
+    if (explained < total) text_append(out, "%" PRIu64 " of them ", explained);
+    text_append(out, "because ");
+    report_explain_loss(report, largest, out);
+    text_append(out, ".");
+}
+
+static void find_duplicates(ClientReport *report, const ReportedClient *client)
+{
+    const UnansweredWrite *sample = NULL;
+    uint64_t count = client->unanswered[UNANSWERED_DUPLICATED], ambiguous = 0;
+    for (uint32_t i = 0; count > 0 && i < report->unanswered.count; i++) {
+        const UnansweredWrite *write = &report->unanswered.items[i];
+        if (write->result != UNANSWERED_DUPLICATED || strcmp(write->program, client->name) != 0)
+            continue;
+        ambiguous += write->is_ambiguous;
+        if (!sample || (sample->is_ambiguous && !write->is_ambiguous)) sample = write;
+    }
+    if (!sample) return;
+    const Annotation *cause = report_lost_reply(report, sample->node, sample->failed);
+    if (!cause)
+        cause =
+            report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
+    Text *out = add(report, client, DUPLICATED, count, cause);
+    report_append_count(out, count, "write");
+    text_append(out, " (%s%s) executed without a reply, then sent and executed again",
+                count > 1 ? "such as " : "", sample->request);
+    if (ambiguous > 0)
+        text_append(out, "; %" PRIu64 " may have been %s", ambiguous,
+                    ambiguous == 1 ? "a new request" : "new requests");
+    text_append(out, ".");
+}
+
+/* --- retries --- */
+
+static void find_abandoned(ClientReport *report, const ReportedClient *client, Kind kind,
+                           const Abandoned *requests)
+{
+    if (requests->count == 0) return;
+    Text *out = add(report, client, kind, requests->count,
+                    cause_at(report, client, requests->node, requests->time));
+    text_append(out, "%s %" PRIu64 " of ", kind == NO_RETRY ? "did not retry" : "stopped retrying",
+                requests->count);
+    report_append_count(out, client->failed, "failed request");
+    text_append(out, requests->count > 1 ? ", the first at " : ", at ");
+    text_append_time(out, requests->time);
+    text_append(out, " s.");
+}
+
+/* A client that has survived a longer outage has probably failed for another reason. */
+static void find_early_exit(ClientReport *report, const ReportedClient *client)
+{
+    const ClientOutage *longest = NULL;
+    if (report->outcome.command_status == 0 || client->recovery.stall.excess > 0) return;
+    for (uint32_t i = 0; i < client->outages.count; i++) {
+        const ClientOutage *outage = &client->outages.items[i];
+        if (!longest || outage->to - outage->from > longest->to - longest->from) longest = outage;
+    }
+    if (!longest || longest->recovered || longest->to + AT_ONCE < sim_audit_ended(report->sim))
+        return;
+    SimSpan span = sim_audit_ended(report->sim) - longest->from;
+    Kind kind = client->repeated == 0 && span < AT_ONCE ? NO_RETRY : GAVE_UP;
+    text_append(add(report, client, kind, 1, longest->cause),
+                "the command failed %s into an outage%s.",
+                duration_text(span, DURATION_MEASURED).chars,
+                kind == NO_RETRY ? ", and no retry reached a node" : "");
+}
+
+/* --- recovery --- */
+
+static Kind kind_of(const Stall *stall)
+{
+    switch (stall->reason) {
+    case STALL_STALE_MAP: return STALE_MAP;
+    case STALL_IGNORES_MOVED: return IGNORES_MOVED;
+    case STALL_WAITS: return NO_TIMEOUT;
+    case STALL_UNKNOWN: break;
+    }
+    return stall->has_recovered ? SLOW_RECOVERY : NOT_RECOVERED;
+}
+
+static void find_stall(ClientReport *report, const ReportedClient *client)
+{
+    const Stall *stall = &client->recovery.stall;
+    if (stall->excess == 0) return;
+    Kind kind = kind_of(stall);
+    Text *out = add(report, client, kind, 1, cause_at(report, client, stall->node, stall->began));
+    text_append(out,
+                stall->has_recovered ? "recovered only after the slots had been available for %s"
+                                     : "never recovered, although the slots were available for %s",
+                duration_text(stall->excess, DURATION_MEASURED).chars);
+    const char *owner = sim_host_name(report->sim, stall->owner);
+    if (kind == STALE_MAP)
+        text_append(out, ": it did not reload its slot map after %s took over", owner);
+    if (kind == IGNORES_MOVED)
+        text_append(out, ": it did not follow MOVED to %s",
+                    sim_host_name(report->sim, stall->node));
+    if (kind == NO_TIMEOUT)
+        text_append(out, ": it kept waiting for a reply from %s",
+                    sim_host_name(report->sim, stall->node));
+    text_append(out, ".");
+}
+
+/* --- all clients --- */
+
+static int compare(const void *first, const void *second)
+{
+    const ClientFinding *a = first, *b = second;
+    if (a->type != b->type) return a->type < b->type ? -1 : 1;
+    if (a->count != b->count) return a->count > b->count ? -1 : 1;
+    return strcmp(text_chars(&a->text), text_chars(&b->text));
+}
+
+void report_list_findings(ClientReport *report)
+{
+    const ChaosOutcome *chaos = report->outcome.chaos;
+    for (uint32_t i = 0; i < report->clients.count; i++) {
+        const ReportedClient *client = &report->clients.items[i];
+        for (Kind kind = DISCARDED; kind <= UNCONFIRMED; kind++) find_losses(report, client, kind);
+        find_duplicates(report, client);
+        if (chaos && chaos->failure.size > 0) continue; /* no client could have recovered */
+        uint32_t before = report->findings.count;
+        find_abandoned(report, client, NO_RETRY, &client->recovery.not_retried);
+        find_abandoned(report, client, GAVE_UP, &client->recovery.given_up);
+        if (report->findings.count == before) find_early_exit(report, client);
+        find_stall(report, client);
+    }
+    if (report->findings.count > 1)
+        qsort(report->findings.items, report->findings.count, sizeof(ClientFinding), compare);
+}
+
+bool report_has_advice(const ClientReport *report, const ReportedClient *client)
+{
+    for (uint32_t i = 0; i < report->findings.count; i++) {
+        const ClientFinding *finding = &report->findings.items[i];
+        if (finding->type->advice && (!client || finding->client == client)) return true;
+    }
+    return false;
+}

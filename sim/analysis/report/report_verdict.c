@@ -1,0 +1,183 @@
+/* report_verdict.c -- the first lines of the report, however many clients there are (client_report.h). */
+#include "sim/analysis/report/client_report.h"
+
+#include "sim/base/assert.h"
+#include "sim/base/duration.h"
+
+#include <inttypes.h>
+
+static const struct {
+    const char *label, *problem, *none;
+} TOPICS[TOPIC_COUNT] = {
+    [TOPIC_DISCARDED] = {"discarded", "lost writes", "none"},
+    [TOPIC_DUPLICATES] = {"duplicates", "duplicate writes", "none"},
+    [TOPIC_RETRIES] = {"retries", "abandoned requests", "no abandoned request observed"},
+    [TOPIC_RECOVERY] = {"recovery", "stalled clients", "no stalled client observed"}};
+
+static Text *add_line(ReportVerdict *verdict, const char *label, SummaryTone tone)
+{
+    SIM_ASSERT(verdict->count < SUMMARY_LINES_MAX);
+    verdict->lines[verdict->count] = (SummaryLine){.label = label, .tone = tone};
+    return &verdict->lines[verdict->count++].text;
+}
+
+static const ClientFinding *first_of(const ClientReport *report, FindingTopic topic)
+{
+    for (uint32_t i = 0; i < report->findings.count; i++)
+        if (report->findings.items[i].type->topic == topic) return &report->findings.items[i];
+    return NULL;
+}
+
+static const char *advice_of(const ClientReport *report, FindingTopic topic)
+{
+    const ClientFinding *first = first_of(report, topic);
+    return first ? first->type->advice : NULL;
+}
+
+static bool has_cluster_failed(const ClientReport *report)
+{
+    return report->outcome.chaos && report->outcome.chaos->failure.size > 0;
+}
+
+/* --- the first line --- */
+
+/* Why a run without findings proves little, or NULL. */
+static const char *find_caveat(const ClientReport *report)
+{
+    bool uses_keys = false;
+    for (uint32_t i = 0; i < report->clients.count; i++) {
+        const ReportedClient *client = &report->clients.items[i];
+        if (client_undecided(client) > 0) return "Some writes are undecided.";
+        uses_keys = uses_keys || client->recovery.uses_keys;
+    }
+    if (report->impact.is_open) return "The run ended during an outage.";
+    if (!uses_keys) return "No client has used a key.";
+    return report->event_count == 0 ? "No fault was injected." : NULL;
+}
+
+static void add_headline(ReportVerdict *verdict, const ClientReport *report)
+{
+    const RunOutcome *outcome = &report->outcome;
+    if (has_cluster_failed(report)) {
+        text_append(add_line(verdict, "verdict", SUMMARY_BAD),
+                    "The cluster failed, not the application. %s",
+                    text_chars(&outcome->chaos->failure));
+        return;
+    }
+    bool has_advice = report_has_advice(report, NULL);
+    const char *caveat = find_caveat(report), *separator = "Found: ";
+    Text *out = add_line(verdict, "verdict",
+                         outcome->status != 0   ? SUMMARY_BAD
+                         : has_advice || caveat ? SUMMARY_WARNING
+                                                : SUMMARY_GOOD);
+    if (outcome->command_status != 0)
+        text_append(out, "The command failed with status %d. ", outcome->command_status);
+    else if (outcome->status != 0)
+        text_append(out, "The run failed with status %d. ", outcome->status);
+    else if (outcome->has_command) text_append(out, "The command passed. ");
+    for (FindingTopic topic = 0; topic < TOPIC_COUNT; topic++) {
+        if (!advice_of(report, topic)) continue;
+        text_append(out, "%s%s", separator, TOPICS[topic].problem);
+        separator = ", ";
+    }
+    text_append(out, "%s",
+                has_advice ? "."
+                : caveat   ? caveat
+                           : "No problem of a client was found.");
+}
+
+/* --- the other lines --- */
+
+static void add_topic(ReportVerdict *verdict, const ClientReport *report, FindingTopic topic)
+{
+    const ClientFinding *first = first_of(report, topic);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < report->findings.count; i++)
+        count += report->findings.items[i].type->topic == topic;
+    Text *out = add_line(verdict, TOPICS[topic].label,
+                         !first                ? SUMMARY_PLAIN
+                         : first->type->advice ? SUMMARY_BAD
+                                               : SUMMARY_WARNING);
+    if (first) {
+        text_append(out, "%s", text_chars(&first->text));
+        report_append_cause(out, first->cause);
+    } else {
+        text_append(out, "%s",
+                    topic >= TOPIC_RETRIES && has_cluster_failed(report) ? "not judged"
+                                                                         : TOPICS[topic].none);
+    }
+    if (count > 1) text_append(out, " (%" PRIu32 " more in --json)", count - 1);
+    if (topic == TOPIC_DUPLICATES && report->untracked > 0)
+        text_append(out, " (unknown for %" PRIu64 " further writes without a reply)",
+                    report->untracked);
+}
+
+static void add_longest_outage(ReportVerdict *verdict, const ClientReport *report)
+{
+    const ClientOutage *longest = NULL;
+    const char *name = NULL;
+    for (uint32_t i = 0; i < report->clients.count; i++) {
+        const ReportedClient *client = &report->clients.items[i];
+        for (uint32_t k = 0; client->recovery.uses_keys && k < client->outages.count; k++) {
+            const ClientOutage *outage = &client->outages.items[k];
+            if (longest && outage->to - outage->from <= longest->to - longest->from) continue;
+            longest = outage;
+            name = client->name;
+        }
+    }
+    Text *out = add_line(verdict, "outage", SUMMARY_PLAIN);
+    if (!longest) {
+        text_append(out, "none observed");
+        return;
+    }
+    text_append(out, "%s: the longest lasted %s%s.", name,
+                duration_text(longest->to - longest->from, DURATION_MEASURED).chars,
+                longest->is_open ? ", until the run ended" : "");
+    report_append_cause(out, longest->cause);
+}
+
+static void add_advice(ReportVerdict *verdict, const ClientReport *report)
+{
+    Text *out = add_line(verdict, "advice", SUMMARY_PLAIN);
+    for (FindingTopic topic = 0; topic < TOPIC_COUNT; topic++) {
+        const char *advice = advice_of(report, topic);
+        if (advice) text_append(out, "%s%s", out->size > 0 ? " " : "", advice);
+    }
+}
+
+static void add_chaos(ReportVerdict *verdict, const ChaosOutcome *chaos)
+{
+    Text *out =
+        add_line(verdict, "chaos", chaos->not_tried.count > 0 ? SUMMARY_WARNING : SUMMARY_PLAIN);
+    report_append_count(out, chaos->faults, "fault");
+    if (chaos->not_tried.count == 0) text_append(out, " of all kinds");
+    if (chaos->repairs.count > 0) {
+        text_append(out, "; the cluster needed ");
+        report_append_count(out, chaos->repairs.count, "repair");
+    }
+    for (uint32_t i = 0; i < chaos->not_tried.count; i++)
+        text_append(out, "%s%s", i == 0 ? "; not tried: " : ", ",
+                    text_chars(&chaos->not_tried.items[i]));
+    if (chaos->is_default) text_append(out, " (add --faults all)");
+}
+
+void report_verdict_init(ReportVerdict *verdict, const ClientReport *report)
+{
+    *verdict = (ReportVerdict){0};
+    add_headline(verdict, report);
+    if (impact_exists(&report->impact))
+        impact_append(&report->impact, add_line(verdict, "impact", SUMMARY_PLAIN));
+    if (report->clients.count > 0) {
+        for (FindingTopic topic = 0; topic < TOPIC_COUNT; topic++)
+            add_topic(verdict, report, topic);
+        add_longest_outage(verdict, report);
+    }
+    if (report_has_advice(report, NULL)) add_advice(verdict, report);
+    if (report->outcome.chaos) add_chaos(verdict, report->outcome.chaos);
+    text_append(add_line(verdict, "repeat", SUMMARY_PLAIN), "%s", report->outcome.reproduce);
+}
+
+void report_verdict_deinit(ReportVerdict *verdict)
+{
+    for (uint32_t i = 0; i < verdict->count; i++) text_deinit(&verdict->lines[i].text);
+}

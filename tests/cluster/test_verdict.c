@@ -1,0 +1,405 @@
+/* test_verdict.c -- the findings of the report, their causes, and its first lines (docs/reference/serve-report.md). */
+#include "tests/support/real_client.h"
+
+#include <CUnit/CUnit.h>
+#include <stdio.h>
+#include <string.h>
+
+void test_verdict_suite(void);
+
+#define SLOT_OF_B 3300 /* on n1; the key "c" is on n2 */
+#define PACE      (200 * SIM_MS)
+
+static Fixture open_cluster(void)
+{
+    FixtureConfig config = real_config(1, 1);
+    return real_open(&config);
+}
+
+static void repeat_for(Fixture *fixture, HostId host, const char *lines, SimSpan span)
+{
+    uint32_t conn = real_connect(fixture, host);
+    for (SimSpan done = 0; done < span; done += PACE) {
+        real_send(fixture, conn, lines);
+        real_receive(fixture, conn, PACE, NULL);
+    }
+    real_close(fixture, conn);
+}
+
+static void talk_to_owner(Fixture *fixture, const char *lines)
+{
+    real_talk(fixture, sim_owner(fixture->sim, SLOT_OF_B), lines, NULL);
+}
+
+static void finish(Fixture *fixture, ClientReport *report, int status, const ChaosOutcome *chaos)
+{
+    sim_audit_end(fixture->sim);
+    fixture_run(fixture, SIM_SEC);
+    RunOutcome outcome = {"slotscope serve", "", true, status, status, chaos};
+    client_report_init(report, fixture->sim, &outcome);
+}
+
+static bool is_caused_by(const Annotation *cause, const char *text)
+{
+    return cause && strncmp(cause->text, text, strlen(text)) == 0;
+}
+
+/* --- clients; each has been reading "b" for a second --- */
+
+static void notices_crash(Fixture *fixture)
+{
+    fixture_kill(fixture, 0, false);
+    sim_audit_note_disconnect(fixture->sim, 0, "app");
+    fixture_run(fixture, 20 * SIM_MS);
+}
+
+static void waits_briefly(Fixture *fixture)
+{
+    notices_crash(fixture);
+    fixture_run(fixture, SIM_SEC);
+}
+
+static void recovers(Fixture *fixture)
+{
+    notices_crash(fixture);
+    repeat_for(fixture, 1, "CLUSTER SLOTS\n", 4 * SIM_SEC);
+    talk_to_owner(fixture, "GET b\n");
+    fixture_run(fixture, 10 * SIM_SEC);
+}
+
+static void keeps_its_map(Fixture *fixture)
+{
+    notices_crash(fixture);
+    real_talk(fixture, 1, "CLUSTER SLOTS\n", NULL); /* too early */
+    fixture_run(fixture, 90 * SIM_SEC);
+}
+
+static void reloads_late(Fixture *fixture)
+{
+    keeps_its_map(fixture);
+    talk_to_owner(fixture, "CLUSTER SLOTS\nGET b\n");
+}
+
+static void reloads_in_vain(Fixture *fixture)
+{
+    notices_crash(fixture);
+    repeat_for(fixture, 1, "CLUSTER SLOTS\n", 12 * SIM_SEC);
+}
+
+static void backs_off(Fixture *fixture)
+{
+    reloads_in_vain(fixture);
+    talk_to_owner(fixture, "GET b\n");
+}
+
+static void was_idle(Fixture *fixture)
+{
+    fixture_run(fixture, 3 * SIM_SEC);
+    keeps_its_map(fixture);
+}
+
+static void injects_and_sleeps(Fixture *fixture)
+{
+    sim_audit_note_control(fixture->sim);
+    keeps_its_map(fixture);
+}
+
+static void injects_and_goes_on(Fixture *fixture)
+{
+    sim_audit_note_control(fixture->sim);
+    fixture_kill(fixture, 0, false);
+    sim_audit_note_late_request(fixture->sim, 0, "app");
+    fixture_run(fixture, 12 * SIM_SEC);
+}
+
+static void injects_and_works_elsewhere(Fixture *fixture)
+{
+    sim_audit_note_control(fixture->sim);
+    notices_crash(fixture);
+    repeat_for(fixture, 1, "GET c\n", 12 * SIM_SEC);
+}
+
+static void ignores_moved(Fixture *fixture)
+{
+    fixture_call(fixture, 3, "CLUSTER FAILOVER");
+    repeat_for(fixture, 0, "GET b\n", 6 * SIM_SEC);
+}
+
+static void follows_moved(Fixture *fixture)
+{
+    for (uint32_t i = 0; i < 30; i++) {
+        repeat_for(fixture, 1, "GET b\n", PACE);
+        talk_to_owner(fixture, "GET b\n");
+    }
+}
+
+static void hangs(Fixture *fixture)
+{
+    uint32_t conn = real_connect(fixture, 0);
+    fixture_run(fixture, SIM_MS);
+    fixture_kill(fixture, 0, true);
+    real_send(fixture, conn, "GET b\n");
+    fixture_run(fixture, 12 * SIM_SEC);
+}
+
+static void lose_reply(Fixture *fixture, const char *lines)
+{
+    fixture_submit(fixture, &(Command){.kind = CMD_DROP_REPLY, .host = 0, .u.number = 1});
+    real_talk(fixture, 0, lines, NULL);
+}
+
+static void skips_a_request(Fixture *fixture)
+{
+    lose_reply(fixture, "SET b 1\n");
+    repeat_for(fixture, 0, "GET b\n", 3 * SIM_SEC);
+}
+
+static void retries_once(Fixture *fixture)
+{
+    lose_reply(fixture, "SET b 1\n");
+    skips_a_request(fixture);
+    repeat_for(fixture, 0, "GET b\n", 80 * SIM_SEC);
+}
+
+static void retries_set(Fixture *fixture)
+{
+    skips_a_request(fixture);
+    talk_to_owner(fixture, "SET b 1\n");
+}
+
+static void retries_incr(Fixture *fixture)
+{
+    lose_reply(fixture, "INCR b\n");
+    talk_to_owner(fixture, "INCR b\n");
+}
+
+static void write_in_minority(Fixture *fixture, const char *lines)
+{
+    uint32_t cut = fixture_fault(fixture, 1, 62, (NetRule){.cut = true});
+    repeat_for(fixture, 0, lines, PACE);
+    fixture_run(fixture, 4 * SIM_SEC);
+    fixture_heal(fixture, cut);
+    fixture_run(fixture, 8 * SIM_SEC);
+}
+
+static void trusts_a_primary(Fixture *fixture)
+{
+    write_in_minority(fixture, "SET b 1 NX\n");
+}
+
+static void uses_wait(Fixture *fixture)
+{
+    write_in_minority(fixture, "SET b 1 NX\nWAIT 1 10\n");
+}
+
+static void each_client_gets_its_own_finding(void)
+{
+    static const struct {
+        void (*play)(Fixture *fixture);
+        int status;
+        const char *kind, *text, *cause; /* NULL: no finding */
+    } rows[] = {{recovers, 1, NULL, NULL, NULL},
+                {notices_crash, 0, NULL, NULL, NULL},
+                {was_idle, 0, NULL, NULL, NULL},
+                {injects_and_sleeps, 0, NULL, NULL, NULL},
+                {follows_moved, 0, NULL, NULL, NULL},
+                {retries_set, 0, NULL, NULL, NULL},
+                {notices_crash, 1, "no_retry", "ms into an outage", "n1 killed"},
+                {waits_briefly, 1, "gave_up", "1.02 s into an outage", "n1 killed"},
+                {skips_a_request, 0, "no_retry", "1 of 1", "n1 loses a reply"},
+                {retries_once, 0, "gave_up", "1 of 1", "n1 loses a reply"},
+                {keeps_its_map, 1, "stale_slot_map", "after n4 took over", "n1 killed"},
+                {reloads_late, 0, "stale_slot_map", "recovered only after", "n1 killed"},
+                {injects_and_goes_on, 0, "stale_slot_map", "never recovered", "n1 killed"},
+                {injects_and_works_elsewhere, 0, "stale_slot_map", "never recovered", "n1 killed"},
+                {ignores_moved, 0, "stale_slot_map", "MOVED to n4", "manual failover"},
+                {reloads_in_vain, 0, "not_recovered", "never recovered", "n1 killed"},
+                {backs_off, 0, "slow_recovery", "recovered only after", "n1 killed"},
+                {hangs, 0, "no_timeout", "reply from n1", "n1 lost power"},
+                {retries_incr, 0, "duplicate_writes", "(INCR b)", "n1 loses a reply"},
+                {trusts_a_primary, 0, "discarded_writes", "1 acknowledged write", "cut: n1"},
+                {uses_wait, 0, "unconfirmed_writes", "WAIT", "cut: n1"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        ClientReport report;
+        Text lines = {0};
+        Fixture fixture = open_cluster();
+        repeat_for(&fixture, 0, "GET b\n", SIM_SEC);
+        rows[i].play(&fixture);
+
+        finish(&fixture, &report, rows[i].status, NULL);
+
+        const ClientFinding *found = report.findings.items;
+        bool is_right = report.findings.count == (rows[i].kind ? 1 : 0);
+        if (is_right && rows[i].kind)
+            is_right = strcmp(found->type->id, rows[i].kind) == 0 &&
+                       strstr(found->text.chars, rows[i].text) &&
+                       is_caused_by(found->cause, rows[i].cause);
+        report_describe_findings(&report, &report.clients.items[0], &lines);
+        if (!is_right) printf("row %zu: %s\n", i, text_chars(&lines));
+        CU_ASSERT_TRUE(is_right);
+        text_deinit(&lines);
+        client_report_deinit(&report);
+        fixture_close(&fixture);
+    }
+}
+
+static void an_outage_without_recovery_stays_open(void)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster();
+    repeat_for(&fixture, 0, "GET b\n", SIM_SEC);
+    keeps_its_map(&fixture);
+
+    finish(&fixture, &report, 0, NULL);
+
+    const ReportedClient *app = &report.clients.items[0];
+    CU_ASSERT_EQUAL(app->totals.without_service / SIM_SEC, 90);
+    CU_ASSERT_TRUE(app->outages.count == 1 && app->outages.items[0].is_open &&
+                   report.impact.is_open);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+/* --- causes --- */
+
+static void expect_errors(Fixture *fixture, uint32_t count, const char *cause)
+{
+    ClientReport report;
+    const ReportedClient *app = real_report(fixture, &report);
+    CU_ASSERT_TRUE(app->errors.count == count && app->outages.count > 0);
+    for (uint32_t i = 0; i < app->errors.count; i++)
+        CU_ASSERT_TRUE(is_caused_by(app->errors.items[i].cause, cause));
+    for (uint32_t i = 0; i < app->outages.count; i++)
+        CU_ASSERT_TRUE(is_caused_by(app->outages.items[i].cause, cause));
+    client_report_deinit(&report);
+    fixture_close(fixture);
+}
+
+static void a_late_reset_is_due_to_the_fault_of_its_node(void)
+{
+    Fixture fixture = open_cluster();
+    hangs(&fixture);
+    fixture_run(&fixture, 16 * SIM_SEC);
+    fixture_command(&fixture, CMD_START, 0);
+    fixture_kill(&fixture, 4, false);
+    fixture_run(&fixture, 60 * SIM_SEC);
+
+    expect_errors(&fixture, 1, "n1 lost power");
+}
+
+static void clusterdown_is_due_to_the_failed_primary(void)
+{
+    Fixture fixture = open_cluster();
+    fixture_command(&fixture, CMD_FREEZE, 1);
+    fixture_run(&fixture, 100 * SIM_MS);
+    fixture_command(&fixture, CMD_THAW, 1);
+    fixture_run(&fixture, 100 * SIM_MS);
+    fixture_kill(&fixture, 0, false);
+    fixture_run(&fixture, 100 * SIM_MS);
+    fixture_kill(&fixture, 5, false);
+    repeat_for(&fixture, 1, "MULTI\nINCR c\nEXEC\n", 5 * SIM_SEC);
+
+    expect_errors(&fixture, 2, "n1 killed"); /* and EXECABORT */
+}
+
+static void a_replaced_node_explains_no_later_outage(void)
+{
+    Fixture fixture = open_cluster();
+    fixture_kill(&fixture, 2, false);
+    fixture_run(&fixture, 5 * SIM_SEC);
+    uint32_t cut = fixture_fault(&fixture, 1, 62, (NetRule){.cut = true});
+    repeat_for(&fixture, 0, "GET b\n", 4 * SIM_SEC);
+    fixture_heal(&fixture, cut);
+    repeat_for(&fixture, 0, "GET b\n", SIM_SEC);
+
+    expect_errors(&fixture, 1, "cut: n1");
+}
+
+static void a_lost_reply_is_one_fault(void)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster();
+    lose_reply(&fixture, "GET b\nINCR b\n");
+
+    real_report(&fixture, &report);
+
+    CU_ASSERT_EQUAL(report.event_count, 1);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+/* --- the first lines --- */
+
+static void sixty_clients_get_ten_lines(void)
+{
+    ClientReport report;
+    ReportVerdict verdict;
+    ChaosOutcome chaos = {.faults = 1};
+    Fixture fixture = open_cluster();
+    fixture_fault(&fixture, 1, 62, (NetRule){.cut = true});
+    for (uint32_t i = 0; i < 60; i++) {
+        char name[REAL_PROGRAM_SIZE];
+        snprintf(name, sizeof(name), "app%u", i);
+        Command send = {.kind = CMD_GATE_SEND,
+                        .host = HOST_NONE,
+                        .u.number = real_connect(&fixture, 0),
+                        .text = slice_of(i == 42 ? "INCR b\nINCR b\n" : "INCR b\n"),
+                        .text2 = slice_of(name)};
+        fixture_submit(&fixture, &send);
+    }
+    fixture_run(&fixture, 5 * SIM_SEC);
+    finish(&fixture, &report, 0, &chaos);
+
+    report_verdict_init(&verdict, &report);
+
+    CU_ASSERT_FATAL(verdict.count == 10 && report.findings.count == 60);
+    CU_ASSERT_STRING_EQUAL(verdict.lines[0].text.chars, "The command passed. Found: lost writes.");
+    CU_ASSERT_PTR_NOT_NULL(strstr(verdict.lines[2].text.chars, "app42: 2 acknowledged writes"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(verdict.lines[2].text.chars, "59 more"));
+    CU_ASSERT_STRING_EQUAL(verdict.lines[9].text.chars, "slotscope serve");
+    report_verdict_deinit(&verdict);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+static void a_failed_cluster_is_not_blamed_on_the_client(void)
+{
+    ClientReport report;
+    ChaosOutcome chaos = {.faults = 1};
+    Text junit = {0};
+    Fixture fixture = open_cluster();
+    text_append(&chaos.failure, "Slot 1 has no owner.");
+    repeat_for(&fixture, 0, "GET b\n", SIM_SEC);
+    waits_briefly(&fixture);
+
+    finish(&fixture, &report, 1, &chaos);
+
+    client_report_junit(&report, &junit);
+    CU_ASSERT_EQUAL(report.findings.count, 0);
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(junit.chars, "verdict: The cluster failed, not the application. Slot 1"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(junit.chars, "name=\"cluster\" time=\"0.000\"><error"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(junit.chars, "name=\"command\" time=\"2.1"));
+    text_deinit(&junit);
+    text_deinit(&chaos.failure);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+void test_verdict_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("verdict", NULL, NULL);
+    CU_add_test(suite, "each client gets its own finding", each_client_gets_its_own_finding);
+    CU_add_test(suite, "an outage without recovery stays open",
+                an_outage_without_recovery_stays_open);
+    CU_add_test(suite, "a late reset is due to the fault of its node",
+                a_late_reset_is_due_to_the_fault_of_its_node);
+    CU_add_test(suite, "clusterdown is due to the failed primary",
+                clusterdown_is_due_to_the_failed_primary);
+    CU_add_test(suite, "a replaced node explains no later outage",
+                a_replaced_node_explains_no_later_outage);
+    CU_add_test(suite, "a lost reply is one fault", a_lost_reply_is_one_fault);
+    CU_add_test(suite, "sixty clients get ten lines", sixty_clients_get_ten_lines);
+    CU_add_test(suite, "a failed cluster is not blamed on the client",
+                a_failed_cluster_is_not_blamed_on_the_client);
+}
