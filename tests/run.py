@@ -97,6 +97,7 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     real.append(Path("tests/real/gateway/applications.py"))
     real.append(Path("tests/real/gateway/network.py"))
     real.append(Path("tests/real/gateway/oracle.py"))
+    real.append(Path("tests/real/gateway/suite/test_steps.py"))
     real.append(Path("tests/real/terminal/compare_terminal.py"))
     real.append(Path("tests/released/compatibility.py"))
     for path in [*sorted(Path("tests/e2e").iterdir()), *real]:

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The cluster tests of Redis itself, which are written in Tcl, with a virtual node in place of each redis-server. They are not part of this
-# repository: TESTS is the folder `tests` of the source of Redis 7.0.
+# repository: TESTS is the folder `tests` of the source of Redis 7.0, or of 8.6 with PROFILE=redis-8.6 and its redis-cli in PATH.
 #   tests/real/gateway/suite.sh TESTS BUILD [UNIT...]          as in: tests/real/gateway/suite.sh ~/redis/tests build 04 27-endpoints
 #   SERVER=redis-server tests/real/gateway/suite.sh TESTS BUILD        the same with real servers
 #   LOGS=FOLDER keeps what each unit has printed. PORT=24000 is the port of a node that the tests do not use, and FIRST=30000 that of theirs
@@ -48,7 +48,7 @@ for file in tests/cluster/tests/*.tcl; do
         [ $wanted = yes ] || continue
     fi
     if [ -z "${SERVER:-}" ]; then
-        "$program" serve control.lua --port "$control" >"$logs/$unit.nodes" 2>&1 &
+        "$program" serve control.lua --profile "${PROFILE:-redis-7.0}" --port "$control" >"$logs/$unit.nodes" 2>&1 &
         serving=$!
         for _ in $(seq 100); do redis-cli -p "$control" PING >/dev/null 2>&1 && break; sleep 0.1; done
     fi
