@@ -27,6 +27,7 @@ typedef struct Seen {
     uint64_t current, last_vote, config;
     uint64_t won, won_seq; /* the epoch that it has just won; 0: it was promoted since */
     uint64_t bumped;       /* the last epoch that it took without votes (§4.9, §4.10) */
+    uint64_t sent_vote;    /* last_vote when it last sent a vote, or had a disk to save it on */
     uint16_t size;
 } Seen;
 
@@ -50,6 +51,8 @@ struct Check {
     ARRAY_OF(Win) wins;
     ARRAY_OF(Seen) seen; /* by NodeId */
     ARRAY_OF(Marked) marked;
+    TraceRecord cleared; /* SELF_EPOCHS with both epochs 0, until the next record */
+    bool has_cleared;
     Finding findings[CHECK_RULE_COUNT];
     uint32_t count;
     Text text;
@@ -200,6 +203,36 @@ static void check_epochs(Check *check, const TraceRecord *record)
         fell(check, record, "lastVoteEpoch", seen->last_vote, last_vote);
     seen->current = current;
     seen->last_vote = last_vote;
+    if (!check->state.hosts.items[record->host].disk_full) seen->sent_vote = last_vote;
+}
+
+/* A node that cannot save its vote exits before it sends it (§2.6), so the vote was never cast. */
+static void take_exit(Check *check, const TraceRecord *record, NodeId node)
+{
+    if (record->u.PROCESS_EXITED.reason != EXIT_FAILED || node == NODE_NONE) return;
+    Seen *seen = seen_of(check, node);
+    seen->last_vote = seen->sent_vote;
+    for (uint32_t i = check->votes.count; i-- > 0;) {
+        const Vote *vote = &check->votes.items[i];
+        if (vote->voter == node && vote->epoch > seen->sent_vote) array_remove(&check->votes, i);
+    }
+}
+
+/* RESET HARD clears the epochs, and takes a new ID in the next record (invariant 3). */
+static void take_epochs(Check *check, const TraceRecord *record)
+{
+    check->has_cleared = record->u.SELF_EPOCHS.current == 0 && record->u.SELF_EPOCHS.last_vote == 0;
+    if (check->has_cleared) check->cleared = *record;
+    else check_epochs(check, record);
+}
+
+/* `next` is NULL at the end of the trace. */
+static void check_cleared(Check *check, const TraceRecord *next)
+{
+    if (!check->has_cleared) return;
+    check->has_cleared = false;
+    bool is_reset = next && next->type == TRACE_IDENTIFIED && next->host == check->cleared.host;
+    if (!is_reset) check_epochs(check, &check->cleared);
 }
 
 /* The own configEpoch counts while the node is a primary; a replica's record holds its primary's.
@@ -357,6 +390,10 @@ static void expect_message(Check *check, const TraceRecord *record)
 
 static void take_message(Check *check, const TraceRecord *record)
 {
+    if (record->u.MSG_SENT.kind == MSG_AUTH_ACK) {
+        Seen *seen = seen_of(check, node_of(check, record->host));
+        seen->sent_vote = seen->last_vote;
+    }
     if (record->u.MSG_SENT.kind != MSG_FAIL) return;
     for (uint32_t i = check->marked.count; i-- > 0;)
         if (check->marked.items[i].host == record->host) array_remove(&check->marked, i);
@@ -419,6 +456,7 @@ bool check_record(Check *check, const TraceRecord *record)
 {
     Error err = {0};
     uint32_t before = check->count;
+    check_cleared(check, record);
     if (!state_apply(&check->state, record, &err)) {
         check->count++;
         text_append_time(&check->text, record->time);
@@ -429,6 +467,7 @@ bool check_record(Check *check, const TraceRecord *record)
     if (check->marked.count > 0) check_told(check, record->time);
     switch (record->type) {
     case TRACE_PROCESS_STARTED: check_start(check, record); break;
+    case TRACE_PROCESS_EXITED: take_exit(check, record, node_of(check, record->host)); break;
     case TRACE_IDENTIFIED: seen_of(check, record->u.IDENTIFIED.node)->current = 0; break;
     case TRACE_VOTE_GRANTED: check_vote(check, record); break;
     case TRACE_ELECTION_STARTED:
@@ -448,7 +487,7 @@ bool check_record(Check *check, const TraceRecord *record)
     case TRACE_EPOCH_COLLISION:
         seen_of(check, node_of(check, record->host))->bumped = record->u.EPOCH_COLLISION.epoch;
         break;
-    case TRACE_SELF_EPOCHS: check_epochs(check, record); break;
+    case TRACE_SELF_EPOCHS: take_epochs(check, record); break;
     case TRACE_PEER_EPOCH:
         if (!is_about_self(check, record, record->u.PEER_EPOCH.peer)) break;
         check_config_epoch(check, record);
@@ -475,6 +514,8 @@ uint32_t check_trace(Check *check, const Trace *trace)
         trace_get(trace, check->next, &record);
         check_record(check, &record);
     }
+    check_cleared(check, NULL);
+    finish_findings(check);
     return check->count;
 }
 

@@ -125,6 +125,15 @@ static void an_epoch_that_falls_is_found(void)
     }
 }
 
+static void only_a_hard_reset_may_clear_the_epochs(void)
+{
+    Judge judge = new_judge();
+    take(&judge, RECORD(SELF_EPOCHS, 0, .current = 9));
+    take(&judge, RECORD(SELF_EPOCHS, 0, .current = 0));
+    expect_broken(&judge, take(&judge, RECORD(SELF_EPOCHS, 1, .current = 9)),
+                  "currentEpoch of n1 falls from 9 to 0");
+}
+
 /* §2.6: a restart may forget a currentEpoch that was never saved, but not a vote. */
 static void a_vote_forgotten_by_a_restart_is_found(void)
 {
@@ -330,4 +339,6 @@ void test_check_suite(void)
                 a_record_that_cannot_follow_is_found);
     CU_ADD_TEST(suite, a_shrunk_quorum_makes_a_second_winner);
     CU_ADD_TEST(suite, two_clusters_break_no_rule);
+    CU_add_test(suite, "only_a_hard_reset_may_clear_the_epochs",
+                only_a_hard_reset_may_clear_the_epochs);
 }
