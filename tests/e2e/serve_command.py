@@ -102,6 +102,11 @@ class Serve(unittest.TestCase):
 
 
 class Command(Serve):
+    def test_closed_standard_streams(self) -> None:
+        for closed in ("<&-", ">&-", "2>&-", "<&- >&- 2>&-"):
+            done = subprocess.run(["sh", "-c", f'"$0" serve -- sh -c "exit 7" {closed}', PROGRAM], capture_output=True, check=False)
+            self.assertEqual(done.returncode, 7, closed)
+
     def test_the_streams_and_words_are_those_of_the_command(self) -> None:
         process = self.start("--", "sh", "-c", 'cat; echo "$1"; ls /proc/$$/fd; exit 7', "sh", "$HOME; --seed")
         out, err = self.finish(process, 7, "input\n")

@@ -179,6 +179,7 @@ int main(int argc, char **argv)
     Error err = {{0}};
     int status = 0;
     if (argc > 1 && strcmp(argv[1], "--version") == 0) return print_version(argc);
+    program_reserve_standard_streams();
     signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
     if (!options_parse(argc, argv, &line, &options, &err)) status = loop_refuse(err.text);
     else if (line.wants_help) cli_print_help(line.command);

@@ -50,6 +50,7 @@ int main(int argc, char **argv)
     }
     const char *name = argv[1];
     int status;
+    program_reserve_standard_streams();
     signal(SIGPIPE, SIG_IGN);
     signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
     if (strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0 || strcmp(name, "help") == 0) {

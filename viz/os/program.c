@@ -6,6 +6,7 @@
 
 #include "commit.inc"
 
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -52,6 +53,14 @@ bool program_folder(Text *folder)
     const char *chars = text_chars(folder), *slash = strrchr(chars, '/');
     if (slash != NULL) text_cut(folder, (uint32_t)(slash - chars));
     return slash != NULL;
+}
+
+void program_reserve_standard_streams(void)
+{
+    for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++) {
+        if (fcntl(fd, F_GETFD) >= 0) continue;
+        if (open("/dev/null", fd == STDIN_FILENO ? O_WRONLY : O_RDONLY) < 0) return;
+    }
 }
 
 void program_print_version(const char *name)
