@@ -317,8 +317,9 @@ function cluster_methods.del_node(self, node, options)
   options = operation.check_options(options or {}, {}, "del_node")
   if not tables.index_of(nodes, node) then fail("del_node: %s is not a member of the cluster", node.name) end
   return operation.run("del_node", options, function(state)
-    local id = node:id()
-    put(state, membership.REMOVING, id, admin.address(state, admin.first_running(nodes, node) or node))
+    local id, entry = node:id(), admin.first_running(nodes, node) or node
+    state.is_valkey = entry:version():find "^valkey" ~= nil
+    put(state, membership.REMOVING, id, admin.address(state, entry))
     admin.load(state, nodes, node)
     membership.delete(state, id)
     membership.set_listed(self, node, false)
