@@ -280,7 +280,7 @@ void blocked_serve(Server *server, NodeEnv *env)
             oldest = client;
             ends = client->block == BLOCK_KEYS ? problem : NULL;
         }
-        if (ends) {
+        if (ends && !rule_on(env->rules, RULE_NEWER_STREAMS)) {
             end_with_error(server, oldest, ends, env);
             again = true;
         } else if (oldest) {

@@ -122,7 +122,7 @@ uint32_t scripting_command_flags(const Request *request)
 
 /* --- before the run (scriptPrepareForRun) --- */
 
-static bool is_stale(const Server *server)
+bool scripting_is_stale(const Server *server)
 {
     return server_is_replica(server) && !server->parts.node->cfg.serve_stale_data &&
            repl_state(server->parts.repl) != REPL_CONNECTED;
@@ -134,13 +134,13 @@ static const char *reason_against(const Request *request, const RunPlan *plan)
     const Server *server = request->server;
     bool from_primary = request->client == server->primary;
     if (plan->flags & SCRIPT_COMPAT) {
-        return is_stale(server) ? "MASTERDOWN Link with MASTER is down and "
-                                  "replica-serve-stale-data is set to 'no'."
-                                : NULL;
+        return scripting_is_stale(server) ? "MASTERDOWN Link with MASTER is down and "
+                                            "replica-serve-stale-data is set to 'no'."
+                                          : NULL;
     }
     if (plan->flags & SCRIPT_NO_CLUSTER && server_in_cluster(server))
         return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
-    if (is_stale(server) && !(plan->flags & SCRIPT_ALLOW_STALE))
+    if (scripting_is_stale(server) && !(plan->flags & SCRIPT_ALLOW_STALE))
         return "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and "
                "'allow-stale' flag is not set on the script.";
     if (plan->flags & SCRIPT_NO_WRITES) return NULL;
@@ -367,82 +367,6 @@ void scripting_kill(Request *request, ScriptKind kind)
 
 /* --- redis.call (scriptCall) --- */
 
-/* The slot check: as for a client, with the flags of the caller, and keys may not leave the slot of
- * the first one unless the script is of the old kind or says so. */
-static const char *refuse_cluster(Request *request)
-{
-    Server *server = request->server;
-    Run *run = &server->scripting->run;
-    if (run->caller == server->primary || !server_in_cluster(server)) return NULL;
-    RedirectCommand command = {.row = request->row, .argv = request->argv, .argc = request->argc};
-    RedirectQuery query = {.commands = &command,
-                           .count = 1,
-                           .asking = run->asking,
-                           .readonly = run->readonly,
-                           .has_databases = rule_on(request->env->rules, RULE_CLUSTER_DATABASES)};
-    RedirectAnswer answer = redirect_decide(
-        server->parts.node, server_keys(server, request->client), run->now_ms, &query, server->mem);
-    if (answer.what != REDIRECT_LOCAL) return script_refusal_redirect(request, answer.what);
-    if (run->flags & (SCRIPT_COMPAT | SCRIPT_CROSS_SLOT)) return NULL;
-    KeyPositions keys = {0};
-    command_keys(request->row, request->argv, request->argc, &keys, server->mem);
-    bool any = keys.count > 0;
-    array_deinit(server->mem, &keys);
-    if (!any) return NULL;
-    if (run->slot < 0) run->slot = answer.slot;
-    return run->slot == answer.slot
-               ? NULL
-               : "Script attempted to access keys that do not hash to the same slot";
-}
-
-static const char *refuse_write(const Request *request, uint32_t flags)
-{
-    Server *server = request->server;
-    Run *run = &server->scripting->run;
-    if (run->read_only && flags & (CF_WRITE | CF_MAY_REPLICATE))
-        return "Write commands are not allowed from read-only scripts.";
-    if (!(flags & CF_WRITE) || run->written) return NULL;
-    if (server_is_readonly(server) && run->caller != server->primary)
-        return "-READONLY You can't write against a read only replica.";
-    const char *misconf = run->caller == server->primary ? NULL : diskerror_misconf(server);
-    if (misconf) return misconf;
-    if (server->is_full && flags & CF_DENYOOM && run->caller != server->primary)
-        return "-OOM command not allowed when used memory > 'maxmemory'.";
-    if (repl_lacks_replicas(server->parts.repl))
-        return "-NOREPLICAS Not enough good replicas to write.";
-    return NULL;
-}
-
-/* The first reason against a command of a script. A text that begins with '-' has a code. */
-static const char *refuse_call(Request *request)
-{
-    Server *server = request->server;
-    Run *run = &server->scripting->run;
-    if (!request->row) return script_refusal_unknown(request);
-    if (!newer_arity_ok(request->env->rules, request->row, request->argc))
-        return script_refusal_arity(request);
-    uint32_t flags = scripting_command_flags(request);
-    uint32_t at;
-    AclVerdict verdict =
-        run->caller == server->primary
-            ? ACL_OK
-            : acl_judge(run->caller->user, request->row, request->argv, request->argc,
-                        databases_current(server, server->scripting->client), &at, server->mem);
-    if (verdict != ACL_OK) {
-        acl_log_denied(request, verdict, request->argv[at]);
-        return script_refusal_acl(request, verdict);
-    }
-    /* Simplified: MIGRATE is refused, too; it would have to stop a script half-way. */
-    if (flags & CF_NOSCRIPT || command_is(request->row, COMMAND_MIGRATE))
-        return script_refusal_noscript(request);
-    if (is_stale(server) && !(flags & CF_STALE))
-        return "Can not execute the command on a stale replica";
-    const char *against = refuse_write(request, flags);
-    if (against) return against;
-    if (flags & CF_WRITE) run->written = true;
-    return refuse_cluster(request);
-}
-
 bool script_call(Server *server, const Slice *words, uint32_t count, Slice *reply, uint64_t *steps)
 {
     Scripting *scripting = server->scripting;
@@ -456,7 +380,7 @@ bool script_call(Server *server, const Slice *words, uint32_t count, Slice *repl
                        .argc = count,
                        .env = scripting->env,
                        .now_ms = run->now_ms};
-    const char *against = refuse_call(&request);
+    const char *against = script_refusal(&request);
     *steps = STEPS_OF(COST_COMMAND);
     if (against) {
         reply_count_error(&client->reply, slice_of(*against == '-' ? against + 1 : "ERR "));

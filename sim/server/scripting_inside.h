@@ -70,6 +70,7 @@ typedef struct Scripting {
 /* The interpreter, made at its first use. */
 ScriptState *scripting_state(Server *server, ScriptKind kind);
 void scripting_drop_state(Server *server, ScriptKind kind);
+bool scripting_is_stale(const Server *server); /* a replica that must not serve its data */
 /* True after an error reply: this program was linked without an engine. */
 bool scripting_refuse_engine(Request *request);
 
@@ -92,13 +93,9 @@ bool scripting_read_numkeys(Request *request, const char *not_a_number);
  * source in the request; false: there is neither. */
 bool eval_flags(const Request *request, uint32_t *flags);
 void eval_flush(Server *server);
-/* script_refusal.c: the errors of redis.call. The texts live until the next call; one that begins with '-' has
- * a code. */
-const char *script_refusal_unknown(const Request *request);
-const char *script_refusal_arity(const Request *request);
-const char *script_refusal_noscript(const Request *request);
-const char *script_refusal_acl(const Request *request, AclVerdict verdict);
-const char *script_refusal_redirect(const Request *request, Redirect redirect);
+/* script_refusal.c: the error of redis.call for this command, or NULL if it may run. The text lives until the next
+ * call; one that begins with '-' has a code. */
+const char *script_refusal(Request *request);
 
 /* function.c */
 bool function_flags(const Request *request, uint32_t *flags);
