@@ -2,6 +2,7 @@
 #include "sim/base/ip.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define V6_GROUPS 8u
 
@@ -128,4 +129,9 @@ IpKind ip_parse(Slice text, IpText *out)
     if (!is_v4 && !is_name(text)) return IP_INVALID;
     memcpy(out->chars, text.chars, text.size);
     return is_v4 ? IP_V4 : IP_NAME;
+}
+
+bool ip_is_loopback(const char *ip)
+{
+    return strncmp(ip, "127.", 4) == 0 || strcmp(ip, "::1") == 0;
 }

@@ -17,5 +17,6 @@ typedef enum IpKind { IP_INVALID, IP_V4, IP_V6, IP_NAME } IpKind;
  * dots, hyphens and underscores, has a letter, and is copied as it is. *out is empty for IP_INVALID. */
 IpKind ip_parse(Slice text, IpText *out);
 IpText ip_v4_text(uint32_t ip); /* 0x0A000001 is "10.0.0.1" */
+bool ip_is_loopback(const char *ip);
 
 #endif

@@ -73,7 +73,7 @@ static void find_stray_loopback(Reading *reading)
     for (uint32_t i = reading_view(reading)->list == LIST_CHECK; i < reading->nodes.count; i++) {
         const TwinNode *node = &reading->nodes.items[i];
         if (!node->ip[0] || node->flags & FLAG_HANDSHAKE || twin_is_dead(node)) continue;
-        if (twin_is_loopback(node->ip)) local = node;
+        if (ip_is_loopback(node->ip)) local = node;
         else has_remote = true;
     }
     if (local && has_remote)

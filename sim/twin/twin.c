@@ -68,11 +68,6 @@ bool twin_node_is_at(const TwinNode *node, const char *address)
            (twin_set_ip(&at, host) && at.ip[0] && strcmp(at.ip, node->ip) == 0);
 }
 
-bool twin_is_loopback(const char *ip)
-{
-    return strncmp(ip, "127.", 4) == 0 || strcmp(ip, "::1") == 0;
-}
-
 void twin_node_line(const Twin *twin, uint32_t index, Text *out)
 {
     const TwinNode *node = &twin->nodes.items[index];

@@ -153,7 +153,6 @@ NodeConfig twin_node_config(const Twin *twin, uint32_t node);
 bool twin_has_directive(const Twin *twin, const char *name);
 /* Whether "10.0.0.1:6379" or "host:6379" is the address of the node. */
 bool twin_node_is_at(const TwinNode *node, const char *address);
-bool twin_is_loopback(const char *ip);
 /* Adds a sentence to the account. */
 void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

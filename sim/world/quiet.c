@@ -5,6 +5,7 @@
 #include "sim/cluster/cron.h"
 #include "sim/world/process_inside.h"
 #include "sim/world/refusals.h"
+#include "sim/world/routes.h"
 #include "sim/world/watch.h"
 
 void quiet_begin(Sim *sim, Host *host)
@@ -45,7 +46,7 @@ bool quiet_take(Sim *sim, const NetHappening *happening)
     Host *host = world_host(sim, happening->host);
     if (!host->quiet || happening->kind != NET_ARRIVED) return false;
     MsgId id = process_bus_message(sim, happening->payload);
-    if (id == MSG_NONE) return false;
+    if (id == MSG_NONE || routes_loopback(sim, happening->link) != ADDR_NONE) return false;
     const Msg *msg = msg_at(sim->msgs, id);
     if (msg->kind == MSG_PUBLISH || msg->kind == MSG_PUBLISHSHARD)
         return false; /* for the server */

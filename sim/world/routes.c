@@ -73,6 +73,28 @@ Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse us
     return route;
 }
 
+bool routes_is_loopback(const Sim *sim, HostId from, AddrId addr)
+{
+    return sim->addr_places.items[addr].machine == HOST_NONE &&
+           ip_is_loopback(addr_ip(&sim->addrs.items[addr]).chars) &&
+           !ip_is_loopback(addr_ip(&sim->addrs.items[sim->hosts.items[from].addr]).chars);
+}
+
+void routes_set_loopback(Sim *sim, LinkId link, AddrId addr)
+{
+    if (routes_loopback(sim, link) == addr) return;
+    while (sim->link_loopback.count <= link >> 1)
+        array_push(sim->mem, &sim->link_loopback, ADDR_NONE);
+    sim->link_loopback.items[link >> 1] = addr;
+}
+
+AddrId routes_loopback_end(Sim *sim, LinkId link, const Host *host)
+{
+    if (host->tells_ip) return host->told;
+    const AddrState *loopback = &sim->addrs.items[routes_loopback(sim, link)];
+    return world_addr(sim, addr_with_ip(&sim->addrs.items[host->told], loopback));
+}
+
 AddrId routes_replication_addr(Sim *sim, const Host *replica, AddrId listed)
 {
     const ConfPorts *ports = &replica->ports;

@@ -2,7 +2,7 @@
  *
  * The run has a DNS without delay or cache. A name resolves to the present address of the host that announces it as
  * its host name, or that has ever announced it as its IP. A connection that speaks TLS to a plain port, or the other
- * way round, is refused. */
+ * way round, is refused. A loopback address that no host has leads to the sender's own machine. */
 #ifndef WORLD_ROUTES_H
 #define WORLD_ROUTES_H
 
@@ -15,6 +15,16 @@ void routes_claim_name(Sim *sim, Host *host, Slice name);
 uint32_t routes_look_up(const Sim *sim, HostId from, Slice text, uint16_t port);
 /* For LINK_BUS and LINK_REPL. */
 Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse use);
+/* Whether a connection to this address stays on the sender's machine, which has another IP. */
+bool routes_is_loopback(const Sim *sim, HostId from, AddrId addr);
+/* The connection was opened to this loopback address, or with ADDR_NONE to another address. */
+void routes_set_loopback(Sim *sim, LinkId link, AddrId addr);
+static inline AddrId routes_loopback(const Sim *sim, LinkId link)
+{
+    return link >> 1 < sim->link_loopback.count ? sim->link_loopback.items[link >> 1] : ADDR_NONE;
+}
+/* The address that nodes take for a host at one end of a loopback connection. */
+AddrId routes_loopback_end(Sim *sim, LinkId link, const Host *host);
 /* Where a replica connects to a primary that it lists at this address. */
 AddrId routes_replication_addr(Sim *sim, const Host *replica, AddrId listed);
 

@@ -51,7 +51,7 @@ static AddrId with_ports(Lists *lists, AddrId ip, uint16_t port, uint16_t bus_po
 
 static bool is_loopback(const Lists *lists, AddrId addr)
 {
-    return twin_is_loopback(addr_ip(lists_addr(lists, addr)).chars);
+    return ip_is_loopback(addr_ip(lists_addr(lists, addr)).chars);
 }
 
 /* --- evidence --- */
