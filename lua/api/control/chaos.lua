@@ -92,8 +92,8 @@ local function inject(number, timeout)
     return
   end
   if obstacle then name = kinds[name].substitute end
-  state.faults, state.tried[name] = state.faults + 1, true
-  kinds[name].inject(fault)
+  state.faults = state.faults + 1
+  if kinds[name].inject(fault) ~= false then state.tried[name] = true end
 end
 
 local function is_healed() return #selection.primaries() > 0 and not health.problem() end

@@ -16,7 +16,7 @@ local announce, await, hold = task.announce, task.await, task.hold
 ---@field entry Node the node of REDIS_URL
 
 ---@class ChaosKind
----@field inject fun(fault: ChaosFault) returns when it has undone what it did
+---@field inject fun(fault: ChaosFault): false? returns when it has undone what it did; false if it broke off
 ---@field obstacle? fun(fault: ChaosFault): string? why it is not possible
 ---@field substitute? string what a bare --chaos injects in that case
 ---@field needs_writes? boolean it does most harm to a shard that is written to
@@ -88,7 +88,10 @@ kinds.lag = { obstacle = no_election, needs_writes = true, rank = 2, inject = fu
   announce("stall the replication of %s for 1 s, and then kill it", target(fault))
   local stall = faults.firewall(fault.node, { port = "client", from = selection.replicas_of(fault.node) })
   hold(SECOND)
-  if task.is_stopped or not selection.is_running(fault.node) then return heal(stall) end
+  if task.is_stopped or not selection.is_running(fault.node) then
+    heal(stall)
+    return false
+  end
   fault.node:kill()
   await_takeover(fault)
   heal(stall)
@@ -111,15 +114,17 @@ end
 
 kinds.replace = { obstacle = no_replacement, rank = 2, inject = function(fault)
   if fault.node == fault.entry then spare_entry(fault) end
-  if task.is_stopped or health.problem() then return end
-  announce("kill %s, which stays down", target(fault))
-  fault.node:kill()
+  if task.is_stopped or health.problem() then return false end
+  local id = fault.node:id()
+  local is_silent = replacements % 2 == 0 -- libraries treat a silent node and a closed port differently
+  announce("%s %s, which stays down", is_silent and "power off" or "kill", target(fault))
+  if is_silent then fault.node:power_off() else fault.node:kill() end
   if not await_takeover(fault) then return start_again(fault) end
   await_agreement(fault)
   if fault.node:status() ~= "dead" then return end
   announce("replace %s with a new replica on another port", fault.node.name)
   replacements = replacements + 1
-  operations.replace(fault.node, selection.owner(fault.slot))
+  operations.replace(fault.node, id, selection.owner(fault.slot))
 end }
 
 -- Operations --

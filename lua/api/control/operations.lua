@@ -68,29 +68,33 @@ local function start_like(old)
   return fail("no new node has started on %d ports; use --port 0", PORTS_TRIED)
 end
 
--- The members as `primary` knows them: the scenario does not list those that redis-cli has joined.
-local function run_steps(primary, steps)
+-- The members are those that `primary` knows: the scenario does not list those that redis-cli has joined.
+local function exchange(old_id, new, primary)
   local executor, cluster = require "admin.executor", object.new(registry.Cluster)
-  local nodes = selection.nodes(function(node) return node == primary or primary:sees(node) end)
+  local steps = { { "add", new }, { "follow", new, other = primary } }
+  local nodes = selection.nodes(function(node) return selection.is_running(node) and (node == primary or primary:sees(node)) end)
   registry.members[cluster] = { nodes = nodes, names = {} }
   local result, err = executor.run(cluster, "replace", {}, function(state)
+    for _, node in ipairs(nodes) do require("admin.session").command(state, node, "CLUSTER FORGET " .. old_id) end
     return executor.execute(state, function() return { table.unpack(steps, #state.done + 1) } end)
   end)
   registry.members[cluster] = nil
   if not result then fail("the replacement has failed: %s", err) end
 end
 
----Replaces a dead node without slots by a new replica of `primary`.
+---Replaces a dead node without slots by a new replica of `primary`. Unlike c:replace, it does not wait for the dead node to answer.
 ---@param old Node
+---@param old_id string
 ---@param primary Node
-function operations.replace(old, primary)
+function operations.replace(old, old_id, primary)
   in_progress("replacement", function()
     local new, cluster, membership = start_like(old), registry.first_cluster, require "admin.membership"
-    local is_listed = cluster and tables.index_of(cluster.nodes, old)
-    if is_listed then membership.set_listed(cluster, new, true) end
-    run_steps(primary, { { "remove", old }, { "add", new }, { "follow", new, other = primary } })
-    if is_listed then membership.set_listed(cluster, old, false) end
+    if cluster and tables.index_of(cluster.nodes, old) then
+      membership.set_listed(cluster, new, true)
+      membership.set_listed(cluster, old, false)
+    end
     selection.replaced[old] = true
+    exchange(old_id, new, primary)
   end)
 end
 
