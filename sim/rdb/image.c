@@ -1,6 +1,7 @@
 /* image.c -- see image.h. */
 #include "sim/rdb/image.h"
 
+#include "sim/base/bitset.h"
 #include "sim/base/assert.h"
 #include "sim/base/hash.h"
 #include "sim/store/dict.h"
@@ -160,8 +161,10 @@ static void put_database(const Keyspace *keys, ByteWriter *out)
         bytes_put_u8(out, VALUE_NONE);
     }
     KeysAhead ahead = {0};
+    const uint64_t *trimmed = keyspace_trimmed(keys);
     for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
         keyspace_prefetch_walk(keys, key, &ahead);
+        if (trimmed && bitset_has(trimmed, key->slot)) continue;
         bytes_put_text(out, key->name, key->size);
         bytes_put_varint(out, key->expire_ms);
         put_value(&key->value, out);
@@ -171,7 +174,7 @@ static void put_database(const Keyspace *keys, ByteWriter *out)
 void image_save(const Keyspace *keys, ByteWriter *out)
 {
     size_t start = out->size;
-    bytes_put_varint(out, keyspace_total_count(keys));
+    bytes_put_varint(out, keyspace_total_count(keys) - keyspace_trimmed_count(keys));
     for (const Keyspace *db = keys; db; db = keyspace_next_database(db)) put_database(db, out);
     bytes_put_varint(out, keyspace_library_count(keys));
     for (uint32_t i = 0; i < keyspace_library_count(keys); i++) {

@@ -1,6 +1,7 @@
 /* rdb_file.c -- see rdb_file.h. */
 #include "sim/rdb/rdb_file.h"
 
+#include "sim/base/bitset.h"
 #include "sim/base/crc64.h"
 #include "sim/rdb/rdb_skip.h"
 
@@ -49,7 +50,9 @@ static void put_database(const Keyspace *keys, uint8_t version, ByteWriter *out)
     bytes_put_u8(out, RDB_SIZES);
     rdb_put_length(out, keyspace_count(keys));
     rdb_put_length(out, keyspace_expires_count(keys));
+    const uint64_t *trimmed = keyspace_trimmed(keys);
     for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
+        if (trimmed && bitset_has(trimmed, key->slot)) continue;
         if (key->expire_ms > 0) {
             bytes_put_u8(out, RDB_EXPIRY_MS);
             bytes_put_u64(out, key->expire_ms);

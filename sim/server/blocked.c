@@ -251,6 +251,7 @@ static void pause_primary(Server *server, uint64_t now_ms, const NodeEnv *env)
         uint64_t until_ms = env->now_ms + (pause->until_ms - now_ms);
         stream.until_ms = until_ms < UINT32_MAX ? (NodeMs)until_ms : UINT32_MAX;
     }
+    if (server->trims && slottrim_blocks_primary(server)) stream.until_ms = UINT32_MAX;
     repl_pause_stream(server->parts.repl, stream);
 }
 

@@ -167,8 +167,10 @@ void do_cluster(Request *request)
                                       server->parts.resolver, server->addrs,
                                       &request->client->reply, request->env);
     price_add_topology(request, start);
-    if (slice_is(request->argv[1], "reset") && request->client->reply.errors == errors)
+    if (slice_is(request->argv[1], "reset") && request->client->reply.errors == errors) {
         slottask_stop(server, "CLUSTER RESET", request->env);
+        slottrim_cancel(server, request->env);
+    }
     if (request->client->reply.errors == errors) note_reassignment(request, own_slot);
     slotusage_check_owners(server, request->env);
     server->addrs = server->parts.resolver->table(server->parts.resolver->state); /* after MEET */

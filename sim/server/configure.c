@@ -433,6 +433,7 @@ void config_resetstat(Request *request)
     server->commands = server->connections = server->expired = 0;
     server->hits = server->misses = server->rejected = server->evicted = 0;
     field_expiry_reset_stats(server);
+    keyspace_reset_freed_aside(server->parts.keys);
     repl_reset_stats(server->parts.repl);
     callstats_clear(&server->callstats, server->mem);
     slotusage_reset(server);

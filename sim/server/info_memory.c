@@ -129,6 +129,7 @@ void info_memory(const Request *request, Text *out)
         append_bytes("mem_replicas_repl_buffer", repl_buffer_size(server->parts.repl), out);
     append_bytes("mem_clients_slaves", server->backlogs.of_replicas, out);
     append_bytes("mem_clients_normal", server->backlogs.of_others, out);
+    if (rule_on(request->env->rules, RULE_SLOT_IMPORT)) slottask_append_memory(server, out);
     append_bytes("mem_cluster_links", now.links, out);
     if (rule_on(request->env->rules, RULE_ATOMIC_SLOT_MIGRATION))
         slotmove_append_memory(server, out);

@@ -67,6 +67,9 @@ bool server_is_over_limit(Server *server, ClientId id, uint64_t waits, SimTime n
 {
     Client *client = server_client(server, id);
     if (!client) return false;
+    /* A child process writes the snapshot, without an output buffer. */
+    if (client->is_internal && slottask_client_kind(server, client) == TASK_CLIENT_RDB)
+        return false;
     const OutputLimit *limit =
         &config_of(server)->output[client->is_internal            ? OUTPUT_REPLICA
                                    : client_is_subscriber(client) ? OUTPUT_PUBSUB

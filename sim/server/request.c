@@ -454,6 +454,7 @@ void request_answer(Request *request)
     if (request->row) prefetch_keys(request);
     slotusage_begin(request);
     if (!refuse(request)) {
+        if (request->server->trims) slottrim_before_command(request);
         if (blocked_is_paused(request->server, request)) blocked_by_pause(request);
         else if (queues(request)) multi_queue(request);
         else call_now(request);
@@ -510,6 +511,9 @@ static void run_on_keys(Request *request, CommandFunction *function, Text *strea
     cmd_stream(&cmd, stream, commands);
     if (propagates) select_leave(stream, cmd.keys);
     cmd_deinit(&cmd);
+    if (server->trims && keyspace_total_count(server->parts.keys) == 0 &&
+        (command_is(request->row, COMMAND_FLUSHALL) || command_is(request->row, COMMAND_FLUSHDB)))
+        slottrim_cancel(server, request->env);
     if (command_is(request->row, COMMAND_FLUSHALL)) persist_on_flushall(server, request->env);
 }
 

@@ -90,7 +90,7 @@ struct Server {
     Migrate migrate;
     SlotMoves slotmoves;
     SlotTasks slottasks;
-    uint64_t *trims;  /* slottrim.h: a bit for each slot; NULL: none */
+    SlotTrims *trims; /* NULL until the first trim */
     Client *importer; /* carries out what comes from the source of a slot migration; NULL */
     SlowLog slowlog;
     CallStats callstats;
@@ -323,6 +323,8 @@ void debug_slotmigration(Request *request);
 /* slottask_cmd.c */
 bool slottask_refuses_setslot(const Request *request); /* after an error reply */
 void debug_failpoint(Request *request);
+/* slottrim_cmd.c */
+void debug_trim_method(Request *request);
 /* setslot.c */
 bool setslot_goes_first(Request *request);
 

@@ -101,6 +101,7 @@ bool slotkeys_next(SlotCopy *copy, SimTime now, SlotPiece *piece)
 uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now)
 {
     SimSpan took = now - copy->sent_at.items[copy->read++];
+    copy->read_at = now;
     if (copy->quickest == 0 || took < copy->quickest) copy->quickest = took;
     return took <= copy->quickest + QUEUE_TIME ? 2 : 1;
 }
@@ -115,16 +116,26 @@ SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now)
     return left <= SOCKET_BYTES ? now + CHILD_BEGINS + CHILD_ENDS + left * BYTE_WRITTEN : 0;
 }
 
+ChildStop slotkeys_child_stops(const SlotCopy *copy)
+{
+    const uint32_t *ends = copy->pieces.items;
+    uint64_t fits = (copy->read > 0 ? ends[copy->read - 1] : 0) + SOCKET_BYTES;
+    uint32_t piece;
+    array_search(piece, 0, copy->pieces.count - 1, ends[piece] <= fits);
+    SimTime ready = copy->began + delay_of(copy, piece, copy->began);
+    return (ChildStop){ready > copy->read_at ? ready : copy->read_at, ends[piece] > fits};
+}
+
 /* --- changes --- */
 
-/* The slot of a command's first key; SLOT_COUNT: it has none. */
-static uint32_t slot_of(const Server *server, const Slices *words, const CommandRow *row)
+uint32_t slotkeys_slot_of(const Server *server, const CommandRow *row, const Slice *argv,
+                          uint32_t argc)
 {
     KeyPositions at = {0};
     uint32_t slot = SLOT_COUNT;
-    command_keys(row, words->items, words->count, &at, server->mem);
+    command_keys(row, argv, argc, &at, server->mem);
     if (at.count > 0) {
-        Slice key = words->items[at.items[0]];
+        Slice key = argv[at.items[0]];
         slot = keyslot_of(key.size ? key.chars : "", key.size);
     }
     array_deinit(server->mem, &at);
@@ -138,8 +149,10 @@ static SlotChange change_of(const Server *server, Slice bytes, const Slices *wor
     const char *flush = command_is(row, COMMAND_FLUSHALL)  ? "FLUSHALL"
                         : command_is(row, COMMAND_FLUSHDB) ? "FLUSHDB"
                                                            : NULL;
-    return (SlotChange){
-        .bytes = bytes, .slot = flush ? SLOT_COUNT : slot_of(server, words, row), .flush = flush};
+    return (SlotChange){.bytes = bytes,
+                        .slot = flush ? SLOT_COUNT
+                                      : slotkeys_slot_of(server, row, words->items, words->count),
+                        .flush = flush};
 }
 
 void slotkeys_feed(Server *server, const Text *stream, NodeEnv *env)
@@ -226,6 +239,27 @@ void slotkeys_add_ranges(Slice ranges, uint64_t *slots)
         else bitset_add_range(slots, low, number + 1);
         number = 0;
     }
+}
+
+void slotkeys_append_ranges(const uint64_t *slots, Text *out)
+{
+    uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
+    while (first < SLOT_COUNT) {
+        uint32_t last = first;
+        while (last + 1 < SLOT_COUNT && bitset_has(slots, last + 1)) last++;
+        text_append(out, "%s%u-%u", out->size > 0 ? " " : "", first, last);
+        first = bitset_next(slots, SLOT_COUNT, last + 1);
+    }
+}
+
+uint32_t slotkeys_count(const Server *server, const uint64_t *slots)
+{
+    const uint32_t *counts = keyspace_slot_counts(server->parts.keys);
+    uint32_t keys = 0;
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1))
+        keys += counts[slot];
+    return keys;
 }
 
 void slotkeys_unpause(Server *server)

@@ -16,6 +16,7 @@
 #include "sim/cluster/node.h"
 #include "sim/store/keyspace.h"
 
+typedef struct CommandRow CommandRow;
 typedef struct Server Server;
 
 #define SLOTKEYS_PIECE_BYTES (16 * 1024) /* what a server reads at once */
@@ -26,7 +27,7 @@ typedef struct SlotCopy {
     uint32_t sent, read;       /* pieces */
     ARRAY_OF(SimTime) sent_at; /* by piece */
     SimSpan quickest;          /* answer to a piece */
-    SimTime began;
+    SimTime began, read_at;
     SimSpan
         key_delay; /* rdb-key-save-delay: the child sends each key by itself, so much after the one before */
     bool
@@ -54,7 +55,16 @@ uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now);
 /* When the child has written all, from now on, as far as that can be told; 0: not yet. The sockets take the last part
  * from it, before the other side reads that. */
 SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now);
+/* When the child stops writing if the other side reads no more: it has written all, or the sockets are full. */
+typedef struct ChildStop {
+    SimTime time;
+    bool is_blocked;
+} ChildStop;
+ChildStop slotkeys_child_stops(const SlotCopy *copy);
 
+/* The slot of a command's first key; SLOT_COUNT: it has none. */
+uint32_t slotkeys_slot_of(const Server *server, const CommandRow *row, const Slice *argv,
+                          uint32_t argc);
 /* What was propagated: changes to slots that go are for their new owners, too. */
 void slotkeys_feed(Server *server, const Text *stream, NodeEnv *env);
 typedef struct SlotChange {
@@ -71,6 +81,8 @@ void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env);
 void slotkeys_hide(Server *server);
 /* Adds the slots of "0-99 200-200" to a set. */
 void slotkeys_add_ranges(Slice ranges, uint64_t *slots);
+void slotkeys_append_ranges(const uint64_t *slots, Text *out); /* the reverse; `out` is empty */
+uint32_t slotkeys_count(const Server *server, const uint64_t *slots); /* their keys */
 /* Ends the pause before slots change hands. */
 void slotkeys_unpause(Server *server);
 /* The slots belong to this primary from now on, with a new epoch and without a vote. */

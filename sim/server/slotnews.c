@@ -13,22 +13,12 @@ typedef struct Side { /* of a migration, as it is now */
     AtomicStep step; /* ATOMIC_COUNT: it has no part in it */
 } Side;
 
-static uint32_t count_keys(const Server *server, const uint64_t *slots)
-{
-    const uint32_t *counts = keyspace_slot_counts(server->parts.keys);
-    uint32_t keys = 0;
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1))
-        keys += counts[slot];
-    return keys;
-}
-
 static void tell(const Server *server, const Side *side, SlotNews *last, NodeEnv *env)
 {
     bool is_new = side->step != last->step;
     bool may_grow = side->step == ATOMIC_COPIES && env->now >= last->at + PROGRESS_EACH;
     if (side->step == ATOMIC_COUNT || side->peer == NODE_NONE || (!is_new && !may_grow)) return;
-    uint32_t keys = count_keys(server, side->slots);
+    uint32_t keys = slotkeys_count(server, side->slots);
     last->at = env->now;
     if (!is_new && keys == last->keys) return;
     last->step = side->step;
@@ -87,6 +77,7 @@ static AtomicStep step_of_task(SlotTaskState state)
     case TASK_CONNECTING:
     case TASK_AUTH_REPLY:
     case TASK_HANDSHAKE_REPLY:
+    case TASK_SEND_SYNCSLOTS:
     case TASK_SYNCSLOTS_REPLY:
     case TASK_INIT_RDBCHANNEL:
     case TASK_WAIT_RDBCHANNEL:

@@ -60,6 +60,7 @@ static void load(Server *server, Origin origin, NodeEnv *env)
     ByteReader in = {.bytes = (const uint8_t *)saved.chars, .size = saved.size};
     bool adopts = origin == FROM_PRIMARY && rule_on(env->rules, RULE_SETSLOT_REPLICATED) &&
                   !node_is_primary(node);
+    slottrim_cancel(server, env); /* a replica of Redis keeps the tasks that it had as a primary */
     slotmove_clear(server, env);
     while (in.at < in.size) {
         uint64_t record = bytes_get_varint(&in);
@@ -88,6 +89,5 @@ void slotstates_after_file(Server *server, NodeEnv *env)
 
 void slotstates_after_sync(Server *server, NodeEnv *env)
 {
-    slottrim_forget(server); /* a replica of Redis keeps the tasks that it had as a primary */
     load(server, FROM_PRIMARY, env);
 }

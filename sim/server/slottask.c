@@ -1,5 +1,6 @@
 /* slottask.c -- the tasks of a node, how one ends, and the work of both sides in each turn (slottask.h). */
 #include "sim/base/assert.h"
+#include "sim/cluster/serverlog.h"
 #include "sim/server/server_inside.h"
 
 #include <stdarg.h>
@@ -11,6 +12,7 @@ const char *const slottask_words[] = {
     [TASK_CONNECTING] = "connecting",
     [TASK_AUTH_REPLY] = "auth-reply",
     [TASK_HANDSHAKE_REPLY] = "handshake-reply",
+    [TASK_SEND_SYNCSLOTS] = "send-syncslots",
     [TASK_SYNCSLOTS_REPLY] = "syncslots-reply",
     [TASK_INIT_RDBCHANNEL] = "init-rdbchannel",
     [TASK_ACCUMULATE_BUFFER] = "accumulate-buffer",
@@ -65,18 +67,6 @@ void slottask_deinit(Server *server)
     forget_told(server);
 }
 
-/* "0-99 200-200": neighbours are one range. */
-static void append_ranges(const uint64_t *slots, Text *out)
-{
-    uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
-    while (first < SLOT_COUNT) {
-        uint32_t last = first;
-        while (last + 1 < SLOT_COUNT && bitset_has(slots, last + 1)) last++;
-        text_append(out, "%s%u-%u", out->size > 0 ? " " : "", first, last);
-        first = bitset_next(slots, SLOT_COUNT, last + 1);
-    }
-}
-
 SlotTask *slottask_create(Server *server, bool is_import, const uint64_t *slots, NodeEnv *env)
 {
     SIM_ASSERT(!server->slottasks.active);
@@ -92,7 +82,7 @@ SlotTask *slottask_create(Server *server, bool is_import, const uint64_t *slots,
                        .rdb.input.mem = mem,
                        .created_ms = slottask_now_ms(server, env)};
     memcpy(task->slots, slots, sizeof(task->slots));
-    append_ranges(slots, &task->ranges);
+    slotkeys_append_ranges(slots, &task->ranges);
     slotkeys_init(&task->copy, mem);
     server->slottasks.active = task;
     server->slottasks.clock_ms = task->created_ms;
@@ -113,6 +103,10 @@ void slottask_enter(Server *server, SlotTask *task, SlotTaskState state, NodeEnv
                task->is_import ? "from" : "to", peer.size > 0 ? text_chars(&peer) : "another node",
                text_chars(&task->ranges), slottask_words[state], explains ? ": " : "",
                explains ? text_chars(&task->error) : "");
+    SERVER_LOG(env, state == TASK_FAILED ? LL_WARNING : LL_NOTICE,
+               "%s task %.*s, slots %.100s: %s%s%s", task->is_import ? "Import" : "Migrate",
+               NODE_ID_SIZE, task->id, text_chars(&task->ranges), slottask_words[state],
+               explains ? ": " : "", explains ? text_chars(&task->error) : "");
     text_deinit(&peer);
 }
 
@@ -196,7 +190,7 @@ void slottask_on_demotion(Server *server, NodeEnv *env)
     /* A source is demoted because it has lost its slots, and that ends its task first. */
     bool is_source = server->slottasks.active && !server->slottasks.active->is_import;
     slottask_stop(server, is_source ? "slots configuration updated" : "switching to replica", env);
-    slottrim_forget(server); /* its primary says what to delete */
+    slottrim_cancel_pending(server); /* its primary says what to delete */
     slotkeys_hide(server);
 }
 
@@ -259,12 +253,12 @@ void slottask_take_told(Server *server, Slice words)
 }
 
 /* Its primary has died, or given way: what is left of the task is for this node to clean up. */
-static void finish_told(Server *server)
+static void finish_told(Server *server, const NodeEnv *env)
 {
     const ToldTask *told = server->slottasks.told;
     bool has_failed = told->state == TASK_FAILED;
     if (told->is_import ? told->state != TASK_COMPLETED : !has_failed)
-        slottrim_add_strangers(server, told->slots);
+        slottrim_add_strangers(server, told->slots, env);
     forget_told(server);
     slotkeys_hide(server);
 }
@@ -323,6 +317,12 @@ bool slottask_fails_at(const Server *server, TaskPoint channel, SlotTaskState st
 
 /* --- time --- */
 
+bool slottask_has_timed_out(const Server *server, const SlotTask *task)
+{
+    uint64_t silence_s = clock_since(server->slottasks.clock_ms / 1000, task->heard_ms / 1000);
+    return silence_s > server->parts.node->cfg.repl_timeout_s;
+}
+
 void slottask_on_cron(Server *server, NodeEnv *env)
 {
     SlotTasks *tasks = &server->slottasks;
@@ -336,13 +336,14 @@ void slottask_on_cron(Server *server, NodeEnv *env)
     if (tasks->active && tasks->active->is_import) slottask_cron_import(server, tasks->active, env);
     else if (tasks->active) slottask_cron_migrate(server, tasks->active, env);
     if (is_busy) forget_oldest(server);
+    slottrim_on_cron(server, env);
 }
 
 void slottask_before_sleep(Server *server, NodeEnv *env)
 {
     SlotTask *task = server->slottasks.active;
     server->slottasks.abandoned = NULL;
-    if (server->slottasks.told && !server_is_replica(server)) finish_told(server);
+    if (server->slottasks.told && !server_is_replica(server)) finish_told(server, env);
     if (task && task->is_import) slottask_step_import(server, task, env);
     else if (task) slottask_step_migrate(server, task, env);
     if (server->slottasks.active) slotnews_of_task(server, server->slottasks.active, env);
@@ -351,20 +352,13 @@ void slottask_before_sleep(Server *server, NodeEnv *env)
 
 /* --- CLUSTER INFO, CLUSTER MIGRATION STATUS --- */
 
-/* Its last lines. A thread trims here, and is not counted by them. */
+/* Its last lines. */
 void slottask_append_info(const Server *server, Text *out)
 {
-    static const char *const trims[] = {"active_trim_running",
-                                        "active_trim_current_job_keys",
-                                        "active_trim_current_job_trimmed",
-                                        "stats_active_trim_started",
-                                        "stats_active_trim_completed",
-                                        "stats_active_trim_cancelled"};
     const SlotTask *task = server->slottasks.active;
     bool counts = task && (task->is_import || task->state != TASK_FAILED);
     text_append(out, "cluster_slot_migration_active_tasks:%d\r\n", counts);
-    for (uint32_t i = 0; i < ARRAY_LENGTH(trims); i++)
-        text_append(out, "cluster_slot_migration_%s:0\r\n", trims[i]);
+    slottrim_append_info(server, out);
 }
 
 static void reply_words(Reply *reply, const char *label, Slice words)

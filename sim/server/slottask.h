@@ -19,6 +19,7 @@
  *
  *   slottask.c         the tasks of a node, their end, STATUS      slottask_cmd.c     what people ask for
  *   slottask_import.c  the destination                           slottask_migrate.c  the source: CLUSTER SYNCSLOTS
+ *   slottask_apply.c   it applies keys and buffered changes      slottask_child.c    its child process sends the keys
  *   slottrim.c         keys of slots that are elsewhere now */
 #ifndef SERVER_SLOTTASK_H
 #define SERVER_SLOTTASK_H
@@ -33,6 +34,7 @@ typedef enum SlotTaskState {
     TASK_CONNECTING,
     TASK_AUTH_REPLY,
     TASK_HANDSHAKE_REPLY,
+    TASK_SEND_SYNCSLOTS, /* again, because the source was not ready */
     TASK_SYNCSLOTS_REPLY,
     TASK_INIT_RDBCHANNEL,
     TASK_ACCUMULATE_BUFFER,
@@ -55,11 +57,16 @@ typedef enum SlotTaskState {
     TASK_STATE_COUNT
 } SlotTaskState;
 
+/* Reasons in last_error that several files give. */
+#define SLOTTASK_MAIN_TIMEOUT "Main channel - Connection timeout"
+#define SLOTTASK_MAIN_CLOSED  "Main channel - Connection is closed"
+
 /* A connection of the destination to the source. */
 typedef struct TaskChannel {
     SlotTaskState state;
     OutboundId conn; /* 0: none */
     Text input;
+    uint32_t consumed; /* bytes at the start of `input` that are applied */
 } TaskChannel;
 
 typedef struct SlotTask {
@@ -78,6 +85,9 @@ typedef struct SlotTask {
 
     /* The destination's. */
     TaskChannel main, rdb;
+    uint64_t accumulated; /* bytes of changes that had arrived at the end of the snapshot */
+    bool is_batch_due;    /* of these changes: other clients have been served since the last one */
+    bool has_logged_wait, has_logged_limit;
 
     /* The source's. */
     ClientId main_client, rdb_client;
@@ -86,6 +96,8 @@ typedef struct SlotTask {
     uint64_t snapshot_ms;  /* when the copy began */
     uint64_t caught_up_ms; /* when the destination had carried out the first changes */
     uint64_t streamed;     /* bytes of changes */
+    uint64_t unsent;       /* those that the sockets have not taken: the output buffer */
+    bool has_child_failed;
 } SlotTask;
 
 /* What a replica knows of the last task of its primary: it may have to clean up after it. */
@@ -116,6 +128,7 @@ typedef struct SlotTasks {
     /* As long as there is a task: ticks, and the Unix time of the last one. With every tenth a failed import begins
      * again; redis-server looks at the clock no more often to see that somebody is silent. */
     uint64_t ticks, clock_ms;
+    uint64_t buffer_peak; /* of all imports, in bytes */
     TaskPoint fail_channel;
     SlotTaskState fail_state;
 } SlotTasks;
@@ -140,6 +153,17 @@ void slottask_stop(Server *server, const char *reason, NodeEnv *env);
 /* The node is a replica now. */
 void slottask_on_demotion(Server *server, NodeEnv *env);
 
+void slottask_append_memory(const Server *server, Text *out); /* INFO memory */
+/* A destination applies its buffer in batches, and needs a turn for each. */
+bool slottask_has_batches(const Server *server);
+
+/* For the world. */
+void slottask_on_idle(Server *server); /* no input waits in this turn */
+/* Bytes that have arrived on this connection and that a destination with a full buffer does not read. */
+uint64_t slottask_unread(const Server *server, OutboundId conn);
+/* So many bytes for this client do not fit into the sockets. */
+void slottask_set_unsent(Server *server, ClientId client, uint64_t bytes);
+
 /* For its own files. */
 SlotTask *slottask_create(Server *server, bool is_import, const uint64_t *slots, NodeEnv *env);
 void slottask_enter(Server *server, SlotTask *task, SlotTaskState state, NodeEnv *env);
@@ -154,7 +178,8 @@ void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env);
 /* CLUSTER SYNCSLOTS CONF ASM-TASK: a replica hears it. */
 void slottask_take_told(Server *server, Slice words);
 /* True if this node has just lost all slots of a failed migration, and `lost` has no others.
- * Redis then leaves their keys to the task, which is only cancelled: the keys stay, hidden. */
+ * Redis then leaves their keys to the task, which is only cancelled: the keys stay, hidden.
+ * Also true if a trim will delete them. */
 bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost);
 /* A replica has synchronized with a primary that imports these slots. */
 void slottask_track_import(Server *server, Slice ranges);
@@ -169,12 +194,28 @@ extern const char *const slottask_words[];              /* by state */
 /* The common owner of these slots; NODE_NONE: *why says why they cannot go (as an error without its prefix). */
 NodeId slottask_check(const Server *server, const uint64_t *slots, const SlotTask *own, Text *why);
 bool slottask_fails_at(const Server *server, TaskPoint channel, SlotTaskState state);
+bool slottask_has_timed_out(const Server *server, const SlotTask *task); /* repl-timeout */
 uint64_t slottask_now_ms(const Server *server, const NodeEnv *env);
 
 void slottask_start_import(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_step_import(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_cron_import(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_close_import(Server *server, SlotTask *task);
+void slottask_acknowledge(Server *server, const SlotTask *task);
+/* CLUSTER SYNCSLOTS word, between the commands of the source. */
+void slottask_on_word(Server *server, SlotTask *task, Slice word, NodeEnv *env);
+
+/* Executes the complete commands that have arrived, until the task or the channel ends. */
+void slottask_apply(Server *server, SlotTask *task, TaskChannel *channel, NodeEnv *env);
+void slottask_on_buffered(Server *server, SlotTask *task, const NodeEnv *env);
+void slottask_stream_buffer(Server *server, SlotTask *task, NodeEnv *env);
+
+void slottask_append_word(Text *out, const char *word); /* CLUSTER SYNCSLOTS word */
+void slottask_disconnect(Server *server, ClientId *id, NodeEnv *env);
+void slottask_start_child(Server *server, SlotTask *task, NodeEnv *env);
+void slottask_on_piece_read(Server *server, SlotTask *task, const NodeEnv *env);
+void slottask_cron_child(Server *server, SlotTask *task, NodeEnv *env);
+void slottask_stop_child(Server *server, const SlotTask *task, const NodeEnv *env);
 
 void slottask_step_migrate(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_cron_migrate(Server *server, SlotTask *task, NodeEnv *env);

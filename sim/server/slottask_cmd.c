@@ -196,7 +196,7 @@ bool slottask_refuses_setslot(const Request *request)
                     (int)slot);
     else if (slottrim_has(server, slots))
         reply_error(&request->client->reply,
-                    "ERR The keys of slot %d are still being deleted after a migration; retry "
+                    "ERR There is a pending trim job for slot %d; retry "
                     "CLUSTER SETSLOT when that has finished",
                     (int)slot);
     else return false;

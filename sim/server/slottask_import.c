@@ -2,9 +2,9 @@
  * takes the slots over (slottask.h).
  *
  * The RDB channel brings the keys as they were at one moment, the main channel the changes since. These wait until all
- * keys are there. Simplified: a buffer of many changes is then carried out in one go; redis-server looks at its other
- * clients in between. */
+ * keys are there. */
 #include "sim/base/assert.h"
+#include "sim/cluster/serverlog.h"
 #include "sim/server/server_inside.h"
 
 #include <inttypes.h>
@@ -12,7 +12,7 @@
 #include <string.h>
 
 static const char MAIN_FAILED[] = "Main channel - Failed to sync with source node: %.*s",
-                  RDB_FAILED[] = "cannot get the snapshot from the source: %.*s";
+                  RDB_FAILED[] = "RDB channel - cannot get the snapshot from the source: %.*s";
 
 static Slice all_of(const Text *text)
 {
@@ -70,7 +70,7 @@ static void ask_for_slots(Server *server, const SlotTask *task)
     text_deinit(&digits);
 }
 
-static void acknowledge(Server *server, const SlotTask *task)
+void slottask_acknowledge(Server *server, const SlotTask *task)
 {
     char digits[24];
     int size = snprintf(digits, sizeof(digits), "%" PRIu64, task->applied);
@@ -91,7 +91,7 @@ static void take_over(Server *server, SlotTask *task, NodeEnv *env)
 static void end_rdb_channel(Server *server, SlotTask *task, NodeEnv *env)
 {
     if (slottask_fails_at(server, POINT_IMPORT_RDB, TASK_RDBCHANNEL_TRANSFER)) {
-        slottask_fail(server, task, env, "the source closed the snapshot connection");
+        slottask_fail(server, task, env, "RDB channel - closed by the source");
         return;
     }
     outbound_close(server, task->rdb.conn);
@@ -100,56 +100,11 @@ static void end_rdb_channel(Server *server, SlotTask *task, NodeEnv *env)
     slottask_enter(server, task, TASK_READY_TO_STREAM, env);
 }
 
-/* CLUSTER SYNCSLOTS word: what the source says between the commands. */
-static void on_word(Server *server, SlotTask *task, Slice word, NodeEnv *env)
+void slottask_on_word(Server *server, SlotTask *task, Slice word, NodeEnv *env)
 {
     if (slice_is(word, "snapshot-eof")) end_rdb_channel(server, task, env);
     else if (slice_is(word, "stream-eof")) take_over(server, task, env);
     else say(server, task->rdb.conn, "ACK", (Slice){0}, (Slice){0}); /* a piece was read */
-}
-
-/* As a client of its own, whom nobody sees. Its work is accounted for at the end of the turn. */
-static void run_command(Server *server, const Slices *words, NodeEnv *env)
-{
-    Client *client = server_importer(server);
-    Request request = {.server = server,
-                       .client = client,
-                       .argv = words->items,
-                       .argc = words->count,
-                       .env = env,
-                       .now_ms = slottask_now_ms(server, env)};
-    SimSpan before = server->extra_cost;
-    server->extra_cost = 0;
-    request_answer(&request);
-    server->cron_cost += server->extra_cost;
-    server->extra_cost = before;
-    text_clear(&client->reply.out);
-}
-
-/* Whole commands of this channel, until the task is over or the channel is. */
-static void carry_out(Server *server, SlotTask *task, TaskChannel *channel, NodeEnv *env)
-{
-    Slices words = {0};
-    Text scratch = {.mem = server->mem}, input = channel->input;
-    Slice left = all_of(&input);
-    Error err;
-    uint32_t used;
-    OutboundId conn = channel->conn;
-    channel->input = (Text){.mem = server->mem};
-    while (left.size > 0 && server->slottasks.active == task && channel->conn == conn) {
-        RespStatus status = resp_take_request(left, &words, &scratch, &used, &err, server->mem);
-        if (status != RESP_DONE) break;
-        bool speaks = words.count == 3 && slice_is(words.items[1], "syncslots");
-        if (speaks) on_word(server, task, words.items[2], env);
-        else run_command(server, &words, env);
-        if (channel == &task->main && !speaks) task->applied += used;
-        left = (Slice){left.chars + used, left.size - used};
-    }
-    if (server->slottasks.active == task && channel->conn == conn)
-        text_append_bytes(&channel->input, left.size ? left.chars : "", left.size);
-    array_deinit(server->mem, &words);
-    text_deinit(&scratch);
-    text_deinit(&input);
 }
 
 /* --- the handshakes --- */
@@ -171,7 +126,11 @@ static void on_main_reply(Server *server, SlotTask *task, Slice line, NodeEnv *e
         [TASK_SYNCSLOTS_REPLY] = "CLUSTER SYNCSLOTS SYNC",
     };
     const NodeEntry *entries = env->directory->nodes.items;
-    if (line.size == 0 || line.chars[0] != '+') {
+    if (task->state == TASK_SYNCSLOTS_REPLY && strncmp(line.chars, "-NOTREADY", 9) == 0) {
+        SERVER_LOG(env, LL_NOTICE,
+                   "Source node replied to SYNCSLOTS SYNC with -NOTREADY, will retry later");
+        slottask_enter(server, task, TASK_SEND_SYNCSLOTS, env);
+    } else if (line.size == 0 || line.chars[0] != '+') {
         slottask_fail(server, task, env,
                       "Main channel - Failed to sync with source node: Error reply to %s from the "
                       "source: %.*s",
@@ -194,7 +153,7 @@ static void on_rdb_reply(Server *server, SlotTask *task, Slice line, NodeEnv *en
     bool asks = task->rdb.state == TASK_RDBCHANNEL_REPLY;
     if (line.size == 0 || line.chars[0] != '+') {
         slottask_fail(server, task, env,
-                      "cannot get the snapshot: error reply to %s from "
+                      "RDB channel - cannot get the snapshot: error reply to %s from "
                       "%ssource: %.*s",
                       asks ? "CLUSTER SYNCSLOTS RDBCHANNEL" : "AUTH", asks ? "the " : "",
                       (int)line.size, line.chars);
@@ -242,7 +201,7 @@ static void read_main(Server *server, SlotTask *task, NodeEnv *env)
            task->state <= TASK_SYNCSLOTS_REPLY)
         goes_on = take_line(server, task, &task->main, env);
     if (server->slottasks.active == task && task->state == TASK_WAIT_STREAM_EOF)
-        carry_out(server, task, &task->main, env);
+        slottask_apply(server, task, &task->main, env);
 }
 
 static void on_main_news(Server *server, const OutboundNews *news, NodeEnv *env)
@@ -250,17 +209,20 @@ static void on_main_news(Server *server, const OutboundNews *news, NodeEnv *env)
     SlotTask *task = server->slottasks.active;
     if (has_ended(task, news) || task->main.conn != news->id) return;
     bool fails = slottask_fails_at(server, POINT_IMPORT_MAIN, task->state);
-    task->heard_ms = server->slottasks.clock_ms;
+    /* During the snapshot, the timeout is that of the RDB channel. */
+    if (task->state != TASK_ACCUMULATE_BUFFER) task->heard_ms = server->slottasks.clock_ms;
     if (!fails && news->kind == CONN_UP) {
         log_in(server, news->id);
         slottask_enter(server, task, TASK_AUTH_REPLY, env);
     } else if (!fails && news->kind == CONN_BYTES) {
         text_append_bytes(&task->main.input, news->bytes.chars, news->bytes.size);
+        slottask_on_buffered(server, task, env);
         read_main(server, task, env);
     } else if (task->state >= TASK_STREAMING_BUFFER) {
-        slottask_fail(server, task, env, "Main channel - Connection is closed");
+        slottask_fail(server, task, env, SLOTTASK_MAIN_CLOSED);
     } else if (task->state >= TASK_ACCUMULATE_BUFFER) {
-        slottask_fail(server, task, env, "cannot read from the source: %s", reason_of(news).chars);
+        slottask_fail(server, task, env, "Main channel - cannot read from the source: %s",
+                      reason_of(news).chars);
     } else {
         Slice why = reason_of(news);
         slottask_fail(server, task, env, MAIN_FAILED, (int)why.size, why.chars);
@@ -284,9 +246,9 @@ static void on_rdb_news(Server *server, const OutboundNews *news, NodeEnv *env)
                task->rdb.state != TASK_RDBCHANNEL_TRANSFER)
             goes_on = take_line(server, task, &task->rdb, env);
         if (goes_on && server->slottasks.active == task && task->rdb.conn == news->id)
-            carry_out(server, task, &task->rdb, env);
+            slottask_apply(server, task, &task->rdb, env);
     } else if (transfers) {
-        slottask_fail(server, task, env, "the source closed the snapshot connection");
+        slottask_fail(server, task, env, "RDB channel - closed by the source");
     } else {
         Slice why = reason_of(news);
         slottask_fail(server, task, env, RDB_FAILED, (int)why.size, why.chars);
@@ -299,9 +261,13 @@ static void on_rdb_news(Server *server, const OutboundNews *news, NodeEnv *env)
 void slottask_start_import(Server *server, SlotTask *task, NodeEnv *env)
 {
     Text why = {.mem = server->mem};
-    slottrim_add_strangers(server, task->slots);
-    bool waits = pause_now(server, slottask_now_ms(server, env)) != PAUSE_OFF ||
-                 slottrim_has(server, task->slots);
+    slottrim_add_strangers(server, task->slots, env);
+    bool trims = slottrim_has(server, task->slots);
+    bool waits = trims || pause_now(server, slottask_now_ms(server, env)) != PAUSE_OFF;
+    if (waits && !task->has_logged_wait)
+        SERVER_LOG(env, LL_WARNING, "Can not start import task %.*s: %s", NODE_ID_SIZE, task->id,
+                   trims ? "trim in progress for some of the slots" : "writes are paused");
+    task->has_logged_wait = waits;
     if (waits) return;
     NodeId source = slottask_check(server, task->slots, task, &why);
     if (source == server->parts.node->self)
@@ -330,6 +296,7 @@ void slottask_close_import(Server *server, SlotTask *task)
     for (uint32_t i = 0; i < ARRAY_LENGTH(channels); i++) {
         if (channels[i]->conn > 0) outbound_close(server, channels[i]->conn);
         channels[i]->conn = 0;
+        channels[i]->consumed = 0;
         text_deinit(&channels[i]->input);
     }
 }
@@ -355,31 +322,30 @@ void slottask_step_import(Server *server, SlotTask *task, NodeEnv *env)
         slottask_start_import(server, task, env);
     } else if (task->state != TASK_FAILED && has_no_owner(server->parts.node, task)) {
         slottask_cancel(server, task, "slots configuration updated", env);
-    } else if (task->state == TASK_READY_TO_STREAM) {
-        slottask_enter(server, task, TASK_STREAMING_BUFFER, env);
-        carry_out(server, task, &task->main, env);
-        if (server->slottasks.active != task || task->state != TASK_STREAMING_BUFFER) return;
-        slottask_enter(server, task, TASK_WAIT_STREAM_EOF, env);
-        acknowledge(server, task);
+    } else if (task->state == TASK_READY_TO_STREAM || task->state == TASK_STREAMING_BUFFER) {
+        slottask_stream_buffer(server, task, env);
     }
 }
 
 void slottask_cron_import(Server *server, SlotTask *task, NodeEnv *env)
 {
-    uint64_t now_ms = slottask_now_ms(server, env),
-             limit_ms = (uint64_t)server->parts.node->cfg.repl_timeout_s * 1000;
-    bool is_late = clock_since(now_ms, task->heard_ms) > limit_ms;
-    if (task->state == TASK_FAILED) {
-        if (server->slottasks.ticks % 10 != 0) return; /* once a second */
+    bool is_late = slottask_has_timed_out(server, task);
+    bool may_retry = server->slottasks.ticks % 10 == 0; /* once a second */
+    task->is_batch_due = true;                          /* also if the server is never idle */
+    if (task->state == TASK_FAILED && may_retry) {
         task->state = TASK_NONE;
         task->rdb.state = TASK_NONE;
         task->applied = 0;
+        task->has_logged_limit = false;
         task->retries++;
         slottask_start_import(server, task, env);
+    } else if (task->state == TASK_SEND_SYNCSLOTS && may_retry) {
+        ask_for_slots(server, task);
+        slottask_enter(server, task, TASK_SYNCSLOTS_REPLY, env);
     } else if (task->state == TASK_WAIT_STREAM_EOF) {
-        acknowledge(server, task);
-        if (is_late) slottask_fail(server, task, env, "timeout on the main connection");
+        slottask_acknowledge(server, task);
+        if (is_late) slottask_fail(server, task, env, SLOTTASK_MAIN_TIMEOUT);
     } else if (task->state == TASK_ACCUMULATE_BUFFER && is_late) {
-        slottask_fail(server, task, env, "timeout on the snapshot connection");
+        slottask_fail(server, task, env, "RDB channel - Connection timeout");
     }
 }

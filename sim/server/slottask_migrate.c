@@ -1,15 +1,12 @@
 /* slottask_migrate.c -- the source of a slot migration: CLUSTER SYNCSLOTS, in which the destination speaks to it, the
- * keys and their changes, and the pause before the slots change hands (slottask.h). */
+ * changes of the keys, and the pause before the slots change hands (slottask.h). */
 #include "sim/base/assert.h"
-#include "sim/rdb/rdb_version.h"
-#include "sim/server/scripting_inside.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/slotmove_words.h"
 
 #include <string.h>
 
-#define NEVER_MS    UINT64_MAX
-#define RESTORE_MAX 512 /* elements; a larger collection is sent in several commands */
+#define NEVER_MS UINT64_MAX
 
 static bool refuse(const Request *request, const char *why)
 {
@@ -17,63 +14,9 @@ static bool refuse(const Request *request, const char *why)
     return false;
 }
 
-/* --- keys --- */
-
-static void append_word(Text *out, const char *word)
+static void fail_disconnected(Server *server, SlotTask *task, NodeEnv *env)
 {
-    Slice words[] = {slice_of("CLUSTER"), slice_of("SYNCSLOTS"), slice_of(word)};
-    resp_request(out, words, 3);
-}
-
-/* The destination answers the end of each piece but the last. */
-static void send_pieces(Server *server, SlotTask *task, uint32_t count, const NodeEnv *env)
-{
-    SlotPiece piece;
-    Client *client = server_client(server, task->rdb_client);
-    for (; client && count > 0 && slotkeys_next(&task->copy, env->now, &piece); count--) {
-        Text bytes = {.mem = server->mem};
-        text_append_bytes(&bytes, piece.bytes.chars, piece.bytes.size);
-        append_word(&bytes, piece.is_last ? "SNAPSHOT-EOF" : "ACK");
-        server_push_later(server, client, (Slice){text_chars(&bytes), bytes.size}, piece.delay);
-        text_deinit(&bytes);
-    }
-    if (client && server->slottasks.has_child && server->slottasks.child_until == 0)
-        server->slottasks.child_until = slotkeys_child_ends(&task->copy, env->now);
-}
-
-/* The destination gets the functions of the source, in the place of those with the same names. */
-static void append_functions(const Server *server, Text *out)
-{
-    ByteWriter payload = {.mem = server->mem};
-    if (keyspace_library_count(server->parts.keys) == 0) return;
-    function_payload_write(server->parts.keys, RDB_VERSION, &payload);
-    Slice words[] = {slice_of("FUNCTION"),
-                     slice_of("RESTORE"),
-                     {(const char *)payload.bytes, (uint32_t)payload.size},
-                     slice_of("REPLACE")};
-    resp_request(out, words, ARRAY_LENGTH(words));
-    bytes_deinit(&payload);
-}
-
-/* One child process at a time: else a later tick tries again. */
-static void start_snapshot(Server *server, SlotTask *task, NodeEnv *env)
-{
-    Client *client = server_client(server, task->rdb_client);
-    if (persist_has_child(server) || !client) return;
-    server->slottasks.has_child = true;
-    server->slottasks.child_until = 0;
-    task->rdb_state = TASK_RDBCHANNEL_TRANSFER;
-    task->snapshot_ms = slottask_now_ms(server, env);
-    task->caught_up_ms = 0;
-    slottask_enter(server, task, TASK_SEND_BULK_AND_STREAM, env);
-    Text start = {.mem = server->mem};
-    text_append(&start, "+SLOTSSNAPSHOT\r\n");
-    append_functions(server, &start);
-    server_push(server, client, (Slice){text_chars(&start), start.size}, env);
-    text_deinit(&start);
-    task->copy.restore_max = RESTORE_MAX;
-    slotkeys_begin(server, &task->copy, task->slots, env->now);
-    send_pieces(server, task, SLOTKEYS_AHEAD, env);
+    slottask_fail(server, task, env, "Main and RDB channel clients are disconnected.");
 }
 
 /* --- changes --- */
@@ -107,8 +50,18 @@ void slottask_end_feed(Server *server, NodeEnv *env)
     Client *client = server_client(server, task->main_client);
     if (client) server_push(server, client, (Slice){text_chars(batch), batch->size}, env);
     task->streamed += batch->size;
-    task->heard_ms = server->slottasks.clock_ms; /* as long as its socket takes something */
+    if (task->unsent == 0) task->heard_ms = server->slottasks.clock_ms; /* its socket takes them */
     text_clear(batch);
+    if (slottask_fails_at(server, POINT_MIGRATE_MAIN, task->state))
+        fail_disconnected(server, task, env);
+}
+
+void slottask_set_unsent(Server *server, ClientId client, uint64_t bytes)
+{
+    SlotTask *task = server->slottasks.active;
+    if (!task || task->main_client != client) return;
+    if (bytes < task->unsent) task->heard_ms = server->slottasks.clock_ms;
+    task->unsent = bytes;
 }
 
 /* --- CLUSTER SYNCSLOTS --- */
@@ -168,6 +121,10 @@ static void begin(Request *request)
     SlotTask *task = server->slottasks.active;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
     if (!slottask_read_slots(request, 4, slots) || !check_sync(request, slots)) return;
+    if (slottask_fails_at(server, POINT_MIGRATE_MAIN, TASK_NONE)) {
+        reply_error(&request->client->reply, "NOTREADY this node cannot start a migration now");
+        return;
+    }
     if (task && is_same(task, request, slots)) {
         task->retries++;
         slotkeys_deinit(&task->copy, server->mem);
@@ -201,11 +158,14 @@ static void open_rdb_channel(Request *request)
     } else if (task->is_import || task->state != TASK_WAIT_RDBCHANNEL ||
                !slice_equal(id, (Slice){task->id, NODE_ID_SIZE})) {
         refuse(request, "this node is migrating other slots");
+    } else if (slottask_fails_at(server, POINT_MIGRATE_MAIN, task->state)) {
+        fail_disconnected(server, task, request->env);
+        refuse(request, "the main channel is closed");
     } else {
         task->rdb_client = request->client->id;
         task->rdb_state = TASK_WAIT_BGSAVE_START;
         slottask_enter(server, task, TASK_WAIT_BGSAVE_START, request->env);
-        start_snapshot(server, task, request->env);
+        slottask_start_child(server, task, request->env);
     }
 }
 
@@ -229,7 +189,7 @@ static void on_ack(Request *request)
     if (!task || task->is_import) return;
     bool sends = task->state == TASK_SEND_BULK_AND_STREAM || task->state == TASK_SEND_STREAM;
     if (id == task->rdb_client && sends) {
-        send_pieces(server, task, slotkeys_on_read(&task->copy, request->env->now), request->env);
+        slottask_on_piece_read(server, task, request->env);
         return;
     }
     if (id != task->main_client || request->argc != 5 || !slice_integer(request->argv[4], &offset))
@@ -238,7 +198,9 @@ static void on_ack(Request *request)
         configure_number(server, "cluster-slot-migration-handoff-max-lag-bytes", 1 << 20);
     task->applied = (uint64_t)offset;
     task->heard_ms = server->slottasks.clock_ms;
-    if (task->caught_up_ms == 0) task->caught_up_ms = request->now_ms;
+    if (task->applied + REPL_SOCKET_BYTES >= task->streamed) task->unsent = 0;
+    if (task->caught_up_ms == 0 && slice_is(request->argv[3], slottask_words[TASK_WAIT_STREAM_EOF]))
+        task->caught_up_ms = request->now_ms;
     if (!sends || task->applied + lag < task->streamed) return;
     if (!slottask_fails_at(server, POINT_MIGRATE_MAIN, TASK_HANDOFF_PREP))
         hand_off(server, task, request->env);
@@ -272,18 +234,21 @@ void slottask_hear(Request *request)
 
 /* --- in each turn --- */
 
+void slottask_disconnect(Server *server, ClientId *id, NodeEnv *env)
+{
+    Client *client = server_client(server, *id);
+    *id = CLIENT_NONE;
+    if (!client) return;
+    client->close_after_reply = true;
+    server_flush(server, client, env);
+}
+
 void slottask_close_migrate(Server *server, SlotTask *task, NodeEnv *env)
 {
-    ClientId *clients[] = {&task->main_client, &task->rdb_client};
-    for (uint32_t i = 0; i < ARRAY_LENGTH(clients); i++) {
-        Client *client = server_client(server, *clients[i]);
-        *clients[i] = CLIENT_NONE;
-        if (!client) continue;
-        client->close_after_reply = true;
-        server_flush(server, client, env);
-    }
-    if (server->slottasks.has_child && server->slottasks.child_until == 0)
-        server->slottasks.child_until = env->now;
+    slottask_disconnect(server, &task->main_client, env);
+    slottask_disconnect(server, &task->rdb_client, env);
+    slottask_stop_child(server, task, env);
+    task->unsent = 0;
     if (task->state == TASK_HANDOFF || task->state == TASK_STREAM_EOF) slotkeys_unpause(server);
 }
 
@@ -310,12 +275,37 @@ bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost)
 {
     const SlotTask *task = server->slottasks.abandoned;
     const Node *node = server->parts.node;
-    if (!task) return false;
+    if (!task) return slottrim_has_all(server, lost);
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         bool is_of_task = bitset_has(task->slots, slot);
         if (is_of_task ? node->owner[slot] == node->self : bitset_has(lost, slot)) return false;
     }
     return true;
+}
+
+static void check_pause(Server *server, SlotTask *task, NodeEnv *env)
+{
+    uint64_t limit_ms =
+        configure_number(server, "cluster-slot-migration-write-pause-timeout", 10000);
+    if (clock_since(slottask_now_ms(server, env), task->paused_ms) >= limit_ms)
+        slottask_fail(server, task, env, "Server paused timeout");
+}
+
+/* STREAM-EOF follows when the sockets have taken the last change. */
+static void end_stream(Server *server, SlotTask *task, Client *client, NodeEnv *env)
+{
+    check_pause(server, task, env);
+    if (task->state != TASK_HANDOFF || task->unsent > 0) return;
+    if (slottask_fails_at(server, POINT_MIGRATE_MAIN, task->state)) {
+        slottask_fail(server, task, env, "Main channel - cannot send STREAM-EOF");
+        return;
+    }
+    Text bytes = {.mem = server->mem};
+    slottask_append_word(&bytes, "STREAM-EOF");
+    server_push(server, client, (Slice){text_chars(&bytes), bytes.size}, env);
+    slottask_enter(server, task, TASK_STREAM_EOF, env);
+    task->main_client = CLIENT_NONE; /* the destination closes it, whatever happens here */
+    text_deinit(&bytes);
 }
 
 void slottask_step_migrate(Server *server, SlotTask *task, NodeEnv *env)
@@ -330,14 +320,9 @@ void slottask_step_migrate(Server *server, SlotTask *task, NodeEnv *env)
         if (task->state == TASK_FAILED) server->slottasks.abandoned = task;
         slottask_cancel(server, task, "slots configuration updated", env);
     } else if (task->state == TASK_HANDOFF && client) {
-        Text bytes = {.mem = server->mem};
-        append_word(&bytes, "STREAM-EOF");
-        server_push(server, client, (Slice){text_chars(&bytes), bytes.size}, env);
-        slottask_enter(server, task, TASK_STREAM_EOF, env);
-        task->main_client = CLIENT_NONE; /* the destination closes it, whatever happens here */
-        text_deinit(&bytes);
+        end_stream(server, task, client, env);
     } else if (!client && task->state != TASK_FAILED && task->state != TASK_STREAM_EOF) {
-        slottask_fail(server, task, env, "Main and RDB channel clients are disconnected.");
+        fail_disconnected(server, task, env);
     }
 }
 
@@ -353,21 +338,12 @@ static bool lags_for_ever(const Server *server, const SlotTask *task, uint64_t n
 
 void slottask_cron_migrate(Server *server, SlotTask *task, NodeEnv *env)
 {
-    uint64_t now_ms = slottask_now_ms(server, env),
-             limit_ms = (uint64_t)server->parts.node->cfg.repl_timeout_s * 1000,
-             pause_ms =
-                 configure_number(server, "cluster-slot-migration-write-pause-timeout", 10000);
-    bool is_paused = task->state == TASK_HANDOFF || task->state == TASK_STREAM_EOF;
-    if (task->state == TASK_WAIT_BGSAVE_START) start_snapshot(server, task, env);
-    if (task->state == TASK_SEND_BULK_AND_STREAM && !server->slottasks.has_child) {
-        task->rdb_state = TASK_COMPLETED;
-        task->heard_ms = server->slottasks.clock_ms;
-        slottask_enter(server, task, TASK_SEND_STREAM, env);
-    }
-    if (task->state == TASK_SEND_STREAM && clock_since(now_ms, task->heard_ms) > limit_ms)
-        slottask_fail(server, task, env, "timeout on the main connection");
-    else if (task->state == TASK_SEND_STREAM && lags_for_ever(server, task, now_ms))
-        slottask_fail(server, task, env, "the target did not apply the buffered writes in time");
-    else if (is_paused && clock_since(now_ms, task->paused_ms) >= pause_ms)
-        slottask_fail(server, task, env, "Server paused timeout");
+    slottask_cron_child(server, task, env);
+    if (task->state == TASK_HANDOFF || task->state == TASK_STREAM_EOF)
+        check_pause(server, task, env);
+    if (task->state != TASK_SEND_STREAM) return;
+    if (slottask_has_timed_out(server, task))
+        slottask_fail(server, task, env, SLOTTASK_MAIN_TIMEOUT);
+    else if (lags_for_ever(server, task, slottask_now_ms(server, env)))
+        slottask_fail(server, task, env, "Sync buffer drain timeout");
 }

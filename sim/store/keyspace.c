@@ -51,6 +51,7 @@ typedef struct Shared {
     bool wants_changes;
     KeyChanges changes;
     uint64_t *hidden; /* a bit for each slot; NULL: none is */
+    const uint64_t *trimmed;
     FieldExpiry field_expiry;
     uint32_t used_slots; /* slots with keys, counted once for each database */
     DataOrigin origin;
@@ -611,7 +612,11 @@ void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms)
 
 static void clear_slot(Keyspace *keyspace, uint32_t slot)
 {
-    while (keyspace->slots->first[slot]) keyspace_remove(keyspace, keyspace->slots->first[slot]);
+    uint64_t freed = keyspace->shared->freed_aside;
+    for (; keyspace->slots->first[slot]; freed++)
+        keyspace_remove(keyspace, keyspace->slots->first[slot]);
+    /* A thread gets the whole table, so small values count, too. */
+    if (keyspace->shared->frees_aside) keyspace->shared->freed_aside = freed;
 }
 
 void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot)
@@ -651,6 +656,11 @@ void keyspace_clear_all(Keyspace *keyspace)
 uint64_t keyspace_freed_aside(const Keyspace *keyspace)
 {
     return keyspace->shared->freed_aside;
+}
+
+void keyspace_reset_freed_aside(Keyspace *keyspace)
+{
+    keyspace->shared->freed_aside = 0;
 }
 
 bool keyspace_free_aside(Keyspace *keyspace, bool on)
@@ -719,6 +729,25 @@ void keyspace_hide(Keyspace *keyspace, const uint64_t *slots)
 bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot)
 {
     return keyspace->shared->hidden && bitset_has(keyspace->shared->hidden, slot);
+}
+
+void keyspace_set_trimmed(Keyspace *keyspace, const uint64_t *slots)
+{
+    keyspace->shared->trimmed = slots;
+}
+
+const uint64_t *keyspace_trimmed(const Keyspace *keyspace)
+{
+    return keyspace->shared->trimmed;
+}
+
+uint32_t keyspace_trimmed_count(const Keyspace *keyspace)
+{
+    const uint64_t *slots = keyspace->shared->trimmed;
+    uint32_t count = 0;
+    for (uint32_t slot = 0; slots && slot < SLOT_COUNT; slot++)
+        if (bitset_has(slots, slot)) count += keyspace_slot_counts(keyspace)[slot];
+    return count;
 }
 
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires)

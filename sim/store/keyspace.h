@@ -112,7 +112,8 @@ void keyspace_clear(Keyspace *keyspace);
 /* From now on a thread frees what is removed (lazyfree.c), or the server does it in its own time.
  * Small values are always freed at once. Returns what was so before. */
 bool keyspace_free_aside(Keyspace *keyspace, bool on);
-uint64_t keyspace_freed_aside(const Keyspace *keyspace);    /* how many values so far */
+uint64_t keyspace_freed_aside(const Keyspace *keyspace); /* how many values so far */
+void keyspace_reset_freed_aside(Keyspace *keyspace);
 void keyspace_free_value(Keyspace *keyspace, Value *value); /* one that a key had */
 Work *keyspace_work(Keyspace *keyspace);                    /* for commands to add to; work.h */
 /* What has changed since somebody looked, if somebody wants to know: CLIENT TRACKING. */
@@ -142,6 +143,10 @@ void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* in all databases 
  * RANDOMKEY pass them over. All others are seen. */
 void keyspace_hide(Keyspace *keyspace, const uint64_t *slots);
 bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot);
+/* Slots whose keys await deletion: snapshots omit them. The set is borrowed; NULL: none. */
+void keyspace_set_trimmed(Keyspace *keyspace, const uint64_t *slots);
+const uint64_t *keyspace_trimmed(const Keyspace *keyspace);
+uint32_t keyspace_trimmed_count(const Keyspace *keyspace); /* their keys, in all databases */
 /* Keys that clients see, and how many of them have an expiry. */
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires);
 
