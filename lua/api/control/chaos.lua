@@ -10,6 +10,7 @@ local announce, await = task.announce, task.await
 local chaos = {}
 local STANDALONE_TIMEOUT = 2 * SECOND -- sets the pace where there is no node timeout
 local RECENT = 10 * SECOND -- a slot is in use for so long after a request, plus two node timeouts
+local FIRST_KEY_TIMEOUT = 5 * SECOND
 local DRAWS_EACH = 8 -- of one fault
 local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- of core.draw; nemesis has the positive ones
 local DEFAULT_KINDS = { "kill", "power", "failover", "reshard", "latency", "lost-reply" }
@@ -101,7 +102,7 @@ local function may_go_on() return task.is_stopped or is_healed() end
 local function has_target() return task.is_stopped or core.used_slot(0, RECENT, false) end
 
 local function await_turn(number, timeout)
-  if selected and number == 0 then await(has_target, timeout) end
+  if selected and number == 0 then await(has_target, FIRST_KEY_TIMEOUT) end
   task.hold(pause_before(number, timeout))
   if await(may_go_on, state.is_overdue and 0 or 4 * timeout + 10 * SECOND) then return end
   announce("no further fault until the cluster has healed: %s", health.problem() or "there is no primary")

@@ -86,7 +86,7 @@ end }
 -- Latency would lose nothing: what is in flight arrives before the takeover.
 kinds.lag = { obstacle = no_election, needs_writes = true, rank = 2, inject = function(fault)
   announce("stall the replication of %s for 1 s, and then kill it", target(fault))
-  local stall = faults.firewall(fault.node, { port = "client", from = selection.replicas_of(fault.node) })
+  local stall = faults.cut(fault.node, selection.replicas_of(fault.node))
   hold(SECOND)
   if task.is_stopped or not selection.is_running(fault.node) then
     heal(stall)
