@@ -892,7 +892,7 @@ function Cluster:disagreement() end
 ---@field nodes (Node|Client)[] the subject first
 ---@field decisive boolean requests fail because of it, or it prevents or delays a recovery
 ---@field text string
----@field defect string? the known defect of the server that has led to it, such as "lost-slot"
+---@field defect string? a known defect that has led to it or endangers its repair, such as "lost-slot"
 ---@field defect_text string? the evidence for that defect
 
 ---@class Quorum

@@ -63,6 +63,7 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
         array_push(NULL, &explanation->names, state->hosts.items[i].name);
     find_clusters(trace, state, explanation);
     explanation->impact = impact_of_trace(trace, time);
+    explanation->defects = defect_events_find(trace, state->seq);
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
         diagnose(explanation, sim, trace, &explanation->clusters.items[i]);
 }
@@ -81,6 +82,7 @@ void explanation_deinit(Explanation *explanation)
         diagnosis_deinit(&explanation->clusters.items[i].diagnosis);
     array_deinit(NULL, &explanation->clusters);
     array_deinit(NULL, &explanation->names);
+    defect_events_deinit(&explanation->defects);
     state_deinit(&explanation->state);
 }
 
@@ -149,6 +151,25 @@ static void print_impact(const ClientImpact *impact, Printer *printer)
     text_deinit(&text);
 }
 
+/* Their damage can outlast every cause. */
+static void print_defects(const DefectEvents *events, Printer *printer)
+{
+    if (events->count == 0) return;
+    text_append(&printer->out, "\n");
+    printer_wrap(printer, "", STYLE_PLAIN, "Known defects in this run", STYLE_HEADING);
+    for (uint32_t i = 0; i < events->count; i++) {
+        const DefectEvent *event = &events->items[i];
+        Text text = {0};
+        text_append(&text, "At ");
+        text_append_time(&text, event->time);
+        text_append(&text, " s, %s This is ", text_chars(&event->text));
+        defect_append_name(event->defect, &text);
+        text_append(&text, "; see " DEFECTS_PAGE "#%s.", defect_id(event->defect));
+        printer_prose(printer, "  - ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+        text_deinit(&text);
+    }
+}
+
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
     bool has_impact = impact_exists(&explanation->impact);
@@ -164,6 +185,7 @@ void explanation_print(const Explanation *explanation, Printer *printer)
             print_impact(&explanation->impact, printer);
         print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
     }
+    print_defects(&explanation->defects, printer);
     if (!explanation->is_stored) return;
     text_append(&printer->out, "\n");
     printer_wrap(printer, "", STYLE_PLAIN,
@@ -270,6 +292,19 @@ static void add_cluster(cJSON *object, const ExplainedCluster *cluster, const ch
     explanation_add_diagnosis(object, &cluster->diagnosis, names);
 }
 
+static void add_defects(cJSON *object, const DefectEvents *events, const char *const *names)
+{
+    cJSON *array = events->count > 0 ? cJSON_AddArrayToObject(object, "defects") : NULL;
+    for (uint32_t i = 0; i < events->count; i++) {
+        const DefectEvent *event = &events->items[i];
+        cJSON *element = add_element(array);
+        cJSON_AddStringToObject(element, "id", defect_id(event->defect));
+        add_seconds(element, "time_s", event->time);
+        cJSON_AddStringToObject(element, "node", names[event->host]);
+        explanation_add_prose(element, "text", &event->text);
+    }
+}
+
 cJSON *explanation_create_json(void)
 {
     cJSON *root = cJSON_CreateObject();
@@ -286,6 +321,7 @@ void explanation_write_json(const Explanation *explanation, Text *out)
     cJSON_AddStringToObject(root, "verdict",
                             explanation_is_healthy(explanation) ? "healthy" : "unhealthy");
     impact_add_json(&explanation->impact, root);
+    add_defects(root, &explanation->defects, explanation->names.items);
     cJSON *clusters = cJSON_AddArrayToObject(root, "clusters");
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
         add_cluster(add_element(clusters), &explanation->clusters.items[i],

@@ -2,6 +2,7 @@
 #ifndef TEXT_EXPLANATION_H
 #define TEXT_EXPLANATION_H
 
+#include "sim/analysis/diagnosis/defects.h"
 #include "sim/analysis/diagnosis/outline.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/trace/state.h"
@@ -17,6 +18,7 @@ typedef struct Explanation {
     bool is_stored; /* read from the records of a trace that this version cannot replay */
     TraceState state;
     ClientImpact impact;          /* up to that time */
+    DefectEvents defects;         /* the same */
     ARRAY_OF(const char *) names; /* of all hosts, in `state` */
     ARRAY_OF(ExplainedCluster) clusters;
 } Explanation;

@@ -24,17 +24,6 @@ const char *cause_rule(CauseKind kind)
     return kinds[kind].rule;
 }
 
-const char *defect_id(DefectKind defect)
-{
-    static const char *const ids[DEFECT_KIND_COUNT] = {
-#define DEFECT(NAME, id, versions) [DEFECT_##NAME] = (id),
-#include "sim/analysis/diagnosis/defects.def"
-#undef DEFECT
-    };
-    SIM_ASSERT(defect < DEFECT_KIND_COUNT);
-    return ids[defect];
-}
-
 void cause_append_plain(const Cause *cause, Text *out)
 {
     for (uint32_t i = 0; i < cause->text.size; i++) {

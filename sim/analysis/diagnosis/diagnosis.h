@@ -18,7 +18,7 @@ typedef enum CauseKind {
 
 typedef enum DefectKind {
     DEFECT_NONE,
-#define DEFECT(NAME, id, versions) DEFECT_##NAME,
+#define DEFECT(NAME, id, affected) DEFECT_##NAME,
 #include "sim/analysis/diagnosis/defects.def"
 #undef DEFECT
     DEFECT_KIND_COUNT
@@ -34,7 +34,7 @@ typedef struct Cause {
     uint32_t more;    /* further cases of this kind, whose subjects end `hosts` */
     uint16_t slot;    /* of CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 
-    DefectKind defect; /* its origin; of node lists, a possible one */
+    DefectKind defect; /* that has led to it, or that endangers its repair */
     Text defect_text;  /* names that defect, and gives the evidence */
 } Cause;
 

@@ -1,6 +1,8 @@
 /* outline.c -- see outline.h. */
 #include "sim/analysis/diagnosis/outline.h"
 
+#include "sim/analysis/diagnosis/defects.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -57,8 +59,7 @@ static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
     text_append(details, "%s.", hosts->count > 0 ? ")" : "");
     if (rule[0] != '\0') text_append(details, " Rule: protocol %s.", rule);
     if (cause->defect != DEFECT_NONE)
-        text_append(details, " Before a repair, see docs/reference/known-defects.md#%s.",
-                    defect_id(cause->defect));
+        text_append(details, " See " DEFECTS_PAGE "#%s.", defect_id(cause->defect));
 }
 
 /* The risks stand before the script, so that they are read first. */

@@ -1,5 +1,6 @@
 /* repair_topology.c -- remedies that change node tables and the owners of slots (protocol.md §4, §9). */
 #include "sim/analysis/diagnosis/repair_remedies.h"
+#include "sim/config/rule.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -242,6 +243,23 @@ static HostId find_holder(const Planner *planner, const uint64_t *slots)
     return holder;
 }
 
+/* A replica that lists the slots for its primary has their not-claiming bits set. Redis 7.0 would keep these, and lose the
+ * slots after the next failover (protocol.md §6.10). A claim for an unassigned slot clears its bit. */
+static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_t *slots)
+{
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (!runs(planner, host) || primary_of(planner, host) != primary ||
+            rule_on(&planner->facts->details[host].rules, RULE_ASSIGNING_CLEARS_BIT))
+            continue;
+        uint64_t marked[SLOT_WORDS];
+        const uint64_t *listed =
+            slots_of(planner, state_belief(planner->state, host, host_of(planner, primary)->node));
+        for (uint32_t k = 0; k < SLOT_WORDS; k++) marked[k] = listed[k] & slots[k];
+        add_ranges(planner, host, "DELSLOTSRANGE", marked);
+    }
+}
+
 /* The first range goes back to where its keys are, or to a neighbour, with all that has no better owner. */
 void remedies_cover(Planner *planner, const Hosts *former_owners)
 {
@@ -261,6 +279,7 @@ void remedies_cover(Planner *planner, const Hosts *former_owners)
     remedy_begin(planner, HARM_SETTING, "assign the uncovered slot%s to *%s*", count > 1 ? "s" : "",
                  name_of(planner, heir));
     assign(planner, heir, uncovered);
+    unassign_on_replicas(planner, heir, uncovered);
 }
 
 void remedies_abandon(Planner *planner, HostId primary)

@@ -1,31 +1,21 @@
-/* why_defects.c -- attributes causes to the defects of defects.def (findings.h).
+/* why_defects.c -- names the defects of defects.def that have led to a cause, or endanger its repair (findings.h).
  *
- * In a run, that takes the record of the faulty step. Node lists have no history, so their state can only be
+ * An origin needs an event of the run (defects.h). Node lists have no history, so their state can only be
  * consistent with a defect. */
+#include "sim/analysis/diagnosis/defects.h"
 #include "sim/analysis/diagnosis/lists.h"
 #include "sim/base/scan.h"
 #include "sim/config/rule.h"
-#include "sim/trace/record.h"
-
-#include <inttypes.h>
-
-#define SCAN_RECORDS 4096 /* a trace is searched backwards in parts, because it decodes forwards */
 
 #define RELEASE(major, minor, patch) (((major)*1000 + (minor)) * 1000 + (patch))
 
-static const char *const affected_versions[DEFECT_KIND_COUNT] = {
-#define DEFECT(NAME, id, versions) [DEFECT_##NAME] = (versions),
-#include "sim/analysis/diagnosis/defects.def"
-#undef DEFECT
-};
-
 /* Returns the text, to which the caller appends the evidence. */
-static Text *attribute(const Survey *survey, Cause *cause, DefectKind defect)
+static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
 {
     cause->defect = defect;
-    text_append(&cause->defect_text, "This is %sthe known defect `%s` of %s. ",
-                survey->facts->lists ? "consistent with " : "", defect_id(defect),
-                affected_versions[defect]);
+    text_append(&cause->defect_text, "%s ", opening);
+    defect_append_name(defect, &cause->defect_text);
+    text_append(&cause->defect_text, ". ");
     return &cause->defect_text;
 }
 
@@ -64,74 +54,18 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-static bool overlap(const uint64_t *a, const uint64_t *b)
+static void find_lost_slot_in_run(const Survey *survey, Cause *cause, NodeId node,
+                                  const uint64_t *slots)
 {
-    for (uint32_t i = 0; i < SLOT_WORDS; i++) {
-        if (a[i] & b[i]) return true;
+    DefectEvents events = defect_events_find(survey->facts->trace, survey->facts->seq);
+    for (uint32_t i = 0; i < events.count && cause->defect == DEFECT_NONE; i++) {
+        const DefectEvent *event = &events.items[i];
+        if (event->defect == DEFECT_LOST_SLOT && event->host == survey->nodes[node].host &&
+            !event->is_reclaimed && bitset_has(slots, event->slot))
+            text_append(name_defect(cause, "This is", DEFECT_LOST_SLOT), "%s",
+                        text_chars(&event->text));
     }
-    return false;
-}
-
-/* The record since which `node` has claimed none of `slots`; 0: there is none. `sets` are those of the trace. */
-static uint64_t find_release(const Survey *survey, NodeId node, const uint64_t *slots,
-                             const BitPool *sets)
-{
-    uint64_t release = 0;
-    bool has_claimed = false;
-    for (uint64_t end = survey->facts->seq; end > 0 && !has_claimed;) {
-        uint64_t start = end > SCAN_RECORDS ? end - SCAN_RECORDS : 0, first_without = 0;
-        for (uint64_t seq = start + 1; seq <= end; seq++) {
-            TraceRecord record;
-            trace_get(survey->facts->trace, seq, &record);
-            if (record.type != TRACE_PEER_SLOTS || record.host != survey->nodes[node].host ||
-                record.u.PEER_SLOTS.peer != node)
-                continue;
-            if (overlap(bitpool_words(sets, record.u.PEER_SLOTS.slots), slots)) {
-                has_claimed = true;
-                first_without = 0;
-            } else if (first_without == 0) {
-                first_without = seq;
-            }
-        }
-        if (first_without > 0) release = first_without;
-        end = start;
-    }
-    return release;
-}
-
-/* False unless the record `seq` follows from a claim that its host has accepted. */
-static bool read_accepted_claim(const Trace *trace, uint64_t seq, TraceRecord *claim)
-{
-    if (seq == 0) return false;
-    trace_get(trace, seq, claim);
-    if (claim->cause == 0) return false;
-    trace_get(trace, claim->cause, claim);
-    return claim->type == TRACE_SLOTS_MOVED;
-}
-
-static void find_lost_slot_in_run(const Survey *survey, Cause *cause, NodeId node, uint64_t *slots)
-{
-    const Facts *facts = survey->facts;
-    TraceState state;
-    TraceRecord record;
-    state_init(&state, NULL);
-    trace_state_at(facts->trace, facts->seq, &state);
-    uint64_t release = find_release(survey, node, slots, state.slots);
-    if (read_accepted_claim(facts->trace, release, &record)) {
-        const TraceSLOTS_MOVED *claim = &record.u.SLOTS_MOVED;
-        trace_state_at(facts->trace, release - 1, &state);
-        const Belief *own = state_belief(&state, record.host, node);
-        const uint64_t *claimed = bitpool_words(state.slots, own->slots);
-        if (claim->epoch < own->epoch && overlap(claimed, slots)) {
-            for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] &= claimed[i];
-            text_append(attribute(survey, cause, DEFECT_LOST_SLOT),
-                        "%s gave up %s for an outdated claim of %s (epoch %" PRIu64
-                        ", below its own %" PRIu64 "), and deleted any keys that it had there.",
-                        NAME(survey, node), words_slots(slots).chars, NAME(survey, claim->peer),
-                        claim->epoch, own->epoch);
-        }
-    }
-    state_deinit(&state);
+    defect_events_deinit(&events);
 }
 
 /* The node was promoted, and its former primary is now its replica. Primaries have different epochs, so that of a
@@ -146,7 +80,7 @@ static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId n
         member->epoch < survey->voters.count)
         return;
     text_append(
-        attribute(survey, cause, DEFECT_LOST_SLOT),
+        name_defect(cause, "This is consistent with", DEFECT_LOST_SLOT),
         "%sAfter a reshard and a failover, %s would have given up %s, and deleted the keys "
         "there, when its former primary returned. `CLUSTER DELSLOTS` leaves the same lists.",
         release > 0 ? "" : "The input does not show the version. ", NAME(survey, node),
@@ -163,15 +97,46 @@ static void find_lost_slot(const Survey *survey, Cause *cause)
         if (!list_released(survey, node, slots)) continue;
         if (survey->facts->lists) find_lost_slot_in_lists(survey, cause, node, slots);
         else find_lost_slot_in_run(survey, cause, node, slots);
+        bool may_have_aof = survey->facts->lists || survey_details(survey, node)->config.appendonly;
+        if (cause->defect != DEFECT_NONE && may_have_aof)
+            text_append(&cause->defect_text, " In Redis 7.0, an append-only file keeps those keys "
+                                             "until it is rewritten, and a restart loads them.");
     }
+}
+
+/* --- fix-deletes-keys: the tool gives an open slot to its target before the keys (protocol.md §9.14) --- */
+
+/* The tool chooses the node with most keys, which lists do not show. One with the highest epoch announces nothing. */
+static void find_unsafe_fix(const Survey *survey, Cause *cause)
+{
+    if (cause->hosts.count != 2 || survey->facts->operations > 0) return;
+    NodeId source = facts_host(survey->facts, cause->hosts.items[0])->node,
+           target = facts_host(survey->facts, cause->hosts.items[1])->node;
+    if (source != survey->owner[cause->slot] || source == NODE_NONE || target == NODE_NONE ||
+        !survey->nodes[source].runs || !survey->nodes[target].runs ||
+        !rule_on(&survey_details(survey, target)->rules, RULE_EPOCH_BROADCAST))
+        return;
+    const OpenSlotState *left = survey_open_slot(survey, source, cause->slot, false),
+                        *moved = survey_open_slot(survey, target, cause->slot, true);
+    if (!left || !moved || (!survey->facts->lists && (left->keys == 0 || moved->keys < left->keys)))
+        return;
+    bool has_highest_epoch =
+        survey->nodes[target].epoch >= survey_state(survey, target)->current_epoch;
+    for (EACH_NODE(node, &survey->voters))
+        has_highest_epoch &= survey->nodes[node].epoch <= survey->nodes[target].epoch;
+    if (has_highest_epoch) return;
+    text_append(
+        name_defect(cause, "Do not run `--cluster fix`, because of", DEFECT_FIX_DELETES_KEYS),
+        "It can give the slot to %s first, and %s then deletes its remaining keys.",
+        NAME(survey, target), NAME(survey, source));
 }
 
 void find_defects(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    if (survey->facts->trace && trace_header(survey->facts->trace)->level == 0) return;
     for (uint32_t i = 0; i < findings->out->causes.count; i++) {
         Cause *cause = &findings->out->causes.items[i];
         if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, cause);
+        if (cause->kind == CAUSE_OPEN_SLOT) find_unsafe_fix(survey, cause);
     }
 }

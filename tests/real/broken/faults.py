@@ -93,6 +93,19 @@ def slot_deleted(c: Cluster) -> None:
     settle()
 
 
+@fault("degraded uncovered-slots", from_first="healthy", lasts_on="redis-7.0")
+def slot_lost_after_failover(c: Cluster) -> None:
+    """DELSLOTS and ADDSLOTS leave the same not-claiming bit as heartbeats that arrive out of order."""
+    n = c.form()
+    for command in ("DELSLOTS", "ADDSLOTS"):
+        n[1].must("CLUSTER", command, 7365)
+        settle()
+    stop(n[1])
+    wait_until("the replica takes over", c.serves)
+    n[1].start()
+    settle()
+
+
 @fault("down uncovered-slots", sends="--cluster fix")
 def slots_unassigned(c: Cluster) -> None:
     for node in c.form():

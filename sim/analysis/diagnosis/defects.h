@@ -1,0 +1,28 @@
+/* defects.h -- finds the moments at which a defect of defects.def has struck in a run.
+ *
+ * Each rests on the record of the faulty step, so a trace of level 0 has none. */
+#ifndef DIAGNOSIS_DEFECTS_H
+#define DIAGNOSIS_DEFECTS_H
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+
+#define DEFECTS_PAGE "docs/reference/known-defects.md"
+
+typedef struct DefectEvent {
+    DefectKind defect;
+    SimTime time;
+    HostId host;       /* that has lost slots */
+    uint16_t slot;     /* the first of them */
+    bool is_reclaimed; /* the host has claimed that slot again since */
+    Text text;         /* what happened, as a sentence */
+} DefectEvent;
+typedef ARRAY_OF(DefectEvent) DefectEvents;
+
+/* Those up to record `seq`, in order. It reads all these records. */
+DefectEvents defect_events_find(const Trace *trace, uint64_t seq);
+void defect_events_deinit(DefectEvents *events);
+
+/* "the known defect `lost-slot` of Redis 7.0.13 to 7.2.3" */
+void defect_append_name(DefectKind defect, Text *out);
+
+#endif

@@ -1,0 +1,120 @@
+#!/bin/sh
+# `slotscope explain` names the known defects of the servers where there is evidence, and nowhere else.
+#   tests/e2e/explain_defects.sh BUILD
+set -u
+suite=explain_defects
+root=$PWD
+recorded=$root/tests/real/broken/recorded
+. tests/e2e/explain_text.sh
+. tests/e2e/wants.sh
+
+sed -n 's/^DEFECT([A-Z_]*, *"\([^"]*\)".*/\1/p' "$root/sim/analysis/diagnosis/defects.def" | tr - ' ' >headings
+while read -r heading; do
+    holds "the manual lacks the defect $heading" grep -qix "## $heading" "$root/docs/reference/known-defects.md"
+done <headings
+
+# lost REPLICAS LUA: a heartbeat is overtaken during a migration, and the target is replaced.
+lost() {
+    cat >lost.lua <<END
+local c = cluster { primaries = 3, replicas = $1, node_timeout = "1s", formed = true }
+local heir, spare = table.unpack(c:replicas_of(c.n2))
+local function crash(node) node:kill() wait "6s" node:restart() wait "9s" end
+local function repair()
+  for _, step in ipairs(c:explain().repairs[1].steps) do step.node:call(step.command:match "CLUSTER.*") end
+  wait "3s"
+end
+local is_delayed
+on("msg_fault", function() is_delayed = true end)
+c:set("cart:mia", "tea")
+delay_message { from = c.n2, to = heir, kind = "PONG", by = "100ms" }
+wait_until(function() return is_delayed end, "5s")
+c:move_slot(1191, c.n2)
+if spare then spare:call "CONFIG SET cluster-replica-no-failover yes" end
+wait "2s"
+crash(c.n2)
+$2
+END
+}
+lost 1 'expect(c:explain().causes[1].defect == "lost-slot")'
+wants 0 run lost.lua --trace lost.trace
+diagnoses 'degraded uncovered-slots' lost.trace --json lost.json
+says 'refuses all requests. This is the known defect .lost-slot.' 'n6 gave up slot 1191 for a claim of n2 with a lower epoch'
+holds "the JSON lacks the defect" test "$(grep -c '"\(defect\|id\)":.*"lost-slot"' lost.json)" = 2
+diagnoses healthy lost.trace --at 2s
+lacks defect
+lost 1 ''
+for profile in redis-8.6 valkey-9.1; do
+    diagnoses healthy lost.lua --profile $profile
+    lacks defect
+done
+
+# ADDSLOTS alone leaves the bit on the replica; the repair does not. A second replica still has the keys.
+lost 1 'heir:addslots(1191) wait "3s" crash(heir)'
+diagnoses 'degraded uncovered-slots' lost.lua
+says '7\.2\.3\. n2 gave up slot 1191'
+lost 1 'repair() crash(heir)'
+diagnoses healthy lost.lua
+says 'Known defects in this run - At [0-9.]* s, n6 gave up'
+lost 2 'repair() local reader = spare:connect() reader:call "READONLY"
+    heir:call("RESTORE", "cart:mia", 0, reader:call "DUMP cart:mia", "REPLACE") wait "1s"
+    crash(heir) expect(c:get "cart:mia" == "tea" and c:converged())'
+wants 0 run lost.lua
+
+# The same gap, made by an operator.
+lost 1 'repair() heir:delslots(1191) wait "2s" local cause = c:explain().causes[1] expect(cause.id == "uncovered-slots" and not cause.defect)'
+wants 0 run lost.lua
+
+# with_version RECORDING FIELD: the lists of real servers, with INFO of the first node.
+with_version() {
+    grep -v '^#\|_version:' "$recorded/$1".*.txt >lists.txt
+    prompt=$(sed 's/> .*/>/;q' lists.txt)
+    [ -z "$2" ] || printf '\n%s INFO server\n# Server\n%s\n' "$prompt" "$2" >>lists.txt
+    wants 1 explain lists.txt
+}
+with_version slot-lost-after-failover ''
+says 'consistent with the known defect .lost-slot.' 'does not show the version' 'ADDSLOTSRANGE 7365 7365.*DELSLOTSRANGE 7365 7365'
+for version in 7.0.13 7.2.3; do
+    with_version slot-lost-after-failover redis_version:$version
+    says 'consistent with the known defect .lost-slot. of Redis 7.0.13 to 7.2.3. After'
+done
+for field in redis_version:7.0.12 redis_version:7.2.4 redis_version:8.6.2 valkey_version:9.1.0; do
+    with_version slot-lost-after-failover $field
+    lacks defect
+done
+with_version slot-deleted ''
+lacks defect
+
+# split MOVED LUA: so many of five keys have moved.
+split() {
+    cat >split.lua <<END
+local c = cluster { primaries = 3, replicas = 1, formed = true }
+for i = 1, 5 do c:set("{bar}" .. i, "paid") end
+c.n2:setslot(5061, "importing", c.n1)
+c.n1:setslot(5061, "migrating", c.n2)
+for i = 1, $1 do c.n1:migrate(c.n2, "{bar}" .. i) end
+$2
+wait "20s"
+END
+}
+for profile in redis-8.6 valkey-9.1; do
+    split 3 ''
+    diagnoses 'degraded open-slot' split.lua --profile $profile
+    says 'Do not run .--cluster fix., because of the known defect .fix-deletes-keys.'
+    split 3 'c:fix()'
+    diagnoses healthy split.lua --profile $profile
+    says 'n1 gave up slot 5061 for a claim of n2, and deleted the keys' fix-deletes-keys
+    split 1 ''
+    diagnoses 'degraded open-slot' split.lua --profile $profile
+    lacks defect
+    split 1 'c:fix()'
+    diagnoses healthy split.lua --profile $profile
+    lacks defect
+done
+split 3 'c.n2:setslot(5061, "node", c.n2) wait "1s" c:fix()'
+diagnoses healthy split.lua --profile redis-8.6
+lacks defect
+with_version open-slot redis_version:8.6.2
+says fix-deletes-keys
+with_version open-slot redis_version:7.0.15
+lacks defect
+verdict "known defects"
