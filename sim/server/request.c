@@ -599,8 +599,10 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     notify_publish(server, request->env);
     tracking_remember(request);
     server->current->totals.commands += request->client->block == BLOCK_NONE;
-    server->current->totals.data_commands += (request->flags & (CF_WRITE | CF_READONLY)) != 0;
-    if (request->flags & CF_WRITE)
+    /* A command in a script has only the flags of its row. */
+    uint64_t flags = request->flags | request->row->flags;
+    server->current->totals.data_commands += (flags & (CF_WRITE | CF_READONLY)) != 0;
+    if (flags & CF_WRITE)
         server->current->totals.last_write = server->current->totals.data_commands;
     server->current = outer;
     uint32_t now = request->client->reply.out.size;
