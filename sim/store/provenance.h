@@ -45,7 +45,7 @@ typedef struct WriteRun {
     uint32_t unconfirmed; /* of `acked`: the next WAIT of the client has not confirmed them */
     uint32_t digest;      /* of the short string that the last write has set; else 0 */
     uint8_t program, flags;
-    bool is_missing; /* at the last such count, or at its acknowledgement since */
+    bool is_missing; /* at the last such count, or since its execution */
 } WriteRun;
 
 typedef struct KeyHistory {

@@ -381,6 +381,7 @@ void audit_take_receipts(Sim *sim)
             array_push(sim->mem, &conn->writes, receipts->writes.items[k]);
         if (!receipt->has_reply) take_replies(sim, conn);
     }
+    observe_real_writes(sim, &receipts->writes);
     array_clear(&receipts->list);
     array_clear(&receipts->writes);
 }
@@ -421,22 +422,40 @@ static void note_unanswered(Sim *sim, AuditConn *conn, const char *kind)
     }
 }
 
-/* All requests without a reply fail. */
-static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
+/* A transaction is one error, and its first write is the sample. */
+static void count_failures(Sim *sim, const AuditConn *conn, const char *kind, SimTime since)
 {
     Slice bytes = unanswered_bytes(conn);
     Text detail = {0};
     Asked asked;
+    bool is_queued = conn->transaction.is_open, has_writes = conn->transaction.digest != 0,
+         is_counted = false;
     text_append(&detail, "no reply after %s",
                 duration_text(sim->now - since, DURATION_MEASURED).chars);
     while (parse(sim, &bytes, &asked)) {
-        audit_count_error(sim, conn->dealings,
-                          asked_writes(&asked) ? REAL_UNKNOWN : REAL_UNANSWERED, slice_of(kind),
-                          &asked, (Slice){detail.chars, detail.size});
+        is_queued =
+            command_is(asked.row, COMMAND_MULTI) || (is_queued && !ends_transaction(asked.row));
+        has_writes = has_writes || asked_writes(&asked);
+        if (!is_counted && (has_writes || !is_queued || bytes.size == 0)) {
+            audit_count_error(sim, conn->dealings, has_writes ? REAL_UNKNOWN : REAL_UNANSWERED,
+                              slice_of(kind), &asked, (Slice){detail.chars, detail.size});
+            is_counted = true;
+        }
+        if (!is_queued) is_counted = has_writes = false;
+    }
+    text_deinit(&detail);
+}
+
+/* All requests without a reply fail. */
+static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
+{
+    Slice bytes = unanswered_bytes(conn);
+    Asked asked;
+    count_failures(sim, conn, kind, since);
+    while (parse(sim, &bytes, &asked)) {
         audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_FAILED);
         outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
     }
-    text_deinit(&detail);
     note_unanswered(sim, conn, kind);
 }
 

@@ -170,6 +170,12 @@ typedef struct Transaction { /* of a connection */
     bool is_open;
 } Transaction;
 
+static inline bool ends_transaction(const CommandRow *row)
+{
+    return command_is(row, COMMAND_EXEC) || command_is(row, COMMAND_DISCARD) ||
+           command_is(row, COMMAND_RESET);
+}
+
 typedef struct EndedRequest {
     const Dealings *dealings;
     Transaction *transaction;

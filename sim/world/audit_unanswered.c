@@ -90,8 +90,7 @@ static uint64_t take_request(Sim *sim, const EndedRequest *request)
     uint64_t digest = 0;
     if (command_is(row, COMMAND_MULTI)) {
         transaction->is_open = true;
-    } else if (command_is(row, COMMAND_EXEC) || command_is(row, COMMAND_DISCARD) ||
-               command_is(row, COMMAND_RESET)) {
+    } else if (ends_transaction(row)) {
         if (command_is(row, COMMAND_EXEC)) digest = transaction->digest;
         *transaction = (Transaction){0};
     } else if (asked_writes(request->asked) && transaction->is_open) {

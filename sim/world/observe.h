@@ -34,6 +34,8 @@ void observe_list_copies(const Sim *sim, Lineages *copies);
 /* Only those that clients are served from, or would be after a failover or a restart. */
 void observe_list_current_copies(const Sim *sim, Lineages *copies);
 
+/* A server has executed these writes of real clients in this turn. */
+void observe_real_writes(Sim *sim, const WriteRefs *writes);
 /* One more write of the run is acknowledged; it stands for `weight` writes. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);
 /* The client has accepted Observer.reply_writes. */

@@ -59,15 +59,30 @@ void observe_compact(Sim *sim)
     array_deinit(NULL, &copies);
 }
 
+static bool has_outdated_writer(Sim *sim, const WriteRun *run)
+{
+    const Host *writer = world_host(sim, provenance_writer(sim->observer.provenance, run->last));
+    return writer->is_replaced || writer->is_detached;
+}
+
+/* A key can be gone before the next count, as a released lock is. */
+void observe_real_writes(Sim *sim, const WriteRefs *writes)
+{
+    for (uint32_t i = 0; i < writes->count; i++) {
+        WriteRun *run = provenance_find(sim->observer.provenance, writes->items[i]);
+        if (!run) continue;
+        if (!has_outdated_writer(sim, run)) return;
+        run->is_missing = sim->observer.has_late_ack = true;
+        observe_want_sample(sim);
+    }
+}
+
 /* A reply can arrive after its write is gone, and an outdated primary can go on acknowledging. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
 {
-    const Host *writer = world_host(sim, provenance_writer(sim->observer.provenance, run->last));
     run->acked += weight;
     run->unacked--;
-    if (!run->is_missing && !writer->is_replaced && !writer->is_detached) return;
-    /* The key of a real client may be gone before the next count, as a lock is. */
-    run->is_missing |= run->program != PROGRAM_NONE;
+    if (!run->is_missing && !has_outdated_writer(sim, run)) return;
     sim->observer.has_late_ack = true;
     observe_want_sample(sim);
 }

@@ -107,6 +107,58 @@ static void each_kind_of_write_is_judged(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) check_row(&rows[i]);
 }
 
+static void use_lock(Fixture *fixture, HostId host, uint32_t times)
+{
+    for (uint32_t i = 0; i < times; i += 4)
+        real_talk(fixture, host,
+                  "SET c 1 NX\nDEL c\nSET c 2 NX\nDEL c\nSET c 3 NX\nDEL c\nSET c 4 NX\nDEL c\n",
+                  NULL);
+}
+
+static void move_lock_to_first(Fixture *fixture)
+{
+    real_talk(fixture, 1, "SET c 0\n", NULL);
+    fixture_call(fixture, 0, "CLUSTER SETSLOT 7365 IMPORTING %s",
+                 sim_node_id(fixture->sim, sim_host_node(fixture->sim, 1)));
+    CU_ASSERT_STRING_EQUAL(fixture_call(fixture, 1, "MIGRATE 10.0.0.1 6379 c 0 50"), "+OK");
+    const char *target = sim_node_id(fixture->sim, sim_host_node(fixture->sim, 0));
+    for (HostId host = 0; host < 3; host++)
+        fixture_call(fixture, host, "CLUSTER SETSLOT 7365 NODE %s", target);
+    real_talk(fixture, 0, "DEL c\n", NULL);
+    fixture_run(fixture, 2 * SIM_SEC);
+}
+
+/* The key has migrated before, and its record is compacted during and after the cut. */
+static void check_released_locks(SimSpan cut_span, uint64_t discarded)
+{
+    ClientReport report;
+    Fixture fixture = open_cluster(1);
+    move_lock_to_first(&fixture);
+    use_lock(&fixture, 0, 100);
+    uint32_t cut = cut_first(&fixture);
+    use_lock(&fixture, 0, 600);
+    CU_ASSERT_EQUAL(client_undecided(real_report(&fixture, &report)), 1200);
+    client_report_deinit(&report);
+    fixture_run(&fixture, cut_span);
+    fixture_heal(&fixture, cut);
+    fixture_run(&fixture, 3 * SIM_SEC);
+    use_lock(&fixture, sim_owner(fixture.sim, SLOT_OF_B), 1200);
+
+    const ReportedClient *app = real_report(&fixture, &report);
+
+    CU_ASSERT_EQUAL(client_ever_lost(app), discarded);
+    CU_ASSERT_EQUAL(real_discarded(&fixture), discarded);
+    CU_ASSERT_TRUE(report.losses.writes.count <= 1);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
+static void released_locks_are_discarded_only_by_a_failover(void)
+{
+    check_released_locks(4 * SIM_SEC, 1200);
+    check_released_locks(SIM_MS, 0);
+}
+
 static void an_open_failover_is_undecided(void)
 {
     ClientReport report;
@@ -465,6 +517,8 @@ void test_audit_suite(void)
 {
     CU_pSuite suite = CU_add_suite("audit", NULL, NULL);
     CU_add_test(suite, "each kind of write is judged", each_kind_of_write_is_judged);
+    CU_add_test(suite, "released locks are discarded only by a failover",
+                released_locks_are_discarded_only_by_a_failover);
     CU_add_test(suite, "an open failover is undecided", an_open_failover_is_undecided);
     CU_add_test(suite, "an empty restart loses all that still existed",
                 an_empty_restart_loses_all_that_still_existed);

@@ -1,9 +1,11 @@
-/* test_audit_oracle.c -- under random faults, the audit calls exactly those writes lost that a client cannot read back.
+/* test_audit_oracle.c -- under random faults, the audit calls exactly those writes lost that a client cannot read back,
+ * and exactly those duplicated that it reads twice.
  *
  * Each write adds a unique element to a list, set, hash, sorted set, string or stream. AUDIT_SEEDS=N tries more. */
 #include "sim/base/keyslot.h"
 #include "sim/base/resp.h"
 #include "sim/base/rng.h"
+#include "sim/world/audit_unanswered.h"
 #include "tests/support/depth.h"
 #include "tests/support/real_client.h"
 
@@ -35,6 +37,7 @@ typedef struct Play {
     uint32_t write_count;
     uint8_t key_of[WRITES_MAX];
     bool is_acked[WRITES_MAX];
+    bool retries; /* the client loses replies, times out, and sends failed writes again */
 } Play;
 
 typedef struct KeyName {
@@ -69,37 +72,49 @@ static void append_write(uint32_t key, uint32_t number, Text *out)
 }
 
 /* Every second reply is that of a write. */
-static void note_replies(Play *play, uint32_t first, const Text *replies)
+static void note_replies(Play *play, const uint32_t *numbers, const Text *replies)
 {
     Slice bytes = {text_chars(replies), replies->size};
     RespValues values = {0};
     Error err;
     uint32_t used;
     for (uint32_t i = 0; resp_read(bytes, &values, &used, &err, NULL) == RESP_DONE; i++) {
-        if (i % 2 == 1) play->is_acked[first + i / 2] = values.items[0].kind != RESP_ERROR;
+        if (i % 2 == 1) play->is_acked[numbers[i / 2]] = values.items[0].kind != RESP_ERROR;
         bytes = (Slice){bytes.chars + used, bytes.size - used};
     }
     array_deinit(NULL, &values);
+}
+
+/* A recent write that has failed, or a new one. */
+static uint32_t choose_write(Play *play, uint32_t *older)
+{
+    while (play->retries && *older > 0 && play->write_count - *older < 4 * BURST &&
+           rng_below(&play->rng, 4) > 0)
+        if (!play->is_acked[--*older]) return *older;
+    play->key_of[play->write_count] = (uint8_t)rng_below(&play->rng, KEYS);
+    return play->write_count++;
 }
 
 /* Any node may believe that it owns a key, so each gets some. A crash may come before all replies have left. */
 static void write_burst(Play *play, HostId host)
 {
     Text lines = {0}, replies = {0};
-    uint32_t first = play->write_count;
+    uint32_t numbers[BURST], older = play->write_count;
     for (uint32_t i = 0; i < BURST; i++) {
-        play->key_of[play->write_count] = (uint8_t)rng_below(&play->rng, KEYS);
-        append_write(play->key_of[play->write_count], play->write_count, &lines);
-        play->write_count++;
+        numbers[i] = choose_write(play, &older);
+        append_write(play->key_of[numbers[i]], numbers[i], &lines);
     }
+    if (play->retries && runs(play, host) && rng_below(&play->rng, 4) == 0)
+        fixture_submit(&play->fixture,
+                       &(Command){.kind = CMD_DROP_REPLY, .host = host, .u.number = 1});
     uint32_t conn = real_connect(&play->fixture, host);
     real_send(&play->fixture, conn, lines.chars);
     real_receive(&play->fixture, conn, rng_below(&play->rng, 2000) * SIM_US, &replies);
     if (runs(play, host) && rng_below(&play->rng, 40) == 0)
         fixture_kill(&play->fixture, host, false);
-    real_receive(&play->fixture, conn, 3 * SIM_MS, &replies);
+    real_receive(&play->fixture, conn, (play->retries ? 30 : 3) * SIM_MS, &replies);
     real_close(&play->fixture, conn);
-    note_replies(play, first, &replies);
+    note_replies(play, numbers, &replies);
     text_deinit(&lines);
     text_deinit(&replies);
 }
@@ -193,14 +208,22 @@ static void inject(Play *play)
 
 /* --- reading back --- */
 
-static uint32_t count_missing(Play *play, uint32_t key)
+/* NULL: no node serves it. */
+static const char *read_key(Play *play, uint32_t key)
 {
-    uint32_t type = key % ARRAY_LENGTH(TYPES), missing = 0;
+    uint32_t type = key % ARRAY_LENGTH(TYPES);
     HostId owner = sim_owner(play->fixture.sim, slot_of(key));
-    if (owner == HOST_NONE) return UINT32_MAX;
+    if (owner == HOST_NONE) return NULL;
     const char *value = fixture_call(&play->fixture, owner, "%s %s %s", TYPES[type].read,
                                      key_name(key).chars, TYPES[type].range);
-    if (value[0] == '-') return UINT32_MAX;
+    return value[0] == '-' ? NULL : value;
+}
+
+static uint32_t count_missing(Play *play, uint32_t key)
+{
+    uint32_t missing = 0;
+    const char *value = read_key(play, key);
+    if (!value) return UINT32_MAX;
     for (uint32_t i = 0; i < play->write_count; i++) {
         char element[16];
         snprintf(element, sizeof(element), "<%u>", i);
@@ -239,10 +262,72 @@ static uint64_t compare(Play *play, uint64_t seed)
     return lost;
 }
 
-static uint64_t play_seed(uint64_t seed)
+typedef struct Elements {
+    uint64_t all, duplicates;
+} Elements;
+
+static Elements count_elements(const char *value)
+{
+    Elements elements = {0};
+    bool is_seen[WRITES_MAX] = {0};
+    for (const char *at = strchr(value, '<'); at; at = strchr(at + 1, '<')) {
+        unsigned long number = strtoul(at + 1, NULL, 10);
+        elements.all++;
+        elements.duplicates += is_seen[number];
+        is_seen[number] = true;
+    }
+    return elements;
+}
+
+static Elements predict_elements(const Play *play, uint32_t key)
+{
+    Elements elements = {0};
+    AuditLosses losses = {0};
+    UnansweredWrites writes = {0};
+    sim_audit_losses(play->fixture.sim, NULL, &losses);
+    sim_audit_unanswered(play->fixture.sim, &writes);
+    for (uint32_t i = 0; i < play->write_count; i++)
+        elements.all += play->key_of[i] == key && play->is_acked[i];
+    elements.all -= count_reported(&losses, key);
+    for (uint32_t i = 0; i < writes.count; i++) {
+        if (strcmp(strchr(writes.items[i].request, '{'), key_name(key).chars) != 0) continue;
+        elements.all += writes.items[i].result >= UNANSWERED_APPLIED;
+        elements.duplicates += writes.items[i].result == UNANSWERED_DUPLICATED;
+    }
+    array_deinit(NULL, &losses);
+    array_deinit(NULL, &writes);
+    return elements;
+}
+
+/* Returns the number of duplicates. Lists, strings and streams show each execution; sets and hashes have none. */
+static uint64_t compare_retries(Play *play, uint64_t seed)
+{
+    uint64_t duplicates = 0;
+    for (uint32_t key = 0; key < KEYS; key++) {
+        uint32_t type = key % ARRAY_LENGTH(TYPES);
+        const char *value = read_key(play, key);
+        if (!value || type == 3) continue;
+        Elements read = count_elements(value), want = predict_elements(play, key);
+        bool is_right =
+            read.duplicates == want.duplicates && (read.all == want.all || type == 1 || type == 2);
+        if (!is_right)
+            printf("seed %" PRIu64 ", %s: %" PRIu64 " duplicates in %" PRIu64 ", reported %" PRIu64
+                   " in %" PRIu64 "\n",
+                   seed, key_name(key).chars, read.duplicates, read.all, want.duplicates, want.all);
+        CU_ASSERT_TRUE(is_right);
+        duplicates += read.duplicates;
+    }
+    return duplicates;
+}
+
+typedef enum ClientKind { SENDS_ONCE, RETRIES } ClientKind;
+
+static uint64_t play_seed(uint64_t seed, ClientKind kind)
 {
     static const char *const profiles[] = {"redis-7.0", "valkey-9.1", "redis-8.6"};
-    Play play = {.rng = rng_derive(seed, "audit", 0), .profile = profiles[seed % 3]};
+    Play play = {.rng = rng_derive(seed, "audit", 0),
+                 .profile = profiles[seed % 3],
+                 .retries = kind == RETRIES};
     FixtureConfig config = real_config(seed, 1);
     Error err;
     fixture_choose_profile(&config, play.profile);
@@ -258,23 +343,37 @@ static uint64_t play_seed(uint64_t seed)
     }
     repair(&play);
     fixture_run(&play.fixture, 20 * SIM_SEC);
-    uint64_t lost = compare(&play, seed);
+    uint64_t count = play.retries ? compare_retries(&play, seed) : compare(&play, seed);
     fixture_close(&play.fixture);
-    return lost;
+    return count;
+}
+
+static uint64_t seed_count(void)
+{
+    const char *wanted = getenv("AUDIT_SEEDS");
+    return wanted ? strtoull(wanted, NULL, 10) : test_depth(12, 600);
+}
+
+static void duplicates_are_those_that_are_read_twice(void)
+{
+    uint64_t seeds = seed_count(), duplicates = 0;
+    for (uint64_t seed = 1; seed <= seeds; seed++) duplicates += play_seed(seed, RETRIES);
+    CU_ASSERT_TRUE(duplicates > 5 * seeds);
 }
 
 static void lost_writes_are_those_that_cannot_be_read(void)
 {
-    const char *wanted = getenv("AUDIT_SEEDS");
-    uint64_t seeds = wanted ? strtoull(wanted, NULL, 10) : test_depth(12, 600), lost = 0;
-    for (uint64_t seed = 1; seed <= seeds; seed++) lost += play_seed(seed);
-    lost += play_seed(37); /* a node drops keys while it loads them */
+    uint64_t seeds = seed_count(), lost = 0;
+    for (uint64_t seed = 1; seed <= seeds; seed++) lost += play_seed(seed, SENDS_ONCE);
+    lost += play_seed(37, SENDS_ONCE); /* a node drops keys while it loads them */
     CU_ASSERT_TRUE(lost > 10 * seeds);
 }
 
 void test_audit_oracle_suite(void)
 {
     CU_pSuite suite = CU_add_suite("audit_oracle", NULL, NULL);
+    CU_add_test(suite, "duplicates are those that are read twice",
+                duplicates_are_those_that_are_read_twice);
     CU_add_test(suite, "lost writes are those that cannot be read",
                 lost_writes_are_those_that_cannot_be_read);
 }
