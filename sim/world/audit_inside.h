@@ -68,8 +68,8 @@ typedef struct Dealings {
     SimTime brief_time; /* the last of them */
     LatencyBin replies[LATENCY_BINS]; /* this and `errors`: not recorded yet */
     ARRAY_OF(ErrorTally) errors;
-    Outage *outage;       /* NULL: none */
-    SimTime last_success; /* of a request with a key, to within a tick; 0: none */
+    Outage *outage;   /* NULL: none */
+    Series successes; /* of requests with a key; an outage is no pause */
     uint32_t last_slot;
     Series redirections; /* to this node, since the program last sent it a request with a key */
 } Dealings;
@@ -83,7 +83,6 @@ typedef struct Polling {
 typedef struct Program {
     char name[REAL_PROGRAM_SIZE];
     uint32_t outage_count;
-    Series successes; /* of requests with a key; an outage is no pause */
     Recovery recovery;
     Polling polling;
     Dict *failures;      /* digests of failed requests that have not succeeded since; NULL: none */

@@ -101,11 +101,10 @@ static void extend(Series *series, SimTime now)
 }
 
 /* `slots` are those of the node, or NULL without a cluster. */
-static bool was_in_steady_use(const Sim *sim, const Dealings *dealings, const uint64_t *slots,
-                              SimTime time)
+static bool was_in_steady_use(const Dealings *dealings, const uint64_t *slots, SimTime time)
 {
-    return sim->audit->programs.items[dealings->program].successes.count >= STEADY_MIN &&
-           dealings->last_success > 0 && time <= dealings->last_success + AUDIT_GRACE &&
+    return dealings->successes.count >= STEADY_MIN &&
+           time <= dealings->successes.last + AUDIT_GRACE &&
            (!slots || bitset_has(slots, dealings->last_slot));
 }
 
@@ -124,7 +123,7 @@ static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope sc
     outage->troubled = sim->now;
     outage->slot = is_cluster ? slot : SLOT_COUNT;
     outage->needs_write = scope == OUTAGE_OF_WRITES;
-    outage->is_steady = scope == OUTAGE_OF_SHARD && was_in_steady_use(sim, dealings, slots, since);
+    outage->is_steady = scope == OUTAGE_OF_SHARD && was_in_steady_use(dealings, slots, since);
     outage->may_have_paused = !has_request && since < sim->audit->controlled_until;
     if (slots) memcpy(outage->slots, slots, sizeof(outage->slots));
     if (is_cluster) bitset_add(outage->slots, slot);
@@ -179,8 +178,8 @@ bool outage_note_reply(Sim *sim, Dealings *dealings)
 {
     sim->audit->programs.items[dealings->program].recovery.uses_keys = true;
     dealings->redirections.count = 0;
-    return dealings->last_success == 0 ||
-           sim->now / AUDIT_TICK > dealings->last_success / AUDIT_TICK;
+    return dealings->successes.count == 0 ||
+           sim->now / AUDIT_TICK > dealings->successes.last / AUDIT_TICK;
 }
 
 static bool is_closed_primary(const Sim *sim, HostId host)
@@ -250,29 +249,45 @@ static bool ends(const Dealings *failed, const Dealings *served, const Asked *as
     return outage->slot < SLOT_COUNT ? bitset_has(outage->slots, asked->slot) : failed == served;
 }
 
+/* The use of the failed node continues at its successor, and that of the others may have been held up. */
+static void resume_use(Sim *sim, const Dealings *failed, Dealings *served)
+{
+    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+        Dealings *each = sim->audit->dealings.items[i];
+        if (each->program == failed->program &&
+            was_in_steady_use(each, NULL, failed->outage->began))
+            each->successes.last = sim->now;
+    }
+    if (failed->outage->is_steady) served->successes.count = STEADY_MIN;
+}
+
+static void recover(Sim *sim, Dealings *failed, Dealings *served)
+{
+    const Outage *outage = failed->outage;
+    if (outage_lasts(sim, failed)) {
+        recovery_on_outage_end(sim, failed, OUTAGE_RECOVERED);
+        resume_use(sim, failed, served);
+    }
+    if (!is_over(sim, outage) && !outage->needs_round)
+        record(sim, failed, sim->now - outage->began, true);
+    else if (!outage->is_presumed) record(sim, failed, 0, true);
+    forget(sim, failed);
+}
+
 void outage_note_success(Sim *sim, Dealings *dealings, const Asked *asked)
 {
+    const Program *program = &sim->audit->programs.items[dealings->program];
     if (!asked->key.chars) return;
-    Program *program = &sim->audit->programs.items[dealings->program];
-    extend(&program->successes, sim->now);
-    dealings->last_success = sim->now;
+    extend(&dealings->successes, sim->now);
     dealings->last_slot = asked->slot;
-    if (program->outage_count == 0) return;
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
+    for (uint32_t i = 0; program->outage_count > 0 && i < sim->audit->dealings.count; i++) {
         Dealings *failed = sim->audit->dealings.items[i];
         Outage *outage = failed->outage;
         if (!outage || failed->program != dealings->program) continue;
-        if (!ends(failed, dealings, asked)) {
-            if (outage->served_for > 0 && !is_over(sim, outage) &&
-                program->successes.count >= STEADY_MIN)
-                outage->may_have_paused = false; /* it is at work on other nodes */
-            continue;
-        }
-        if (outage_lasts(sim, failed)) recovery_on_outage_end(sim, failed, OUTAGE_RECOVERED);
-        if (!is_over(sim, outage) && !outage->needs_round)
-            record(sim, failed, sim->now - outage->began, true);
-        else if (!outage->is_presumed) record(sim, failed, 0, true);
-        forget(sim, failed);
+        if (ends(failed, dealings, asked)) recover(sim, failed, dealings);
+        else if (outage->served_for > 0 && !is_over(sim, outage) &&
+                 dealings->successes.count >= STEADY_MIN)
+            outage->may_have_paused = false; /* it is at work on other nodes */
     }
 }
 
@@ -300,8 +315,6 @@ static void follow(Sim *sim, Dealings *dealings)
         if (sim->now - outage->troubled > FORGET_AFTER) forget(sim, dealings);
         return;
     }
-    if (needs_success(outage))
-        sim->audit->programs.items[dealings->program].successes.last = sim->now;
     bool was_unserved = outage->is_unserved;
     outage->is_unserved = !is_served(sim, dealings);
     if (outage->is_unserved) outage->troubled = sim->now;

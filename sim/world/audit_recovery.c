@@ -43,10 +43,13 @@ static StallReason reason_of(const Outage *outage)
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 
+/* A client that is stuck at one node may stall at the others too, with no reason of their own. */
 static bool is_worse(const Stall *stall, const Stall *other)
 {
-    if (other->excess > 0 && stall->has_recovered != other->has_recovered)
-        return !stall->has_recovered;
+    bool has_reason = stall->reason != STALL_UNKNOWN;
+    if (other->excess == 0) return true;
+    if (stall->has_recovered != other->has_recovered) return !stall->has_recovered;
+    if (has_reason != (other->reason != STALL_UNKNOWN)) return has_reason;
     return stall->excess > other->excess;
 }
 

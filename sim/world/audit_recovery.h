@@ -29,7 +29,7 @@ typedef struct Abandoned {
 } Abandoned;
 
 typedef struct Recovery {
-    Stall stall; /* the longest; one without recovery takes precedence */
+    Stall stall; /* the most serious one */
     Abandoned not_retried, given_up;
     bool uses_keys;
 } Recovery;

@@ -98,6 +98,21 @@ static void was_idle(Fixture *fixture)
     keeps_its_map(fixture);
 }
 
+static void used_it_once(Fixture *fixture)
+{
+    repeat_for(fixture, 1, "GET c\n", 3 * SIM_SEC);
+    talk_to_owner(fixture, "GET b\n");
+    keeps_its_map(fixture);
+}
+
+static void stalls_at_two_nodes(Fixture *fixture)
+{
+    repeat_for(fixture, 1, "GET c\n", SIM_SEC);
+    fixture_submit(fixture, &(Command){.kind = CMD_DROP_REPLY, .host = 1, .u.number = 1});
+    real_talk(fixture, 1, "GET c\n", NULL);
+    keeps_its_map(fixture);
+}
+
 static void injects_and_sleeps(Fixture *fixture)
 {
     sim_audit_note_control(fixture->sim);
@@ -201,6 +216,7 @@ static void each_client_gets_its_own_finding(void)
     } rows[] = {{recovers, 1, NULL, NULL, NULL},
                 {notices_crash, 0, NULL, NULL, NULL},
                 {was_idle, 0, NULL, NULL, NULL},
+                {used_it_once, 0, NULL, NULL, NULL},
                 {injects_and_sleeps, 0, NULL, NULL, NULL},
                 {follows_moved, 0, NULL, NULL, NULL},
                 {retries_set, 0, NULL, NULL, NULL},
@@ -209,6 +225,7 @@ static void each_client_gets_its_own_finding(void)
                 {skips_a_request, 0, "no_retry", "1 of 1", "n1 loses a reply"},
                 {retries_once, 0, "gave_up", "1 of 1", "n1 loses a reply"},
                 {keeps_its_map, 1, "stale_slot_map", "after n4 took over", "n1 killed"},
+                {stalls_at_two_nodes, 0, "stale_slot_map", "never recovered", "n1 killed"},
                 {reloads_late, 0, "stale_slot_map", "recovered only after", "n1 killed"},
                 {injects_and_goes_on, 0, "stale_slot_map", "never recovered", "n1 killed"},
                 {injects_and_works_elsewhere, 0, "stale_slot_map", "never recovered", "n1 killed"},

@@ -44,6 +44,11 @@ static void add_outcome(const ClientReport *report, JunitSuite *suite)
     for (uint32_t i = 0; i < report->clients.count; i++)
         describe_client(report, &report->clients.items[i], &details);
     text_append(&message, "the command exited with status %d", outcome->command_status);
+    for (uint32_t i = 0; i < report->findings.count; i++) {
+        if (!report->findings.items[i].type->advice) continue;
+        text_append(&message, "; %s", text_chars(&report->findings.items[i].text));
+        break;
+    }
     JunitCase command = {"serve",
                          "command",
                          outcome->command_status == 0 ? JUNIT_PASSED : JUNIT_FAILED,
