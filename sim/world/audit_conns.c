@@ -452,7 +452,8 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
     Slice bytes = unanswered_bytes(conn);
     Asked asked;
     count_failures(sim, conn, kind, since);
-    while (parse(sim, &bytes, &asked)) {
+    /* If the program has gone on at the successor, it may have retried them there already. */
+    while (since >= conn->dealings->left_at && parse(sim, &bytes, &asked)) {
         audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_FAILED);
         outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
     }
@@ -540,7 +541,8 @@ bool audit_check_waits(Sim *sim)
         has_waits = true;
         if (!waits_in_vain(sim, conn, &asked)) conn->progress = sim->now;
         else if (sim->now - since >= OVERDUE)
-            outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
+            outage_note_wait(sim, conn->dealings, asked.slot, since,
+                             conn->sendings.items[conn->sendings.count - 1].time);
     }
     return has_waits;
 }

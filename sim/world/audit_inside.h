@@ -40,7 +40,7 @@ typedef struct Outage {
     HostId successor; /* another node that has served the slots, from `moved_at` (0: none) on */
     SimTime moved_at;
     SimSpan served_for, stale_for; /* the slots were served; and the program's map was outdated */
-    SimSpan longest_wait;
+    SimSpan longest_wait;          /* for a reply, without sending anything more */
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } Outage;
 
@@ -71,6 +71,7 @@ typedef struct Dealings {
     Outage *outage;   /* NULL: none */
     Series successes; /* of requests with a key; an outage is no pause */
     uint32_t last_slot;
+    SimTime left_at;     /* an outage ended at another node; earlier requests start no new one */
     Series redirections; /* to this node, since the program last sent it a request with a key */
 } Dealings;
 
@@ -206,6 +207,9 @@ bool audit_node_answers(const Sim *sim, HostId host);
 /* A request for this slot, or for none, has been failing since then. */
 void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope,
                          SimTime since);
+/* The same for one that still waits; the program last used its connection at `last_sent`. */
+void outage_note_wait(Sim *sim, Dealings *dealings, uint32_t slot, SimTime since,
+                      SimTime last_sent);
 void outage_note_disconnect(Sim *sim, Dealings *dealings);
 void outage_note_topology_request(Sim *sim, const Dealings *dealings);
 /* A node has replied MOVED for this slot. */

@@ -138,6 +138,7 @@ void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScop
                          SimTime since)
 {
     Outage *outage = dealings->outage;
+    if (since < dealings->left_at) return;
     if (!outage || is_over(sim, outage) || outage->needs_round) {
         if (begin(sim, dealings, slot, scope, since)) record_so_far(sim, dealings);
         return;
@@ -147,10 +148,18 @@ void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScop
         outage->may_have_paused = false;
     }
     if (since < outage->began) outage->began = since;
-    if (sim->now - since > outage->longest_wait) outage->longest_wait = sim->now - since;
     outage->troubled = sim->now;
     outage->is_presumed = false;
     outage->has_new_failure = outage->has_new_failure || sim->now > outage->recorded;
+}
+
+void outage_note_wait(Sim *sim, Dealings *dealings, uint32_t slot, SimTime since, SimTime last_sent)
+{
+    if (since < dealings->left_at) return;
+    outage_note_failure(sim, dealings, slot, OUTAGE_OF_SHARD, since);
+    Outage *outage = dealings->outage;
+    if (outage && sim->now - last_sent > outage->longest_wait)
+        outage->longest_wait = sim->now - last_sent;
 }
 
 /* The program would now connect again. That fails unseen, unless the node is back. */
@@ -170,6 +179,7 @@ void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot)
     extend(series, sim->now);
     if (series->count < STEADY_MIN || sim->now - series->first <= AUDIT_GRACE) return;
     outage_note_failure(sim, target, slot, OUTAGE_OF_SHARD, series->first);
+    if (!target->outage) return;
     target->outage->ignores_moved = true;
     if (target->outage->served_for == 0) target->outage->served_for = sim->now - series->first;
 }
@@ -271,6 +281,8 @@ static void recover(Sim *sim, Dealings *failed, Dealings *served)
     if (!is_over(sim, outage) && !outage->needs_round)
         record(sim, failed, sim->now - outage->began, true);
     else if (!outage->is_presumed) record(sim, failed, 0, true);
+    if (served != failed && sim_owner(sim, (uint16_t)served->last_slot) == served->host)
+        failed->left_at = sim->now;
     forget(sim, failed);
 }
 

@@ -39,7 +39,7 @@ void recovery_on_served_tick(Sim *sim, const Dealings *dealings)
 static StallReason reason_of(const Outage *outage)
 {
     if (outage->ignores_moved) return STALL_IGNORES_MOVED;
-    if (outage->longest_wait >= outage->served_for) return STALL_WAITS;
+    if (outage->longest_wait > outage->served_for * 3 / 4) return STALL_WAITS;
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 

@@ -157,6 +157,24 @@ static void hangs(Fixture *fixture)
     fixture_run(fixture, 12 * SIM_SEC);
 }
 
+static void resends_to_a_silent_node(Fixture *fixture)
+{
+    fixture_command(fixture, CMD_FREEZE, 0);
+    repeat_for(fixture, 0, "GET b\n", 12 * SIM_SEC);
+}
+
+/* Its first attempt waits on a connection that is reset much later. */
+static void retries_elsewhere(Fixture *fixture)
+{
+    fixture_command(fixture, CMD_FREEZE, 0);
+    real_send(fixture, real_connect(fixture, 0), "GET b\n");
+    fixture_run(fixture, 4 * SIM_SEC);
+    talk_to_owner(fixture, "GET b\n");
+    fixture_run(fixture, 10 * SIM_SEC);
+    fixture_kill(fixture, 0, false);
+    fixture_run(fixture, 10 * SIM_SEC);
+}
+
 static void lose_reply(Fixture *fixture, const char *lines)
 {
     fixture_submit(fixture, &(Command){.kind = CMD_DROP_REPLY, .host = 0, .u.number = 1});
@@ -216,6 +234,7 @@ static void each_client_gets_its_own_finding(void)
     } rows[] = {{recovers, 1, NULL, NULL, NULL},
                 {notices_crash, 0, NULL, NULL, NULL},
                 {was_idle, 0, NULL, NULL, NULL},
+                {retries_elsewhere, 0, NULL, NULL, NULL},
                 {used_it_once, 0, NULL, NULL, NULL},
                 {injects_and_sleeps, 0, NULL, NULL, NULL},
                 {follows_moved, 0, NULL, NULL, NULL},
@@ -226,6 +245,7 @@ static void each_client_gets_its_own_finding(void)
                 {retries_once, 0, "gave_up", "1 of 1", "n1 loses a reply"},
                 {keeps_its_map, 1, "stale_slot_map", "after n4 took over", "n1 killed"},
                 {stalls_at_two_nodes, 0, "stale_slot_map", "never recovered", "n1 killed"},
+                {resends_to_a_silent_node, 0, "stale_slot_map", "never recovered", "n1 frozen"},
                 {reloads_late, 0, "stale_slot_map", "recovered only after", "n1 killed"},
                 {injects_and_goes_on, 0, "stale_slot_map", "never recovered", "n1 killed"},
                 {injects_and_works_elsewhere, 0, "stale_slot_map", "never recovered", "n1 killed"},

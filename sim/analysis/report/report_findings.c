@@ -35,9 +35,10 @@ static const FindingType TYPES[KIND_COUNT] = {
     [NO_RETRY] = {"no_retry", TOPIC_RETRIES, "Retry after connection errors and CLUSTERDOWN."},
     [GAVE_UP] = {"gave_up", TOPIC_RETRIES, "Retry for longer than a failover takes."},
     [STALE_MAP] = {"stale_slot_map", TOPIC_RECOVERY,
-                   "Reload the slot map after a connection error."},
+                   "Reload the slot map after a connection error or timeout."},
     [IGNORES_MOVED] = {"stale_slot_map", TOPIC_RECOVERY, "Follow MOVED, as a cluster client does."},
-    [NO_TIMEOUT] = {"no_timeout", TOPIC_RECOVERY, "Set a short timeout for requests."},
+    [NO_TIMEOUT] = {"no_timeout", TOPIC_RECOVERY,
+                    "Let requests time out, then reload the slot map."},
     [NOT_RECOVERED] = {"not_recovered", TOPIC_RECOVERY, "Keep reconnecting after a failure."},
     [SLOW_RECOVERY] = {"slow_recovery", TOPIC_RECOVERY,
                        "Shorten the connect timeout and the backoff."}};
