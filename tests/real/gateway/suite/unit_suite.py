@@ -125,7 +125,7 @@ def main(arguments: list[str]) -> int:
                         is_real=bool(os.environ.get("REAL")), limit_s=int(os.environ.get("LIMIT", "400")),
                         only=os.environ.get("ONLY", ""), logs=Path(logs).resolve() if logs else None, stop=threading.Event())
     if not settings.server.with_name(f"{product}-cli").exists():
-        sys.exit(f"there is no {product}-cli beside {settings.server}; set {product.upper()} to the path of the server of {PROFILES[product]}")
+        sys.exit(f"there is no {product}-cli beside {settings.server}; set {product.upper()} to the server of {PROFILES[product]}")
     chosen = arguments[2:] or list(units)
     if unknown := [unit for unit in chosen if unit not in units]:
         sys.exit(f"there is no unit {unknown[0]}; {HERE}/{product}_units.txt lists them")
