@@ -79,12 +79,13 @@ static void keep_risks(LossCount *count, const KeyHistory *history)
 {
     for (uint32_t i = 0; i < history->count; i++) {
         const WriteRun *run = &history->runs[i];
-        if (!run->is_missing || is_held(count, run) ||
-            provenance_is_exported(count->provenance, history, run->last))
-            continue;
+        if (!run->is_missing || is_held(count, run)) continue;
+        bool is_gone = run->last > count->outdated[lineage_branch(run->last)].reach;
+        bool is_excused = count->fates.items[i] == FATE_KEPT ||
+                          (is_gone && count->fates_of_all.items[i] == FATE_KEPT);
+        if (!is_excused || provenance_is_exported(count->provenance, history, run->last)) continue;
         count->fates.items[i] = FATE_LOST;
-        if (run->last > count->outdated[lineage_branch(run->last)].reach)
-            count->fates_of_all.items[i] = FATE_LOST;
+        if (is_gone) count->fates_of_all.items[i] = FATE_LOST;
     }
 }
 
