@@ -4,13 +4,14 @@
  * The audit only observes. It starts with a command, so a replay repeats it, and older traces replay without it. Counts
  * go into the trace as REAL_* records, by program and node. Writes stay in a Provenance (sim/store/provenance.h).
  *
- *   audit.c          commands and the tick
- *   audit_conns.c    pairs the requests of a connection with the receipts of its server, and with replies
- *   audit_counts.c   counts them, and finds repeated requests
- *   audit_outages.c  time without service
+ *   audit.c             commands and the tick
+ *   audit_conns.c       pairs the requests of a connection with the receipts of its server, and with replies
+ *   audit_counts.c      counts them, and finds repeated requests
+ *   audit_ends.c        requests that are overdue, or whose connection ends
+ *   audit_outages.c     time without service
  *   audit_unanswered.c  writes without a reply (audit_unanswered.h)
- *   audit_recovery.c abandoned requests, and outages that outlast their faults
- *   audit_writes.c   acknowledged writes that the cluster lacks */
+ *   audit_recovery.c    abandoned requests, and outages that outlast their faults
+ *   audit_writes.c      acknowledged writes that the cluster lacks */
 #ifndef WORLD_AUDIT_H
 #define WORLD_AUDIT_H
 

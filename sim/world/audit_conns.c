@@ -3,42 +3,13 @@
  * A request ends when the reply that its receipt describes has reached the client, or when the connection ends. Only
  * the first acknowledges its writes. The bytes of a request are kept until then, and parsed only if it fails or if an
  * earlier failure makes that necessary. */
-#include "sim/world/audit_inside.h"
+#include "sim/world/audit_conns.h"
 
-#include "sim/base/duration.h"
 #include "sim/base/keyslot.h"
 
 #include <string.h>
 
-#define OVERDUE SIM_SEC /* a longer wait is time without service, as for workloads */
-/* A client that closes its connection sooner after a request has not timed out; it may still read, as netcat does. */
-#define PATIENCE_MIN (10 * SIM_MS)
-#define BRIEF_GAP    (500 * SIM_MS) /* between connections that a program opens for single requests */
-#define WRITES_KEPT  4096u          /* acknowledged writes that a later WAIT can refer to */
-
-typedef struct Sending {
-    uint64_t end; /* in all bytes that the client has sent */
-    SimTime time;
-} Sending;
-
-/* Each list is a queue: `done_*` elements at its front have been dealt with. */
-struct AuditConn {
-    Dealings *dealings;
-    uint32_t number, place;
-    uint8_t told_program; /* as its server knows it */
-    bool has_data_replies, expects_close, was_redirected;
-    Text requests;
-    uint64_t requests_start, answered; /* offsets in all bytes that the client has sent */
-    ARRAY_OF(Sending) sendings;
-    ARRAY_OF(Receipt) receipts;
-    WriteRefs writes;
-    uint32_t done_sendings, done_receipts, done_writes;
-    uint32_t waited_writes; /* so many of `writes` precede the last WAIT */
-    Transaction transaction;
-    uint64_t received;
-    SimTime progress; /* the client cannot have been waiting in vain before this */
-    SimTime finished; /* it has sent its FIN then; SIM_TIME_NEVER */
-};
+#define WRITES_KEPT 4096u /* acknowledged writes that a later WAIT can refer to */
 
 #define drop_front(array, dropped)                                                                 \
     do {                                                                                           \
@@ -49,14 +20,13 @@ struct AuditConn {
 
 /* --- requests --- */
 
-static Slice unanswered_bytes(const AuditConn *conn)
+Slice audit_unanswered_bytes(const AuditConn *conn)
 {
     uint32_t done = (uint32_t)(conn->answered - conn->requests_start);
     return (Slice){text_chars(&conn->requests) + done, conn->requests.size - done};
 }
 
-/* Takes the next request off `bytes`; false if there is no whole one. */
-static bool parse(Sim *sim, Slice *bytes, Asked *asked)
+bool audit_parse(Sim *sim, Slice *bytes, Asked *asked)
 {
     Slices *words = &sim->audit->words;
     KeyPositions keys = {0};
@@ -110,16 +80,6 @@ static bool asks_for_topology(const CommandRow *row)
             strcmp(row->name, "cluster|nodes") == 0);
 }
 
-static bool is_wait(const CommandRow *row)
-{
-    return command_is(row, COMMAND_WAIT) || command_is(row, COMMAND_WAITAOF);
-}
-
-static bool may_block(const Asked *asked)
-{
-    return asked->row && (asked->row->flags & CF_BLOCKING || is_wait(asked->row));
-}
-
 /* When the byte before this offset was sent. */
 static SimTime sent_time(AuditConn *conn, uint64_t end)
 {
@@ -132,11 +92,10 @@ static SimTime waiting_since(const AuditConn *conn, SimTime sent)
     return sent > conn->progress ? sent : conn->progress;
 }
 
-/* The oldest request without a reply; false if there is none. */
-static bool find_wait(Sim *sim, AuditConn *conn, Asked *asked, SimTime *since)
+bool audit_find_wait(Sim *sim, AuditConn *conn, Asked *asked, SimTime *since)
 {
-    Slice all = unanswered_bytes(conn), rest = all;
-    if (!parse(sim, &rest, asked)) return false;
+    Slice all = audit_unanswered_bytes(conn), rest = all;
+    if (!audit_parse(sim, &rest, asked)) return false;
     *since = waiting_since(conn, sent_time(conn, conn->answered + all.size - rest.size));
     return true;
 }
@@ -235,8 +194,7 @@ static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
     conn->dealings->acked += count;
 }
 
-/* A WAIT has reported too few copies, has failed, or has got no reply. */
-static void mark_unconfirmed(Sim *sim, AuditConn *conn)
+void audit_mark_unconfirmed(Sim *sim, AuditConn *conn)
 {
     for (uint32_t i = conn->waited_writes; i < conn->done_writes; i++) {
         WriteRun *run = provenance_find(sim->observer.provenance, conn->writes.items[i]);
@@ -247,9 +205,9 @@ static void mark_unconfirmed(Sim *sim, AuditConn *conn)
 
 static void sample_usage(Sim *sim, const AuditConn *conn, const Receipt *receipt)
 {
-    Slice bytes = unanswered_bytes(conn);
+    Slice bytes = audit_unanswered_bytes(conn);
     Asked asked;
-    if (!audit_samples_usage(sim) || !parse(sim, &bytes, &asked)) return;
+    if (!audit_samples_usage(sim) || !audit_parse(sim, &bytes, &asked)) return;
     bool writes = receipt->write_count > 0 || receipt->row->flags & CF_WRITE;
     audit_note_usage(sim, asked.slot, writes ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY);
 }
@@ -262,7 +220,7 @@ static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimT
         conn->has_data_replies = conn->dealings->has_data_replies = true;
         sim->audit->programs.items[conn->dealings->program].polling.last_success = sim->now;
     } else if (is_wait(receipt->row)) {
-        if (receipt->is_unconfirmed) mark_unconfirmed(sim, conn);
+        if (receipt->is_unconfirmed) audit_mark_unconfirmed(sim, conn);
         conn->waited_writes = conn->done_writes;
     } else if (command_is(receipt->row, COMMAND_MULTI)) {
         conn->was_redirected = false;
@@ -280,13 +238,14 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     SimTime since = receipt->has_blocked ? sim->now : waiting_since(conn, sent);
     bool has_failed = receipt->error.size > 0, is_late = sim->now - since >= OVERDUE;
     if (!has_failed) take_success(sim, conn, receipt, sent);
-    else if (is_wait(receipt->row)) mark_unconfirmed(sim, conn);
+    else if (is_wait(receipt->row)) audit_mark_unconfirmed(sim, conn);
     bool is_sample = has_keys(receipt->row) && outage_note_reply(sim, conn->dealings);
     if (!has_failed && !is_late && !is_sample && !program->failures && program->outage_count == 0)
         return;
-    Slice bytes = {unanswered_bytes(conn).chars, (uint32_t)(receipt->request_end - conn->answered)};
+    Slice bytes = {audit_unanswered_bytes(conn).chars,
+                   (uint32_t)(receipt->request_end - conn->answered)};
     Asked asked;
-    parse(sim, &bytes, &asked); /* a protocol error has no words */
+    audit_parse(sim, &bytes, &asked); /* a protocol error has no words */
     if (is_late) outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
     if (has_failed) {
         take_error(sim, conn, &asked, blob_slice(receipt->error), since);
@@ -325,22 +284,18 @@ static void trim(AuditConn *conn)
     }
 }
 
-static const WriteRef *first_write(const Receipt *receipt, const WriteRefs *writes, uint32_t index)
-{
-    return receipt->write_count > 0 ? &writes->items[index] : NULL;
-}
-
-static EndedRequest ended_request(AuditConn *conn, const Asked *asked, uint64_t end)
+EndedRequest audit_ended_request(AuditConn *conn, const Asked *asked, uint64_t end)
 {
     return (EndedRequest){conn->dealings, &conn->transaction, asked, end, sent_time(conn, end)};
 }
 
 static void note_answered(Sim *sim, AuditConn *conn, const Receipt *receipt)
 {
-    Slice bytes = {unanswered_bytes(conn).chars, (uint32_t)(receipt->request_end - conn->answered)};
+    Slice bytes = {audit_unanswered_bytes(conn).chars,
+                   (uint32_t)(receipt->request_end - conn->answered)};
     if (bytes.size == 0) return;
     Asked asked = {.bytes = bytes, .row = receipt->row};
-    EndedRequest request = ended_request(conn, &asked, receipt->request_end);
+    EndedRequest request = audit_ended_request(conn, &asked, receipt->request_end);
     unanswered_note_reply(sim, &request, receipt,
                           first_write(receipt, &conn->writes, conn->done_writes));
 }
@@ -386,9 +341,22 @@ void audit_take_receipts(Sim *sim)
     array_clear(&receipts->writes);
 }
 
-/* --- ends --- */
+/* --- an open connection --- */
 
-static void release(Sim *sim, AuditConn *conn)
+void audit_on_open(Sim *sim, Conn *of)
+{
+    if (sim->audit->has_ended) return;
+    AuditConn *conn = mem_alloc(sim->mem, sizeof(*conn));
+    *conn = (AuditConn){.dealings = audit_dealings(sim, "", of->to),
+                        .number = of->number,
+                        .place = sim->audit->conns.count,
+                        .requests.mem = sim->mem,
+                        .finished = SIM_TIME_NEVER};
+    array_push(sim->mem, &sim->audit->conns, conn);
+    of->audit = conn;
+}
+
+void audit_release(Sim *sim, AuditConn *conn)
 {
     Audit *audit = sim->audit;
     AuditConn *last = audit->conns.items[--audit->conns.count];
@@ -402,162 +370,6 @@ static void release(Sim *sim, AuditConn *conn)
     array_deinit(sim->mem, &conn->receipts);
     array_deinit(sim->mem, &conn->writes);
     mem_free(sim->mem, conn, sizeof(*conn));
-}
-
-static void note_unanswered(Sim *sim, AuditConn *conn, const char *kind)
-{
-    Conn *of = conns_at(sim, conn->number);
-    Slice all = unanswered_bytes(conn), rest = all;
-    Asked asked;
-    while (parse(sim, &rest, &asked)) {
-        EndedRequest request = ended_request(conn, &asked, conn->answered + all.size - rest.size);
-        unanswered_note_failure(sim, &request, of, kind);
-        if (is_wait(asked.row)) mark_unconfirmed(sim, conn);
-    }
-    for (uint32_t i = conn->done_receipts, write = conn->done_writes; i < conn->receipts.count;
-         i++) {
-        const Receipt *receipt = &conn->receipts.items[i];
-        unanswered_note_receipt(sim, of, receipt, first_write(receipt, &conn->writes, write));
-        write += receipt->write_count;
-    }
-}
-
-/* A transaction is one error, and its first write is the sample. */
-static void count_failures(Sim *sim, const AuditConn *conn, const char *kind, SimTime since)
-{
-    Slice bytes = unanswered_bytes(conn);
-    Text detail = {0};
-    Asked asked;
-    bool is_queued = conn->transaction.is_open, has_writes = conn->transaction.digest != 0,
-         is_counted = false;
-    text_append(&detail, "no reply after %s",
-                duration_text(sim->now - since, DURATION_MEASURED).chars);
-    while (parse(sim, &bytes, &asked)) {
-        is_queued =
-            command_is(asked.row, COMMAND_MULTI) || (is_queued && !ends_transaction(asked.row));
-        has_writes = has_writes || asked_writes(&asked);
-        if (!is_counted && (has_writes || !is_queued || bytes.size == 0)) {
-            audit_count_error(sim, conn->dealings, has_writes ? REAL_UNKNOWN : REAL_UNANSWERED,
-                              slice_of(kind), &asked, (Slice){detail.chars, detail.size});
-            is_counted = true;
-        }
-        if (!is_queued) is_counted = has_writes = false;
-    }
-    text_deinit(&detail);
-}
-
-/* All requests without a reply fail. */
-static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
-{
-    Slice bytes = unanswered_bytes(conn);
-    Asked asked;
-    count_failures(sim, conn, kind, since);
-    /* If the program has gone on at the successor, it may have retried them there already. */
-    while (since >= conn->dealings->left_at && parse(sim, &bytes, &asked)) {
-        audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_FAILED);
-        outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
-    }
-    note_unanswered(sim, conn, kind);
-}
-
-/* A blocking command waits by design, and a client that does not read delays its own replies. */
-static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
-{
-    if (!audit_node_answers(sim, conn->dealings->host)) return true;
-    return !may_block(asked) && conns_at(sim, conn->number)->gate.backlog == 0;
-}
-
-/* False: no request has waited so long. */
-static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan patience, const char *kind)
-{
-    Asked asked;
-    SimTime since;
-    if (!find_wait(sim, conn, &asked, &since) || sim->now - since < patience) return false;
-    if (waits_in_vain(sim, conn, &asked)) fail_requests(sim, conn, kind, since);
-    else if (is_wait(asked.row)) mark_unconfirmed(sim, conn);
-    return true;
-}
-
-static void note_brief_use(Sim *sim, const AuditConn *conn)
-{
-    Dealings *dealings = conn->dealings;
-    if (!conn->has_data_replies) return;
-    if (sim->now - dealings->brief_time > BRIEF_GAP) dealings->brief_count = 0;
-    dealings->brief_count++;
-    dealings->brief_time = sim->now;
-}
-
-void audit_on_finish(Sim *sim, Conn *of)
-{
-    AuditConn *conn = of->audit;
-    conn->finished = sim->now;
-    note_brief_use(sim, conn);
-    if (fail_if_waiting(sim, conn, PATIENCE_MIN, "timeout")) release(sim, conn);
-}
-
-void audit_on_close(Sim *sim, Conn *of)
-{
-    if (of->audit->finished == SIM_TIME_NEVER) audit_on_finish(sim, of);
-    if (of->audit) release(sim, of->audit);
-}
-
-void audit_on_end(Sim *sim, Conn *of, ConnNews news)
-{
-    AuditConn *conn = of->audit;
-    Asked asked;
-    SimTime since;
-    if (conn->finished == SIM_TIME_NEVER && !conn->expects_close) {
-        bool waits = find_wait(sim, conn, &asked, &since), is_refused = news == CONN_REFUSED;
-        const char *kind = of->gate.dropped_reply ? REAL_LOST_REPLY
-                           : is_refused           ? "connection refused"
-                                                  : "connection closed";
-        if (waits && may_block(&asked)) since = sim->now;
-        if (waits) fail_requests(sim, conn, kind, since);
-        audit_count_error(sim, conn->dealings, is_refused ? REAL_REFUSED : REAL_CLOSED,
-                          slice_of(waits ? "" : kind), NULL, slice_of(""));
-    }
-    release(sim, conn);
-}
-
-void audit_end_conns(Sim *sim)
-{
-    while (sim->audit->conns.count > 0) {
-        AuditConn *conn = sim->audit->conns.items[0];
-        if (conn->finished == SIM_TIME_NEVER) fail_if_waiting(sim, conn, OVERDUE, "no reply");
-        release(sim, conn);
-    }
-}
-
-/* --- an open connection --- */
-
-bool audit_check_waits(Sim *sim)
-{
-    bool has_waits = false;
-    for (uint32_t i = 0; i < sim->audit->conns.count; i++) {
-        AuditConn *conn = sim->audit->conns.items[i];
-        Asked asked;
-        SimTime since;
-        if (conn->finished != SIM_TIME_NEVER || !find_wait(sim, conn, &asked, &since)) continue;
-        has_waits = true;
-        if (!waits_in_vain(sim, conn, &asked)) conn->progress = sim->now;
-        else if (sim->now - since >= OVERDUE)
-            outage_note_wait(sim, conn->dealings, asked.slot, since,
-                             conn->sendings.items[conn->sendings.count - 1].time);
-    }
-    return has_waits;
-}
-
-void audit_on_open(Sim *sim, Conn *of)
-{
-    if (sim->audit->has_ended) return;
-    AuditConn *conn = mem_alloc(sim->mem, sizeof(*conn));
-    *conn = (AuditConn){.dealings = audit_dealings(sim, "", of->to),
-                        .number = of->number,
-                        .place = sim->audit->conns.count,
-                        .requests.mem = sim->mem,
-                        .finished = SIM_TIME_NEVER};
-    array_push(sim->mem, &sim->audit->conns, conn);
-    of->audit = conn;
 }
 
 void audit_on_name(Sim *sim, Conn *of, const char *program)
@@ -588,7 +400,7 @@ void audit_on_reply(Sim *sim, Conn *of, uint32_t size)
 {
     AuditConn *conn = of->audit;
     if (conn->finished != SIM_TIME_NEVER && sim->now - conn->finished > PATIENCE_MIN) {
-        release(sim, conn); /* the client has gone */
+        audit_release(sim, conn); /* the client has gone */
         return;
     }
     conn->received += size;

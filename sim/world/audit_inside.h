@@ -143,6 +143,9 @@ void audit_want_tick(Sim *sim);
 /* --- audit_conns.c --- */
 
 void audit_take_receipts(Sim *sim);
+
+/* --- audit_ends.c --- */
+
 bool audit_check_waits(Sim *sim); /* false: no request waits */
 void audit_end_conns(Sim *sim);
 
