@@ -244,6 +244,7 @@ bool repl_skip_tick(Repl *repl);
 void repl_on_cron(Repl *repl, NodeEnv *env); /* each 100 ms; every tenth is replicationCron */
 /* Has the stream grown since it was last sent? It is sent once in a turn (handleClientsWithPendingWrites). */
 bool repl_has_unsent(const Repl *repl);
+bool repl_has_burst(const Repl *repl); /* ... by the hard output limit for replicas, or more? */
 void repl_send_stream(Repl *repl, NodeEnv *env);
 /* The next wish, in order; false when there is none. */
 bool repl_next(Repl *repl, ReplWish *wish);

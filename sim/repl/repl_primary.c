@@ -126,6 +126,17 @@ bool repl_has_unsent(const Repl *repl)
     return repl->has_unsent;
 }
 
+bool repl_has_burst(const Repl *repl)
+{
+    uint64_t limit = repl->cfg.output[OUTPUT_REPLICA].hard;
+    for (uint32_t i = 0; limit > 0 && i < repl->attached.count; i++) {
+        const Attached *attached = &repl->attached.items[i];
+        if (attached->phase >= ATTACH_BUFFERING && repl->offset - attached->sent >= limit)
+            return true;
+    }
+    return false;
+}
+
 /* --- leaving --- */
 
 static void remove_attached(Repl *repl, uint32_t index, NodeEnv *env)
@@ -188,7 +199,8 @@ bool repl_is_over_limit(Repl *repl, uint32_t index, uint64_t unread, NodeMs now_
     OutputLimit limit = repl->cfg.output[OUTPUT_REPLICA];
     SIM_ASSERT(attached);
     if (attached->phase <= ATTACH_WAIT_START || attached->is_claimed) return false;
-    uint64_t waits = attached->phase >= ATTACH_BUFFERING ? unread : repl->offset - attached->sent;
+    uint64_t waits =
+        repl->offset - attached->sent + (attached->phase >= ATTACH_BUFFERING ? unread : 0);
     /* A replica shares the backlog's memory: a smaller limit would gain nothing. */
     if (limit.hard > 0 && limit.hard < repl->cfg.repl_backlog_size)
         limit.hard = repl->cfg.repl_backlog_size;

@@ -28,10 +28,13 @@ static void carry_out(Sim *sim, HostId number, const ReplWish *wish, SimTime dep
 }
 
 /* Before the event loop sleeps, replicas get what the stream has grown by in this turn, all at once. */
-static void send_stream(Sim *sim, Host *host)
+static void send_stream(Sim *sim, HostId number)
 {
+    Host *host = world_host(sim, number);
     NodeFacts facts;
     if (!repl_has_unsent(host->repl)) return;
+    /* The output limit applies before the sockets take anything. */
+    if (repl_has_burst(host->repl)) flow_limit(sim, number);
     NodeEnv env = process_env(sim, host, &facts);
     repl_send_stream(host->repl, &env);
 }
@@ -40,7 +43,7 @@ void data_drain(Sim *sim, HostId number, SimTime depart)
 {
     ReplWish wish;
     if (!world_host(sim, number)->repl) return;
-    send_stream(sim, world_host(sim, number));
+    send_stream(sim, number);
     do {
         while (repl_next(world_host(sim, number)->repl, &wish))
             carry_out(sim, number, &wish, depart);

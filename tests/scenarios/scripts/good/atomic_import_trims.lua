@@ -80,3 +80,11 @@ wait "100ms"
 replica:call "DEBUG ASM-TRIM-METHOD default"
 wait "1s"
 expect(field(replica, "db0:keys") == 1 and field(replica, "trim_running") == 0, "only the new key is left")
+
+step "One write above the output limit causes a full synchronization, which cancels the trim"
+replica:call "DEBUG ASM-TRIM-METHOD active -1"
+source:call "TRIMSLOTS RANGES 1 16000 16000"
+source:call 'CONFIG SET client-output-buffer-limit "replica 1024 0 0" repl-diskless-sync-delay 0'
+source:call("SET", "{f}large", ("x"):rep(2000000))
+wait "3s"
+expect(field(source, "sync_full") == 1 and field(replica, "trim_cancelled") == 1, "the replica has synchronized")
