@@ -20,7 +20,7 @@
  *   slottask.c         the tasks of a node, their end, STATUS      slottask_cmd.c     what people ask for
  *   slottask_import.c  the destination                           slottask_migrate.c  the source: CLUSTER SYNCSLOTS
  *   slottask_apply.c   it applies keys and buffered changes      slottask_child.c    its child process sends the keys
- *   slottrim.c         keys of slots that are elsewhere now */
+ *   slottrim.c         keys of slots that are elsewhere now      slottrim_cmd.c      TRIMSLOTS */
 #ifndef SERVER_SLOTTASK_H
 #define SERVER_SLOTTASK_H
 
