@@ -71,7 +71,8 @@ END
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done
-    for each in big-key:3 closed-bus-port:4 forgotten-node:10 full-memory:3 lost-on-healing:7 new-addresses:5 ten-seconds:3 two-in-one-zone:5; do
+    for each in big-key:3 closed-bus-port:4 forgotten-node:10 full-memory:3 lost-on-healing:7 missing-slot:7 new-addresses:5 \
+        ten-seconds:3 two-in-one-zone:5; do
         "$slotscope" render "${each%:*}" --beat "${each#*:}" --size 1280x720 -o "$folder/incident-${each%:*}.png"
         publish "incident-${each%:*}" 1280
     done

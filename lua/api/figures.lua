@@ -48,6 +48,12 @@ local function gossip_problem(cells, nodes, hosts)
   if #nodes ~= 2 or #hosts ~= 2 then return "\"connections\" draws one pair; list two nodes as the actors" end
 end
 
+---@param cells table<string, string[]>
+---@return string?
+local function sequence_problem(cells)
+  if tables.index_of(cells.show or {}, "claims") and not cells.slot then return "\"claims\" follows one slot; add the option slot" end
+end
+
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", disk = "node" },
@@ -63,10 +69,10 @@ return {
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },
     parts = { "ask", "detours", "epochs", "plan", "rules", "steps", "stream" } },
 
-  { "sequence", actors = { 2, 5 },
+  { "sequence", actors = { 2, 5 }, problem = sequence_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time", span = "span", unknown = "node", upto = "integer",
                 slot = "slot" },
-    parts = { "failover", "grant", "handover", "keys", "lag", "map", "migration", "pair", "pauses", "pings", "promotion", "queue", "rows",
+    parts = { "claims", "failover", "grant", "handover", "keys", "lag", "map", "migration", "pair", "pauses", "pings", "promotion", "queue", "rows",
               "stale", "writes" } },
 
   { "gossip", watch = "heartbeats", problem = gossip_problem,

@@ -70,6 +70,7 @@ static const Incident incidents[] = {
     {"forgotten-node", "client-cut-off n7 shop", OUTLOOK_STAYS, "between shop and n7"},
     {"full-memory", "memory-full n1", OUTLOOK_STAYS, "CONFIG SET maxmemory"},
     {"lost-on-healing", "two-owners n2 n1", OUTLOOK_RECOVERS, "poweroff"},
+    {"missing-slot", "uncovered-slots n5", OUTLOOK_STAYS, "ADDSLOTSRANGE 1191 1191"},
     {"new-addresses", "stale-addresses n1 n2 n3 n4 n5 n6", OUTLOOK_STAYS, "CLUSTER MEET"},
     {"ten-seconds", "writes-paused n1", OUTLOOK_RECOVERS, "start redis-server"},
     {"two-in-one-zone", "too-few-voters n2 n4", OUTLOOK_STAYS, "FAILOVER TAKEOVER"},

@@ -92,6 +92,7 @@ static void lessons_hold_with_other_settings(void)
         {"../incidents/full-memory", 3, {{"policy", "allkeys-lru"}}, 0},
         {"../incidents/two-in-one-zone", 2, {{"T", "15s"}}, 0},
         {"../incidents/forgotten-node", 3, {{"T", "1s"}}, 0},
+        {"../incidents/missing-slot", 3, {{"T", "15s"}}, 0},
         {"../incidents/ten-seconds", 2, {{"T", "2s"}}, 0},
         {"../incidents/lost-on-healing", 3, {{"rate", "20"}}, 0},
         {"../drills/upgrade", 2, {{"to", "redis-8.6"}}, 0},

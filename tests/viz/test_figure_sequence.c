@@ -256,6 +256,19 @@ static void a_queue_a_promotion_and_a_map_are_marked(void)
     bench_close(&bench);
 }
 
+static void a_heartbeat_has_the_claim_of_the_moment_it_was_sent(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "figure { 'sequence', n1, n4, slot = 7, show = 'claims' }\n"
+                            "beat 'a' wait '700ms' beat 'b' n1:delslots(7) wait '700ms'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "claims 7") && !still_has_text(still, "without 7"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "claims 7") && still_has_text(still, "without 7"));
+    bench_close(&bench);
+}
+
 void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
@@ -270,6 +283,7 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, the_axis_has_one_zero_and_says_when_it_is_stretched);
     CU_ADD_TEST(suite, a_node_shows_two_keys_and_refuses_after_a_crash);
     CU_ADD_TEST(suite, a_cut_at_the_handover_stops_the_claim);
+    CU_ADD_TEST(suite, a_heartbeat_has_the_claim_of_the_moment_it_was_sent);
     CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
     CU_ADD_TEST(suite, a_narrow_area_keeps_the_messages_in_order_downwards);
 }

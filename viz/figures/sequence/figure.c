@@ -121,6 +121,7 @@ static void choose_detail(Sequence *self)
     self->start = scene;
     bool has_messages = figure_lists(self->input, "show", "failover") ||
                         figure_lists(self->input, "show", "migration") ||
+                        figure_lists(self->input, "show", "claims") ||
                         figure_lists(self->input, "show", "grant");
     for (uint32_t i = 0; i < self->track_count; i++)
         has_messages = has_messages || self->tracks[i].is_client || self->tracks[i].key.size > 0;

@@ -243,6 +243,26 @@ static void draw_claim(const Sequence *self, const Track *track, bool is_owner, 
     }
 }
 
+/* Updates *is_owner if this PEER_SLOTS record has the host's own slots. */
+static void read_own_slots(const Model *model, const TraceRecord *record, HostId host,
+                           uint32_t slot, bool *is_owner)
+{
+    if (record->host != host || figure_host_of(model, record->u.PEER_SLOTS.peer) != host) return;
+    SlotsId set = record->u.PEER_SLOTS.slots;
+    *is_owner = set != SLOTS_EMPTY && bitset_has(bitpool_words(model->state.slots, set), slot);
+}
+
+bool sequence_claims_at(const Sequence *self, HostId host, uint32_t slot, uint64_t seq)
+{
+    uint64_t present = self->input->model->state.seq; /* later slot sets are not defined yet */
+    Records records = records_between(&self->input->index->records, TRACE_PEER_SLOTS, 0,
+                                      seq < present ? seq : present);
+    bool is_owner = false;
+    for (TraceRecord record; records_take_first(&records, &record);)
+        read_own_slots(self->input->model, &record, host, slot, &is_owner);
+    return is_owner;
+}
+
 /* The periods in which the node believes that it owns the slot. */
 static void draw_claims(const Sequence *self, const Track *track, uint32_t slot)
 {
@@ -252,12 +272,8 @@ static void draw_claims(const Sequence *self, const Track *track, uint32_t slot)
     float left = self->plot.x;
     bool was_owner = false;
     for (TraceRecord record; records_take_first(&records, &record);) {
-        if (record.host != track->host ||
-            figure_host_of(model, record.u.PEER_SLOTS.peer) != track->host)
-            continue;
-        SlotsId set = record.u.PEER_SLOTS.slots;
-        bool is_owner =
-            set != SLOTS_EMPTY && bitset_has(bitpool_words(model->state.slots, set), slot);
+        bool is_owner = was_owner;
+        read_own_slots(model, &record, track->host, slot, &is_owner);
         if (is_owner != was_owner && record.seq > self->start.seq) {
             float right = sequence_x(self, instant_of(record.seq, record.time));
             draw_claim(self, track, was_owner, left, right);

@@ -1,5 +1,5 @@
 /* signals.c -- the messages between nodes that a script asks for: those of a failover or an atomic
- * migration, and unanswered pings; see sequence.h. */
+ * migration, claims of a slot, and unanswered pings; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "sim/trace/record.h"
@@ -149,6 +149,22 @@ static void read_pings(const Reader *reader)
     }
 }
 
+/* The heartbeats of the first actor, and whether each claims the slot. */
+static void read_claims(const Reader *reader, uint32_t slot)
+{
+    const TraceRecord *record = reader->record;
+    const TraceMSG_SENT *sent = &record->u.MSG_SENT;
+    if (reader->track != 0 || record->type != TRACE_MSG_SENT ||
+        (sent->kind != MSG_PING && sent->kind != MSG_PONG))
+        return;
+    Signal *signal = add(reader, sequence_track(reader->self, sent->to), PILL_REQUEST, "");
+    if (!signal) return;
+    snprintf(signal->text, sizeof(signal->text), "%s %u",
+             sequence_claims_at(reader->self, record->host, slot, record->seq) ? "claims"
+                                                                               : "without",
+             slot);
+}
+
 static bool delivers(const Sequence *self, const TraceRecord *record, const Signal *signal)
 {
     if (record->type == TRACE_MSG_RECEIVED)
@@ -191,10 +207,13 @@ void sequence_read_signals(Sequence *self)
     bool migration = figure_lists(self->input, "show", "migration") ||
                      figure_lists(self->input, "show", "handover") ||
                      figure_lists(self->input, "show", "grant");
+    uint32_t slot = 0;
+    bool claims = figure_lists(self->input, "show", "claims") &&
+                  figure_number(self->input, "slot", SLOT_COUNT - 1, &slot);
     TraceRecord record;
     Reader reader = {self, &record, .paused = TRACK_NONE, .winner = TRACK_NONE};
     self->signal_count = 0;
-    if (!failover && !pings && !migration) return;
+    if (!failover && !pings && !migration && !claims) return;
     for (uint64_t seq = self->start.seq + 1;
          seq <= self->end.seq && seq - self->start.seq < RECORDS_MAX; seq++) {
         trace_get(self->input->model->trace, seq, &record);
@@ -210,6 +229,7 @@ void sequence_read_signals(Sequence *self)
         if (failover) read_failover(&reader);
         if (migration) read_migration(&reader);
         if (pings) read_pings(&reader);
+        if (claims) read_claims(&reader, slot);
     }
     drop_recent_pings(self, TRACK_NONE, TRACK_NONE, self->end.time);
     place_queued(self);
