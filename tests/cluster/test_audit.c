@@ -196,6 +196,8 @@ static void an_empty_restart_loses_all_that_still_existed(void)
     CU_ASSERT_FATAL(app->by_verdict[AUDIT_LOST] == 2 && app->losses.count == 1);
     CU_ASSERT_EQUAL(app->losses.items[0].step->window, LOSS_EMPTY_START);
     CU_ASSERT_TRUE(is_caused_by(app->losses.items[0].cause, "n1 restarts"));
+    CU_ASSERT_TRUE(report.findings.count == 1 &&
+                   strstr(report.findings.items[0].type->advice, "persistence"));
     client_report_deinit(&report);
     fixture_close(&fixture);
 }

@@ -12,6 +12,7 @@
 
 /* In each topic, the most important comes first. */
 typedef enum Kind {
+    EMPTIED,
     DISCARDED,
     UNDECIDED,
     UNCONFIRMED,
@@ -27,6 +28,8 @@ typedef enum Kind {
 } Kind;
 
 static const FindingType TYPES[KIND_COUNT] = {
+    [EMPTIED] = {"discarded_writes", TOPIC_DISCARDED,
+                 "Enable persistence, or restart a primary only after its failover."},
     [DISCARDED] = {"discarded_writes", TOPIC_DISCARDED,
                    "Confirm locks and other critical writes with WAIT."},
     [UNDECIDED] = {"undecided_writes", TOPIC_DISCARDED, NULL},
@@ -67,7 +70,10 @@ static uint64_t count_of(const LossGroup *group, Kind kind)
 {
     if (!group->step) return kind == UNDECIDED ? group->count : 0;
     if (kind == UNDECIDED) return 0;
-    return kind == UNCONFIRMED ? group->unconfirmed : group->count - group->unconfirmed;
+    if (kind == UNCONFIRMED) return group->unconfirmed;
+    /* WAIT does not help if an empty primary empties its replicas. */
+    Kind own = group->step->window == LOSS_EMPTY_START ? EMPTIED : DISCARDED;
+    return kind == own ? group->count - group->unconfirmed : 0;
 }
 
 static void find_losses(ClientReport *report, const ReportedClient *client, Kind kind)
@@ -208,7 +214,7 @@ void report_list_findings(ClientReport *report)
     const ChaosOutcome *chaos = report->outcome.chaos;
     for (uint32_t i = 0; i < report->clients.count; i++) {
         const ReportedClient *client = &report->clients.items[i];
-        for (Kind kind = DISCARDED; kind <= UNCONFIRMED; kind++) find_losses(report, client, kind);
+        for (Kind kind = EMPTIED; kind <= UNCONFIRMED; kind++) find_losses(report, client, kind);
         find_duplicates(report, client);
         if (chaos && chaos->failure.size > 0) continue; /* no client could have recovered */
         uint32_t before = report->findings.count;
