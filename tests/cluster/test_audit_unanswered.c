@@ -1,4 +1,4 @@
-/* test_audit_unanswered.c -- writes without a reply or a confirmation, and their retries (sim/world/audit_unanswered.h). */
+/* test_audit_unanswered.c -- writes without a reply or a confirmation, and their retries (audit_unanswered.h). */
 #include "sim/base/sha1.h"
 #include "sim/world/audit_unanswered.h"
 #include "tests/support/real_client.h"
