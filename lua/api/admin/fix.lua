@@ -162,6 +162,17 @@ local function close_source(state, slot, source, owner)
   return true
 end
 
+-- The source, if the slot has exactly the marks and the owner of an unfinished migration.
+---@param slot integer
+---@param migrating table[]
+---@param importing table[]
+---@return table? source
+local function interrupted_source(slot, migrating, importing)
+  if #migrating ~= 1 or #importing ~= 1 then return nil end
+  local source, target = migrating[1], importing[1]
+  if has(source, slot) and not has(target, slot) and mark_of(source.migrating, slot).id == target.id then return source end
+end
+
 local function fix_open(state, slot)
   refuse_unreachable(state, "open slots")
   operation.begin(state)
@@ -170,6 +181,7 @@ local function fix_open(state, slot)
   local owner = #owners == 1 and owners[1] or nil
   local migrating, importing = find_marks(state, slot, owner)
   local listed = { address_list(migrating), address_list(importing) }
+  if state.rolls_forward then owner = owner or interrupted_source(slot, migrating, importing) end
   owner = owner or settle_owner(state, slot, owners, migrating, importing)
   local source = migrating[1]
   if #migrating == 1 and #importing == 1 then
@@ -280,7 +292,8 @@ local function is_whole(view)
   return owned == 16384 and open == 0
 end
 
----Finishes the slot migrations of an operation that was killed.
+---Finishes the slot migrations of an operation that was killed. Unlike redis-cli, it moves the keys before it changes the owner
+---(docs/reference/known-defects.md#fix-deletes-keys).
 ---@param state table
 function fix.repair(state)
   local view = topology.inspect(state)
@@ -292,6 +305,7 @@ function fix.repair(state)
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
   if is_whole(view) then return end
   admin.load(state, state.nodes)
+  state.rolls_forward = true
   fix.check(state, true)
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
 end
