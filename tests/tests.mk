@@ -256,6 +256,14 @@ broken-clusters: servers
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/broken/break_clusters.py $(if $(RECORD),--record) $(if $(THOROUGH),--all-versions) $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
 
+# The rates of docs/reference/known-defects.md, on virtual nodes and in N runs on real servers.
+.PHONY: compare-defects
+compare-defects: servers
+	@.packaging/packages.sh compare defects
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/defects/replay_defects.py $(if $(N),--trials $(N)) $(if $(PROFILE),--profile $(PROFILE)) $(addprefix --set ,$(SET)) \
+	    $(OUT)/slotscope "$(REDIS)" "$(VALKEY)" $(or $(FILES),scenarios/defects/*.lua)
+
 # Which commands, directives and INFO fields of the real servers are simulated. `make test` checks that the tables are current.
 .PHONY: record-coverage coverage-tables
 record-coverage: servers

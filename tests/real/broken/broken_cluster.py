@@ -103,7 +103,7 @@ class Node:
 
     def held_keys(self) -> set[str]:
         """KEYS and COUNTKEYSINSLOT of Redis 8.6 omit the slots that the node does not own."""
-        if not self.answers:
+        if not self.answers or not self.cluster.data:
             return self.kept
         digests = self.pipeline([["DEBUG", "DIGEST-VALUE", *self.cluster.data]])[0]
         if digests and digests[0].startswith("-"):

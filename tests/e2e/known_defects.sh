@@ -1,0 +1,28 @@
+#!/bin/sh
+# Each known defect occurs in exactly the versions whose real servers have it, and its repair works (docs/reference/known-defects.md).
+#   tests/e2e/known_defects.sh BUILD
+set -u
+suite=known_defects
+. tests/e2e/wants.sh
+
+# occurs_in VERSIONS SCENARIO SEEDS OPTIONS...
+occurs_in() {
+    versions=$1 name=$2 seeds=$3 found=
+    shift 3
+    for profile in redis-7.0 redis-8.6 valkey-9.1; do
+        rm -rf results
+        wants 0 sweep "$name" --profile "$profile" --seeds "1..$seeds" --jobs 1 -o results "$@"
+        if grep -q '"reports":{[^}]*:[1-9]' results/results.jsonl; then found="$found ${profile#*-}"; fi
+    done
+    holds "$name $* occurs in '${found# }', not in '$versions'" test "${found# }" = "$versions"
+}
+
+occurs_in "7.0" lost-slot 40
+occurs_in "7.0" lost-slot 2 --set staged=true
+occurs_in "7.0 8.6 9.1" stale-vote 3
+occurs_in "" stale-vote 3 --set careful=true
+occurs_in "8.6 9.1" fix-deletes-keys 3
+occurs_in "8.6" sub-replica 12
+occurs_in "9.1" stale-open-slot 3
+occurs_in "8.6" lowered-epoch 3
+verdict "the known defects of the servers"
