@@ -8,7 +8,7 @@ recorded=$root/tests/real/broken/recorded
 . tests/e2e/explain_text.sh
 . tests/e2e/wants.sh
 
-sed -n 's/^DEFECT([A-Z_]*, *"\([^"]*\)".*/\1/p' "$root/sim/analysis/diagnosis/defects.def" | tr - ' ' >headings
+sed -n 's/^DEFECT([A-Z_]*, *"\([^"]*\)".*/\1/p' "$root/sim/analysis/diagnosis/defects.def" | tr - . >headings
 while read -r heading; do
     holds "the manual lacks the defect $heading" grep -qix "## $heading" "$root/docs/reference/known-defects.md"
 done <headings
@@ -117,4 +117,40 @@ with_version open-slot redis_version:8.6.2
 says fix-deletes-keys
 with_version open-slot redis_version:7.0.15
 lacks defect
+
+# The scenario of each defect reports its damage, which it finds by commands.
+for file in "$root"/scenarios/defects/*.lua; do
+    id=$(basename "$file" .lua) named=0
+    for profile in redis-7.0 redis-8.6 valkey-9.1; do
+        for seed in 1 2 3; do
+            wants 0 run "$file" --profile $profile --seed $seed
+            damage=$(grep -c -m 1 '^  report .* = [1-9]' out)
+            "$program" explain "$file" --profile $profile --seed $seed >out
+            holds "$id, $profile, seed $seed: damage $damage, but $(cat out)" test "$(grep -c -m 1 "#$id" out)" = "$damage"
+            named=$((named + damage))
+        done
+    done
+    [ "$id" = lost-slot ] || holds "no run has $id" test $named -gt 0 # that one is rare, and staged above
+done
+
+# Before their repairs, from the run and from the lists of its nodes.
+unrepaired() {
+    sed '/^-- The repair/,$d' "$root/scenarios/defects/$1.lua" >state.lua
+    echo 'for _, n in ipairs(c.nodes) do print(n.ip .. ":6379> CLUSTER NODES") print(n:nodes()) end' >>state.lua
+    for seed in 1 2 3; do
+        wants 0 run state.lua --profile "$2" --seed $seed
+        ! grep -q '^  report .* = 1' out || break
+    done
+    { grep -E '^([0-9a-f]{40} |[0-9.]*:6379>)' out; printf '10.0.0.1:6379> INFO server\n%s\n' "$3"; } >lists.txt
+    diagnoses "none $4" state.lua --profile "$2" --seed "$seed"
+    says "This is the known defect .$1.*Cause:" "Tested.*$5"
+    lacks abandons
+    diagnoses "none $4" lists.txt
+    says "consistent with the known defect .$1" "$5"
+    sed '$s/.*/redis_version:7.0.15/' lists.txt >older.txt
+    diagnoses "none $4" older.txt
+    lacks defect
+}
+unrepaired sub-replica redis-8.6 redis_version:8.6.2 replica-disconnected 'CLUSTER REPLICATE'
+unrepaired stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
 verdict "known defects"

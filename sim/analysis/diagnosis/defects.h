@@ -11,10 +11,10 @@
 typedef struct DefectEvent {
     DefectKind defect;
     SimTime time;
-    HostId host;       /* that has lost slots */
-    uint16_t slot;     /* the first of them */
-    bool is_reclaimed; /* the host has claimed that slot again since */
-    Text text;         /* what happened, as a sentence */
+    HostId host;
+    uint16_t slot; /* the first that the host has lost, or the open one; SLOT_COUNT: none */
+    bool is_over;  /* the host has since claimed or closed that slot, or has left its primary */
+    Text text;     /* what happened, as a sentence */
 } DefectEvent;
 typedef ARRAY_OF(DefectEvent) DefectEvents;
 

@@ -106,8 +106,8 @@ static void finish(Planner *planner, uint16_t slot)
     const OpenSlotState *leaving = find_mark(planner, source, slot);
     HostId target = find_target(planner, slot, source);
     if (target == HOST_NONE) {
-        /* The handover is done, and has left a mark at the former owner. */
-        if (!leaving) clear_marks(planner, slot, HOST_NONE, HOST_NONE);
+        /* The handover is done, and has left a mark at the former owner or at the new one. */
+        if (!leaving || leaving->importing) clear_marks(planner, slot, HOST_NONE, HOST_NONE);
         return;
     }
     correct_owner(planner, target, slot, source);

@@ -254,6 +254,8 @@ static void reconnect(Planner *planner, HostId replica)
 {
     HostId primary = primary_of(planner, replica);
     if (primary == HOST_NONE) return;
+    HostId top = primary_of(planner, primary);
+    if (top != HOST_NONE && top != replica) primary = top;
     remedy_begin(planner, HARM_SETTING, "reconnect *%s* to *%s*", name_of(planner, replica),
                  name_of(planner, primary));
     remedy_call(planner, replica, "CLUSTER REPLICATE %.40s", id_of(planner, primary));

@@ -19,6 +19,36 @@ static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
     return &cause->defect_text;
 }
 
+/* The events of a run, which are read when they are first needed. */
+typedef struct History {
+    const Facts *facts;
+    bool is_read;
+    DefectEvents events;
+} History;
+
+/* Names the defect if it has an event at the host that is not over, in one of `slots` unless that is NULL. */
+static void name_event(History *history, Cause *cause, DefectKind defect, HostId host,
+                       const uint64_t *slots)
+{
+    if (!history->is_read)
+        history->events = defect_events_find(history->facts->trace, history->facts->seq);
+    history->is_read = true;
+    for (uint32_t i = 0; i < history->events.count && cause->defect == DEFECT_NONE; i++) {
+        const DefectEvent *event = &history->events.items[i];
+        if (event->defect == defect && event->host == host && !event->is_over &&
+            (!slots || bitset_has(slots, event->slot)))
+            text_append(name_defect(cause, "This is", defect), "%s", text_chars(&event->text));
+    }
+}
+
+/* `release` as from reported_release. */
+static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
+{
+    Text *text = name_defect(cause, "This is consistent with", defect);
+    if (release == 0) text_append(text, "The input does not show the version. ");
+    return text;
+}
+
 /* The redis_version of the node, or else the first in the input; 0: there is none. */
 static uint32_t reported_release(const Lists *lists, NodeId node)
 {
@@ -35,6 +65,12 @@ static uint32_t reported_release(const Lists *lists, NodeId node)
         text = scan_from(text, end + 1);
     }
     return release;
+}
+
+/* Primaries have different epochs, so that of a promotion is at least their number. */
+static bool may_have_been_promoted(const Survey *survey, NodeId node)
+{
+    return survey->nodes[node].owned > 0 && survey->nodes[node].epoch >= survey->voters.count;
 }
 
 /* --- lost-slot: a primary gives up a slot for a claim with a lower epoch (protocol.md §6.10) --- */
@@ -54,40 +90,22 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-static void find_lost_slot_in_run(const Survey *survey, Cause *cause, NodeId node,
-                                  const uint64_t *slots)
-{
-    DefectEvents events = defect_events_find(survey->facts->trace, survey->facts->seq);
-    for (uint32_t i = 0; i < events.count && cause->defect == DEFECT_NONE; i++) {
-        const DefectEvent *event = &events.items[i];
-        if (event->defect == DEFECT_LOST_SLOT && event->host == survey->nodes[node].host &&
-            !event->is_reclaimed && bitset_has(slots, event->slot))
-            text_append(name_defect(cause, "This is", DEFECT_LOST_SLOT), "%s",
-                        text_chars(&event->text));
-    }
-    defect_events_deinit(&events);
-}
-
-/* The node was promoted, and its former primary is now its replica. Primaries have different epochs, so that of a
- * promotion is at least their number. */
+/* The node was promoted, and its former primary is now its replica. */
 static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId node,
                                     const uint64_t *slots)
 {
-    const Member *member = &survey->nodes[node];
     uint32_t release = reported_release(survey->facts->lists, node);
     if (release > 0 && (release < RELEASE(7, 0, 13) || release > RELEASE(7, 2, 3))) return;
-    if (member->owned == 0 || member->first_replica == NODE_NONE ||
-        member->epoch < survey->voters.count)
+    if (!may_have_been_promoted(survey, node) || survey->nodes[node].first_replica == NODE_NONE)
         return;
     text_append(
-        name_defect(cause, "This is consistent with", DEFECT_LOST_SLOT),
-        "%sAfter a reshard and a failover, %s would have given up %s, and deleted the keys "
+        name_suspect(cause, DEFECT_LOST_SLOT, release),
+        "After a reshard and a failover, %s would have given up %s, and deleted the keys "
         "there, when its former primary returned. `CLUSTER DELSLOTS` leaves the same lists.",
-        release > 0 ? "" : "The input does not show the version. ", NAME(survey, node),
-        words_slots(slots).chars);
+        NAME(survey, node), words_slots(slots).chars);
 }
 
-static void find_lost_slot(const Survey *survey, Cause *cause)
+static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 {
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].is_primary || cause->defect != DEFECT_NONE ||
@@ -96,7 +114,7 @@ static void find_lost_slot(const Survey *survey, Cause *cause)
         uint64_t slots[SLOT_WORDS] = {0};
         if (!list_released(survey, node, slots)) continue;
         if (survey->facts->lists) find_lost_slot_in_lists(survey, cause, node, slots);
-        else find_lost_slot_in_run(survey, cause, node, slots);
+        else name_event(history, cause, DEFECT_LOST_SLOT, survey->nodes[node].host, slots);
         bool may_have_aof = survey->facts->lists || survey_details(survey, node)->config.appendonly;
         if (cause->defect != DEFECT_NONE && may_have_aof)
             text_append(&cause->defect_text, " In Redis 7.0, an append-only file keeps those keys "
@@ -109,7 +127,7 @@ static void find_lost_slot(const Survey *survey, Cause *cause)
 /* The tool chooses the node with most keys, which lists do not show. One with the highest epoch announces nothing. */
 static void find_unsafe_fix(const Survey *survey, Cause *cause)
 {
-    if (cause->hosts.count != 2 || survey->facts->operations > 0) return;
+    if (cause->hosts.count != 2) return;
     NodeId source = facts_host(survey->facts, cause->hosts.items[0])->node,
            target = facts_host(survey->facts, cause->hosts.items[1])->node;
     if (source != survey->owner[cause->slot] || source == NODE_NONE || target == NODE_NONE ||
@@ -131,12 +149,64 @@ static void find_unsafe_fix(const Survey *survey, Cause *cause)
         NAME(survey, target), NAME(survey, source));
 }
 
+/* --- stale-open-slot: a promoted replica has the mark of a finished migration --- */
+
+/* Then it imports a slot that it owns, or migrates one that it does not. */
+static void find_stale_mark(const Survey *survey, History *history, Cause *cause)
+{
+    const Lists *lists = survey->facts->lists;
+    uint64_t slots[SLOT_WORDS] = {0};
+    bitset_add(slots, cause->slot);
+    for (uint32_t i = 0; i < cause->hosts.count && cause->defect == DEFECT_NONE; i++) {
+        HostId host = cause->hosts.items[i];
+        NodeId node = facts_host(survey->facts, host)->node;
+        if (node == NODE_NONE ||
+            !rule_on(&survey_details(survey, node)->rules, RULE_SETSLOT_REPLICATED) ||
+            !survey_open_slot(survey, node, cause->slot, survey->owner[cause->slot] == node))
+            continue;
+        if (!lists) name_event(history, cause, DEFECT_STALE_OPEN_SLOT, host, slots);
+        else if (lists->nodes[node].own && may_have_been_promoted(survey, node))
+            text_append(name_suspect(cause, DEFECT_STALE_OPEN_SLOT, reported_release(lists, node)),
+                        "%s would have missed the end of this migration as a replica, during a "
+                        "full synchronization.",
+                        NAME(survey, node));
+    }
+}
+
+/* --- sub-replica: a replica keeps following its demoted primary --- */
+
+/* The range of releases also excludes Valkey, whose redis_version is 7.2.4. */
+static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
+{
+    const Lists *lists = survey->facts->lists;
+    HostId host = cause->hosts.items[0];
+    NodeId node = facts_host(survey->facts, host)->node, middle = survey->nodes[node].primary;
+    if (middle == NODE_NONE || survey->nodes[middle].primary == NODE_NONE) return;
+    if (!lists) {
+        name_event(history, cause, DEFECT_SUB_REPLICA, host, NULL);
+        return;
+    }
+    NodeId top = survey->nodes[middle].primary;
+    uint32_t release = reported_release(lists, node);
+    if (release > 0 && (release < RELEASE(7, 2, 8) || release >= RELEASE(8, 9, 0))) return;
+    if (!may_have_been_promoted(survey, top)) return;
+    text_append(name_suspect(cause, DEFECT_SUB_REPLICA, release),
+                "%s would have heard of the promotion of %s from its old primary first.",
+                NAME(survey, node), NAME(survey, top));
+}
+
 void find_defects(Findings *findings)
 {
     const Survey *survey = findings->survey;
+    History history = {.facts = survey->facts};
     for (uint32_t i = 0; i < findings->out->causes.count; i++) {
         Cause *cause = &findings->out->causes.items[i];
-        if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, cause);
-        if (cause->kind == CAUSE_OPEN_SLOT) find_unsafe_fix(survey, cause);
+        if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, &history, cause);
+        if (cause->kind == CAUSE_REPLICA_DISCONNECTED) find_sub_replica(survey, &history, cause);
+        if (cause->kind == CAUSE_OPEN_SLOT && survey->facts->operations == 0) {
+            find_unsafe_fix(survey, cause);
+            find_stale_mark(survey, &history, cause);
+        }
     }
+    defect_events_deinit(&history.events);
 }

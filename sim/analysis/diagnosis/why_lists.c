@@ -210,9 +210,7 @@ static void find_broken_replica(Findings *findings, NodeId node)
         findings_add(findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(node),
                      "%s is a replica, but no list names its primary.", NAME(survey, node));
     } else if (!survey->nodes[primary].is_primary) {
-        findings_add(findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(node, primary),
-                     "%s replicates %s, which is a replica itself. It cannot take over any slots.",
-                     NAME(survey, node), NAME(survey, primary));
+        findings_add_sub_replica(findings, node);
     } else if (survey_state(survey, node)->repl == REPL_CONNECTED &&
                survey_sync_problem(survey, node, primary) == SYNC_WORKS &&
                lists_field_is(survey->facts->lists, node, "master_link_status", "down")) {

@@ -114,6 +114,26 @@ static void find_machine(Findings *findings, NodeId node)
 
 /* --- replication --- */
 
+void findings_add_sub_replica(Findings *findings, NodeId replica)
+{
+    const Survey *survey = findings->survey;
+    NodeId primary = survey->nodes[replica].primary;
+    findings_add(findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(replica, primary),
+                 "%s replicates %s, which is a replica itself. It cannot take over any slots.",
+                 NAME(survey, replica), NAME(survey, primary));
+}
+
+/* Only news about roles or slots makes a replica leave a chain (protocol.md §6.10), and it has heard all of them. */
+static bool stays_sub_replica(const Survey *survey, NodeId replica)
+{
+    NodeId middle = survey->nodes[replica].primary, top = survey->nodes[middle].primary;
+    if (top == NODE_NONE || survey_belief(survey, replica, middle)->primary != top) return false;
+    for (EACH_NODE(node, &survey->voters)) {
+        if (survey_belief(survey, replica, node)->slots != survey->nodes[node].slots) return false;
+    }
+    return true;
+}
+
 static void find_sync(Findings *findings, NodeId replica)
 {
     const Survey *survey = findings->survey;
@@ -128,6 +148,8 @@ static void find_sync(Findings *findings, NodeId replica)
                      "%s %s: its `masterauth` is not the password of %s.", NAME(survey, replica),
                      is_linked ? "could not reconnect" : "cannot replicate", NAME(survey, primary));
     }
+    if (!survey->facts->lists && stays_sub_replica(survey, replica))
+        findings_add_sub_replica(findings, replica);
     switch (survey_sync_problem(survey, replica, primary)) {
     case SYNC_PRIMARY_DOWN:
     case SYNC_PASSWORD: break;
