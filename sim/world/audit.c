@@ -97,7 +97,8 @@ bool allow_audit(Sim *sim, const Command *command, Error *err)
 {
     uint32_t step = command->u.number;
     if (step >= AUDIT_STEP_COUNT) return error_set(err, "an audit has no step %u", step);
-    if (step == AUDIT_BEGIN) return !sim->audit || error_set(err, "the audit has begun already");
+    if (step == AUDIT_BEGIN || step == AUDIT_BEGIN_1_0)
+        return !sim->audit || error_set(err, "the audit has begun already");
     if (!sim->audit || sim->audit->has_ended) return error_set(err, "no audit is in progress");
     if (step != AUDIT_DISCONNECT && step != AUDIT_LATE_REQUEST) return true;
     bool is_node = command->host < sim->hosts.count && !sim_host_is_client(sim, command->host);
@@ -108,7 +109,11 @@ bool allow_audit(Sim *sim, const Command *command, Error *err)
 uint32_t command_audit(Sim *sim, const Command *command)
 {
     switch ((AuditStep)command->u.number) {
-    case AUDIT_BEGIN: begin(sim); break;
+    case AUDIT_BEGIN_1_0: begin(sim); break;
+    case AUDIT_BEGIN:
+        begin(sim);
+        sim->audit->follows_recovery = true;
+        break;
     case AUDIT_FLUSH: flush(sim); break;
     case AUDIT_CONTROL: sim->audit->controlled_until = sim->now + AUDIT_GRACE; break;
     case AUDIT_LATE_REQUEST:
@@ -116,7 +121,7 @@ uint32_t command_audit(Sim *sim, const Command *command)
     case AUDIT_END:
         audit_end_conns(sim);
         audit_end_failures(sim);
-        outages_end(sim);
+        if (sim->audit->follows_recovery) outages_end(sim);
         flush(sim);
         sim->audit->has_ended = true;
         sim->audit->ended = sim->now;

@@ -297,6 +297,23 @@ static void an_outage_without_recovery_stays_open(void)
     fixture_close(&fixture);
 }
 
+/* Its commands refer to events and records by their numbers. */
+static void an_old_trace_keeps_its_outages(void)
+{
+    ClientReport report;
+    FixtureConfig config = real_config(1, 1);
+    Fixture fixture = fixture_open(&config);
+    fixture_submit(&fixture, &(Command){.kind = CMD_AUDIT, .host = HOST_NONE, .u.number = 0});
+    repeat_for(&fixture, 0, "GET b\n", SIM_SEC);
+    keeps_its_map(&fixture);
+
+    SimSpan span = real_report(&fixture, &report)->totals.without_service;
+
+    CU_ASSERT_TRUE(span > SIM_SEC && span < 4 * SIM_SEC);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
 /* --- causes --- */
 
 static void expect_errors(Fixture *fixture, uint32_t count, const char *cause)
@@ -435,6 +452,7 @@ void test_verdict_suite(void)
                 clusterdown_is_due_to_the_failed_primary);
     CU_add_test(suite, "a replaced node explains no later outage",
                 a_replaced_node_explains_no_later_outage);
+    CU_add_test(suite, "an old trace keeps its outages", an_old_trace_keeps_its_outages);
     CU_add_test(suite, "a lost reply is one fault", a_lost_reply_is_one_fault);
     CU_add_test(suite, "sixty clients get ten lines", sixty_clients_get_ten_lines);
     CU_add_test(suite, "a failed cluster is not blamed on the client",
