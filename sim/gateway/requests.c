@@ -6,6 +6,8 @@
  * whole pipeline before they read. */
 #include "sim/gateway/gateway_inside.h"
 
+#include "sim/world/audit.h"
+
 #include <string.h>
 
 #define PORTION_FIRST 8u
@@ -37,6 +39,9 @@ static void pass(void *state, Slice bytes, uint64_t requests)
     client->gateway->is_owed = true;
     account_ask(client->gateway->account, &client->caller, bytes, requests);
     if (client->conn > 0) submit_bytes(client, bytes);
+    /* The node has just died: the audit may have seen the end of the connection before this socket. */
+    if (sim_gate_port(client->gateway->sim, client->host) == GATE_PORT_CLOSED)
+        sim_audit_note_late_request(client->gateway->sim, client->host, client->program);
 }
 
 /* The client has shut down its side, and can still read. */
