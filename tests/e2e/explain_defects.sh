@@ -121,36 +121,47 @@ lacks defect
 # The scenario of each defect reports its damage, which it finds by commands.
 for file in "$root"/scenarios/defects/*.lua; do
     id=$(basename "$file" .lua) named=0
-    for profile in redis-7.0 redis-8.6 valkey-9.1; do
-        for seed in 1 2 3; do
-            wants 0 run "$file" --profile $profile --seed $seed
+    for seed in $(seq 40); do
+        [ $named = 0 ] || break
+        for profile in redis-7.0 redis-8.6 valkey-9.1; do
+            wants 0 run "$file" --profile $profile --seed "$seed"
             damage=$(grep -c -m 1 '^  report .* = [1-9]' out)
-            "$program" explain "$file" --profile $profile --seed $seed >out
+            "$program" explain "$file" --profile $profile --seed "$seed" >out
             holds "$id, $profile, seed $seed: damage $damage, but $(cat out)" test "$(grep -c -m 1 "#$id" out)" = "$damage"
             named=$((named + damage))
         done
     done
-    [ "$id" = lost-slot ] || holds "no run has $id" test $named -gt 0 # that one is rare, and staged above
+    holds "no run has $id" test $named -gt 0
 done
 
-# Before their repairs, from the run and from the lists of its nodes.
+# unrepaired ID PROFILE FIELD: a run that ends before its repair, and its lists with that version and with Redis 7.0.
 unrepaired() {
     sed '/^-- The repair/,$d' "$root/scenarios/defects/$1.lua" >state.lua
     echo 'for _, n in ipairs(c.nodes) do print(n.ip .. ":6379> CLUSTER NODES") print(n:nodes()) end' >>state.lua
-    for seed in 1 2 3; do
-        wants 0 run state.lua --profile "$2" --seed $seed
+    for seed in $(seq 40); do
+        wants 0 run state.lua --profile "$2" --seed "$seed"
         ! grep -q '^  report .* = 1' out || break
     done
     { grep -E '^([0-9a-f]{40} |[0-9.]*:6379>)' out; printf '10.0.0.1:6379> INFO server\n%s\n' "$3"; } >lists.txt
+    sed '$s/.*/redis_version:7.0.15/' lists.txt >older.txt
+}
+# remains ID PROFILE FIELD CAUSE COMMAND
+remains() {
+    unrepaired "$1" "$2" "$3"
     diagnoses "none $4" state.lua --profile "$2" --seed "$seed"
     says "This is the known defect .$1.*Cause:" "Tested.*$5"
     lacks abandons
     diagnoses "none $4" lists.txt
     says "consistent with the known defect .$1" "$5"
-    sed '$s/.*/redis_version:7.0.15/' lists.txt >older.txt
     diagnoses "none $4" older.txt
     lacks defect
 }
-unrepaired sub-replica redis-8.6 redis_version:8.6.2 replica-disconnected 'CLUSTER REPLICATE'
-unrepaired stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
+remains sub-replica redis-8.6 redis_version:8.6.2 replica-disconnected 'CLUSTER REPLICATE'
+remains stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
+unrepaired lowered-epoch redis-8.6 redis_version:8.6.2
+"$program" explain lists.txt >out
+says 'consistent with the known defect .lowered-epoch'
+"$program" explain older.txt >out
+says 'at epoch'
+lacks defect
 verdict "known defects"

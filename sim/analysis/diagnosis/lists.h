@@ -107,6 +107,8 @@ Belief lists_own_belief(const Lists *lists, NodeId node);
 bool lists_are_complete(const Survey *survey);
 
 void lists_find_disagreements(const Survey *survey);
+/* why_defects.c: a sentence, if the node's own epoch is lower than in another list. */
+void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out);
 void lists_find_risks(const Survey *survey);
 void lists_find_remarks(const Survey *survey);
 /* Returns the text of the new remark, which is valid until the next one is added. */

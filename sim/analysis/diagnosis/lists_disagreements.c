@@ -155,6 +155,7 @@ static void compare_nodes(const Comparison *comparison, size_t question)
         Text *text = remarks_add(&lists->out->disagreements, questions[question].id, "%s is",
                                  NAME(comparison->survey, node));
         append_answers(comparison, questions[question].write, text);
+        if (questions[question].ask == ask_epoch) lists_append_lowered_epoch(lists, node, text);
     }
 }
 

@@ -195,6 +195,20 @@ static void find_sub_replica(const Survey *survey, History *history, Cause *caus
                 NAME(survey, node), NAME(survey, top));
 }
 
+/* --- lowered-epoch: no request fails, so it has no cause --- */
+
+void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out)
+{
+    uint32_t release = reported_release(lists, node);
+    if (release < RELEASE(8, 6, 0) || release >= RELEASE(8, 7, 0) || !lists->nodes[node].own)
+        return;
+    Belief own = lists_own_belief(lists, node);
+    if (own.slots == SLOTS_EMPTY || own.epoch >= lists_newest(lists, node)->belief.epoch) return;
+    text_append(out, " Unless its own list is older, that is consistent with ");
+    defect_append_name(DEFECT_LOWERED_EPOCH, out);
+    text_append(out, "; see " DEFECTS_PAGE "#%s.", defect_id(DEFECT_LOWERED_EPOCH));
+}
+
 void find_defects(Findings *findings)
 {
     const Survey *survey = findings->survey;
