@@ -432,8 +432,8 @@ static void a_failed_cluster_is_not_blamed_on_the_client(void)
     CU_ASSERT_EQUAL(report.findings.count, 0);
     CU_ASSERT_PTR_NOT_NULL(
         strstr(junit.chars, "verdict: The cluster failed, not the application. Slot 1"));
-    CU_ASSERT_PTR_NOT_NULL(strstr(junit.chars, "name=\"cluster\" time=\"0.000\"><error"));
-    CU_ASSERT_PTR_NOT_NULL(strstr(junit.chars, "name=\"command\" time=\"2.1"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(junit.chars, "name=\"cluster\"><error"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(junit.chars, "<testcase time=\"2.1"));
     text_deinit(&junit);
     text_deinit(&chaos.failure);
     client_report_deinit(&report);

@@ -49,9 +49,9 @@ void junit_add(JunitSuite *suite, const JunitCase *test)
     Text *out = &suite->cases;
     suite->counts[test->result]++;
     text_append(out, "    <testcase");
+    append_time(out, test->time);
     append_attribute(out, "classname", test->group);
     append_attribute(out, "name", test->name);
-    append_time(out, test->time);
     suite->time += test->time;
     if (test->result == JUNIT_PASSED && !(test->details && test->details[0] != '\0')) {
         text_append(out, "/>\n");
