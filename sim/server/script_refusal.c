@@ -159,6 +159,7 @@ static const char *check_disk(Call *call)
 static const char *check_memory(Call *call)
 {
     if (!call->is_first_write || call->is_from_primary) return NULL;
+    if (call->run->flags & SCRIPT_ALLOW_OOM) return NULL;
     if (!call->server->is_full || !(call->flags & CF_DENYOOM)) return NULL;
     return "-OOM command not allowed when used memory > 'maxmemory'.";
 }
