@@ -37,6 +37,14 @@ List *list_create(Mem *mem)
     return mem_alloc(mem, sizeof(List));
 }
 
+List *list_copy(const List *list, Mem *mem)
+{
+    List *copy = list_create(mem);
+    for (uint32_t i = 0; i < list->count; i++) list_push(copy, LIST_TAIL, list_at(list, i), mem);
+    copy->is_large = list->is_large;
+    return copy;
+}
+
 void list_destroy(List *list, Mem *mem)
 {
     if (!list) return;

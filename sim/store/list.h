@@ -9,6 +9,7 @@
 typedef enum ListEnd { LIST_HEAD, LIST_TAIL } ListEnd;
 
 List *list_create(Mem *mem);
+List *list_copy(const List *list, Mem *mem); /* with the same encoding */
 void list_destroy(List *list, Mem *mem);
 uint32_t list_count(const List *list);
 uint64_t list_bytes(const List *list);

@@ -93,12 +93,7 @@ Value value_copy(Mem *mem, const Value *value)
     switch (value->type) {
     case VALUE_NONE: break;
     case VALUE_STRING: copy.u.string = blob_copy(mem, blob_slice(value->u.string)); break;
-    case VALUE_LIST:
-        copy.u.list = list_create(mem);
-        for (uint32_t i = 0; i < list_count(value->u.list); i++) {
-            list_push(copy.u.list, LIST_TAIL, list_at(value->u.list, i), mem);
-        }
-        break;
+    case VALUE_LIST: copy.u.list = list_copy(value->u.list, mem); break;
     case VALUE_SET: copy.u.set = copy_dict(mem, value->u.set); break;
     case VALUE_HASH: copy.u.hash = copy_dict(mem, value->u.hash); break;
     case VALUE_STREAM: copy.u.stream = xstream_copy(value->u.stream, mem); break;
