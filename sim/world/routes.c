@@ -80,6 +80,15 @@ bool routes_is_loopback(const Sim *sim, HostId from, AddrId addr)
            !ip_is_loopback(addr_ip(&sim->addrs.items[sim->hosts.items[from].addr]).chars);
 }
 
+uint32_t routes_outbound_ip(const Sim *sim, HostId from, uint32_t ip)
+{
+    uint32_t own = sim->hosts.items[from].ip;
+    if (!ip_is_loopback(ip_v4_text(ip).chars) || ip_is_loopback(ip_v4_text(own).chars)) return ip;
+    for (uint32_t i = 0; i < sim->hosts.count; i++)
+        if (sim->hosts.items[i].ip == ip) return ip;
+    return own;
+}
+
 void routes_set_loopback(Sim *sim, LinkId link, AddrId addr)
 {
     if (routes_loopback(sim, link) == addr) return;

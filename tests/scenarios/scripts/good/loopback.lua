@@ -17,3 +17,9 @@ meet(a, "127.0.0.1", 7001)
 for _, n in ipairs { a, b } do
   expect(select(2, n:nodes():gsub("127%.0%.0%.1:700", "")) == 2, "%s lists both nodes of the machine on loopback", n.name)
 end
+
+a:call "CLUSTER ADDSLOTSRANGE 0 16383"
+wait "10s"
+a:call "SET b 1"
+b:setslot(3300, "importing", a)
+expect(a:call "MIGRATE 127.0.0.1 7001 b 0 1000" == "OK" and b:call "DBSIZE" == 1, "MIGRATE reaches the listed address")
