@@ -1,4 +1,4 @@
-/* script_refusal.c -- which commands of a script each version refuses, and with what error (protocol.md §1.7, §13.9). */
+/* script_refusal.c -- which commands of a script each version refuses, and how (protocol.md §1.7, §13.9). */
 #include "sim/config/rule.h"
 #include "sim/server/scripting_inside.h"
 

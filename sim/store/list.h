@@ -15,7 +15,7 @@ uint32_t list_count(const List *list);
 uint64_t list_bytes(const List *list);
 uint64_t list_packed_bytes(const List *list);       /* of its elements in a listpack */
 ListLimit list_limit_of(int64_t max_listpack_size); /* the value of that directive */
-/* After a change: a list becomes large when it outgrows one listpack, and stays so until it has shrunk to half of one. */
+/* After a change: a list becomes large when it outgrows one listpack, until it has shrunk to half of one. */
 void list_update_encoding(List *list, ListLimit limit);
 bool list_is_large(const List *list);
 Slice list_at(const List *list, uint32_t index);
