@@ -2,8 +2,12 @@
 #include "lua/host/script_chaos.h"
 
 #include "lua/host/host.h"
+#include "sim/analysis/diagnosis/defects.h"
 #include "sim/analysis/sweep/drill.h"
+#include "sim/trace/record.h"
 #include "sim/world/audit_usage.h"
+
+#define DELETION_DELAY (100 * SIM_MS) /* after the loss of a slot; nodes.conf may be saved first */
 
 /* Those of chaos_kinds.lua. Their order is part of what a seed selects. */
 static const char *const kind_names[] = {"kill",    "power",      "failover",  "reshard",
@@ -123,9 +127,37 @@ static int call_outcome(lua_State *L)
     return 0;
 }
 
+static bool has_deleted_keys(const Trace *trace, const DefectEvent *event)
+{
+    uint64_t last = trace_last_at(trace, event->time + DELETION_DELAY);
+    for (uint64_t seq = trace_last_at(trace, event->time - 1) + 1; seq <= last; seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_DATA_DROPPED && record.host == event->host) return true;
+    }
+    return false;
+}
+
+/* A repair restores the service but not those keys, and no application can protect them. */
+static void describe_deleted_keys(const Sim *sim, Text *failure)
+{
+    DefectEvents events = defect_events_find(sim_trace(sim), trace_count(sim_trace(sim)));
+    for (uint32_t i = 0; i < events.count && failure->size == 0; i++) {
+        const DefectEvent *event = &events.items[i];
+        if (event->slot == SLOT_COUNT || !has_deleted_keys(sim_trace(sim), event)) continue;
+        text_append(failure, "%s deleted the keys of slot %u at ", sim_host_name(sim, event->host),
+                    event->slot);
+        text_append_time(failure, event->time);
+        text_append(failure, " s, through the known defect %s (" DEFECTS_PAGE ").",
+                    defect_id(event->defect));
+    }
+    defect_events_deinit(&events);
+}
+
 void script_chaos_outcome(Script *script, ChaosOutcome *outcome)
 {
     host_call_by_hand(script, call_outcome, outcome, NULL);
+    describe_deleted_keys(script->sim, &outcome->failure);
 }
 
 static void texts_deinit(ChaosTexts *texts)

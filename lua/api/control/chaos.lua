@@ -98,14 +98,15 @@ local function inject(number, timeout)
 end
 
 local function is_healed() return #selection.primaries() > 0 and not health.problem() end
-local function may_go_on() return task.is_stopped or is_healed() end
+local function may_go_on() return task.is_stopped or is_healed() and not repair.is_pending() end
 local function has_target() return task.is_stopped or core.used_slot(0, RECENT, false) end
 
 local function await_turn(number, timeout)
   if selected and number == 0 then await(has_target, FIRST_KEY_TIMEOUT) end
   task.hold(pause_before(number, timeout))
   if await(may_go_on, state.is_overdue and 0 or 4 * timeout + 10 * SECOND) then return end
-  announce("no further fault until the cluster has healed: %s", health.problem() or "there is no primary")
+  announce("no further fault until the cluster has healed: %s",
+    health.problem() or repair.is_pending() and "a repair is in progress" or "there is no primary")
   await(may_go_on, duration.MAX)
 end
 
@@ -116,12 +117,10 @@ local function play()
     if task.is_stopped then return end
     state.is_repairing = true
     local ok, err = pcall(inject, number, timeout)
-    if not ok then
-      announce("%s", tostring(err))
-      repair.request()
-    end
+    if not ok then announce("%s", tostring(err)) end
     state.is_overdue = not await(is_healed, 4 * timeout + 30 * SECOND)
     state.is_repairing = false
+    repair.request(not ok)
   end
 end
 

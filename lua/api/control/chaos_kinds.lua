@@ -1,4 +1,5 @@
 -- The kinds of fault of `serve --chaos`, by their names in --faults (docs/reference/slotscope-command.md).
+local core = require "core"
 local duration, tables = require "base.duration", require "base.tables"
 local faults, task = require "faults", require "control.chaos_task"
 local health, operations = require "control.health", require "control.operations"
@@ -25,7 +26,7 @@ local announce, await, hold = task.announce, task.await, task.hold
 
 ---@type table<string, ChaosKind>
 local kinds = {}
-local RESHARD_SLOTS = 200
+local RESHARD_SLOTS, RESHARD_PAUSE = 200, 100 * MS
 local REPLACEMENTS_MAX = 1000 -- each takes a host of the run, and a port
 local replacements = 0
 
@@ -155,7 +156,11 @@ kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD
   local last = last_to_move(fault)
   if to == fault.node then to = other_primary(fault) end
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
-  operations.reshard(fault.slot, last, to, MS // 2)
+  if last > fault.slot then operations.reshard(fault.slot, last - 1, to, MS // 2) end
+  -- After a quick series, nodes can keep a stale not-claiming bit, with which a failover deletes the keys of that slot
+  -- (docs/reference/known-defects.md). A later change of the target's slots clears such bits.
+  core.sleep(RESHARD_PAUSE)
+  operations.reshard(last, last, to, MS // 2)
 end }
 
 -- Faults that only clients notice --

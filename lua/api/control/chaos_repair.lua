@@ -8,8 +8,8 @@ local repair = {}
 repair.done = {} -- a text for each
 local ATTEMPTS_MAX = 3 -- until the cluster has healed
 -- Stopped nodes, network faults and settings are not among them: the test or its scenario may want those.
-local REPAIRED_CAUSES = { ["uncovered-slots"] = true, ["two-owners"] = true, ["import-blocked"] = true, ["open-slot"] = true }
-local attempts, is_requested = 0, false
+local REPAIRED_CAUSES = { ["uncovered-slots"] = true, ["two-owners"] = true, ["import-blocked"] = true }
+local attempts, is_requested, may_close_slots = 0, false, false
 
 local function diagnose(with_repairs)
   local cluster = registry.first_cluster
@@ -21,6 +21,7 @@ local function plain(text) return (text:gsub("[*`]", "")) end
 local function repairable_cause(diagnosis)
   local cause = diagnosis.causes[1]
   if not cause or diagnosis.outlook ~= "stays" and not diagnosis.needs_repair then return nil end
+  if cause.id == "open-slot" then return may_close_slots and cause or nil end
   return (cause.defect or REPAIRED_CAUSES[cause.id]) and cause or nil
 end
 
@@ -63,8 +64,12 @@ function repair.watch()
   end
 end
 
----Asks for a diagnosis even if the cluster has healed: a failed operation may have left a slot open.
-function repair.request() is_requested = true end
+---Asks for a diagnosis even if the cluster has healed. An open slot is left to the test, unless the fault has failed.
+---@param has_fault_failed boolean
+function repair.request(has_fault_failed) is_requested, may_close_slots = true, has_fault_failed end
+
+---@return boolean
+function repair.is_pending() return is_requested end
 
 ---Why the cluster does not serve all slots, if it will not do so by itself. With `is_overdue`, no forecast excuses it.
 ---@param is_overdue boolean

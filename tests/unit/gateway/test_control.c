@@ -284,6 +284,153 @@ static void chaos_spares_what_cannot_fail_over(void)
     }
 }
 
+static void bare_chaos_keeps_the_faults_of_a_seed(void)
+{
+    Text said = {0};
+    play_chaos(CLUSTER, 7, 17 * SIM_SEC, &said);
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(text_chars(&said),
+               "chaos: kill n1 (the primary of slot 3590)\n"
+               "chaos: start n1 again\n"
+               "chaos: lose the next reply of n2 (the primary of slot 7531)\n"
+               "chaos: power off n3 (the primary of slot 13506)\n"
+               "chaos: start n3 again\n"
+               "chaos: kill n2 (the primary of slot 7196)\n"
+               "chaos: start n2 again\n"
+               "chaos: delay the replies of n5 (the primary of slot 13203) by 200 ms for 1 s\n"));
+    text_deinit(&said);
+}
+
+static void a_minute_has_all_kinds(void)
+{
+    static const Step whole = {"WAIT HEALED 0", "+OK"};
+    Script *script = start(CLUSTER_WITH("primaries = 3, replicas = 1, node_timeout = '2s'"), 1);
+    begin_chaos(script, "all");
+    ChaosOutcome outcome = end_chaos_after(script, 60 * SIM_SEC);
+
+    CU_ASSERT_EQUAL(outcome.tried.count, 9);
+    CU_ASSERT_EQUAL(outcome.failure.size, 0);
+    check_step(script, &whole);
+    script_chaos_outcome_deinit(&outcome);
+    script_destroy(script);
+}
+
+static void lag_before_a_crash_discards_writes(void)
+{
+    static const char *const lists[] = {"lag", "kill"};
+    for (size_t i = 0; i < ARRAY_LENGTH(lists); i++) {
+        Script *script = start(CLUSTER " c:client { rate = 200 }", 1);
+        const Trace *trace = sim_trace(script_sim(script));
+        bool has_discarded = false;
+        begin_chaos(script, lists[i]);
+        ChaosOutcome outcome = end_chaos_after(script, 7 * SIM_SEC);
+        run_for(script, SIM_SEC);
+        for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+            TraceRecord record;
+            trace_get(trace, seq, &record);
+            has_discarded |= record.type == TRACE_WRITES_DISCARDED;
+        }
+
+        CU_ASSERT_EQUAL(outcome.faults, 1);
+        CU_ASSERT_EQUAL(has_discarded, i == 0);
+        script_chaos_outcome_deinit(&outcome);
+        script_destroy(script);
+    }
+}
+
+static void replaced_nodes_stay_down_except_the_first(void)
+{
+    static const Step steps[] = {{"RESTART DEAD", "+OK"},
+                                 {"WAIT HEALED 0", "+OK"},
+                                 {"NODES", "*6\r\n$15\r\nn1 7000 running"},
+                                 {"NODES REPLICAS OF a", "*1"},
+                                 {"NODES REPLICAS OF b", "*1"},
+                                 {"NODES REPLICAS OF c", "*1"}};
+    Script *script = start(CLUSTER, 1);
+    begin_chaos(script, "replace");
+    ChaosOutcome outcome = end_chaos_after(script, 40 * SIM_SEC);
+
+    for (size_t i = 0; i < ARRAY_LENGTH(steps); i++) check_step(script, &steps[i]);
+    CU_ASSERT_EQUAL(outcome.tried.count, 1);
+    CU_ASSERT_EQUAL(sim_known(script_sim(script), 0), 6);
+    CU_ASSERT_NOT_EQUAL(sim_host_status(script_sim(script), 1), PROCESS_RUNNING);
+    script_chaos_outcome_deinit(&outcome);
+    script_destroy(script);
+}
+
+static void impossible_kinds_are_not_tried(void)
+{
+    Error err = {{0}};
+    uint32_t kinds;
+    Script *script = start(STANDALONE, 1);
+    begin_chaos(script, "all");
+    ChaosOutcome outcome = end_chaos_after(script, 30 * SIM_SEC);
+
+    CU_ASSERT_EQUAL_FATAL(outcome.tried.count, 2);
+    CU_ASSERT_STRING_EQUAL(text_chars(&outcome.tried.items[0]), "latency");
+    CU_ASSERT_FALSE(script_chaos_read_kinds("kill,partitions", &kinds, &err));
+    CU_ASSERT_PTR_NOT_NULL(strstr(err.text, "did you mean partition?"));
+    script_chaos_outcome_deinit(&outcome);
+    script_destroy(script);
+}
+
+/* With some seeds, Redis 7.0 loses the slot of "b" in this history. */
+#define LOSES_SLOT                                                                                 \
+    " wait '1s' c:reshard { slots = '3281-3300', to = c.n2 } wait '2s' c.n2:kill() wait '4s' "     \
+    "c.n2:restart()"
+
+static void check_repair(const char *source, const char *failure)
+{
+    static const Step whole = {"WAIT HEALED 0", "+OK"};
+    bool has_repaired = false;
+    for (uint64_t seed = 1; seed <= 60 && !has_repaired; seed++) {
+        Script *script = start(source, seed);
+        begin_chaos(script, "lost-reply");
+        ChaosOutcome outcome = end_chaos_after(script, 11 * SIM_SEC);
+        has_repaired = outcome.repairs.count > 0;
+        CU_ASSERT(has_repaired && failure ? strstr(text_chars(&outcome.failure), failure) != NULL
+                                          : outcome.failure.size == 0);
+        check_step(script, &whole);
+        script_chaos_outcome_deinit(&outcome);
+        script_destroy(script);
+    }
+    CU_ASSERT(has_repaired);
+}
+
+static void chaos_repairs_a_lost_slot(void)
+{
+    check_repair(CLUSTER LOSES_SLOT, NULL);
+    check_repair(CLUSTER " c:set('b', '1')" LOSES_SLOT, "deleted the keys of slot 3300");
+}
+
+static void reshards_of_chaos_lose_no_slot(void)
+{
+    Script *script = start(CLUSTER, 1);
+    begin_chaos(script, "reshard,failover");
+    ChaosOutcome outcome = end_chaos_after(script, 120 * SIM_SEC);
+
+    CU_ASSERT(outcome.faults > 60);
+    CU_ASSERT_EQUAL(outcome.repairs.count, 0);
+    script_chaos_outcome_deinit(&outcome);
+    script_destroy(script);
+}
+
+static void chaos_reports_the_faults_of_a_test_without_undoing_them(void)
+{
+    static const Step crash = {"KILL REPLICA OF b n1", "+OK"}, dead = {"NODES DEAD", "*2\r\n"};
+    Script *script = start(CLUSTER, 1);
+    begin_chaos(script, "latency");
+    run_for(script, 6 * SIM_SEC);
+    check_step(script, &crash);
+    ChaosOutcome outcome = end_chaos_after(script, 5 * SIM_SEC);
+
+    CU_ASSERT_EQUAL(outcome.repairs.count, 0);
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&outcome.failure), "n1"));
+    check_step(script, &dead);
+    script_chaos_outcome_deinit(&outcome);
+    script_destroy(script);
+}
+
 void test_control_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the verbs of SLOTSCOPE", NULL, NULL);
@@ -294,4 +441,12 @@ void test_control_suite(void)
     CU_ADD_TEST(suite, nodes_are_added_and_read);
     CU_ADD_TEST(suite, chaos_follows_the_seed);
     CU_ADD_TEST(suite, chaos_spares_what_cannot_fail_over);
+    CU_ADD_TEST(suite, bare_chaos_keeps_the_faults_of_a_seed);
+    CU_ADD_TEST(suite, a_minute_has_all_kinds);
+    CU_ADD_TEST(suite, lag_before_a_crash_discards_writes);
+    CU_ADD_TEST(suite, replaced_nodes_stay_down_except_the_first);
+    CU_ADD_TEST(suite, impossible_kinds_are_not_tried);
+    CU_ADD_TEST(suite, chaos_repairs_a_lost_slot);
+    CU_ADD_TEST(suite, reshards_of_chaos_lose_no_slot);
+    CU_ADD_TEST(suite, chaos_reports_the_faults_of_a_test_without_undoing_them);
 }
