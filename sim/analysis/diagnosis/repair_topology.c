@@ -243,8 +243,8 @@ static HostId find_holder(const Planner *planner, const uint64_t *slots)
     return holder;
 }
 
-/* A replica that lists the slots for its primary has their not-claiming bits set. Redis 7.0 would keep these, and lose the
- * slots after the next failover (protocol.md §6.10). A claim for an unassigned slot clears its bit. */
+/* A replica that lists the slots for its primary has their not-claiming bits set. Redis 7.0 would keep these, and
+ * lose the slots after the next failover (protocol.md §6.10). A claim for an unassigned slot clears its bit. */
 static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_t *slots)
 {
     for (uint32_t i = 0; i < planner->members.count; i++) {
