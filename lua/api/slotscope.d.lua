@@ -892,8 +892,8 @@ function Cluster:disagreement() end
 ---@field nodes (Node|Client)[] the subject first
 ---@field decisive boolean requests fail because of it, or it prevents or delays a recovery
 ---@field text string
----@field defect string? a known defect that has led to it or endangers its repair, such as "lost-slot"
----@field defect_text string? the evidence for that defect
+---@field defect? string a known defect that has led to it or endangers its repair, such as "lost-slot"
+---@field defect_text? string the evidence for that defect
 
 ---@class Quorum
 ---@field needed integer
