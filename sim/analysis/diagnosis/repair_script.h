@@ -1,4 +1,4 @@
-/* repair_script.h -- a plan as the script that an operator pastes (docs/howto/explain.md, "Repairs").
+/* repair_script.h -- a plan as the script that an operator pastes (docs/howto/repair.md).
  *
  * The diagnosis may be outdated or based on partial input when the script runs. So each step that cannot be undone
  * checks its precondition on the live cluster. The checks follow from the command, whichever remedy sends it. */

@@ -182,7 +182,7 @@ export async function testTouch(setup: Setup): Promise<void> {
 
 /** The line of the manual, in a page that is as narrow as a phone and as wide as a blog. */
 export async function testFrames(setup: Setup): Promise<void> {
-  const manual = readFileSync(join(setup.build, "../docs/howto/embed.md"), "utf8");
+  const manual = readFileSync(join(setup.build, "../docs/howto/site.md"), "utf8");
   const line = /<iframe[^>]*><\/iframe>/.exec(manual)?.[0].replace(/src="[^"]*"/, 'src="beats.html#beat=2"');
   assert.ok(line, "the manual has a line to copy");
   const head = '<!doctype html><meta name="viewport" content="width=device-width">';

@@ -74,7 +74,7 @@ async function checkFullStorage(setup: Setup): Promise<void> {
 
 /** The sandbox of the manual blocks the storage, and allows Hand in. */
 async function checkSandbox(setup: Setup): Promise<void> {
-  const sandbox = /sandbox="[^"]*"/.exec(readFileSync(join(setup.build, "../docs/howto/embed.md"), "utf8"))![0];
+  const sandbox = /sandbox="[^"]*"/.exec(readFileSync(join(setup.build, "../docs/howto/site.md"), "utf8"))![0];
   writeFileSync(
     join(setup.pages, "lms.html"),
     `<iframe src="beats.html#beat=3" ${sandbox} width="1280" height="720"></iframe>`,

@@ -5,6 +5,9 @@
  *     build/stories --play FILE      this story instead of random ones
  *     build/stories --follow FILE    a recording, on virtual nodes only
  *
+ * --plays (5) decides whether a difference repeats, and --shrink (24) limits the plays that reduce
+ * it. --keep saves the recordings and logs. Each job uses 20 ports, and about 0.6 s of CPU in 10 s.
+ *
  * Each story is a process of its own, so that nothing of it outlives it: its servers end with it,
  * and what it left on disk is removed here. Exit status 1 when stories differ, 2 when it cannot be
  * done. */
