@@ -151,8 +151,8 @@ static bool no_such_rule(const char *name, Error *err)
     for (uint32_t i = 0; i < RULE_COUNT; i++) names[i] = ROWS[i].name;
     const char *nearest = text_nearest(name, names, RULE_COUNT);
     if (nearest) return error_set(err, "there is no rule '%s'; did you mean '%s'?", name, nearest);
-    return error_set(
-        err, "there is no rule '%s'; the rules are listed in docs/reference/fidelity.md", name);
+    return error_set(err, "there is no rule '%s'; the rules are listed in docs/reference/rules.md",
+                     name);
 }
 
 bool rules_set(Rules *rules, const char *name, bool on, Error *err)

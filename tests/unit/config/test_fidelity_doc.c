@@ -1,5 +1,5 @@
-/* test_fidelity_doc.c -- docs/reference/fidelity.md says what is so: it has a row for every section of
- * docs/protocol and for every rule. */
+/* test_fidelity_doc.c -- docs/reference/fidelity.md gives the status of every section of docs/protocol,
+ * and docs/reference/rules.md has every rule. */
 #include "sim/base/array.h"
 #include "sim/base/text.h"
 #include "sim/config/rule.h"
@@ -99,11 +99,12 @@ static void read_sections(Names *names)
 }
 
 typedef struct DocRow {
-    char section[NAME_SIZE], state[NAME_SIZE];
+    const char *sections_end;
+    char state[NAME_SIZE];
     bool says_something;
 } DocRow;
 
-/* "| §1.1 | topic | state | what |" */
+/* "| §1.1, §1.2 | topic | state | what |" */
 static bool read_row(const char *line, DocRow *row)
 {
     static const char start[] = "| \xc2\xa7";
@@ -114,7 +115,7 @@ static bool read_row(const char *line, DocRow *row)
         if (!at) return false;
         at++;
     }
-    snprintf(row->section, NAME_SIZE, "%.*s", (int)strspn(line + 4, "0123456789."), line + 4);
+    row->sections_end = cells[1];
     snprintf(row->state, NAME_SIZE, "%.*s", (int)(cells[3] - cells[2] - 3), cells[2] + 2);
     row->says_something = cells[4] - cells[3] > 3;
     return true;
@@ -122,70 +123,101 @@ static bool read_row(const char *line, DocRow *row)
 
 static bool is_state(const char *word)
 {
-    static const char *const words[] = {"modelled", "simplified", "absent", "figures"};
+    static const char *const words[] = {"modelled", "simplified", "absent"};
     for (size_t i = 0; i < ARRAY_LENGTH(words); i++) {
         if (strcmp(word, words[i]) == 0) return true;
     }
     return false;
 }
 
-static void every_section_has_one_row(void)
+/* Adds the sections that are cited between `at` and `end`. Returns the last one. */
+static const char *add_cited(Names *listed, const char *at, const char *end)
 {
-    static Names sections, rows;
-    sections.count = rows.count = 0;
+    while ((at = strstr(at, "§")) != NULL && at < end) {
+        char name[NAME_SIZE];
+        at += strlen("§");
+        size_t size = strspn(at, "0123456789.");
+        if (size > 0 && at[size - 1] == '.') size--;
+        snprintf(name, sizeof(name), "%.*s", (int)size, at);
+        expect(!has_name(listed, name), name, "is listed twice");
+        add_name(listed, at, size);
+    }
+    return listed->count > 0 ? listed->items[listed->count - 1] : "";
+}
+
+/* A section has a row of the table, or is in one of the lists that end the page. */
+static void every_section_has_one_status(void)
+{
+    static Names sections, listed;
+    const char *text = fidelity(), *lists = strstr(text, "\nModelled, apart from");
+    sections.count = listed.count = 0;
     read_sections(&sections);
     CU_ASSERT(sections.count > 90);
-    for (const char *line = fidelity(); *line;) {
+    for (const char *line = text; *line;) {
         DocRow row;
         if (read_row(line, &row)) {
-            expect(has_name(&sections, row.section), row.section,
-                   "protocol.md has no such section");
-            expect(!has_name(&rows, row.section), row.section, "has two rows");
-            expect(is_state(row.state), row.section, "is modelled, simplified, absent or figures");
-            expect(strcmp(row.state, "simplified") != 0 || row.says_something, row.section,
+            const char *section = add_cited(&listed, line, row.sections_end);
+            expect(is_state(row.state), section, "is modelled, simplified or absent");
+            expect(strcmp(row.state, "simplified") != 0 || row.says_something, section,
                    "is simplified, and the row does not say how");
-            add_name(&rows, row.section, strlen(row.section));
         }
         line += strcspn(line, "\n");
         line += *line == '\n';
     }
+    if (lists) add_cited(&listed, lists, lists + strlen(lists));
+    for (uint32_t i = 0; i < listed.count; i++)
+        expect(has_name(&sections, listed.items[i]), listed.items[i], "is not in the protocol");
     for (uint32_t i = 0; i < sections.count; i++)
-        expect(has_name(&rows, sections.items[i]), sections.items[i], "has no row");
+        expect(has_name(&listed, sections.items[i]), sections.items[i], "has no status");
 }
 
 /* --- rules --- */
 
+/* The heading that names the profiles with this rule, or NULL. */
+static const char *find_group(const char *page, Rule rule)
+{
+    Text heading = {0};
+    int count = 0;
+    text_append(&heading, "\n## On in ");
+    for (int profile = 0; profile < PROFILE_COUNT; profile++) {
+        const char *name = profile_name((Profile)profile);
+        Rules real;
+        CU_ASSERT_TRUE(rules_profile(name, &real, NULL));
+        if (rule_on(&real, rule)) text_append(&heading, "%s%s", count++ > 0 ? ", " : "", name);
+    }
+    text_append(&heading, "%s\n", count == 0 ? "no profile" : "");
+    const char *group = strstr(page, text_chars(&heading));
+    text_deinit(&heading);
+    return group;
+}
+
 static void every_rule_has_its_row(void)
 {
     static Names sections;
-    const char *text = fidelity();
+    static char page[FILE_MAX];
     uint32_t rows = 0;
+    read_doc("docs/reference/rules.md", page);
     sections.count = 0;
     read_sections(&sections);
     for (int rule = 0; rule < RULE_COUNT; rule++) {
-        const char *is_on[PROFILE_COUNT];
         char row[300];
-        for (int profile = 0; profile < PROFILE_COUNT; profile++) {
-            Rules real;
-            CU_ASSERT_TRUE(rules_profile(profile_name((Profile)profile), &real, NULL));
-            is_on[profile] = rule_on(&real, (Rule)rule) ? "on" : "off";
-        }
-        snprintf(row, sizeof(row), "\n| `%s` | %s | %s | %s | %s | %s |\n", rule_name((Rule)rule),
-                 rule_section((Rule)rule), is_on[PROFILE_REDIS_7_0], is_on[PROFILE_REDIS_8_6],
-                 is_on[PROFILE_VALKEY_9_1], rule_what((Rule)rule));
-        expect(strstr(text, row) != NULL, rule_name((Rule)rule), "has no row as rules.def has it");
+        snprintf(row, sizeof(row), "\n| `%s` | %s (%s) |\n", rule_name((Rule)rule),
+                 rule_what((Rule)rule), rule_section((Rule)rule));
+        const char *group = find_group(page, (Rule)rule);
+        const char *at = group ? strstr(group, row) : NULL;
+        const char *end = group ? strstr(group + 1, "\n## ") : NULL;
+        expect(at && (!end || at < end), row, "is not under the heading of its profiles");
         const char *section = rule_section((Rule)rule) + strlen("\xc2\xa7");
         bool chapter = strcmp(section, "8") == 0; /* replica migration as a whole */
         expect(chapter || has_name(&sections, section), section, "a rule cites it, and it is none");
     }
-    const char *at = strstr(text, "## Rules"), *end = strstr(at, "\n## ");
-    for (; (at = strstr(at, "\n| `")) != NULL && (!end || at < end); at++) rows++;
+    for (const char *at = page; (at = strstr(at, "\n| `")) != NULL; at++) rows++;
     CU_ASSERT_EQUAL(rows, RULE_COUNT);
 }
 
 void test_fidelity_doc_suite(void)
 {
     CU_pSuite suite = CU_add_suite("docs/reference/fidelity.md", NULL, NULL);
-    CU_add_test(suite, "every section has one row", every_section_has_one_row);
+    CU_add_test(suite, "every section has one status", every_section_has_one_status);
     CU_add_test(suite, "every rule has its row", every_rule_has_its_row);
 }
