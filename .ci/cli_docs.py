@@ -14,6 +14,13 @@ from pathlib import Path
 
 REFERENCE = Path("docs/reference/cli.md")
 VIEW = "slotscope-view"
+INDEX_HEAD = """## Commands
+
+`slotscope help COMMAND` and `man slotscope` explain each command and option, with defaults and examples.
+
+| Command | Purpose | Options |
+|---|---|---|
+"""
 
 
 def output(*command: str) -> str:
@@ -39,6 +46,14 @@ def section(name: str, help_text: str) -> str:
         parts.append(table if rows else markup(block))
     commands = [line.strip() for line in examples.splitlines()[1:]]
     return "\n\n".join([*parts, "\n".join(["```text", *commands, "```"])])
+
+
+def index_row(name: str, help_text: str) -> str:
+    """Returns the table row of one command: its arguments, its purpose and the names of its options."""
+    usage, summary = help_text.split("\n\n")[0].split(" - ", 1)
+    usage = usage.removeprefix("slotscope ").replace(" [options]", "").replace("|", r"\|")
+    options = " ".join(f"`{option}`" for option in re.findall(r"^  (-\S+)", help_text, re.MULTILINE))
+    return f"| `{usage}` | {summary[0].upper()}{summary[1:]} | {options} |"
 
 
 def roff(text: str) -> str:
@@ -75,12 +90,15 @@ def generate(build: str) -> dict[Path, str]:
     head, marker, _ = re.split(r"(<!--.*-->)", REFERENCE.read_text(), maxsplit=1)
     overview = output(program, "--help")
     names = re.findall(r"^  slotscope ([a-z]+) ", overview.split("  slotscope help")[0], re.MULTILINE)
-    commands = "\n\n".join(["## Commands", *(section(n, output(program, "help", n)) for n in names)])
-    view = section(VIEW, output(f"{build}/{VIEW}", "--help"))
+    helps = {name: output(program, "help", name) for name in names}
+    helps[VIEW] = output(f"{build}/{VIEW}", "--help")
+    commands = "\n\n".join(["## Commands", *(section(name, helps[name]) for name in names)])
+    index = "\n".join(index_row(name, text) for name, text in helps.items())
+    view = section(VIEW, helps[VIEW])
     _, view_usage, view_summary, view_text = view.split("\n\n", 3)
     _, description, common = head.split("\n\n", 2)
     return {
-        REFERENCE: f"{head}{marker}\n\n{commands}\n\n## The view program\n\n{view}\n",
+        REFERENCE: f"{head}{marker}\n\n{INDEX_HEAD}{index}\n",
         Path("docs/man/slotscope.1"): man_page(
             "slotscope",
             overview.splitlines()[0].split(" - ")[1],
