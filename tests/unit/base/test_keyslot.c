@@ -1,4 +1,4 @@
-/* test_keyslot.c -- from key to slot: every vector of protocol.md §1.3, and the CRC against its
+/* test_keyslot.c -- from key to slot: vectors as in protocol.md §1.3, and the CRC against its
  * definition. */
 #include "sim/base/array.h"
 #include "sim/base/keyslot.h"

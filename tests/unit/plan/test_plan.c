@@ -7,7 +7,7 @@
 
 void test_plan_suite(void);
 
-/* §9.11's table of the last slot of each primary. */
+/* §9.11 step 3: the last slot of each primary. */
 static void plan_gives_the_slot_ranges_of_redis_cli(void)
 {
     static const struct {
