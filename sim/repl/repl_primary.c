@@ -413,6 +413,7 @@ void primary_cron(Repl *repl, NodeEnv *env)
         primary_disconnect(repl, i, env);
     }
     expire_backlog(repl, env);
+    sync_end_child_if_due(repl, env);
     sync_start_if_due(repl, env);
     primary_count_good(repl, env);
 }

@@ -54,6 +54,8 @@ typedef struct Attached {
     bool is_rdb_channel;       /* this connection gets the RDB alone, ... */
     uint32_t main_client;      /* ... for this main connection, ... */
     bool is_claimed;           /* ... which gets the stream now */
+    bool fits_socket;          /* SENDING: the kernel has taken the whole RDB, ... */
+    bool is_child_done;        /* ... so the child has ended without an ACK */
     uint32_t since_s;          /* of the phase; ONLINE: of the last ACK */
     uint32_t client, opened_s; /* for CLIENT LIST */
     ReplMsgKind last;          /* what it said last */
@@ -227,7 +229,8 @@ void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 /* PSYNC could not go on: the replica waits for a copy, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
 void sync_need_backlog(Repl *repl, NodeEnv *env); /* for the first replica */
-void sync_start_if_due(Repl *repl, NodeEnv *env); /* replicationStartPendingFork */
+void sync_start_if_due(Repl *repl, NodeEnv *env);
+void sync_end_child_if_due(Repl *repl, const NodeEnv *env); /* replicationStartPendingFork */
 /* The offset from which on replicas still have to get the stream: those that are getting a copy, and
  * all others in a turn that writes more than the backlog holds. UINT64_MAX: there are none. */
 uint64_t sync_first_unsent(const Repl *repl);

@@ -15,6 +15,7 @@
 #define RDB_EMPTY_BYTES 175 /* magic, auxiliary fields, end of file, checksum */
 #define RDB_MARK_BYTES  87  /* $EOF:<40> before and <40> after a diskless transfer */
 #define RDB_PIECES_MAX  64
+#define SOCKET_BYTES    65536 /* that the kernel takes although the replica reads nothing */
 
 /* --- sending --- */
 
@@ -36,6 +37,7 @@ static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data,
         slow_begin(repl, attached, copy, image_count(image), env);
         return;
     }
+    attached->fits_socket = left <= SOCKET_BYTES;
     for (; pieces > 0; pieces--) {
         uint64_t bytes = left / pieces;
         left -= bytes;
@@ -68,17 +70,24 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
 
 /* --- starting --- */
 
-static uint32_t count(const Repl *repl, AttachPhase phase)
-{
-    uint32_t found = 0;
-    for (uint32_t i = 0; i < repl->attached.count; i++)
-        found += repl->attached.items[i].phase == phase;
-    return found;
-}
-
 bool repl_has_child(const Repl *repl)
 {
-    return count(repl, ATTACH_SENDING) > 0;
+    for (uint32_t i = 0; i < repl->attached.count; i++) {
+        const Attached *attached = &repl->attached.items[i];
+        if (attached->phase == ATTACH_SENDING && !attached->is_child_done) return true;
+    }
+    return false;
+}
+
+/* A real child ends when it has written its last byte. Simplified: that is known from the replica's ACK, or for a
+ * small RDB assumed after a full second. */
+void sync_end_child_if_due(Repl *repl, const NodeEnv *env)
+{
+    for (uint32_t i = 0; i < repl->attached.count; i++) {
+        Attached *attached = &repl->attached.items[i];
+        if (attached->fits_socket && clock_since(repl_now_s(env), attached->since_s) > 1)
+            attached->is_child_done = true;
+    }
 }
 
 void repl_set_child(Repl *repl, bool has_child)
