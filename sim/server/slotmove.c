@@ -187,6 +187,17 @@ static void propagate_end(Server *server, const SlotMove *move, NodeEnv *env)
     text_deinit(&stream);
 }
 
+/* A promoted replica may have heard of the takeover on the bus, but not in the stream: it then owns the slots, and
+ * keeps their keys. Valkey: delKeysNotOwnedByMyself(). */
+static void drop_imported_keys(Server *server, const SlotMove *move, NodeEnv *env)
+{
+    const Node *node = server->parts.node;
+    const uint64_t *owned = bitpool_words(env->slots, node->peers[node->self].slots);
+    uint64_t foreign[BITSET_WORDS(SLOT_COUNT)];
+    for (size_t i = 0; i < ARRAY_LENGTH(foreign); i++) foreign[i] = move->slots[i] & ~owned[i];
+    slotkeys_drop(server, foreign, env);
+}
+
 void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const char *message,
                   NodeEnv *env)
 {
@@ -199,7 +210,7 @@ void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const cha
     if (cleans) {
         slotmove_log(move, env, LL_NOTICE, "Cleaning up slot migration {} after %s",
                      state_words[state]);
-        slotkeys_drop(server, move->slots, env);
+        drop_imported_keys(server, move, env);
     }
     slotmove_enter(server, move, state, env);
     slotmove_log(move, env, state == SLOTMOVE_FAILED ? LL_WARNING : LL_NOTICE,
