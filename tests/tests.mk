@@ -330,6 +330,12 @@ soak: packages
 	@$(MAKE) $(SUB) MODE=$(SOAK_MODE) $(SOAK_OUT)/slotscope
 	@tests/real/gateway/soak.py $(SOAK_OUT) $(or $(SECONDS),600) $(or $(RATE),2000)
 
+# Random histories against the guarantees of the cluster (docs/internals/search.md).
+.PHONY: search
+search: packages
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	@tests/search/search.py $(OUT)/slotscope $(OUT)/search $(if $(N),--count $(N)) $(if $(SEED),--seed $(SEED)) $(if $(PROFILE),--profile $(PROFILE))
+
 # Every trace of the commit BASE and of today's program, byte for byte.
 .PHONY: same-traces
 same-traces: packages

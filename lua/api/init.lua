@@ -35,6 +35,7 @@ local DEFERRED_METHODS = { -- of clusters
       "admin.zones" }, -- together, because they add actions to admin.executor
     "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale",
     "spread_zones" },
+  { modules = { "guarantees.check" }, "guarantees" },
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,

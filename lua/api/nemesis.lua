@@ -161,14 +161,37 @@ function KINDS.reshard(state)
   return format("%s:reshard { slots = %d, from = %s, to = %s }", core.cluster_word(), slots, core.word(from), core.word(to))
 end
 
+-- One operator moves a few slots, so a migration never begins during another operation.
+local function migrates(atomic)
+  return function(state)
+    local cluster = registry.first_cluster
+    if not cluster or require("admin.operation").is_running() then return end
+    local last = state.slots and pick(state, state.slots) or draw(state, 16384) - 1
+    local owner = cluster:owner(last)
+    local to = pick(state, hosts_of(state, function(host, node)
+      return owner and node ~= owner and registry.members[cluster].names[node.name] == node and node:slots() > 0
+        and (not atomic or core.atomic_way(registry.node_hosts[owner], host))
+    end))
+    if not to then return end
+    local slots = format("%d-%d", math.max(0, last + 1 - draw(state, 3)), last)
+    local pace = not atomic and draw(state, 3) == 1 and draw(state, 50) .. "ms" or nil
+    core.spawn(true, function() cluster:reshard { slots = slots, to = registry.by_host[to], atomic = atomic, pace = pace } end)
+    return format("%s:reshard { slots = \"%s\", to = %s%s }", core.cluster_word(), slots, core.word(to),
+      atomic and ", atomic = true" or pace and format(", pace = \"%s\"", pace) or "")
+  end
+end
+KINDS.migration, KINDS.atomic_migration = migrates(false), migrates(true)
+
+-- A further default kind would change the faults that a seed of an existing scenario selects.
+local ONLY_IF_LISTED = { slow_disk = true, migration = true, atomic_migration = true }
+
 local instead = { partition = "cut", split = "cut", crash = "kill", stop = "kill", pause = "freeze", hang = "freeze", power = "power_off",
   clock = "set_clock", disk = "fill_disk", full_disk = "fill_disk", loss = "link", lossy = "link", lossy_link = "link", latency = "link",
   reboot = "restart", promote = "failover", migrate = "reshard", oneway = "one_way", port = "firewall" }
 
 local function read_kinds(kinds)
   if type(kinds) == "string" then kinds = { kinds } end
-  -- A further default kind would change the faults that a seed of an existing scenario selects.
-  if kinds == nil then return tables.filter(tables.names_of(KINDS), function(kind) return kind ~= "slow_disk" end) end
+  if kinds == nil then return tables.filter(tables.names_of(KINDS), function(kind) return not ONLY_IF_LISTED[kind] end) end
   if type(kinds) ~= "table" or tables.creation_order[kinds] or #kinds == 0 then fail("nemesis: kinds must be a list, as in { \"kill\", \"cut\" }, not %s", shown(kinds)) end
   for _, kind in ipairs(kinds) do
     if type(kind) ~= "string" or not KINDS[kind] then
@@ -201,6 +224,23 @@ local function read_nodes(nodes)
   return set
 end
 
+local function read_slots(slots)
+  if slots == nil then return nil end
+  if type(slots) ~= "table" or tables.creation_order[slots] or duration.is(slots) or #slots == 0 then
+    fail("nemesis: slots must be a list of slots, as in { 0, 866 }, not %s", shown(slots))
+  end
+  return tables.map(slots, function(slot) return check.integer(slot, 0, 16383, "nemesis: a slot") end)
+end
+
+-- A duration or a list of durations, as a list of ns.
+local function read_durations(value, what)
+  local is_list = type(value) == "table" and not duration.is(value) and not tables.creation_order[value] and #value > 0
+  return tables.map(is_list and value or { value }, function(each) return duration.to_ns(each, what) end)
+end
+
+-- A single duration uses no random number.
+local function pick_duration(state, list) return list[2] and pick(state, list) or list[1] end
+
 local function heal_one(state, number)
   local heal = state.standing[number]
   if not heal then return end
@@ -216,7 +256,7 @@ local function inject(state)
     state.standing[number] = healing
     if state.heal then
       core.spawn(true, function()
-        core.sleep(state.heal)
+        core.sleep(pick_duration(state, state.heal))
         heal_one(state, number)
       end)
     end
@@ -230,9 +270,10 @@ local function stop(state)
 end
 
 -- Injects one fault at a random time in each period.
-local function work(state, every, count, ends)
+local function work(state, periods, count, ends)
   local begins = core.now()
   while not state.over and count > 0 do
+    local every = pick_duration(state, periods)
     local at = begins + (draw(state, every // 1000000) - 1) * 1000000 -- whole milliseconds are easier to read
     if at >= ends then break end
     core.sleep(at - core.now())
@@ -247,7 +288,7 @@ local function work(state, every, count, ends)
   end
 end
 
-local nemesis_options = { kinds = "any", every = "any", heal = "any", count = "number", nodes = "any", zones = "any", stop = "any" }
+local nemesis_options = { kinds = "any", every = "any", heal = "any", count = "number", nodes = "any", zones = "any", stop = "any", slots = "any" }
 local made = 0
 
 ---@param options NemesisOptions?
@@ -255,14 +296,14 @@ local made = 0
 function nemesis.nemesis(options)
   options = options or {}
   check.options(options, nemesis_options, "nemesis")
-  local every = duration.to_ns(options.every == nil and "5s" or options.every, "nemesis: every")
-  if every < 1000000 then fail("nemesis: every must be at least \"1ms\"") end
+  local every = read_durations(options.every == nil and "5s" or options.every, "nemesis: every")
+  if tables.find(every, function(ns) return ns < 1000000 end) then fail("nemesis: every must be at least \"1ms\"") end
   local count = options.count and check.integer(options.count, 1, 1000000, "nemesis: count") or math.huge
   local ends = options.stop ~= nil and core.now() + duration.to_ns(options.stop, "nemesis: stop") or math.maxinteger
   made = made + 1
   local state = { number = made, draws = 0, line = core.line(), since = core.now(), hit = {}, standing = {}, over = false, kinds = read_kinds(options.kinds),
-    zones = read_zones(options.zones), only = read_nodes(options.nodes),
-    heal = options.heal ~= false and duration.to_ns(options.heal == nil and "10s" or options.heal, "nemesis: heal") }
+    zones = read_zones(options.zones), only = read_nodes(options.nodes), slots = read_slots(options.slots),
+    heal = options.heal ~= false and read_durations(options.heal == nil and "10s" or options.heal, "nemesis: heal") }
   core.spawn(true, function() work(state, every, count, ends) end)
   return scheduler.new_task(function() stop(state) end)
 end

@@ -1532,12 +1532,13 @@ function fault(number) end
 ---@return integer
 function bus_bytes() end
 
----@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"slow_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"
+---@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"slow_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"|"migration"|"atomic_migration"
 
 ---@class NemesisOptions
 ---@field kinds? FaultKind|FaultKind[] Default: all.
----@field every? DurationLike Default: 5 s.
----@field heal? DurationLike|false The duration of each fault. Default: 10 s.
+---@field every? DurationLike|DurationLike[] Default: 5 s.
+---@field heal? DurationLike|DurationLike[]|false The duration of each fault. Default: 10 s.
+---@field slots? integer[] The slots that migrations move. Default: all.
 ---@field count? integer Ends after this many faults.
 ---@field stop? DurationLike Stops after this time.
 ---@field nodes? Node|Node[]|Cluster
@@ -1547,3 +1548,18 @@ function bus_bytes() end
 ---@param options NemesisOptions?
 ---@return Task
 function nemesis(options) end
+
+---@class Guarantees
+local Guarantees = {}
+
+---Begins to write keys that WAIT confirms.
+---@return Guarantees
+function Cluster:guarantees() end
+
+---The slots of those keys.
+---@return integer[]
+function Guarantees:slots() end
+
+---Checks that the cluster converges, serves every slot, and has every confirmed key.
+---@return string[] causes
+function Guarantees:check() end

@@ -3,6 +3,7 @@
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 #include "sim/trace/told.h"
+#include "sim/world/details.h"
 
 #include <string.h>
 
@@ -200,15 +201,21 @@ static int l_fields(lua_State *L)
     return 1;
 }
 
+/* The record whose number is the first argument. */
+static void read_record(lua_State *L, TraceRecord *record)
+{
+    const Trace *trace = sim_trace(host_of(L)->sim);
+    lua_Integer seq = luaL_checkinteger(L, 1);
+    luaL_argcheck(L, seq >= 1 && seq <= (lua_Integer)trace_count(trace), 1, "no such record");
+    trace_get(trace, (uint64_t)seq, record);
+}
+
 /* core.record(seq, peer, reporter) -> {type, text, host, hosts = {peer = 3, ...}, spans = {time = ns, ...}, and the
  * other fields by their names in docs/reference/trace.md}. The two nodes choose one report of a REPORTS_CHANGED. */
 static int l_record(lua_State *L)
 {
     TraceRecord record;
-    const Trace *trace = sim_trace(host_of(L)->sim);
-    lua_Integer seq = luaL_checkinteger(L, 1);
-    luaL_argcheck(L, seq >= 1 && seq <= (lua_Integer)trace_count(trace), 1, "no such record");
-    trace_get(trace, (uint64_t)seq, &record);
+    read_record(L, &record);
     if (record.type == TRACE_REPORTS_CHANGED) {
         Report report = {(NodeId)luaL_checkinteger(L, 2), (NodeId)luaL_checkinteger(L, 3)};
         record = report_change_single(&record, record.u.REPORTS_CHANGED.added, report);
@@ -221,6 +228,46 @@ static int l_record(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_event_functions[] = {
-    {"types", l_types},         {"on", l_on}, {"off", l_off}, {"record", l_record},
-    {"event_fields", l_fields}, {NULL, NULL}};
+/* core.records({TYPE = true, ...}) -> the numbers of all records of these types so far */
+static int l_records(lua_State *L)
+{
+    const Trace *trace = sim_trace(host_of(L)->sim);
+    bool is_wanted[TRACE_TYPE_COUNT];
+    lua_Integer count = 0;
+    for (int type = 0; type < TRACE_TYPE_COUNT; type++) {
+        is_wanted[type] = lua_getfield(L, 1, trace_type_name((TraceType)type)) != LUA_TNIL;
+        lua_pop(L, 1);
+    }
+    lua_newtable(L);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (!is_wanted[record.type]) continue;
+        lua_pushinteger(L, (lua_Integer)seq);
+        lua_rawseti(L, -2, ++count);
+    }
+    return 1;
+}
+
+/* core.record_has_slot(seq, slot), for a PEER_SLOTS or an ATOMIC_MIGRATION */
+static int l_record_has_slot(lua_State *L)
+{
+    TraceRecord record;
+    lua_Integer slot = luaL_checkinteger(L, 2);
+    luaL_argcheck(L, slot >= 0 && slot < SLOT_COUNT, 2, "not a slot");
+    read_record(L, &record);
+    SlotsId slots = SLOTS_EMPTY;
+    if (record.type == TRACE_PEER_SLOTS) slots = record.u.PEER_SLOTS.slots;
+    if (record.type == TRACE_ATOMIC_MIGRATION) slots = record.u.ATOMIC_MIGRATION.slots;
+    lua_pushboolean(L, sim_has_slot(host_of(L)->sim, slots, (uint16_t)slot));
+    return 1;
+}
+
+const luaL_Reg core_event_functions[] = {{"types", l_types},
+                                         {"on", l_on},
+                                         {"off", l_off},
+                                         {"record", l_record},
+                                         {"records", l_records},
+                                         {"record_has_slot", l_record_has_slot},
+                                         {"event_fields", l_fields},
+                                         {NULL, NULL}};

@@ -1,6 +1,7 @@
 /* core_explain.c -- the part of `core` for c:explain(): the diagnosis of the present state. */
 #include "lua/host/host.h"
 
+#include "sim/analysis/diagnosis/defects.h"
 #include "sim/analysis/diagnosis/outline.h"
 
 /* What a call counts as, in Lua instructions, so that a loop without a wait ends soon. */
@@ -141,4 +142,23 @@ static int l_explain(lua_State *L)
     return 2;
 }
 
-const luaL_Reg core_explain_functions[] = {{"explain", l_explain}, {NULL, NULL}};
+/* core.defects() -> {{id, host, slot, time}, ...}: each occurrence of a known defect so far */
+static int l_defects(lua_State *L)
+{
+    const Trace *trace = sim_trace(host_of(L)->sim);
+    DefectEvents events = defect_events_find(trace, trace_count(trace));
+    lua_newtable(L);
+    for (uint32_t i = 0; i < events.count; i++) {
+        lua_newtable(L);
+        host_set_text(L, "id", defect_id(events.items[i].defect));
+        host_set_integer(L, "host", events.items[i].host);
+        host_set_integer(L, "slot", events.items[i].slot);
+        host_set_integer(L, "time", events.items[i].time);
+        lua_rawseti(L, -2, i + 1);
+    }
+    defect_events_deinit(&events);
+    return 1;
+}
+
+const luaL_Reg core_explain_functions[] = {
+    {"explain", l_explain}, {"defects", l_defects}, {NULL, NULL}};

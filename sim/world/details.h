@@ -30,6 +30,7 @@ typedef struct PeerTimes {
     NodeMs ping_ms, pong_ms, data_ms, fail_ms;
 } PeerTimes;
 
+bool sim_has_slot(const Sim *sim, SlotsId slots, uint16_t slot);
 /* sim_truth without failure reports, messages under way and slot sets: its SlotsIds refer to
  * sim_slot_sets. */
 void sim_truth_in_brief(const Sim *sim, TraceState *state);

@@ -274,6 +274,9 @@ function operation.run(method, options, work, only_reads)
   return handle_of(state)
 end
 
+---@return boolean
+function operation.is_running() return latest ~= nil and not latest.over end
+
 ---@param self Cluster
 ---@return Operation
 function cluster_methods.operation(self)

@@ -114,10 +114,15 @@ local function position_of(state, node, method)
   end
   operation.abort(state, UNKNOWN_PRIMARY, node and node:id() or method)
 end
-local function owner_places(state)
-  local owner, places, list = admin.owners(state), {}, {}
-  for i, member in ipairs(state.members) do places[member] = i end
-  for slot = 0, 16383 do list[slot + 1] = places[owner[slot]] or 0 end
+local function owner_places(state, first, last)
+  local list = {}
+  first, last = first or 0, last or 16383
+  for slot = first, last do list[slot + 1] = 0 end
+  for place = #state.members, 1, -1 do -- of several that claim a slot, the first counts
+    for _, range in ipairs(state.members[place].ranges) do
+      for slot = math.max(first, range[1]), math.min(last, range[2]) do list[slot + 1] = place end
+    end
+  end
   return list
 end
 
@@ -136,7 +141,7 @@ function cluster_methods.move_slot(self, slot, to, options)
   local how = read_move_options(options, {}, "move_slot")
   return operation.run("move_slot", options, function(state)
     admin.load_healthy(state, nodes, "resharding")
-    local from, target = owner_places(state)[slot + 1], position_of(state, to, "move_slot")
+    local from, target = owner_places(state, slot, slot)[slot + 1], position_of(state, to, "move_slot")
     if from == target then operation.abort(state, "slot %d is already on %s", slot, to.name) end
     return resharding.execute(state, { slot, from, target }, how)
   end, options.plan)
@@ -240,7 +245,7 @@ function cluster_methods.reshard(self, options)
     admin.load_healthy(state, nodes, "resharding")
     local sources, target = {}, position_of(state, options.to, "reshard")
     if first then
-      local moves, owners = plan_range(owner_places(state), first, last, target)
+      local moves, owners = plan_range(owner_places(state, first, last), first, last, target)
       if #moves == 0 then operation.abort(state, "slots %s are already on %s", options.slots, options.to.name) end
       print_plan(state, #moves // 3, owners, target, moves)
       return resharding.execute(state, moves, how)

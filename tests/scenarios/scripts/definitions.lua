@@ -56,6 +56,7 @@ for _, method in pairs(registry.Cluster.methods) do assert(not pcall(method)) en
 for name, fn in pairs(picture) do real["picture." .. name] = fn end
 for name in pairs(lab) do real["lab." .. name] = api_require("lab.goals")[name] end
 local handles = { Node = c.n1, Cluster = c, Client = shop, Connection = c.n1:connect(), Fault = link(c.n1, c.n2, {}),
+  Guarantees = c:guarantees(),
   Operation = c:check { background = true }, Question = predict { "?", choices = { "a", "b" }, answer = 1 } }
 for name, handle in pairs(handles) do
   for method, fn in pairs(core.meta(handle).methods) do real[name .. ":" .. method] = fn end

@@ -1,0 +1,92 @@
+-- Names the cause of a violation, but only on evidence in the past of its own slot, key or node. docs/internals/search.md
+-- describes each cause.
+local tables = require "base.tables"
+local registry = require "hosts.registry"
+
+local causes = {}
+
+---@param defect table an occurrence that the diagnosis has found
+---@param violation table
+---@param past table
+---@return any
+local function explains(defect, violation, past)
+  local node, symptom = registry.by_host[defect.host], violation.symptom
+  if defect.id == "sub-replica" then return symptom == "chain" and violation.node == node end
+  if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
+  if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
+  return tables.find(past.releases, function(release) return release.node == node and release.time == defect.time end)
+end
+
+---Why `shard` has kept or regained the slot, although a migration had given it to another one.
+---@param past table
+---@param shard Node
+---@param before integer?
+---@return string?
+local function reversal(past, shard, before)
+  local has_owned, cause = false, nil
+  for _, claim in ipairs(past.claims) do
+    if before and claim.time > before then break end
+    if claim.shard ~= shard then
+      if has_owned and not claim.is_promotion then cause = "reverted-migration" end
+    elseif not claim.is_promotion then
+      has_owned, cause = true, cause and claim.is_from_own_shard and "stale-claim" or nil
+    end
+  end
+  return cause
+end
+
+---@param violation table
+---@param past table
+---@return string?
+local function of_open_slot(violation, past)
+  local node = past.nodes[violation.node]
+  if past.is_interrupted then return "interrupted-migration" end
+  if node.inherits_mark then return reversal(past, node.shard) end
+end
+
+---@param violation table
+---@param past table
+---@return string?
+local function of_slot_map(violation, past)
+  local node, other = violation.node, violation.other
+  if not past.is_interrupted then return nil end
+  if node:nodes():find("[" .. violation.slot .. "-<", 1, true) then return "import-blocked" end
+  local is_own_shard = other and past.nodes[other].opened and past.nodes[other].shard == past.nodes[node].shard
+  if is_own_shard and node:version() == "valkey-9.1" then return "partial-setslot" end
+end
+
+---@param violation table
+---@param past table
+---@return string?
+local function of_misplaced_key(violation, past)
+  if past.is_interrupted and past.imports[past.nodes[violation.other].shard] then return "interrupted-migration" end
+end
+
+---@param past table
+---@return string?
+local function of_lost_key(_, past)
+  local loss = past.loss
+  if not loss then return nil end
+  local winner = loss.winner
+  if loss.change == "dropped" and loss.import and winner.shard ~= loss.shard then
+    if loss.is_at_promotion then return "dropped-import" end
+    if loss.is_at_start then return "foreign-keys-deleted" end
+  end
+  if winner.shard ~= loss.shard then return reversal(past, winner.shard, loss.time) end
+  if winner.promoted and loss.import and (winner.held or -1) < loss.import.time then return "unreplicated-import" end
+end
+
+local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
+  ["lost-key"] = of_lost_key }
+
+---@param violation table
+---@param past table
+---@param defects table[]
+---@return string? id
+function causes.find(violation, past, defects)
+  local defect = tables.find(defects, function(each) return explains(each, violation, past) end)
+  local find = BY_SYMPTOM[violation.symptom]
+  return defect and defect.id or find and find(violation, past)
+end
+
+return causes

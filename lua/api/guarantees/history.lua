@@ -1,0 +1,116 @@
+-- The past of one slot and one key, read from the trace: the evidence for causes.lua.
+local core = require "core"
+local registry = require "hosts.registry"
+
+local history = {}
+local READERS = {} -- type of record -> function(past, event, node), where `node` is the state of the event's host
+
+---@class NodePast
+---@field shard Node the first primary of its present shard
+---@field owner Node? of the slot, in its table
+---@field former_owner Node?
+---@field has_key boolean?
+---@field held integer? when it last received the key
+---@field loaded integer? when it last read the key from its disk
+---@field promoted integer?
+---@field inherits_mark boolean? the slot was open at its promotion
+---@field opened integer? when it last got a mark on the slot
+
+---@param past table
+---@param event table
+---@param winner NodePast whose data counts instead of the keeper's
+local function record_loss(past, event, winner)
+  local keeper = past.nodes[past.keeper]
+  past.loss = { change = event.change, time = event.time, shard = keeper.shard, import = past.imports[keeper.shard],
+    is_at_promotion = keeper.promoted == event.time, is_at_start = keeper.loaded == event.time,
+    winner = { shard = winner.shard, held = winner.held, promoted = winner.promoted } }
+end
+
+function READERS.ROLE_CHANGED(past, event, node)
+  if event.primary then
+    node.shard = past.nodes[event.primary].shard
+    return
+  end
+  node.promoted = event.time
+  if node.has_key and past.keeper and past.nodes[past.keeper].shard == node.shard then past.keeper, past.loss = event.node, nil end
+end
+
+function READERS.PEER_SLOTS(past, event, node)
+  if not past.slot then return end
+  local has = core.record_has_slot(event.seq, past.slot)
+  if has == (node.owner == event.peer) then return end
+  node.former_owner, node.owner = node.owner or node.former_owner, has and event.peer or nil
+  if event.peer ~= event.node then return end
+  if not has then
+    past.releases[#past.releases + 1] = event
+    return
+  end
+  local is_promotion = node.promoted == event.time
+  local former = node.former_owner ~= event.node and node.former_owner
+  past.claims[#past.claims + 1] = { time = event.time, shard = node.shard, is_promotion = is_promotion,
+    is_from_own_shard = former and past.nodes[former].shard == node.shard }
+  if node.has_key then past.keeper, past.loss = event.node, nil
+  elseif is_promotion and past.loss and past.loss.change == "crashed" then record_loss(past, event, node) end
+end
+
+function READERS.SLOT_OPENED(past, event, node)
+  if event.slot ~= past.slot then return end
+  node.opened, node.inherits_mark = event.time, node.inherits_mark or node.promoted == event.time
+end
+
+function READERS.OPERATION_PLAN(past, event)
+  for first, last in event.slots:gmatch "(%d+)-?(%d*)=" do
+    if past.slot and past.slot >= tonumber(first) and past.slot <= (tonumber(last) or tonumber(first)) then past.operation = event.operation end
+  end
+end
+
+function READERS.OPERATION_MOVED(past, event)
+  if event.slot == past.slot then past.operation, past.is_interrupted = nil, false end
+end
+
+function READERS.OPERATION_ENDED(past, event)
+  if event.operation == past.operation then past.is_interrupted = not event.done end
+end
+
+-- The keeper is the primary that is responsible for the key. The key is lost when the keeper deletes it.
+function READERS.KEY_CHANGED(past, event, node)
+  if event.key ~= past.key then return end
+  node.has_key = event.exists
+  if event.exists then node.held = event.time end
+  if event.change == "loaded" then node.loaded = event.time end
+  if event.change == "stored" then past.keeper = event.node end
+  if event.change == "imported" and event.exists then past.imports[node.shard] = event end
+  if event.node ~= past.keeper then return end
+  if event.exists then past.loss = nil
+  elseif event.change == "migrated" and event.from then past.keeper = event.from
+  else record_loss(past, event, past.nodes[event.from or node.owner or event.node]) end
+end
+
+---@return table[] events with the fields of their records, and `seq`, `time` and `node`
+function history.events()
+  local events = {}
+  for i, seq in ipairs(core.records(READERS)) do
+    local event = core.record(seq)
+    for name, host in next, event.hosts or {} do event[name] = registry.by_host[host] end
+    event.seq, event.time, event.node = seq, event.spans.time, event.host and registry.by_host[event.host]
+    events[i] = event
+  end
+  return events
+end
+
+---@param events table[]
+---@param shards table<Node, Node> the first primary of each node's shard
+---@param slot integer?
+---@param key string?
+---@return table past
+function history.of(events, shards, slot, key)
+  local past = { slot = slot, key = key, nodes = {}, claims = {}, releases = {}, imports = {} }
+  setmetatable(past.nodes, { __index = function(nodes, node)
+    nodes[node] = { shard = shards[node] or node }
+    return nodes[node]
+  end })
+  for _, event in ipairs(events) do READERS[event.type](past, event, event.node and past.nodes[event.node]) end
+  return past
+end
+
+return history
