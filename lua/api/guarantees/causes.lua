@@ -76,8 +76,15 @@ local function of_lost_key(_, past)
   if winner.promoted and loss.import and (winner.held or -1) < loss.import.time then return "unreplicated-import" end
 end
 
+---@param violation table
+---@param past table
+---@return string?
+local function of_chain(violation, past)
+  if past.nodes[violation.node].has_left_primary then return "stale-role" end
+end
+
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
-  ["lost-key"] = of_lost_key }
+  ["lost-key"] = of_lost_key, chain = of_chain }
 
 ---@param violation table
 ---@param past table

@@ -7,6 +7,8 @@ local READERS = {} -- type of record -> function(past, event, node), where `node
 
 ---@class NodePast
 ---@field shard Node the first primary of its present shard
+---@field primary Node?
+---@field has_left_primary boolean? it took its last primary for a replica, wrongly
 ---@field owner Node? of the slot, in its table
 ---@field former_owner Node?
 ---@field has_key boolean?
@@ -27,6 +29,9 @@ local function record_loss(past, event, winner)
 end
 
 function READERS.ROLE_CHANGED(past, event, node)
+  local left = node.primary and past.nodes[node.primary]
+  node.has_left_primary = event.reason == "its primary is a replica" and left and not left.primary
+  node.primary = event.primary
   if event.primary then
     node.shard = past.nodes[event.primary].shard
     return
@@ -106,7 +111,7 @@ end
 function history.of(events, shards, slot, key)
   local past = { slot = slot, key = key, nodes = {}, claims = {}, releases = {}, imports = {} }
   setmetatable(past.nodes, { __index = function(nodes, node)
-    nodes[node] = { shard = shards[node] or node }
+    nodes[node] = { shard = shards[node] or node, primary = shards[node] }
     return nodes[node]
   end })
   for _, event in ipairs(events) do READERS[event.type](past, event, event.node and past.nodes[event.node]) end

@@ -5,5 +5,10 @@ replica:restart()
 wait "500ms"
 expect(replica:replication() == "sync", "the RDB file has arrived, and is not loaded yet")
 replica:power_off()
+expect(c:set("{b}1", "new") == "OK", "a write that the first file lacks")
 replica:restart()
 expect(replica:wait_ready "5s", "the replica synchronizes")
+expect(lab.value("{b}1", replica) == "new", "it has the second file")
+wait "100ms"
+expect(c.n1:call("INFO replication"):find "connected_slaves:2", "the primary has not noticed the end of the first connection")
+expect(c.n1:call "BGSAVE", "no child process is left")
