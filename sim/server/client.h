@@ -61,6 +61,7 @@ typedef struct Follower { /* follower.c */
 typedef struct ClientTotals { /* since it connected; CLIENT LIST */
     uint64_t bytes_in, bytes_out, commands;
     uint64_t data_commands; /* of them: those that read or write keys */
+    uint64_t in_scripts;    /* of those: the commands of its scripts */
     uint64_t last_write;    /* data_commands after the last one that writes */
 } ClientTotals;
 

@@ -601,7 +601,9 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
     server->current->totals.commands += request->client->block == BLOCK_NONE;
     /* A command in a script has only the flags of its row. */
     uint64_t flags = request->flags | request->row->flags;
-    server->current->totals.data_commands += (flags & (CF_WRITE | CF_READONLY)) != 0;
+    bool uses_data = flags & (CF_WRITE | CF_READONLY);
+    server->current->totals.data_commands += uses_data;
+    server->current->totals.in_scripts += uses_data && !(request->flags & (CF_WRITE | CF_READONLY));
     if (flags & CF_WRITE)
         server->current->totals.last_write = server->current->totals.data_commands;
     server->current = outer;

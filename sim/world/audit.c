@@ -109,10 +109,10 @@ bool allow_audit(Sim *sim, const Command *command, Error *err)
 uint32_t command_audit(Sim *sim, const Command *command)
 {
     switch ((AuditStep)command->u.number) {
-    case AUDIT_BEGIN_1_0: begin(sim); break;
-    case AUDIT_BEGIN:
+    case AUDIT_BEGIN: begin(sim); break;
+    case AUDIT_BEGIN_1_0:
         begin(sim);
-        sim->audit->follows_recovery = true;
+        sim->audit->replays_1_0 = true;
         break;
     case AUDIT_FLUSH: flush(sim); break;
     case AUDIT_CONTROL: sim->audit->controlled_until = sim->now + AUDIT_GRACE; break;
@@ -121,7 +121,7 @@ uint32_t command_audit(Sim *sim, const Command *command)
     case AUDIT_END:
         audit_end_conns(sim);
         audit_end_failures(sim);
-        if (sim->audit->follows_recovery) outages_end(sim);
+        if (!sim->audit->replays_1_0) outages_end(sim);
         flush(sim);
         sim->audit->has_ended = true;
         sim->audit->ended = sim->now;

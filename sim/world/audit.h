@@ -20,8 +20,8 @@
 
 /* Command.u.number of CMD_AUDIT. Append only. */
 typedef enum AuditStep {
-    AUDIT_BEGIN_1_0, /* with the outages of release 1.0: a replay needs the same ticks and records */
-    AUDIT_FLUSH,     /* all that has been counted is recorded now */
+    AUDIT_BEGIN_1_0,    /* with the outages and lost replies of release 1.0, for its traces */
+    AUDIT_FLUSH,        /* all that has been counted is recorded now */
     AUDIT_DISCONNECT,   /* text: a program, that finds its connection to the host closed */
     AUDIT_END,          /* requests that still wait have failed, and outages end */
     AUDIT_LATE_REQUEST, /* as AUDIT_DISCONNECT, but it has sent a request on that connection */

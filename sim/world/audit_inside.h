@@ -107,7 +107,7 @@ typedef struct Audit {
     AuditUsage *usage; /* NULL: no key has been used */
     SimTime replies_due, ended;
     SimTime controlled_until; /* until then, a client may have injected a fault itself */
-    bool follows_recovery;    /* false after AUDIT_BEGIN_1_0 */
+    bool replays_1_0;         /* AUDIT_BEGIN_1_0 */
     bool has_tick, has_news, has_ended;
 } Audit;
 

@@ -123,7 +123,7 @@ static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope sc
     outage->troubled = sim->now;
     outage->slot = is_cluster ? slot : SLOT_COUNT;
     outage->needs_write = scope == OUTAGE_OF_WRITES;
-    outage->is_steady = sim->audit->follows_recovery && scope == OUTAGE_OF_SHARD &&
+    outage->is_steady = !sim->audit->replays_1_0 && scope == OUTAGE_OF_SHARD &&
                         was_in_steady_use(dealings, slots, since);
     outage->may_have_paused = !has_request && since < sim->audit->controlled_until;
     if (slots) memcpy(outage->slots, slots, sizeof(outage->slots));
@@ -176,7 +176,7 @@ void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot)
     /* The client is sent to a closed port, where its attempt leaves no trace. */
     if (!host_has_process(world_host(sim, target->host)))
         outage_note_failure(sim, target, slot, OUTAGE_OF_SHARD, sim->now);
-    if (!sim->audit->follows_recovery) return;
+    if (sim->audit->replays_1_0) return;
     if (!audit_node_answers(sim, target->host)) series->count = 0;
     extend(series, sim->now);
     if (series->count < STEADY_MIN || sim->now - series->first <= AUDIT_GRACE) return;
@@ -283,7 +283,7 @@ static void recover(Sim *sim, Dealings *failed, Dealings *served)
     if (!is_over(sim, outage) && !outage->needs_round)
         record(sim, failed, sim->now - outage->began, true);
     else if (!outage->is_presumed) record(sim, failed, 0, true);
-    if (sim->audit->follows_recovery && served != failed &&
+    if (!sim->audit->replays_1_0 && served != failed &&
         sim_owner(sim, (uint16_t)served->last_slot) == served->host)
         failed->left_at = sim->now;
     forget(sim, failed);

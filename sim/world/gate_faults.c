@@ -1,5 +1,6 @@
 /* gate_faults.c -- which faults reach a real client: the machine that stands for its program in network faults, and
  * replies that are dropped (gate.h). */
+#include "sim/world/audit_inside.h"
 #include "sim/world/carry.h"
 
 #include <string.h>
@@ -57,6 +58,16 @@ bool allow_drop_reply(Sim *sim, const Command *command, Error *err)
     return fits_name(command->text, err);
 }
 
+/* In a trace of release 1.0, the commands of scripts do not count. */
+static uint64_t count_executed(Sim *sim, const Conn *conn)
+{
+    const Server *server = world_host(sim, conn->to)->server;
+    uint64_t count = server_data_commands(server, conn->number);
+    if (sim->audit && sim->audit->replays_1_0)
+        count -= server_script_commands(server, conn->number);
+    return count;
+}
+
 /* What was executed before the fault does not count. */
 static void begin_counting(Sim *sim, HostId number)
 {
@@ -64,7 +75,7 @@ static void begin_counting(Sim *sim, HostId number)
     for (uint32_t i = 1; host_has_process(host) && i < sim->conns.count; i++) {
         Conn *conn = &sim->conns.items[i];
         if (conn->owner == CONN_OF_GATE && conn->to == number)
-            conn->gate.data_commands = server_data_commands(host->server, conn->number);
+            conn->gate.data_commands = count_executed(sim, conn);
     }
 }
 
@@ -93,7 +104,7 @@ bool gate_drops_reply(Sim *sim, Conn *conn)
 {
     if (conn->gate.dropped_reply) return false; /* its reset is under way */
     const Server *server = world_host(sim, conn->to)->server;
-    uint64_t executed = server_data_commands(server, conn->number);
+    uint64_t executed = count_executed(sim, conn);
     if (executed <= conn->gate.data_commands) return false;
     bool has_written = server_last_write(server, conn->number) > conn->gate.data_commands;
     conn->gate.data_commands = executed;

@@ -24,16 +24,61 @@ bool sim_run_to_command(Sim *sim, const Command *command)
     return true;
 }
 
-static bool replay_command(Sim *sim, const Trace *recorded, uint32_t index, SimTime until,
+static uint64_t first_at(const Trace *trace, SimTime time)
+{
+    return time == 0 ? 1 : trace_last_at(trace, time - 1) + 1;
+}
+
+/* The record of the replay with the same time and type, and the same position among those; 0 if there is none. */
+static uint32_t find_counterpart(const Trace *replayed, const Trace *recorded, uint32_t number)
+{
+    TraceRecord wanted, record;
+    uint64_t earlier = 0;
+    if (number == 0 || number > trace_count(recorded)) return 0;
+    trace_get(recorded, number, &wanted);
+    for (uint64_t seq = first_at(recorded, wanted.time); seq < number; seq++) {
+        trace_get(recorded, seq, &record);
+        earlier += record.type == wanted.type;
+    }
+    uint64_t last = trace_last_at(replayed, wanted.time);
+    for (uint64_t seq = first_at(replayed, wanted.time); seq <= last; seq++) {
+        trace_get(replayed, seq, &record);
+        if (record.type == wanted.type && earlier-- == 0) return (uint32_t)seq;
+    }
+    return 0;
+}
+
+typedef struct Replaying {
+    const Trace *recorded;
+    uint32_t number, counterpart; /* of the record that was last referred to */
+} Replaying;
+
+/* Commands refer to operations and questions by record number, and another version may record more observations. */
+static void renumber(const Sim *sim, Replaying *replaying, Command *command)
+{
+    uint32_t *number = NULL;
+    if (command->kind == CMD_OPERATION) number = &command->u.operation.number;
+    if (command->kind == CMD_NOTE && command->u.note.type == TRACE_OUTCOME)
+        number = &command->u.note.question;
+    if (!number) return;
+    if (*number != replaying->number) {
+        replaying->number = *number;
+        replaying->counterpart = find_counterpart(sim->trace, replaying->recorded, *number);
+    }
+    if (replaying->counterpart > 0) *number = replaying->counterpart;
+}
+
+static bool replay_command(Sim *sim, Replaying *replaying, uint32_t index, SimTime until,
                            bool *over, Error *err)
 {
     uint32_t size;
     Text texts = {0};
     Command command;
-    const uint8_t *bytes = trace_command(recorded, index, &size);
+    const uint8_t *bytes = trace_command(replaying->recorded, index, &size);
     bool ok = command_decode(bytes, size, &command, &texts, err);
     if (ok && command.time > until) *over = true;
     if (ok && !*over) {
+        renumber(sim, replaying, &command);
         ok = sim_run_to_command(sim, &command)
                  ? sim_submit(sim, &command, NULL, err)
                  : error_set(err,
@@ -44,7 +89,7 @@ static bool replay_command(Sim *sim, const Trace *recorded, uint32_t index, SimT
     return ok;
 }
 
-/* The header does not say so, and commands refer to records by their numbers. */
+/* The header does not say so. */
 static bool records_lag(const Trace *recorded)
 {
     TraceRecord record;
@@ -58,10 +103,11 @@ static bool records_lag(const Trace *recorded)
 
 bool sim_replay_commands(Sim *sim, const Trace *recorded, uint32_t *next, SimTime until, Error *err)
 {
+    Replaying replaying = {.recorded = recorded};
     bool over = false;
     if (*next == 0 && sim->hosts.count == 0 && records_lag(recorded)) sim_tell_lag(sim);
     for (; *next < trace_command_count(recorded); ++*next) {
-        if (!replay_command(sim, recorded, *next, until, &over, err)) return false;
+        if (!replay_command(sim, &replaying, *next, until, &over, err)) return false;
         if (over) break;
     }
     return true;
