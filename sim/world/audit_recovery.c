@@ -20,19 +20,32 @@ static bool has_read_topology(const Audit *audit, uint8_t number, SimTime since)
     return false;
 }
 
+/* A client that sends one request at a time cannot return to this node while it waits for another one. */
+static bool waits_elsewhere(const Audit *audit, uint8_t program)
+{
+    for (uint32_t i = 0; i < audit->dealings.count; i++) {
+        const Dealings *each = audit->dealings.items[i];
+        if (each->program == program && each->outage && each->outage->is_steady &&
+            each->outage->is_unserved)
+            return true;
+    }
+    return false;
+}
+
 void recovery_on_served_tick(Sim *sim, const Dealings *dealings)
 {
     Outage *outage = dealings->outage;
     HostId owner =
         outage->slot < SLOT_COUNT ? sim_owner(sim, (uint16_t)outage->slot) : dealings->host;
-    outage->served_for += AUDIT_TICK;
+    SimSpan delay = waits_elsewhere(sim->audit, dealings->program) ? 0 : AUDIT_TICK;
+    outage->served_for += delay;
     if (owner == dealings->host) return;
     if (outage->moved_at == 0) {
         outage->moved_at = sim->now;
         outage->successor = owner;
     }
     if (!has_read_topology(sim->audit, dealings->program, outage->moved_at - AUDIT_TICK))
-        outage->stale_for += AUDIT_TICK;
+        outage->stale_for += delay;
 }
 
 /* A reason must account for most of the stall. */

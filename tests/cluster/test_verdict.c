@@ -7,8 +7,9 @@
 
 void test_verdict_suite(void);
 
-#define SLOT_OF_B 3300 /* on n1; the key "c" is on n2 */
-#define PACE      (200 * SIM_MS)
+#define SLOT_OF_B     3300 /* on n1; the key "c" is on n2 */
+#define FINDING_WIDTH 145  /* 160 columns with its label */
+#define PACE          (200 * SIM_MS)
 
 static Fixture open_cluster(void)
 {
@@ -175,6 +176,28 @@ static void retries_elsewhere(Fixture *fixture)
     fixture_run(fixture, 10 * SIM_SEC);
 }
 
+/* It sends one request at a time, and the second fault follows the first failover. */
+static void waits_for_another_shard(Fixture *fixture)
+{
+    notices_crash(fixture);
+    repeat_for(fixture, 1, "GET c\n", 4 * SIM_SEC);
+    fixture_kill(fixture, 1, false);
+    sim_audit_note_disconnect(fixture->sim, 1, "app");
+    fixture_run(fixture, 1500 * SIM_MS);
+}
+
+/* A second client only reads the topology, as the one inside ioredis does. */
+static void leaves_a_topology_request(Fixture *fixture)
+{
+    fixture_command(fixture, CMD_FREEZE, 0);
+    fixture_submit(fixture, &(Command){.kind = CMD_GATE_SEND,
+                                       .host = HOST_NONE,
+                                       .u.number = real_connect(fixture, 0),
+                                       .text = slice_of("CLUSTER SLOTS\n"),
+                                       .text2 = slice_of("refresher")});
+    fixture_run(fixture, 12 * SIM_SEC);
+}
+
 static void lose_reply(Fixture *fixture, const char *lines)
 {
     fixture_submit(fixture, &(Command){.kind = CMD_DROP_REPLY, .host = 0, .u.number = 1});
@@ -239,6 +262,8 @@ static void each_client_gets_its_own_finding(void)
                 {injects_and_sleeps, 0, NULL, NULL, NULL},
                 {follows_moved, 0, NULL, NULL, NULL},
                 {retries_set, 0, NULL, NULL, NULL},
+                {waits_for_another_shard, 0, NULL, NULL, NULL},
+                {leaves_a_topology_request, 0, NULL, NULL, NULL},
                 {notices_crash, 1, "no_retry", "ms into an outage", "n1 killed"},
                 {waits_briefly, 1, "gave_up", "1.02 s into an outage", "n1 killed"},
                 {skips_a_request, 0, "no_retry", "1 of 1", "n1 loses a reply"},
@@ -274,6 +299,7 @@ static void each_client_gets_its_own_finding(void)
         report_describe_findings(&report, &report.clients.items[0], &lines);
         if (!is_right) printf("row %zu: %s\n", i, text_chars(&lines));
         CU_ASSERT_TRUE(is_right);
+        CU_ASSERT_TRUE(lines.size <= FINDING_WIDTH);
         text_deinit(&lines);
         client_report_deinit(&report);
         fixture_close(&fixture);
@@ -297,7 +323,7 @@ static void an_outage_without_recovery_stays_open(void)
     fixture_close(&fixture);
 }
 
-/* Its commands refer to events and records by their numbers. */
+/* Its commands refer to events by their numbers. */
 static void an_old_trace_keeps_its_outages(void)
 {
     ClientReport report;

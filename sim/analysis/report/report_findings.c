@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define AT_ONCE                                                                                    \
-    (500 * SIM_MS) /* a command that fails sooner in an outage has not waited for its end */
+/* A command that fails sooner in an outage has not waited for its end. */
+#define AT_ONCE (500 * SIM_MS)
 
 /* In each topic, the most important comes first. */
 typedef enum Kind {
@@ -93,12 +93,12 @@ static void find_losses(ClientReport *report, const ReportedClient *client, Kind
     if (kind == UNDECIDED) text_append(out, "undecided for ");
     report_append_count(out, total, kind == UNCONFIRMED ? "write" : "acknowledged write");
     if (kind != UNDECIDED) text_append(out, " lost");
-    if (kind == UNCONFIRMED) text_append(out, " that WAIT had not confirmed");
-    text_append(out, total > 1 ? " (such as " : " (");
+    if (kind == UNCONFIRMED) text_append(out, " after a failed WAIT");
+    text_append(out, " (");
     report_append_key(out, report->losses.writes.items[largest->writes.items[0]].key);
-    text_append(out, "), ");
-    if (explained < total) text_append(out, "%" PRIu64 " of them ", explained);
-    text_append(out, "because ");
+    text_append(out, total > 1 ? ", …)" : ")");
+    if (explained < total) text_append(out, ", %" PRIu64 " because ", explained);
+    else text_append(out, ": ");
     report_explain_loss(report, largest, out);
     text_append(out, ".");
 }
@@ -121,10 +121,10 @@ static void find_duplicates(ClientReport *report, const ReportedClient *client)
             report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
     Text *out = add(report, client, DUPLICATED, count, cause);
     report_append_count(out, count, "write");
-    text_append(out, " (%s%s) executed without a reply, then sent and executed again",
-                count > 1 ? "such as " : "", sample->request);
+    text_append(out, " (%s%s) executed without a reply, and again when retried", sample->request,
+                count > 1 ? ", …" : "");
     if (ambiguous > 0)
-        text_append(out, "; %" PRIu64 " may have been %s", ambiguous,
+        text_append(out, "; %" PRIu64 " may be %s", ambiguous,
                     ambiguous == 1 ? "a new request" : "new requests");
     text_append(out, ".");
 }
@@ -184,8 +184,8 @@ static void find_stall(ClientReport *report, const ReportedClient *client)
     Kind kind = kind_of(stall);
     Text *out = add(report, client, kind, 1, cause_at(report, client, stall->node, stall->began));
     text_append(out,
-                stall->has_recovered ? "recovered only after the slots had been available for %s"
-                                     : "never recovered, although the slots were available for %s",
+                stall->has_recovered ? "recovered only after %s of availability"
+                                     : "never recovered in %s of availability",
                 duration_text(stall->excess, DURATION_MEASURED).chars);
     const char *owner = sim_host_name(report->sim, stall->owner);
     if (kind == STALE_MAP)
@@ -217,6 +217,8 @@ void report_list_findings(ClientReport *report)
         for (Kind kind = EMPTIED; kind <= UNCONFIRMED; kind++) find_losses(report, client, kind);
         find_duplicates(report, client);
         if (chaos && chaos->failure.size > 0) continue; /* no client could have recovered */
+        /* Only a request with a key can show a recovery. */
+        if (!client->recovery.uses_keys && client->failed == 0) continue;
         uint32_t before = report->findings.count;
         find_abandoned(report, client, NO_RETRY, &client->recovery.not_retried);
         find_abandoned(report, client, GAVE_UP, &client->recovery.given_up);

@@ -10,7 +10,7 @@ static const struct {
     const char *label, *problem, *none;
 } TOPICS[TOPIC_COUNT] = {
     [TOPIC_DISCARDED] = {"discarded", "lost writes", "none"},
-    [TOPIC_DUPLICATES] = {"duplicates", "duplicate writes", "none"},
+    [TOPIC_DUPLICATES] = {"duplicates", "duplicate writes", "none observed"},
     [TOPIC_RETRIES] = {"retries", "abandoned requests", "no abandoned request observed"},
     [TOPIC_RECOVERY] = {"recovery", "stalled clients", "no stalled client observed"}};
 

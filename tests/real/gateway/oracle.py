@@ -116,6 +116,15 @@ class Report(unittest.TestCase):
         self.assertEqual([case.get("name") for case in junit.findall(".//failure/..")], ["writer: no acknowledged write is lost"])
         self.assertIn(f"lost = {seen['missing']}", self.slotscope("run", "s.trace").stdout)
 
+    def test_junit_cases_have_times_and_distinct_names(self) -> None:
+        (self.folder / "s.lua").write_text('cluster { formed = true }\nexpect(true, "twice")\nexpect(false, "twice")\n')
+        _, report, junit = self.serve("s.lua", "--chaos", "--", "sleep", "0.1", status=1)
+        times = {case.get("name"): float(case.attrib["time"]) for case in junit.iter("testcase")}
+        self.assertEqual([case.get("name") for case in junit.iter("testcase")], ["command", "scenario", "cluster", "twice"])
+        self.assertEqual([case.get("name") for case in junit.findall(".//failure/..")], ["scenario", "twice"])
+        self.assertTrue(0 < times["command"] <= report["duration"] + 0.001)
+        self.assertEqual(float(junit[0].attrib["time"]), sum(times.values()))
+
     def test_a_run_that_ends_during_a_failover_is_undecided(self) -> None:
         script = 'redis-cli -c -u "$REDIS_URL" SET b 1 && redis-cli -u "$REDIS_URL" SLOTSCOPE KILL PRIMARY OF b'
         done, report, junit = self.serve("--node-timeout", "60s", "--", "sh", "-c", script)
