@@ -241,6 +241,15 @@ void slotmove_after_loading(Server *server, NodeEnv *env)
     if (!server_is_replica(server)) fail_all(server, "Process restarted", env);
 }
 
+void slotmove_on_detach(Server *server, NodeEnv *env)
+{
+    const SlotMoves *moves = &server->slotmoves;
+    for (uint32_t i = 0; i < moves->items.count; i++) {
+        SlotMove *move = moves->items.items[i];
+        if (move->state == SLOTMOVE_ON_PRIMARY) slotmove_step_import(server, move, env);
+    }
+}
+
 void slotmove_clear(Server *server, NodeEnv *env)
 {
     fail_all(server, server_is_replica(server) ? "Full resynchronization occurred" : FLUSHED, env);

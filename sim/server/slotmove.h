@@ -115,6 +115,8 @@ void slotmove_append_memory(const Server *server, Text *out);
 bool slotmove_exports(const Server *server);
 /* A primary has started: the unfinished imports of its data file have failed. */
 void slotmove_after_loading(Server *server, NodeEnv *env);
+/* A replica becomes an empty primary. Its imports fail before the flush, which is not propagated. */
+void slotmove_on_detach(Server *server, NodeEnv *env);
 /* The data set was replaced: all migrations fail, and the list is emptied. */
 void slotmove_clear(Server *server, NodeEnv *env);
 /* Adds an import that the primary, or an earlier process, has begun. `ranges` is "0-99 200-200". */

@@ -5,6 +5,7 @@
 #include "sim/server/slotkeys.h"
 #include "sim/server/slottask.h"
 #include "sim/trace/record.h"
+#include "sim/server/slotmove.h"
 #include "sim/world/routes.h"
 #include "sim/world/watch.h"
 #include "sim/world/world.h"
@@ -84,6 +85,7 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
     case EFFECT_PROMOTED:
     case EFFECT_REPL_STOP: repl_promote(host->repl, &env); break;
     case EFFECT_FLUSH:
+        slotmove_on_detach(host->server, &env);
         repl_flush(host->repl);
         if (rule_on(env.rules, RULE_RESET_SAVES_RDB)) persist_on_flushall(host->server, &env);
         break;
