@@ -193,8 +193,7 @@ static void log_in_node(Request *request)
     Text secret = {.mem = request->server->mem};
     Client *client = request->client;
     if (!server_in_cluster(request->server)) {
-        reply_error(&client->reply,
-                    "ERR Cannot authenticate as an internal connection on non-cluster instances");
+        reply_error(&client->reply, "ERR This instance has cluster support disabled");
         return;
     }
     auth_append_secret(request->server, &secret);
