@@ -5,6 +5,7 @@ The tests start, signal and watch processes, and read their standard output. So 
 
 - The process reports its start and SIGTERM on a pipe. It cannot report SIGSTOP and SIGKILL, so `kill` (kill.sh) reports each signal.
 - When a node ends by itself, the supervisor kills its process. When it stops by itself, the supervisor stops its process.
+  `ps` (ps.sh) waits for both.
 - `slotscope serve --logs` appends a node's log to the standard output of its process, before it sends the replies that follow.
 
 A server that starts again in the same folder is the same node, with its nodes.conf and its data. These lie on its virtual disk.
@@ -50,6 +51,7 @@ class Supervisor:
         self.program, self.work, self.port, self.copies_nodes_conf = program, work, port, copies_nodes_conf
         self.profile = profile
         self.pipe = os.open(work / "events", os.O_RDWR | os.O_NONBLOCK)
+        self.synced = os.open(work / "synced", os.O_RDWR)
         self.gateway: subprocess.Popen[bytes] | None = None
         self.control: Control | None = None
         self.servers: dict[int, Server] = {}  # by PID
@@ -124,10 +126,21 @@ class Supervisor:
             self.ask(verb, server.node)
         server.is_stopped = verb == "FREEZE"
 
+    def on_sync(self) -> None:
+        try:
+            self.poll()
+            if any(server.was_dead for server in self.servers.values()):
+                time.sleep(EXIT_POLL_S)
+                self.poll()
+        finally:
+            os.write(self.synced, b"\n")
+
     def on_event(self, kind: str, argument: str, pid: str) -> None:
         server = self.servers.get(int(pid))
         if kind == "start":
             self.on_start(int(pid), argument)
+        elif kind == "sync":
+            self.on_sync()
         elif server and kind == "term":
             server.is_terminated = True
             self.send("THAW", server)  # the process has noticed the signal, so it runs
@@ -141,6 +154,8 @@ class Supervisor:
         del self.servers[server.pid]
         with contextlib.suppress(ProcessLookupError):
             os.kill(server.pid, signal.SIGKILL)
+        while is_alive(server.pid):
+            time.sleep(0.001)
 
     def poll(self) -> None:
         self.polled = time.monotonic()
@@ -182,3 +197,4 @@ class Supervisor:
     def close(self) -> None:
         self.end_all()
         os.close(self.pipe)
+        os.close(self.synced)

@@ -52,10 +52,12 @@ def prepare(work: Path, settings: Settings) -> dict[str, str]:
     (work / f"src/{settings.product}-server").symlink_to(settings.server if settings.is_real else HERE / "server.sh")
     if not settings.is_real:
         (work / "bin/kill").symlink_to(HERE / "kill.sh")
-    os.mkfifo(work / "events")
-    os.mkfifo(work / "idle")
+        (work / "bin/ps").symlink_to(HERE / "ps.sh")
+    for pipe in ("events", "idle", "synced"):
+        os.mkfifo(work / pipe)
     path = f"{work}/bin:{os.environ['PATH']}"
-    return {**os.environ, "PATH": path, "TERM": "dumb", "SUITE_WORK": str(work), "SUITE_KILL": shutil.which("kill") or "kill"}
+    tools = {f"SUITE_{tool.upper()}": shutil.which(tool) or f"/bin/{tool}" for tool in ("kill", "ps")}
+    return {**os.environ, "PATH": path, "TERM": "dumb", "SUITE_WORK": str(work), **tools}
 
 
 def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
@@ -122,7 +124,7 @@ def main(arguments: list[str]) -> int:
     build, logs = Path(arguments[1]).resolve(), os.environ.get("LOGS")
     settings = Settings(product=product, tests=Path(arguments[0]).resolve(), program=build / "slotscope",
                         server=Path(os.environ.get(product.upper(), build / f"servers/{product}/bin/{product}-server")).absolute(),
-                        is_real=bool(os.environ.get("REAL")), limit_s=int(os.environ.get("LIMIT", "400")),
+                        is_real=bool(os.environ.get("REAL")), limit_s=int(os.environ.get("LIMIT", "900")),
                         only=os.environ.get("ONLY", ""), logs=Path(logs).resolve() if logs else None, stop=threading.Event())
     if not settings.server.with_name(f"{product}-cli").exists():
         sys.exit(f"there is no {product}-cli beside {settings.server}; set {product.upper()} to the server of {PROFILES[product]}")
