@@ -1,7 +1,8 @@
 -- A replica of Valkey that is detached during an import deletes the imported keys in its append-only file too (protocol.md §13.6).
 profile "valkey-9.1"
 local c = cluster { primaries = 3, replicas = 1, formed = true, conf = "appendonly yes" }
-local source, target, replica = c.n3, c.n1, c.n1:replicas()[1]
+local source, replica = c.n3, c.n5
+local target = assert(replica:primary())
 source:call "SET {6ZJ}key value" -- slot 16383
 source:call "DEBUG SLOTMIGRATION PREVENT-PAUSE 1"
 source:call("CLUSTER MIGRATESLOTS SLOTSRANGE 16383 16383 NODE " .. target:call "CLUSTER MYID")
