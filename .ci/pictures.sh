@@ -64,7 +64,7 @@ END
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
     "$slotscope" render 9 --at "$asked" --select n4 -o "$folder/failover.png"
     "$slotscope" render upgrade --at 30.6 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
-    "$slotscope" fork 9 --at 15s --do 'c.n2:kill()' -o "$folder/futures.png"
+    "$slotscope" fork 9 --at 15s --until 28s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
     for each in 01:7 02:10 03:8 04:2 05:3 06:9 07:3 08:8 09:10 10:6 11:8 12:7 13:9 14:11 22:6 15:13 16:12 17:7 18:6 19:9 20:9 23:6 21:11 24:9; do # lesson:beat
@@ -84,7 +84,7 @@ END
     label futures branch 380,55 300,97 470,370 800,360 115,490
     label odds odds 220,120 510,100 380,395 800,400 115,460
     label outages sweep 250,300 430,270 880,55 480,500
-    label plot plot 800,80 150,245 880,470
+    label plot plot 760,155 120,200 880,470
 }
 if [ "${3:-}" = manual ]; then
     manual
