@@ -25,12 +25,12 @@ bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err)
 
 /* --- the part of `core` --- */
 
-/* core.used_slot(from, span, only writes) -> a slot or nil, as sim_audit_used_slot */
+/* core.used_slot(from, since, only writes) -> a slot or nil, as sim_audit_used_slot */
 static int l_used_slot(lua_State *L)
 {
     SlotAccess access = lua_toboolean(L, 3) ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY;
     uint32_t slot = sim_audit_used_slot(host_of(L)->sim, (uint32_t)luaL_checkinteger(L, 1), access,
-                                        (SimSpan)luaL_checkinteger(L, 2));
+                                        (SimTime)luaL_checkinteger(L, 2));
     if (slot == SLOT_COUNT) return 0;
     lua_pushinteger(L, slot);
     return 1;

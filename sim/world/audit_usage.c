@@ -8,7 +8,6 @@
 
 struct AuditUsage {
     SimTime last[SLOT_ACCESS_COUNT][SLOT_COUNT]; /* 0: never */
-    SimTime latest[SLOT_ACCESS_COUNT];
     SimTime period_end;
     uint32_t samples;
 };
@@ -28,17 +27,16 @@ void audit_note_usage(Sim *sim, uint32_t slot, SlotAccess access)
 {
     AuditUsage *usage = sim->audit->usage;
     if (slot == SLOT_COUNT) return;
-    usage->last[SLOT_ACCESS_ANY][slot] = usage->latest[SLOT_ACCESS_ANY] = sim->now;
-    usage->last[access][slot] = usage->latest[access] = sim->now;
+    usage->last[SLOT_ACCESS_ANY][slot] = sim->now;
+    usage->last[access][slot] = sim->now;
 }
 
-uint32_t sim_audit_used_slot(const Sim *sim, uint32_t from, SlotAccess access, SimSpan span)
+uint32_t sim_audit_used_slot(const Sim *sim, uint32_t from, SlotAccess access, SimTime since)
 {
     const AuditUsage *usage = sim->audit ? sim->audit->usage : NULL;
     for (uint32_t i = 0; usage && i < SLOT_COUNT; i++) {
         uint32_t slot = (from + i) % SLOT_COUNT;
-        SimTime last = usage->last[access][slot];
-        if (last > 0 && usage->latest[access] - last <= span) return slot;
+        if (usage->last[access][slot] > since) return slot;
     }
     return SLOT_COUNT;
 }

@@ -7,9 +7,8 @@
 
 typedef enum SlotAccess { SLOT_ACCESS_ANY, SLOT_ACCESS_WRITE, SLOT_ACCESS_COUNT } SlotAccess;
 
-/* The first slot at or after `from`, wrapping around, that was accessed within `span` before the latest access of this
- * kind; SLOT_COUNT if there has been none. */
-uint32_t sim_audit_used_slot(const Sim *sim, uint32_t from, SlotAccess access, SimSpan span);
+/* The first slot at or after `from`, wrapping around, with a successful request after `since`; else SLOT_COUNT. */
+uint32_t sim_audit_used_slot(const Sim *sim, uint32_t from, SlotAccess access, SimTime since);
 
 /* --- inside the audit --- */
 

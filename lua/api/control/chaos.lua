@@ -11,12 +11,14 @@ local chaos = {}
 local STANDALONE_TIMEOUT = 2 * SECOND -- sets the pace where there is no node timeout
 local RECENT = 10 * SECOND -- a slot is in use for so long after a request, plus two node timeouts
 local FIRST_KEY_TIMEOUT = 5 * SECOND
+local RETURN_TIMEOUT, RETURN_PAUSE = 10 * SECOND, 300 * MS -- for clients to come back after a failover, and to go on
+local SLOTS_EXAMINED = 200
 local DRAWS_EACH = 8 -- of one fault
 local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- of core.draw; nemesis has the positive ones
 local DEFAULT_KINDS = { "kill", "power", "failover", "reshard", "latency", "lost-reply" }
 local LAST_RANK = 3
 local selected, entry -- the names of --faults, or nil; the node of REDIS_URL
-local state = { faults = 0, tried = {}, skipped = {}, is_repairing = false, is_overdue = false }
+local state = { faults = 0, tried = {}, skipped = {}, is_repairing = false, is_overdue = false, healed_at = 0 }
 
 -- The schedule --
 
@@ -58,9 +60,9 @@ end
 
 -- Moves a fault that would miss the application to the next slot in use.
 local function aim(fault, kind)
-  local span = RECENT + 2 * fault.timeout
-  local written = kind.needs_writes and core.used_slot(fault.slot, span, true)
-  local used = written or core.used_slot(fault.slot, span, false)
+  local since = math.max(core.now() - RECENT - 2 * fault.timeout, 0)
+  local written = kind.needs_writes and core.used_slot(fault.slot, since, true)
+  local used = written or core.used_slot(fault.slot, since, false) or core.used_slot(fault.slot, 0, false)
   if not used then return end
   local is_in_range = not kind.slots or used >= fault.slot and used < fault.slot + kind.slots
   if not is_in_range or selection.owner(used) ~= selection.owner(fault.slot) then fault.slot = used end
@@ -83,6 +85,27 @@ end
 
 -- The task --
 
+-- Whether a request for the shard of this slot has succeeded since the last fault.
+local function is_in_use(slot)
+  local owner, distance = selection.owner(slot), 0
+  for _ = 1, SLOTS_EXAMINED do
+    local used = core.used_slot(slot + distance, state.healed_at, false)
+    if not used or (used - slot) % 16384 < distance then return false end
+    if selection.owner(used) == owner then return true end
+    distance = (used - slot) % 16384 + 1
+  end
+  return false
+end
+
+-- A client that backs off would otherwise see several failovers of its shard as one outage, which outlasts its retries.
+local function await_clients()
+  local slot = state.interrupted_slot
+  state.interrupted_slot = nil
+  if not slot or is_in_use(slot) then return end
+  await(function() return task.is_stopped or is_in_use(slot) end, RETURN_TIMEOUT)
+  task.hold(RETURN_PAUSE)
+end
+
 local function inject(number, timeout)
   local name = kind_of(number)
   local fault = new_fault(number, name, timeout)
@@ -94,16 +117,18 @@ local function inject(number, timeout)
   end
   if obstacle then name = kinds[name].substitute end
   state.faults = state.faults + 1
+  if selected and kinds[name].interrupts and is_in_use(fault.slot) then state.interrupted_slot = fault.slot end
   if kinds[name].inject(fault) ~= false then state.tried[name] = true end
 end
 
 local function is_healed() return #selection.primaries() > 0 and not health.problem() end
 local function may_go_on() return task.is_stopped or is_healed() and not repair.is_pending() end
-local function has_target() return task.is_stopped or core.used_slot(0, RECENT, false) end
+local function has_target() return task.is_stopped or core.used_slot(0, 0, false) end
 
 local function await_turn(number, timeout)
   if selected and number == 0 then await(has_target, FIRST_KEY_TIMEOUT) end
   task.hold(pause_before(number, timeout))
+  await_clients()
   if await(may_go_on, state.is_overdue and 0 or 4 * timeout + 10 * SECOND) then return end
   announce("no further fault until the cluster has healed: %s",
     health.problem() or repair.is_pending() and "a repair is in progress" or "there is no primary")
@@ -119,7 +144,7 @@ local function play()
     local ok, err = pcall(inject, number, timeout)
     if not ok then announce("%s", tostring(err)) end
     state.is_overdue = not await(is_healed, 4 * timeout + 30 * SECOND)
-    state.is_repairing = false
+    state.is_repairing, state.healed_at = false, core.now()
     repair.request(not ok)
   end
 end

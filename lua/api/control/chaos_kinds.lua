@@ -20,6 +20,7 @@ local announce, await, hold = task.announce, task.await, task.hold
 ---@field inject fun(fault: ChaosFault): false? returns when it has undone what it did; false if it broke off
 ---@field obstacle? fun(fault: ChaosFault): string? why it is not possible
 ---@field substitute? string what a bare --chaos injects in that case
+---@field interrupts? boolean clients have to find another primary
 ---@field needs_writes? boolean it does most harm to a shard that is written to
 ---@field slots? integer it affects only so many slots
 ---@field rank? integer with --faults, the first round begins with the lowest
@@ -72,10 +73,10 @@ local function crash(method, words)
     start_again(fault)
   end
 end
-kinds.kill = { inject = crash("kill", "kill"), obstacle = no_election, substitute = "freeze", rank = 1 }
-kinds.power = { inject = crash("power_off", "power off"), obstacle = no_election, substitute = "freeze" }
+kinds.kill = { inject = crash("kill", "kill"), obstacle = no_election, interrupts = true, substitute = "freeze", rank = 1 }
+kinds.power = { inject = crash("power_off", "power off"), obstacle = no_election, interrupts = true, substitute = "freeze" }
 
-kinds.partition = { obstacle = no_election, needs_writes = true, rank = 2, inject = function(fault)
+kinds.partition = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
   announce("cut %s off from the other nodes; clients still reach it", target(fault))
   local partition = faults.isolate(fault.node)
   await_takeover(fault)
@@ -85,7 +86,7 @@ kinds.partition = { obstacle = no_election, needs_writes = true, rank = 2, injec
 end }
 
 -- Latency would lose nothing: what is in flight arrives before the takeover.
-kinds.lag = { obstacle = no_election, needs_writes = true, rank = 2, inject = function(fault)
+kinds.lag = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
   announce("stall the replication of %s for 1 s, and then kill it", target(fault))
   local stall = faults.cut(fault.node, selection.replicas_of(fault.node))
   hold(SECOND)
@@ -113,7 +114,7 @@ local function spare_entry(fault)
   hold(SECOND) -- clients follow the redirection
 end
 
-kinds.replace = { obstacle = no_replacement, rank = 2, inject = function(fault)
+kinds.replace = { obstacle = no_replacement, interrupts = true, rank = 2, inject = function(fault)
   if fault.node == fault.entry then spare_entry(fault) end
   if task.is_stopped or health.problem() then return false end
   local id = fault.node:id()

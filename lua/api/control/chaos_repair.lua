@@ -32,9 +32,7 @@ local function is_harmless(plan) return not plan.loss and not tables.find(plan.s
 local function attempt()
   local diagnosis = diagnose(true)
   local cause, plan = repairable_cause(diagnosis), tables.find(diagnosis.repairs, is_harmless)
-  if not cause then return end
-  attempts = attempts + 1
-  if not plan then return end
+  if not cause or not plan then return end
   local text = plain(("%s Repair: %s."):format(cause.text, (plan.title:gsub("^%u", string.lower))))
   task.announce("the cluster does not recover by itself. %s", text)
   repair.done[#repair.done + 1] = ("%.3f s: %s"):format(core.now() / SECOND, text)
@@ -59,7 +57,11 @@ function repair.watch()
   while true do
     core.sleep(interval)
     local is_needed = needs_attempt()
-    if is_needed and was_needed then attempt() end
+    if is_needed and was_needed then
+      attempts = attempts + 1
+      local ok, err = pcall(attempt)
+      if not ok then task.announce("the repair has failed: %s", tostring(err)) end
+    end
     was_needed = is_needed and not was_needed
   end
 end
