@@ -1,9 +1,7 @@
 /* defects.c -- see defects.h. */
 #include "sim/analysis/diagnosis/defects.h"
 
-#include "sim/analysis/diagnosis/findings.h"
-#include "sim/config/rule.h"
-#include "sim/trace/record.h"
+#include "sim/analysis/diagnosis/defect_scan.h"
 
 #include <inttypes.h>
 
@@ -14,35 +12,6 @@ static const struct {
 #include "sim/analysis/diagnosis/defects.def"
 #undef DEFECT
 };
-
-typedef struct WonElection {
-    uint64_t first_seq, last_seq, epoch;
-    NodeId replaced;
-    bool is_examined;
-    uint64_t
-        stale_slots[SLOT_WORDS]; /* claimed, although a voter knew an owner with a higher epoch */
-} WonElection;
-
-typedef struct HostScan {
-    NodeId node, primary;
-    uint64_t epoch; /* its own config epoch */
-    SlotsId slots, former_slots;
-    TraceSLOTS_MOVED claim; /* the last that it has accepted */
-    SimTime claim_time;
-    uint64_t claim_seq;   /* this and the other record numbers are 0 if there is none */
-    uint64_t release_seq; /* the change of its own slots by that claim */
-    uint64_t election_seq, promotion_seq, full_sync_seq;
-    WonElection won;       /* its last one */
-    bool is_bumped_by_fix; /* the running `fix` has sent it BUMPEPOCH */
-} HostScan;
-
-typedef struct Scan {
-    const Trace *trace;
-    TraceState last; /* for the hosts, nodes and slot sets of all records */
-    HostScan *hosts;
-    uint64_t fix; /* the running operation of that name; 0: none */
-    DefectEvents events;
-} Scan;
 
 const char *defect_id(DefectKind defect)
 {
@@ -57,18 +26,8 @@ void defect_append_name(DefectKind defect, Text *out)
 
 /* --- events --- */
 
-static HostId claimant_of(const Scan *scan, HostId host)
-{
-    return scan->last.nodes.items[scan->hosts[host].claim.peer].host;
-}
-
-static const char *name_of(const Scan *scan, HostId host)
-{
-    return scan->last.hosts.items[host].name;
-}
-
-/* Returns its text, which begins with the name of the record's host. */
-static Text *add_event(Scan *scan, DefectKind defect, const TraceRecord *record, uint32_t slot)
+Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *record,
+                       uint32_t slot)
 {
     DefectEvent event = {
         .defect = defect, .time = record->time, .host = record->host, .slot = (uint16_t)slot};
@@ -78,7 +37,8 @@ static Text *add_event(Scan *scan, DefectKind defect, const TraceRecord *record,
 }
 
 /* An event that ends in the instant in which it began had no effect. */
-static void end_events(Scan *scan, DefectKind defect, const TraceRecord *record, uint32_t slot)
+static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *record,
+                       uint32_t slot)
 {
     for (uint32_t i = scan->events.count; i-- > 0;) {
         DefectEvent *event = &scan->events.items[i];
@@ -90,127 +50,15 @@ static void end_events(Scan *scan, DefectKind defect, const TraceRecord *record,
     }
 }
 
-/* --- slots that a claim takes from their owner --- */
-
-/* Adds an event for the slots that the host's last claim has taken from it, and begins its text. `among` may be NULL.
- * Returns NULL if there are no such slots. */
-static Text *add_release(Scan *scan, DefectKind defect, HostId number, const uint64_t *among)
-{
-    const HostScan *host = &scan->hosts[number];
-    TraceRecord release;
-    uint64_t lost[SLOT_WORDS];
-    trace_get(scan->trace, host->release_seq, &release);
-    const uint64_t *had = bitpool_words(scan->last.slots, host->former_slots),
-                   *kept = bitpool_words(scan->last.slots, host->slots);
-    for (uint32_t i = 0; i < SLOT_WORDS; i++)
-        lost[i] = had[i] & ~kept[i] & (among ? among[i] : UINT64_MAX);
-    uint32_t first = bitset_next(lost, SLOT_COUNT, 0);
-    if (first == SLOT_COUNT) return NULL;
-    Text *text = add_event(scan, defect, &release, first);
-    text_append(text, " gave up %s for a claim of *%s*", words_slots(lost).chars,
-                name_of(scan, claimant_of(scan, number)));
-    return text;
-}
-
-/* A claim with a lower epoch wins only through a not-claiming bit (protocol.md §6.10). The versions that clear that
- * bit have it on a slot of their own only on purpose, in an atomic migration. */
-static void check_lost_slot(Scan *scan, const TraceRecord *record)
-{
-    const HostScan *host = &scan->hosts[record->host];
-    Facts facts;
-    if (host->claim.epoch >= host->epoch) return;
-    facts_of_trace(&facts, scan->trace, record->seq, record->time);
-    bool clears_bit = rule_on(&facts.details[record->host].rules, RULE_ASSIGNING_CLEARS_BIT);
-    facts_deinit(&facts);
-    Text *text = clears_bit ? NULL : add_release(scan, DEFECT_LOST_SLOT, record->host, NULL);
-    if (!text) return;
-    text_append(text,
-                " with a lower epoch (%" PRIu64 " against %" PRIu64
-                "), and deleted any keys that it had there.",
-                host->claim.epoch, host->epoch);
-}
-
-/* A voter refuses a request for a slot whose owner has a higher epoch, unless its not-claiming bit is set (§6.6). */
-static void examine_votes(const Scan *scan, HostId winner, WonElection *won)
-{
-    TraceState state;
-    Error err;
-    state_init(&state, NULL);
-    trace_state_at(scan->trace, won->first_seq, &state);
-    Belief request = *state_belief(&state, winner, won->replaced);
-    const uint64_t *requested = bitpool_words(scan->last.slots, request.slots);
-    for (uint64_t seq = won->first_seq + 1; seq < won->last_seq; seq++) {
-        TraceRecord record;
-        trace_get(scan->trace, seq, &record);
-        if (!state_apply(&state, &record, &err)) break;
-        if (record.type != TRACE_VOTE_GRANTED || record.u.VOTE_GRANTED.epoch != won->epoch ||
-            record.u.VOTE_GRANTED.candidate != scan->hosts[winner].node)
-            continue;
-        for (uint32_t node = 0; node < state.nodes.count; node++) {
-            const Belief *owner = state_belief(&state, record.host, (NodeId)node);
-            if (owner->epoch <= request.epoch || owner->slots == SLOTS_EMPTY) continue;
-            const uint64_t *owned = bitpool_words(state.slots, owner->slots);
-            for (uint32_t i = 0; i < SLOT_WORDS; i++)
-                won->stale_slots[i] |= owned[i] & requested[i];
-        }
-    }
-    won->is_examined = true;
-    state_deinit(&state);
-}
-
-static void check_stale_vote(Scan *scan, HostId number)
-{
-    const HostScan *host = &scan->hosts[number];
-    HostId winner = claimant_of(scan, number);
-    WonElection *won = &scan->hosts[winner].won;
-    if (won->epoch <= host->epoch || won->replaced == host->node) return;
-    if (!won->is_examined) examine_votes(scan, winner, won);
-    Text *text = add_release(scan, DEFECT_STALE_VOTE, number, won->stale_slots);
-    if (!text) return;
-    text_append(text,
-                ", and deleted any keys that it had there. *%s* had been elected with an outdated "
-                "slot map, although a voter knew the newer owner.",
-                name_of(scan, winner));
-}
-
-static void take_own_slots(Scan *scan, const TraceRecord *record)
-{
-    HostScan *host = &scan->hosts[record->host];
-    host->former_slots = host->slots;
-    host->slots = record->u.PEER_SLOTS.slots;
-    for (uint32_t i = 0; i < scan->events.count; i++) {
-        DefectEvent *event = &scan->events.items[i];
-        bool is_release = event->slot < SLOT_COUNT && event->defect != DEFECT_STALE_OPEN_SLOT;
-        event->is_over |= is_release && event->host == record->host &&
-                          bitset_has(bitpool_words(scan->last.slots, host->slots), event->slot);
-    }
-    if (host->claim_seq == 0 || record->cause != host->claim_seq || host->claim.peer == host->node)
-        return;
-    host->release_seq = record->seq;
-    check_lost_slot(scan, record);
-    check_stale_vote(scan, record->host);
-}
-
-/* `fix` names the new owner before it moves the keys (protocol.md §9.14). */
-static void check_dropped_keys(Scan *scan, const TraceRecord *record)
-{
-    const HostScan *host = &scan->hosts[record->host];
-    if (host->release_seq == 0 || record->cause != host->claim_seq ||
-        !scan->hosts[claimant_of(scan, record->host)].is_bumped_by_fix)
-        return;
-    Text *text = add_release(scan, DEFECT_FIX_DELETES_KEYS, record->host, NULL);
-    if (text) text_append(text, ", and deleted the keys that `--cluster fix` had not moved yet.");
-}
-
 /* --- after a failover --- */
 
 /* Otherwise only CLUSTER RESET lowers a node's own epoch, and then to 0. */
-static void take_own_epoch(Scan *scan, const TraceRecord *record)
+static void take_own_epoch(DefectScan *scan, const TraceRecord *record)
 {
-    HostScan *host = &scan->hosts[record->host];
+    DefectHost *host = &scan->hosts[record->host];
     uint64_t epoch = record->u.PEER_EPOCH.epoch;
     if (epoch > 0 && epoch < host->epoch && host->slots != SLOTS_EMPTY)
-        text_append(add_event(scan, DEFECT_LOWERED_EPOCH, record, SLOT_COUNT),
+        text_append(defect_add_event(scan, DEFECT_LOWERED_EPOCH, record, SLOT_COUNT),
                     " lowered its own epoch from %" PRIu64 " to %" PRIu64
                     ", which was in a heartbeat of its former primary.",
                     host->epoch, epoch);
@@ -218,36 +66,43 @@ static void take_own_epoch(Scan *scan, const TraceRecord *record)
 }
 
 /* The heartbeat of its demoted primary has moved the slots, so no claim of the successor will (protocol.md §13.2). */
-static void take_primary(Scan *scan, const TraceRecord *record)
+static void take_primary(DefectScan *scan, const TraceRecord *record)
 {
-    HostScan *host = &scan->hosts[record->host];
+    DefectHost *host = &scan->hosts[record->host];
     const TracePEER_PRIMARY *change = &record->u.PEER_PRIMARY;
     if (change->peer == host->node) {
+        host->former_primary = host->primary;
         host->primary = change->primary;
     } else if (change->peer == host->primary && host->claim_seq > 0 &&
                host->claim_time == record->time && host->claim.peer == change->primary &&
                change->primary != host->node) {
-        text_append(add_event(scan, DEFECT_SUB_REPLICA, record, SLOT_COUNT),
+        text_append(defect_add_event(scan, DEFECT_SUB_REPLICA, record, SLOT_COUNT),
                     " heard of the promotion of *%s* from its old primary first, and kept "
                     "replicating that node.",
                     name_of(scan, claimant_of(scan, record->host)));
     }
 }
 
+static bool has_mark(const HostState *host, uint16_t slot, bool importing)
+{
+    for (uint32_t i = 0; i < host->open_slots.count; i++) {
+        if (host->open_slots.items[i].slot == slot &&
+            host->open_slots.items[i].importing == importing)
+            return true;
+    }
+    return false;
+}
+
 /* Whether any primary has had this mark since record `seq`. */
-static bool was_open_since(const Scan *scan, uint64_t seq, const TraceRecord *opened)
+static bool was_open_since(const DefectScan *scan, uint64_t seq, const TraceRecord *opened)
 {
     const TraceSLOT_OPENED *mark = &opened->u.SLOT_OPENED;
     TraceState state;
     bool was_open = false;
     state_init(&state, NULL);
     trace_state_at(scan->trace, seq, &state);
-    for (uint32_t host = 0; host < state.hosts.count; host++) {
-        const OpenSlotStates *marks = &state.hosts.items[host].open_slots;
-        for (uint32_t i = 0; i < marks->count; i++)
-            was_open |=
-                marks->items[i].slot == mark->slot && marks->items[i].importing == mark->importing;
-    }
+    for (uint32_t host = 0; host < state.hosts.count; host++)
+        was_open |= has_mark(&state.hosts.items[host], mark->slot, mark->importing);
     state_deinit(&state);
     for (; seq < opened->seq && !was_open; seq++) {
         TraceRecord record;
@@ -259,24 +114,51 @@ static bool was_open_since(const Scan *scan, uint64_t seq, const TraceRecord *op
 }
 
 /* The marks of a replica are recorded when it is promoted. */
-static void check_inherited_mark(Scan *scan, const TraceRecord *record)
+static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
 {
-    const HostScan *host = &scan->hosts[record->host];
+    const DefectHost *host = &scan->hosts[record->host];
     uint16_t slot = record->u.SLOT_OPENED.slot;
     if (host->full_sync_seq == 0 || host->promotion_seq == 0 ||
         record->cause != host->promotion_seq || was_open_since(scan, host->full_sync_seq, record))
         return;
-    text_append(add_event(scan, DEFECT_STALE_OPEN_SLOT, record, slot),
+    text_append(defect_add_event(scan, DEFECT_STALE_OPEN_SLOT, record, slot),
                 " was promoted with slot %u open. That migration had ended before its full "
                 "synchronization did.",
                 slot);
 }
 
+/* A promoted Valkey replica deletes its keys in the slots of others, unless it has their IMPORTING mark. */
+static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
+{
+    const DefectHost *host = &scan->hosts[record->host];
+    if (host->promotion_seq == 0 || record->cause != host->promotion_seq) return;
+    uint64_t slots[SLOT_WORDS] = {0};
+    TraceState state;
+    state_init(&state, NULL);
+    trace_state_at(scan->trace, trace_last_at(scan->trace, record->time), &state);
+    for (uint32_t source = 0; source < state.hosts.count; source++) {
+        const OpenSlotStates *marks = &state.hosts.items[source].open_slots;
+        for (uint32_t i = 0; i < marks->count; i++) {
+            const OpenSlotState *mark = &marks->items[i];
+            if (!mark->importing && mark->peer == host->former_primary &&
+                !has_mark(&state.hosts.items[record->host], mark->slot, true))
+                bitset_add(slots, mark->slot);
+        }
+    }
+    state_deinit(&state);
+    uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
+    if (first == SLOT_COUNT) return;
+    text_append(defect_add_event(scan, DEFECT_DROPPED_IMPORT, record, first),
+                " was promoted without the IMPORTING mark of %s, and deleted the keys that had "
+                "moved to its shard.",
+                words_slots(slots).chars);
+}
+
 /* --- the scan --- */
 
-static void take_role_record(Scan *scan, const TraceRecord *record)
+static void take_role_record(DefectScan *scan, const TraceRecord *record)
 {
-    HostScan *host = &scan->hosts[record->host];
+    DefectHost *host = &scan->hosts[record->host];
     switch (record->type) {
     case TRACE_PEER_PRIMARY: take_primary(scan, record); break;
     case TRACE_ELECTION_STARTED: host->election_seq = record->seq; break;
@@ -300,12 +182,12 @@ static void take_role_record(Scan *scan, const TraceRecord *record)
     }
 }
 
-static void take_host_record(Scan *scan, const TraceRecord *record)
+static void take_host_record(DefectScan *scan, const TraceRecord *record)
 {
-    HostScan *host = &scan->hosts[record->host];
+    DefectHost *host = &scan->hosts[record->host];
     switch (record->type) {
     case TRACE_PROCESS_STARTED:
-        *host = (HostScan){
+        *host = (DefectHost){
             .node = record->u.PROCESS_STARTED.node, .primary = NODE_NONE, .won = host->won};
         break;
     case TRACE_IDENTIFIED: host->node = record->u.IDENTIFIED.node; break;
@@ -320,9 +202,13 @@ static void take_host_record(Scan *scan, const TraceRecord *record)
         host->release_seq = 0;
         break;
     case TRACE_PEER_SLOTS:
-        if (record->u.PEER_SLOTS.peer == host->node) take_own_slots(scan, record);
+        if (record->u.PEER_SLOTS.peer == host->node) defect_take_own_slots(scan, record);
+        else host->changed_peer = record->u.PEER_SLOTS.peer;
         break;
-    case TRACE_DATA_DROPPED: check_dropped_keys(scan, record); break;
+    case TRACE_DATA_DROPPED:
+        defect_check_dropped_keys(scan, record);
+        check_dropped_import(scan, record);
+        break;
     case TRACE_CALL_SENT:
         host->is_bumped_by_fix |=
             scan->fix > 0 &&
@@ -332,7 +218,7 @@ static void take_host_record(Scan *scan, const TraceRecord *record)
     }
 }
 
-static void take_operation(Scan *scan, const TraceRecord *record)
+static void take_operation(DefectScan *scan, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_BEGUN &&
         trace_text_equal(record->u.OPERATION_BEGUN.name, trace_text("fix")))
@@ -345,7 +231,7 @@ static void take_operation(Scan *scan, const TraceRecord *record)
 
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq)
 {
-    Scan scan = {.trace = trace};
+    DefectScan scan = {.trace = trace};
     state_init(&scan.last, NULL);
     trace_state_at(trace, seq, &scan.last);
     uint32_t count = scan.last.hosts.count;
