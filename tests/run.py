@@ -95,6 +95,7 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     omitted = OWN_TARGET if build == "build" else OWN_TARGET | RELEASE_ONLY
     real = [Path("tests/real/versions/versions.sh"), Path("tests/real/twin/connect.py")]
     real.append(Path("tests/real/gateway/applications.py"))
+    real.append(Path("tests/real/chaos/expose.py"))
     real.append(Path("tests/real/gateway/network.py"))
     real.append(Path("tests/real/gateway/oracle.py"))
     real.append(Path("tests/real/gateway/suite/test_steps.py"))

@@ -280,6 +280,13 @@ compare-applications: packages
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/applications/compare.sh $(OUT) $(or $(N),3)
 
+# A correct application and four faulty ones under `serve --faults all`.
+.PHONY: chaos
+chaos: packages
+	@.packaging/packages.sh clients
+	@$(MAKE) $(SUB) $(OUT)/slotscope
+	tests/real/chaos/expose.py $(OUT) --figures
+
 # A sweep on two hosts, both of them here.
 .PHONY: test-machines
 test-machines: packages

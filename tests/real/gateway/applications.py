@@ -70,6 +70,15 @@ class Applications(unittest.TestCase):
         self.assertIn("recovered", self.run_orders(0, "--retry").stdout)
         self.assertEqual(self.read_report()["status"], 0)
 
+    def test_a_failed_cluster_has_its_own_status(self) -> None:
+        lose_a_reply = 'while redis-cli -u "$REDIS_URL" SET b 1; do sleep 0.1; done'
+        script = f'{lose_a_reply}; redis-cli -u "redis://$SLOTSCOPE_CONTROL" SLOTSCOPE KILL n1 n2; exit $0'
+        for command_status, status in (("0", 3), ("5", 5)):
+            serve = ["slotscope", "serve", "--faults", "lost-reply", "--json", "report.json"]
+            done = self.run_words(status, *serve, "--", "sh", "-c", script, command_status)
+            self.assertIn("the cluster failed", done.stderr)
+            self.assertTrue(self.read_report()["chaos"]["cluster_failure"])
+
 
 if __name__ == "__main__":
     unittest.main(argv=[sys.argv[0], *sys.argv[2:]], verbosity=2)  # prints the reason of a skip
