@@ -23,8 +23,8 @@ report("slot lost", c.n6:owner(2) and 0 or 1)
 -- The repair
 for slot = 0, 2 do
   if not c.n6:owner(slot) then
-    c.n2:call("CLUSTER", "DELSLOTS", slot)
     c.n6:call("CLUSTER", "ADDSLOTS", slot)
+    c.n2:call("CLUSTER", "DELSLOTS", slot)
   end
 end
 for _, node in ipairs(c.nodes) do
