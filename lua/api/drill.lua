@@ -12,6 +12,7 @@ local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- 
 local DURATION_MAX = 3600 * duration.SECOND
 local CAUSES_SIZE_MAX = 1800 -- bytes, so that they fit into one record
 local SLOT_COUNT = 16384
+local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- so many numbered keys reach every slot
 
 local function is_running(node) return node:status() == "running" end
 
@@ -209,12 +210,31 @@ function drill.repair()
   scheduler.wait_until(function() return cluster:converged() end, "60s")
 end
 
--- A workload that sends a few writes per second to every shard.
+-- A workload that writes each of its keys once per second. Also returns the number of keys.
 local function load_of(cluster)
   local voters = tables.filter(cluster.nodes, function(node) return node:slots() > 0 end)
   local name = registry.unique_name "load"
   local rate = math.max(20, math.min(#voters, 200))
-  return cluster:client { name = name, rate = rate, keys = format("%s:{1..%d}", name, rate), in_order = true }
+  return cluster:client { name = name, rate = rate, keys = format("%s:{1..%d}", name, rate), in_order = true }, rate
+end
+
+-- The keys of that workload miss some shards. Each such shard that loses a node gets a client, or its outage would go unnoticed.
+local function cover_victims(cluster, load, key_count, victims)
+  local clients, uncovered, count = { load }, {}, 0
+  for _, node in ipairs(victims) do
+    local primary = node:primary() or node
+    if not uncovered[primary] and is_running(primary) and primary:slots() > 0 then uncovered[primary], count = true, count + 1 end
+  end
+  for number = 1, KEY_SEARCH_MAX do
+    if count == 0 then break end
+    local key = format("%s:%d", load.name, number)
+    local owner = cluster:owner(keyslot.slot_of(key))
+    if uncovered[owner] then
+      uncovered[owner], count = nil, count - 1
+      if number > key_count then clients[#clients + 1] = cluster:client { name = registry.unique_name "load", rate = 1, keys = key } end
+    end
+  end
+  return clients
 end
 
 -- Waits until all slots are served and the cluster has converged, if it had before. Returns the longest outage, and whether it ended.
@@ -268,11 +288,12 @@ function drill.fault()
   local nodes = tables.map(hosts, function(host) return registry.by_host[host] end)
   local running = tables.filter(nodes, is_running)
   if fault then read_fault(nodes, fault, running) end -- an invalid one is refused at once
-  local client = load_of(cluster)
+  local load, key_count = load_of(cluster)
   core.warm_up()
   fault = core.setting "fault" -- slotscope drill chooses it only now, so that all faults share the warm-up
   local state = { fault = fault, hosts = has_others and hosts or nil, is_victim = {}, stuck = {}, refusals = {} }
   local victims, what, begin = read_fault(nodes, fault, running)
+  local clients = cover_victims(cluster, load, key_count, victims)
   state.has_victims = #victims > 0
   for _, node in ipairs(victims) do state.is_victim[node] = true end
   state.was_down = core.served(state.hosts) < SLOT_COUNT
@@ -284,7 +305,7 @@ function drill.fault()
     waited, state.refusals = await_acceptance(state, OUTAGE_MAX - longest)
     longest, is_back = longest + waited, not state.refusals[1]
   end
-  client:stop()
+  for _, client in ipairs(clients) do client:stop() end
   scheduler.wait "1s"
   local causes, sum = find_causes(state)
   local lost, last = count_writes(cluster, causes)

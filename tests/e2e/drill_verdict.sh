@@ -138,4 +138,10 @@ echo 'save ""' >volatile.conf
 wants 1 drill sound.txt volatile.conf --seeds 1 --faults restart
 says '^1  The newest keys are not persisted$'
 
+# The outage of a shard is measured even if it has only one slot.
+six 10.0.0.1 10.0.0.2 10.0.0.3 10.0.0.4 10.0.0.5 10.0.0.6 | sed 's/0-5000/0/; s/5001-/1-/' >small.txt
+echo 'cluster-node-timeout 5000' >slow.conf
+wants 0 drill small.txt slow.conf --seeds 1 --faults nodes --json small.json
+reports small.json "all(f['outage_s'] > f['longest_outage_s'] - 2 > 3 for f in d['failures'] if f['fault'] in ('n1', 'n2', 'n3'))"
+
 verdict "verdicts"
