@@ -388,6 +388,16 @@ static void expect_message(Check *check, const TraceRecord *record)
     if (has_link(check, record->host, peer)) array_push(check->mem, &check->marked, marked);
 }
 
+/* A link that is closed in the same step discards the message in its buffer. */
+static void take_link(Check *check, const TraceRecord *record)
+{
+    for (uint32_t i = check->marked.count; i-- > 0;) {
+        const Marked *marked = &check->marked.items[i];
+        if (marked->host == record->host && !has_link(check, marked->host, marked->peer))
+            array_remove(&check->marked, i);
+    }
+}
+
 static void take_message(Check *check, const TraceRecord *record)
 {
     if (record->u.MSG_SENT.kind == MSG_AUTH_ACK) {
@@ -479,6 +489,7 @@ bool check_record(Check *check, const TraceRecord *record)
         check_failed(check, record);
         expect_message(check, record);
         break;
+    case TRACE_PEER_UP: take_link(check, record); break;
     case TRACE_MSG_SENT: take_message(check, record); break;
     case TRACE_ROLE_CHANGED: check_promotion(check, record); break;
     case TRACE_EPOCH_BUMPED:
