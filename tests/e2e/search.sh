@@ -44,6 +44,7 @@ finds sub-replica redis-8.6 16 'of_n1[1]:failover()'
 finds stale-open-slot valkey-9.1 2 'c.n2:call "CONFIG SET rdb-key-save-delay 1000000" c.n2:setslot(0, "importing", c.n1)
     for _, replica in ipairs(of_n2) do replica:restart { delete_data = true } end
     wait "500ms" c.n2:setslot(0, "node", c.n2) wait "12s" of_n2[1]:failover()'
+finds stale-claim redis-8.6 4 "c.n1:kill() wait '5s' $reshard c:move_slot(16383, of_n1[1]) wait '1s' c.n1:restart()"
 
 finds unexplained-lost-key redis-7.0 2 'c:call "DEL {b}1"'
 finds "interrupted-migration unexplained-lost-key" redis-7.0 2 "$interrupt c:call 'DEL {b}1'"
@@ -60,6 +61,9 @@ holds "no reduced scenario" grep -q 'c:reshard { slots = "' $small
 # shellcheck disable=SC2046
 wants 1 $(sed -n 's/^-- It satisfies the condition with: slotscope //p' $small) --quiet
 holds "the reduced scenario has another cause" grep -q interrupted-migration out
+
+# A node marks another as FAIL, and closes its last link in the same step: that violates no invariant.
+search 0 --profile valkey-9.1 --seed 3107 --count 2
 
 if [ -n "${THOROUGH:-}" ]; then
     search 0 --profile redis-7.0 --count 4000

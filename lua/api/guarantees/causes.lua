@@ -41,7 +41,8 @@ end
 local function of_open_slot(violation, past)
   local node = past.nodes[violation.node]
   if past.is_interrupted then return "interrupted-migration" end
-  if node.inherits_mark then return reversal(past, node.shard) end
+  if node.loaded and node.opened == node.loaded and violation.node:version() == "redis-7.0" then return "reopened-slot" end
+  if node.inherits_mark then return reversal(past, node.shard) or past.has_partial_setslot and "partial-setslot" or nil end
 end
 
 ---@param violation table
@@ -53,13 +54,6 @@ local function of_slot_map(violation, past)
   if node:nodes():find("[" .. violation.slot .. "-<", 1, true) then return "import-blocked" end
   local is_own_shard = other and past.nodes[other].opened and past.nodes[other].shard == past.nodes[node].shard
   if is_own_shard and node:version() == "valkey-9.1" then return "partial-setslot" end
-end
-
----@param violation table
----@param past table
----@return string?
-local function of_misplaced_key(violation, past)
-  if past.is_interrupted and past.imports[past.nodes[violation.other].shard] then return "interrupted-migration" end
 end
 
 ---@param past table
@@ -80,11 +74,26 @@ end
 ---@param past table
 ---@return string?
 local function of_chain(violation, past)
-  if past.nodes[violation.node].has_left_primary then return "stale-role" end
+  if past.nodes[violation.node].is_misled then return "stale-role" end
+end
+
+---@param violation table
+---@param past table
+---@return string?
+local function of_misplaced_key(violation, past)
+  if past.is_interrupted and past.imports[past.nodes[violation.other].shard] then return "interrupted-migration" end
+  return of_lost_key(violation, past)
+end
+
+---@param violation table
+---@param past table
+---@return string?
+local function of_replica(violation, past)
+  if past.nodes[violation.node].dropped and violation.node:version() == "redis-7.0" then return "emptied-replica" end
 end
 
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
-  ["lost-key"] = of_lost_key, chain = of_chain }
+  ["lost-key"] = of_lost_key, ["replica-lacks-key"] = of_replica, chain = of_chain }
 
 ---@param violation table
 ---@param past table

@@ -1,6 +1,7 @@
 -- The past of one slot and one key, read from the trace: the evidence for causes.lua.
 local core = require "core"
 local registry = require "hosts.registry"
+local keyslot = require "keyslot"
 
 local history = {}
 local READERS = {} -- type of record -> function(past, event, node), where `node` is the state of the event's host
@@ -8,12 +9,13 @@ local READERS = {} -- type of record -> function(past, event, node), where `node
 ---@class NodePast
 ---@field shard Node the first primary of its present shard
 ---@field primary Node?
----@field has_left_primary boolean? it took its last primary for a replica, wrongly
+---@field is_misled boolean? it has taken its primary for a replica, wrongly
+---@field dropped boolean? it has deleted the key with a lost slot, and has had no full synchronization since
 ---@field owner Node? of the slot, in its table
 ---@field former_owner Node?
 ---@field has_key boolean?
 ---@field held integer? when it last received the key
----@field loaded integer? when it last read the key from its disk
+---@field loaded integer? when it last read a key of the slot from its disk
 ---@field promoted integer?
 ---@field inherits_mark boolean? the slot was open at its promotion
 ---@field opened integer? when it last got a mark on the slot
@@ -29,8 +31,7 @@ local function record_loss(past, event, winner)
 end
 
 function READERS.ROLE_CHANGED(past, event, node)
-  local left = node.primary and past.nodes[node.primary]
-  node.has_left_primary = event.reason == "its primary is a replica" and left and not left.primary
+  if event.reason ~= "its primary is a replica" then node.is_misled = false end
   node.primary = event.primary
   if event.primary then
     node.shard = past.nodes[event.primary].shard
@@ -38,6 +39,14 @@ function READERS.ROLE_CHANGED(past, event, node)
   end
   node.promoted = event.time
   if node.has_key and past.keeper and past.nodes[past.keeper].shard == node.shard then past.keeper, past.loss = event.node, nil end
+end
+
+function READERS.PEER_PRIMARY(past, event, node)
+  if event.primary and event.peer == node.primary and not past.nodes[event.peer].primary then node.is_misled = true end
+end
+
+function READERS.REPL_SYNCED(_, event, node)
+  if event.full then node.dropped = false end
 end
 
 function READERS.PEER_SLOTS(past, event, node)
@@ -74,15 +83,17 @@ function READERS.OPERATION_MOVED(past, event)
 end
 
 function READERS.OPERATION_ENDED(past, event)
-  if event.operation == past.operation then past.is_interrupted = not event.done end
+  if event.operation ~= past.operation then return end
+  past.is_interrupted = not event.done
+  if event.why:find("NOREPLICAS.*SETSLOT " .. past.slot .. " ") then past.has_partial_setslot = true end
 end
 
 -- The keeper is the primary that is responsible for the key. The key is lost when the keeper deletes it.
 function READERS.KEY_CHANGED(past, event, node)
+  if event.change == "loaded" and keyslot.slot_of(event.key) == past.slot then node.loaded = event.time end
   if event.key ~= past.key then return end
-  node.has_key = event.exists
+  node.has_key, node.dropped = event.exists, event.change == "dropped"
   if event.exists then node.held = event.time end
-  if event.change == "loaded" then node.loaded = event.time end
   if event.change == "stored" then past.keeper = event.node end
   if event.change == "imported" and event.exists then past.imports[node.shard] = event end
   if event.node ~= past.keeper then return end
