@@ -23,6 +23,7 @@ occurs_in "7.0 8.6 9.1" stale-vote 3
 occurs_in "" stale-vote 3 --set careful=true
 occurs_in "8.6" stale-claim 3
 occurs_in "" stale-claim 3 --set careful=true
+occurs_in "7.0" emptied-replica 3
 occurs_in "9.1" dropped-import 3
 occurs_in "" dropped-import 3 --set careful=true
 occurs_in "8.6 9.1" fix-deletes-keys 3

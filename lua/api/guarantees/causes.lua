@@ -14,6 +14,8 @@ local function explains(defect, violation, past)
   if defect.id == "sub-replica" then return symptom == "chain" and violation.node == node end
   if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
   if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
+  if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time end
+  if defect.id == "emptied-replica" then return violation.key and (past.nodes[node].dropped or math.huge) <= defect.time end
   return tables.find(past.releases, function(release) return release.node == node and release.time == defect.time end)
 end
 
@@ -29,7 +31,7 @@ local function reversal(past, shard, before)
     if claim.shard ~= shard then
       if has_owned and not claim.is_promotion then cause = "reverted-migration" end
     elseif not claim.is_promotion then
-      has_owned, cause = true, cause and claim.is_from_own_shard and "stale-claim" or nil
+      has_owned, cause = true, nil
     end
   end
   return cause
@@ -62,10 +64,7 @@ local function of_lost_key(_, past)
   local loss = past.loss
   if not loss then return nil end
   local winner = loss.winner
-  if loss.change == "dropped" and loss.import and winner.shard ~= loss.shard then
-    if loss.is_at_promotion then return "dropped-import" end
-    if loss.is_at_start then return "foreign-keys-deleted" end
-  end
+  if loss.change == "dropped" and loss.is_at_start and loss.import and winner.shard ~= loss.shard then return "foreign-keys-deleted" end
   if winner.shard ~= loss.shard then return reversal(past, winner.shard, loss.time) end
   if winner.promoted and loss.import and (winner.held or -1) < loss.import.time then return "unreplicated-import" end
 end
@@ -85,15 +84,8 @@ local function of_misplaced_key(violation, past)
   return of_lost_key(violation, past)
 end
 
----@param violation table
----@param past table
----@return string?
-local function of_replica(violation, past)
-  if past.nodes[violation.node].dropped and violation.node:version() == "redis-7.0" then return "emptied-replica" end
-end
-
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
-  ["lost-key"] = of_lost_key, ["replica-lacks-key"] = of_replica, chain = of_chain }
+  ["lost-key"] = of_lost_key, chain = of_chain }
 
 ---@param violation table
 ---@param past table

@@ -10,9 +10,8 @@ local READERS = {} -- type of record -> function(past, event, node), where `node
 ---@field shard Node the first primary of its present shard
 ---@field primary Node?
 ---@field is_misled boolean? it has taken its primary for a replica, wrongly
----@field dropped boolean? it has deleted the key with a lost slot, and has had no full synchronization since
+---@field dropped integer? when it deleted the key with a lost slot, if it has not received it since
 ---@field owner Node? of the slot, in its table
----@field former_owner Node?
 ---@field has_key boolean?
 ---@field held integer? when it last received the key
 ---@field loaded integer? when it last read a key of the slot from its disk
@@ -26,7 +25,7 @@ local READERS = {} -- type of record -> function(past, event, node), where `node
 local function record_loss(past, event, winner)
   local keeper = past.nodes[past.keeper]
   past.loss = { change = event.change, time = event.time, shard = keeper.shard, import = past.imports[keeper.shard],
-    is_at_promotion = keeper.promoted == event.time, is_at_start = keeper.loaded == event.time,
+    is_at_start = keeper.loaded == event.time,
     winner = { shard = winner.shard, held = winner.held, promoted = winner.promoted } }
 end
 
@@ -45,24 +44,18 @@ function READERS.PEER_PRIMARY(past, event, node)
   if event.primary and event.peer == node.primary and not past.nodes[event.peer].primary then node.is_misled = true end
 end
 
-function READERS.REPL_SYNCED(_, event, node)
-  if event.full then node.dropped = false end
-end
-
 function READERS.PEER_SLOTS(past, event, node)
   if not past.slot then return end
   local has = core.record_has_slot(event.seq, past.slot)
   if has == (node.owner == event.peer) then return end
-  node.former_owner, node.owner = node.owner or node.former_owner, has and event.peer or nil
+  node.owner = has and event.peer or nil
   if event.peer ~= event.node then return end
   if not has then
     past.releases[#past.releases + 1] = event
     return
   end
   local is_promotion = node.promoted == event.time
-  local former = node.former_owner ~= event.node and node.former_owner
-  past.claims[#past.claims + 1] = { time = event.time, shard = node.shard, is_promotion = is_promotion,
-    is_from_own_shard = former and past.nodes[former].shard == node.shard }
+  past.claims[#past.claims + 1] = { time = event.time, shard = node.shard, is_promotion = is_promotion }
   if node.has_key then past.keeper, past.loss = event.node, nil
   elseif is_promotion and past.loss and past.loss.change == "crashed" then record_loss(past, event, node) end
 end
@@ -92,7 +85,7 @@ end
 function READERS.KEY_CHANGED(past, event, node)
   if event.change == "loaded" and keyslot.slot_of(event.key) == past.slot then node.loaded = event.time end
   if event.key ~= past.key then return end
-  node.has_key, node.dropped = event.exists, event.change == "dropped"
+  node.has_key, node.dropped = event.exists, event.change == "dropped" and event.time or nil
   if event.exists then node.held = event.time end
   if event.change == "stored" then past.keeper = event.node end
   if event.change == "imported" and event.exists then past.imports[node.shard] = event end

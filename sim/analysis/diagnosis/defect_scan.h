@@ -30,6 +30,8 @@ typedef struct DefectHost {
     WonElection won;                /* its last one */
     bool is_bumped_by_fix;          /* the running `fix` has sent it BUMPEPOCH */
     uint64_t inherited[SLOT_WORDS]; /* own slots from an outdated claim of its former primary */
+    bool has_dropped_keys;          /* since its last synchronization, ... */
+    NodeId dropped_for;             /* ... for a claim of this node */
 } DefectHost;
 
 typedef struct DefectScan {

@@ -154,6 +154,21 @@ static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
                 words_slots(slots).chars);
 }
 
+/* Redis 7.0 deletes the keys of lost slots without advancing its offset (protocol.md §6.10). */
+static void take_sync(DefectScan *scan, const TraceRecord *record)
+{
+    DefectHost *host = &scan->hosts[record->host];
+    if (record->u.REPL_SYNCED.full) {
+        host->full_sync_seq = record->seq;
+        end_events(scan, DEFECT_EMPTIED_REPLICA, record, SLOT_COUNT);
+    } else if (host->has_dropped_keys && host->dropped_for == record->u.REPL_SYNCED.primary) {
+        text_append(defect_add_event(scan, DEFECT_EMPTIED_REPLICA, record, SLOT_COUNT),
+                    " resynchronized only partially, although it had deleted the keys of slots "
+                    "that its successor had taken.");
+    }
+    host->has_dropped_keys = false;
+}
+
 /* --- the scan --- */
 
 static void take_role_record(DefectScan *scan, const TraceRecord *record)
@@ -171,9 +186,7 @@ static void take_role_record(DefectScan *scan, const TraceRecord *record)
         if (record->u.ROLE_CHANGED.primary == NODE_NONE) host->promotion_seq = record->seq;
         end_events(scan, DEFECT_SUB_REPLICA, record, SLOT_COUNT);
         break;
-    case TRACE_REPL_SYNCED:
-        if (record->u.REPL_SYNCED.full) host->full_sync_seq = record->seq;
-        break;
+    case TRACE_REPL_SYNCED: take_sync(scan, record); break;
     case TRACE_SLOT_OPENED: check_inherited_mark(scan, record); break;
     case TRACE_SLOT_CLOSED:
         end_events(scan, DEFECT_STALE_OPEN_SLOT, record, record->u.SLOT_CLOSED.slot);
@@ -208,6 +221,9 @@ static void take_host_record(DefectScan *scan, const TraceRecord *record)
     case TRACE_DATA_DROPPED:
         defect_check_dropped_keys(scan, record);
         check_dropped_import(scan, record);
+        if (host->release_seq == 0 || record->cause != host->claim_seq) break;
+        host->has_dropped_keys = true;
+        host->dropped_for = host->claim.peer;
         break;
     case TRACE_CALL_SENT:
         host->is_bumped_by_fix |=
