@@ -78,7 +78,7 @@ kinds.power = { inject = crash("power_off", "power off"), obstacle = no_election
 
 kinds.partition = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
   announce("cut %s off from the other nodes; clients still reach it", target(fault))
-  local partition = faults.isolate(fault.node)
+  local partition = faults.cut(fault.node, selection.nodes(function(node) return node ~= fault.node end))
   await_takeover(fault)
   hold(fault.timeout // 4)
   announce("end the partition")

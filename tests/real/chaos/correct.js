@@ -1,4 +1,5 @@
 // Saves orders with a write that is safe to repeat, until a replica has confirmed it. Damage: a confirmed order is missing.
+const { Command } = require("ioredis");
 const { PAUSE_MS, connect, isRunning, retry, run, sleep } = require("./common.js");
 
 run(async () => {
@@ -6,18 +7,24 @@ run(async () => {
   const reload = () => cluster.refreshSlotsCache();
   const keyOf = (order) => `orders:${order % 8}`;
 
-  // The pipeline keeps WAIT on the connection of the write.
+  // WAIT must follow on the connection of the write. A pipeline of the cluster would redirect the write without it.
   async function save(order) {
-    const [[writeError], [waitError, copies]] = await cluster.pipeline().sadd(keyOf(order), order).wait(1, 500).exec();
+    const [address] = cluster.slots[new Command("hlen", [keyOf(order)]).getSlot()];
+    const primary = cluster.nodes().find(({ options }) => `${options.host}:${options.port}` === address);
+    if (!primary) throw new Error(`no connection to ${address}`);
+    const [[writeError], [waitError, copies]] = await primary.pipeline().hset(keyOf(order), order, "paid").wait(1, 500).exec();
     if (writeError || copies < 1 || waitError) throw writeError ?? waitError ?? new Error("no replica has the order");
   }
 
   let saved = 0;
+  let slowest = 0; // seconds
   for (; isRunning(); saved++) {
+    const start = Date.now();
     await retry(() => save(saved), reload);
+    slowest = Math.max(slowest, (Date.now() - start) / 1000);
     await sleep(PAUSE_MS);
   }
   let found = 0;
-  for (let order = 0; order < 8; order++) found += await retry(() => cluster.scard(keyOf(order)), reload);
-  return { saved, damage: Math.abs(saved - found) };
+  for (let order = 0; order < 8; order++) found += await retry(() => cluster.hlen(keyOf(order)), reload);
+  return { saved, slowest, damage: Math.abs(saved - found) };
 });

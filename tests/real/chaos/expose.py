@@ -27,6 +27,7 @@ REASONS = {
 }
 WITHOUT_BLAME = {"unconfirmed_writes", "undecided_writes"}
 STALLS = {"slow_recovery", "not_recovered", "stale_slot_map", "no_timeout"}  # a client that gets no CPU time has them, too
+STALL_SECONDS = 7  # the node timeout, and the 5 s after which the verdict calls a recovery slow
 START_GAP = 1.0  # seconds; Node needs much CPU time to start, and the applications run in real time
 start_lock = threading.Lock()
 
@@ -71,7 +72,8 @@ def find_mismatch(series: Series, record: Any, report: Any) -> str:
     if series.application == "correct":
         if series.seconds >= 60 and report["chaos"]["not_tried"]:
             return f"not tried: {report['chaos']['not_tried']}"
-        is_right = report["status"] == 0 and record["saved"] > 0 and not counts
+        confirmed = STALLS if record["slowest"] > STALL_SECONDS else set()
+        is_right = report["status"] == 0 and record["saved"] > 0 and set(counts) <= confirmed
     else:
         is_right = record["damage"] > 0 and record["seconds"] <= series.seconds and set(counts) - others == {reason}
         if reason == "duplicate_writes":
