@@ -58,7 +58,7 @@ local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dum
 
 -- The built-in names have a table of their own, so that an assignment to one of them can be refused.
 ---@type table<string, any>
-local builtins = { seed = core.seed(), picture = require "picture" }
+local builtins = { picture = require "picture" } -- the host adds `seed`
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
 for _, entry in ipairs(MODULES) do
   local module = require(entry[1])

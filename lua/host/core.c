@@ -327,12 +327,6 @@ static int l_setting(lua_State *L)
     return 0;
 }
 
-static int l_seed(lua_State *L)
-{
-    lua_pushinteger(L, (lua_Integer)host_of(L)->options.seed);
-    return 1;
-}
-
 /* core.reseed(number): from now on the run draws other random numbers, and so does the script */
 static int l_reseed(lua_State *L)
 {
@@ -583,7 +577,6 @@ const luaL_Reg core_functions[] = {
     {"version", l_version},
     {"way", l_way},
     {"setting", l_setting},
-    {"seed", l_seed},
     {"reseed", l_reseed},
     {"rules", l_rules},
     {"plan", l_plan},

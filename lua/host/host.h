@@ -156,7 +156,7 @@ struct Script {
     char cluster_name[32];  /* the script's own word for its first cluster; "" unknown */
     int cluster;            /* reference to its handle; 0: there is none yet */
     uint64_t cluster_hosts[BITSET_WORDS(HOSTS_MAX)]; /* its nodes: c.n1 */
-    ScriptOptions options;
+    ScriptOptions options, given_options;            /* a run may change the former */
     char profile[PROFILE_NAME_SIZE]; /* that `profile {}` means: the one chosen last */
     uint64_t settings_used;          /* bit i: options.settings[i] was asked for */
     /* The setting of --profile until the script reads it, or NULL; and whether a node has got that version. */
@@ -164,7 +164,8 @@ struct Script {
     bool has_given_profile;
     size_t memory;
     Pool pool;
-    bool is_inside; /* Lua runs the script: its limits hold */
+    struct ScriptImage *image; /* script_restart.h; NULL: none was saved */
+    bool is_inside;            /* Lua runs the script: its limits hold */
     uint64_t steps;
     uint64_t orders;
     uint64_t lua_revision; /* advances whenever Lua code may have changed something (poll.h) */

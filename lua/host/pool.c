@@ -26,14 +26,17 @@ static bool is_in_area(const Pool *pool, const void *block)
 
 static void *take(Pool *pool, size_t size)
 {
-    if (size > POOL_BLOCK_MAX) return mem_alloc(NULL, size);
+    bool is_large = size > POOL_BLOCK_MAX;
     size_t class = class_of(size), rounded = class * POOL_STEP;
-    void *block = pool->free[class];
+    void *block = is_large ? NULL : pool->free[class];
     if (block) {
         memcpy(&pool->free[class], block, sizeof(void *));
         return block;
     }
-    if (rounded > AREA_SIZE - pool->used) return mem_alloc(NULL, size);
+    if ((is_large && !pool->takes_large) || rounded > AREA_SIZE - pool->used) {
+        pool->has_used_heap = true;
+        return mem_alloc(NULL, size);
+    }
     if (!pool->area) pool->area = mem_alloc(NULL, AREA_SIZE);
     block = pool->area + pool->used;
     pool->used += rounded;
@@ -46,6 +49,7 @@ void pool_free(Pool *pool, void *block, size_t size)
         mem_free(NULL, block, size);
         return;
     }
+    if (size > POOL_BLOCK_MAX) return;
     memcpy(block, &pool->free[class_of(size)], sizeof(void *));
     pool->free[class_of(size)] = block;
 }

@@ -3,6 +3,7 @@
 #ifndef HOST_POOL_H
 #define HOST_POOL_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #define POOL_STEP      16 /* block sizes are multiples of it */
@@ -11,6 +12,8 @@
 typedef struct Pool { /* all zero when empty */
     char *area;
     size_t used;
+    bool takes_large;   /* large blocks come from the area too, and are not reused */
+    bool has_used_heap; /* otherwise a copy of the area has all blocks */
     void *free[POOL_BLOCK_MAX / POOL_STEP +
                1]; /* by size; a free block begins with the next one's address */
 } Pool;

@@ -1,6 +1,7 @@
 /* script.c -- life of a Script: its memory, its source, and how mistakes become sentences. */
 #include "lua/eval/redis_script.h"
 #include "lua/host/host.h"
+#include "lua/host/script_restart.h"
 #include "lua/syntax/autocorrect.h"
 #include "sim/base/scan.h"
 #include "sim/twin/settings.h"
@@ -349,33 +350,13 @@ static void use_harmless_pids(Sim *sim)
     sim_submit(sim, &command, NULL, NULL);
 }
 
-Script *script_create(const char *name, const char *source, size_t size,
-                      const ScriptOptions *options, Error *err)
+/* A script with lua/api and nothing else. Loading it must not depend on the seed, or allocate outside Lua. */
+static Script *open_api(const char *name, const ScriptOptions *options, bool is_for_image)
 {
-    SimConfig config = options->unix_ms ? sim_config_real(options->unix_ms) : sim_config_default();
     Script *script = mem_alloc(NULL, sizeof(*script));
     snprintf(script->name, sizeof(script->name), "%s", name);
-    script->options = *options;
-    config.seed = options->seed;
-    config.reproduce = options->reproduce;
-    config.scripts = redis_script_engine();
-    config.skips_keyframes = options->skips_keyframes;
-    config.spill = options->spill;
-    if (options->has_level) config.trace_level = options->level;
-    if (!choose_profile(script, &config, err)) {
-        mem_free(NULL, script, sizeof(*script));
-        return NULL;
-    }
-    snprintf(config.scenario, sizeof(config.scenario), "%s", text_file_name(name));
-    script->sim = sim_create(&config, err);
-    if (!script->sim) {
-        mem_free(NULL, script, sizeof(*script));
-        return NULL;
-    }
-    if (options->tells_lag) sim_tell_lag(script->sim);
-    if (options->real_ip != 0) use_harmless_pids(script->sim);
-    script->seed = options->seed;
-    script->rng = rng_derive(options->seed, "script", 0);
+    script->options = script->given_options = *options;
+    script->pool.takes_large = is_for_image;
     script->L = lua_newstate(allocate, script);
     SIM_ASSERT(script->L != NULL);
     lua_atpanic(script->L, panic);
@@ -383,8 +364,49 @@ Script *script_create(const char *name, const char *source, size_t size,
     host_count_steps(script->L);   /* lines from the user run on it */
     lua_gc(script->L, LUA_GCSTOP); /* nearly all that is loaded now stays */
     sandbox_open(script->L);
-    if (api_open(script->L, &script->error)) load(script, source, size);
-    else script->failed = true;
+    script->failed = !api_open(script->L, &script->error);
+    script->pool.takes_large = false;
+    return script;
+}
+
+static bool create_sim(Script *script)
+{
+    const ScriptOptions *options = &script->options;
+    SimConfig config = options->unix_ms ? sim_config_real(options->unix_ms) : sim_config_default();
+    config.seed = options->seed;
+    config.reproduce = options->reproduce;
+    config.scripts = redis_script_engine();
+    config.skips_keyframes = options->skips_keyframes;
+    config.spill = options->spill;
+    if (options->has_level) config.trace_level = options->level;
+    if (!choose_profile(script, &config, &script->error)) return false;
+    snprintf(config.scenario, sizeof(config.scenario), "%s", text_file_name(script->name));
+    script->sim = sim_create(&config, &script->error);
+    if (!script->sim) return false;
+    if (options->tells_lag) sim_tell_lag(script->sim);
+    if (options->real_ip != 0) use_harmless_pids(script->sim);
+    return true;
+}
+
+static void set_seed(Script *script)
+{
+    script->seed = script->options.seed;
+    script->rng = rng_derive(script->seed, "script", 0);
+    api_push_require(script->L);
+    lua_pushliteral(script->L, "init");
+    lua_call(script->L, 1, 1); /* the built-in names */
+    lua_pushinteger(script->L, (lua_Integer)script->seed);
+    lua_setfield(script->L, -2, "seed");
+    lua_pop(script->L, 1);
+}
+
+/* Returns the script, or destroys it and returns NULL. */
+static Script *begin_run(Script *script, const char *source, size_t size, Error *err)
+{
+    if (!script->failed && create_sim(script)) {
+        set_seed(script);
+        load(script, source, size);
+    } else script->failed = true;
     lua_gc(script->L, LUA_GCRESTART);
     if (!script->failed) return script;
     *err = script->error;
@@ -392,11 +414,16 @@ Script *script_create(const char *name, const char *source, size_t size,
     return NULL;
 }
 
-void script_destroy(Script *script)
+Script *script_create(const char *name, const char *source, size_t size,
+                      const ScriptOptions *options, Error *err)
 {
-    if (!script) return;
+    return begin_run(open_api(name, options, false), source, size, err);
+}
+
+/* Frees everything but the Script itself, its image and the area of its pool. */
+static void end_run(Script *script)
+{
     lua_close(script->L);
-    pool_deinit(&script->pool);
     sim_destroy(script->sim);
     text_deinit(&script->scratch);
     text_deinit(&script->source);
@@ -418,6 +445,46 @@ void script_destroy(Script *script)
     array_deinit(NULL, &script->tasks);
     array_deinit(NULL, &script->visits);
     array_deinit(NULL, &script->handlers);
+}
+
+/* What open_api has left. It is restored at the same addresses, so its pointers stay valid. */
+typedef struct ScriptImage {
+    Script script;
+    char area[];
+} ScriptImage;
+
+static void save_image(Script *script)
+{
+    if (script->pool.has_used_heap) return;
+    text_deinit(&script->scratch);
+    script->image = mem_alloc(NULL, sizeof(ScriptImage) + script->pool.used);
+    script->image->script = *script;
+    memcpy(script->image->area, script->pool.area, script->pool.used);
+}
+
+Script *script_restart(Script *script, const char *source, size_t size, uint64_t seed, Error *err)
+{
+    if (script->image) {
+        end_run(script);
+        *script = script->image->script;
+        memcpy(script->pool.area, script->image->area, script->pool.used);
+    } else {
+        Script *old = script;
+        script = open_api(old->name, &old->given_options, true);
+        script_destroy(old);
+        save_image(script);
+    }
+    script->options.seed = seed;
+    return begin_run(script, source, size, err);
+}
+
+void script_destroy(Script *script)
+{
+    if (!script) return;
+    end_run(script);
+    pool_deinit(&script->pool);
+    ScriptImage *image = script->image;
+    if (image) mem_free(NULL, image, sizeof(*image) + image->script.pool.used);
     mem_free(NULL, script, sizeof(*script));
 }
 

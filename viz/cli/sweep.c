@@ -1,5 +1,6 @@
 /* sweep.c -- `slotscope sweep`: one scenario with many seeds and settings; `slotscope merge` puts parts of a
  * sweep together. */
+#include "lua/host/script_restart.h"
 #include "lua/run/unused_settings.h"
 #include "sim/analysis/branch/ending.h"
 #include "sim/analysis/sweep/line.h"
@@ -13,7 +14,14 @@
 
 #define UNREAD_PROFILE "--profile" /* in a result, for a profile that the scenario overrides */
 
-/* --- one run, in a process of its own --- */
+typedef struct Sweeping {
+    Runs runs;
+    Script *script; /* the last run of this worker, or NULL */
+    const SweepGroup *group;
+    RunSetting settings[RUN_SETTINGS_MAX];
+} Sweeping;
+
+/* --- one run, in a worker process --- */
 
 /* Messages are recorded only for scenarios that ask for what only they tell. */
 static bool wants_traffic(const Runs *runs)
@@ -31,18 +39,28 @@ static void add_unread(const Script *script, Text *line)
     if (script_overridden_profile(script)) line_add_unread(line, UNREAD_PROFILE);
 }
 
-static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *result)
+static Script *open_run(Sweeping *sweep, const SweepGroup *group, uint64_t seed, Error *err)
 {
-    const Runs *runs = state;
-    Error err = {{0}};
-    RunSetting settings[RUN_SETTINGS_MAX];
-    uint32_t count = plan_settings(&runs->plan, group, settings);
+    const Runs *runs = &sweep->runs;
+    if (sweep->script && sweep->group == group)
+        return script_restart(sweep->script, (const char *)runs->source.bytes, runs->source.size,
+                              seed, err);
+    script_destroy(sweep->script);
+    sweep->group = group;
     ScriptOptions options = {.seed = seed,
                              .has_level = wants_traffic(runs),
                              .level = 2,
-                             .settings = settings,
-                             .setting_count = count};
-    Script *script = cli_open_run(runs->path, &runs->source, RUN_MEASURED, options, &err);
+                             .settings = sweep->settings,
+                             .setting_count = plan_settings(&runs->plan, group, sweep->settings)};
+    return cli_open_run(runs->path, &runs->source, RUN_MEASURED, options, err);
+}
+
+static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *result)
+{
+    Sweeping *sweep = state;
+    const Runs *runs = &sweep->runs;
+    Error err = {{0}};
+    Script *script = sweep->script = open_run(sweep, group, seed, &err);
     if (!script) {
         line_write_end(group, seed, "mistake", err.text, result);
         return;
@@ -59,7 +77,6 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
         line_write(group, seed, sim_trace(sim), &end, status == RUN_FAILED ? err.text : "", result);
     }
     if (runner_is_ok(status)) add_unread(script, result);
-    script_destroy(script);
 }
 
 /* A setting that only some runs read is legitimate; one that none reads is probably misspelt. */
@@ -134,16 +151,17 @@ int cmd_sweep(const CommandLine *line)
     const OptionValue *values = line->values;
     Text path = {0};
     if (!cli_find_file(line, "a scenario (.lua)", &path)) return EXIT_BAD_INPUT;
-    Runs runs = {.path = text_chars(&path), .run = run_one, .state = &runs};
+    Sweeping sweep = {.runs = {.path = text_chars(&path), .run = run_one, .state = &sweep}};
+    Runs *runs = &sweep.runs;
     int status = EXIT_BAD_INPUT;
-    if (read_line(&runs, line, &err) && runs_carry_out(&runs, values[OPTION_RESUME].given, &err)) {
+    if (read_line(runs, line, &err) && runs_carry_out(runs, values[OPTION_RESUME].given, &err)) {
         const char *measure = values[OPTION_MEASURE].text;
-        uint32_t bad = sweep_print(&runs.plan, runs.path, &runs.results, measure);
-        warn_of_unread(&runs);
-        warn_of_profile(&runs);
+        uint32_t bad = sweep_print(&runs->plan, runs->path, &runs->results, measure);
+        warn_of_unread(runs);
+        warn_of_profile(runs);
         status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     } else cli_refuse("%s", err.text);
-    runs_deinit(&runs);
+    runs_deinit(runs);
     text_deinit(&path);
     return status;
 }

@@ -2,6 +2,7 @@
  * equal runs are equal. */
 #include "tests/support/script_run.h"
 
+#include "lua/host/script_restart.h"
 #include "sim/base/array.h"
 #include "sim/trace/record.h"
 
@@ -265,6 +266,37 @@ static void commands_replay_a_script(void)
     script_run_close(&run);
 }
 
+/* The script changes a library, loads a deferred module, and outgrows the area of the pool. */
+static void a_restarted_script_equals_a_new_one(void)
+{
+    static const char source[] =
+        "report('start', seed .. ' ' .. math.pi .. ' ' .. math.random(1000))\n"
+        "math.pi = seed\n"
+        "local c = cluster { primaries = 3, formed = true }\n"
+        "c:check()\n"
+        "kept = {}\n"
+        "for i = 1, 40000 do kept[i] = { i } end\n"
+        "reseed(99)\n"
+        "assert(seed ~= 3)\n"
+        "wait '1s'\n";
+    Error err = {{0}};
+    size_t size = sizeof(source) - 1;
+    Script *reused = script_create("test.lua", source, size, &(ScriptOptions){.seed = 1}, &err);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(reused);
+    for (uint64_t seed = 2; seed <= 5; seed++) {
+        Script *fresh =
+            script_create("test.lua", source, size, &(ScriptOptions){.seed = seed}, &err);
+        reused = script_restart(reused, source, size, seed, &err);
+        ScriptStatus expected = seed == 3 ? SCRIPT_FAILED : SCRIPT_FINISHED;
+        CU_ASSERT_EQUAL(script_run(fresh, 60 * SIM_SEC, &err), expected);
+        CU_ASSERT_EQUAL(script_run(reused, 60 * SIM_SEC, &err), expected);
+        CU_ASSERT_EQUAL(trace_hash(sim_trace(script_sim(reused))),
+                        trace_hash(sim_trace(script_sim(fresh))));
+        script_destroy(fresh);
+    }
+    CU_ASSERT_PTR_NULL(script_restart(reused, "(", 1, 6, &err));
+}
+
 void test_script_suite(void)
 {
     CU_pSuite suite = CU_add_suite("script: the host", NULL, NULL);
@@ -280,6 +312,7 @@ void test_script_suite(void)
                 the_source_may_begin_with_a_shell_line);
     CU_add_test(suite, "a long path is named whole", a_long_path_is_named_whole);
     CU_add_test(suite, "same seed, same trace; another seed, another", same_seed_same_trace);
+    CU_add_test(suite, "a restarted script equals a new one", a_restarted_script_equals_a_new_one);
     CU_add_test(suite, "pieces do not change a run", pieces_do_not_change_a_run);
     CU_add_test(suite, "commands replay a script", commands_replay_a_script);
 }

@@ -1,0 +1,11 @@
+/* script_restart.h -- runs one scenario with many seeds. Loading lua/api takes a quarter of a short run, so later runs
+ * begin with a copy of the Lua state as it was after loading. */
+#ifndef HOST_SCRIPT_RESTART_H
+#define HOST_SCRIPT_RESTART_H
+
+#include "lua/host/script.h"
+
+/* The same as script_destroy, followed by script_create with the same name and options but for the seed. */
+Script *script_restart(Script *script, const char *source, size_t size, uint64_t seed, Error *err);
+
+#endif
