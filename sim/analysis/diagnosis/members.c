@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/survey.h"
 
 #include "sim/cluster/clusterstate.h"
+#include "sim/base/runs.h"
 
 static bool is_chosen(const uint64_t *hosts, HostId host)
 {
@@ -156,9 +157,13 @@ static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, N
 {
     const uint64_t *slots = facts_slots(survey->facts, set);
     epochs[node] = epoch;
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
-        if (table[slot] == NODE_NONE || epochs[table[slot]] < epoch) table[slot] = node;
+    for (uint32_t slot = 0; (slot = bitset_next(slots, SLOT_COUNT, slot)) < SLOT_COUNT;) {
+        for (uint32_t stop = bitset_next_clear(slots, SLOT_COUNT, slot), end; slot < stop;
+             slot = end) {
+            end = runs_end(table, stop, slot);
+            if (table[slot] == NODE_NONE || epochs[table[slot]] < epoch)
+                runs_fill(table, slot, end, node);
+        }
     }
 }
 
@@ -167,8 +172,8 @@ static void fill_tables(Survey *survey)
 {
     NodeId side = survey->witness == NODE_NONE ? NODE_NONE : survey->nodes[survey->witness].side;
     uint64_t *epochs = mem_alloc(NULL, survey->node_count * sizeof(*epochs));
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        survey->owner[slot] = survey->newest[slot] = NODE_NONE;
+    runs_fill(survey->owner, 0, SLOT_COUNT, NODE_NONE);
+    runs_fill(survey->newest, 0, SLOT_COUNT, NODE_NONE);
     for (int is_present = 1; is_present >= 0; is_present--) {
         for (EACH_NODE(node, &survey->members)) {
             Member *member = &survey->nodes[node];
@@ -194,10 +199,11 @@ static void fill_tables(Survey *survey)
 void survey_find_owners(Survey *survey)
 {
     fill_tables(survey);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
+        end = runs_end(survey->owner, SLOT_COUNT, slot);
         if (survey->owner[slot] == NODE_NONE) continue;
-        survey->nodes[survey->owner[slot]].owned++;
-        survey->assigned++;
+        survey->nodes[survey->owner[slot]].owned += end - slot;
+        survey->assigned += end - slot;
     }
     for (uint32_t i = survey->members.count; i-- > 0;) {
         NodeId node = survey->members.items[i], primary = survey->nodes[node].primary;

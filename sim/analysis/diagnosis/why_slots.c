@@ -1,6 +1,7 @@
 /* why_slots.c -- slots without an owner, with two owners or half migrated, and primaries that refuse
  * writes (findings.h). */
 #include "sim/analysis/diagnosis/findings.h"
+#include "sim/base/runs.h"
 
 static void find_uncovered(Findings *findings)
 {
@@ -42,10 +43,13 @@ static void find_two_owners(Findings *findings, NodeId loser)
     const uint64_t *claimed = facts_slots(survey->facts, member->slots);
     uint64_t slots[SLOT_WORDS] = {0};
     NodeId winner = NODE_NONE;
-    for (uint32_t slot = bitset_next(claimed, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(claimed, SLOT_COUNT, slot + 1)) {
-        if (winner == NODE_NONE && survey->newest[slot] != loser) winner = survey->newest[slot];
-        if (survey->newest[slot] == winner) bitset_add(slots, slot);
+    for (uint32_t slot = 0; (slot = bitset_next(claimed, SLOT_COUNT, slot)) < SLOT_COUNT;) {
+        for (uint32_t stop = bitset_next_clear(claimed, SLOT_COUNT, slot), end; slot < stop;
+             slot = end) {
+            end = runs_end(survey->newest, stop, slot);
+            if (winner == NODE_NONE && survey->newest[slot] != loser) winner = survey->newest[slot];
+            if (survey->newest[slot] == winner) bitset_add_range(slots, slot, end);
+        }
     }
     if (winner == NODE_NONE) return;
     bool is_passing = survey_learns_of(survey, loser, winner, true);

@@ -5,6 +5,7 @@
 
 #include "sim/analysis/facts/outline.h"
 #include "sim/analysis/facts/service.h"
+#include "sim/base/runs.h"
 #include "sim/trace/record.h"
 
 typedef struct Reader {
@@ -22,6 +23,17 @@ static bool works(const TraceState *outline, HostId host)
     return observed_result(&outline->hosts.items[host], ACCESS_WRITE) == RESULT_SERVED;
 }
 
+/* Adds or removes a claim on all 64 slots of a word. Returns false if their counts differ. */
+static bool count_word(Reader *reader, uint32_t word, bool is_claimed)
+{
+    uint32_t first = word * 64, end = first + 64;
+    if (runs_end(reader->primaries, end, first) < end) return false;
+    uint16_t count = (uint16_t)(reader->primaries[first] + (is_claimed ? 1 : -1));
+    runs_fill(reader->primaries, first, end, count);
+    reader->claimed[word] = count > 0 ? UINT64_MAX : 0;
+    return true;
+}
+
 static void count_claims(Reader *reader, HostId host)
 {
     const TraceState *outline = &reader->outline;
@@ -32,6 +44,8 @@ static void count_claims(Reader *reader, HostId host)
     const uint64_t *after = bitpool_words(outline->slots, now);
     reader->counted[host] = now;
     for (uint32_t i = 0; i < UNSERVED_WORDS; i++) {
+        bool is_whole = (before[i] ^ after[i]) == UINT64_MAX && (before[i] == 0 || after[i] == 0);
+        if (is_whole && count_word(reader, i, after[i] != 0)) continue;
         for (uint64_t word = before[i] ^ after[i]; word; word &= word - 1) {
             uint32_t slot = i * 64 + (uint32_t)__builtin_ctzll(word);
             if (bitset_has(after, slot)) reader->primaries[slot]++;
