@@ -44,6 +44,8 @@ WORKLOADS = [
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
     Workload("zone-cut", "A third of 300 nodes is cut off for 35 s", f"run {ZONE_CUT}"),
     Workload("slides", "The slides of that scenario", f"render {ZONE_CUT} -o slides.pdf"),
+    Workload("pdf-30", "The PDF of a lesson of 30 beats", "render beats.lua --set beats=30 -o beats.pdf"),
+    Workload("pdf-300", "The same with 300 beats", "render beats.lua --set beats=300 -o beats.pdf"),
     Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --quiet --set nodes=96 --set timeout=5s --set time=300s"),
     Workload("create", "300 nodes are joined until they agree", "run create.lua --quiet"),
     Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),

@@ -17,6 +17,7 @@
 #define CLOCK_WIDTH  112.0f
 #define LONG_BEAT    (2 * SIM_SEC)
 #define TITLE_WIDTH  560.0f
+#define SEGMENTS_MAX 100u   /* with more beats, the progress bar is continuous */
 #define STATE_WIDTH  250.0f /* with the place before it */
 
 FigureText lesson_screen_title(const LessonScreen *screen)
@@ -54,14 +55,18 @@ static void draw_progress(LessonScreen *screen)
     uint32_t count = lesson_screen_beat_count(screen) + 1; /* the end card */
     float width = (CONTENT_WIDTH + 4) / (float)count, gap = fminf(4, width / 3);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "progress");
-    for (uint32_t i = 0; i < count; i++) {
-        Rect rect = {MARGIN + (float)i * width, 10, width - gap, 4};
+    for (uint32_t i = 0, end; i < count; i = end) {
+        end = i + 1;
+        if (count > SEGMENTS_MAX && i != screen->beat)
+            end = i < screen->beat ? screen->beat : count;
+        Rect rect = {MARGIN + (float)i * width, 10, (float)(end - i) * width - gap, 4};
         Color color = i < screen->beat    ? page->colors.text3
                       : i == screen->beat ? page->colors.text
                                           : page->colors.line;
         draw_rect(&page->list, rect, 2, color, STROKE_NONE);
-        hit_add(&screen->hits, (Rect){rect.x, 0, width, 24}, LESSON_GO_TO, i);
     }
+    for (uint32_t i = 0; i < count; i++)
+        hit_add(&screen->hits, (Rect){MARGIN + (float)i * width, 0, width, 24}, LESSON_GO_TO, i);
 }
 
 /* Two significant digits. */
