@@ -69,6 +69,9 @@ static uint32_t append_edges(const BitPool *pool, const uint64_t *words, WordSpa
 {
     uint64_t inside = 0 - (uint64_t)(count % 2); /* all ones inside a range */
     for (uint32_t i = span.first; i < span.end; i++) {
+        while (i + 4 < span.end && ((words[i] ^ inside) | (words[i + 1] ^ inside) |
+                                    (words[i + 2] ^ inside) | (words[i + 3] ^ inside)) == 0)
+            i += 4;
         if (words[i] == inside) continue;
         for (uint64_t edges = words[i] ^ (words[i] << 1 | (inside & 1)); edges; edges &= edges - 1)
             room[count++] = (uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(edges));

@@ -191,6 +191,11 @@ static LogCursor cursor_before(const Log *log, uint64_t seq)
  * longest, set anew. */
 static LogCursor *find_cursor(const Log *log, uint64_t seq)
 {
+    for (uint32_t i = 0; i < LOG_CURSORS; i++) { /* most reading is sequential */
+        LogCursor *cursor = &log->reading->cursors[i];
+        if (cursor->seq == seq && cursor->place.offset < log->blocks.items[cursor->block].size)
+            return cursor;
+    }
     LogCursor *oldest = &log->reading->cursors[0];
     LogCursor *best = NULL;
     for (uint32_t i = 0; i < LOG_CURSORS; i++) {

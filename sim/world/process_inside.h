@@ -57,6 +57,7 @@ static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *fa
         .level = sim->config.trace_level,
         .tells_offset = sim->lags && sim->workloads.count > 1,
         .long_way = sim->long_way || host->clock_jumped,
+        .client = {false, false}, /* with a member left out, gcc first clears the whole struct */
         .log = host->log,
         .out = &sim->effects,
         .mem = sim->mem,

@@ -12,7 +12,8 @@
 typedef struct Story {
     Narrator *narrator;
     Episodes *episodes;
-    TraceState state; /* a streamed run has no keyframes, so it is folded forwards */
+    TraceState state;            /* a streamed run has no keyframes, so it is folded forwards */
+    ARRAY_OF(uint64_t) narrated; /* of the folded records, those that the narrator needs */
     Caption caption;
     Text effect, reason; /* those of the previous episode */
 } Story;
@@ -23,12 +24,25 @@ static void advance(Story *self, uint64_t seq)
         TraceRecord record;
         trace_get(self->narrator->trace, self->state.seq + 1, &record);
         trace_fold(self->narrator->trace, &self->state, &record);
+        if (trace_type_level((TraceType)record.type) == 0 || narrator_refuses_conf(&record))
+            array_push(NULL, &self->narrated, record.seq);
     }
 }
 
-static void narrate_until(Narrator *narrator, uint64_t seq)
+/* The first record after `seq` that the narrator may need. */
+static uint64_t next_narrated(const Story *self, uint64_t seq)
 {
+    uint32_t index = array_until(&self->narrated, seq);
+    if (index < self->narrated.count) return self->narrated.items[index];
+    return (seq > self->state.seq ? seq : self->state.seq) + 1;
+}
+
+static void narrate_until(Story *self, uint64_t seq)
+{
+    Narrator *narrator = self->narrator;
     while (narrator->state.seq < seq) {
+        uint64_t next = next_narrated(self, narrator->state.seq);
+        narrator->state.seq = (next < seq ? next : seq) - 1;
         TraceRecord record;
         trace_get(narrator->trace, narrator->state.seq + 1, &record);
         narrator_take(narrator, &record);
@@ -51,10 +65,10 @@ static void print_episode(Story *self, uint32_t index, const Episode *episode)
     Text margin = {0};
     Caption *caption = &self->caption;
     SimTime tenths = (episode->begin.time + 50 * SIM_MS) / (100 * SIM_MS);
-    narrate_until(self->narrator, episode->begin.seq);
+    narrate_until(self, episode->begin.seq);
     if (episode->kind == EPISODE_SAY || episode->kind == EPISODE_QUESTION) return;
     advance(self, episode->shown.seq);
-    if (index == 0) narrate_until(self->narrator, self->state.title_seq);
+    if (index == 0) narrate_until(self, self->state.title_seq);
     episodes_caption_of(self->episodes, index, &self->state, caption);
     text_append(&margin, "%5.1f s  ", (double)tenths / 10);
     print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
@@ -121,6 +135,7 @@ void story_print(Narrator *narrator)
     print_owners(narrator->printer, episodes_result(self.episodes));
     episodes_destroy(self.episodes);
     state_deinit(&self.state);
+    array_deinit(NULL, &self.narrated);
     caption_deinit(&self.caption);
     text_deinit(&self.effect);
     text_deinit(&self.reason);
