@@ -5,6 +5,7 @@
 #   width       lines of at most 120 columns
 #   comments    documents that comments cite exist; the list of a folder's files is complete
 #   words       no assert.h, sprintf, strcpy, malloc outside sim/base; no unfinished work
+#   portability the build uses no GNU tool or option that macOS lacks
 set -u
 cd "$(dirname "$0")/.." || exit 2
 lib=${1:-build/libsim.a}
@@ -84,5 +85,16 @@ words 'T''ODO|F''IXME|(^|[^X])X''XX([^X]|$)' "unfinished work without an issue" 
 # shellcheck disable=SC2086
 words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/sweep/|^sim/analysis/branch/|^sim/store/(zset|geohash|hll|number|grisu|dict|geo_|angle)|^sim/commands/(cmd_z|cmd_geo|cmd_sort|hll|timeout)|^sim/rdb/(rdb|image)|^sim/server/debug|^sim/plan/' | sort)
 
-[ "$found" = 0 ] && echo "lint: layers, symbols, comments, width and words are as they should be"
+# --- portability; tests/e2e/portable_build.sh also runs the build's tools in other implementations ---
+portable=$(printf '%s\n' Makefile lua/*/*.mk .packaging/*.mk .packaging/*.sh | grep -vE '/(deb|dist)\.sh$') # those need Debian
+options='( +-[A-Za-z0-9]+)* +-[A-Za-z]*'
+for use in '(tac|timeout|realpath|md5sum|shuf|stat|gawk) ' 'echo -[en]' 'gensub\(' 'head -[nc] *-' \
+    "(cat|cp|cut|date|grep|head|ln|mkdir|mktemp|mv|od|rm|sed|sort|tail|touch|tr|wc|xargs)$options-[a-z]" \
+    "sed${options}[irsz]" "grep${options}[Pz]" "(cp|mv|ln|install)${options}[DtTu]" "(date|xargs)${options}d" \
+    "(od|base64)${options}w" 'find .* -(printf|regextype)' "sed '[^']*[^\\]\\\\[+?|sSwWb<>]"; do
+    # shellcheck disable=SC2086
+    words "^([^#]*[^-a-z_./#])?$use" "this tool or option is not portable; use what POSIX specifies" $portable
+done
+
+[ "$found" = 0 ] && echo "lint: layers, symbols, comments, width, words and portability are as they should be"
 exit $found

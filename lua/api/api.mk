@@ -5,14 +5,14 @@ LUAC ?= luac5.4
 API_SRC := $(sort $(filter-out %.d.lua,$(wildcard lua/api/*.lua lua/api/*/*.lua)))
 
 # One initializer for each module: its name for require(), its chunk name, its bytes and their number.
-# The argument is a command that converts $$file to $@.chunk.
+# The argument is a command that converts $$file to $@.chunk. The blanks that od prints differ between systems.
 define embed_api
 @mkdir -p $(@D)
 @echo "compile lua/api to $@"
 @set -e; for file in $(API_SRC); do \
   $(1); \
   echo "{\"$$(echo $$file | sed 's|^lua/api/||; s|\.lua$$||; s|/|.|g')\", \"@$$file\","; \
-  od -An -v -to1 $@.chunk | sed 's/ /\\/g; s/.*/"&"/'; \
+  od -An -v -to1 $@.chunk | sed 's/[[:blank:]]//g; /^$$/d; s/.../\\&/g; s/.*/"&"/'; \
   echo ", $$(wc -c < $@.chunk)},"; \
 done > $@.new
 @rm -f $@.chunk $@.luac; mv $@.new $@
