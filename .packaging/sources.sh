@@ -1,8 +1,8 @@
 #!/bin/sh
 # Puts the sources of libraries (.packaging/sources.txt) into build/source/NAME. It needs neither root nor apt.
 #   .packaging/sources.sh NAME...
-# An archive comes from build/source/archives, else from the mirror of Debian in DEBIAN_MIRROR. It is unpacked only if it
-# has the SHA-256 in the table.
+# An archive comes from build/source/archives, else from the mirror of Debian in DEBIAN_MIRROR, else from its authors.
+# It is unpacked only if its SHA-256 is in the table.
 set -eu
 table=$(dirname "$0")/sources.txt
 folder=build/source
@@ -21,15 +21,18 @@ refuse() {
 has() { command -v "$1" >/dev/null 2>&1; }
 
 is_pinned() {
-    [ -f "$1" ] && [ "$(if has sha256sum; then sha256sum; else shasum -a 256; fi <"$1" | cut -d ' ' -f 1)" = "$checksum" ]
+    [ -f "$1" ] || return 1
+    actual=$(if has sha256sum; then sha256sum; else shasum -a 256; fi <"$1" | cut -d ' ' -f 1)
+    [ "$actual" = "$checksum" ] || [ "$actual" = "${upstream_checksum:-$checksum}" ]
 }
 
-# Sets path, checksum and upstream. An entry continues on indented lines.
+# Sets path, checksum, upstream and upstream_checksum. An entry continues on indented lines.
 read_entry() {
-    read -r _ path checksum upstream <<END
+    read -r _ path checksum upstream upstream_checksum <<END
 $(awk -v name="$name" '/^[^ ]/ { wanted = $1 == name } wanted { printf "%s ", $0 }' "$table")
 END
     [ -n "$checksum" ] || refuse "$table has no library $name"
+    [ -n "$upstream" ] || refuse "$table has no second address for $name"
 }
 
 # Sets archive. The name of a saved file does not matter.
@@ -52,20 +55,24 @@ get() {
     fi
 }
 
-refuse_download() {
-    refuse "$url $1.
-Either set DEBIAN_MIRROR to a mirror that has this file (Debian moves old releases to its archive server),
-or save ${upstream:-"${path##*/} from Debian's snapshot service"} in $archives; then run make again."
-}
-
 # Sets archive.
 download() {
     echo "fetch the sources of $name"
-    url=${mirror%/}/pool/main/$path
-    get "$url" "$work/download" >"$work/log" 2>&1 || refuse_download "cannot be fetched ($(tail -n 1 "$work/log"))"
-    is_pinned "$work/download" || refuse_download "does not have the SHA-256 given in $table"
-    archive=$archives/${path##*/}
-    mv "$work/download" "$archive"
+    for url in "${mirror%/}/pool/main/$path" "$upstream"; do
+        if ! get "$url" "$work/download" >"$work/log" 2>&1; then
+            echo "slotscope: $url cannot be fetched ($(tail -n 1 "$work/log"))" >&2
+        elif ! is_pinned "$work/download"; then
+            echo "slotscope: $url does not have the SHA-256 given in $table" >&2
+        else
+            [ "$url" != "$upstream" ] || echo "slotscope: using $url instead" >&2
+            archive=$archives/${url##*/}
+            mv "$work/download" "$archive"
+            return
+        fi
+    done
+    refuse "the sources of $name are missing.
+Either set DEBIAN_MIRROR to a mirror that has them (Debian moves old releases to its archive server),
+or save $upstream in $archives; then run make again."
 }
 
 # Lua 5.1 gets no more releases. As in Debian, a call reserves stack for the parameters too (CVE-2014-5461).
@@ -77,7 +84,9 @@ correct_lua51() {
 
 unpack() {
     mkdir "$work/unpacked"
-    tar -x -o -f "$archive" -C "$work/unpacked" --strip-components 1 ||
+    # The tar of BusyBox may not detect compression. That of macOS does, and needs no xz.
+    { gzip -dc <"$archive" || xz -dc <"$archive" || cat "$archive"; } >"$work/archive.tar" 2>/dev/null
+    tar -x -o -f "$work/archive.tar" -C "$work/unpacked" --strip-components 1 ||
         refuse "tar cannot unpack $archive; install gzip and xz"
     [ "$name" != lua51 ] || correct_lua51 "$work/unpacked"
     echo "$checksum" >"$work/unpacked/.checksum"

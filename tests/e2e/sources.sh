@@ -14,12 +14,13 @@ mkdir -p bin demo-1.0 mirror/pool/main/d
 cat >bin/curl <<'END'
 #!/bin/sh
 while [ "$1" != --output ]; do shift; done
-cp "$4" "$2" 2>/dev/null || { echo "curl: error 404" && exit 22; }
+cp "${4#https://}" "$2" 2>/dev/null || { echo "curl: error 404" && exit 22; }
 END
 chmod +x bin/curl
 echo 'int demo;' >demo-1.0/demo.c
 tar -czf demo.tar.gz demo-1.0
-checksum=$({ sha256sum || shasum -a 256; } <demo.tar.gz 2>/dev/null | cut -d ' ' -f 1)
+checksum_of() { { sha256sum || shasum -a 256; } <"$1" 2>/dev/null | cut -d ' ' -f 1; }
+checksum=$(checksum_of demo.tar.gz)
 printf '# A comment.\ndemo d/demo_1.0.orig.tar.gz\n  %s\n  https://demo.invalid/demo.tar.gz\n' "$checksum" >sources.txt
 pooled=mirror/pool/main/d/demo_1.0.orig.tar.gz
 
@@ -51,5 +52,21 @@ mv build/source/archives/demo_1.0.orig.tar.gz "build/source/archives/any name"
 unpacks "a saved archive"
 rm -r build/source/archives
 unpacks "the unpacked folder"
+
+mkdir -p demo.invalid "${pooled%/*}"
+cp demo.tar.gz demo.invalid/
+rm -r build
+unpacks "the second address, after a missing file,"
+echo 'another file' >$pooled
+rm -r build
+unpacks "the second address, after a wrong file,"
+echo 'not in Debian' >demo-1.0/manual.txt
+tar -czf demo.invalid/demo.tar.gz demo-1.0
+rm -r build
+refuses demo 'demo.invalid/demo.tar.gz does not have the SHA-256'
+echo "  $(checksum_of demo.invalid/demo.tar.gz)" >>sources.txt
+unpacks "an archive with the second checksum"
+rm -r demo.invalid build/source/demo
+unpacks "a saved archive with the second checksum"
 
 verdict "fetching"
