@@ -24,8 +24,8 @@ jobs:
           apt-get update -q
           apt-get install -y -q --no-install-recommends bzip2 ca-certificates git make procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
       - name: Check
         if: github.event_name == 'push' || github.event_name == 'pull_request'
         timeout-minutes: 45
@@ -36,10 +36,10 @@ jobs:
 
   # Builds both programs on a Mac with arm64, and runs the lessons.
   macos:
-    runs-on: macos-14
+    runs-on: macos-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: brew install pkgconf libuv zstd xxhash utf8proc sdl2 sdl2_ttf cairo pango fontconfig
       - run: make
       - name: Run the lessons, a sweep, a server and a picture

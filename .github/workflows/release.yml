@@ -1,4 +1,4 @@
-# Builds the files of a release (docs/howto/release.md). For a tag such as v1.0, it attaches them to the release of that name.
+# Builds the files of a release (docs/howto/release.md). For a tag such as v1.1, it attaches them to the release of that name.
 name: Release
 
 on:
@@ -23,8 +23,8 @@ jobs:
           apt-get update -q
           apt-get install -y -q --no-install-recommends bzip2 ca-certificates curl git make xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: |
@@ -32,7 +32,7 @@ jobs:
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "the tag of version $version must be v$version"; exit 1; }
       - name: Build the files, and run the static program in an empty root
         run: make test-dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: build/dist
@@ -49,7 +49,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           name: release
           path: release

@@ -36,13 +36,13 @@ jobs:
           apt-get update -q
           apt-get install -y -q --no-install-recommends bzip2 ca-certificates git make procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
       - run: .packaging/packages.sh test
       - run: make -k ${{ matrix.targets }}
       - name: Keep the input that a fuzzer has found
         if: failure() && matrix.targets == 'fuzz'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: fuzz-findings
           path: |
