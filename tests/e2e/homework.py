@@ -20,8 +20,8 @@ from typing import Any
 Json = dict[str, Any]
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 SAMPLES = Path(__file__).resolve().parents[1] / "scenarios/hand-ins"
-SAMPLE = (SAMPLES / "format-1.slotscope.json").read_text(encoding="utf-8")
-QUIZ, LAB = json.loads(SAMPLE)["records"]
+SAMPLE = (SAMPLES / "format-1.slotscope.json").read_text(encoding="utf-8")  # written by version 1.0
+VERSION = subprocess.check_output([PROGRAM, "--version"], text=True).split()[1]
 
 
 def encode(value: int | str) -> bytes:
@@ -54,6 +54,7 @@ def entry(kind: str, number: int = 0, second: int = 0, **more: object) -> Json:
     return {"kind": kind, "number": number, "time": second * 10**9, **more}
 
 
+QUIZ, LAB = (variant(record, version=VERSION) for record in json.loads(SAMPLE)["records"])
 BEGUN = variant(QUIZ, entries=QUIZ["entries"][:1], points=1)
 OTHER = variant(QUIZ, entries=[entry("prediction", 1, choice=1)], points=0)
 
@@ -108,7 +109,11 @@ class Homework(unittest.TestCase):
             self.assertNotRegex(self.output, "marks.*skipped")
 
     def test_a_copy_changes_no_report(self) -> None:
-        files = {"a": SAMPLE, "b": hand_in("Ben", variant(BEGUN, edition="1")), "c": hand_in("Cem", variant(QUIZ, seed="7"), LAB)}
+        files = {
+            "a": hand_in("Mia Müller", QUIZ, LAB),
+            "b": hand_in("Ben", variant(BEGUN, edition="1")),
+            "c": hand_in("Cem", variant(QUIZ, seed="7"), LAB),
+        }
         reports = []
         for suffix in (".json", " (1).json"):
             for name, text in files.items():
