@@ -5,9 +5,9 @@
 # `make LTO=` turns this off, which makes a rebuild after a small change much faster.
 LTO ?= yes
 
-# The flags for compiling and for merging. Fat objects keep the warnings that gcc finds only while it optimises.
+# The flags for compiling and for merging.
 # Without -fPIE, gcc assumes that the result may go into a shared library, and inlines nothing between files.
-LTO_COMPILE_gcc := -flto -ffat-lto-objects
+LTO_COMPILE_gcc := -flto
 LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -fPIE -r -nostdlib
 # A message passes through many small functions of these folders, more than -O2 inlines.
 LTO_HOT := sim/base sim/engine sim/net sim/cluster sim/world
@@ -29,8 +29,20 @@ $(SIM_OBJ): CFLAGS_ALL += $(LTO_COMPILE_$(LTO_KIND))
 $(call obj,$(call under,$(LTO_HOT))): CFLAGS_ALL += $(LTO_HOT_$(LTO_KIND))
 $(LIBSIM): $(OUT)/obj/sim.o
 $(OUT)/obj/sim.o: $(SIM_OBJ)
-	@echo "optimise $(LIBSIM)"
+	@echo "optimise $(LIBSIM) (the longest step)"
 	$(Q)$(CC) $(OPT_$(MODE)) -ffp-contract=off $(CFLAGS) $(LTO_MERGE_$(LTO_KIND)) -o $@ $^
+	@$(if $(ALL_WARNINGS),:,rm -f $(WARNINGS_STAMP))
+endif
+
+# gcc finds some warnings only while it generates the code of a single file. That code is then discarded, so only
+# ALL_WARNINGS=1 generates it; the checks set that. The stamp says that all objects were compiled this way.
+WARNINGS_STAMP := $(OUT)/obj/all-warnings.stamp
+ifeq ($(and $(ALL_WARNINGS),$(LTO_KIND)),gcc)
+$(SIM_OBJ): CFLAGS_ALL += -ffat-lto-objects
+$(SIM_OBJ): $(WARNINGS_STAMP)
+$(WARNINGS_STAMP):
+	@mkdir -p $(@D)
+	@touch $@
 endif
 
 # The objects are compiled again when the setting changes.

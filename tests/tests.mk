@@ -404,6 +404,7 @@ check:
 	@.ci/run
 # Includes all that .ci/run checks. The targets build in the same folders, so they run one after the other.
 check-all: export NO_SKIPS := 1
+check-all: export ALL_WARNINGS := 1
 check-all:
 	@failed=; for part in format-check 'test THOROUGH=1' lint 'test-web THOROUGH=1' fidelity test-compilers asan; do \
 	  echo "== make $$part"; $(MAKE) --no-print-directory $$part || failed="$$failed make $$part;"; done; \

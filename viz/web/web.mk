@@ -31,15 +31,16 @@ WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player
 PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json $(PLAYER)/*.mjs tests/e2e/web/*.ts))
+WEB_PLAYER := $(WEB)/manual/pages.json# the file that is built last
 
 .PHONY: web
 web: packages
 	@.packaging/packages.sh web
-	@$(MAKE) $(SUB) $(WEB)/player.js $(WEB)/manual/pages.json
+	@$(MAKE) $(SUB) $(WEB_PLAYER)
 
 $(WEB)/obj/%.o: %.c $(WEB_STAMP)
 	@mkdir -p $(@D)
-	@echo "compile $< for the web"
+	@echo "compile $< for the web$(progress)"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
 # The page has Lua's pow already, so the view does without that of the C library and its tables.
 $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
@@ -58,10 +59,10 @@ $(WEB)/module.js: $(WEB_OBJ) $(call source_archives,$(WEB_LIBRARIES),$(WEB))
 
 $(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css $(NOTICES)
 	@echo "bundle $@"
-	$(Q)mkdir -p $(WEB)/player && rm -f $(WEB)/player/*.ts && cp $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
-	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && npx tsc && node build.mjs .. $(addprefix ../../../,$(NOTICES))
+	$(Q)mkdir -p $(WEB)/player && rm -f $(WEB)/player/*.ts && cp -p $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
+	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && node build.mjs .. $(addprefix ../../../,$(NOTICES))
 
-$(WEB)/manual/pages.json: $(WEB)/player.js $(wildcard docs/*.md docs/*/* docs/*/*/*.md scenarios/*)
+$(WEB_PLAYER): $(WEB)/player.js $(wildcard docs/*.md docs/*/* docs/*/*/*.md scenarios/*)
 	@echo "render $@"
 	$(Q)rm -rf $(@D) && node $(WEB)/player/site.mjs $(@D)
 
@@ -75,13 +76,16 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 .PHONY: test-web
 test-web: site
 	@.packaging/packages.sh browser
-	@cd $(WEB)/player && npx biome ci --colors=off --max-diagnostics=10
+	@$(MAKE) $(SUB) programs
+	@cd $(WEB)/player && npx tsc && npx biome ci --colors=off --max-diagnostics=10
 	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3)
 	@tests/e2e/web/browser.sh $(OUT)
 
+# One make builds both, so that the program is compiled while the player's last steps use only one core.
 .PHONY: site
-site: web
-	@$(MAKE) $(SUB) programs
+site: packages
+	@.packaging/packages.sh web
+	@$(MAKE) $(SUB) $(WEB_PLAYER) $(OUT)/slotscope
 	@rm -rf build/site
 	@$(OUT)/slotscope site scenarios/course.txt -o build/site
 
