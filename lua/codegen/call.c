@@ -226,13 +226,16 @@ void emit_call(ScriptWriter *writer, uint32_t index, const Command *command)
 {
     const Outcome *outcome = &writer->recording.outcomes.items[index];
     bool is_trusted = slice_is(command->text2, CALL_TRUSTED);
+    bool is_cli = take_shown(writer, index, command->text);
+    if (!is_cli && emit_slot_call(writer, index, command)) return;
     writer_begin(writer, command->time, outcome->ended);
+    writer->lines.items[writer->lines.count - 1].is_plain_call = command->kind == CMD_CONN_CALL;
     if (command->kind == CMD_CONN_CALL) text_append(&writer->text, "conn%u:", command->u.number);
     else {
         line_host(&writer->names, command->host, &writer->text);
         text_append(&writer->text, ":");
     }
-    if (take_shown(writer, index, command->text)) {
+    if (is_cli) {
         text_append(&writer->text, "cli ");
         quote_lua(&writer->text, command->text);
     } else {

@@ -1,6 +1,7 @@
 /* codegen.c -- the whole text: its head, its lines in the order of time, and the waits between them. */
 #include "lua/codegen/codegen.h"
 
+#include "lua/codegen/loops.h"
 #include "lua/codegen/writer.h"
 
 #include <stdlib.h>
@@ -47,11 +48,13 @@ static int compare_lines(const void *a, const void *b)
 
 /* --- the waits between them --- */
 
-static void append_wait(const ScriptWriter *writer, SimTime now, SimTime time, Text *out)
+static void add_wait(const ScriptWriter *writer, SimTime now, SimTime time, Loops *loops)
 {
-    text_append(out, writer->by_clock ? "till " : "wait ");
-    line_span(writer->by_clock ? time : time - now, out);
-    text_append(out, "\n");
+    Text text = {0};
+    text_append(&text, writer->by_clock ? "till " : "wait ");
+    line_span(writer->by_clock ? time : time - now, &text);
+    loops_add(loops, (Slice){text.chars, text.size}, 0);
+    text_deinit(&text);
 }
 
 /* The time for which the line waits. What clients ask one behind the other needs no waits between. */
@@ -85,24 +88,27 @@ static bool is_overtaken(const ScriptWriter *writer, uint32_t index)
 
 static void append_lines(const ScriptWriter *writer, Text *out)
 {
+    Loops loops = {0};
     SimTime now = 0, end = trace_end(writer->recording.recorded);
     for (uint32_t i = 0; i < writer->lines.count; i++) {
         const WriterLine *line = &writer->lines.items[i];
         SimTime begin = begin_of(line, now);
-        if (begin > now) append_wait(writer, now, begin, out);
+        if (begin > now) add_wait(writer, now, begin, &loops);
         if (begin > now) now = begin;
         if (is_overtaken(writer, i)) {
+            loops_flush(&loops, out);
             append_aside(writer, line, out);
             /* What is spawned begins at the next wait, and what comes now was later. */
             bool is_next_now = i + 1 < writer->lines.count && line[1].time == now;
             if (is_next_now && !writer->by_clock) text_append(out, "wait \"0s\"\n");
             continue;
         }
-        text_append_bytes(out, writer->text.chars + line->at, line->size);
-        text_append(out, "\n");
+        loops_add(&loops, (Slice){writer->text.chars + line->at, line->size}, line->slot_at);
+        if (!line->is_plain_call) loops_flush(&loops, out); /* so it never repeats */
         if (!writer->by_clock && line->ended > now) now = line->ended;
     }
-    if (end > now) append_wait(writer, now, end, out);
+    if (end > now) add_wait(writer, now, end, &loops);
+    loops_flush(&loops, out);
 }
 
 /* --- the head --- */
@@ -147,6 +153,7 @@ static void append_head(const ScriptWriter *writer, const char *name, Text *out)
                          "local function till(time)\n"
                          "  if now() < time then wait(duration(time) - now()) end\n"
                          "end\n");
+    slot_calls_define(writer, out);
     text_append(out, "\n");
 }
 
@@ -183,6 +190,7 @@ static void draft_deinit(ScriptWriter *writer)
 {
     recording_deinit(&writer->recording);
     text_deinit(&writer->text);
+    text_deinit(&writer->migrate_words);
     array_deinit(NULL, &writer->lines);
     array_deinit(NULL, &writer->faults);
     array_deinit(NULL, &writer->clusters);

@@ -27,7 +27,10 @@ typedef struct Operator {
     uint32_t login_count;
     bool logins_differ;
     ARRAY_OF(uint32_t) conns;
+    ARRAY_OF(uint32_t) batch; /* the connections that it closes next */
+    uint32_t batch_end;       /* the command after that; UINT32_MAX: the run ends first */
     ARRAY_OF(uint32_t) commands;
+    ARRAY_OF(uint32_t) sent_before; /* `sent` before each slot of the plan that it reached */
 } Operator;
 
 /* --- reading --- */
@@ -124,9 +127,52 @@ static void read_news(Operator *work, const Command *news)
 {
     if (news->u.operation.news == OPERATION_PLANS)
         text_append_bytes(&work->plan, news->text.chars, news->text.size);
+    if (news->u.operation.news == OPERATION_PLANS || news->u.operation.news == OPERATION_MOVES)
+        array_push(NULL, &work->sent_before, work->sent);
     if (news->u.operation.news != OPERATION_ENDS) return;
     work->ended = news->time;
     work->is_done = news->u.operation.done;
+}
+
+static bool is_news(const Command *command, OperationNews news)
+{
+    return command->kind == CMD_OPERATION && command->u.operation.news == news;
+}
+
+/* Lists the connections that are closed together with the one that command `first` opens. False if that one outlives the operation. */
+static bool read_batch(const Recording *recording, Operator *work, uint32_t first, uint32_t number)
+{
+    Text texts = {0};
+    uint32_t conn = recording->outcomes.items[first].given, i;
+    bool has_ended = false;
+    work->batch.count = 0;
+    for (i = first + 1; i < recording->outcomes.count && !has_ended; i++) {
+        Command command;
+        recording_command(recording, i, &command, &texts);
+        bool has_begun = work->batch.count > 0;
+        if (command.kind == CMD_DISCONNECT &&
+            (has_begun ? command.u.number > conn : command.u.number == conn)) {
+            conn = command.u.number;
+            array_push(NULL, &work->batch, conn);
+        } else if (has_begun) break;
+        has_ended = is_news(&command, OPERATION_ENDS) && command.u.operation.number == number;
+    }
+    text_deinit(&texts);
+    if (!has_ended) work->batch_end = work->batch.count > 0 ? i : UINT32_MAX;
+    return !has_ended;
+}
+
+/* A command does not name its operation, and operations can overlap. But each closes all its connections at once, oldest first. */
+static bool owns_connection(const Recording *recording, Operator *work, uint32_t index,
+                            uint32_t number, bool follows_reply)
+{
+    const Outcome *outcome = &recording->outcomes.items[index];
+    if (outcome->is_told) return false;
+    if (work->batch_end == UINT32_MAX) return follows_reply;
+    if (index >= work->batch_end) return read_batch(recording, work, index, number);
+    for (uint32_t i = 0; i < work->batch.count; i++)
+        if (work->batch.items[i] == outcome->given) return true;
+    return false;
 }
 
 /* Reads one more command of the run; true when it is the operator's. */
@@ -139,6 +185,8 @@ static bool read_command(const ScriptWriter *writer, Operator *work, uint32_t in
         return true;
     }
     if (command->kind == CMD_CONNECT && slice_is(command->text, CALL_TRUSTED)) {
+        if (!owns_connection(&writer->recording, work, index, number, command->time == before))
+            return false;
         if (work->conns.count == 0) work->first = command->host;
         array_push(NULL, &work->conns, given);
         return true;
@@ -174,6 +222,8 @@ static void work_deinit(Operator *work)
     text_deinit(&work->plan);
     text_deinit(&work->login);
     array_deinit(NULL, &work->conns);
+    array_deinit(NULL, &work->batch);
+    array_deinit(NULL, &work->sent_before);
     array_deinit(NULL, &work->commands);
 }
 
@@ -261,9 +311,17 @@ static void append_plan(const ScriptWriter *writer, const Operator *work, Text *
         append_moves(writer, work, &moves, text);
         return;
     }
+    /* Each range is a call of its own. Only the one in which the operation ended is cut short. */
+    uint64_t moved = 0;
     for (const char *at = plan; next_moves(&at, &moves); separator = "\n") {
+        Operator part = *work;
+        if (!work->is_done)
+            part.sent -= work->sent_before.items[moved] - work->sent_before.items[0];
+        moved += moves.last - moves.first + 1;
+        part.is_done = work->is_done || moved < work->sent_before.count;
         text_append(text, "%s", separator);
-        append_moves(writer, work, &moves, text);
+        append_moves(writer, &part, &moves, text);
+        if (!part.is_done) return;
     }
 }
 

@@ -7,9 +7,11 @@
 
 typedef struct WriterLine {
     SimTime time;
-    SimTime ended;     /* it lets time pass until then; SIM_TIME_MAX: it never ends */
-    uint32_t at, size; /* in Draft.text; it may be several lines */
-    bool is_asked;     /* a client outside asked for it: some milliseconds do not matter */
+    SimTime ended;      /* it lets time pass until then; SIM_TIME_MAX: it never ends */
+    uint32_t at, size;  /* in Draft.text; it may be several lines */
+    bool is_asked;      /* a client outside asked for it: some milliseconds do not matter */
+    bool is_plain_call; /* one line on a connection, which may become part of a loop */
+    uint32_t slot_at;   /* where in that line its slot number begins; 0: it has none */
 } WriterLine;
 
 typedef struct WriterFault { /* fault(1), fault(2), ... */
@@ -58,6 +60,8 @@ typedef struct ScriptWriter {
     ARRAY_OF(uint32_t) zone_links;  /* commands */
     ARRAY_OF(WriterZone) zones;     /* of all nodes so far */
     ARRAY_OF(uint32_t) typed_conns; /* open connections of the terminal */
+    Text migrate_words; /* the last MIGRATE of an operation without its keys, as Lua arguments */
+    HostId migrate_target;
 } ScriptWriter;
 
 /* Begins a line at this time: what is appended to draft->text until writer_end is its text. */
@@ -98,6 +102,10 @@ bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_typed(ScriptWriter *writer, uint32_t index, const Command *command); /* a TERMINAL note */
 void emit_external(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_call(ScriptWriter *writer, uint32_t index, const Command *command);
+/* A CONN_CALL of the form CLUSTER subcommand slot ...; false for any other. */
+bool emit_slot_call(ScriptWriter *writer, uint32_t index, const Command *command);
+/* The Lua function that those lines need, if any. */
+void slot_calls_define(const ScriptWriter *writer, Text *out);
 /* "c:reshard { slots = "100-199", to = c.n4", open for more options; of one slot "c:move_slot(100, c.n4" */
 void line_reshard(const ScriptWriter *writer, HostId member, uint32_t first, uint32_t last,
                   HostId to, Text *text);

@@ -135,6 +135,10 @@ static const struct {
      "c:move_slot(5, c.n3, { pace = '5ms' }) local n8 = node {} c:add_node(n8, { replica_of = "
      "n7 })\n"
      "wait '3s' c:del_node(n8) wait '1s'"},
+    {"operations that overlap",
+     "local c = cluster { replicas = 1, node_timeout = '1s', formed = true }\n"
+     "c:reshard { slots = '0-19', to = c.n2, background = true, pace = '50ms' } wait '1s'\n"
+     "c:check() c:move_slot(16000, c.n1) wait '7s'"},
     {"a slot moves step by step, with a password",
      "local c = cluster { formed = true, requirepass = 'secret', masterauth = 'secret' }\n"
      "c:set('{06S}a', 1) c.n2:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n2)\n"
