@@ -85,25 +85,37 @@ local function add_fault(what, from, to, oneway, is_cut, ...)
   return new_fault(number)
 end
 
----@param from Side
----@param to Side?
----@return Fault
-function faults.cut(from, to, ...)
-  check.no_duration("cut", "local partition = cut(c.n1, c.n2) wait \"5s\" partition:heal()", ...)
-  return add_fault("cut", from, to, false, true, 0, 0, 0, 0)
+---@param value any
+---@return any is_side
+local function is_side(value)
+  if type(value) == "string" then return registry.host_named(value) or tables.index_of(registry.zone_names, value) end
+  return machine_of(value) or registry.members[value] or type(value) == "table" and machine_of(rawget(value, 1))
 end
 
----@param from Side
----@param to Side?
+---@param what "cut"|"one_way"
+---@param ... Side? the two sides; an omitted second side is deliberate, but nil is usually a failed lookup
 ---@return Fault
-function faults.one_way(from, to, ...)
-  check.no_duration("one_way", "local partition = one_way(c.n1, c.n2) wait \"5s\" partition:heal()", ...)
-  return add_fault("one_way", from, to, true, true, 0, 0, 0, 0)
+local function add_partition(what, ...)
+  local from, to = ...
+  if is_side(select(3, ...)) then fail("%s takes two sides; write several nodes as a list, as in %s(c.n1, { c.n2, c.n3 })", what, what) end
+  check.no_duration(what, "local partition = " .. what .. "(c.n1, c.n2) wait \"5s\" partition:heal()", select(3, ...))
+  local fault = add_fault(what, from, to, what == "one_way", true, 0, 0, 0, 0)
+  if to == nil and select("#", ...) == 2 then require("mistakes").nil_side(what) end
+  return fault
 end
+
+---@param ... Side?
+---@return Fault
+function faults.cut(...) return add_partition("cut", ...) end
+
+---@param ... Side?
+---@return Fault
+function faults.one_way(...) return add_partition("one_way", ...) end
 
 ---@param nodes Side
 ---@return Fault
 function faults.isolate(nodes, ...)
+  if is_side(...) then fail "isolate takes one group of hosts; write isolate { c.n1, c.n2 }, or cut(c.n1, c.n2) to separate the two" end
   check.no_duration("isolate", "local partition = isolate(c.n1) wait \"5s\" partition:heal()", ...)
   return add_fault("isolate", nodes, nil, false, true, 0, 0, 0, 0)
 end

@@ -10,6 +10,7 @@
 --   nodes     the least number of nodes among them
 --   watch     what the simulator records for the figure besides its keys: "slot" (the keys in it), "heartbeats" or "load"
 --   problem   a function of the options' values, the nodes and all actors, which returns what is wrong with their combination
+--   measures  the names that `show` accepts besides results of report
 --   has_sources  its entries are not actors, but the sources of evidence.lua
 local tables = require "base.tables"
 
@@ -90,7 +91,7 @@ return {
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", limit = "integer", max = "integer" },
     parts = { "throughput", "latency", "request", "utilisation", "machine" } },
 
-  { "chart", problem = chart_problem,
+  { "chart", problem = chart_problem, measures = MEASURES,
     options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts",
                 marks = "texts", stack = "texts", max = "integer", limit = "integer" },
     parts = { "events" } },

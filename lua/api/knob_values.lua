@@ -86,7 +86,7 @@ local function menu(options, what)
   local choices, labels = {}, {}
   if #options.choices < 2 or #options.choices > CHOICES_MAX then fail("%s expects 2 to %d choices, not %d", what, CHOICES_MAX, #options.choices) end
   for i, entry in ipairs(options.choices) do
-    local choice = type(entry) == "table" and entry or { entry, entry }
+    local choice = type(entry) == "table" and not tables.creation_order[entry] and not duration.is(entry) and entry or { entry, entry }
     if type(choice[1]) ~= "string" and type(choice[1]) ~= "number" then fail("%s: choice %d must be a string or a number, not %s", what, i, shown(choice[1])) end
     choices[i], labels[choice[1]] = choice[1], tostring(choice[2] or choice[1])
   end

@@ -212,6 +212,8 @@ function lesson.figure(options)
   if (cells.steps or cells.current) and (steps < 2 or steps > 6 or current < 1 or current > steps) then
     fail("figure \"%s\": expected two to six steps, and the number of one of them as current", kind[1])
   end
+  if kind.measures then require("mistakes").check_chart(cells.show or {}, narration.reported, kind.measures) end
+  for _, keys in ipairs(cells.keys or {}) do require("mistakes").check_key_pattern(keys) end
   if cells.disk then add_disk(rows, cells.disk[1], cells.keys or {}) end
   local lines, outputs = {}, {}
   if kind.has_sources then lines, outputs = require("evidence").read(options, entry_count(options), lesson.backstage) end

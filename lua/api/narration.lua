@@ -253,12 +253,16 @@ function narration.expect(condition, text, ...)
   return condition and true or false
 end
 
+---@type table<string, boolean>
+narration.reported = {}
+
 ---@param name string
 ---@param value any
 function narration.report(name, value)
   if type(name) ~= "string" or name == "" then fail("report expects a name, not %s", shown(name)) end
   if value == nil then fail("report \"%s\" expects a value", name) end
   value = duration.is(value) and core.span_text(value.ns) or tostring(value)
+  narration.reported[name] = true
   core.note("report", 0, narration.format("report", name), narration.format("report", value))
 end
 

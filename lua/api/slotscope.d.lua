@@ -983,9 +983,10 @@ function Cluster:call(...) end
 
 ---@param key Key
 ---@param value string|number
+---@param ... string|number Options of SET, such as "EX", 10
 ---@return string? reply
 ---@return string? error
-function Cluster:set(key, value) end
+function Cluster:set(key, value, ...) end
 
 ---@param key Key
 ---@return string? value
@@ -1347,9 +1348,10 @@ function Client:call(...) end
 
 ---@param key Key
 ---@param value string|number
+---@param ... string|number Options of SET, such as "EX", 10
 ---@return string? reply
 ---@return string? error
-function Client:set(key, value) end
+function Client:set(key, value, ...) end
 
 ---@param key Key
 ---@return string? value

@@ -1,6 +1,9 @@
 /* warnings.c -- what went wrong without ending the script: an operation failed, or a node is probably
  * not what the script meant. Warnings are no part of the trace; `slotscope run` prints them. */
+#include "lua/host/warnings.h"
+
 #include "lua/host/host.h"
+#include "lua/syntax/mistakes.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -18,6 +21,34 @@ static bool is_repeated(const Script *script, const ScriptWarning *warning)
     return false;
 }
 
+static void add(Script *script, ScriptWarning warning, int line, const char *summary,
+                const char *reason)
+{
+    if (line > 0) error_set(&warning.summary, "%s:%d: warning: %s", script->name, line, summary);
+    else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
+    error_set(&warning.reason, "%s", reason);
+    if (script->warnings.count > WARNINGS_MAX) return;
+    if (!script->by_hand && is_repeated(script, &warning)) return; /* a user gets each answer */
+    if (script->warnings.count == WARNINGS_MAX) {
+        warning = (ScriptWarning){0};
+        error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);
+        error_set(&warning.reason, "there are more than %u", WARNINGS_MAX);
+    }
+    array_push(NULL, &script->warnings, warning);
+}
+
+void warnings_check_source(Script *script)
+{
+    Mistakes found = {0};
+    mistakes_find((Slice){text_chars(&script->source), script->source.size}, WARNINGS_MAX + 1,
+                  &found);
+    for (uint32_t i = 0; i < found.count; i++) {
+        const Mistake *mistake = &found.items[i];
+        add(script, (ScriptWarning){0}, mistake->line, mistake->summary.text, mistake->remedy);
+    }
+    array_deinit(NULL, &found);
+}
+
 /* core.warn(line, summary, reason, is_logged, is_said) */
 static int l_warn(lua_State *L)
 {
@@ -25,17 +56,7 @@ static int l_warn(lua_State *L)
     ScriptWarning warning = {.is_logged = lua_toboolean(L, 4), .is_said = lua_toboolean(L, 5)};
     int line = (int)luaL_checkinteger(L, 1);
     const char *summary = luaL_checkstring(L, 2);
-    if (line > 0) error_set(&warning.summary, "%s:%d: warning: %s", script->name, line, summary);
-    else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
-    error_set(&warning.reason, "%s", luaL_checkstring(L, 3));
-    if (script->warnings.count > WARNINGS_MAX) return 0;
-    if (!script->by_hand && is_repeated(script, &warning)) return 0; /* a user gets each answer */
-    if (script->warnings.count == WARNINGS_MAX) {
-        warning = (ScriptWarning){0};
-        error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);
-        error_set(&warning.reason, "there are more than %u", WARNINGS_MAX);
-    }
-    array_push(NULL, &script->warnings, warning);
+    add(script, warning, line, summary, luaL_checkstring(L, 3));
     return 0;
 }
 

@@ -3,6 +3,7 @@
  * The run goes in slices of virtual time, so that text and progress appear while it lasts; a slice
  * is invisible in the trace. Standard output depends on file, settings and seed alone; what depends
  * on the clock on the wall goes to standard error, and only to a terminal. */
+#include "lua/host/warnings.h"
 #include "lua/run/replay.h"
 #include "sim/analysis/export/jsonl.h"
 #include "viz/cli/cli.h"
@@ -123,6 +124,7 @@ static bool start(Run *run, const CommandLine *line, Error *err)
     if (file_read_scenario(run->path, &source, err))
         run->script = cli_open_run(run->path, &source, use, options, err);
     bytes_deinit(&source);
+    if (run->script) warnings_check_source(run->script);
     return run->script != NULL;
 }
 

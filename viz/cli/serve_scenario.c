@@ -1,4 +1,5 @@
 /* serve_scenario.c -- the scenario of `slotscope serve`: its run in real time, and its part in the exit status. */
+#include "lua/host/warnings.h"
 #include "viz/cli/serve.h"
 #include "viz/os/files.h"
 #include "viz/text/summary.h"
@@ -67,6 +68,7 @@ bool serve_scenario_start(Serving *serving, Error *err)
                                  (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000};
     serving->script = create_script(serving, &options, err);
     if (!serving->script) return false;
+    warnings_check_source(serving->script);
     serve_scenario_run(serving, 1); /* its first nodes exist */
     return cli_import(line, serving->script, err);
 }

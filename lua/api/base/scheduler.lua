@@ -22,12 +22,15 @@ function scheduler.wait_until(condition, limit)
   local start = core.now()
   local last = start + (limit == nil and DEFAULT_TIMEOUT or duration.to_ns(limit, "wait_until: the timeout"))
   local verdicts = {} -- filled by lua/host/poll.c, which skips calls of the condition. This loop must have no other effect.
-  while not condition() do
+  local result = condition()
+  while not result do
     if core.poll(last, verdicts) then
       if limit == nil then fail("wait_until: the condition is still false after 1 h; pass a timeout, as in wait_until(f, \"30s\")") end
       return nil
     end
+    result = condition()
   end
+  if type(result) == "function" then require("mistakes").function_as_condition() end
   return duration.from_ns(core.now() - start)
 end
 

@@ -164,6 +164,7 @@ function cluster_methods.client(self, options)
   check.options(options, workload_options, "client", "client option")
   if options.rate and options.loops then fail("client: rate and loops are mutually exclusive; use rate for a fixed request rate, or loops for a fixed concurrency") end
   local numbers = workload_numbers(options)
+  if options.keys then require("mistakes").check_key_pattern(options.keys) end
   return add_workload(self, add_client(options), options.keys or "key:{1..1000}", numbers)
 end
 
@@ -205,12 +206,18 @@ end
 ---@param self Client
 ---@param key Key
 ---@param value string|number
+---@param ... string|number Options of SET, such as "EX", 10
 ---@return string? reply
 ---@return string? error
-function client_methods.set(self, key, value)
+function client_methods.set(self, key, value, ...)
   clients.workload_of(self, "set")
   if key == nil or value == nil then fail("set expects a key and a value, as in c:set(\"foo\", 1)") end
-  return client_call(self, resp.command_line("set", "SET", key, value))
+  if select("#", ...) == 0 then return client_call(self, resp.command_line("set", "SET", key, value)) end
+  local mistakes = require "mistakes"
+  local reply, err = client_call(self, resp.command_line("set", "SET", key, value, mistakes.set_options(...)))
+  if not err then return reply end
+  mistakes.check_set_error(err)
+  return nil, err
 end
 
 ---@param self Client
@@ -242,9 +249,10 @@ function cluster_methods.call(self, ...) return user_of(self, "call"):call(...) 
 ---@param self Cluster
 ---@param key Key
 ---@param value string|number
+---@param ... string|number Options of SET, such as "EX", 10
 ---@return string? reply
 ---@return string? error
-function cluster_methods.set(self, key, value) return user_of(self, "set"):set(key, value) end
+function cluster_methods.set(self, key, value, ...) return user_of(self, "set"):set(key, value, ...) end
 
 ---@param self Cluster
 ---@param key Key

@@ -124,6 +124,9 @@ end
 function TYPES.number(asked, options)
   asked.low, asked.high = options.answer or options.low, options.answer or options.high
   if type(asked.low) == "number" and type(asked.high) == "number" then return nil end
+  if options.answer ~= nil and not options.type then
+    fail("exercise \"%s\": answer must be a string, a number or a duration value, not %s", asked.name, shown(options.answer))
+  end
   local odd = type(asked.low) == "number" and asked.high or asked.low
   if options.type then return "its key must be a number, not " .. shown(odd) end
   return fail("exercise \"%s\": low and high must be numbers or duration values, not %s", asked.name, shown(odd))

@@ -1,0 +1,67 @@
+-- Warnings about values that are accepted, but are probably not what the scenario means.
+-- lua/syntax/mistakes.h has those that the source text shows.
+local core = require "core"
+local errors, scheduler, tables = require "base.errors", require "base.scheduler", require "base.tables"
+local shown, format = errors.shown, string.format
+
+local mistakes = {}
+local SET_OPTIONS = { "EX", "EXAT", "GET", "IFDEQ", "IFDNE", "IFEQ", "IFNE", "KEEPTTL", "NX", "PX", "PXAT", "XX" }
+local SET_EXAMPLE = "write options as in c:set(\"foo\", 1, \"EX\", 10)"
+
+---@param summary string
+---@param remedy string
+local function warn(summary, remedy) core.warn(core.caller(), summary, remedy) end
+
+---Returns the arguments if they are options of SET, and otherwise nothing.
+---@param ... any
+---@return string|number ...
+function mistakes.set_options(...)
+  local words, count = { ... }, select("#", ...)
+  while count > 0 and words[count] == nil do count = count - 1 end
+  for i = 1, count do
+    local kind = type(words[i])
+    if kind ~= "string" and kind ~= "number" or i == 1 and not tables.index_of(SET_OPTIONS, tostring(words[1]):upper()) then
+      return warn("set ignores the arguments after the value", format("%s is not an option of SET; %s", shown(words[i]), SET_EXAMPLE))
+    end
+  end
+  return table.unpack(words, 1, count)
+end
+
+---@param err string the reply to a SET with options
+function mistakes.check_set_error(err)
+  if err:find "^ERR " then warn("set failed", format("%s; %s", err, SET_EXAMPLE)) end
+end
+
+---@param what string
+function mistakes.nil_side(what)
+  warn(format("the second side of %s is nil, which means all other hosts", what), "check that the node exists, or omit the argument")
+end
+
+---@param keys string
+function mistakes.check_key_pattern(keys)
+  local first, last = keys:match "{%s*(%d+)%s*[-.,:]+%s*(%d+)%s*}"
+  if first and not keys:find "{%d+%.%.%d+}" then warn(format("%s is a single key", shown(keys)), format("write a range as {%s..%s}", first, last)) end
+end
+
+function mistakes.function_as_condition()
+  warn("the condition of wait_until returned a function, which counts as true", "call it, as in return c:converged()")
+end
+
+---A chart may precede its results, so the names are checked when the scenario ends.
+---@param names string[]
+---@param known table<string, boolean> the names that report has got
+---@param measures string[]
+function mistakes.check_chart(names, known, measures)
+  local line = core.caller()
+  local function is_unknown(name) return not known[name] and not tables.index_of(measures, name) end
+  if not tables.find(names, is_unknown) then return end
+  scheduler.at_end(function()
+    for _, name in ipairs(tables.filter(names, is_unknown)) do
+      local valid = tables.names_of(known)
+      table.move(measures, 1, #measures, #valid + 1, valid)
+      core.warn(line, format("the chart has no value for %s", shown(name)), "it is neither a measure nor a result of report" .. errors.hint(name, valid))
+    end
+  end)
+end
+
+return mistakes

@@ -1,0 +1,186 @@
+/* mistakes.c -- see mistakes.h. */
+#include "lua/syntax/mistakes.h"
+
+#include "lua/syntax/tokens.h"
+#include "sim/base/scan.h"
+#include "sim/base/text.h"
+
+#define PARAMETERS_MAX 3
+
+/* By number of parameters, without those that take any number or reject further ones. A method of several classes has its
+ * greatest number. tests/e2e/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
+static const char *const functions[PARAMETERS_MAX + 1] = {
+    [0] = " bus_bytes now ",
+    [1] = " about backstage branch challenge client cluster delay_message drop_message "
+          "drop_reply duration exercise fault figure find goal hash_of heal knob nemesis node "
+          "pace predict profile real_clients reseed slot_of takeaway wait ",
+    [2] = " at every invariant on publish report setting terminal wait_until ",
+    [3] = " link zone_link ",
+};
+static const char *const methods[PARAMETERS_MAX + 1] = {
+    [0] = " again close conf converged cost current_epoch delete_data disagreement epoch "
+          "free_disk go guarantees heal id ledger links log messages ms nodes offset operation "
+          "pause power_off primaries primary replicas replication reveal role running seconds "
+          "slots state states status stop stop_after_step terminate thaw version wipe ",
+    [1] = " check cli client connect create explain failover feed fix forget get info kill "
+          "machine measures meet owner rebalance receive replicas_of replicate reshard restart "
+          "restart_all rolling_restart scale sees set_clock set_config_epoch set_masterauth "
+          "slow spread_zones wait wait_ready write_conf write_nodes zone ",
+    [2] = " add_node addslotsrange del_node delslotsrange drain migrate_keys reconcile replace "
+          "resize ",
+    [3] = " move_slot setslot ",
+};
+
+#define RETURNS_NODE " owner primary "
+#define RETURNS_VALUE                                                                              \
+    " current_epoch epoch links offset replication role sees slots state status version "
+
+typedef struct Finder {
+    Tokens tokens;
+    Text own[2]; /* lists of the functions and the methods that the script was found to define */
+} Finder;
+
+/* A list has a blank on both sides of each name. */
+static bool is_listed(const Token *name, const char *list)
+{
+    char word[32] = " ";
+    if (name->size + 3 > sizeof(word)) return false;
+    memcpy(word + 1, name->chars, name->size);
+    word[name->size + 1] = ' ';
+    return strstr(list, word) != NULL;
+}
+
+static bool follows(const Tokens *tokens, uint32_t index, const char *text)
+{
+    return token_is(tokens, token_before(tokens, index), text);
+}
+
+static bool is_string(const Tokens *tokens, uint32_t index)
+{
+    return index < tokens->count && tokens->items[index].kind == KIND_VALUE &&
+           !scan_is_in(tokens->items[index].chars[0], SCAN_DIGITS);
+}
+
+static bool is_called(const Tokens *tokens, uint32_t name)
+{
+    uint32_t next = token_after(tokens, name);
+    return token_is(tokens, next, "(") || token_is(tokens, next, "{") || is_string(tokens, next);
+}
+
+/* The token after the arguments of a call. */
+static uint32_t pass_call(const Tokens *tokens, uint32_t name)
+{
+    return tokens_pass_brackets(tokens, token_after(tokens, name));
+}
+
+/* The first name of "a.b:name". */
+static uint32_t path_start(const Tokens *tokens, uint32_t name)
+{
+    while (follows(tokens, name, ".") || follows(tokens, name, ":"))
+        name = token_before(tokens, token_before(tokens, name));
+    return name;
+}
+
+static bool may_define(const Tokens *tokens, uint32_t name, bool is_method)
+{
+    uint32_t start = path_start(tokens, name);
+    if (follows(tokens, start, "function")) return is_method == (start != name);
+    if (!is_method) return start == name && !is_called(tokens, name);
+    return token_is(tokens, token_after(tokens, name), "=") && !follows(tokens, name, "local");
+}
+
+static bool is_own(Finder *finder, uint32_t index)
+{
+    const Tokens *tokens = &finder->tokens;
+    const Token *name = &tokens->items[index];
+    bool is_method = follows(tokens, index, ":");
+    if (is_listed(name, text_chars(&finder->own[is_method]))) return true;
+    for (uint32_t i = 0; i < tokens->count; i++) {
+        const Token *other = &tokens->items[i];
+        if (other->size != name->size || memcmp(other->chars, name->chars, name->size) != 0 ||
+            !may_define(tokens, i, is_method))
+            continue;
+        text_append(&finder->own[is_method], " %.*s ", (int)name->size, name->chars);
+        return true;
+    }
+    return false;
+}
+
+/* 0 if the end of an argument is not recognised. */
+static uint32_t count_arguments(const Tokens *tokens, uint32_t name)
+{
+    uint32_t at = token_after(tokens, name), count = 0;
+    if (!token_is(tokens, at, "(")) return 1;
+    if (token_is(tokens, token_after(tokens, at), ")")) return 0;
+    do {
+        at = token_after(tokens, at);
+        count += !token_is(tokens, at, "...");
+        at = tokens_pass_expression(tokens, at);
+    } while (token_is(tokens, at, ","));
+    return token_is(tokens, at, ")") ? count : 0;
+}
+
+/* wait("1s", "2s") */
+static bool has_surplus(const Tokens *tokens, uint32_t index, Mistake *mistake)
+{
+    static const char *const takes[PARAMETERS_MAX + 1] = {"no arguments", "one argument",
+                                                          "two arguments", "three arguments"};
+    const Token *name = &tokens->items[index];
+    const char *const *lists = follows(tokens, index, ":") ? methods : functions;
+    uint32_t most = 0;
+    while (most <= PARAMETERS_MAX && !is_listed(name, lists[most])) most++;
+    uint32_t count = most <= PARAMETERS_MAX ? count_arguments(tokens, index) : 0;
+    if (count <= most) return false;
+    error_set(&mistake->summary, "%.*s takes %s, but has %u", (int)name->size, name->chars,
+              takes[most], count);
+    mistake->remedy = "surplus arguments have no effect; remove them";
+    return true;
+}
+
+/* c:owner(0) ~= "n1" */
+static bool compares_node(const Tokens *tokens, uint32_t index, Mistake *mistake)
+{
+    if (!follows(tokens, index, ":") || !is_listed(&tokens->items[index], RETURNS_NODE))
+        return false;
+    uint32_t sign = pass_call(tokens, index);
+    if (!token_is(tokens, sign, "==") && !token_is(tokens, sign, "~=")) return false;
+    if (!is_string(tokens, token_after(tokens, sign)) ||
+        follows(tokens, path_start(tokens, index), ".."))
+        return false;
+    error_set(&mistake->summary, "a node never equals a string");
+    mistake->remedy = "compare it with a node, as in c:owner(0) == c.n1";
+    return true;
+}
+
+/* expect(c.n1:role(), "replica") */
+static bool expects_value(const Tokens *tokens, uint32_t index, Mistake *mistake)
+{
+    const Token *name = &tokens->items[index];
+    if (!follows(tokens, index, ":") || !is_listed(name, RETURNS_VALUE)) return false;
+    uint32_t open = token_before(tokens, path_start(tokens, index));
+    if (!token_is(tokens, open, "(") || !follows(tokens, open, "expect") ||
+        !token_is(tokens, pass_call(tokens, index), ","))
+        return false;
+    error_set(&mistake->summary, "expect passes for every value of %.*s except nil",
+              (int)name->size, name->chars);
+    mistake->remedy = "its second argument is only a description; compare, as in "
+                      "expect(c.n1:role() == \"replica\")";
+    return true;
+}
+
+void mistakes_find(Slice source, uint32_t limit, Mistakes *found)
+{
+    Finder finder = {0};
+    const Tokens *tokens = &finder.tokens;
+    tokens_cut(source, &finder.tokens);
+    for (uint32_t i = 0; i < tokens->count && found->count < limit; i++) {
+        if (tokens->items[i].kind != KIND_NAME || !is_called(tokens, i) || follows(tokens, i, "."))
+            continue;
+        Mistake mistake = {.line = tokens->items[i].line};
+        bool is_suspect = has_surplus(tokens, i, &mistake) || compares_node(tokens, i, &mistake) ||
+                          expects_value(tokens, i, &mistake);
+        if (is_suspect && !is_own(&finder, i)) array_push(NULL, found, mistake);
+    }
+    array_deinit(NULL, &finder.tokens);
+    for (size_t i = 0; i < ARRAY_LENGTH(finder.own); i++) text_deinit(&finder.own[i]);
+}
