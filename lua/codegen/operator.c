@@ -139,7 +139,8 @@ static bool is_news(const Command *command, OperationNews news)
     return command->kind == CMD_OPERATION && command->u.operation.news == news;
 }
 
-/* Lists the connections that are closed together with the one that command `first` opens. False if that one outlives the operation. */
+/* Lists the connections that are closed together with the one that command `first` opens.
+ * False if that one outlives the operation. */
 static bool read_batch(const Recording *recording, Operator *work, uint32_t first, uint32_t number)
 {
     Text texts = {0};
@@ -162,7 +163,8 @@ static bool read_batch(const Recording *recording, Operator *work, uint32_t firs
     return !has_ended;
 }
 
-/* A command does not name its operation, and operations can overlap. But each closes all its connections at once, oldest first. */
+/* A command does not name its operation, and operations can overlap.
+ * But each closes all its connections at once, oldest first. */
 static bool owns_connection(const Recording *recording, Operator *work, uint32_t index,
                             uint32_t number, bool follows_reply)
 {

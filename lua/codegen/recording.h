@@ -7,6 +7,7 @@
  *   call.c      command lines of a script    operator.c  redis-cli --cluster of a script
  *   request.c   what a request is about      external.c   clients outside, request by request
  *   traffic.c   an application's requests    moves.c     slots that went by the hands of redis-cli
+ *   slot_calls.c  commands for one slot      loops.c     repeated lines as loops
  *   like.c      clusters that are like a real one
  *   lesson.c    beat, figure, takeaway, ...    terminal.c  typed lines
  *   recording.c reads commands and records    codegen.c    the whole text, with its waits

@@ -1,5 +1,5 @@
-/* slot_calls.c -- the commands that an operation such as c:scale or c:fix sends for each slot, written so that the lines of two
- * slots differ only in that number. loops.h then combines them. */
+/* slot_calls.c -- the commands that an operation such as c:scale or c:fix sends for each slot, written so that
+ * the lines of two slots differ only in that number. loops.h then combines them. */
 #include "lua/codegen/writer.h"
 
 #include "sim/base/resp.h"

@@ -17,7 +17,8 @@ typedef struct Mistake {
 
 typedef ARRAY_OF(Mistake) Mistakes;
 
-/* Appends at most `limit`, in the order of the source, which must compile. Names that the script may define itself are skipped. */
+/* Appends at most `limit`, in the order of the source, which must compile.
+ * Names that the script may define itself are skipped. */
 void mistakes_find(Slice source, uint32_t limit, Mistakes *found);
 
 #endif

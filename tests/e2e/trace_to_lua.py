@@ -73,7 +73,7 @@ class Conversion(unittest.TestCase):
                 self.assertEqual(first, second)
 
     def test_killed_reshard_stops_at_the_same_slot(self) -> None:
-        source = 'local c = cluster { formed = true } c:reshard { slots = 20, to = c.n2, dies_after = 83 } wait "1s"'
+        source = 'local c = cluster { formed = true } c:reshard { slots = 20, to = c.n2, dies_after = 87 } wait "1s"'
         check = '\nexpect(c.n2:slots() == 5462 + 13 and c.n3:call("CLUSTER NODES"):find("[10926->", 1, true))'
         for each in (source, self.convert(source)):
             self.play(each + check, "--quiet")

@@ -138,7 +138,7 @@ static const struct {
     {"operations that overlap",
      "local c = cluster { replicas = 1, node_timeout = '1s', formed = true }\n"
      "c:reshard { slots = '0-19', to = c.n2, background = true, pace = '50ms' } wait '1s'\n"
-     "c:check() c:move_slot(16000, c.n1) wait '7s'"},
+     "local d = cluster { name = 'd', formed = true } d:move_slot(0, d.d2) wait '7s'"},
     {"a slot moves step by step, with a password",
      "local c = cluster { formed = true, requirepass = 'secret', masterauth = 'secret' }\n"
      "c:set('{06S}a', 1) c.n2:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n2)\n"
