@@ -66,7 +66,8 @@ def run_tests(unit: str, work: Path, port: int, settings: Settings) -> str:
     command = ["tclsh", "tests/test_helper.tcl", "--single", f"unit/cluster/{unit}", "--clients", "1", "--durable", "--dont-clean"]
     command += ["--baseport", str(port + RUNNER_PORTS), "--portcount", str(PORTS - RUNNER_PORTS)]
     command += [] if settings.is_real else ["--tags", "-ipv6"]  # these steps count as not reached; their failure would end the unit
-    command += ["--tags", "-modules", "--skipfile", str(HERE / "redis_skipped.txt")] if settings.product == "redis" else []
+    command += ["--tags", "-modules"] if settings.product == "redis" else []
+    command += ["--skipfile", str(HERE / f"{settings.product}_skipped.txt")]
     command += ["--config", "pidfile", "server.pid"] if settings.is_real else []  # instead of one in /var/run
     command += ["--only", "/" + settings.only] if settings.only else []
     reads_nodes_conf = "cluster-config-file" in (work / f"tests/unit/cluster/{unit}.tcl").read_text()
