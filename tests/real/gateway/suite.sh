@@ -23,7 +23,8 @@ finish() {
 trap finish EXIT
 trap "exit 1" INT TERM
 
-mkdir -p "$work/src" "$logs"
+mkdir -p "$work/src" "$work/bin" "$logs"
+for tool in kill ps; do ln -s "${stand_in%/*}/own_process.sh" "$work/bin/$tool"; done
 cp -r "$tests" "$work/tests"
 mkdir -p "$work/tests/cluster/tmp"
 sed -i "s/redis_base_port 30000/redis_base_port ${FIRST:-30000}/" "$work/tests/instances.tcl"
@@ -52,7 +53,7 @@ for file in tests/cluster/tests/*.tcl; do
         serving=$!
         for _ in $(seq 100); do redis-cli -p "$control" PING >/dev/null 2>&1 && break; sleep 0.1; done
     fi
-    TERM=xterm tclsh tests/cluster/run.tcl --single "/$unit.tcl" >"$logs/$unit" 2>&1
+    SUITE_WORK=$(pwd -P) PATH=$work/bin:$PATH TERM=xterm tclsh tests/cluster/run.tcl --single "/$unit.tcl" >"$logs/$unit" 2>&1
     if [ -n "$serving" ]; then
         kill "$serving" 2>/dev/null || echo "$unit: slotscope serve has ended before the tests"
         wait "$serving" 2>/dev/null
