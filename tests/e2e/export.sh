@@ -29,6 +29,7 @@ END
 
 # --- slides ---
 wants 0 render 13 -o slides.pdf
+holds "a correct lesson has warnings" test ! -s err
 pdftotext slides.pdf all
 holds "the number of slides is not reported" grep -qx "slides.pdf  $(($(tr -cd '\f' <all | wc -c))) slides" out
 for text in "Pick moves, in order" "A solution" "1. On n4: mark it IMPORTING" "Answer: TRYAGAIN" "End of lesson 13"; do says all "$text"; done
@@ -137,6 +138,12 @@ for ending in pdf mp4; do
     wants 2 render broken.lua -o "no.$ending"
     says err "broken"
 done
+wants 2 render crash --at end --select n99 -o no.png
+says err "the run has 6 nodes"
+echo 'cluster { formed = true }:client { rate = 1 } wait "1ms"' >early.lua
+wants 0 run early.lua --quiet --trace early.trace
+wants 2 plot early.trace -o no.png
+says err "before a client workload has completed"
 is_tidy "a refused export"
 
 # --- films, through a stand-in that writes the number of bytes that it has read ---
@@ -147,6 +154,8 @@ for last; do :; done
 echo part >"${last#file:}"
 case $(cat "${0%/*}/mode") in
 fails) echo "Unknown encoder 'libx264'" >&2 && exit 1 ;;
+truncates) cat >/dev/null && echo "Error writing trailer: No space left on device" >&2 ;;
+warns) cat >/dev/null && echo "ffmpeg: libtinfo.so.6: no version information available" >&2 ;;
 interrupts) head -c 1000 >/dev/null && kill -TERM "$PPID" && exec cat >/dev/null ;;
 *) wc -c >"${last#file:}" ;;
 esac
@@ -178,6 +187,16 @@ wants 0 render crash --from 4.8 --until 5.4 --size 320x240 -o crash.webm
 says crash.vtt "n1 crashes"
 says crash.vtt "00:00:00.200 -->"
 
+echo warns >bin/mode
+echo 'beat "One." challenge { "x", "Try.", solution = "a", moves = { { "Move", function() expect(false, "moved") end } },
+  judge = function() return "Lost.", false end }' >loses.lua
+for ending in pdf mp4; do
+    wants 0 render loses.lua --beat 2 --size 320x240 -o "loses.$ending"
+    says err "beat 2: the solution does not win: Lost."
+    says err "beat 2: an expectation fails in the try: moved"
+    holds "a warning is repeated" test "$(wc -l <err)" -eq 2
+done
+
 echo WEBVTT >crash.vtt
 wants 2 render crash --until 0.1 -o crash.gif
 says err "this command did not write it"
@@ -185,6 +204,10 @@ echo old >old.mp4
 echo fails >bin/mode
 wants 2 render short.lua --size 320x240 -o old.mp4
 says err "ffmpeg could not write old.mp4: Unknown encoder"
+says err ".webm one with libvpx"
+echo truncates >bin/mode
+wants 2 render short.lua --beat 1 --size 320x240 -o old.mp4
+says err "No space left"
 echo interrupts >bin/mode
 wants 143 render short.lua --size 320x240 -o old.mp4
 holds "a failed film has replaced a file" test "$(cat old.mp4)" = old -a ! -e old.vtt
@@ -205,6 +228,10 @@ for film in mp4:h264,320,240,yuv420p webm:vp9,320,240,yuv420p gif:gif,321,241; d
     ffprobe -v error -show_entries stream=codec_name,width,height,pix_fmt:format=duration -of csv=p=0 "$file" >about
     says about "${film#*:}"
     holds "$file does not last $seconds s" awk "END { exit !((\$1 - $seconds) ^ 2 < 0.05 ^ 2) }" about
+    cp "$file" whole
+    (ulimit -f $((($(wc -c <whole) - 1) / 1024)) && "$program" render short.lua --beat 1 --size 321x241 -o "$file") >out 2>err
+    holds "a truncated $file does not give status 2" test $? = 2
+    holds "a truncated film has replaced $file" cmp whole "$file"
 done
 holds "the index of the MP4 is not at its start" test "$(grep -aoE 'moov|mdat' real.mp4 | head -n 1)" = moov
 verdict "slides and films"

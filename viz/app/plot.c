@@ -68,12 +68,16 @@ static bool open_run(const Options *options, const char *path, Opened *opened, P
     if (!metrics_has_operations(opened->measure))
         return error_set(
             err, "%s has a trace of level 0, which omits client operations; use --level 1", path);
-    if (!metrics_active(opened->measure, &from, &to))
+    if (metrics_active(opened->measure, &from, &to)) return find_subject(options, path, run, err);
+    if (metrics_has_clients(opened->measure))
         return error_set(err,
-                         "%s has no client workload, so there is nothing to plot; add one with "
-                         "c:client { rate = 200 }",
-                         path);
-    return find_subject(options, path, run, err);
+                         "%s ends at %.3f s, before a client workload has completed an operation, "
+                         "so there is nothing to plot; run it longer, or raise the client's rate",
+                         path, (double)end / 1e9);
+    return error_set(err,
+                     "%s has no client workload, so there is nothing to plot; add one with "
+                     "c:client { rate = 200 }",
+                     path);
 }
 
 static void set_words(const Options *options, const Opened *opened, Plot *plot)

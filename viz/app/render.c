@@ -21,11 +21,15 @@ bool render_check_names(const App *app, Error *err)
 {
     const char *name = app->want_select ? app->want_select : app->want_as;
     if (!name) return true;
-    error_set(err, "there is no node \"%s\" at %.3f s; the run has %u nodes%s%s", name,
-              (double)app->time / 1e9, app->model.state.hosts.count,
-              app->model.state.hosts.count ? ", the first is " : "",
-              app->model.state.hosts.count ? app->model.state.hosts.items[0].name : "");
-    return false;
+    uint32_t count = 0;
+    const char *first = "";
+    for (uint32_t i = 0; i < app->model.state.hosts.count; i++) {
+        const HostState *host = &app->model.state.hosts.items[i];
+        if (host->status != PROCESS_NEVER && count++ == 0) first = host->name;
+    }
+    return error_set(err, "there is no node \"%s\" at %.3f s; the run has %u node%s%s%s", name,
+                     (double)app->time / 1e9, count, count == 1 ? "" : "s",
+                     count > 0 ? ", the first is " : "", first);
 }
 
 bool render_check_script(const App *app, SimTime time, Error *err)

@@ -216,7 +216,8 @@ static bool play(Recorder *recorder, FilmPass pass)
     recorder->progress = progress_begin();
     if (!recorder->app->lesson.is_shown) return play_dashboard(recorder);
     if (recorder->app->walk.is_open) return play_walkthrough(recorder);
-    return shots_walk(recorder->app, recorder->beats, play_shot, recorder, &recorder->err);
+    return shots_walk(recorder->app, recorder->beats, pass == PASS_MEASURE, play_shot, recorder,
+                      &recorder->err);
 }
 
 static bool measure(Recorder *recorder)

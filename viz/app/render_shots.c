@@ -4,6 +4,7 @@
 #include "sim/base/duration.h"
 #include "sim/trace/record.h"
 #include "viz/app/lab.h"
+#include "viz/app/warnings.h"
 #include "viz/scene/markup.h"
 
 #include <stdlib.h>
@@ -50,7 +51,7 @@ static void act(App *app, TurnCommand command, uint32_t index)
     turn_complete(app);
 }
 
-static bool walk_cases(App *app, ShotVisitor *visit, void *state)
+static bool walk_cases(App *app, bool warns, ShotVisitor *visit, void *state)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     for (uint32_t i = 0; i < turn->turn.cards.count; i++) {
@@ -59,6 +60,7 @@ static bool walk_cases(App *app, ShotVisitor *visit, void *state)
         if (!visit(state)) return false;
         act(app, TURN_PICK, turn_find_choice(&turn->turn, turn->turn.cards.items[i].answer));
         if (turn->verdict > 0) act(app, TURN_REPLAY, 0);
+        if (warns) warnings_print_try(app);
         if (!visit(state)) return false;
     }
     return true;
@@ -76,16 +78,17 @@ static void name_solution(TurnScreen *turn)
                   &turn->message);
 }
 
-static bool walk_turn(App *app, ShotVisitor *visit, void *state)
+static bool walk_turn(App *app, bool warns, ShotVisitor *visit, void *state)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     turn_complete(app);
     turn_try_examples(app);
     turn->focus = FIELD_UNFOCUSED;
-    if (turn->turn.kind == TURN_CARDS) return walk_cases(app, visit, state);
+    if (turn->turn.kind == TURN_CARDS) return walk_cases(app, warns, visit, state);
     if (!visit(state)) return false;
     if (turn->turn.solution.size == 0) return true;
     act(app, TURN_SOLVE, 0);
+    if (warns) warnings_print_try(app);
     if (!app->source.script && turn->turn.kind != TURN_EXERCISE) name_solution(turn);
     return visit(state);
 }
@@ -109,7 +112,7 @@ bool shots_check_try(const App *app, Error *err)
     return !failure || !failure[0] || error_set(err, "%s", failure);
 }
 
-bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state, Error *err)
+bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit, void *state, Error *err)
 {
     LessonScreen *screen = &app->lesson.screen;
     bool ok = true;
@@ -117,7 +120,7 @@ bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state, Erro
     for (uint32_t beat = range.first; ok && beat <= range.last; beat++) {
         lesson_go_to(app, beat);
         ok = app->lab                         ? walk_goal(app, visit, state)
-             : lesson_screen_has_turn(screen) ? walk_turn(app, visit, state)
+             : lesson_screen_has_turn(screen) ? walk_turn(app, warns, visit, state)
                                               : visit(state);
         ok = ok && shots_check_try(app, err);
         if (!ok || beat >= screen->beats.count || !lesson_screen_shot(screen).is_open) continue;

@@ -22,7 +22,8 @@ bool shots_check_script(const App *app, const Options *options, Error *err);
 
 /* Called with the lesson screen at the beginning of a shot; false stops the walk. */
 typedef bool ShotVisitor(void *state);
-bool shots_walk(App *app, BeatRange range, ShotVisitor *visit, void *state, Error *err);
+/* `warns`: of tries that do not go as the script expects. */
+bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit, void *state, Error *err);
 /* False if the script has failed in a try, or in a goal of a lab. */
 bool shots_check_try(const App *app, Error *err);
 

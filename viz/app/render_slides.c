@@ -68,7 +68,7 @@ static bool add_pages(Slides *slides, BeatRange range)
         document_add_page(slides->pdf, &app->list, theme_get(app->ui.theme)->stage);
         slides->page_count++;
     }
-    return shots_walk(app, range, add_shot, slides, &slides->err);
+    return shots_walk(app, range, true, add_shot, slides, &slides->err);
 }
 
 /* An image shows the final frame of a beat, and has the number of that beat. */

@@ -1,6 +1,7 @@
 /* warnings.c -- see warnings.h. */
 #include "viz/app/warnings.h"
 
+#include "sim/trace/record.h"
 #include "viz/app/overview.h"
 #include "viz/os/report.h"
 #include "viz/os/unused_options.h"
@@ -109,4 +110,34 @@ void warnings_print_app(const Options *options, const App *app)
     for (uint32_t i = 0; i < 2; i++) sources[i] = &app->branches->runs[i].source;
     if (sources[0]->status == SCRIPT_FAILED) report_warning(sources[0]->failure.text);
     warnings_print_runs(sources, 2);
+}
+
+/* --- tries --- */
+
+static void warn_of_beat(const App *app, const char *what, TraceText text)
+{
+    Error problem;
+    error_set(&problem, "beat %u: %s: %.*s", app->lesson.screen.beat + 1, what, (int)text.size,
+              text.chars);
+    warn_of_file(&app->source, &problem);
+}
+
+void warnings_print_try(const App *app)
+{
+    const TryBranches *branches = &app->lesson.turn.branches;
+    const TurnScreen *turn = &app->lesson.screen.turn;
+    if (!branches->shown || turn->source.model != &branches->model) return;
+    uint64_t end = script_verdict(branches->shown);
+    Records turns = records_between(&branches->index.records, TRACE_TURN, 0, end);
+    Records expects =
+        records_between(&branches->index.records, TRACE_EXPECT, turns.seqs[turns.count - 1], end);
+    TraceRecord record;
+    for (uint32_t i = 0; i < expects.count; i++) {
+        trace_get(branches->model.trace, expects.seqs[i], &record);
+        if (!record.u.EXPECT.held)
+            warn_of_beat(app, "an expectation fails in the try", record.u.EXPECT.text);
+    }
+    trace_get(branches->model.trace, end, &record);
+    if (turn->is_solution && !record.u.VERDICT.won)
+        warn_of_beat(app, "the solution does not win", record.u.VERDICT.text);
 }

@@ -15,5 +15,7 @@ void warnings_show_time(App *app, const char *option, SimTime time);
 void warnings_print_runs(const Source *const *sources, uint32_t count);
 /* The same for the run of an app, or for its branches. */
 void warnings_print_app(const Options *options, const App *app);
+/* For an export: the failed expectations of the try that is shown, and a solution that does not win. */
+void warnings_print_try(const App *app);
 
 #endif

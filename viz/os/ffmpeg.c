@@ -24,9 +24,11 @@ extern char **environ;
 _Static_assert(SAMPLES_MS == 4000 && FFMPEG_FRAME_MS == 40, "the commands below name these times");
 
 #define READ_PIPE "ffmpeg -nostdin -v error -y -f matroska -i pipe:0 "
-/* A constant frame rate and a named colour space are what all players agree on. */
+/* A constant frame rate and a named colour space are what all players agree on. Newer versions of ffmpeg take the
+ * colour tags from the frames, older ones from the options. */
 #define VIDEO                                                                                      \
-    "-vf crop=trunc(iw/2)*2:trunc(ih/2)*2:0:0,scale=out_color_matrix=bt709,format=yuv420p,fps=25 " \
+    "-vf crop=trunc(iw/2)*2:trunc(ih/2)*2:0:0,scale=out_color_matrix=bt709,format=yuv420p,"        \
+    "setparams=color_primaries=bt709:color_trc=bt709,fps=25 "                                      \
     "-colorspace bt709 -color_primaries bt709 -color_trc bt709 -color_range tv "
 
 /* Split at spaces; the name of the file follows. */
@@ -99,12 +101,27 @@ static int wait_for_exit(Ffmpeg *ffmpeg)
 /* The first message names the cause; later ones are its effects. */
 static bool refuse(Ffmpeg *ffmpeg, int status, Error *err)
 {
-    char cause[200] = "";
+    char cause[512] = "";
     rewind(ffmpeg->messages);
     if (fgets(cause, sizeof(cause), ffmpeg->messages)) cause[strcspn(cause, "\r\n")] = '\0';
     else if (WIFSIGNALED(status)) snprintf(cause, sizeof(cause), "%s", strsignal(WTERMSIG(status)));
     else snprintf(cause, sizeof(cause), "it ended early, with status %d", WEXITSTATUS(status));
-    return error_set(err, "ffmpeg could not write %s: %s", ffmpeg->file.name, cause);
+    bool lacks_encoder = strstr(cause, "Unknown encoder") || strstr(cause, "Unrecognized option");
+    return error_set(
+        err, "ffmpeg could not write %s: %s%s", ffmpeg->file.name, cause,
+        lacks_encoder
+            ? "; .mp4 needs an ffmpeg with libx264, .webm one with libvpx, and .gif neither"
+            : "");
+}
+
+/* ffmpeg 5.1 exits with 0 if its last write fails. Not every message is an error: the dynamic linker may warn. */
+static bool has_reported_error(Ffmpeg *ffmpeg)
+{
+    char line[512];
+    rewind(ffmpeg->messages);
+    while (fgets(line, sizeof(line), ffmpeg->messages))
+        if (strstr(line, "Error ")) return true;
+    return false;
 }
 
 /* --- Matroska --- */
@@ -229,8 +246,8 @@ bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width,
     int number = start(ffmpeg);
     if (number == ENOENT)
         return error_set(err,
-                         "%s needs ffmpeg, which is not installed; install it with `sudo apt-get "
-                         "install ffmpeg`",
+                         "%s needs ffmpeg, which is not installed; install the package ffmpeg with "
+                         "apt-get, brew or your system's package manager",
                          name);
     if (number != 0) return error_set(err, "ffmpeg cannot be started: %s", strerror(number));
     ByteWriter header = {0};
@@ -255,8 +272,9 @@ bool ffmpeg_finish(Ffmpeg *ffmpeg, Error *err)
     struct stat about;
     int status = wait_for_exit(ffmpeg);
     bool is_written = stat(text_chars(&ffmpeg->file.temporary), &about) == 0 && about.st_size > 0;
-    return status == 0 && is_written ? outfile_finish(&ffmpeg->file, err)
-                                     : refuse(ffmpeg, status, err);
+    return status == 0 && is_written && !has_reported_error(ffmpeg)
+               ? outfile_finish(&ffmpeg->file, err)
+               : refuse(ffmpeg, status, err);
 }
 
 void ffmpeg_close(Ffmpeg *ffmpeg)
