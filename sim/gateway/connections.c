@@ -1,6 +1,8 @@
 /* connections.c -- accepts and ends the TCP connections of clients. Each is one connection of the run. */
 #include "sim/gateway/gateway_inside.h"
 
+#include <unistd.h>
+
 /* --- lists --- */
 
 void clients_remove(Clients *clients, const Client *client)
@@ -174,6 +176,32 @@ static struct sockaddr_in peer_of(const uv_tcp_t *tcp)
     return address;
 }
 
+/* Without a free descriptor, libuv would close new connections and not report them. */
+static bool has_spare_descriptor(const Client *client)
+{
+    uv_os_fd_t fd;
+    int spare = uv_fileno((const uv_handle_t *)&client->tcp, &fd) == 0 ? dup(fd) : -1;
+    if (spare >= 0) close(spare);
+    return spare >= 0;
+}
+
+/* redis-server lowers maxclients to its limit of open files, and so gives the same reply. */
+static void reject(Client *client)
+{
+    char reply[] = "-ERR max number of clients reached\r\n";
+    uv_buf_t buffer = uv_buf_init(reply, sizeof(reply) - 1);
+    (void)uv_try_write((uv_stream_t *)&client->tcp, &buffer, 1);
+    if (client->gateway->rejected_count++ == 0)
+        gateway_say(client->gateway,
+                    "Slotscope has reached its limit of open files, and rejects connections");
+    connections_close(client);
+}
+
+uint64_t gateway_rejected_count(const Gateway *gateway)
+{
+    return gateway->rejected_count;
+}
+
 void connections_accept(uv_stream_t *listener, int status)
 {
     const Listener *port = listener->data;
@@ -190,6 +218,10 @@ void connections_accept(uv_stream_t *listener, int status)
         return;
     }
     clock_catch_up(gateway);
+    if (!has_spare_descriptor(client)) {
+        reject(client);
+        return;
+    }
     uv_tcp_nodelay(&client->tcp, 1);
     struct sockaddr_in peer = peer_of(&client->tcp);
     client->caller.ip = ntohl(peer.sin_addr.s_addr);

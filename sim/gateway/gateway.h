@@ -43,5 +43,7 @@ bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
 void gateway_pause(Gateway *gateway, bool paused);
 uint16_t gateway_control_port(const Gateway *gateway); /* 0: there is none */
 bool gateway_has_had_client(const Gateway *gateway);   /* on the port of a node */
+/* Connections that were closed at once, because this process had reached its limit of open files. */
+uint64_t gateway_rejected_count(const Gateway *gateway);
 
 #endif

@@ -84,6 +84,7 @@ struct Gateway {
     bool is_owed;          /* clients wait for replies */
     bool has_begun;        /* its first nodes listen */
     bool has_had_client;
+    uint64_t rejected_count;
     Control control;
     ControlPort *control_port; /* NULL: there is none */
     Client *controlling;       /* a linked list of those whose relay is waiting */

@@ -7,6 +7,7 @@ tests/e2e/serve_command.py BUILD
 import json
 import os
 import pty
+import resource
 import select
 import signal
 import socket
@@ -102,6 +103,20 @@ class Serve(unittest.TestCase):
 
 
 class Command(Serve):
+    @unittest.skipUnless(hasattr(resource, "prlimit"), "needs prlimit")
+    def test_connections_beyond_the_limit_of_open_files_are_reported(self) -> None:
+        process = self.start("--", *HOLD)
+        address = ("127.0.0.1", port_of(read_line(process).split()[1]))
+        resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (64, 64))
+        replies = []
+        for _ in range(64):
+            connection = self.enterContext(socket.create_connection(address, LIMIT))
+            connection.sendall(b"PING\r\n")
+            replies.append(connection.recv(100))
+        full = b"-ERR max number of clients reached\r\n"
+        self.assertEqual(set(replies), {b"+PONG\r\n", full})
+        self.assertIn(f"omits {replies.count(full)} connections rejected", self.finish(process, 0)[1])
+
     def test_closed_standard_streams(self) -> None:
         for closed in ("<&-", ">&-", "2>&-", "<&- >&- 2>&-"):
             done = subprocess.run(["sh", "-c", f'"$0" serve -- sh -c "exit 7" {closed}', PROGRAM], capture_output=True, check=False)

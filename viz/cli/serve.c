@@ -5,6 +5,7 @@
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -107,6 +108,18 @@ static bool write_record(Serving *serving, Error *err)
     return true;
 }
 
+static void warn_of_rejections(const Serving *serving)
+{
+    Error warning;
+    uint64_t count = gateway_rejected_count(serving->gateway);
+    if (count == 0) return;
+    error_set(&warning,
+              "the report omits %" PRIu64
+              " connection%s rejected at the limit of open files; raise it with `ulimit -n`",
+              count, count == 1 ? "" : "s");
+    report_warning(warning.text);
+}
+
 /* The files are written even after an error. Returns the exit status. */
 static int run(Serving *serving)
 {
@@ -130,6 +143,7 @@ static int run(Serving *serving)
     }
     if (serving->record.stream && !write_record(serving, &err)) fail_output(outcome, &err);
     if (!serve_report_write(serving, &err)) fail_output(outcome, &err);
+    warn_of_rejections(serving);
     if (outcome->problem.text[0] != '\0') report_error("slotscope", outcome->problem.text);
     return outcome->status;
 }
