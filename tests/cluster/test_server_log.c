@@ -155,9 +155,11 @@ static void loglevel_is_obeyed_and_old_lines_are_dropped(void)
         strstr(log_of(&fixture, 0), "# configEpoch set to 0 via CLUSTER RESET HARD\n"));
     CU_ASSERT_PTR_NULL(strstr(log_of(&fixture, 0), "Node hard reset"));
 
-    for (int i = 1; i <= 2000; i++) fixture_call(&fixture, 0, "DEBUG LOG %0300d", i);
+    for (int i = 1; i <= 2000; i++) {
+        fixture_call(&fixture, 0, "DEBUG LOG %0300d", i);
+        CU_ASSERT_TRUE(strlen(log_of(&fixture, 0)) < SERVERLOG_BYTES_MAX);
+    }
 
-    CU_ASSERT_TRUE(strlen(log_of(&fixture, 0)) < SERVERLOG_BYTES_MAX + 1000);
     CU_ASSERT_PTR_NULL(strstr(log_of(&fixture, 0), "first"));
     CU_ASSERT_PTR_NOT_NULL(strstr(log_of(&fixture, 0), "02000\n"));
     fixture_close(&fixture);
