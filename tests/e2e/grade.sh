@@ -321,4 +321,15 @@ case $build in *asan*) ;; *)
     ;;
 esac
 
+# A worker exists only after the signal handlers have been installed.
+if available pgrep "an interrupted grade"; then
+    printf 'seed 7\nrepair while c.n1:call "PING" do end\n' >endless.txt
+    "$program" grade endless.txt -o stopped >out 2>err &
+    while ! pgrep -P $! >/dev/null && kill -0 $!; do sleep 0.05; done
+    kill -TERM $!
+    wait $!
+    holds "an interrupted grade does not end with the status of its signal" test $? = 143 -a ! -e stopped/marks.csv
+    holds "an interrupted grade does not say so" grep -q 'no grades were written' err
+fi
+
 verdict "grade"

@@ -37,6 +37,11 @@ if available groff "the syntax of the man pages"; then
     holds "groff: $(cat warnings)" test ! -s warnings
 fi
 
+for word in help --help -h; do
+    wants 0 help "$word"
+    holds "help $word does not describe help" grep -q 'slotscope help COMMAND' out
+done
+
 mkdir scenarios
 echo 'title "My own"' >"scenarios/my own.lua"
 wants 0 list

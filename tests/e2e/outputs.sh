@@ -83,3 +83,20 @@ if available "$out/slotscope-view" "pictures as outputs"; then
     spared "$own" "$work/own/kept"
     spared "$work/own/x-2.trace" "$work/own/trace"
 fi
+
+group "a failed write names the file and the cause"
+for option in --json --measures; do
+    (ulimit -f 1 && "$program" run crash --quiet "$option" "$work/own/large") 2>"$work/err" && fail "$option ignores a failed write"
+    prints "own/large cannot be written: File too large" "$work/err"
+done
+
+group "a signal leaves no temporary file"
+mkdir "$work/own/stopped"
+echo 'cluster { formed = true }:client { rate = 1000 } wait "100h"' >"$work/own/long.lua"
+"$program" explain "$work/own/long.lua" --at 99h --json "$work/own/stopped/x.json" &
+while [ -z "$(ls -A "$work/own/stopped")" ] && kill -0 $!; do sleep 0.05; done
+sleep 0.2 # the file is registered just after its creation
+kill -TERM $!
+wait $! 2>/dev/null
+[ $? = 143 ] || fail "explain does not end by the signal"
+[ -z "$(ls -A "$work/own/stopped")" ] || fail "explain has left a temporary file"

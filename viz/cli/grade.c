@@ -97,7 +97,7 @@ static int grade_scenario(const CommandLine *line)
     return status;
 }
 
-int cmd_grade(const CommandLine *line)
+static int grade_inputs(const CommandLine *line)
 {
     const OptionValue *values = line->values;
     bool takes_scenario = values[OPTION_ZIP].given || values[OPTION_SUBMISSION].given;
@@ -116,4 +116,10 @@ int cmd_grade(const CommandLine *line)
         return cli_refuse(
             "--answers grades a class and --hand-in one student; specify only one of them");
     return has_scenario ? grade_scenario(line) : grade_exams(line);
+}
+
+int cmd_grade(const CommandLine *line)
+{
+    int status = grade_inputs(line);
+    return status != EXIT_FINE && interrupt_signal ? 128 + interrupt_signal : status;
 }

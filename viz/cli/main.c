@@ -14,13 +14,18 @@ static int (*const handlers[])(const CommandLine *line) = {
 #undef COMMAND
 };
 
+static bool is_help(const char *word)
+{
+    return strcmp(word, "help") == 0 || strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0;
+}
+
 static int print_help(int count, char *const *names)
 {
     Error err = {{0}};
     if (count > 1) return cli_refuse("help takes one command, not %d", count);
     const CliCommand *command = count > 0 ? cli_find_command(names[0], &err) : NULL;
     if (command) cli_print_help(command);
-    else if (count == 0) cli_print_commands();
+    else if (count == 0 || is_help(names[0])) cli_print_commands();
     else return cli_refuse("%s", err.text);
     return EXIT_FINE;
 }
@@ -53,7 +58,7 @@ int main(int argc, char **argv)
     program_reserve_standard_streams();
     signal(SIGPIPE, SIG_IGN);
     signal(SIGXFSZ, SIG_IGN); /* the write fails instead, and the temporary file is removed */
-    if (strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0 || strcmp(name, "help") == 0) {
+    if (is_help(name)) {
         status = print_help(argc - 2, argv + 2);
     } else if (strcmp(name, "--version") == 0) {
         status = argc > 2 ? cli_refuse("--version takes no arguments") : EXIT_FINE;

@@ -192,11 +192,12 @@ static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Er
     if (run->trace.stream && !outfile_write_trace(&run->trace, trace, err)) return false;
     if (run->json.stream) {
         FileSink sink = {.sink = {.write = sink_write}, .stream = run->json.stream};
-        if (!export_jsonl(trace, &sink.sink, err)) return false;
+        if (!export_jsonl(trace, &sink.sink, err)) return outfile_fail(&run->json, err);
         if (!outfile_finish(&run->json, err)) return false;
     }
     if (run->measures.stream) {
-        if (!metrics_write(measure, trace, run->measures.stream, err)) return false;
+        if (!metrics_write(measure, trace, run->measures.stream, err))
+            return outfile_fail(&run->measures, err);
         if (!outfile_finish(&run->measures, err)) return false;
     }
     return true;

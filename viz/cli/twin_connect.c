@@ -125,6 +125,7 @@ static const char *remedy_for(const char *cause)
         {"WRONGPASS", password},
         {"NOPERM", "allow this user +cluster|nodes +cluster|info +info +config|get"},
         {"cluster support disabled", "give the address of a cluster node"},
+        {"Unrecognized option", "remove that option after --, or name a newer client with --cli"},
         {"SSL", certificates},
         {"TLS", certificates},
         {"reset by peer", tls},

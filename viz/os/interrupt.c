@@ -1,11 +1,35 @@
 /* interrupt.c -- see interrupt.h. */
 #include "viz/os/interrupt.h"
 
+#include "sim/base/array.h"
 #include "viz/os/output.h"
 #include "viz/os/progress.h"
 
+#include <unistd.h>
+
 volatile sig_atomic_t interrupt_signal;
+static pid_t owner;              /* of the temporary files; a forked child must leave them */
 static volatile double first_at; /* only the handler uses it, and handlers do not nest */
+
+static void terminate(int number)
+{
+    if (getpid() == owner) output_remove_temporaries();
+    signal(number, SIG_DFL);
+    raise(number);
+}
+
+void interrupt_guard_outputs(void)
+{
+    static const int numbers[] = {SIGINT, SIGTERM, SIGHUP};
+    struct sigaction action = {.sa_handler = terminate}, inherited;
+    if (owner != 0) return;
+    owner = getpid();
+    sigfillset(&action.sa_mask);
+    for (size_t i = 0; i < ARRAY_LENGTH(numbers); i++) {
+        sigaction(numbers[i], NULL, &inherited);
+        if (inherited.sa_handler == SIG_DFL) sigaction(numbers[i], &action, NULL);
+    }
+}
 
 /* One event often sends two signals: timeout(1) signals the process and then its group, and a
  * closed terminal sends SIGHUP through both the shell and the kernel. */
@@ -16,9 +40,7 @@ static void on_signal(int number)
         interrupt_signal = number;
         first_at = now;
     } else if (number != SIGHUP && now - first_at >= 1) {
-        output_remove_temporaries();
-        signal(number, SIG_DFL);
-        raise(number);
+        terminate(number);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "viz/os/files.h"
+#include "viz/os/interrupt.h"
 #include "viz/os/place.h"
 
 #include <errno.h>
@@ -180,6 +181,7 @@ static FILE *open_temporary(OutFile *file, const Target *target)
     umask(mask);
     text_append_bytes(&file->temporary, path, (uint32_t)(text_file_name(path) - path));
     text_append(&file->temporary, TEMPORARY);
+    interrupt_guard_outputs();
     int descriptor = mkstemp(file->temporary.chars);
     if (descriptor < 0) return NULL;
     fchmod(descriptor, target->exists ? target->about.st_mode & 0777 : 0666 & ~mask);
@@ -282,12 +284,16 @@ void outfile_abandon(OutFile *file)
     release(file);
 }
 
-bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err)
+bool outfile_fail(OutFile *file, Error *err)
 {
-    if (fwrite(bytes, 1, size, file->stream) == size) return true;
     refuse_errno(file->name, errno, err);
     outfile_abandon(file);
     return false;
+}
+
+bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err)
+{
+    return fwrite(bytes, 1, size, file->stream) == size || outfile_fail(file, err);
 }
 
 bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err)

@@ -45,6 +45,8 @@ bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
 bool outfile_finish(OutFile *file, Error *err);
 /* Closes it and keeps the old file. Does nothing if it is not open. */
 void outfile_abandon(OutFile *file);
+/* After a failed write to its stream: abandons it, and returns false with its name and errno in *err. */
+bool outfile_fail(OutFile *file, Error *err);
 /* Writes these bytes to an open output; on failure it is abandoned. */
 bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err);
 /* The same, and finishes it. */

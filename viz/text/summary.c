@@ -119,7 +119,7 @@ void summary_print(const Summary *summary, const Metrics *metrics, Printer *prin
     text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {
         text_clear(&text);
-        text_append(&text, "this scenario has no expectations");
+        text_append(&text, "no expectations were checked");
     }
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text),
                  summary->failed > 0 ? STYLE_BAD : STYLE_GOOD);

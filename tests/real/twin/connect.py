@@ -79,6 +79,11 @@ class Connect(unittest.TestCase):
         self.assertRegex(self.connect(status=2, REDISCLI_AUTH="wrong").stderr, "WRONGPASS.*set REDISCLI_AUTH")
         self.assertIn("TLS", self.twin("--connect", self.first.address, "--timeout", "1", status=2).stderr)
         self.assertIn("refused", self.twin("--connect", f"127.0.0.1:{free_ports(1)[0]}", status=2).stderr)
+        old = self.cluster.folder / "old-cli"
+        old.write_text("#!/bin/sh\necho \"Unrecognized option or bad number of args for: '-t'\" >&2\nexit 1\n")
+        old.chmod(0o755)
+        refused = self.twin("--connect", self.first.address, "--cli", str(old), "--", "-t", "2", status=2)
+        self.assertIn("remove that option", refused.stderr)
         self.assertIn("install one", self.connect(status=2, PATH=str(self.cluster.folder)).stderr)
 
     def test_options_cannot_add_a_command(self) -> None:
