@@ -60,7 +60,7 @@ static uint64_t unix_ms_of(const NodeEnv *env)
 static LogEntry begin_line(const NodeEnv *env, LogLevel level)
 {
     ServerLog *log = env->log;
-    /* A line that crossed the limit would double the buffer once more. */
+    /* A line that crossed the limit would make the buffer twice as large. */
     if (log->text.size + 2 * MESSAGE_SIZE > SERVERLOG_BYTES_MAX) drop_older_half(log);
     LogEntry entry = {.time = env->now, .start = log->text.size, .level = level};
     text_append(&log->text, "%u:", log->pid);
