@@ -111,6 +111,7 @@ takeaway { "Old news can arrive last.", "TCP keeps the order only within one con
 local function show_owners() figure { "gossip", n1, n2, n5, show = "owners", slot = SLOT } end
 show_owners()
 beat "*n5* still lists *n2* as the owner. But in its memory, it marks the slot as **unclaimed**: it will accept any claim for it."
+beat "The mark helps after a migration: the new owner's claim must win on *n5*, even if the old owner has the higher epoch."
 
 figure { "sequence", n2, n5, slot = SLOT, show = "claims" }
 beat "Later heartbeats claim the slot again. But they match the list that *n5* has stored, so it skips them, and the mark stays."
@@ -143,6 +144,7 @@ local COUNT = "CLUSTER COUNTKEYSINSLOT " .. SLOT
 figure { "evidence", { n5, COUNT }, { n2, COUNT }, { n5, "INFO persistence", only = "^aof_enabled" } }
 beat "With the slot, *n5* dropped Mia's cart from memory, without logging a DEL. Then *n2* made a full copy of *n5*."
   expect(n5:call(COUNT) == 0 and n2:call(COUNT) == 0, "no node has the cart in memory")
+beat "*n2* has marked the slot by now. A node that starts forgets its marks, and a primary claims unassigned slots in which it finds keys."
 
 local function judge()
   wait(timeout + "10s")
@@ -178,11 +180,11 @@ beat "The append-only file of *n5* still has `cart:mia`. We restart *n5*, quickl
   await_sync(n2)
 
 local _, cart = figure { "evidence", { n5, log = true, only = "unassigned slot", last = 1 }, { shop, "GET cart:mia" } }
-beat "At its start, *n5* claims any unassigned slot in which it finds keys. The errors end, and the cart is back."
+beat "*n5* finds the key, and claims its slot. The errors end, and the cart is back."
   expect(cart:find "tea" and c:converged() and c:states() == 6, "the slot and the cart are back")
 takeaway { "A slot is not its keys.", "After you close a gap, check that the data is there too.", n5 }
 
 show_shard()
-beat "During the gap, *n2* has marked the slot too, so we restart it next. The lasting repair is an upgrade to Redis 7.2.4 or later."
+beat "*n2* still has its mark, so we restart it next. The lasting repair is an upgrade to Redis 7.2.4 or later."
   n2:restart()
   await_sync(n2)

@@ -121,6 +121,8 @@ lacks defect
 # The scenario of each defect reports its damage, which it finds by commands.
 for file in "$root"/scenarios/defects/*.lua; do
     id=$(basename "$file" .lua) named=0
+    sed -n "s/^slotscope \(explain $id\)/\1/p" "$root/docs/reference/known-defects.md" | xargs "$program" >out
+    holds "the manual's command does not show $id" grep -q "#$id" out
     for seed in $(seq 40); do
         [ $named = 0 ] || break
         for profile in redis-7.0 redis-8.6 valkey-9.1; do

@@ -72,8 +72,8 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair, R
     text_append(result, ". %s",
                 repair->loss.size > 0 ? text_chars(&repair->loss)
                 : repair->had_keys    ? "It loses no key of this run."
-                : repair->is_tested   ? "This run has no keys, so it proves nothing about loss."
-                                      : "It may lose data.");
+                : repair->is_tested ? "The cluster has no keys, so this proves nothing about loss."
+                                    : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
     outline_add_commands(outline, IN_ITEM MARGIN,
