@@ -79,12 +79,12 @@ static uint32_t draw_nodes_evenly(const Node *self, uint32_t wanted, NodeId rece
     return count;
 }
 
-/* The second of the last pong, counted from Derived.heard_base_s. HEARD_CLOSED: a brief entry cannot say
- * it, or not all that there is to say. */
-static uint16_t brief_second(const Node *self, NodeId node)
+/* The second of the last pong, counted from Derived.heard_base_s. HEARD_CLOSED: only the record knows it. In a
+ * partition, the processor cannot predict which table has it. */
+static inline uint16_t last_second(const Node *self, NodeId node)
 {
-    uint16_t second = self->derived.heard[node];
-    return second == HEARD_PINGED ? self->derived.last_heard[node] : second;
+    uint32_t heard = self->derived.heard[node], last = self->derived.last_heard[node];
+    return (uint16_t)(heard ^ ((heard ^ last) & -(uint32_t)(heard >= HEARD_PINGED)));
 }
 
 /* While flags change all the time, each change would copy the row that a message refers to. */
@@ -94,9 +94,13 @@ static uint16_t brief_second(const Node *self, NodeId node)
 static bool write_briefly(const Node *self, Msg *msg, const NodeId *drawn, uint32_t count)
 {
     if (self->derived.pfails.count > 0 || self->derived.traits_age < MARKS_SETTLED) return false;
+    const bool has_doubts = self->report_table.count > 0 || self->derived.redials.count > 0;
     for (uint32_t i = 0; i < count; i++) {
-        uint16_t second = brief_second(self, drawn[i]);
-        if (second == HEARD_CLOSED) return false;
+        uint16_t second = self->derived.heard[drawn[i]];
+        if (has_doubts || second >= HEARD_PINGED) {
+            second = last_second(self, drawn[i]);
+            if (second == HEARD_CLOSED || peer_flags(self, drawn[i]) & FLAG_FAIL) return false;
+        }
         msg->brief[i] = (BriefEntry){drawn[i], second};
     }
     msg->base_s = self->derived.heard_base_s;
@@ -109,7 +113,13 @@ void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t coun
                   const NodeEnv *env)
 {
     if (!env->long_way && write_briefly(self, msg, nodes, count)) return;
-    for (uint32_t i = 0; i < count; i++) msg->gossip[i] = gossip_about(self, nodes[i]);
+    const uint32_t base_s = self->derived.heard_base_s;
+    for (uint32_t i = 0; i < count; i++) {
+        NodeId node = nodes[i];
+        uint16_t second = last_second(self, node);
+        if (second >= HEARD_PINGED || env->long_way) msg->gossip[i] = gossip_about(self, node);
+        else msg->gossip[i] = (GossipEntry){node, peer_flags(self, node), base_s + second};
+    }
 }
 
 uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId receiver, NodeEnv *env)
@@ -185,22 +195,24 @@ static inline bool changes_nothing(const Node *self, NodeId node, bool is_health
 
 /* Which entries are news the processor cannot predict. So each writes its word of Derived.heard, even if
  * it is the old one. */
-static void take_brief(Node *self, const Msg *msg, const Section *section, int32_t second_max,
-                       NodeEnv *env)
+static void take_brief(Node *self, const Msg *msg, uint32_t first, uint32_t end,
+                       const Section *section, NodeEnv *env)
 {
     const bool notes = env->level >= 2;
     uint16_t *heard =
         self->derived.heard; /* has room for every identity, so it does not move in here */
     const int32_t shift = (int32_t)(msg->base_s - self->derived.heard_base_s);
-    for (uint32_t i = 0; i < msg->gossip_count; i++) {
+    const int32_t second_max = section->second_max;
+    for (uint32_t i = first; i < end; i++) {
         NodeId node = msg->brief[i].node;
         int32_t known = heard[node], second = msg->brief[i].second + shift;
         if (known == HEARD_CLOSED) {
             GossipEntry entry = gossip_entry(msg, i);
             if (!changes_nothing(self, node, !(entry.flags & (FLAG_FAIL | FLAG_PFAIL)), section))
                 gossip_take_entry(self, &entry, section, env);
+            continue;
         }
-        if (known >= HEARD_PINGED) continue;
+        /* `second_max` is below HEARD_PINGED, so the word of a pinged node stays. */
         bool is_news = (second > known) & (second <= second_max);
         heard[node] = (uint16_t)(is_news ? second : known);
         if (notes && is_news) note_pong(node, (msg->base_s + msg->brief[i].second) * 1000, env);
@@ -208,8 +220,7 @@ static void take_brief(Node *self, const Msg *msg, const Section *section, int32
 }
 
 /* An entry with all its words. */
-static void take_whole(Node *self, const GossipEntry *entry, const Section *section,
-                       int32_t second_max, NodeEnv *env)
+static void take_whole(Node *self, const GossipEntry *entry, const Section *section, NodeEnv *env)
 {
     int32_t known = self->derived.heard[entry->node];
     bool is_healthy = !(entry->flags & (FLAG_FAIL | FLAG_PFAIL));
@@ -220,23 +231,42 @@ static void take_whole(Node *self, const GossipEntry *entry, const Section *sect
         return;
     }
     int32_t second = (int32_t)(entry->pong_s - self->derived.heard_base_s);
-    if (second <= known || second > second_max) return;
+    if (second <= known || second > section->second_max) return;
     self->derived.heard[entry->node] = (uint16_t)second;
     if (env->level >= 2) note_pong(entry->node, entry->pong_s * 1000, env);
 }
+
+static void take_singly(Node *self, const Msg *msg, uint32_t first, uint32_t end,
+                        const Section *section, NodeEnv *env)
+{
+    if (msg->flag_row) {
+        take_brief(self, msg, first, end, section, env);
+        return;
+    }
+    const uint32_t own = msg_own_entries(msg);
+    for (uint32_t i = first; i < end; i++)
+        take_whole(self, i < own ? &msg->gossip[i] : &msg->pfail_row->entries[i - own], section,
+                   env);
+}
+
+#define BATCH_MIN 6 /* entries */
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env)
 {
     section->may_withdraw = section->counts && failure_may_have_reported(self, section->sender);
     section->may_expire = failure_reports_may_expire(self, env);
-    const int32_t second_max =
-        (int32_t)(section->pong_max / 1000) - (int32_t)self->derived.heard_base_s;
-    if (msg->flag_row) {
-        take_brief(self, msg, section, second_max, env);
-        return;
+    section->second_max = (int32_t)(section->pong_max / 1000) - (int32_t)self->derived.heard_base_s;
+    if (section->second_max >= HEARD_PINGED) section->second_max = HEARD_PINGED - 1;
+    uint32_t next = 0;
+    bool wants_batch = self->report_table.count > 0 && env->level < 2;
+    for (; wants_batch && next + BATCH_MIN <= msg->gossip_count; next += BATCH_MIN) {
+        if (failure_batch_is_possible(self, env)) {
+            gossip_take_batch(self, msg, next, section, env);
+            return;
+        }
+        /* In a large cluster, the first count drops all expired reports. */
+        take_singly(self, msg, next, next + BATCH_MIN, section, env);
+        wants_batch = node_is_in_large_cluster(self);
     }
-    for (uint32_t i = 0; i < msg_own_entries(msg); i++)
-        take_whole(self, &msg->gossip[i], section, second_max, env);
-    for (uint32_t i = 0; i < msg->shared_count; i++)
-        take_whole(self, &msg->pfail_row->entries[i], section, second_max, env);
+    take_singly(self, msg, next, msg->gossip_count, section, env);
 }

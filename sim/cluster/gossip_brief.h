@@ -30,6 +30,7 @@ typedef struct Section {
         may_expire;          /* for the short ways: it has reports here; some are older than 2T */
     bool introduces;         /* unknown nodes in it are added to the table (§4.4) */
     NodeMs pong_max;         /* no later pong is believed; 0: none is (the rule is off) */
+    int32_t second_max;      /* for the short ways: pong_max, as Derived.heard counts */
     const AddrRow *addr_row; /* Msg.addr_row */
 } Section;
 
@@ -71,5 +72,8 @@ static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
 }
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);
+/* gossip_batch.c: the entries from `first` on. Only below trace level 2, and if failure_batch_is_possible. */
+void gossip_take_batch(Node *self, const Msg *msg, uint32_t first, const Section *section,
+                       NodeEnv *env);
 
 #endif

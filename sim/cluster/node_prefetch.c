@@ -1,34 +1,70 @@
 /* node_prefetch.c -- loads what a step of a node will need into the cache, ahead of the step.
  *
  * Changes no value. When it is called, sim/world/prefetch.c says. */
+#include "sim/cluster/node_prefetch.h"
+
+#include "sim/base/cache.h"
 #include "sim/cluster/large.h"
 #include "sim/cluster/report_tile.h"
 
 #include <stddef.h>
 
-static void fetch(const void *from, size_t size)
-{
-    for (size_t at = 0; at < size; at += 64) __builtin_prefetch((const char *)from + at);
-}
-
 void node_prefetch(const Node *self)
 {
-    fetch(self, offsetof(Node, cfg) + 64);
-    fetch(&self->report_table, sizeof(self->report_table));
+    cache_fetch(self, offsetof(Node, cfg) + 64);
+    cache_fetch(&self->report_table, offsetof(Node, not_claiming) - offsetof(Node, report_table));
+}
+
+static inline void fetch_record(const Node *self, NodeId node)
+{
+    if (node < self->capacity) cache_fetch(&self->peers[node], sizeof(Peer));
+}
+
+void node_prefetch_myself(const Node *self)
+{
+    fetch_record(self, self->self);
+    cache_fetch_line(&self->derived.heard[self->self]);
+    cache_fetch_line(self->report_table.pages.items);
+}
+
+void node_prefetch_sender(const Node *self, const Msg *msg)
+{
+    const ReportTable *table = &self->report_table;
+    NodeId sender = msg->sender;
+    if (sender >= self->capacity) return;
+    fetch_record(self, sender);
+    cache_fetch_line(&self->in_links[sender]);
+    if (msg->subject < self->capacity) cache_fetch_line(&self->derived.traits[msg->subject]);
+    if (msg->gossip_count == 0) return;
+    fetch_record(self, msg->replica_of);
+    if (msg->kind == MSG_PING) fetch_record(self, self->peers[self->self].primary);
+    if (msg->flag_row) cache_fetch_line(msg->flag_row);
+    if (sender < self->shards_size && self->self < self->shards_size) {
+        cache_fetch_line(&self->shards[sender]);
+        cache_fetch_line(&self->shards[self->self]);
+    }
+    if (table->count == 0 || sender >= table->capacity) return;
+    cache_fetch_line(&table->row_oldest_ms[sender]);
+    for (uint32_t i = 0; i < table->pages.count; i++)
+        cache_fetch_line(&table->pages.items[i].tiles[sender]);
 }
 
 /* What gossip about doubted nodes needs. */
-static void fetch_reports(const Node *self, NodeId reporter)
+static void fetch_reports(const Node *self, const Msg *msg)
 {
+    NodeId reporter = msg->sender;
     const ReportTable *table = &self->report_table;
     if (table->count == 0 || reporter >= table->capacity) return;
-    fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
-    fetch(table->column_of, table->capacity * sizeof(uint16_t));
-    if (table->row_oldest_ms[reporter] == 0) return;
-    fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
+    cache_fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
+    cache_fetch(table->column_of, table->capacity * sizeof(uint16_t));
+    if (msg->replica_of != NODE_NONE) return; /* replicas make no reports */
+    if (msg->pfail_row) {
+        cache_fetch(msg->pfail_row->entries, msg->shared_count * sizeof(GossipEntry));
+        cache_fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
+    }
     for (uint32_t i = 0; i < table->pages.count; i++) {
         const ReportTile *tile = table->pages.items[i].tiles[reporter];
-        if (tile) fetch(tile, sizeof(*tile) + 64);
+        if (tile) cache_fetch(tile, sizeof(*tile) + 3 * sizeof(TileCells));
     }
 }
 
@@ -36,28 +72,31 @@ static void fetch_reports(const Node *self, NodeId reporter)
 void node_prefetch_message(const Node *self, const Msg *msg)
 {
     if (msg->sender >= self->capacity) return;
-    fetch(msg->gossip,
-          msg_own_entries(msg) * (msg->flag_row ? sizeof(BriefEntry) : sizeof(GossipEntry)));
-    fetch(&self->peers[msg->sender], sizeof(Peer));
-    fetch(&self->out_links[msg->sender], 1);
-    fetch(&self->in_links[msg->sender], 1);
-    fetch(&self->derived.traits[msg->sender], 1);
+    cache_fetch(msg->gossip,
+                msg_own_entries(msg) * (msg->flag_row ? sizeof(BriefEntry) : sizeof(GossipEntry)));
+    cache_fetch(&self->peers[msg->sender], sizeof(Peer));
+    cache_fetch_line(&self->out_links[msg->sender]);
+    cache_fetch_line(&self->in_links[msg->sender]);
+    cache_fetch_line(&self->derived.traits[msg->sender]);
     if (msg->gossip_count == 0) return;
-    fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    cache_fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
     if (msg->kind == MSG_PING && !node_is_in_large_cluster(self)) {
-        fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
-        fetch(self->chains, self->chains_used * sizeof(uint16_t));
+        cache_fetch(self->buckets, self->bucket_count * sizeof(uint16_t));
+        cache_fetch(self->chains, self->chains_used * sizeof(uint16_t));
     }
-    if (msg->kind == MSG_PING && self->report_table.count > 0)
-        fetch(self->derived.last_heard, self->capacity * sizeof(uint16_t));
-    fetch_reports(self, msg->sender);
+    bool has_dead = self->derived.redials.count > 0;
+    if (has_dead && self->report_table.count == 0)
+        cache_fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
+    if (msg->kind == MSG_PING && (has_dead || self->report_table.count > 0))
+        cache_fetch(self->derived.last_heard, self->capacity * sizeof(uint16_t));
+    fetch_reports(self, msg);
 }
 
 void node_prefetch_tick(const Node *self)
 {
-    fetch(self->derived.due, self->known.count);
+    cache_fetch(self->derived.due, self->known.count);
     if (!node_is_in_large_cluster(self)) return; /* in others most ticks find little to do */
-    fetch(self->known.items, self->known.count * sizeof(PeerRef));
-    fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
-    fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
+    cache_fetch(self->known.items, self->known.count * sizeof(PeerRef));
+    cache_fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
+    cache_fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
 }

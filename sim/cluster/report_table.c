@@ -76,9 +76,45 @@ static NodeMs time_of(const ReportTable *table, uint32_t column, uint32_t report
 
 /* --- adding and removing --- */
 
-static void lower(NodeMs *oldest_ms, NodeMs time_ms)
+/* Valkey dates a report to the next whole second, and drops it when exactly 2T have passed since then. */
+static NodeMs report_time(const NodeEnv *env)
 {
-    if (*oldest_ms == 0 || *oldest_ms > time_ms) *oldest_ms = time_ms;
+    return rule_on(env->rules, RULE_REPORTS_ROUNDED) ? env->now_ms / 1000 * 1000 + 999
+                                                     : env->now_ms;
+}
+
+/* The column for a report that is made now. */
+static inline uint16_t column_for(Node *self, NodeId peer, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    uint16_t column = table->column_of[peer];
+    if (column == REPORT_COLUMN_NONE) column = take_column(self, peer, env);
+    /* The clock may have been put back. */
+    report_lower_oldest(&table->columns.items[column].oldest_ms, env->now_ms);
+    report_lower_oldest(&table->oldest_ms, env->now_ms);
+    return column;
+}
+
+static inline void count_added(Node *self, uint32_t column, Report report, NodeEnv *env)
+{
+    self->report_table.columns.items[column].count++;
+    self->report_table.count++;
+    report_notes_add(self, true, report, env);
+}
+
+/* The column is given up with its last report. */
+static inline void count_removed(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    ReportColumn *entry = &table->columns.items[column];
+    NodeId peer = entry->peer;
+    SIM_ASSERT(entry->count > 0);
+    if (--table->count == 0) table->oldest_ms = 0;
+    report_notes_add(self, false, (Report){peer, (NodeId)reporter}, env);
+    if (--entry->count > 0) return;
+    table->column_of[peer] = REPORT_COLUMN_NONE;
+    entry->peer = NODE_NONE;
+    peer_refresh(self, peer);
 }
 
 bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env)
@@ -86,37 +122,19 @@ bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env)
     ReportTable *table = &self->report_table;
     SIM_ASSERT(peer_known(self, peer) && peer_known(self, reporter));
     if (table->capacity < self->capacity) table_reserve(self, env->mem);
-    uint16_t column = table->column_of[peer];
-    if (column == REPORT_COLUMN_NONE) column = take_column(self, peer, env);
-    NodeMs time_ms = env->now_ms;
-    /* Valkey dates a report to the next whole second, and drops it when exactly 2T have passed since then. */
-    if (rule_on(env->rules, RULE_REPORTS_ROUNDED)) time_ms = time_ms / 1000 * 1000 + 999;
-    lower(&table->columns.items[column].oldest_ms,
-          env->now_ms); /* the clock may have been put back */
-    lower(&table->row_oldest_ms[reporter], env->now_ms);
-    lower(&table->oldest_ms, env->now_ms);
-    if (!tile_set(tile_of(table, column, reporter), column % TILE_COLUMNS, time_ms, env->mem))
-        return false;
-    table->columns.items[column].count++;
-    table->count++;
-    report_notes_add(self, true, (Report){peer, reporter}, env);
-    return true;
+    uint16_t column = column_for(self, peer, env);
+    ReportTile **tile = tile_of(table, column, reporter);
+    bool is_new = !tile_has(*tile, column % TILE_COLUMNS);
+    report_lower_oldest(&table->row_oldest_ms[reporter], env->now_ms);
+    tile_set(tile, column % TILE_COLUMNS, report_time(env), env->mem);
+    if (is_new) count_added(self, column, (Report){peer, reporter}, env);
+    return is_new;
 }
 
-/* The column is given up with its last report. */
 static void erase(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
 {
-    ReportTable *table = &self->report_table;
-    ReportColumn *entry = &table->columns.items[column];
-    NodeId peer = entry->peer;
-    SIM_ASSERT(entry->count > 0);
-    tile_clear(tile_of(table, column, reporter), column % TILE_COLUMNS, env->mem);
-    if (--table->count == 0) table->oldest_ms = 0;
-    report_notes_add(self, false, (Report){peer, (NodeId)reporter}, env);
-    if (--entry->count > 0) return;
-    table->column_of[peer] = REPORT_COLUMN_NONE;
-    entry->peer = NODE_NONE;
-    peer_refresh(self, peer);
+    tile_clear(tile_of(&self->report_table, column, reporter), column % TILE_COLUMNS, env->mem);
+    count_removed(self, column, reporter, env);
 }
 
 /* --- expiry (clusterNodeCleanupFailureReports) --- */
@@ -133,7 +151,7 @@ static void expire_cell(Node *self, uint32_t column, uint32_t reporter, NodeMs *
     NodeMs time_ms = time_of(&self->report_table, column, reporter);
     if (time_ms == 0) return;
     if (is_expired(self, time_ms, env)) erase(self, column, reporter, env);
-    else lower(oldest_ms, time_ms);
+    else report_lower_oldest(oldest_ms, time_ms);
 }
 
 static void expire_column(Node *self, uint16_t column, NodeEnv *env)
@@ -144,18 +162,55 @@ static void expire_column(Node *self, uint16_t column, NodeEnv *env)
     for (uint32_t i = 0; i < table->capacity; i++) expire_cell(self, column, i, oldest_ms, env);
 }
 
-static void expire_rows(Node *self, NodeEnv *env)
+static void expire_tile(Node *self, uint32_t first_column, uint32_t reporter, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
-    table->oldest_ms = 0;
-    for (uint32_t reporter = 0; reporter < table->capacity; reporter++) {
+    ReportTile **tile = tile_of(table, first_column, reporter);
+    NodeMs limit_ms = env->now_ms - self->cfg.node_timeout_ms * REPORT_VALIDITY_MULT;
+    TileCells expired = tile_cells_before(*tile, limit_ms, &table->row_oldest_ms[reporter]);
+    tile_clear_all(tile, &expired, env->mem);
+    for (uint32_t i = 0; i < TILE_WORDS; i++) {
+        for (uint64_t left = expired.words[i]; left != 0; left &= left - 1)
+            count_removed(self, first_column + 64 * i + (uint32_t)__builtin_ctzll(left), reporter,
+                          env);
+    }
+}
+
+#define ROW_BLOCK 16 /* Node.capacity is a multiple of it */
+
+/* Without a branch, so that compilers use vector instructions. 0, which is no time, wraps around. */
+static NodeMs oldest_of_block(const NodeMs *times_ms)
+{
+    NodeMs least = UINT32_MAX;
+    for (uint32_t i = 0; i < ROW_BLOCK; i++)
+        least = times_ms[i] - 1 < least ? times_ms[i] - 1 : least;
+    return least + 1;
+}
+
+static void expire_block(Node *self, uint32_t first, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    for (uint32_t reporter = first; reporter < first + ROW_BLOCK; reporter++) {
         NodeMs *oldest_ms = &table->row_oldest_ms[reporter];
         if (*oldest_ms != 0 && is_expired(self, *oldest_ms, env)) {
             *oldest_ms = 0;
-            for (uint32_t column = 0; column < table->columns.count; column++)
-                expire_cell(self, column, reporter, oldest_ms, env);
+            for (uint32_t column = 0; column < table->columns.count; column += TILE_COLUMNS)
+                expire_tile(self, column, reporter, env);
         }
-        if (*oldest_ms != 0) lower(&table->oldest_ms, *oldest_ms);
+        if (*oldest_ms != 0) report_lower_oldest(&table->oldest_ms, *oldest_ms);
+    }
+}
+
+static void expire_rows(Node *self, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    SIM_ASSERT(table->capacity % ROW_BLOCK == 0);
+    table->oldest_ms = 0;
+    for (uint32_t first = 0; first < table->capacity; first += ROW_BLOCK) {
+        NodeMs oldest_ms = oldest_of_block(&table->row_oldest_ms[first]);
+        if (oldest_ms == 0) continue;
+        if (is_expired(self, oldest_ms, env)) expire_block(self, first, env);
+        else report_lower_oldest(&table->oldest_ms, oldest_ms);
     }
 }
 
@@ -209,23 +264,79 @@ void failure_forget(Node *self, NodeId node, NodeEnv *env)
     report_notes_end(env);
 }
 
+/* --- batches --- */
+
+bool failure_batch_is_possible(const Node *self, const NodeEnv *env)
+{
+    const ReportTable *table = &self->report_table;
+    return table->count > 0 && table->capacity == self->capacity &&
+           !failure_reports_may_expire(self, env);
+}
+
+void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch)
+{
+    const ReportTable *table = &self->report_table;
+    batch->reporter = reporter;
+    batch->has_renewed = false;
+    batch->held.words[REPORT_COLUMN_NONE % NODES_MAX / 64] = 0;
+    for (uint32_t page = 0; page * TILE_COLUMNS < table->capacity; page++) {
+        bool is_used = reporter != NODE_NONE && page < table->pages.count;
+        batch->held.tiles[page] =
+            tile_cells(is_used ? table->pages.items[page].tiles[reporter] : NULL);
+        batch->renewed.tiles[page] = batch->removed.tiles[page] = (TileCells){{0}};
+    }
+}
+
+bool failure_batch_add(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env)
+{
+    uint16_t column = column_for(self, peer, env);
+    batch->has_renewed = true;
+    bitset_add(batch->renewed.words, column);
+    if (bitset_has(batch->held.words, column)) return false;
+    bitset_add(batch->held.words, column);
+    count_added(self, column, (Report){peer, batch->reporter}, env);
+    return true;
+}
+
+bool failure_batch_remove(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env)
+{
+    uint16_t column = self->report_table.column_of[peer];
+    if (column == REPORT_COLUMN_NONE || !bitset_has(batch->held.words, column)) return false;
+    bitset_remove(batch->held.words, column);
+    bitset_remove(batch->renewed.words, column);
+    bitset_add(batch->removed.words, column);
+    count_removed(self, column, batch->reporter, env);
+    return true;
+}
+
+void failure_batch_end(Node *self, const ReportBatch *batch, NodeEnv *env)
+{
+    ReportTable *table = &self->report_table;
+    if (batch->reporter == NODE_NONE) return;
+    if (batch->has_renewed)
+        report_lower_oldest(&table->row_oldest_ms[batch->reporter], env->now_ms);
+    for (uint32_t page = 0; page < table->pages.count; page++) {
+        ReportTile **tile = &table->pages.items[page].tiles[batch->reporter];
+        tile_clear_all(tile, &batch->removed.tiles[page], env->mem);
+        tile_set_all(tile, &batch->renewed.tiles[page], report_time(env), env->mem);
+    }
+}
+
 /* --- all of them --- */
 
-/* Returns whether the reporter has any. Which cells are used is hard to predict, so the loop has no branch for it. */
+/* Returns whether the reporter has any. */
 static bool list_row(const ReportTable *table, uint32_t reporter, uint64_t *peers)
 {
     bool any = false;
     for (uint32_t page = 0; page < table->pages.count; page++) {
         const ReportTile *tile = table->pages.items[page].tiles[reporter];
         const ReportColumn *columns = &table->columns.items[page * TILE_COLUMNS];
-        uint32_t size = table->columns.count - page * TILE_COLUMNS, count = 0;
         if (!tile) continue;
-        NodeId found[TILE_COLUMNS] = {0};
-        for (uint32_t cell = 0; cell < size && cell < TILE_COLUMNS; cell++) {
-            found[count] = columns[cell].peer;
-            count += tile->cells[cell] != 0;
+        TileCells cells = tile_cells(tile);
+        for (uint32_t i = 0; i < TILE_WORDS; i++) {
+            for (uint64_t left = cells.words[i]; left != 0; left &= left - 1)
+                bitset_add(peers, columns[64 * i + (uint32_t)__builtin_ctzll(left)].peer);
         }
-        for (uint32_t i = 0; i < count; i++) bitset_add(peers, found[i]);
         any = true;
     }
     return any;

@@ -41,7 +41,7 @@ static inline bool failure_has_report(const Node *self, NodeId peer, NodeId repo
     uint16_t column = report_column(self, peer);
     if (column == REPORT_COLUMN_NONE) return false;
     const ReportTile *tile = self->report_table.pages.items[column / TILE_COLUMNS].tiles[reporter];
-    return tile && tile->cells[column % TILE_COLUMNS] != 0;
+    return tile_has(tile, column % TILE_COLUMNS);
 }
 
 /* Reports about the peer, expired ones included. */
@@ -50,5 +50,28 @@ static inline uint32_t failure_reports_held(const Node *self, NodeId peer)
     uint16_t column = report_column(self, peer);
     return column == REPORT_COLUMN_NONE ? 0 : self->report_table.columns.items[column].count;
 }
+
+/* --- batches: the changes of one gossip section, with one write to the reporter's tiles --- */
+
+typedef union ColumnSet {
+    uint64_t words[BITSET_WORDS(NODES_MAX)];
+    TileCells tiles[NODES_MAX / TILE_COLUMNS];
+} ColumnSet;
+
+/* While a batch is open, reports may be counted, but not changed in another way. */
+typedef struct ReportBatch {
+    NodeId reporter; /* NODE_NONE: the batch holds nothing, and takes no changes */
+    bool has_renewed;
+    ColumnSet held; /* may also be read at REPORT_COLUMN_NONE % NODES_MAX */
+    ColumnSet renewed, removed;
+} ReportBatch;
+
+/* Only if the table is in use, and counting drops no report. */
+bool failure_batch_is_possible(const Node *self, const NodeEnv *env);
+void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch);
+/* As failure_report_add and failure_report_remove. */
+bool failure_batch_add(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env);
+bool failure_batch_remove(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env);
+void failure_batch_end(Node *self, const ReportBatch *batch, NodeEnv *env);
 
 #endif

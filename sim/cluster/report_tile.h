@@ -1,50 +1,53 @@
 /* report_tile.h -- the times of one reporter's failure reports, for a range of columns (report_table.h).
  *
  * When a third of 2,000 nodes crash, the others hold 300 million reports. A reporter names hundreds of nodes in one
- * message, so its reports have few different times. A tile keeps each time once, and one byte for each report. */
+ * message, so its reports have few different times. A tile keeps each time once, and a code for each cell: 0 without a
+ * report, otherwise 1 + the index of its time. Plane i has bit i of all codes, so sets of cells change word by word. */
 #ifndef CLUSTER_REPORT_TILE_H
 #define CLUSTER_REPORT_TILE_H
 
 #include "sim/cluster/effect.h"
 
-#define TILE_COLUMNS 128
+#define TILE_COLUMNS 512
+#define TILE_WORDS   (TILE_COLUMNS / 64)
 
+typedef struct TileCells {
+    uint64_t words[TILE_WORDS];
+} TileCells;
+
+/* NULL stands for a tile without reports. */
 typedef struct ReportTile {
-    uint8_t count; /* cells with a report; a tile without any is freed */
-    uint8_t time_count, time_capacity;
-    uint8_t cells[TILE_COLUMNS]; /* 1 + the place in `times`; 0: no report */
-    NodeMs times[];              /* some may be unused */
+    uint32_t plane_count;
+    uint32_t latest;    /* the code that was assigned last */
+    TileCells planes[]; /* followed by the times, of which some may be unused */
 } ReportTile;
 
-/* Appends a time. The tile may move, and may be NULL before. */
-ReportTile *tile_add_time(ReportTile *tile, NodeMs time_ms, Mem *mem);
-void tile_free(ReportTile *tile, Mem *mem); /* NULL is allowed */
+void tile_free(ReportTile *tile, Mem *mem);
 
+/* The cells that have a report. */
+TileCells tile_cells(const ReportTile *tile);
 /* The time of a report; 0 if there is none. */
-static inline NodeMs tile_time(const ReportTile *tile, uint32_t cell)
+NodeMs tile_time(const ReportTile *tile, uint32_t cell);
+/* The cells with a time before `limit_ms`. The times of the others lower *oldest_ms. */
+TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *oldest_ms);
+
+void tile_set(ReportTile **place, uint32_t cell, NodeMs time_ms, Mem *mem);
+void tile_set_all(ReportTile **place, const TileCells *cells, NodeMs time_ms, Mem *mem);
+void tile_clear(ReportTile **place, uint32_t cell, Mem *mem);
+void tile_clear_all(ReportTile **place, const TileCells *cells, Mem *mem);
+
+static inline bool tile_has(const ReportTile *tile, uint32_t cell)
 {
-    return tile && tile->cells[cell] ? tile->times[tile->cells[cell] - 1] : 0;
+    uint64_t word = 0;
+    for (uint32_t i = 0; tile && i < tile->plane_count; i++)
+        word |= tile->planes[i].words[cell / 64];
+    return word >> cell % 64 & 1;
 }
 
-/* Returns whether the cell had no report before. */
-static inline bool tile_set(ReportTile **place, uint32_t cell, NodeMs time_ms, Mem *mem)
+/* 0 in *oldest_ms means that there is no time yet. */
+static inline void report_lower_oldest(NodeMs *oldest_ms, NodeMs time_ms)
 {
-    ReportTile *tile = *place;
-    if (!tile || tile->times[tile->time_count - 1] != time_ms)
-        *place = tile = tile_add_time(tile, time_ms, mem);
-    bool is_new = tile->cells[cell] == 0;
-    tile->cells[cell] = tile->time_count;
-    tile->count = (uint8_t)(tile->count + is_new);
-    return is_new;
-}
-
-/* The cell must have a report. */
-static inline void tile_clear(ReportTile **place, uint32_t cell, Mem *mem)
-{
-    (*place)->cells[cell] = 0;
-    if (--(*place)->count > 0) return;
-    tile_free(*place, mem);
-    *place = NULL;
+    if (*oldest_ms == 0 || *oldest_ms > time_ms) *oldest_ms = time_ms;
 }
 
 #endif

@@ -1,22 +1,23 @@
-/* prefetch.c -- three steps ahead of the turns (prefetch.h).
+/* prefetch.c -- some steps ahead of the turns (prefetch.h).
  *
  * To find the tables of a node one must read the node, and to find the node one must read its host.
  * So the host of the third event to come is fetched, the node and the message of the second, and
- * the tables for the next one: each step reads only what the step before has fetched. */
+ * the tables for the next one: each step reads only what the step before has fetched. In a large cluster every
+ * pointer on the way misses the cache, so there are six steps. */
 #include "sim/world/prefetch.h"
 
+#include "sim/base/cache.h"
+#include "sim/cluster/large.h"
+#include "sim/cluster/node_prefetch.h"
+#include "sim/engine/queue_ahead.h"
+#include "sim/net/net_prefetch.h"
 #include "sim/world/process_inside.h"
 
 #include <stddef.h>
 
-static void fetch(const void *from, size_t size)
-{
-    for (size_t at = 0; at < size; at += 64) __builtin_prefetch((const char *)from + at, 1);
-}
-
 /* The host that `event` gives a turn; HOST_NONE if it gives none or that cannot be seen yet. An
  * arrival fills in *glimpse. */
-static HostId host_of(const Sim *sim, const Event *event, NetGlimpse *glimpse)
+static inline HostId host_of(const Sim *sim, const Event *event, NetGlimpse *glimpse)
 {
     if (!event) return HOST_NONE;
     if (event->kind == EVENT_NET)
@@ -26,59 +27,128 @@ static HostId host_of(const Sim *sim, const Event *event, NetGlimpse *glimpse)
     return is_turn ? (HostId)event->a : HOST_NONE;
 }
 
-/* The message that the turn will take: the one that arrives, or the first that waits. */
-static const Msg *message_of(const Sim *sim, const Event *event, const NetGlimpse *glimpse)
+typedef struct Turn {
+    const Node *node; /* NULL: the event gives no turn, or its message will wait in the inbox */
+    MsgId msg;        /* the one that arrives, or the first that waits; MSG_NONE */
+    LinkId link;      /* of an input that waits; LINK_NONE */
+} Turn;
+
+static inline Turn turn_of(const Sim *sim, const Event *event)
 {
-    uint64_t payload = 0;
-    if (event->kind == EVENT_NET) {
-        payload = glimpse->payload;
-    } else if (event->kind == EVENT_WAKE) {
-        const Host *host = &sim->hosts.items[event->a];
-        if (host->inbox_head == host->inbox.count) return NULL;
+    NetGlimpse glimpse = {0};
+    Turn turn = {NULL, MSG_NONE, LINK_NONE};
+    HostId number = host_of(sim, event, &glimpse);
+    if (number == HOST_NONE || sim->hosts.items[number].busy_until > event->time) return turn;
+    const Host *host = &sim->hosts.items[number];
+    if (host->inbox_head < host->inbox.count) {
         const NetHappening *first = &host->inbox.items[host->inbox_head];
-        if (first->kind == NET_ARRIVED) payload = first->payload;
+        if (event->kind == EVENT_NET) return turn;
+        if (first->kind == NET_ARRIVED) glimpse.payload = first->payload;
+        turn.link = first->link;
     }
-    return msg_glimpse(sim->msgs, process_bus_message(sim, payload));
+    turn.node = host->node;
+    turn.msg = process_bus_message(sim, glimpse.payload);
+    return turn;
 }
 
-static void fetch_tables(const Sim *sim, const Event *next)
+static void fetch_tables(const Event *event, Turn turn, const MsgPool *msgs)
 {
-    NetGlimpse glimpse;
-    HostId host = host_of(sim, next, &glimpse);
-    if (host == HOST_NONE || !sim->hosts.items[host].node) return;
-    if (sim->hosts.items[host].busy_until > next->time)
-        return; /* the message will wait in the inbox */
-    const Msg *msg = message_of(sim, next, &glimpse);
-    if (msg) node_prefetch_message(sim->hosts.items[host].node, msg);
-    else if (next->kind == EVENT_CRON_WAKE) node_prefetch_tick(sim->hosts.items[host].node);
+    if (!turn.node) return;
+    const Msg *msg = msg_glimpse(msgs, turn.msg);
+    if (msg) node_prefetch_message(turn.node, msg);
+    else if (event->kind == EVENT_CRON_WAKE) node_prefetch_tick(turn.node);
 }
 
 /* The event was not in sight before. Fetching all at once is still faster than one miss after the other. */
 static void fetch_late(const Sim *sim, const Event *event)
 {
+    Turn turn = turn_of(sim, event);
+    if (turn.node) node_prefetch(turn.node);
+    fetch_tables(event, turn, sim->msgs);
+}
+
+static void fetch_early(const Sim *sim)
+{
     NetGlimpse glimpse;
-    HostId host = host_of(sim, event, &glimpse);
-    if (host != HOST_NONE && sim->hosts.items[host].node)
-        node_prefetch(sim->hosts.items[host].node);
-    fetch_tables(sim, event);
+    HostId host = host_of(sim, queue_ahead(sim->queue, 2), &glimpse);
+    if (host != HOST_NONE) cache_fetch(&sim->hosts.items[host], offsetof(Host, name));
+
+    Turn turn = turn_of(sim, queue_ahead(sim->queue, 1));
+    if (!turn.node) return;
+    node_prefetch(turn.node);
+    msg_prefetch_header(sim->msgs, turn.msg);
+}
+
+/* --- large clusters --- */
+
+#define STEPS_LARGE 6
+
+static void fetch_host(const Sim *sim, const Event *event)
+{
+    NetGlimpse glimpse;
+    HostId host = event->kind == EVENT_NET ? net_prefetch_segment(sim->net, event)
+                                           : host_of(sim, event, &glimpse);
+    if (host != HOST_NONE) cache_fetch(&sim->hosts.items[host], offsetof(Host, name));
+}
+
+static void fetch_input(const Sim *sim, const Event *event)
+{
+    NetGlimpse glimpse;
+    HostId number = host_of(sim, event, &glimpse);
+    if (number == HOST_NONE) return;
+    const Host *host = &sim->hosts.items[number];
+    if (host->inbox_head == host->inbox.count) return;
+    cache_fetch_line(
+        &host->inbox.items[event->kind == EVENT_NET ? host->inbox.count : host->inbox_head]);
+}
+
+static void fetch_node(const Sim *sim, const Event *event)
+{
+    Turn turn = turn_of(sim, event);
+    if (!turn.node) return;
+    node_prefetch(turn.node);
+    msg_prefetch_address(sim->msgs, turn.msg);
+    if (turn.link == LINK_NONE) return;
+    uint32_t size;
+    const char *connections = net_connections(sim->net, &size);
+    cache_fetch_line(connections + (size_t)(turn.link >> 1) * size);
+}
+
+static void fetch_header(const Sim *sim, const Event *event)
+{
+    if (event->kind == EVENT_NET) net_prefetch_traffic(sim->net, event);
+    Turn turn = turn_of(sim, event);
+    if (!turn.node) return;
+    msg_prefetch_header(sim->msgs, turn.msg);
+    node_prefetch_myself(turn.node);
+}
+
+static void fetch_sender(const Sim *sim, const Event *event)
+{
+    Turn turn = turn_of(sim, event);
+    const Msg *msg = turn.node ? msg_glimpse(sim->msgs, turn.msg) : NULL;
+    if (msg) node_prefetch_sender(turn.node, msg);
+}
+
+static void fetch_early_in_large(Sim *sim)
+{
+    if (!queue_ahead(sim->queue, STEPS_LARGE - 1)) return;
+    fetch_host(sim, queue_ahead(sim->queue, 5));
+    fetch_input(sim, queue_ahead(sim->queue, 4));
+    fetch_node(sim, queue_ahead(sim->queue, 3));
+    fetch_header(sim, queue_ahead(sim->queue, 2));
+    fetch_sender(sim, queue_ahead(sim->queue, 1));
 }
 
 void prefetch_next(Sim *sim, const Event *event)
 {
-    NetGlimpse glimpse;
+    bool is_large = sim->hosts.count > LARGE_CLUSTER;
     if (event->time != sim->prefetched) fetch_late(sim, event);
-    HostId host = host_of(sim, queue_ahead(sim->queue, 2), &glimpse);
-    if (host != HOST_NONE) fetch(&sim->hosts.items[host], offsetof(Host, name));
-
-    const Event *second = queue_ahead(sim->queue, 1);
-    host = host_of(sim, second, &glimpse);
-    if (host != HOST_NONE) {
-        const Msg *msg = message_of(sim, second, &glimpse);
-        if (sim->hosts.items[host].node) node_prefetch(sim->hosts.items[host].node);
-        if (msg) fetch(msg, sizeof(*msg));
-    }
-
+    if (is_large) queue_look_ahead(sim->queue, STEPS_LARGE);
     const Event *next = queue_ahead(sim->queue, 0);
-    sim->prefetched = next ? next->time : 0;
-    fetch_tables(sim, next);
+    if (!next) return;
+    if (is_large) fetch_early_in_large(sim);
+    else fetch_early(sim);
+    if (next->time != sim->prefetched) fetch_tables(next, turn_of(sim, next), sim->msgs);
+    sim->prefetched = next->time;
 }

@@ -182,6 +182,35 @@ static void a_mass_failure_by_the_long_way_gives_the_same_trace(void)
         expect_same(mass_failure(&rows[i], i + 1, false), mass_failure(&rows[i], i + 1, true));
 }
 
+/* --- gossip sections with many failure reports (gossip_batch.c) --- */
+
+static Outcome partition(const char *profile, bool long_way)
+{
+    const uint64_t minority = UINT64_C(0x000F00FF000000FF);
+    FixtureConfig config = fixture_config(1, 32, 1, 2000);
+    fixture_choose_profile(&config, profile);
+    config.formed = true;
+    config.sim.trace_level = 1;
+    Fixture fixture = fixture_open(&config);
+    fixture.sim->long_way = long_way;
+    uint32_t cut = fixture_fault(&fixture, minority, ~minority, (NetRule){.cut = true});
+    fixture_kill(&fixture, 30, false);
+    fixture_run(&fixture, 5 * SIM_SEC);
+    fixture_call(&fixture, 1, "CLUSTER FORGET %s", sim_node_id(fixture.sim, 20));
+    fixture_heal(&fixture, cut);
+    fixture_run(&fixture, 8 * SIM_SEC);
+    fixture_kill(&fixture, 31, false);
+    Outcome outcome = outcome_of(&fixture);
+    fixture_close(&fixture);
+    return outcome;
+}
+
+static void a_partition_by_the_long_way_gives_the_same_trace(void)
+{
+    expect_same(partition("redis-7.0", false), partition("redis-7.0", true));
+    expect_same(partition("valkey-9.1", false), partition("valkey-9.1", true));
+}
+
 void test_long_way_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the long way", NULL, NULL);
@@ -189,4 +218,6 @@ void test_long_way_suite(void)
                 a_run_by_the_long_way_gives_the_same_trace);
     CU_add_test(suite, "a mass failure without short cuts gives the same trace",
                 a_mass_failure_by_the_long_way_gives_the_same_trace);
+    CU_add_test(suite, "a partition without short cuts gives the same trace",
+                a_partition_by_the_long_way_gives_the_same_trace);
 }

@@ -2,6 +2,8 @@
  * move. */
 #include "tests/support/bus_pump.h"
 
+#include "sim/cluster/gossip.h"
+
 #include <CUnit/CUnit.h>
 
 void test_message_suite(void);
@@ -128,6 +130,67 @@ static void numbers_of_a_rush_go_back(void)
     mem_destroy(mem);
 }
 
+#define ENTRIES 100
+
+typedef struct Section {
+    const char *name;
+    bool is_brief;
+    uint16_t last_node, last_second, flags;
+    size_t entry_size; /* after msg_compact, at most */
+} Section;
+
+static GossipEntry entry_of(const Section *section, uint32_t i)
+{
+    return (GossipEntry){(NodeId)(section->last_node - i), (uint16_t)(i % 2 * section->flags),
+                         5007 + i % 3 / 2 * section->last_second};
+}
+
+static void compact_and_read(MsgPool *pool, Mem *mem, const Section *section)
+{
+    size_t before = mem_used(mem);
+    MsgId id = msg_new(pool, MSG_PING, ENTRIES);
+    Msg *msg = msg_at(pool, id);
+    msg->gossip_count = ENTRIES;
+    msg->base_s = 5000;
+    if (section->is_brief) msg->flag_row = flagrow_create(NULL, NODES_MAX);
+    for (uint32_t i = 0; i < ENTRIES; i++) {
+        GossipEntry entry = entry_of(section, i);
+        if (!section->is_brief) msg->gossip[i] = entry;
+        else msg->brief[i] = (BriefEntry){entry.node, (uint16_t)(entry.pong_s - msg->base_s)};
+    }
+    for (int round = 0; round < 2; round++) {
+        msg_compact(pool, id);
+        CU_ASSERT(mem_used(mem) - before <= sizeof(Msg) + 16 + ENTRIES * section->entry_size);
+        for (uint32_t i = 0; i < ENTRIES; i++) {
+            GossipEntry got = gossip_entry(msg_at(pool, id), i), want = entry_of(section, i);
+            EXPECT_EQ(section->name, got.node, want.node);
+            EXPECT_EQ(section->name, got.flags, want.flags);
+            EXPECT_EQ(section->name, got.pong_s, want.pong_s);
+        }
+    }
+    msg_compact(pool, id);
+}
+
+static void a_compacted_message_keeps_its_entries(void)
+{
+    static const Section rows[] = {
+        {"brief", true, 1023, 63, 0, 2},
+        {"brief, a second too many", true, 1023, 64, 0, 5},
+        {"brief, the last node", true, NODES_MAX - 1, 7, 0, 2},
+        {"with flags", false, 1024, 31,
+         FLAG_PRIMARY | FLAG_FAIL | FLAG_MIGRATE_TO | FLAG_NOFAILOVER, 3},
+        {"with flags, a second too many", false, 1024, 32, FLAG_REPLICA, 9},
+        {"with a rare flag", false, 999, 1, FLAG_MEET, 9},
+    };
+    Mem *mem = mem_create();
+    MsgPool *pool = msgpool_create(mem);
+    for (uint32_t i = 0; i < 20000; i++) msg_new(pool, MSG_FAIL, 0); /* packing needs a rush */
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) compact_and_read(pool, mem, &rows[i]);
+    msgpool_destroy(pool);
+    EXPECT_EQ("left", mem_used(mem), 0);
+    mem_destroy(mem);
+}
+
 void test_message_suite(void)
 {
     CU_pSuite suite = CU_add_suite("message", NULL, NULL);
@@ -139,4 +202,6 @@ void test_message_suite(void)
     CU_add_test(suite, "numbers of a rush go back", numbers_of_a_rush_go_back);
     CU_add_test(suite, "messages do not move when others are made",
                 messages_do_not_move_when_others_are_made);
+    CU_add_test(suite, "a compacted message keeps its entries",
+                a_compacted_message_keeps_its_entries);
 }

@@ -1,6 +1,6 @@
 /* test_queue.c -- the event queue against the plain heap, and its promises one by one. */
 #include "sim/base/rng.h"
-#include "sim/engine/queue.h"
+#include "sim/engine/queue_ahead.h"
 #include "tests/support/queue_heap.h"
 
 #include <CUnit/CUnit.h>
@@ -191,6 +191,27 @@ static void queue_comes_back_with_its_memory(void)
     mem_destroy(mem);
 }
 
+/* Bursts overflow the run after it was extended. */
+static void looking_ahead_keeps_the_order(void)
+{
+    Mem *mem = mem_create();
+    Pair pair = {.queue = queue_create(mem),
+                 .heap = queue_heap_create(mem),
+                 .rng = rng_derive(6, "test", 0)};
+    bool same = true;
+    uint32_t unseen = 0, number = 0;
+    for (uint32_t round = 0; round < 200000 && same; round++) {
+        uint32_t posts = round % 1000 == 0 ? 450 : rng_below(&pair.rng, 2);
+        for (uint32_t i = 0; i < posts; i++) post_or_arm(&pair, number++);
+        queue_look_ahead(pair.queue, 6);
+        unseen += queue_count(pair.queue) >= 6 && !queue_ahead(pair.queue, 5);
+        same = pop_both(&pair, SIM_TIME_NEVER);
+    }
+    CU_ASSERT_TRUE(same);
+    CU_ASSERT_EQUAL(unseen, 0);
+    mem_destroy(mem);
+}
+
 void test_queue_suite(void)
 {
     CU_pSuite suite = CU_add_suite("queue", NULL, NULL);
@@ -204,4 +225,5 @@ void test_queue_suite(void)
                 queue_takes_many_events_before_one_that_was_not_due);
     CU_add_test(suite, "keeps the order of equal times", queue_keeps_the_order_of_equal_times);
     CU_add_test(suite, "comes back with its memory", queue_comes_back_with_its_memory);
+    CU_add_test(suite, "looking ahead keeps the order", looking_ahead_keeps_the_order);
 }
