@@ -17,6 +17,15 @@ void effect_push(NodeEnv *env, Effect effect)
     array_push(env->out->mem, &env->out->items, effect);
 }
 
+/* The caller fills it in, in place: a struct that was just written in parts is slow to copy. */
+static inline Effect *add_effect(EffectList *out, EffectKind kind)
+{
+    array_reserve(out->mem, &out->items, out->items.count + 1);
+    Effect *effect = &out->items.items[out->items.count++];
+    *effect = (Effect){.kind = kind};
+    return effect;
+}
+
 TraceRecord *effect_note(NodeEnv *env, uint32_t type)
 {
     EffectList *out = env->out;
@@ -24,7 +33,7 @@ TraceRecord *effect_note(NodeEnv *env, uint32_t type)
     bool is_wanted = trace_type_level((TraceType)type) <= env->level ||
                      (env->tells_offset && type == TRACE_SELF_OFFSET);
     if (!is_wanted) return &out->records.items[out->records.count]; /* the next call reuses it */
-    effect_push(env, (Effect){.kind = EFFECT_RECORD, .u.index = out->records.count});
+    add_effect(out, EFFECT_RECORD)->u.index = out->records.count;
     TraceRecord *record = &out->records.items[out->records.count++];
     *record = (TraceRecord){.type = (uint16_t)type};
     return record;
@@ -32,7 +41,9 @@ TraceRecord *effect_note(NodeEnv *env, uint32_t type)
 
 void effect_send(NodeEnv *env, PeerRef ref, MsgId msg)
 {
-    effect_push(env, (Effect){.kind = EFFECT_SEND, .ref = ref, .u.msg = msg});
+    Effect *effect = add_effect(env->out, EFFECT_SEND);
+    effect->ref = ref;
+    effect->u.msg = msg;
 }
 
 void effect_answer(NodeEnv *env, LinkId link, MsgId msg)
@@ -42,11 +53,7 @@ void effect_answer(NodeEnv *env, LinkId link, MsgId msg)
 
 void effect_link_open(NodeEnv *env, PeerRef ref, AddrId addr)
 {
-    EffectList *out = env->out;
-    array_reserve(out->mem, &out->items, out->items.count + 1);
-    /* Written in place: a struct that was just written in parts is slow to copy. */
-    Effect *effect = &out->items.items[out->items.count++];
-    *effect = (Effect){.kind = EFFECT_LINK_OPEN};
+    Effect *effect = add_effect(env->out, EFFECT_LINK_OPEN);
     effect->ref = ref;
     effect->addr = addr;
 }

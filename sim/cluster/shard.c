@@ -7,7 +7,8 @@
 
 #include <string.h>
 
-#define DRAWS_READ 16 /* shard_of_text looks for the first ones that a node has drawn */
+#define DRAWS_READ   16 /* shard_of_text looks for the first ones that a node has drawn */
+#define DIGITS_FIRST 2  /* they decide nearly all comparisons */
 
 /* --- the ID --- */
 
@@ -22,13 +23,13 @@ static uint32_t draw_of(ShardId shard)
     return shard & 0xFFFF;
 }
 
-/* Exchanges the hex digits of an ID for others; the same again brings them back. */
-static void exchange(const char *id, uint32_t draw, char text[NODE_ID_SIZE])
+/* Exchanges the first `count` hex digits of an ID for others; the same again brings them back. */
+static void exchange(const char *id, uint32_t draw, uint32_t count, char *text)
 {
     static const char digits[] = "0123456789abcdef";
     Rng rng = rng_derive(draw, "shard", 0);
     uint64_t bits = 0;
-    for (uint32_t i = 0; i < NODE_ID_SIZE; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         if (i % 16 == 0) bits = rng_next(&rng);
         const char *digit = memchr(digits, id[i], 16);
         text[i] = digit ? digits[(size_t)(digit - digits) ^ (bits & 15)] : id[i];
@@ -39,14 +40,14 @@ static void exchange(const char *id, uint32_t draw, char text[NODE_ID_SIZE])
 void shard_text(ShardId shard, const Directory *directory, char text[NODE_ID_SIZE])
 {
     SIM_ASSERT(shard != SHARD_ID_NONE);
-    exchange(directory->nodes.items[shard >> 16].id, draw_of(shard), text);
+    exchange(directory->nodes.items[shard >> 16].id, draw_of(shard), NODE_ID_SIZE, text);
 }
 
 ShardId shard_of_text(const Directory *directory, const char *text)
 {
     for (uint32_t draw = 1; draw <= DRAWS_READ; draw++) {
         char id[NODE_ID_SIZE];
-        exchange(text, draw, id);
+        exchange(text, draw, NODE_ID_SIZE, id);
         for (uint32_t i = 0; i < directory->nodes.count; i++) {
             if (memcmp(directory->nodes.items[i].id, id, NODE_ID_SIZE) == 0)
                 return drawn_by((NodeId)i, draw);
@@ -58,6 +59,10 @@ ShardId shard_of_text(const Directory *directory, const char *text)
 int shard_compare(ShardId a, ShardId b, const Directory *directory)
 {
     char first[NODE_ID_SIZE], second[NODE_ID_SIZE];
+    exchange(directory->nodes.items[a >> 16].id, draw_of(a), DIGITS_FIRST, first);
+    exchange(directory->nodes.items[b >> 16].id, draw_of(b), DIGITS_FIRST, second);
+    int order = memcmp(first, second, DIGITS_FIRST);
+    if (order != 0) return order;
     shard_text(a, directory, first);
     shard_text(b, directory, second);
     return memcmp(first, second, NODE_ID_SIZE);

@@ -24,15 +24,25 @@ static uint8_t *put_run(uint8_t *at, uint32_t gap, uint32_t length)
 }
 
 /* Returns the end. Stops as soon as that is beyond `limit`. */
-static uint8_t *put_runs(uint8_t *at, const uint8_t *limit, const uint64_t *words, uint32_t bits,
-                         uint32_t start)
+static uint8_t *put_runs(uint8_t *at, const uint8_t *limit, const uint64_t *words,
+                         uint32_t word_count, uint32_t first_word)
 {
-    for (uint32_t end = 0; start < bits && at <= limit; start = bitset_next(words, bits, end)) {
-        uint32_t gap = start - end;
-        end = bitset_next_clear(words, bits, start);
-        at = put_run(at, gap, end - start);
+    uint32_t start = 0, end = 0;
+    uint64_t is_in_run = 0;
+    for (uint32_t i = first_word; i < word_count; i++) {
+        uint64_t edges = words[i] ^ (words[i] << 1 | is_in_run);
+        for (; edges != 0; edges &= edges - 1, is_in_run ^= 1) {
+            uint32_t edge = 64 * i + (uint32_t)__builtin_ctzll(edges);
+            if (!is_in_run) {
+                start = edge;
+                continue;
+            }
+            at = put_run(at, start - end, edge - start);
+            end = edge;
+            if (at > limit) return at;
+        }
     }
-    return at;
+    return is_in_run ? put_run(at, start - end, 64 * word_count - start) : at;
 }
 
 static uint8_t *put_bitmap(uint8_t *at, const uint64_t *words, uint32_t first, uint32_t end)
@@ -53,7 +63,7 @@ void nodeset_encode(const uint64_t *words, uint32_t word_count, Text *out)
     uint32_t highest = bits - 1 - (uint32_t)__builtin_clzll(words[word_count - 1]);
     uint32_t first = lowest / 8, end = highest / 8 + 1, bitmap_size = 2 + end - first;
     uint8_t *start = (uint8_t *)text_room(out, bitmap_size + RUN_MAX);
-    uint8_t *at = put_runs(start, start + bitmap_size, words, bits, lowest);
+    uint8_t *at = put_runs(start, start + bitmap_size, words, word_count, lowest / 64);
     if (at > start + bitmap_size) at = put_bitmap(start, words, first, end);
     text_wrote(out, (uint32_t)(at - start));
 }

@@ -88,11 +88,17 @@ static void end(Sim *sim, Host *host)
     sim->refused_count--;
 }
 
+/* Attempts are written in place: a struct that was just written in parts is slow to copy. */
+static Attempt *next_attempt(Sim *sim, Refusals *list)
+{
+    array_reserve(sim->mem, &list->attempts, list->attempts.count + 1);
+    return &list->attempts.items[list->attempts.count];
+}
+
 bool refusals_add(Sim *sim, HostId number, const Effect *effect)
 {
     Host *host = world_host(sim, number);
     HostId to = sim->addr_places.items[effect->addr].bus;
-    NetAttempt attempt;
     if (!host->is_refused && !may_begin(sim, host)) return false;
     if (effect->ref & PEER_HANDSHAKE || to == HOST_NONE) return false;
     if (sim->needs_routes && host->ports.is_tls != world_host(sim, to)->ports.is_tls) return false;
@@ -100,18 +106,23 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     bool is_parked = redial_is_parked(host->node, effect->ref);
     if (!is_parked && host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now))
         return false;
-    if (!net_foresee_refusal(sim->net, number, to, sim->now, &attempt)) return false;
-    if (attempt.due - sim->now > DELAY_MAX) {
+    Attempt first, *attempt = host->is_refused ? next_attempt(sim, host->refusals) : &first;
+    if (!net_foresee_refusal(sim->net, number, to, sim->now, &attempt->net)) return false;
+    if (attempt->net.due - sim->now > DELAY_MAX) {
         node_link_opened(host->node, effect->ref,
-                         effects_open_foreseen(sim, number, &attempt, NULL));
+                         effects_open_foreseen(sim, number, &attempt->net, NULL));
         return true;
     }
-    if (!host->is_refused) begin(sim, host);
+    attempt->link = LINK_NONE;
+    attempt->peer = effect->ref;
+    if (!host->is_refused) {
+        begin(sim, host);
+        *next_attempt(sim, host->refusals) = *attempt;
+    }
     Refusals *list = host->refusals;
-    Mark mark = mark_at(list, attempt.due, list->attempts.count);
+    Mark mark = mark_at(list, attempt->net.due, list->attempts.count++);
     if (mark > list->last) list->last = mark;
     if (!is_parked) node_link_opened(host->node, effect->ref, redial_placeholder(effect->ref));
-    array_push(sim->mem, &list->attempts, ((Attempt){attempt, LINK_NONE, effect->ref}));
     array_push(sim->mem, &list->marks, mark);
     return true;
 }
