@@ -8,7 +8,8 @@
  * reader finds them in the sender's row of flags (BriefEntry). With 700 nodes this made a message a
  * sixth cheaper.
  *
- * A reader who knows the node as healthy compares one word (Derived.heard).
+ * A reader who knows the node as healthy compares one word (Derived.heard). One that holds failure reports uses
+ * gossip_batch.c.
  *
  * PFAIL records: in a partition they are hundreds. What is said of them is written once, and shared
  * until their flags or pongs change.
