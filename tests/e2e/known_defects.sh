@@ -23,8 +23,13 @@ occurs_in "7.0 8.6 9.1" stale-vote 3
 occurs_in "" stale-vote 3 --set careful=true
 occurs_in "8.6" stale-claim 3
 occurs_in "" stale-claim 3 --set careful=true
+occurs_in "7.0 8.6 9.1" abandoned-slot 2
+occurs_in "9.1" unsynced-promotion 2
+occurs_in "" unsynced-promotion 2 --set careful=true
 occurs_in "7.0" emptied-replica 3
 occurs_in "9.1" dropped-import 3
+wants 0 run dropped-import --profile redis-8.6 --set returning=true
+holds "a returning slot keeps its key" grep -q "key lost = 1" out
 occurs_in "" dropped-import 3 --set careful=true
 occurs_in "8.6 9.1" fix-deletes-keys 3
 occurs_in "8.6" sub-replica 12

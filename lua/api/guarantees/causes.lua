@@ -12,9 +12,11 @@ local causes = {}
 local function explains(defect, violation, past)
   local node, symptom = registry.by_host[defect.host], violation.symptom
   if defect.id == "sub-replica" then return symptom == "chain" and violation.node == node end
+  if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- that slot kept the replica from following
   if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
   if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
   if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time end
+  if defect.id == "unsynced-promotion" then return past.successor and past.successor.time == defect.time end
   if defect.id == "emptied-replica" then return violation.key and (past.nodes[node].dropped or math.huge) <= defect.time end
   return tables.find(past.releases, function(release) return release.node == node and release.time == defect.time end)
 end
@@ -52,21 +54,25 @@ end
 ---@return string?
 local function of_slot_map(violation, past)
   local node, other = violation.node, violation.other
-  if not past.is_interrupted then return nil end
-  if node:nodes():find("[" .. violation.slot .. "-<", 1, true) then return "import-blocked" end
-  local is_own_shard = other and past.nodes[other].opened and past.nodes[other].shard == past.nodes[node].shard
-  if is_own_shard and node:version() == "valkey-9.1" then return "partial-setslot" end
+  if past.is_interrupted and node:nodes():find("[" .. violation.slot .. "-<", 1, true) then return "import-blocked" end
+  if other and node:version() ~= "redis-7.0" and not node:sees(other).primary then return "slot-on-replica" end
 end
 
 ---@param past table
 ---@return string?
 local function of_lost_key(_, past)
-  local loss = past.loss
+  local loss, successor = past.loss, past.successor
+  if successor and successor.lacks_import then return "unreplicated-import" end
   if not loss then return nil end
   local winner = loss.winner
-  if loss.change == "dropped" and loss.is_at_start and loss.import and winner.shard ~= loss.shard then return "foreign-keys-deleted" end
-  if winner.shard ~= loss.shard then return reversal(past, winner.shard, loss.time) end
-  if winner.promoted and loss.import and (winner.held or -1) < loss.import.time then return "unreplicated-import" end
+  if winner.shard == loss.shard then
+    return winner.promoted and loss.import and (winner.held or -1) < loss.import.time and "unreplicated-import" or nil
+  end
+  if loss.change == "dropped" and loss.import then
+    if loss.is_at_start then return "foreign-keys-deleted" end
+    if loss.is_at_promotion then return "dropped-import" end
+  end
+  return winner.is_late and "late-takeover" or reversal(past, winner.shard, loss.time)
 end
 
 ---@param violation table
@@ -80,12 +86,23 @@ end
 ---@param past table
 ---@return string?
 local function of_misplaced_key(violation, past)
-  if past.is_interrupted and past.imports[past.nodes[violation.other].shard] then return "interrupted-migration" end
-  return of_lost_key(violation, past)
+  local keeper = past.keeper and past.nodes[past.keeper]
+  if not keeper or not keeper.has_key then return of_lost_key(violation, past) end
+  if past.is_interrupted and past.imports[keeper.shard] then return "interrupted-migration" end
+  return reversal(past, past.nodes[violation.node].shard)
+end
+
+---@param violation table
+---@param past table
+---@return string?
+local function of_disagreement(violation, past)
+  for node, state in pairs(past.nodes) do
+    if state.primary and node:role() == "primary" and violation.text:find(" of " .. node.name .. "$") then return "unelected-primary" end
+  end
 end
 
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
-  ["lost-key"] = of_lost_key, chain = of_chain }
+  ["lost-key"] = of_lost_key, chain = of_chain, disagreement = of_disagreement }
 
 ---@param violation table
 ---@param past table

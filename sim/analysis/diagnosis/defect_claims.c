@@ -131,6 +131,22 @@ static void check_stale_claim(DefectScan *scan, HostId number)
                 name_of(scan, heir));
 }
 
+/* The claim was sent before its sender gave these slots away. */
+static void check_abandoned_slot(DefectScan *scan, HostId number)
+{
+    uint64_t unclaimed[SLOT_WORDS];
+    if (scan->hosts[number].claim.epoch <= scan->hosts[number].epoch) return;
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) unclaimed[i] = UINT64_MAX;
+    for (uint32_t host = 0; host < scan->last.hosts.count; host++) {
+        const uint64_t *owned = bitpool_words(scan->last.slots, scan->hosts[host].slots);
+        for (uint32_t i = 0; i < SLOT_WORDS; i++) unclaimed[i] &= ~owned[i];
+    }
+    Text *text = add_release(scan, DEFECT_ABANDONED_SLOT, number, unclaimed);
+    if (text)
+        text_append(
+            text, " that was outdated, and deleted any keys that it had there. No owner was left.");
+}
+
 void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -153,6 +169,7 @@ void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
     check_lost_slot(scan, record);
     check_stale_vote(scan, record->host);
     check_stale_claim(scan, record->host);
+    check_abandoned_slot(scan, record->host);
 }
 
 /* `fix` names the new owner before it moves the keys (protocol.md §9.14). */

@@ -32,6 +32,9 @@ typedef struct DefectHost {
     uint64_t inherited[SLOT_WORDS]; /* own slots from an outdated claim of its former primary */
     bool has_dropped_keys;          /* since its last synchronization, ... */
     NodeId dropped_for;             /* ... for a claim of this node */
+    bool awaits_sync;               /* with a new primary */
+    SimTime manual_time; /* of its last CLUSTER FAILOVER without FORCE or TAKEOVER; 0: none */
+    uint64_t election_offset;
 } DefectHost;
 
 typedef struct DefectScan {

@@ -166,7 +166,17 @@ static void take_sync(DefectScan *scan, const TraceRecord *record)
                     " resynchronized only partially, although it had deleted the keys of slots "
                     "that its successor had taken.");
     }
-    host->has_dropped_keys = false;
+    host->has_dropped_keys = host->awaits_sync = false;
+}
+
+/* A manual failover waits for equal offsets, but does not compare the replication IDs (protocol.md §7). */
+static void check_unsynced_promotion(DefectScan *scan, const TraceRecord *record)
+{
+    const DefectHost *host = &scan->hosts[record->host];
+    bool is_manual = host->manual_time > 0 && record->time - host->manual_time < 5 * SIM_SEC;
+    if (!is_manual || !host->awaits_sync || host->election_offset > 0) return;
+    text_append(defect_add_event(scan, DEFECT_UNSYNCED_PROMOTION, record, SLOT_COUNT),
+                " won a manual failover at offset 0, before it had synchronized with its primary.");
 }
 
 /* --- the scan --- */
@@ -177,13 +187,21 @@ static void take_role_record(DefectScan *scan, const TraceRecord *record)
     switch (record->type) {
     case TRACE_PEER_PRIMARY: take_primary(scan, record); break;
     case TRACE_ELECTION_STARTED: host->election_seq = record->seq; break;
+    case TRACE_MANUAL_FAILOVER:
+        host->manual_time = record->u.MANUAL_FAILOVER.force || record->u.MANUAL_FAILOVER.takeover
+                                ? 0
+                                : record->time;
+        break;
+    case TRACE_ELECTION_DELAYED: host->election_offset = record->u.ELECTION_DELAYED.offset; break;
     case TRACE_ELECTION_WON:
+        check_unsynced_promotion(scan, record);
         if (host->election_seq == 0 || host->primary == NODE_NONE) break;
         host->won = (WonElection){host->election_seq, record->seq, record->u.ELECTION_WON.epoch,
                                   .replaced = host->primary};
         break;
     case TRACE_ROLE_CHANGED:
         if (record->u.ROLE_CHANGED.primary == NODE_NONE) host->promotion_seq = record->seq;
+        host->awaits_sync = true;
         end_events(scan, DEFECT_SUB_REPLICA, record, SLOT_COUNT);
         break;
     case TRACE_REPL_SYNCED: take_sync(scan, record); break;
