@@ -201,7 +201,7 @@ function drill.repair()
   local cluster, zones = registry.first_cluster, {}
   if not cluster then fail("--set repair: the scenario does not create a cluster") end
   narration.step "The cluster is repaired"
-  cluster:fix()
+  require("admin.fix").run(registry.nodes_of(cluster, "fix"), {}, true) -- loaded here, because most drills do not repair
   for _, node in ipairs(cluster.nodes) do
     if node:status() ~= "running" then cluster:replace(node) end
     if node.zone ~= "" then zones[node.zone] = true end

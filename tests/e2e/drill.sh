@@ -50,6 +50,21 @@ took=$(sed -n 's/.*"without service","value":"\([0-9.]*\) s".*/\1/p' records.jso
 holds "the run alone is another one" grep -q "\"fault\":\"n1 n2\"},\"seed\":\"2\".*\"without service\":$took[,.]" whole/results.jsonl
 holds "the script still listens" test "$(grep -c '"heard"' records.jsonl)" = 0
 
+# The target has most keys of the open slot, so redis-cli --cluster fix would delete the others.
+cat >open-slot.lua <<'LUA'
+local c = cluster { primaries = 3, node_timeout = "2s", formed = true }
+for key = 1, 5 do c.n1:call("SET", "{06S}" .. key, "value") end
+c.n2:setslot(0, "importing", c.n1)
+c.n1:setslot(0, "migrating", c.n2)
+c.n1:migrate(c.n2, "{06S}1", "{06S}2", "{06S}3")
+LUA
+for profile in redis-7.0 redis-8.6 valkey-9.1; do
+    wants 1 run open-slot.lua --profile "$profile" --set repair=yes --set fault=n3
+    holds "$profile: the other keys do not move" grep -q 'MIGRATE .* KEYS {06S}[45] {06S}[45]$' out
+    holds "$profile: the repair deletes keys" test "$(grep -c 'drops the keys' out)" = 0
+    holds "$profile: the repair does not complete" grep -q 'cluster fix completes' out
+done
+
 wants 2 drill three.lua --faults zone
 holds "no hint at zones" grep -q 'did you mean zones?' err
 wants 2 drill three.lua --faults zones

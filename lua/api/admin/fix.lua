@@ -310,6 +310,23 @@ function fix.repair(state)
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
 end
 
+---Runs the repair as an operation of its own.
+---@param nodes Node[]
+---@param options FixOptions
+---@param rolls_forward boolean move the keys of an interrupted migration before its owner changes, as fix.repair does
+---@return FixResult|Operation|nil result
+---@return string? error
+---@return string? output
+function fix.run(nodes, options, rolls_forward)
+  return operation.run("fix", options, function(state)
+    state.with_unreachable, state.replace, state.rolls_forward = options.unreachable, options.replace, rolls_forward
+    admin.load(state, nodes)
+    admin.info(state)
+    fix.check(state)
+    return object.strict(state.fixed, "the result of fix")
+  end)
+end
+
 ---@param self Cluster
 ---@param options FixOptions?
 ---@return FixResult|Operation|nil result
@@ -318,13 +335,7 @@ end
 function cluster_methods.fix(self, options)
   local nodes = registry.nodes_of(self, "fix")
   options = operation.check_options(options or {}, { unreachable = "boolean", replace = "boolean" }, "fix")
-  return operation.run("fix", options, function(state)
-    state.with_unreachable, state.replace = options.unreachable, options.replace
-    admin.load(state, nodes)
-    admin.info(state)
-    fix.check(state)
-    return object.strict(state.fixed, "the result of fix")
-  end)
+  return fix.run(nodes, options, false)
 end
 
 return fix
