@@ -35,6 +35,8 @@ local function in_command(state, line, arguments)
       state.is_interactive and "type exit, and then " or "", state.options.program, subcommand)
   end
   if arguments[1]:find "^%a+ " then return "The quotes make one word of the command and its arguments; remove them." end
+  local name = arguments[1]:lower()
+  if name == "eval" or name == "eval_ro" or name == "script" or name == "function" then return nil end -- < and > are operators in Lua
   return words.placeholder(line, line:find("<", 1, true) or 1)
 end
 
