@@ -54,35 +54,35 @@ static bool find_target(AdminCall *call, NodeId *node)
     return true;
 }
 
-static bool check_open(AdminCall *call, SetSlot *wish)
+static bool check_open(AdminCall *call, SetSlot *request)
 {
-    bool is_mine = call->self->owner[wish->slot] == call->self->self;
-    if (wish->form == FORM_MIGRATING && !is_mine && node_is_primary(call->self)) {
-        admin_error(call, "I'm not the owner of hash slot %u", wish->slot);
+    bool is_mine = call->self->owner[request->slot] == call->self->self;
+    if (request->form == FORM_MIGRATING && !is_mine && node_is_primary(call->self)) {
+        admin_error(call, "I'm not the owner of hash slot %u", request->slot);
         return false;
     }
-    if (wish->form == FORM_IMPORTING && is_mine) {
-        admin_error(call, "I'm already the owner of hash slot %u", wish->slot);
+    if (request->form == FORM_IMPORTING && is_mine) {
+        admin_error(call, "I'm already the owner of hash slot %u", request->slot);
         return false;
     }
-    return find_target(call, &wish->node);
+    return find_target(call, &request->node);
 }
 
-static bool check_node(AdminCall *call, SetSlot *wish)
+static bool check_node(AdminCall *call, SetSlot *request)
 {
     const Node *self = call->self;
     NodeId me = self->self;
-    if (!admin_find_node(call, call->argv[4], &wish->node)) return false;
-    if (self->peers[wish->node].flags & FLAG_REPLICA) {
+    if (!admin_find_node(call, call->argv[4], &request->node)) return false;
+    if (self->peers[request->node].flags & FLAG_REPLICA) {
         admin_error(call, "Target node is not a master");
         return false;
     }
-    bool leaves_me = self->owner[wish->slot] == me && wish->node != me;
-    if (leaves_me && keys_in_slot(call, wish->slot) > 0) {
+    bool leaves_me = self->owner[request->slot] == me && request->node != me;
+    if (leaves_me && keys_in_slot(call, request->slot) > 0) {
         admin_error(call,
                     "Can't assign hashslot %u to a different node while I still hold keys for this "
                     "hash slot.",
-                    wish->slot);
+                    request->slot);
         return false;
     }
     return true;
@@ -134,32 +134,32 @@ static bool read_timeout(AdminCall *call, uint32_t used, uint64_t *timeout_ms)
 }
 
 /* False after an error reply. */
-static bool read(AdminCall *call, SetSlot *wish)
+static bool read(AdminCall *call, SetSlot *request)
 {
     uint32_t used;
     if (!node_is_primary(call->self) && !call->obeys) {
         admin_error(call, "Please use SETSLOT only with masters.");
         return false;
     }
-    if (!admin_read_slot(call, call->argv[2], &wish->slot)) return false;
-    if (!read_form(call, &wish->form, &used)) {
+    if (!admin_read_slot(call, call->argv[2], &request->slot)) return false;
+    if (!read_form(call, &request->form, &used)) {
         admin_error(call,
                     "Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP");
         return false;
     }
     bool fine = true;
-    if (wish->form == FORM_NODE) fine = check_node(call, wish);
-    else if (wish->form != FORM_STABLE) fine = check_open(call, wish);
-    return fine && read_timeout(call, used, &wish->timeout_ms);
+    if (request->form == FORM_NODE) fine = check_node(call, request);
+    else if (request->form != FORM_STABLE) fine = check_open(call, request);
+    return fine && read_timeout(call, used, &request->timeout_ms);
 }
 
 bool admin_setslot_allows(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env,
                           uint64_t *timeout_ms)
 {
-    SetSlot wish;
+    SetSlot request;
     AdminCall call = {.self = self, .argc = argc, .argv = argv, .reply = reply, .env = env};
-    if (!read(&call, &wish)) return false;
-    *timeout_ms = wish.timeout_ms;
+    if (!read(&call, &request)) return false;
+    *timeout_ms = request.timeout_ms;
     return true;
 }
 
@@ -198,20 +198,20 @@ void admin_setslot(AdminCall *call)
                                       [FORM_IMPORTING] = LOG_SET_IMPORTING,
                                       [FORM_STABLE] = LOG_SET_STABLE,
                                       [FORM_NODE] = LOG_SET_NODE};
-    SetSlot wish = {.node = NODE_NONE};
+    SetSlot request = {.node = NODE_NONE};
     Node *self = call->self;
-    if (!read(call, &wish)) return;
-    LOG_EVENT(call->env, events[wish.form], .node = wish.node, .numbers = {wish.slot});
-    switch (wish.form) {
+    if (!read(call, &request)) return;
+    LOG_EVENT(call->env, events[request.form], .node = request.node, .numbers = {request.slot});
+    switch (request.form) {
     case FORM_MIGRATING:
     case FORM_IMPORTING:
-        openslots_open(self, wish.slot, wish.node, wish.form == FORM_IMPORTING, call->env);
+        openslots_open(self, request.slot, request.node, request.form == FORM_IMPORTING, call->env);
         break;
     case FORM_STABLE:
-        openslots_close(self, wish.slot, false);
-        openslots_close(self, wish.slot, true);
+        openslots_close(self, request.slot, false);
+        openslots_close(self, request.slot, true);
         break;
-    case FORM_NODE: assign(call, wish.slot, wish.node); break;
+    case FORM_NODE: assign(call, request.slot, request.node); break;
     }
     self->before_sleep |= SLEEP_SAVE | SLEEP_STATE;
     admin_ok(call);

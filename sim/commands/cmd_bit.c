@@ -127,17 +127,18 @@ static bool read_range(Cmd *cmd, uint32_t first, BitArguments *given)
     uint32_t count = cmd->argc - first;
     bool is_count = command_is(cmd->row, COMMAND_BITCOUNT);
     bool needs_end = is_count && !rule_on(cmd->rules, RULE_ARGUMENTS_OF_VALKEY);
+    bool reads_unit_last = needs_end; /* the order decides which error is reported */
     if (count > 3 || (count == 1 && needs_end)) {
         cmd_reply_syntax(cmd);
         return false;
     }
     if (count > 0 && !cmd_integer(cmd, first, &given->start)) return false;
-    if (!needs_end && !read_unit(cmd, first + 2, &given->in_bits)) return false;
+    if (!reads_unit_last && !read_unit(cmd, first + 2, &given->in_bits)) return false;
     if (count > 1 && !cmd_integer(cmd, first + 1, &given->end)) return false;
     /* Redis 7.0 has replied before it looks at the unit of such a range. */
     bool is_reversed = given->start < 0 && given->end < 0 && given->start > given->end;
     if (is_reversed && !rule_on(cmd->rules, RULE_ARGUMENTS_FIRST)) return true;
-    return !needs_end || read_unit(cmd, first + 2, &given->in_bits);
+    return !reads_unit_last || read_unit(cmd, first + 2, &given->in_bits);
 }
 
 /* The key, or NULL if it is missing, and the range. False after an error reply. */
