@@ -35,7 +35,7 @@ static App *const app = &bench.app;
 /* --- a store in memory --- */
 
 static struct {
-    Text keys[8], values[8], file;
+    Text keys[16], values[16], file;
     bool is_full;
 } memory;
 
@@ -267,6 +267,12 @@ static void work_outlives_an_edit_that_keeps_the_questions(void)
     restart(LESSON, 0);
     type_at(PREDICTION, "2");
 
+    restart(LESSON "beat 'A new sentence.'", PREDICTION);
+
+    CU_ASSERT(draws("your answer") && card_says("1 of 3 points"));
+
+    restart(LESSON "exercise { 'new', question = 'And now?', answer = 1 }", PREDICTION);
+    type(&bench, "1");
     restart(LESSON "beat 'A new sentence.'", PREDICTION);
 
     CU_ASSERT(draws("your answer") && card_says("1 of 3 points"));

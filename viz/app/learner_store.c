@@ -54,17 +54,23 @@ static Text load(const Learner *self, const char *key)
     return text;
 }
 
-static bool has_same_questions(const Script *script, const WorkRecord *record)
+static bool hash_questions(const Script *script, uint64_t *hash)
 {
     Error err = {{0}};
     WorkQuestions questions = {0};
     RunGoal goal = {.until = SIM_TIME_MAX, .limit = RUN_LIMIT_LESSON, .remedy = ""};
     Script *copy = script_branch(script, (ScriptTry){0}, &err);
-    bool is_same = copy && work_questions_play(&questions, copy, goal, &err) &&
-                   questions.hash == record->summary.questions;
+    bool ok = copy && work_questions_play(&questions, copy, goal, &err);
+    *hash = questions.hash;
     work_questions_deinit(&questions);
     script_destroy(copy);
-    return is_same;
+    return ok;
+}
+
+static bool has_same_questions(const Script *script, const WorkRecord *record)
+{
+    uint64_t hash;
+    return hash_questions(script, &hash) && hash == record->summary.questions;
 }
 
 static bool meets_same_goals(const Script *lab, WorkRecord *record)
@@ -162,6 +168,21 @@ static bool save(const Learner *self, const Text *key, const Text *text)
     return self->store.save(self->store.state, text_chars(key), text_chars(text));
 }
 
+/* The second copy is for other editions with the same questions, which cannot know the first key. */
+static bool save_displaced(const Learner *self)
+{
+    WorkRecord old;
+    Error err = {{0}};
+    Text key = {0};
+    if (!save(self, &self->old_key, &self->stored)) return false;
+    if (!work_parse(&old, text_chars(&self->stored), &err)) return true;
+    append_old_key(self, old.summary.questions, &key);
+    bool ok = live_is_free_play(text_chars(&old.scenario)) || save(self, &key, &self->stored);
+    text_deinit(&key);
+    work_deinit(&old);
+    return ok;
+}
+
 void learner_save(Learner *self)
 {
     Text text = {0};
@@ -170,8 +191,8 @@ void learner_save(Learner *self)
         self->records_actions && live_is_free_play(text_chars(&self->record.scenario));
     if (!self->store.save || (!is_free_play && !has_own_entry(&self->record))) return;
     work_write(&self->record, &text);
-    bool is_saved = (self->old_key.size == 0 || save(self, &self->old_key, &self->stored)) &&
-                    save(self, &self->key, &text);
+    bool is_saved =
+        (self->old_key.size == 0 || save_displaced(self)) && save(self, &self->key, &text);
     if (is_saved) {
         text_clear(&self->old_key);
         text_clear(&self->stored);
@@ -185,20 +206,31 @@ void learner_save(Learner *self)
     text_deinit(&text);
 }
 
-/* Another edition may have displaced the work on this one. */
-static void load_displaced(App *app)
+static bool restore(App *app, uint64_t old_id)
 {
     Learner *self = app->learner;
     Text key = {0};
     uint64_t id;
-    append_old_key(self, edition_id(&self->record), &key);
+    append_old_key(self, old_id, &key);
     Text text = load(self, text_chars(&key));
-    if (adopt(app, text_chars(&text), &id) == FIT_EXACT) {
+    bool fits = adopt(app, text_chars(&text), &id) == FIT_EXACT;
+    if (fits) {
         learner_notify(self, "Your earlier work on this edition is restored.");
         self->is_dirty = true;
     }
     text_deinit(&key);
     text_deinit(&text);
+    return fits;
+}
+
+/* Another edition may have displaced the work on this one. */
+static void load_displaced(App *app)
+{
+    const Script *script = app->source.script;
+    uint64_t questions;
+    if (restore(app, edition_id(&app->learner->record))) return;
+    if ((script_is_lab(script) || script_has_beats(script)) && hash_questions(script, &questions))
+        restore(app, questions);
 }
 
 static bool has_answer(const WorkRecord *record)
