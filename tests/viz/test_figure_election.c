@@ -293,6 +293,21 @@ static void a_view_holds_the_nodes_that_reply(void)
     bench_close(&bench);
 }
 
+static void a_new_node_does_not_inherit_the_failure_of_its_host(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true, node_timeout = '1s' }\n"
+                       "c.n1:kill() wait '4s'\n"
+                       "for _, each in ipairs(c.nodes) do each:restart { wipe = true } end\n"
+                       "wait '100ms'\n"
+                       "for i, each in ipairs(c.nodes) do each:addslotsrange(i, i) end\n"
+                       "c.n2:meet(c.n1) c.n3:meet(c.n1) wait '5s'\n"
+                       "figure { 'election', c, subject = c.n1 }\n"
+                       "beat 'A new cluster.' wait '100ms'\n");
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "Silence"));
+    bench_close(&bench);
+}
+
 void test_figure_election_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_election", NULL, NULL);
@@ -307,5 +322,6 @@ void test_figure_election_suite(void)
     CU_ADD_TEST(suite, two_quorums_of_five_share_one_voter);
     CU_ADD_TEST(suite, copies_and_voters_lie_apart);
     CU_ADD_TEST(suite, a_voter_that_refuses_requests_does_not_seem_to_refuse_its_vote);
+    CU_ADD_TEST(suite, a_new_node_does_not_inherit_the_failure_of_its_host);
     CU_ADD_TEST(suite, a_view_holds_the_nodes_that_reply);
 }

@@ -159,6 +159,14 @@ static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t 
     return cut;
 }
 
+/* The suspected node has been wiped since, and the observer does not flag its old ID any more. */
+static bool is_obsolete(const TraceState *state, const TraceRecord *suspicion, HostId host)
+{
+    NodeId peer = suspicion->u.SUSPECTED.peer;
+    return peer != state->hosts.items[host].node &&
+           !(state_belief(state, suspicion->host, peer)->flags & (FLAG_PFAIL | FLAG_FAIL));
+}
+
 /* Finds the silence from its last suspicion in a range of records. */
 static void find_past_silence(Failover *self, const FigureInput *input, uint64_t after,
                               uint64_t until)
@@ -167,6 +175,8 @@ static void find_past_silence(Failover *self, const FigureInput *input, uint64_t
     Records records = records_between(&input->index->records, TRACE_SUSPECTED, after, until);
     while (records_take_last(&records, &record)) {
         if (figure_host_of(input->model, record.u.SUSPECTED.peer) != self->subject) continue;
+        if (!self->promoted.seq && is_obsolete(&input->model->state, &record, self->subject))
+            continue;
         SimSpan silence = record.u.SUSPECTED.silence;
         SimTime since = record.time > silence ? record.time - silence : 0;
         uint64_t seq = trace_last_at(input->model->trace, since);
