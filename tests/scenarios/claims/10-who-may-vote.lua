@@ -47,7 +47,7 @@ claim("With a few slots, *%s* is a voter.", function(node)
   wait_until(function() return voter_count() == 4 end, "10s")
   return is_voter(node) and node:slots() < 1000 and voter_count() == 4
 end)
-claim("This new cluster has five, and survives two.", function() return states[#states].size == 5 end)
+claim("This new cluster has five voters, so f is 2.", function() return states[#states].size == 5 end)
 
 answer("Which slots are served a little later?", function() return the_cluster:states() == 0 and "None" end)
 answer("Who can vote for its replica", function() return is_serving() and have_elected(find "n3", find "n4", find "n5") and "n3 and n4" end)
