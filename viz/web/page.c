@@ -155,7 +155,7 @@ EXPORT const char *page_problem(void)
     return problem.text;
 }
 
-/* The state of the script: its `line` at the moment that is shown, the number of `changes` by hand,
+/* The state of the script: its `line` at the moment that is shown, the number of interactive `changes`,
  * and its `failure` with the time `failedAt`. */
 EXPORT const char *page_script(void)
 {

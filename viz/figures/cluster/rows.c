@@ -6,18 +6,18 @@
 
 #include <math.h>
 
-#define CLIENT_ROW       112.0f
-#define LOW_LANES        46.0f /* more, for two lanes below the clients */
-#define CAPTION_HEIGHT   42.0f
-#define FUNNEL_MIN       24.0f
-#define ROW_GAP_MIN      30.0f
-#define ROW_GAP_MAX      88.0f
-#define ZONE_PADDING     28.0f /* at least, between the nodes of two zones */
-#define FIELD_GAP        8.0f
-#define VERTICAL_CLIENTS 100.0f
-#define VERTICAL_CAPTION 30.0f
-#define VERTICAL_WALL    20.0f
-#define VERTICAL_GAP     (VERTICAL_WALL + 8)
+#define CLIENT_ROW         112.0f
+#define LOW_LANES          46.0f /* more, for two lanes below the clients */
+#define CAPTION_HEIGHT     42.0f
+#define FUNNEL_MIN         24.0f
+#define ROW_GAP_MIN        30.0f
+#define ROW_GAP_MAX        88.0f
+#define ZONE_PADDING       28.0f /* at least, between the nodes of two zones */
+#define FIELD_GAP          8.0f
+#define VERTICAL_CLIENTS   100.0f
+#define VERTICAL_CAPTION   30.0f
+#define VERTICAL_PARTITION 20.0f
+#define VERTICAL_GAP       (VERTICAL_PARTITION + 8)
 
 /* The lengths of a side, or of all that stand side by side, from the top. */
 typedef struct Heights {
@@ -240,7 +240,7 @@ static bool place_vertical(Cluster *self)
     bool fits = spare >= 0;
     share_vertical(sides, count, &spare);
     float y = self->area.y, padding = floorf(fmaxf(spare, 0) / (float)count);
-    self->partition_width = VERTICAL_WALL;
+    self->partition_width = VERTICAL_PARTITION;
     for (uint32_t i = 0; i < count; i++) {
         Side *side = &self->sides[i];
         side->rect.y = y;

@@ -353,7 +353,7 @@ bool figure_shows_record(const FigureInput *input, uint64_t seq)
 HostId figure_host_of(const Model *model, NodeId node)
 {
     const TraceState *state = &model->state;
-    HostId host = node < state->nodes.count ? state->nodes.items[node].host : HOST_NONE;
+    HostId host = state_host_of(state, node);
     return host < state->hosts.count ? host : HOST_NONE;
 }
 

@@ -15,8 +15,7 @@ const char *stage_host_name(const Stage *stage, HostId host)
 
 HostId stage_host_of(const Stage *stage, NodeId node)
 {
-    if (node >= stage->model->state.nodes.count) return HOST_NONE;
-    return stage->model->state.nodes.items[node].host;
+    return state_host_of(&stage->model->state, node);
 }
 
 bool stage_is_running(const Stage *stage, HostId host)

@@ -130,9 +130,10 @@ static const char *state_of(const LessonScreen *screen)
 
 void header_content(LessonScreen *screen, Content *content)
 {
+    char failure[sizeof(content->clock)];
     content->state = state_of(screen);
-    if (describe_failure(screen, content->clock, sizeof(content->clock)))
-        markup_escape(content->clock, &content_add(content, CONTENT_WARNING, trace_text(""))->text);
+    if (describe_failure(screen, failure, sizeof(failure)))
+        markup_escape(failure, &content_add(content, CONTENT_WARNING, trace_text(""))->text);
     content->clock[0] = '\0';
     describe_time(screen, content->clock, sizeof(content->clock));
 }

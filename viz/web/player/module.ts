@@ -159,7 +159,7 @@ export function readJson<T>(slotscope: Slotscope, pointer: number): T {
 /** As page_script writes it. */
 export interface ScriptFacts {
   line: number; // at the moment that is shown; 0: none
-  changes: number; // by hand
+  changes: number; // interactive ones
   failure: string;
   failedAt: number;
 }
