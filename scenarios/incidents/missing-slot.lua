@@ -144,7 +144,7 @@ local COUNT = "CLUSTER COUNTKEYSINSLOT " .. SLOT
 figure { "evidence", { n5, COUNT }, { n2, COUNT }, { n5, "INFO persistence", only = "^aof_enabled" } }
 beat "With the slot, *n5* dropped Mia's cart from memory, without logging a DEL. Then *n2* made a full copy of *n5*."
   expect(n5:call(COUNT) == 0 and n2:call(COUNT) == 0, "no node has the cart in memory")
-beat "*n2* has marked the slot by now. A node that starts forgets its marks, and a primary claims unassigned slots in which it finds keys."
+beat "Now *n2* has the mark. A restart clears marks, and a primary then claims unassigned slots in which it has keys."
 
 local function judge()
   wait(timeout + "10s")
