@@ -24,7 +24,7 @@ holds "the mended cluster does not survive" grep -q '^One zone is lost  *3 of 3 
 
 # The same loss of a zone with the default node timeout: the remedy is the setting with which it was survived above.
 wants 0 twin "$text" -o default.lua
-wants 1 drill default.lua --seeds 1..1 --faults zones
+wants 1 drill default.lua --seeds 5..5 --faults zones # a seed with a lost election
 holds "no word about the lost election" grep -q '^4  A lost election prolongs the outage$' out
 holds "no remedy for the lost election" grep -q 'Remedy: Lower the node timeout' out
 
