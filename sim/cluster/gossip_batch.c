@@ -13,7 +13,7 @@
 #include "sim/cluster/sample.h"
 
 #define FLAGS_FAILING (FLAG_FAIL | FLAG_PFAIL)
-#define PASS_MAX      256 /* entries */
+#define PASS_MAX      256 /* entries: an index is a byte */
 
 typedef struct Reading {
     const Section *section;
@@ -47,11 +47,11 @@ static inline uint32_t take_second(const Tables *tables, uint32_t node, uint32_t
 }
 
 static uint32_t select_brief(Tables tables, const BriefEntry *entries, uint32_t size,
-                             uint32_t shift, uint16_t *selected)
+                             uint32_t shift, uint8_t *selected)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < size; i++) {
-        selected[count] = (uint16_t)i;
+        selected[count] = (uint8_t)i;
         count += take_second(&tables, entries[i].node, entries[i].second + shift) != 0;
     }
     return count;
@@ -59,13 +59,13 @@ static uint32_t select_brief(Tables tables, const BriefEntry *entries, uint32_t 
 
 /* Entries with one of `flags` are selected, too. */
 static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t size,
-                             uint32_t base_s, uint32_t flags, uint16_t *selected)
+                             uint32_t base_s, uint32_t flags, uint8_t *selected)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < size; i++) {
         uint32_t failing = entries[i].flags & FLAGS_FAILING;
         uint32_t second = (entries[i].pong_s - base_s) | failing << 16; /* then not believed */
-        selected[count] = (uint16_t)i;
+        selected[count] = (uint8_t)i;
         count += (take_second(&tables, entries[i].node, second) | (failing & flags)) != 0;
     }
     return count;
@@ -73,7 +73,7 @@ static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t
 
 /* The indexes count from `first`. */
 static uint32_t select_entries(Node *self, const Msg *msg, uint32_t first, const Reading *reading,
-                               uint16_t *selected)
+                               uint8_t *selected)
 {
     const Section *section = reading->section;
     Tables tables = {.heard = self->derived.heard,
@@ -168,7 +168,7 @@ void gossip_take_batch(Node *self, const Msg *msg, uint32_t first, const Section
     Reading reading;
     begin(self, section, &reading, env);
     for (uint32_t at = first; at < own; at += PASS_MAX) {
-        uint16_t selected[PASS_MAX];
+        uint8_t selected[PASS_MAX] = {0};
         uint32_t count = select_entries(self, msg, at, &reading, selected);
         for (uint32_t i = 0; section->reports && i < count; i++)
             fetch_column(self, node_at(msg, at + selected[i]));
