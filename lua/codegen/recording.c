@@ -74,6 +74,7 @@ void recording_read_calls(Recording *recording, const Trace *trace, const uint32
         outcome->ended = record.time;
         outcome->is_error =
             reply.size == 0 || reply.chars[0] == '-' || reply.chars[0] == 'c'; /* closed */
+        outcome->is_empty = reply.size >= 2 && memcmp(reply.chars, "*0", 2) == 0;
     }
 }
 

@@ -26,6 +26,7 @@ typedef struct Outcome { /* of a command */
     SimTime ended;       /* of a call: when it was answered or given up; SIM_TIME_MAX: never */
     uint32_t given;      /* the number that sim_submit gave */
     bool is_error;       /* of a call: the answer was an error, or none came */
+    bool is_empty;       /* of a call: the answer was an empty array */
     bool is_told;        /* nothing is left to say of it */
 } Outcome;
 

@@ -42,7 +42,7 @@ static bool read_call(const Recording *recording, uint32_t index, const char *st
            scan_starts(call->text, start);
 }
 
-/* Only an uninterrupted transfer counts, from SETSLOT MIGRATING to SETSLOT NODE. */
+/* Only an uninterrupted transfer of all keys counts, from SETSLOT MIGRATING to SETSLOT NODE. */
 static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *transfer,
                           Text *texts)
 {
@@ -59,7 +59,7 @@ static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *
     for (uint32_t i = index;; i++) {
         bool is_migrate = (i - index) % 2 == 1;
         if (is_migrate && read_call(recording, i, "CLUSTER SETSLOT ", &call, texts))
-            return scan_has(call.text, " NODE ");
+            return outcomes[i - 1].is_empty && scan_has(call.text, " NODE ");
         if (!read_call(recording, i, is_migrate ? "MIGRATE " : "CLUSTER GETKEYSINSLOT ", &call,
                        texts) ||
             call.u.number != conn || call.time < outcomes[i - 1].ended)

@@ -78,6 +78,15 @@ class Conversion(unittest.TestCase):
         for each in (source, self.convert(source)):
             self.play(each + check, "--quiet")
 
+    def test_keys_left_behind_are_not_moved(self) -> None:
+        source = """local c = cluster { formed = true } c:set("{06S}a", 1) c:set("{06S}b", 1)
+            local from, to = c.n1:connect(), c.n2:connect()
+            to:call("CLUSTER", "SETSLOT", 0, "IMPORTING", c.n1:id()) from:call("CLUSTER", "SETSLOT", 0, "MIGRATING", c.n2:id())
+            from:call("MIGRATE", c.n2.ip, c.n2.port, "", 0, 1000, "KEYS", from:call("CLUSTER GETKEYSINSLOT 0 1")[1])
+            from:call "CLUSTER GETKEYSINSLOT 0 1" to:call("CLUSTER", "SETSLOT", 0, "NODE", c.n2:id())"""
+        for each in (source, self.convert(source)):
+            self.play(each + '\nexpect(c.n2:call "DBSIZE" == 1)', "--quiet")
+
     def test_random_scenarios(self) -> None:
         for seed in range(300 if THOROUGH else 6):
             with self.subTest(seed=seed):
