@@ -229,8 +229,8 @@ void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 /* PSYNC could not go on: the replica waits for a copy, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
 void sync_need_backlog(Repl *repl, NodeEnv *env); /* for the first replica */
-void sync_start_if_due(Repl *repl, NodeEnv *env);
-void sync_end_child_if_due(Repl *repl, const NodeEnv *env); /* replicationStartPendingFork */
+void sync_start_if_due(Repl *repl, NodeEnv *env); /* replicationStartPendingFork */
+void sync_end_child_if_due(Repl *repl, const NodeEnv *env);
 /* The offset from which on replicas still have to get the stream: those that are getting a copy, and
  * all others in a turn that writes more than the backlog holds. UINT64_MAX: there are none. */
 uint64_t sync_first_unsent(const Repl *repl);
