@@ -37,10 +37,12 @@ function mistakes.nil_side(what)
   warn(format("the second side of %s is nil, which means all other hosts", what), "check that the node exists, or omit the argument")
 end
 
+---Pairs such as {2024-12} and {7:42} are plausible hash tags.
 ---@param keys string
 function mistakes.check_key_pattern(keys)
-  local first, last = keys:match "{%s*(%d+)%s*[-.,:]+%s*(%d+)%s*}"
-  if first and not keys:find "{%d+%.%.%d+}" then warn(format("%s is a single key", shown(keys)), format("write a range as {%s..%s}", first, last)) end
+  local first, sign, last = keys:match "{%s*(%d+)%s*([-.,:]+)%s*(%d+)%s*}"
+  if not first or tonumber(first) >= tonumber(last) or sign == ":" and tonumber(first) > 1 then return end
+  if not keys:find "{%d+%.%.%d+}" then warn(format("%s is a single key", shown(keys)), format("write a range as {%s..%s}", first, last)) end
 end
 
 function mistakes.function_as_condition()

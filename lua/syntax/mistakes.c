@@ -33,7 +33,7 @@ static const char *const methods[PARAMETERS_MAX + 1] = {
 
 #define RETURNS_NODE " owner primary "
 #define RETURNS_VALUE                                                                              \
-    " current_epoch epoch links offset replication role sees slots state status version "
+    " current_epoch epoch links offset replication role slots state status version "
 
 typedef struct Finder {
     Tokens tokens;
@@ -73,11 +73,23 @@ static uint32_t pass_call(const Tokens *tokens, uint32_t name)
     return tokens_pass_brackets(tokens, token_after(tokens, name));
 }
 
-/* The first name of "a.b:name". */
+/* The token before the subscripts that end at `index`, if any. */
+static uint32_t before_subscripts(const Tokens *tokens, uint32_t index)
+{
+    uint32_t depth = 0;
+    while (index < tokens->count && (depth > 0 || token_is(tokens, index, "]"))) {
+        depth += token_is(tokens, index, "]");
+        depth -= token_is(tokens, index, "[");
+        index = token_before(tokens, index);
+    }
+    return index;
+}
+
+/* The first name of "a.b[i]:name". */
 static uint32_t path_start(const Tokens *tokens, uint32_t name)
 {
     while (follows(tokens, name, ".") || follows(tokens, name, ":"))
-        name = token_before(tokens, token_before(tokens, name));
+        name = before_subscripts(tokens, token_before(tokens, token_before(tokens, name)));
     return name;
 }
 

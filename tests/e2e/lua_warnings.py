@@ -28,6 +28,8 @@ MISTAKES = {
     "cut(c.n2, c.n1:primary()) heal()": "second side of cut is nil",
     "one_way(c.n2, nil) heal()": "second side of one_way is nil",
     'c:client { keys = "user:{1-100}" }': "{1..100}",
+    'c:client { keys = "user:{5-9}" }': "{5..9}",
+    'expect(c.nodes[1]:role(), "replica")': "every value of role",
     "wait_until(function() return c.converged end)": "returned a function",
     'figure { "chart", show = "latancy" }': 'did you mean "latency"',
 }
@@ -41,6 +43,8 @@ CORRECT = [
     'expect(c.n1:role() == "primary", "role") expect("" .. c:owner(0) == "n1") expect(c:owner(0), "served")',
     'cut(c.n1) heal() c:client { keys = "{1-2}:{1..9}" } c:set("a", 1, nil)',
     'figure { "chart", show = "later" } report("later", 1)',
+    'expect(c.n1:sees(c.n2), "n1 knows n2") expect("of " .. c[1]:owner(0) == "of n1")',
+    'c:client { keys = "orders:{2024-12}" } figure { "cluster", keys = "{7:42}:cart" }',
 ]
 
 
