@@ -13,7 +13,7 @@
  *   cards.c     the watched keys of open nodes
  *   runs.c      the owners of a side's slots, and which ranges have funnels
  *   bar.c       slot bars and funnels
- *   nodes.c     nodes, replication links and notes
+ *   nodes.c     nodes and replication links; node_notes.h has their notes
  *   flags.c     PFAIL and FAIL flags
  *   ballots.c   the voters, and whether they are a quorum
  *   network.c   islands, zones and cut links

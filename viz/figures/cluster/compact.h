@@ -8,7 +8,7 @@
  *   compact_keys.c   the keys of each node, and the pins at their slots
  *   compact_paths.c  the way from a key to its slot, owner and copy, in one line
  *   compact_mesh.c   the links of the cluster bus
- *   compact_tallies.c who has voted for a node, and who lists it
+ *   compact_tallies.c who has voted for a node, and who lists it; compact_tally_rows.c draws that
  *   compact_nodes.c  nodes with their labels and links
  *   compact_hops.c   redis-cli, and the messages of its command
  *   compact_fans.c   a client with arrows to many nodes */
@@ -142,7 +142,7 @@ bool compact_draw_paths(const Cluster *cluster); /* with the command; false if t
 /* In place of the command, once a goal about all members is met; false at other times. */
 bool compact_draw_mesh(const Compact *self);
 
-/* --- compact_tallies.c --- */
+/* --- compact_tallies.c, compact_tally_rows.c --- */
 
 void compact_find_tallies(Compact *self); /* also adds notes */
 void compact_draw_tallies(const Compact *self);
