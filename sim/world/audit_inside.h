@@ -95,12 +95,15 @@ typedef struct Program {
 typedef struct AuditConn AuditConn; /* audit_conns.c */
 
 typedef struct Unanswered Unanswered; /* audit_unanswered.c */
+typedef struct Repeats Repeats;       /* audit_repeats.c */
+typedef struct Judging Judging;       /* audit_writes.c; valid until the run goes on */
 
 typedef struct Audit {
     ARRAY_OF(Program) programs; /* by number; the first is PROGRAM_NONE */
     ARRAY_OF(Dealings *) dealings;
     ARRAY_OF(AuditConn *) conns;
     Unanswered *unanswered; /* NULL before the first write */
+    Repeats *repeats;       /* NULL until it is needed */
     Receipts receipts;      /* of the present turn */
     Slices words;           /* of the request that was parsed last */
     Text scratch;
@@ -188,6 +191,13 @@ typedef struct EndedRequest {
     SimTime sent;
 } EndedRequest;
 
+typedef struct Execution {
+    WriteRef write; /* its first one; number 0: it has changed nothing */
+    Lineage lineage;
+    RequestEffect effect;
+    bool is_done;
+} Execution;
+
 /* Each request of a connection goes to one of these, in order. `write` is the first one of the receipt, or NULL. */
 void unanswered_note_reply(Sim *sim, const EndedRequest *request, const Receipt *receipt,
                            const WriteRef *write);
@@ -195,10 +205,19 @@ void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, 
 /* For a connection whose requests have failed: its server has ended one, or is about to read. */
 void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const WriteRef *write);
 void unanswered_on_input(Sim *sim, const Conn *conn);
+/* Does the cluster have both, and has the later one had a further effect? */
+bool execution_is_duplicated(Judging *judging, const Execution *own, const Execution *retry);
+
+/* --- audit_repeats.c --- */
+
+/* A success ends a wait for this node. */
+void repeats_note_recovery(Sim *sim, const Dealings *dealings, SimTime began);
+/* The request has changed data, and has got its reply. */
+void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
+                        const Execution *execution);
 
 /* --- audit_writes.c --- */
 
-typedef struct Judging Judging; /* valid until the run goes on */
 Judging *judging_create(const Sim *sim);
 void judging_destroy(Judging *judging);
 /* Is the write, which has led to `lineage`, part of the data that clients are served from? */

@@ -276,6 +276,7 @@ static void resume_use(Sim *sim, const Dealings *failed, Dealings *served)
 static void recover(Sim *sim, Dealings *failed, Dealings *served)
 {
     const Outage *outage = failed->outage;
+    if (!is_over(sim, outage)) repeats_note_recovery(sim, failed, outage->began);
     if (outage_lasts(sim, failed)) {
         recovery_on_outage_end(sim, failed, OUTAGE_RECOVERED);
         resume_use(sim, failed, served);

@@ -14,13 +14,6 @@
 
 #define RECENT_PLACES 65536u
 
-typedef struct Execution {
-    WriteRef write; /* its first one; number 0: it has changed nothing */
-    Lineage lineage;
-    RequestEffect effect;
-    bool is_done;
-} Execution;
-
 /* A reference to an entry is 1 + its index, or 0 for none. */
 typedef struct Entry {
     uint64_t digest, request_end;
@@ -188,6 +181,9 @@ void unanswered_note_reply(Sim *sim, const EndedRequest *request, const Receipt 
     Entry *first = match_retry(sim, digest, request->sent);
     if (first) first->retry = execution;
     else note_recent(state_of(sim), digest);
+    if (first) repeats_note_recovery(sim, first->dealings, first->sent);
+    bool is_judged_here = first && first->own.is_done;
+    if (write && !is_judged_here) repeats_note_write(sim, request, digest, &execution);
 }
 
 void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, const char *kind)
@@ -258,6 +254,13 @@ static UnansweredResult compare_executions(const Execution *own, const Execution
                              ? idempotence_holds(own->effect, retry->effect)
                              : idempotence_holds(retry->effect, own->effect);
     return is_idempotent ? UNANSWERED_IDEMPOTENT : UNANSWERED_DUPLICATED;
+}
+
+bool execution_is_duplicated(Judging *judging, const Execution *own, const Execution *retry)
+{
+    return judge_execution(judging, own) == UNANSWERED_APPLIED &&
+           judge_execution(judging, retry) == UNANSWERED_APPLIED &&
+           compare_executions(own, retry) == UNANSWERED_DUPLICATED;
 }
 
 static UnansweredResult judge_entry(Judging *judging, const Unanswered *state, const Entry *entry)

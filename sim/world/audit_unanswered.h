@@ -1,7 +1,7 @@
 /* audit_unanswered.h -- the writes of real clients that got no reply: were they executed, and executed again?
  *
  * A write is one request here, or one transaction. Its retry is the next equal request of the same program within a
- * minute that the node does not refuse. EVAL equals the EVALSHA of its script. */
+ * minute that the node does not refuse. EVAL equals the EVALSHA of its script. See also audit_repeats.h. */
 #ifndef WORLD_AUDIT_UNANSWERED_H
 #define WORLD_AUDIT_UNANSWERED_H
 

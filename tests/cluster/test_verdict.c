@@ -229,6 +229,96 @@ static void retries_incr(Fixture *fixture)
     talk_to_owner(fixture, "INCR b\n");
 }
 
+static void skips_after_a_crash(Fixture *fixture)
+{
+    skips_a_request(fixture);
+    recovers(fixture);
+}
+
+static void retries_incr_before_a_crash(Fixture *fixture)
+{
+    retries_incr(fixture);
+    recovers(fixture);
+}
+
+/* The library keeps `backlog` until the failover is over. */
+static void send_backlog(Fixture *fixture, const char *before, const char *backlog)
+{
+    talk_to_owner(fixture, before);
+    notices_crash(fixture);
+    repeat_for(fixture, 1, "CLUSTER SLOTS\n", 4 * SIM_SEC);
+    talk_to_owner(fixture, backlog);
+    fixture_run(fixture, 2 * SIM_SEC);
+}
+
+#define DISTINCT_JOBS "RPUSH {b}q 1\nRPUSH {b}q 2\nRPUSH {b}q 3\n"
+#define EQUAL_JOBS    "RPUSH {b}q 4\nRPUSH {b}q 4\nRPUSH {b}q 4\n"
+
+static void queues_retries(Fixture *fixture)
+{
+    send_backlog(fixture, DISTINCT_JOBS, EQUAL_JOBS);
+}
+
+static void queues_and_loses_a_reply(Fixture *fixture)
+{
+    lose_reply(fixture, "RPUSH {b}q 1\n");
+    send_backlog(fixture, DISTINCT_JOBS "RPUSH {b}q 0\n", "RPUSH {b}q 4\nRPUSH {b}q 4\n");
+}
+
+static void retries_while_waiting(Fixture *fixture)
+{
+    talk_to_owner(fixture, DISTINCT_JOBS);
+    fixture_command(fixture, CMD_FREEZE, 0);
+    real_send(fixture, real_connect(fixture, 0), EQUAL_JOBS);
+    fixture_run(fixture, 1100 * SIM_MS);
+    fixture_command(fixture, CMD_THAW, 0);
+    fixture_run(fixture, SIM_SEC);
+}
+
+static void repeats_routinely(Fixture *fixture)
+{
+    queues_retries(fixture);
+    talk_to_owner(fixture, "RPUSH {b}q 5\nRPUSH {b}q 5\n");
+}
+
+static void repeats_rarely(Fixture *fixture)
+{
+    repeats_routinely(fixture);
+    for (uint32_t i = 0; i < 20; i++) {
+        char line[32];
+        snprintf(line, sizeof(line), "RPUSH {b}q job%u\n", i);
+        talk_to_owner(fixture, line);
+    }
+}
+
+/* Another request has ended the outage long before the library closes its old connection. */
+static void resends_late(Fixture *fixture)
+{
+    talk_to_owner(fixture, DISTINCT_JOBS);
+    fixture_command(fixture, CMD_FREEZE, 0);
+    uint32_t conn = real_connect(fixture, 0);
+    real_send(fixture, conn, EQUAL_JOBS);
+    fixture_run(fixture, 4 * SIM_SEC);
+    repeat_for(fixture, 3, "GET b\n", 3 * SIM_SEC);
+    real_close(fixture, conn);
+    talk_to_owner(fixture, EQUAL_JOBS);
+}
+
+static void queues_a_known_request(Fixture *fixture)
+{
+    send_backlog(fixture, DISTINCT_JOBS "RPUSH {b}q 4\n", EQUAL_JOBS);
+}
+
+static void queues_a_new_command(Fixture *fixture)
+{
+    send_backlog(fixture, DISTINCT_JOBS, "INCR b\nINCR b\n");
+}
+
+static void queues_sets(Fixture *fixture)
+{
+    send_backlog(fixture, "SET b 1\nSET b 2\nSET b 3\n", "SET b 4\nSET b 4\n");
+}
+
 static void write_in_minority(Fixture *fixture, const char *lines)
 {
     uint32_t cut = fixture_fault(fixture, 1, 62, (NetRule){.cut = true});
@@ -243,59 +333,84 @@ static void trusts_a_primary(Fixture *fixture)
     write_in_minority(fixture, "SET b 1 NX\n");
 }
 
+static void loses_one_key(Fixture *fixture)
+{
+    write_in_minority(fixture, "INCR b\nINCR b\n");
+}
+
+static void loses_two_keys(Fixture *fixture)
+{
+    write_in_minority(fixture, "INCR b\nINCR {b}2\n");
+}
+
 static void uses_wait(Fixture *fixture)
 {
     write_in_minority(fixture, "SET b 1 NX\nWAIT 1 10\n");
 }
 
+static const struct {
+    void (*play)(Fixture *fixture);
+    int status;
+    const char *kind, *text, *cause; /* NULL: no finding */
+} CLIENTS[] = {
+    {recovers, 1, NULL, NULL, NULL},
+    {notices_crash, 0, NULL, NULL, NULL},
+    {was_idle, 0, NULL, NULL, NULL},
+    {retries_elsewhere, 0, NULL, NULL, NULL},
+    {used_it_once, 0, NULL, NULL, NULL},
+    {injects_and_sleeps, 0, NULL, NULL, NULL},
+    {follows_moved, 0, NULL, NULL, NULL},
+    {retries_set, 0, NULL, NULL, NULL},
+    {waits_for_another_shard, 0, NULL, NULL, NULL},
+    {leaves_a_topology_request, 0, NULL, NULL, NULL},
+    {notices_crash, 1, "no_retry", "ms into an outage", "n1 killed"},
+    {waits_briefly, 1, "gave_up", "1.02 s into an outage", "n1 killed"},
+    {skips_a_request, 0, "no_retry", "1 of 1", "n1 loses a reply"},
+    {retries_once, 0, "gave_up", "1 of 1", "n1 loses a reply"},
+    {keeps_its_map, 1, "stale_slot_map", "after n4 took over", "n1 killed"},
+    {stalls_at_two_nodes, 0, "stale_slot_map", "never recovered", "n1 killed"},
+    {resends_to_a_silent_node, 0, "stale_slot_map", "never recovered", "n1 frozen"},
+    {reloads_late, 0, "stale_slot_map", "recovered only after", "n1 killed"},
+    {injects_and_goes_on, 0, "stale_slot_map", "never recovered", "n1 killed"},
+    {injects_and_works_elsewhere, 0, "stale_slot_map", "never recovered", "n1 killed"},
+    {ignores_moved, 0, "stale_slot_map", "MOVED to n4", "manual failover"},
+    {reloads_in_vain, 0, "not_recovered", "never recovered", "n1 killed"},
+    {backs_off, 0, "slow_recovery", "recovered only after", "n1 killed"},
+    {hangs, 0, "no_timeout", "reply from n1", "n1 lost power"},
+    {retries_incr, 0, "duplicate_writes", "(INCR b)", "n1 loses a reply"},
+    {trusts_a_primary, 0, "discarded_writes", "1 acknowledged write", "cut: n1"},
+    {uses_wait, 0, "unconfirmed_writes", "WAIT", "cut: n1"},
+    {loses_one_key, 0, "discarded_writes", "(\"b\")", "cut: n1"},
+    {loses_two_keys, 0, "discarded_writes", ", …)", "cut: n1"},
+    {skips_after_a_crash, 0, "no_retry", "at least 1 request (of 1 observed", "n1 loses"},
+    {retries_incr_before_a_crash, 0, "duplicate_writes", "at least 1 write", "n1 loses"},
+    {queues_retries, 0, "duplicate_writes", "2 extra executions because", "n1 killed"},
+    {queues_and_loses_a_reply, 0, "duplicate_writes", "2 extra executions, 1 ", "n1 killed"},
+    {retries_while_waiting, 0, "duplicate_writes", "2 extra executions", "n1 frozen"},
+    {repeats_rarely, 0, "duplicate_writes", "2 extra executions", "n1 killed"},
+    {resends_late, 0, "duplicate_writes", "2 extra executions", "n1 frozen"},
+    {repeats_routinely, 0, NULL, NULL, NULL},
+    {queues_a_known_request, 0, NULL, NULL, NULL},
+    {queues_a_new_command, 0, NULL, NULL, NULL},
+    {queues_sets, 0, NULL, NULL, NULL}};
+
 static void each_client_gets_its_own_finding(void)
 {
-    static const struct {
-        void (*play)(Fixture *fixture);
-        int status;
-        const char *kind, *text, *cause; /* NULL: no finding */
-    } rows[] = {{recovers, 1, NULL, NULL, NULL},
-                {notices_crash, 0, NULL, NULL, NULL},
-                {was_idle, 0, NULL, NULL, NULL},
-                {retries_elsewhere, 0, NULL, NULL, NULL},
-                {used_it_once, 0, NULL, NULL, NULL},
-                {injects_and_sleeps, 0, NULL, NULL, NULL},
-                {follows_moved, 0, NULL, NULL, NULL},
-                {retries_set, 0, NULL, NULL, NULL},
-                {waits_for_another_shard, 0, NULL, NULL, NULL},
-                {leaves_a_topology_request, 0, NULL, NULL, NULL},
-                {notices_crash, 1, "no_retry", "ms into an outage", "n1 killed"},
-                {waits_briefly, 1, "gave_up", "1.02 s into an outage", "n1 killed"},
-                {skips_a_request, 0, "no_retry", "1 of 1", "n1 loses a reply"},
-                {retries_once, 0, "gave_up", "1 of 1", "n1 loses a reply"},
-                {keeps_its_map, 1, "stale_slot_map", "after n4 took over", "n1 killed"},
-                {stalls_at_two_nodes, 0, "stale_slot_map", "never recovered", "n1 killed"},
-                {resends_to_a_silent_node, 0, "stale_slot_map", "never recovered", "n1 frozen"},
-                {reloads_late, 0, "stale_slot_map", "recovered only after", "n1 killed"},
-                {injects_and_goes_on, 0, "stale_slot_map", "never recovered", "n1 killed"},
-                {injects_and_works_elsewhere, 0, "stale_slot_map", "never recovered", "n1 killed"},
-                {ignores_moved, 0, "stale_slot_map", "MOVED to n4", "manual failover"},
-                {reloads_in_vain, 0, "not_recovered", "never recovered", "n1 killed"},
-                {backs_off, 0, "slow_recovery", "recovered only after", "n1 killed"},
-                {hangs, 0, "no_timeout", "reply from n1", "n1 lost power"},
-                {retries_incr, 0, "duplicate_writes", "(INCR b)", "n1 loses a reply"},
-                {trusts_a_primary, 0, "discarded_writes", "1 acknowledged write", "cut: n1"},
-                {uses_wait, 0, "unconfirmed_writes", "WAIT", "cut: n1"}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+    for (size_t i = 0; i < ARRAY_LENGTH(CLIENTS); i++) {
         ClientReport report;
         Text lines = {0};
         Fixture fixture = open_cluster();
         repeat_for(&fixture, 0, "GET b\n", SIM_SEC);
-        rows[i].play(&fixture);
+        CLIENTS[i].play(&fixture);
 
-        finish(&fixture, &report, rows[i].status, NULL);
+        finish(&fixture, &report, CLIENTS[i].status, NULL);
 
         const ClientFinding *found = report.findings.items;
-        bool is_right = report.findings.count == (rows[i].kind ? 1 : 0);
-        if (is_right && rows[i].kind)
-            is_right = strcmp(found->type->id, rows[i].kind) == 0 &&
-                       strstr(found->text.chars, rows[i].text) &&
-                       is_caused_by(found->cause, rows[i].cause);
+        bool is_right = report.findings.count == (CLIENTS[i].kind ? 1 : 0);
+        if (is_right && CLIENTS[i].kind)
+            is_right = strcmp(found->type->id, CLIENTS[i].kind) == 0 &&
+                       strstr(found->text.chars, CLIENTS[i].text) &&
+                       is_caused_by(found->cause, CLIENTS[i].cause);
         report_describe_findings(&report, &report.clients.items[0], &lines);
         if (!is_right) printf("row %zu: %s\n", i, text_chars(&lines));
         CU_ASSERT_TRUE(is_right);
@@ -408,6 +523,30 @@ static void a_lost_reply_is_one_fault(void)
     fixture_close(&fixture);
 }
 
+static void errors_and_their_counts_are_explained(void)
+{
+    ClientReport report;
+    Text lines = {0};
+    Fixture fixture = open_cluster();
+    real_talk(&fixture, 3, "WAIT 1 1\n", NULL);
+    lose_reply(&fixture, "GET b\n");
+    lose_reply(&fixture, "GET b\n");
+    uint32_t conn = real_connect(&fixture, 0);
+    real_send(&fixture, conn, "GET b\n");
+    real_receive(&fixture, conn, PACE, NULL);
+    fixture_kill(&fixture, 0, false);
+    real_receive(&fixture, conn, PACE, NULL);
+
+    report_describe_errors(&report, real_report(&fixture, &report), 1, &lines);
+
+    CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "3 failed attempts; 1 hit a connection"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "1 distinct request"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "1 ERR, WAIT to n4 (ERR WAIT cannot"));
+    text_deinit(&lines);
+    client_report_deinit(&report);
+    fixture_close(&fixture);
+}
+
 /* --- the first lines --- */
 
 static void sixty_clients_get_ten_lines(void)
@@ -480,6 +619,8 @@ void test_verdict_suite(void)
                 a_replaced_node_explains_no_later_outage);
     CU_add_test(suite, "an old trace keeps its outages", an_old_trace_keeps_its_outages);
     CU_add_test(suite, "a lost reply is one fault", a_lost_reply_is_one_fault);
+    CU_add_test(suite, "errors and their counts are explained",
+                errors_and_their_counts_are_explained);
     CU_add_test(suite, "sixty clients get ten lines", sixty_clients_get_ten_lines);
     CU_add_test(suite, "a failed cluster is not blamed on the client",
                 a_failed_cluster_is_not_blamed_on_the_client);

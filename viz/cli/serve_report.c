@@ -204,7 +204,17 @@ static bool write_file(OutFile *file, const ClientReport *report,
     return is_written;
 }
 
-/* Applies --fail-on-loss. Returns whether a command passes only because that option is missing. */
+/* A loss after a failed WAIT gets no advice: the application knew of the risk. */
+static bool has_advice_on_loss(const ClientReport *report)
+{
+    for (uint32_t i = 0; i < report->findings.count; i++) {
+        const FindingType *type = report->findings.items[i].type;
+        if (type->topic == TOPIC_DISCARDED && type->advice) return true;
+    }
+    return false;
+}
+
+/* Applies --fail-on-loss. Returns whether to suggest that option. */
 static bool judge_losses(Serving *serving, ClientReport *report)
 {
     ServeOutcome *outcome = &serving->outcome;
@@ -214,7 +224,8 @@ static bool judge_losses(Serving *serving, ClientReport *report)
         undecided += client_undecided(&report->clients.items[i]);
     }
     if (outcome->status != EXIT_FINE || lost + undecided == 0) return false;
-    if (!serving->line->values[OPTION_FAIL_ON_LOSS].given) return lost > 0 && outcome->has_command;
+    if (!serving->line->values[OPTION_FAIL_ON_LOSS].given)
+        return outcome->has_command && has_advice_on_loss(report);
     if (lost > 0)
         error_set(&outcome->problem, "%" PRIu64 " acknowledged write%s lost", lost,
                   lost == 1 ? " was" : "s were");

@@ -2,6 +2,7 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/base/duration.h"
+#include "sim/world/audit_repeats.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -76,6 +77,18 @@ static uint64_t count_of(const LossGroup *group, Kind kind)
     return kind == own ? group->count - group->unconfirmed : 0;
 }
 
+static bool has_other_key(const ClientReport *report, const ReportedClient *client, Kind kind,
+                          Slice key)
+{
+    for (uint32_t i = 0; i < client->losses.count; i++) {
+        const LossGroup *group = &client->losses.items[i];
+        for (uint32_t k = 0; count_of(group, kind) > 0 && k < group->writes.count; k++)
+            if (!slice_equal(report->losses.writes.items[group->writes.items[k]].key, key))
+                return true;
+    }
+    return false;
+}
+
 static void find_losses(ClientReport *report, const ReportedClient *client, Kind kind)
 {
     const LossGroup *largest = NULL;
@@ -95,12 +108,45 @@ static void find_losses(ClientReport *report, const ReportedClient *client, Kind
     if (kind != UNDECIDED) text_append(out, " lost");
     if (kind == UNCONFIRMED) text_append(out, " after a failed WAIT");
     text_append(out, " (");
-    report_append_key(out, report->losses.writes.items[largest->writes.items[0]].key);
-    text_append(out, total > 1 ? ", …)" : ")");
+    Slice key = report->losses.writes.items[largest->writes.items[0]].key;
+    report_append_key(out, key);
+    text_append(out, total > 1 && has_other_key(report, client, kind, key) ? ", …)" : ")");
     if (explained < total) text_append(out, ", %" PRIu64 " because ", explained);
     else text_append(out, ": ");
     report_explain_loss(report, largest, out);
     text_append(out, ".");
+}
+
+static Text *add_unanswered(ClientReport *report, const ReportedClient *client,
+                            const UnansweredWrite *sample)
+{
+    uint64_t count = client->unanswered[UNANSWERED_DUPLICATED];
+    const Annotation *cause = report_lost_reply(report, sample->node, sample->failed);
+    if (!cause)
+        cause =
+            report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
+    Text *out = add(report, client, DUPLICATED, count, cause);
+    /* The retries that a library has kept during an outage are not always recognized. */
+    if (client->totals.without_service >= AT_ONCE) text_append(out, "at least ");
+    report_append_count(out, count, "write");
+    text_append(out, " (%s%s) executed without a reply, and again when retried",
+                count > 1 ? "such as " : "", sample->request);
+    return out;
+}
+
+static Text *add_repeats(ClientReport *report, const ReportedClient *client,
+                         const RepeatedWrites *repeats)
+{
+    uint64_t unanswered = client->unanswered[UNANSWERED_DUPLICATED],
+             count = unanswered + repeats->count;
+    Text *out = add(report, client, DUPLICATED, count,
+                    cause_at(report, client, repeats->node, repeats->began));
+    text_append(out, "at least ");
+    report_append_count(out, count, "extra execution");
+    if (unanswered > 0) text_append(out, ", %" PRIu64, repeats->count);
+    text_append(out, " because retries piled up in an outage (%s%s)",
+                repeats->count > 1 ? "such as " : "", repeats->request);
+    return out;
 }
 
 static void find_duplicates(ClientReport *report, const ReportedClient *client)
@@ -114,15 +160,10 @@ static void find_duplicates(ClientReport *report, const ReportedClient *client)
         ambiguous += write->is_ambiguous;
         if (!sample || (sample->is_ambiguous && !write->is_ambiguous)) sample = write;
     }
-    if (!sample) return;
-    const Annotation *cause = report_lost_reply(report, sample->node, sample->failed);
-    if (!cause)
-        cause =
-            report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
-    Text *out = add(report, client, DUPLICATED, count, cause);
-    report_append_count(out, count, "write");
-    text_append(out, " (%s%s) executed without a reply, and again when retried", sample->request,
-                count > 1 ? ", …" : "");
+    RepeatedWrites repeats = sim_audit_repeats(report->sim, client->name);
+    if (!sample && repeats.count == 0) return;
+    Text *out = repeats.count > 0 ? add_repeats(report, client, &repeats)
+                                  : add_unanswered(report, client, sample);
     if (ambiguous > 0)
         text_append(out, "; %" PRIu64 " may be %s", ambiguous,
                     ambiguous == 1 ? "a new request" : "new requests");
@@ -137,9 +178,15 @@ static void find_abandoned(ClientReport *report, const ReportedClient *client, K
     if (requests->count == 0) return;
     Text *out = add(report, client, kind, requests->count,
                     cause_at(report, client, requests->node, requests->time));
-    text_append(out, "%s %" PRIu64 " of ", kind == NO_RETRY ? "did not retry" : "stopped retrying",
-                requests->count);
-    report_append_count(out, client->failed, "failed request");
+    text_append(out, kind == NO_RETRY ? "did not retry " : "stopped retrying ");
+    if (report->unserved.count > 0) {
+        text_append(out, "at least ");
+        report_append_count(out, requests->count, "request");
+        text_append(out, " (of %" PRIu64 " observed to fail)", client->failed);
+    } else {
+        text_append(out, "%" PRIu64 " of ", requests->count);
+        report_append_count(out, client->failed, "failed request");
+    }
     text_append(out, requests->count > 1 ? ", the first at " : ", at ");
     text_append_time(out, requests->time);
     text_append(out, " s.");

@@ -168,6 +168,38 @@ static void describe_unanswered(const ReportedClient *client, Text *out)
     if (out->size > start) text_append(out, ".\n");
 }
 
+/* The report has three counts of failures. */
+static void relate_counts(const ReportedClient *client, Text *out)
+{
+    uint64_t attempts = client->totals.failed;
+    if (attempts == client->error_count && attempts == client->failed) return;
+    text_append(out, "Of these, \"impact\" counts ");
+    report_append_count(out, attempts, "failed attempt");
+    if (client->error_count > attempts)
+        text_append(out, "; %" PRIu64 " hit a connection without a request",
+                    client->error_count - attempts);
+    if (client->failed > 0 && client->failed != attempts) {
+        text_append(out, ". Retries are followed for ");
+        report_append_count(out, client->failed, "distinct request");
+        text_append(out, " with a key");
+    }
+    text_append(out, ".\n");
+}
+
+/* The last groups, and as many earlier ones without a cause, since only their replies explain them. */
+static void describe_groups(const ClientReport *report, const ReportedClient *client, uint32_t most,
+                            Text *out)
+{
+    uint32_t count = client->errors.count, shown = 0;
+    for (uint32_t i = 0; count - i > most && shown < most; i++) {
+        if (client->errors.items[i].cause) continue;
+        describe_error(report, &client->errors.items[i], out);
+        shown++;
+    }
+    for (uint32_t i = shown + skip_early(count - shown, most, out); i < count; i++)
+        describe_error(report, &client->errors.items[i], out);
+}
+
 void report_describe_errors(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out)
 {
@@ -178,8 +210,8 @@ void report_describe_errors(const ClientReport *report, const ReportedClient *cl
     text_append(out, "%" PRIu64, client->error_count);
     append_kinds(client, out);
     text_append(out, "\n");
-    for (uint32_t i = skip_early(client->errors.count, most, out); i < client->errors.count; i++)
-        describe_error(report, &client->errors.items[i], out);
+    relate_counts(client, out);
+    describe_groups(report, client, most, out);
     describe_retries(client, out);
     describe_unanswered(client, out);
 }

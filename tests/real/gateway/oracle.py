@@ -147,6 +147,14 @@ class Report(unittest.TestCase):
         self.assertIn("clients: no acknowledged write is lost", [case.get("name") for case in junit.findall(".//failure/..")])
         self.assertRegex(done.stderr, r"acknowledged writes? w\w+ lost\n$")
 
+    def test_fail_on_loss_is_not_suggested_after_a_failed_wait(self) -> None:
+        node, control = 'redis-cli -u "$REDIS_URL"', 'redis-cli -u "redis://$SLOTSCOPE_CONTROL" SLOTSCOPE'
+        lose = f"{control} POWEROFF n1 && {control} HEAL && {control} WAIT HEALED"
+        for last, options, is_suggested in (("PING", [], True), ("WAIT 1 1", [], False), ("WAIT 1 1", ["--fail-on-loss"], False)):
+            script = f"printf 'SLOTSCOPE CUT n1\\nSET b 1\\n{last}\\n' | {node} && {lose}"
+            done, report, _ = self.serve(*options, "--node-timeout", "300ms", "--", "sh", "-c", script, status=len(options))
+            self.assertEqual((report["lost_writes"], "add --fail-on-loss" in done.stderr), (1, is_suggested))
+
 
 if __name__ == "__main__":
     if sys.argv[1] == "--application":
