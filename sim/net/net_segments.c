@@ -5,7 +5,7 @@
 #include "sim/net/net_internal.h"
 
 #define SEGMENTS_KEPT 65536 /* a table of this size never shrinks */
-#define PLACES_A_TAKE 4     /* a larger one is examined at this rate, if few are in use */
+#define TAKES_A_LOOK  65536 /* a larger one is examined after so many segments, if few are in use */
 
 /* Gives up the free places at the end, and sorts the others. */
 static void shrink(Net *net)
@@ -36,7 +36,7 @@ static void shrink(Net *net)
 static bool may_shrink(Net *net)
 {
     if (net->segments.count < 4 * SEGMENTS_KEPT || net->segment_uses > SEGMENTS_KEPT) return false;
-    return ++net->segment_takes % (net->segments.count / PLACES_A_TAKE) == 0;
+    return ++net->segment_takes % TAKES_A_LOOK == 0;
 }
 
 uint32_t net_take_segment(Net *net)
@@ -46,8 +46,6 @@ uint32_t net_take_segment(Net *net)
     uint32_t index = net->free_segment;
     if (index != SEGMENT_NONE) {
         net->free_segment = net->segments.items[index].next;
-        if (net->free_segment != SEGMENT_NONE)
-            __builtin_prefetch(&net->segments.items[net->free_segment].next, 1);
         return index;
     }
     array_push(net->mem, &net->segments, (Segment){0});
