@@ -12,7 +12,8 @@ typedef struct ClientEffect {
     Caption *out;
     uint32_t group;
     const RunEvent *opener, *last; /* of the group, so far */
-    const EmptyRestart *emptied;   /* one whose keys a replica still has; or NULL */
+    const EmptyRestart *emptied;   /* the last one whose keys a replica still has; or NULL */
+    HostBits emptied_hosts;        /* of all such restarts */
     HostBits majority;
     HostBits clients, harmed,
         served; /* with a workload; those that get `worst`; those that get everything */

@@ -171,7 +171,7 @@ static bool say_harm(const ClientEffect *self)
         say(self, SENTENCE_OTHERS_SERVED, (Clause){.who = self->served, .names_max = 2});
     else if (is_unserved) return true;
     else if (self->emptied)
-        say(self, SENTENCE_SERVES_EMPTY, (Clause){.who = hosts_one(self->emptied->host)});
+        say(self, SENTENCE_SERVES_EMPTY, (Clause){.who = self->emptied_hosts, .names_max = 3});
     else if (self->worst.slots[SERVICE_DEGRADED] > 0)
         say(self, has_just_failed(self) ? SENTENCE_SLOW_FAILING : SENTENCE_SLOW,
             (Clause){.who = effect_hosts(&self->worst, SERVICE_DEGRADED),
@@ -216,6 +216,17 @@ static void say_served(const ClientEffect *self)
     text_deinit(&rest);
 }
 
+static void find_empty_restarts(ClientEffect *self)
+{
+    const EmptyRestarts *all = &self->episodes->facts->empty_restarts;
+    uint32_t count = array_until(all, self->state->seq);
+    for (uint32_t i = 0; i < count; i++) {
+        if (all->items[i].end_seq <= self->state->seq) continue;
+        self->emptied = &all->items[i];
+        bitset_add(self->emptied_hosts.words, self->emptied->host);
+    }
+}
+
 bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time, bool is_end,
                  Caption *out)
 {
@@ -230,11 +241,9 @@ bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time
     if (episodes->formed == 0 || state->seq < episodes->formed) return false;
     IndexRange events = groups_events(episodes, (IndexRange){self.group, self.group + 1},
                                       (Moment){state->seq, time});
-    const EmptyRestart *emptied =
-        empty_restarts_last(&episodes->facts->empty_restarts, HOST_NONE, state->seq);
     self.opener = &episodes->events.items[events.first];
     self.last = &episodes->events.items[events.end - 1];
-    self.emptied = emptied && emptied->end_seq > state->seq ? emptied : NULL;
+    find_empty_restarts(&self);
     survey(&self);
     if (self.group == 0 && hosts_count(&self.clients) == 0 && unserved_slots(&self.worst) > 0)
         say(&self, SENTENCE_NOT_READY, (Clause){0});

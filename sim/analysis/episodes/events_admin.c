@@ -119,11 +119,22 @@ static void take_narration(Episodes *self, const TraceRecord *record)
         groups_add(self, VERB_SAY, HOST_NONE, HOST_NONE, 0);
 }
 
+static void take_rules(Episodes *self, const TraceRecord *record)
+{
+    Text text = {0};
+    RuleChange change = {.seq = record->seq, .host = record->host};
+    text_append_bytes(&text, record->u.RULES_SET.rules.chars, record->u.RULES_SET.rules.size);
+    if (rules_of_text(text_chars(&text), &change.rules, NULL))
+        array_push(NULL, &self->rule_changes, change);
+    text_deinit(&text);
+}
+
 void admin_events_take(Episodes *self, const TraceRecord *record)
 {
     confirm_forgetting(self);
     follow_migrations(self);
     take_operation(self, record);
     take_narration(self, record);
+    if (record->type == TRACE_RULES_SET) take_rules(self, record);
     if (record->host < self->hosts.count && self->creation == 0) take_membership(self, record);
 }

@@ -24,6 +24,7 @@
 #include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/facts/membership.h"
 #include "sim/analysis/facts/run_facts.h"
+#include "sim/config/rules.h"
 #include "sim/trace/record.h"
 
 #define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
@@ -113,6 +114,12 @@ typedef struct Explanation {
     bool needs_repair;
 } Explanation;
 
+typedef struct RuleChange {
+    uint64_t seq;
+    HostId host; /* HOST_NONE: all */
+    Rules rules;
+} RuleChange;
+
 typedef enum EpisodeTimer {
     TIMER_CONDITIONS,
     TIMER_HANDOVER,
@@ -129,6 +136,7 @@ struct Episodes {
 
     ARRAY_OF(HostTrack) hosts;
     Samples roles;
+    ARRAY_OF(RuleChange) rule_changes;
     ARRAY_OF(RunEvent) events;
     ARRAY_OF(EventGroup) groups;
     ARRAY_OF(IndexRange) parts; /* the groups of each episode */

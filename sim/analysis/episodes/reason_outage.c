@@ -87,7 +87,8 @@ static bool of_refusal(const ClientEffect *self, HostId host)
 {
     OwnerSummary table = owner_table(self->state, host);
     Clause clause = {.who = hosts_one(host)};
-    if (has_just_started(self, host)) return reason_say(self, SENTENCE_JUST_STARTED, clause);
+    if (has_just_started(self, host) && reason_say(self, SENTENCE_JUST_STARTED, clause))
+        return true;
     if (table.has_failed_owner) return reason_say(self, SENTENCE_UNREPLACED, clause);
     if (!table.has_quorum) return reason_say(self, SENTENCE_NOT_REJOINED, clause);
     return table.is_complete && service_claim(self->state, host) != SLOTS_EMPTY &&

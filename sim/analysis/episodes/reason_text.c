@@ -4,9 +4,42 @@
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/analysis/facts/sides.h"
+#include "sim/config/rule.h"
+
+/* Is the rule switched off for the cluster, or for any node? */
+static bool is_disabled(const ClientEffect *self, Rule rule)
+{
+    const Episodes *episodes = self->episodes;
+    HostBits seen = {{0}};
+    Rules initial;
+    for (uint32_t i = array_until(&episodes->rule_changes, self->state->seq); i-- > 0;) {
+        const RuleChange *change = &episodes->rule_changes.items[i];
+        if (change->host >= HOSTS_MAX) return !rule_on(&change->rules, rule);
+        if (!bitset_has(seen.words, change->host) && !rule_on(&change->rules, rule)) return true;
+        bitset_add(seen.words, change->host);
+    }
+    return rules_of_text(trace_header(episodes->trace)->profile, &initial, NULL) &&
+           !rule_on(&initial, rule);
+}
+
+static bool sentence_applies(const ClientEffect *self, Sentence sentence)
+{
+    if (sentence == SENTENCE_JUST_STARTED || sentence == SENTENCE_KEEPS_SLOTS)
+        return !is_disabled(self, RULE_WRITABLE_DELAY);
+    if (sentence == SENTENCE_REJOINING || sentence == SENTENCE_QUORUM_RESTORED)
+        return !is_disabled(self, RULE_REJOIN_DELAY);
+    return true;
+}
+
+static bool verb_reason_applies(const ClientEffect *self, Verb verb)
+{
+    if (verb == VERB_PROMOTE) return !is_disabled(self, RULE_WINNER_EPOCH);
+    return verb != VERB_JOIN || !is_disabled(self, RULE_GOSSIP_SECTION);
+}
 
 bool reason_say(const ClientEffect *self, Sentence sentence, Clause clause)
 {
+    if (!sentence_applies(self, sentence)) return false;
     clause.seq = self->state->seq;
     clause.names_max = 3;
     template_say(self->episodes, sentence, &clause, &self->out->reason);
@@ -46,8 +79,9 @@ static bool of_empty_restart(const ClientEffect *self)
 {
     const RunEvent *restart = find_event(self, VERB_EMPTY);
     if (find_event(self, VERB_ERASE)) return reason_say(self, SENTENCE_COPIES_EMPTY, (Clause){0});
-    if (restart && service_claim(self->state, restart->host) != SLOTS_EMPTY)
-        return reason_say(self, SENTENCE_KEEPS_SLOTS, (Clause){.who = hosts_one(restart->host)});
+    if (restart && service_claim(self->state, restart->host) != SLOTS_EMPTY &&
+        reason_say(self, SENTENCE_KEEPS_SLOTS, (Clause){.who = hosts_one(restart->host)}))
+        return true;
     return self->emptied && reason_say(self, SENTENCE_LAST_COPY,
                                        (Clause){.who = hosts_one(self->emptied->replica),
                                                 .other = hosts_one(self->emptied->host),
@@ -178,7 +212,7 @@ static bool of_verb(const ClientEffect *self)
 #include "sim/analysis/episodes/sentences.def"
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        if (!find_event(self, rows[i].verb)) continue;
+        if (!find_event(self, rows[i].verb) || !verb_reason_applies(self, rows[i].verb)) continue;
         Clause quorum = reason_quorum(self);
         template_sentence(self->episodes, rows[i].text, &quorum, &self->out->reason);
         return true;

@@ -63,6 +63,12 @@ static const struct {
     {"keys = 3000", "shop:stop() wait '1s' say(c.n1:call 'DBSIZE' .. ' keys') c.n1:restart()",
      "999 keys|n1 crashes|restarts without its 999 keys|n1 returned before any failover|n5 copies "
      "the emptied n1: 999 keys are lost|but n1 restarted empty and lost 999 keys"},
+    {"keys = 3000", "shop:stop() wait '1s' c.n1:restart() c.n2:restart() wait '3s' say 'Now.'",
+     "The slots of n1 and n2 are served without their earlier keys"},
+    {"keys = 3000",
+     "shop:stop() c.n4:kill() c.n6:kill() wait '1s' c.n1:restart() c.n2:restart() wait '3s' say "
+     "'Now.'",
+     "The slots of n1 are served without their earlier keys"},
     {"", "link(shop, c.n2, { latency = '300ms' })",
      "Requests to n2 are slow: 33% of the slots|The cluster bus still reaches n2"},
     {"", "one_way(c.n1, { c.n2, c.n3 })",
@@ -131,30 +137,71 @@ static bool has_parts(const char *story, const char *parts)
     return story != NULL;
 }
 
+static Text story_of(const char *prelude, const char *options, const char *actions)
+{
+    Text source = {0}, story = {0};
+    text_append(&source,
+                "%s local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed "
+                "= true, %s }\n"
+                "local shop = c:client { name = 'shop', rate = 50 } wait '1s' %s wait '8s'",
+                prelude, options, actions);
+    ScriptRun run = script_run_whole(text_chars(&source), 1);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Episodes *episodes = episodes_of(trace);
+    append_story(trace, episodes, &story);
+    episodes_destroy(episodes);
+    script_run_close(&run);
+    text_deinit(&source);
+    return story;
+}
+
 static void sentences_name_causes_before_effects(void)
 {
     for (size_t i = 0; i < ARRAY_LENGTH(STORIES); i++) {
-        Text source = {0}, story = {0};
-        text_append(&source,
-                    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed "
-                    "= true, %s }\n"
-                    "local shop = c:client { name = 'shop', rate = 50 } wait '1s' %s wait '8s'",
-                    STORIES[i].options, STORIES[i].actions);
-        ScriptRun run = script_run_whole(text_chars(&source), 1);
-        const Trace *trace = sim_trace(script_sim(run.script));
-        Episodes *episodes = episodes_of(trace);
-
-        append_story(trace, episodes, &story);
-
+        Text story = story_of("", STORIES[i].options, STORIES[i].actions);
         if (!has_parts(text_chars(&story), STORIES[i].parts)) {
             printf("\n%s", text_chars(&story));
             CU_FAIL("the story lacks a part");
         }
-        episodes_destroy(episodes);
-        script_run_close(&run);
-        text_deinit(&source);
         text_deinit(&story);
     }
+}
+
+static void check_reason(const char *prelude, const char *actions, const char *reason,
+                         bool is_given)
+{
+    Text story = story_of(prelude, "", actions);
+    if ((strstr(text_chars(&story), reason) != NULL) != is_given) {
+        printf("\n%s %s\n%s", prelude, actions, text_chars(&story));
+        CU_FAIL("the reason does not follow the rules");
+    }
+    text_deinit(&story);
+}
+
+static void reasons_omit_disabled_rules(void)
+{
+    static const struct {
+        const char *rule, *actions, *reason;
+    } cases[] = {
+        {"writable-delay", "c.n1:restart()", "2 s after its start"},
+        {"rejoin-delay", "c.n1:kill() c.n2:kill() wait '6s' c.n5:failover { takeover = true }",
+         "up to 5 s"},
+        {"winner-takes-epoch", "c.n1:kill()", "new, higher epoch"},
+        {"gossip", "c.n1:meet(node {})", "by gossip"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
+        char disable[80], before[200], after[200];
+        snprintf(disable, sizeof(disable), "profile { rules = { ['%s'] = false } }", cases[i].rule);
+        snprintf(before, sizeof(before), "%s %s", disable, cases[i].actions);
+        snprintf(after, sizeof(after), "%s wait '15s' say 'Later.' wait '1s' %s", cases[i].actions,
+                 disable);
+        check_reason(disable, cases[i].actions, cases[i].reason, false);
+        check_reason("", before, cases[i].reason, false);
+        check_reason("", after, cases[i].reason, true);
+    }
+    check_reason("",
+                 "profile { node = c.n1, rules = { ['writable-delay'] = false } } c.n1:restart()",
+                 cases[0].reason, false);
 }
 
 /* --- random runs --- */
@@ -266,5 +313,6 @@ void test_episodes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("episodes", NULL, NULL);
     CU_add_test(suite, "sentences", sentences_name_causes_before_effects);
+    CU_add_test(suite, "disabled rules", reasons_omit_disabled_rules);
     CU_add_test(suite, "random runs", captions_of_random_runs_are_true);
 }
