@@ -1,4 +1,5 @@
 /* test_redact.c -- exactly the password is replaced. tests/e2e/passwords.sh checks the outputs of the program. */
+#include "sim/base/redact_typed.h"
 #include "sim/base/redact.h"
 
 #include "sim/base/array.h"
@@ -92,6 +93,19 @@ static void requests_keep_their_other_arguments(void)
     check(as_request, "SET  auth 'x'");
 }
 
+static void as_typed(Text *out, Slice text)
+{
+    redact_typed(out, slice_of(""), text);
+}
+
+static void a_search_for_auth_has_no_password(void)
+{
+    check(as_typed, "grep auth n1/redis.log");
+    check(as_typed, "grep -i auth n1/redis.log");
+    check(as_typed, "auth `n1/redis.log`");
+    check(as_typed, "grep auth n1/redis.log; redis-cli -a `x` ping");
+}
+
 void test_redact_suite(void)
 {
     CU_pSuite suite = CU_add_suite("redaction", NULL, NULL);
@@ -99,4 +113,5 @@ void test_redact_suite(void)
     CU_ADD_TEST(suite, the_value_of_an_argument_may_contain_anything);
     CU_ADD_TEST(suite, messages_keep_their_advice);
     CU_ADD_TEST(suite, requests_keep_their_other_arguments);
+    CU_ADD_TEST(suite, a_search_for_auth_has_no_password);
 }
