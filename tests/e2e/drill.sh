@@ -62,7 +62,8 @@ for profile in redis-7.0 redis-8.6 valkey-9.1; do
     wants 1 run open-slot.lua --profile "$profile" --set repair=yes --set fault=n3
     holds "$profile: the other keys do not move" grep -q 'MIGRATE .* KEYS {06S}[45] {06S}[45]$' out
     holds "$profile: the repair deletes keys" test "$(grep -c 'drops the keys' out)" = 0
-    holds "$profile: the repair does not complete" grep -q 'cluster fix completes' out
+    holds "$profile: the repair does not complete" grep -q 'operator: repair slots completes' out
+    holds "$profile: the log names the unsafe command" test "$(grep -c 'cluster fix' out)" = 0
 done
 
 wants 2 drill three.lua --faults zone

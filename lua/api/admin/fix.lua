@@ -318,7 +318,7 @@ end
 ---@return string? error
 ---@return string? output
 function fix.run(nodes, options, rolls_forward)
-  return operation.run("fix", options, function(state)
+  return operation.run(rolls_forward and "repair_slots" or "fix", options, function(state)
     state.with_unreachable, state.replace, state.rolls_forward = options.unreachable, options.replace, rolls_forward
     admin.load(state, nodes)
     admin.info(state)

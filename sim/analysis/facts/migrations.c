@@ -152,7 +152,8 @@ static const RunningOperation *running_fix(const Migrations *migrations)
 {
     for (uint32_t i = 0; i < migrations->operations.count; i++) {
         const RunningOperation *operation = &migrations->operations.items[i];
-        if (strcmp(operation->name, "fix") == 0) return operation;
+        if (strcmp(operation->name, "fix") == 0 || strcmp(operation->name, "repair_slots") == 0)
+            return operation;
     }
     return NULL;
 }
