@@ -4,32 +4,17 @@
 #include "lua/grading/merge.h"
 #include "lua/syntax/source_text.h"
 #include "sim/base/hash.h"
+#include "viz/cli/result_files.h"
 #include "viz/os/files.h"
 #include "viz/os/report.h"
 
-#include <dirent.h>
 #include <errno.h>
-#include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define CHECKSUMS_HEADING "slotscope grade: checksums of the files as written, version 1\n"
-#define CHECKSUM_UNKNOWN  0
-#define FILE_SIZE_MAX     ((size_t)256 << 20)
-#define REPORT_NAME       "marks.txt"
-#define RESULTS_NAME      "results.json"
-#define BASE_NAME         ".slotscope-table" /* the last marks.csv, without edits */
-#define NAMES_SHOWN       10
-
-typedef struct ResultFile {
-    Text name; /* within the folder: "Anna/marks.txt" */
-    uint64_t checksum;
-    Text contents;            /* only of a new file */
-    OutputRecognizer *is_own; /* likewise */
-} ResultFile;
-typedef ARRAY_OF(ResultFile) ResultFiles; /* sorted by name */
+#define BASE_NAME   ".slotscope-table" /* the last marks.csv, without edits */
+#define NAMES_SHOWN 10
 
 typedef enum FileState {
     FILE_CURRENT,     /* it has the new contents */
@@ -53,7 +38,7 @@ typedef struct Folder {
     Text names[FILE_STATE_COUNT]; /* the first of them */
 } Folder;
 
-/* --- lists of files --- */
+/* --- the new files and their states --- */
 
 /* Valid until the next call. */
 static const char *path_of(Folder *folder, const char *name)
@@ -63,51 +48,9 @@ static const char *path_of(Folder *folder, const char *name)
     return text_chars(&folder->scratch);
 }
 
-static bool is_regular(const char *path)
-{
-    struct stat about;
-    return stat(path, &about) == 0 && S_ISREG(about.st_mode);
-}
-
-/* `student` is "" for a file of the whole class. */
-static ResultFile *add_file(ResultFiles *files, const char *student, const char *name,
-                            OutputRecognizer *is_own)
-{
-    ResultFile file = {.is_own = is_own};
-    text_append(&file.name, "%s%s%s", student, *student ? "/" : "", name);
-    array_push(NULL, files, file);
-    return &files->items[files->count - 1];
-}
-
-static int compare_files(const void *a, const void *b)
-{
-    return strcmp(text_chars(&((const ResultFile *)a)->name),
-                  text_chars(&((const ResultFile *)b)->name));
-}
-
-static void sort_files(ResultFiles *files)
-{
-    if (files->count > 0) qsort(files->items, files->count, sizeof(*files->items), compare_files);
-}
-
-static const ResultFile *find_file(const ResultFiles *files, const ResultFile *file)
-{
-    if (files->count == 0) return NULL;
-    return bsearch(file, files->items, files->count, sizeof(*files->items), compare_files);
-}
-
 static bool is_table(const ResultFile *file)
 {
     return strcmp(text_chars(&file->name), GRADEBOOK_TABLE_NAME) == 0;
-}
-
-static void files_deinit(ResultFiles *files)
-{
-    for (uint32_t i = 0; i < files->count; i++) {
-        text_deinit(&files->items[i].name);
-        text_deinit(&files->items[i].contents);
-    }
-    array_deinit(NULL, files);
 }
 
 static void render_files(Folder *folder, const Gradebook *book, const MissedQuestions *missed)
@@ -115,99 +58,38 @@ static void render_files(Folder *folder, const Gradebook *book, const MissedQues
     ResultFiles *files = &folder->now;
     FolderNames names = {0};
     gradebook_folders(book, &names);
-    gradebook_table(book, &add_file(files, "", GRADEBOOK_TABLE_NAME, gradebook_is_table)->contents);
+    gradebook_table(
+        book, &result_files_add(files, "", GRADEBOOK_TABLE_NAME, gradebook_is_table)->contents);
     /* An existing list is emptied if nothing is missed any more. */
-    if (missed->count > 0 || (!book->is_exam && is_regular(path_of(folder, GRADEBOOK_MISSED_NAME))))
-        missed_table(missed, book,
-                     &add_file(files, "", GRADEBOOK_MISSED_NAME, missed_is_table)->contents);
+    if (missed->count > 0 ||
+        (!book->is_exam && result_file_exists(path_of(folder, GRADEBOOK_MISSED_NAME))))
+        missed_table(
+            missed, book,
+            &result_files_add(files, "", GRADEBOOK_MISSED_NAME, missed_is_table)->contents);
     for (uint32_t i = 0; i < names.count; i++) {
         const GradeReport *paper = &book->papers.items[i];
         const char *student = text_chars(&names.items[i]);
-        grade_report_text(paper,
-                          &add_file(files, student, REPORT_NAME, grade_report_is_text)->contents);
+        grade_report_text(
+            paper, &result_files_add(files, student, REPORT_NAME, grade_report_is_text)->contents);
         grade_report_results(
             paper, SCORES_VISIBLE, 0,
-            &add_file(files, student, RESULTS_NAME, grade_report_is_results)->contents);
+            &result_files_add(files, student, RESULTS_NAME, grade_report_is_results)->contents);
     }
     for (uint32_t i = 0; i < files->count; i++) {
         ResultFile *file = &files->items[i];
         file->checksum = hash_bytes(HASH_START, text_chars(&file->contents), file->contents.size);
     }
-    sort_files(files);
+    result_files_sort(files);
     folder_names_deinit(&names);
-}
-
-/* --- what was written before --- */
-
-/* A damaged list of checksums must not name other files. */
-static bool is_result_name(const char *name)
-{
-    const char *slash = strchr(name, '/');
-    if (!slash)
-        return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 || strcmp(name, GRADEBOOK_MISSED_NAME) == 0;
-    return slash > name && *name != '.' &&
-           (strcmp(slash + 1, REPORT_NAME) == 0 || strcmp(slash + 1, RESULTS_NAME) == 0);
-}
-
-static void read_checksums(Folder *folder)
-{
-    ByteWriter bytes = {0};
-    const char *path = path_of(folder, GRADE_CHECKSUMS_NAME);
-    if (is_regular(path) && file_load(path, FILE_SIZE_MAX, &bytes, NULL)) {
-        char *rest = NULL, *end = NULL;
-        for (char *line = strtok_r((char *)bytes.bytes, "\r\n", &rest); line;
-             line = strtok_r(NULL, "\r\n", &rest)) {
-            uint64_t checksum = strtoull(line, &end, 16);
-            if (*end == ' ' && is_result_name(end + 1))
-                add_file(&folder->before, "", end + 1, NULL)->checksum = checksum;
-        }
-    }
-    bytes_deinit(&bytes);
-}
-
-static bool has_report(const Folder *folder, const char *student)
-{
-    Text path = {0}, report = {0}, results = {0};
-    text_append(&path, "%s/%s/" RESULTS_NAME, folder->path, student);
-    bool has_results = file_read_head(text_chars(&path), OUTPUT_HEAD_SIZE, &results) &&
-                       grade_report_is_results(text_chars(&results));
-    text_clear(&path);
-    text_append(&path, "%s/%s/" REPORT_NAME, folder->path, student);
-    bool found = file_read_head(text_chars(&path), OUTPUT_HEAD_SIZE, &report) &&
-                 (has_results || grade_report_is_text(text_chars(&report)));
-    text_deinit(&path);
-    text_deinit(&report);
-    text_deinit(&results);
-    return found;
-}
-
-/* Version 1.0 wrote no checksums, and a copy of the folder may lack them. */
-static void find_unlisted(Folder *folder)
-{
-    DIR *directory = opendir(folder->path);
-    if (!directory) return;
-    for (const struct dirent *each = readdir(directory); each; each = readdir(directory)) {
-        if (each->d_name[0] == '.' || !has_report(folder, each->d_name)) continue;
-        add_file(&folder->before, each->d_name, REPORT_NAME, NULL);
-        add_file(&folder->before, each->d_name, RESULTS_NAME, NULL);
-    }
-    closedir(directory);
-    if (folder->before.count > 0) add_file(&folder->before, "", GRADEBOOK_TABLE_NAME, NULL);
-}
-
-static uint64_t checksum_before(const Folder *folder, const ResultFile *file)
-{
-    const ResultFile *before = find_file(&folder->before, file);
-    return before ? before->checksum : CHECKSUM_UNKNOWN;
 }
 
 static FileState state_of(Folder *folder, const ResultFile *file)
 {
     ByteWriter bytes = {0};
     const char *path = path_of(folder, text_chars(&file->name));
-    if (!is_regular(path)) return FILE_REPLACEABLE;
-    uint64_t written = checksum_before(folder, file), found = CHECKSUM_UNKNOWN;
-    if (file_load(path, FILE_SIZE_MAX, &bytes, NULL))
+    if (!result_file_exists(path)) return FILE_REPLACEABLE;
+    uint64_t written = result_files_checksum(&folder->before, file), found = CHECKSUM_UNKNOWN;
+    if (file_load(path, RESULT_SIZE_MAX, &bytes, NULL))
         found = hash_bytes(HASH_START, bytes.bytes, bytes.size);
     bytes_deinit(&bytes);
     if (found == file->checksum) return FILE_CURRENT;
@@ -248,7 +130,7 @@ static bool check_file(Folder *folder, const ResultFile *file, Error *err)
                 err,
                 "%s is a file, and a folder of that name is needed; choose another folder with -o",
                 text_chars(&parent));
-        else if (find_file(&folder->before, file)) ok = output_check(path, err);
+        else if (result_files_find(&folder->before, file)) ok = output_check(path, err);
         else ok = output_check_own(path, file->is_own, err);
     }
     text_deinit(&parent);
@@ -293,7 +175,8 @@ static bool move_to_earlier(Folder *folder, const char *name, FileState state, E
 static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
 {
     const char *name = text_chars(&file->name);
-    if (find_file(&folder->now, file) || !is_regular(path_of(folder, name))) return true;
+    if (result_files_find(&folder->now, file) || !result_file_exists(path_of(folder, name)))
+        return true;
     if (!move_to_earlier(folder, name, FILE_OBSOLETE, err)) return false;
     Text parent = parent_of(path_of(folder, name));
     (void)rmdir(text_chars(&parent)); /* it stays if it has other files */
@@ -306,7 +189,7 @@ static bool load_text(const char *path, Text *text, Error *err)
 {
     ByteWriter bytes = {0};
     SourceProblem ignored;
-    bool ok = file_load(path, FILE_SIZE_MAX, &bytes, err) &&
+    bool ok = file_load(path, RESULT_SIZE_MAX, &bytes, err) &&
               (source_text_read((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text,
                                 &ignored) ||
                error_set(err, "it is not CSV in a known encoding"));
@@ -320,8 +203,9 @@ static bool merge_table(Folder *folder, const ResultFile *file, Text *merged)
     Text edited = {0}, conflicts = {0};
     Error why = {"its unedited copy " BASE_NAME " is missing or changed"};
     const char *path = path_of(folder, BASE_NAME);
-    bool ok = is_regular(path) && file_load(path, FILE_SIZE_MAX, &base, NULL) &&
-              hash_bytes(HASH_START, base.bytes, base.size) == checksum_before(folder, file);
+    bool ok = result_file_exists(path) && file_load(path, RESULT_SIZE_MAX, &base, NULL) &&
+              hash_bytes(HASH_START, base.bytes, base.size) ==
+                  result_files_checksum(&folder->before, file);
     path = path_of(folder, GRADEBOOK_TABLE_NAME);
     ok = ok && load_text(path, &edited, &why) &&
          gradebook_merge(folder->book, (Slice){(const char *)base.bytes, (uint32_t)base.size},
@@ -367,19 +251,10 @@ static bool write_file(Folder *folder, const ResultFile *file, Error *err)
                                          file->contents.size, err);
 }
 
-typedef enum WriteStage { STAGE_BEGUN, STAGE_COMPLETE } WriteStage;
-
-/* Until all is written, a file that changes has no checksum. An interruption then does not look like an edit. */
 static bool write_checksums(Folder *folder, WriteStage stage, Error *err)
 {
     Text list = {0};
-    text_append(&list, CHECKSUMS_HEADING);
-    for (uint32_t i = 0; i < folder->now.count; i++) {
-        const ResultFile *file = &folder->now.items[i];
-        bool is_known = stage == STAGE_COMPLETE || checksum_before(folder, file) == file->checksum;
-        text_append(&list, "%016" PRIx64 " %s\n", is_known ? file->checksum : CHECKSUM_UNKNOWN,
-                    text_chars(&file->name));
-    }
+    result_files_list(&folder->now, &folder->before, stage, &list);
     bool ok = file_write(path_of(folder, GRADE_CHECKSUMS_NAME), text_chars(&list), list.size, err);
     text_deinit(&list);
     return ok;
@@ -426,13 +301,11 @@ bool grade_folder_write(const char *path, const Gradebook *book, const MissedQue
 {
     Folder folder = {.path = path, .book = book, .warnings = warnings};
     render_files(&folder, book, missed);
-    read_checksums(&folder);
-    if (folder.before.count == 0) find_unlisted(&folder);
-    sort_files(&folder.before);
+    result_files_read(&folder.before, path);
     bool ok = write_files(&folder, err);
     print_changes(&folder);
-    files_deinit(&folder.before);
-    files_deinit(&folder.now);
+    result_files_deinit(&folder.before);
+    result_files_deinit(&folder.now);
     text_deinit(&folder.earlier);
     text_deinit(&folder.scratch);
     for (size_t i = 0; i < FILE_STATE_COUNT; i++) text_deinit(&folder.names[i]);

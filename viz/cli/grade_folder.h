@@ -8,8 +8,6 @@
 
 #include "lua/grading/missed.h"
 
-#define GRADE_CHECKSUMS_NAME ".slotscope-grades"
-
 /* Prints what it has kept or moved, also after a failure. Changes nothing if a foreign file is in the way.
  * Appends lines to *warnings about edits that need a check, for the end of the output. */
 bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
