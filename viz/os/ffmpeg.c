@@ -1,10 +1,10 @@
-/* ffmpeg.c -- see ffmpeg.h. The pipe carries uncompressed frames in Matroska (RFC 9559), because
+/* ffmpeg.c -- see ffmpeg.h. The pipe carries uncompressed frames in Matroska, because
  * plain raw video has no timestamps. */
 #include "viz/os/ffmpeg.h"
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
-#include "sim/base/bytes.h"
+#include "viz/os/matroska.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -124,86 +124,7 @@ static bool has_reported_error(Ffmpeg *ffmpeg)
     return false;
 }
 
-/* --- Matroska --- */
-
-enum {
-    ID_EBML = 0x1A45DFA3,
-    ID_DOC_TYPE = 0x4282,
-    ID_SEGMENT = 0x18538067,
-    ID_INFO = 0x1549A966,
-    ID_TIMESTAMP_SCALE = 0x2AD7B1,
-    ID_TRACKS = 0x1654AE6B,
-    ID_TRACK_ENTRY = 0xAE,
-    ID_TRACK_NUMBER = 0xD7,
-    ID_TRACK_TYPE = 0x83,
-    ID_DEFAULT_DURATION = 0x23E383,
-    ID_CODEC = 0x86,
-    ID_VIDEO = 0xE0,
-    ID_PIXEL_WIDTH = 0xB0,
-    ID_PIXEL_HEIGHT = 0xBA,
-    ID_FOURCC = 0x2EB524,
-    ID_CLUSTER = 0x1F43B675,
-    ID_TIMESTAMP = 0xE7,
-    ID_SIMPLE_BLOCK = 0xA3
-};
-
-#define SIZE_UNKNOWN UINT64_C(0x00FFFFFFFFFFFFFF)
-#define NS_PER_MS    1000000u
-
-static void put_big_endian(ByteWriter *out, uint64_t value, int size)
-{
-    while (size-- > 0) bytes_put_u8(out, (uint8_t)(value >> (8 * size)));
-}
-
-static void put_head(ByteWriter *out, uint32_t id, uint64_t size)
-{
-    put_big_endian(out, id, 1 + (id > 0xFF) + (id > 0xFFFF) + (id > 0xFFFFFF));
-    bytes_put_u8(out, 1); /* seven bytes follow */
-    put_big_endian(out, size, 7);
-}
-
-static void put_bytes(ByteWriter *out, uint32_t id, const void *bytes, size_t size)
-{
-    put_head(out, id, size);
-    bytes_put_raw(out, bytes, size);
-}
-
-static void put_number(ByteWriter *out, uint32_t id, uint32_t value)
-{
-    put_head(out, id, sizeof(value));
-    put_big_endian(out, value, sizeof(value));
-}
-
-/* Moves the children into an element. */
-static void put_parent(ByteWriter *out, uint32_t id, ByteWriter *children)
-{
-    put_bytes(out, id, children->bytes, children->size);
-    bytes_deinit(children);
-    *children = (ByteWriter){0};
-}
-
-static void put_header(ByteWriter *out, uint32_t width, uint32_t height)
-{
-    static const char doc_type[] = "matroska", codec[] = "V_UNCOMPRESSED";
-    const uint32_t one = 1;
-    bool is_little_endian = *(const uint8_t *)&one == 1;
-    ByteWriter part = {0}, track = {0};
-    put_bytes(&part, ID_DOC_TYPE, doc_type, strlen(doc_type));
-    put_parent(out, ID_EBML, &part);
-    put_head(out, ID_SEGMENT, SIZE_UNKNOWN);
-    put_number(&part, ID_TIMESTAMP_SCALE, NS_PER_MS);
-    put_parent(out, ID_INFO, &part);
-    put_number(&track, ID_TRACK_NUMBER, 1);
-    put_number(&track, ID_TRACK_TYPE, 1); /* video */
-    put_number(&track, ID_DEFAULT_DURATION, FFMPEG_FRAME_MS * NS_PER_MS);
-    put_bytes(&track, ID_CODEC, codec, strlen(codec));
-    put_number(&part, ID_PIXEL_WIDTH, width);
-    put_number(&part, ID_PIXEL_HEIGHT, height);
-    put_bytes(&part, ID_FOURCC, is_little_endian ? "BGR\0" : "\0RGB", 4);
-    put_parent(&track, ID_VIDEO, &part);
-    put_parent(&part, ID_TRACK_ENTRY, &track);
-    put_parent(out, ID_TRACKS, &part);
-}
+/* --- a film --- */
 
 /* Writes and releases `head`, and then writes the pixels, if there are any. */
 static bool send(Ffmpeg *ffmpeg, ByteWriter *head, const uint32_t *pixels, size_t size, Error *err)
@@ -218,19 +139,11 @@ static bool send(Ffmpeg *ffmpeg, ByteWriter *head, const uint32_t *pixels, size_
 
 static bool send_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms, Error *err)
 {
-    static const uint8_t block[] = {0x81, 0, 0, 0x80}; /* track 1, the cluster's time, a keyframe */
     size_t size = (size_t)ffmpeg->width * ffmpeg->height * sizeof(*pixels);
-    ByteWriter head = {0}, cluster = {0};
-    put_number(&cluster, ID_TIMESTAMP, ms);
-    put_head(&cluster, ID_SIMPLE_BLOCK, sizeof(block) + size);
-    bytes_put_raw(&cluster, block, sizeof(block));
-    put_head(&head, ID_CLUSTER, cluster.size + size);
-    bytes_put_raw(&head, cluster.bytes, cluster.size);
-    bytes_deinit(&cluster);
+    ByteWriter head = {0};
+    matroska_put_frame_head(&head, ms, size);
     return send(ffmpeg, &head, pixels, size, err);
 }
-
-/* --- a film --- */
 
 bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width, int height,
                  Error *err)
@@ -251,7 +164,7 @@ bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width,
                          name);
     if (number != 0) return error_set(err, "ffmpeg cannot be started: %s", strerror(number));
     ByteWriter header = {0};
-    put_header(&header, ffmpeg->width, ffmpeg->height);
+    matroska_put_header(&header, ffmpeg->width, ffmpeg->height, FFMPEG_FRAME_MS);
     return send(ffmpeg, &header, NULL, 0, err);
 }
 
