@@ -1,8 +1,14 @@
-/* emphasis.h -- the rule for asterisks that all readers of narration share. */
+/* emphasis.h -- the rules of markup that all readers and writers of narration share. */
 #ifndef BASE_EMPHASIS_H
 #define BASE_EMPHASIS_H
 
+#include "sim/base/slice.h"
+#include "sim/base/text.h"
+
 #include <stdbool.h>
+
+/* Appends plain text so that none of it is markup. */
+void emphasis_escape(Slice plain, Text *out);
 
 /* An asterisk directly after an operand, as in N*(N-1) or 2**14, does not begin an emphasis. */
 static inline bool emphasis_is_operator(const char *text, const char *at)

@@ -34,8 +34,7 @@ static void cli_markup(TraceText text, Text *out)
         uint32_t size = stop ? (uint32_t)(stop - from) : text.size - i;
         uint32_t said = size > 0 && from[size - 1] == '\r' ? size - 1 : size;
         if (said > 0) text_append(out, "`");
-        for (uint32_t at = 0; at < said; at++)
-            text_append(out, strchr("*`\\", from[at]) && from[at] ? "\\%c" : "%c", from[at]);
+        emphasis_escape((Slice){from, said}, out);
         text_append(out, "%s%s", said > 0 ? "`" : "", stop ? "\n" : "");
         i += size + (stop != NULL);
     }
@@ -83,5 +82,5 @@ void markup_plain(TraceText text, Text *out)
 
 void markup_escape(const char *plain, Text *out)
 {
-    for (; *plain; plain++) text_append(out, strchr("*`\\", *plain) ? "\\%c" : "%c", *plain);
+    emphasis_escape(slice_of(plain), out);
 }

@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "sim/base/emphasis.h"
+
 static void use(Clause *clause, Sentence sentence)
 {
     clause->full = clause->brief = template_text(sentence);
@@ -113,7 +115,8 @@ static void describe_record(const Episodes *self, const RunEvent *event, Clause 
     trace_get(self->trace, event->at.seq, &record);
     if (record.type == TRACE_REAL_OUTAGE) {
         text_append(text, "*");
-        template_escape(record.u.REAL_OUTAGE.program, text);
+        TraceText program = record.u.REAL_OUTAGE.program;
+        emphasis_escape((Slice){program.chars, program.size}, text);
         text_append(text, "*");
         clause->t = event->number;
     } else if (clause->n > 1) {
@@ -137,7 +140,7 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
         why = (TraceText){why.chars + 1, why.size - 1};
     while (size < why.size && why.chars[size] != '\n' && why.chars[size] != stop) size++;
     if (size > 0 && why.chars[size - 1] == '.') size--;
-    template_escape((TraceText){why.chars, size}, &clause->buffer);
+    emphasis_escape((Slice){why.chars, size}, &clause->buffer);
     clause->text = text_chars(&clause->buffer);
     return size > 0 && size <= LINE_LENGTH;
 }

@@ -232,7 +232,6 @@ void template_fill(const Episodes *self, const char *text, const Clause *clause,
 /* The same with a capital letter, and a space after an earlier sentence. */
 void template_sentence(const Episodes *self, const char *text, const Clause *clause, Text *out);
 void template_say(const Episodes *self, Sentence sentence, const Clause *clause, Text *out);
-void template_escape(TraceText plain, Text *out);
 uint32_t template_length(const Text *text); /* without markup */
 #define LINE_LENGTH 90U                     /* optional sentences stop here */
 

@@ -10,6 +10,7 @@
 
 #include "sim/base/count.h"
 #include "sim/base/duration.h"
+#include "sim/base/emphasis.h"
 #include "sim/base/slice.h"
 
 #define ZONES_MAX 3U
@@ -30,12 +31,6 @@ const char *template_text(Sentence sentence)
 #include "sim/analysis/episodes/sentences.def"
     };
     return texts[sentence];
-}
-
-void template_escape(TraceText plain, Text *out)
-{
-    for (uint32_t i = 0; i < plain.size; i++)
-        text_append(out, strchr("*`\\", plain.chars[i]) ? "\\%c" : "%c", plain.chars[i]);
 }
 
 uint32_t template_length(const Text *text)
@@ -122,7 +117,7 @@ static void list_names(Listing *list, const HostId *hosts, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
         text_append(list->out, "%s", list->mark);
-        template_escape(trace_text(list->state->hosts.items[hosts[i]].name), list->out);
+        emphasis_escape(slice_of(list->state->hosts.items[hosts[i]].name), list->out);
         text_append(list->out, "%s", list->mark);
         end_item(list);
     }
@@ -164,7 +159,7 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
     for (uint32_t i = 0; i < subject->zone_count; i++) {
         if (i == 0) text_append(out, subject->zone_count == 1 ? "zone " : "zones ");
         const char *zone = subject->zones[i];
-        template_escape(trace_text(strncmp(zone, "zone ", 5) == 0 ? zone + 5 : zone), out);
+        emphasis_escape(slice_of(strncmp(zone, "zone ", 5) == 0 ? zone + 5 : zone), out);
         end_item(&list);
     }
     if (counts_owners)
