@@ -1,9 +1,10 @@
 -- What a try is judged by besides its goal: the measures of a knob's curve, and the learner's forecast.
+local core = require "core"
 local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local turn_results = {}
-local MEASURES_MAX, FORECASTS_MAX = 2, 5
+local MEASURES_MAX, FORECASTS_MAX = core.turn_measures_max, core.turn_forecasts_max
 
 -- Measures. A duration is converted to seconds, or to milliseconds on a scale of less than two seconds.
 

@@ -71,6 +71,8 @@ static void push_core(lua_State *L)
     host_set_integer(L, "hosts_max", HOSTS_MAX);
     host_set_integer(L, "turn_moves_max", TURN_MOVES_MAX);
     host_set_integer(L, "turn_cards_max", TURN_CARDS_MAX);
+    host_set_integer(L, "turn_measures_max", TURN_MEASURES_MAX);
+    host_set_integer(L, "turn_forecasts_max", TURN_FORECASTS_MAX);
     host_set_integer(L, "try_text_max", TRY_TEXT_MAX);
     host_set_text(L, "operation_killed", OPERATION_KILLED);
     host_set_text(L, "operation_paused", OPERATION_PAUSED);
