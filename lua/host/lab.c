@@ -9,6 +9,11 @@ bool script_is_lab(const Script *script)
     return script->is_lab;
 }
 
+bool script_has_end_card(const Script *script)
+{
+    return script_has_beats(script) || script_is_lab(script);
+}
+
 void script_attach_learner(Script *script)
 {
     script->has_learner = true;

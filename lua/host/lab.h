@@ -14,6 +14,8 @@
 
 /* Does its source call the built-in `goal`? Known from script_create on. */
 bool script_is_lab(const Script *script);
+/* Is it a lesson or a lab? Only these can give points. */
+bool script_has_end_card(const Script *script);
 /* Makes each goal wait for the learner; otherwise the lab types its own solution. Call it before the first script_run,
  * also for a replay. It has no effect on other scripts. */
 void script_attach_learner(Script *script);

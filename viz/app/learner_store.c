@@ -229,8 +229,7 @@ static void load_displaced(App *app)
     const Script *script = app->source.script;
     uint64_t questions;
     if (restore(app, edition_id(&app->learner->record))) return;
-    if ((script_is_lab(script) || script_has_beats(script)) && hash_questions(script, &questions))
-        restore(app, questions);
+    if (script_has_end_card(script) && hash_questions(script, &questions)) restore(app, questions);
 }
 
 static bool has_answer(const WorkRecord *record)

@@ -15,11 +15,10 @@
 
 static bool play(Assigned *scenario, const OptionValue *until, Error *err)
 {
-    bool is_lab = script_is_lab(scenario->script);
     RunGoal goal = {.until = until->given ? until->number : SIM_TIME_MAX,
                     .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_LESSON,
                     .remedy = RUN_REMEDY_UNTIL};
-    if (!is_lab && !script_has_beats(scenario->script)) return true; /* it has no end card */
+    if (!script_has_end_card(scenario->script)) return true;
     return work_questions_play(&scenario->questions, scenario->script, goal, err) &&
            script_check_solvable(scenario->script, err);
 }

@@ -71,7 +71,7 @@ static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *er
     RunGoal goal = {.until = SIM_TIME_MAX,
                     .limit = RUN_LIMIT_ANALYSIS,
                     .remedy = "it was checked only that far"};
-    bool has_end_card = script_has_beats(script) || script_is_lab(script);
+    bool has_end_card = script_has_end_card(script);
     RunStatus status = has_end_card ? runner_advance(script, &goal, err) : RUN_STOPPED;
     if (!has_end_card)
         error_set(err, "%s has no beat or goal, so it gives no points and is never marked as done",
@@ -95,8 +95,7 @@ static bool count_shipped(const CourseScenario *scenario, SiteRun *run, Error *e
     if (!script) return false;
     WorkQuestions questions = {0};
     RunGoal goal = {.until = SIM_TIME_MAX, .limit = RUN_LIMIT_NONE};
-    bool ok = !(script_has_beats(script) || script_is_lab(script)) ||
-              work_questions_play(&questions, script, goal, err);
+    bool ok = !script_has_end_card(script) || work_questions_play(&questions, script, goal, err);
     count_points(run, &questions);
     work_questions_deinit(&questions);
     script_destroy(script);
