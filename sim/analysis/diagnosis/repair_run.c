@@ -105,8 +105,8 @@ typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGE
 static Progress run_on(Search *search, SimSpan *takes)
 {
     Trial *trial = &search->trial;
-    SimSpan patience = 10 * trial->node_timeout + 20 * SIM_SEC, pause = LOOK_EVERY;
-    SimTime end = next_step_time(trial) + patience;
+    SimSpan timeout = 10 * trial->node_timeout + 20 * SIM_SEC, pause = LOOK_EVERY;
+    SimTime end = next_step_time(trial) + timeout;
     uint32_t relapses = 0;
     while (sim_now(trial->sim) < end) {
         if (!trial_run_until(trial, next_step_time(trial) + pause)) return PROGRESS_OUT_OF_BUDGET;
@@ -119,9 +119,9 @@ static Progress run_on(Search *search, SimSpan *takes)
         if (needs_next_remedy(&search->now)) break;
         if (is_served(&search->now) && search->now.needs_repair) break;
         pause = search->now.outlook == OUTLOOK_RECOVERS ? search->now.recovers_in / 2
-                                                        : patience / LOOKS_MOST;
+                                                        : timeout / LOOKS_MOST;
         pause = pause < LOOK_EVERY ? LOOK_EVERY : pause / STEP_GAP * STEP_GAP;
-        if (pause > patience) break;
+        if (pause > timeout) break;
     }
     return PROGRESS_STUCK;
 }
