@@ -59,6 +59,7 @@ ShardId shard_of_text(const Directory *directory, const char *text)
 int shard_compare(ShardId a, ShardId b, const Directory *directory)
 {
     char first[NODE_ID_SIZE], second[NODE_ID_SIZE];
+    SIM_ASSERT(a != SHARD_ID_NONE && b != SHARD_ID_NONE);
     exchange(directory->nodes.items[a >> 16].id, draw_of(a), DIGITS_FIRST, first);
     exchange(directory->nodes.items[b >> 16].id, draw_of(b), DIGITS_FIRST, second);
     int order = memcmp(first, second, DIGITS_FIRST);

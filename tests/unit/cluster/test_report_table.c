@@ -115,9 +115,29 @@ static void counts_are_those_of_a_plain_list(void)
     try_cluster_of(LARGE_CLUSTER + 100);
 }
 
+static void a_batch_has_room_for_the_largest_table(void)
+{
+    LoneNode *lone = know_many(FIRST + 3);
+    ReportBatch batch;
+    peers_reserve(lone->node, NODES_MAX - 16, lone->env.mem);
+    peers_reserve(lone->node, NODES_MAX, lone->env.mem);
+    CU_ASSERT_EQUAL_FATAL(lone->node->capacity, NODES_MAX);
+    failure_report_add(lone->node, FIRST + 1, FIRST, &lone->env);
+
+    failure_batch_begin(lone->node, FIRST, &batch);
+    CU_ASSERT_TRUE(failure_batch_remove(lone->node, FIRST + 1, &batch, &lone->env));
+    CU_ASSERT_TRUE(failure_batch_add(lone->node, FIRST + 2, &batch, &lone->env));
+    failure_batch_end(lone->node, &batch, &lone->env);
+
+    CU_ASSERT_FALSE(failure_has_report(lone->node, FIRST + 1, FIRST));
+    CU_ASSERT_TRUE(failure_has_report(lone->node, FIRST + 2, FIRST));
+    lone_destroy(lone);
+}
+
 void test_report_table_suite(void)
 {
     CU_pSuite suite = CU_add_suite("report table", NULL, NULL);
     CU_add_test(suite, "counts are those of a plain list, and the records give the table",
                 counts_are_those_of_a_plain_list);
+    CU_ADD_TEST(suite, a_batch_has_room_for_the_largest_table);
 }
