@@ -36,7 +36,10 @@ local function in_command(state, line, arguments)
   end
   if arguments[1]:find "^%a+ " then return "The quotes make one word of the command and its arguments; remove them." end
   local name = arguments[1]:lower()
-  if name == "eval" or name == "eval_ro" or name == "script" or name == "function" then return nil end -- < and > are operators in Lua
+  if name == "eval" or name == "eval_ro" or name == "script" or name == "function" then
+    local word = tables.find(arguments, function(each) return each:find "^<" end) -- inside a script, < is an operator
+    return word and words.placeholder(word, 1)
+  end
   return words.placeholder(line, line:find("<", 1, true) or 1)
 end
 

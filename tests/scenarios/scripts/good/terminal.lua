@@ -33,6 +33,7 @@ advises("redis-cli -h 10.0.0.1:6379 ping", "-h 10.0.0.1 -p 6379", 1)
 advises("redis-cli -h n1\nredis-cli ping\nexit", "type exit first", 0)
 advises("redis-cli -h n1\ninfo | grep role\n^D", "Only the shell has pipes", 0)
 advises("redis-cli -h n1\ncluster forget <id>\n^C", "placeholder", 130)
+advises("redis-cli -h n1\neval <script> 0\n^C", "<script> is a placeholder", 130)
 local script_error, _, script_notes = terminal "redis-cli -h n1 eval 'return 1<a and b>2' 0"
 expect(script_error:find "ERR" and not script_notes:find "placeholder", "a comparison in a script is not a placeholder: %s", script_notes)
 advises("redis-cli cluster nodes -h n1", "before the command", 1)
