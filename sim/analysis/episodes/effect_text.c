@@ -3,6 +3,8 @@
  * It reassures only if every slot is served from every client's place, no request waits, and none has just failed. */
 #include "sim/analysis/episodes/effect.h"
 
+#include "sim/analysis/facts/sides.h"
+
 #define RECENT  SIM_SEC
 #define NOTICED (UINT64_C(1) << 63) /* in the rank of a client whose requests wait or fail */
 
@@ -83,7 +85,7 @@ static void survey(ClientEffect *self)
     uint8_t roles[HOSTS_MAX];
     Availability scratch = {0};
     roles_at(self->episodes, self->state->seq, roles);
-    self->majority = roles_majority(self->state);
+    sides_find_majority(self->state, self->majority.words);
     for (uint32_t i = 0; i < self->state->hosts.count; i++) {
         self->waiting += self->state->hosts.items[i].observed.waiting;
         uint64_t at_risk = self->state->hosts.items[i].observed.at_risk;

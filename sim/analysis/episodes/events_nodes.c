@@ -1,6 +1,8 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
 #include "sim/analysis/episodes/inside.h"
 
+#include "sim/analysis/facts/sides.h"
+
 #define CONDITION_DELAY (10 * SIM_MS) /* a shorter condition is no event */
 
 static void set_timer(Episodes *self, EpisodeTimer timer, SimTime due)
@@ -86,7 +88,7 @@ static bool connects(const TraceState *state, HostId one, HostId other)
 
 static const HostBits *majority_of(Episodes *self)
 {
-    if (!self->knows_majority) self->majority = roles_majority(&self->facts->outline);
+    if (!self->knows_majority) sides_find_majority(&self->facts->outline, self->majority.words);
     self->knows_majority = true;
     return &self->majority;
 }

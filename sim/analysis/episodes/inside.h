@@ -188,7 +188,6 @@ static inline const RunEvent *groups_opener(const Episodes *self, uint32_t group
 void roles_take(Episodes *self, const TraceRecord *record);
 void roles_set(Episodes *self, HostId host, HostRole role);
 void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX]);
-HostBits roles_majority(const TraceState *state); /* the running nodes that reach a quorum */
 
 /* events_*.c. The facts have read the record; roles_take has not. */
 void node_events_take(Episodes *self, const TraceRecord *record);

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "sim/analysis/facts/sides.h"
-
 void roles_set(Episodes *self, HostId host, HostRole role)
 {
     if (self->hosts.items[host].role == role) return;
@@ -63,22 +61,6 @@ void roles_take(Episodes *self, const TraceRecord *record)
     case TRACE_PEER_PRIMARY: read_own_entry(self, host, record->u.PEER_PRIMARY.peer); break;
     default: break;
     }
-}
-
-HostBits roles_majority(const TraceState *state)
-{
-    HostBits voters = {{0}}, majority = {{0}};
-    for (uint32_t i = 0; i < state->hosts.count; i++)
-        if (state_runs_node(&state->hosts.items[i]) &&
-            service_claim(state, (HostId)i) != SLOTS_EMPTY)
-            bitset_add(voters.words, i);
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        const HostState *host = &state->hosts.items[i];
-        uint32_t needed = sides_quorum(host->size) + !bitset_has(voters.words, i);
-        if (state_runs_node(host) && sides_reaches_quorum(state, (HostId)i, voters.words, needed))
-            bitset_add(majority.words, i);
-    }
-    return majority;
 }
 
 void episodes_owners(const Episodes *self, HostId *before, HostId *after)

@@ -61,7 +61,8 @@ bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out
 /* The nodes on other sides than the first node of a majority. */
 static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits *out)
 {
-    HostBits majority = roles_majority(state), outside = {{0}};
+    HostBits majority, outside = {{0}};
+    sides_find_majority(state, majority.words);
     uint16_t side_of[HOSTS_MAX];
     uint32_t count = state->hosts.count, main = bitset_next(majority.words, count, 0);
     for (uint32_t i = 0; i < count; i++)

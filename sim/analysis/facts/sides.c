@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "sim/analysis/facts/service.h"
 #include "sim/base/hash.h"
 
 static bool passes(RuleList rules, uint32_t a, uint32_t b)
@@ -165,4 +166,20 @@ bool sides_reaches_quorum(const TraceState *state, HostId host, const uint64_t *
                           uint32_t needed)
 {
     return sides_count_reached(state, host, voters) >= needed;
+}
+
+void sides_find_majority(const TraceState *state, uint64_t *majority)
+{
+    uint64_t voters[BITSET_WORDS_HOSTS] = {0};
+    memset(majority, 0, sizeof(voters));
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (state_runs_node(&state->hosts.items[i]) &&
+            service_claim(state, (HostId)i) != SLOTS_EMPTY)
+            bitset_add(voters, i);
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        uint32_t needed = sides_quorum(host->size) + !bitset_has(voters, i);
+        if (state_runs_node(host) && sides_reaches_quorum(state, (HostId)i, voters, needed))
+            bitset_add(majority, i);
+    }
 }

@@ -39,5 +39,7 @@ uint32_t sides_count_reached(const TraceState *state, HostId host, const uint64_
 /* Does a voter reach `needed` of `voters` directly, itself included? Partial cuts can prevent that within one side. */
 bool sides_reaches_quorum(const TraceState *state, HostId host, const uint64_t *voters,
                           uint32_t needed);
+/* Fills a set of hosts with the running nodes that reach a quorum. */
+void sides_find_majority(const TraceState *state, uint64_t *majority);
 
 #endif
