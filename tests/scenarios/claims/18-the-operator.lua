@@ -38,7 +38,7 @@ claim("*n1* copies its successor, the empty *n4*.", function()
   wait_until(function() return old:role() == "replica" and old:replication() == "connected" end, "60s")
   return before == 2 and keys_on(old) == 0
 end)
-claim("sync delay, *%s* is promoted with no keys.", function(node) return wins[#wins].node == node and keys_on(node) == 0 end)
+claim("a fast copy, *%s* is promoted with no keys.", function(node) return wins[#wins].node == node and keys_on(node) == 0 end)
 claim("After the election, the same restart is harmless:", function()
   return starts[#starts].time >= wins[#wins].time and keys_on(find "n1") == 2 and keys_on(find "n4") == 2
 end)

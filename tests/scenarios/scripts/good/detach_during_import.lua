@@ -10,4 +10,6 @@ wait "2s"
 expect(replica:call "CLUSTER COUNTKEYSINSLOT 16383" == 1, "the replica has imported the key")
 expect(replica:call "CLUSTER REPLICATE NO ONE" == "OK", "it is detached")
 wait "1s"
+expect(replica:call "CLUSTER COUNTKEYSINSLOT 16383" == 0, "it has deleted the key")
+expect(source:call "GET {6ZJ}key" == "value", "the source still serves it")
 expect(replica:call "DEBUG LOADAOF" == "OK" and replica:call "CLUSTER COUNTKEYSINSLOT 16383" == 0, "the key does not return")
