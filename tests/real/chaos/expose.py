@@ -19,7 +19,7 @@ BUILD = Path(sys.argv[1])
 OUTPUT = BUILD / "chaos"
 NODE_MODULES = Path("build/npm/node_modules").resolve()
 # The finding that each faulty application must get, and the only ones that it may also get.
-REASONS = {
+REASONS: dict[str, tuple[str, set[str]]] = {
     "no_retry": ("no_retry", {"discarded_writes"}),
     "stale_map": ("stale_slot_map", {"discarded_writes"}),
     "retried_incr": ("duplicate_writes", {"discarded_writes"}),

@@ -150,9 +150,10 @@ class Report(unittest.TestCase):
     def test_fail_on_loss_is_not_suggested_after_a_failed_wait(self) -> None:
         node, control = 'redis-cli -u "$REDIS_URL"', 'redis-cli -u "redis://$SLOTSCOPE_CONTROL" SLOTSCOPE'
         lose = f"{control} POWEROFF n1 && {control} HEAL && {control} WAIT HEALED"
-        for last, options, is_suggested in (("PING", [], True), ("WAIT 1 1", [], False), ("WAIT 1 1", ["--fail-on-loss"], False)):
+        for last, status, is_suggested in (("PING", 0, True), ("WAIT 1 1", 0, False), ("WAIT 1 1", 1, False)):
+            options = ["--fail-on-loss"] if status else []
             script = f"printf 'SLOTSCOPE CUT n1\\nSET b 1\\n{last}\\n' | {node} && {lose}"
-            done, report, _ = self.serve(*options, "--node-timeout", "300ms", "--", "sh", "-c", script, status=len(options))
+            done, report, _ = self.serve(*options, "--node-timeout", "300ms", "--", "sh", "-c", script, status=status)
             self.assertEqual((report["lost_writes"], "add --fail-on-loss" in done.stderr), (1, is_suggested))
 
 
