@@ -1534,7 +1534,9 @@ function fault(number) end
 ---@return integer
 function bus_bytes() end
 
----@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"slow_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"|"migration"|"atomic_migration"
+---@alias FaultKind "kill"|"power_off"|"freeze"|"restart"|"slow"|"fill_disk"|"slow_disk"|"set_clock"|"cut"|"isolate"|"one_way"|"link"|"firewall"|"failover"|"reshard"
+---| "migration"
+---| "atomic_migration"
 
 ---@class NemesisOptions
 ---@field kinds? FaultKind|FaultKind[] Default: all.

@@ -1,6 +1,7 @@
 /* footprint.c -- see footprint.h. */
 #include "sim/store/footprint.h"
 
+#include "sim/base/assert.h"
 #include "sim/store/dict.h"
 #include "sim/store/list.h"
 #include "sim/store/listpack.h"
@@ -96,6 +97,7 @@ static uint64_t list_size(const Meter *meter, const List *list, ListLimit limit)
     if (!list_is_large(list)) return block(meter, LISTPACK_FRAME + bytes);
     uint64_t each = average(bytes, count), room = limit.bytes - LISTPACK_FRAME;
     uint64_t per_node = each > 0 && each < room ? room / each : 1;
+    SIM_ASSERT(limit.count > 0);
     if (per_node > limit.count) per_node = limit.count;
     uint64_t full = QUICKLIST_NODE_SIZE + block(meter, LISTPACK_FRAME + per_node * each);
     uint64_t rest = count % per_node;

@@ -63,7 +63,7 @@ function Guarantees.methods.check(self)
   local events, defects = found[1] and history.events(), found[1] and core.defects()
   for _, violation in ipairs(found) do
     local past = history.of(events, state.shards, violation.slot, violation.key and violation.key.name)
-    local id = causes.find(violation, past, defects) or "unexplained-" .. violation.symptom
+    local id = causes.find(violation, past, defects) or ("unexplained-" .. violation.symptom)
     if not is_named[id] then
       is_named[id], ids[#ids + 1] = true, id
       narration.expect(false, "%s: %s", id, violation.text)

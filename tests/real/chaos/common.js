@@ -16,7 +16,7 @@ const isRunning = () => elapsed() < Number(process.argv[2]);
 /**
  * An ioredis client that leaves retries to the application.
  * @param {string} name
- * @returns {Promise<import("ioredis").Cluster>}
+ * @returns {Promise<any>}
  */
 async function connect(name) {
   const { Cluster } = require("ioredis");

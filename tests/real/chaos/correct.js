@@ -5,12 +5,12 @@ const { PAUSE_MS, connect, isRunning, retry, run, sleep } = require("./common.js
 run(async () => {
   const cluster = await connect("orders");
   const reload = () => cluster.refreshSlotsCache();
-  const keyOf = (order) => `orders:${order % 8}`;
+  const keyOf = (/** @type {number} */ order) => `orders:${order % 8}`;
 
   // WAIT must follow on the connection of the write. A pipeline of the cluster would redirect the write without it.
-  async function save(order) {
+  async function save(/** @type {number} */ order) {
     const [address] = cluster.slots[new Command("hlen", [keyOf(order)]).getSlot()];
-    const primary = cluster.nodes().find(({ options }) => `${options.host}:${options.port}` === address);
+    const primary = cluster.nodes().find((/** @type {any} */ { options }) => `${options.host}:${options.port}` === address);
     if (!primary) throw new Error(`no connection to ${address}`);
     const [[writeError], [waitError, copies]] = await primary.pipeline().hset(keyOf(order), order, "paid").wait(1, 500).exec();
     if (writeError || copies < 1 || waitError) throw writeError ?? waitError ?? new Error("no replica has the order");

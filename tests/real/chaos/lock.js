@@ -10,6 +10,7 @@ const record = { jobs: 0, damage: 0 };
 
 async function work() {
   const cluster = await connect("worker");
+  /** @param {(string | number)[]} words */
   const send = (...words) => retry(() => cluster.call(...words), () => cluster.refreshSlotsCache());
   while (isRunning() && record.damage === 0) {
     const token = randomUUID();
