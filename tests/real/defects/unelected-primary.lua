@@ -1,0 +1,13 @@
+-- Redis 8.6: docs/reference/known-defects.md#unelected-primary
+title "A replica becomes a primary without an election"
+
+local c = cluster { primaries = 3, replicas = 2, node_timeout = "15s", formed = true }
+local first, second = table.unpack(c:replicas_of(c.n1))
+cut(c.n1, { first, second })
+first:failover { force = true }
+expect(wait_until(function() return c.n1:primary() == first and second:primary() == first end, "15s"), "a replica replaces n1")
+second:failover { takeover = true }
+expect(wait_until(function() return first:primary() == second end, "15s"), "the other replica replaces it")
+heal()
+wait "10s"
+report("unelected", first:nodes():find "myself,master" and 1 or 0)
