@@ -106,7 +106,8 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     bool is_parked = redial_is_parked(host->node, effect->ref);
     if (!is_parked && host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now))
         return false;
-    Attempt first, *attempt = host->is_refused ? next_attempt(sim, host->refusals) : &first;
+    Attempt first, *attempt = &first;
+    if (host->is_refused) attempt = next_attempt(sim, host->refusals);
     if (!net_foresee_refusal(sim->net, number, to, sim->now, &attempt->net)) return false;
     if (attempt->net.due - sim->now > DELAY_MAX) {
         node_link_opened(host->node, effect->ref,
