@@ -79,7 +79,7 @@ END
     for name in exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade plot; do publish $name 1280; done
     label failover run 270,15 300,60 200,432 720,130 925,425 115,470
-    label drill drill 600,85 450,270 290,480 720,420
+    label drill drill 600,85 560,270 290,480 720,420
     label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
     label futures branch 380,55 300,97 470,370 800,360 115,490
     label odds odds 220,120 510,100 380,395 800,400 115,460
