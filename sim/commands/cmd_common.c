@@ -4,6 +4,8 @@
 #include "sim/base/assert.h"
 #include "sim/store/eviction.h"
 
+#include <inttypes.h>
+
 Key *cmd_unless_expired(Cmd *cmd, Key *key)
 {
     if (cmd->from_primary || !key_is_expired(key, cmd->now_ms)) return key;
@@ -226,8 +228,21 @@ bool cmd_read_multi_pop(Cmd *cmd, uint32_t arg, const char *first, const char *s
 bool cmd_integer(Cmd *cmd, uint32_t arg, int64_t *value)
 {
     SIM_ASSERT(arg < cmd->argc);
-    if (slice_integer(cmd->argv[arg], value)) return true;
-    reply_error(cmd->reply, "ERR value is not an integer or out of range");
+    return cmd_integer_in_range(cmd->reply, cmd->argv[arg], INT64_MIN, INT64_MAX, value);
+}
+
+bool cmd_integer_in_range(Reply *reply, Slice word, int64_t min, int64_t max, int64_t *value)
+{
+    if (slice_integer(word, value)) return cmd_check_range(reply, *value, min, max);
+    reply_error(reply, "ERR value is not an integer or out of range");
+    return false;
+}
+
+bool cmd_check_range(Reply *reply, int64_t value, int64_t min, int64_t max)
+{
+    if (value >= min && value <= max) return true;
+    reply_error(reply, "ERR value is out of range, value must between %" PRId64 " and %" PRId64,
+                min, max);
     return false;
 }
 

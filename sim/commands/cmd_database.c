@@ -7,15 +7,7 @@
 bool database_read_number(Slice word, Reply *reply, int32_t *number)
 {
     int64_t value = 0;
-    if (!slice_integer(word, &value)) {
-        reply_error(reply, "ERR value is not an integer or out of range");
-        return false;
-    }
-    if (value < INT32_MIN || value > INT32_MAX) {
-        reply_error(reply, "ERR value is out of range, value must between %d and %d", INT32_MIN,
-                    INT32_MAX);
-        return false;
-    }
+    if (!cmd_integer_in_range(reply, word, INT32_MIN, INT32_MAX, &value)) return false;
     *number = (int32_t)value;
     return true;
 }

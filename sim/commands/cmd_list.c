@@ -245,13 +245,8 @@ void cmd_lrem(Cmd *cmd)
 {
     bool wrong;
     int64_t count, removed = 0;
-    if (!cmd_integer(cmd, 2, &count)) return;
-    if (count == INT64_MIN && rule_on(cmd->rules, RULE_ARGUMENTS_FIRST)) {
-        reply_error(cmd->reply,
-                    "ERR value is out of range, value must between %" PRId64 " and %" PRId64,
-                    -INT64_MAX, INT64_MAX);
-        return;
-    }
+    int64_t min = rule_on(cmd->rules, RULE_ARGUMENTS_FIRST) ? -INT64_MAX : INT64_MIN;
+    if (!cmd_integer_in_range(cmd->reply, cmd->argv[2], min, INT64_MAX, &count)) return;
     Key *key = find_list(cmd, cmd->argv[1], &wrong);
     if (wrong) return;
     List *list = key ? key->value.u.list : NULL;

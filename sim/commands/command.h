@@ -176,6 +176,9 @@ void cmd_tell_change(Cmd *cmd, const Key *key);             /* the notification 
 void cmd_delete(Cmd *cmd, Key *key);                        /* dirty += 1 */
 /* Replies "value is not an integer or out of range". */
 bool cmd_integer(Cmd *cmd, uint32_t arg, int64_t *value);
+/* False after an error reply: `word` is no integer from `min` to `max`. */
+bool cmd_integer_in_range(Reply *reply, Slice word, int64_t min, int64_t max, int64_t *value);
+bool cmd_check_range(Reply *reply, int64_t value, int64_t min, int64_t max);
 /* The key, made without a value if there is none. */
 Key *cmd_need(Cmd *cmd, Slice name);
 /* The same with a value of this type; NULL after a WRONGTYPE reply. */

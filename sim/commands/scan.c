@@ -172,12 +172,7 @@ static void reply_head(Cmd *cmd, uint32_t count, bool with_values)
 
 bool random_count_ok(Cmd *cmd, int64_t count, bool doubled)
 {
-    if (count < -INT64_MAX) {
-        reply_error(cmd->reply,
-                    "ERR value is out of range, value must between %" PRId64 " and %" PRId64,
-                    -INT64_MAX, INT64_MAX);
-        return false;
-    }
+    if (!cmd_check_range(cmd->reply, count, -INT64_MAX, INT64_MAX)) return false;
     bool fits = !doubled || (count >= -INT64_MAX / 2 && count <= INT64_MAX / 2);
     if (fits && count >= -RANDOM_MAX) return true;
     reply_error(cmd->reply, "ERR value is out of range");

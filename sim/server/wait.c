@@ -118,14 +118,12 @@ void do_wait(Request *request)
 static bool read_counts(const Request *request, Wait *wait)
 {
     int64_t local = 0;
-    const char *problem = NULL;
-    if (!slice_integer(request->argv[1], &local)) problem = "not an integer or out of range";
-    else if (local < 0 || local > 1) problem = "out of range, value must between 0 and 1";
-    else if (!slice_integer(request->argv[2], &wait->replicas) || wait->replicas < 0)
-        problem = "out of range, must be positive";
-    if (problem) reply_error(&request->client->reply, "ERR value is %s", problem);
+    Reply *reply = &request->client->reply;
+    if (!cmd_integer_in_range(reply, request->argv[1], 0, 1, &local)) return false;
     wait->needs_local = local == 1;
-    return !problem;
+    if (slice_integer(request->argv[2], &wait->replicas) && wait->replicas >= 0) return true;
+    reply_error(reply, "ERR value is out of range, must be positive");
+    return false;
 }
 
 /* WAITAOF numlocal numreplicas timeout */
