@@ -75,11 +75,11 @@ static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
 }
 
 /* False: no request has waited so long. */
-static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan patience, const char *kind)
+static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan min_wait, const char *kind)
 {
     Asked asked;
     SimTime since;
-    if (!audit_find_wait(sim, conn, &asked, &since) || sim->now - since < patience) return false;
+    if (!audit_find_wait(sim, conn, &asked, &since) || sim->now - since < min_wait) return false;
     if (waits_in_vain(sim, conn, &asked)) fail_requests(sim, conn, kind, since);
     else if (is_wait(asked.row)) audit_mark_unconfirmed(sim, conn);
     return true;
