@@ -399,7 +399,7 @@ void audit_on_input(Sim *sim, Conn *of)
 void audit_on_reply(Sim *sim, Conn *of, uint32_t size)
 {
     AuditConn *conn = of->audit;
-    if (conn->finished != SIM_TIME_NEVER && sim->now - conn->finished > PATIENCE_MIN) {
+    if (conn->finished != SIM_TIME_NEVER && sim->now - conn->finished > CLIENT_TIMEOUT_MIN) {
         audit_release(sim, conn); /* the client has gone */
         return;
     }

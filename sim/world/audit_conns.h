@@ -6,7 +6,7 @@
 
 #define OVERDUE SIM_SEC /* a longer wait is time without service, as for workloads */
 /* A client that closes its connection sooner after a request has not timed out; it may still read, as netcat does. */
-#define PATIENCE_MIN (10 * SIM_MS)
+#define CLIENT_TIMEOUT_MIN (10 * SIM_MS)
 
 typedef struct Sending {
     uint64_t end; /* in all bytes that the client has sent */

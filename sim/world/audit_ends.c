@@ -99,7 +99,7 @@ void audit_on_finish(Sim *sim, Conn *of)
     AuditConn *conn = of->audit;
     conn->finished = sim->now;
     note_brief_use(sim, conn);
-    if (fail_if_waiting(sim, conn, PATIENCE_MIN, "timeout")) audit_release(sim, conn);
+    if (fail_if_waiting(sim, conn, CLIENT_TIMEOUT_MIN, "timeout")) audit_release(sim, conn);
 }
 
 void audit_on_close(Sim *sim, Conn *of)

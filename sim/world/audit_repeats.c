@@ -63,7 +63,7 @@ static bool has_ended_within(const Sim *sim, const EndedOutage *outage, SimSpan 
 
 void repeats_note_recovery(Sim *sim, const Dealings *dealings, SimTime began)
 {
-    if (sim->now - began < PATIENCE_MIN) return;
+    if (sim->now - began < CLIENT_TIMEOUT_MIN) return;
     state_of(sim)->outages[dealings->program] = (EndedOutage){began, sim->now, dealings->host};
 }
 
