@@ -1,127 +1,20 @@
 /* input.c -- see input.h. */
 #include "viz/figures/input/input.h"
 
-#include "sim/base/text.h"
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
-#include "viz/draw/letters.h"
-#include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/options.h"
 #include "viz/model/exits.h"
 #include "viz/ui/rect.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #define HIGHLIGHT_SPAN     SIM_SEC                /* a change is highlighted for so long */
 #define MESSAGE_SPAN       ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
-#define TITLE_HEIGHT       64.0f
 #define NARROW_WIDTH       900.0f
 #define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
 
-/* --- options --- */
-
-static bool is_text(TraceText text, const char *word)
-{
-    return strlen(word) == text.size &&
-           (text.size == 0 || memcmp(text.chars, word, text.size) == 0);
-}
-
-FigureText figure_text(TraceText text)
-{
-    FigureText word = {{0}};
-    uint32_t most = sizeof(word.chars) - 1;
-    if (text.size > 0)
-        memcpy(word.chars, text.chars,
-               text.size <= most ? text.size : letters_whole(text.chars, most));
-    return word;
-}
-
-/* Removes rows up to the next one of an option. */
-static bool take_option(TraceText *rows, const char *name, PictureRow *row)
-{
-    while (picture_row(*rows, 0, row)) {
-        const char *end = memchr(rows->chars, '\n', rows->size);
-        uint32_t used = end ? (uint32_t)(end - rows->chars) + 1 : rows->size;
-        *rows = (TraceText){rows->chars + used, rows->size - used};
-        if (row->count >= 2 && is_text(row->cells[0], name)) return true;
-    }
-    return false;
-}
-
-bool figure_option(const FigureInput *input, const char *name, uint32_t index, TraceText *value)
-{
-    TraceText rows = input->rows;
-    PictureRow row;
-    for (uint32_t i = 0; i <= index; i++) {
-        if (!take_option(&rows, name, &row)) return false;
-        *value = row.cells[1];
-    }
-    return true;
-}
-
-bool figure_lists(const FigureInput *input, const char *name, const char *word)
-{
-    TraceText rows = input->rows;
-    PictureRow row;
-    while (take_option(&rows, name, &row)) {
-        if (is_text(row.cells[1], word)) return true;
-    }
-    return false;
-}
-
-bool figure_number(const FigureInput *input, const char *name, uint32_t most, uint32_t *number)
-{
-    TraceText rows = input->rows;
-    PictureRow row;
-    if (!take_option(&rows, name, &row)) return false;
-    *number = (uint32_t)picture_number(&row, 1, most);
-    return true;
-}
-
-SimSpan figure_span(const FigureInput *input)
-{
-    TraceText text;
-    SimSpan span;
-    Error error;
-    if (!figure_option(input, "span", 0, &text)) return 0;
-    return text_parse_span(figure_text(text).chars, &span, &error) ? span : 0;
-}
-
-HostId figure_node_option(const FigureInput *input, const char *name)
-{
-    uint32_t host = HOST_NONE;
-    figure_number(input, name, HOSTS_MAX, &host);
-    bool is_node = host < input->model->hosts.count && !figure_is_client(input, (HostId)host);
-    return is_node ? (HostId)host : HOST_NONE;
-}
-
-bool figure_since(const FigureInput *input, Moment *since)
-{
-    TraceText text;
-    SimTime time;
-    Error error;
-    if (!figure_option(input, "since", 0, &text) ||
-        !text_parse_span(figure_text(text).chars, &time, &error) || time > input->begin.time)
-        return false;
-    *since = (Moment){time > 0 ? trace_last_at(input->model->trace, time - 1) : 0, time};
-    return true;
-}
-
-Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallback)
-{
-    Rect area = input->area;
-    TraceText title = trace_text(fallback ? fallback : "");
-    if (!figure_option(input, "title", 0, &title) && !fallback) return area;
-    char text[PARAGRAPH_LINE_SIZE];
-    snprintf(text, sizeof(text), "%.*s", (int)title.size, title.chars);
-    TextStyle style = {figure_is_portrait(input) ? 26 : 28, WEIGHT_BOLD,
-                       .width = figure_is_narrow(input) ? area.w : area.w * 0.8f};
-    Paragraph lines = paragraph_wrap(diagram, style, text);
-    float extra = lines.height - lines.height / (float)lines.count;
-    paragraph_label(diagram, (Point){area.x, area.y + 28 + extra / 2}, style, text);
-    rect_take_top(&area, TITLE_HEIGHT + extra);
-    return area;
-}
+/* --- the area --- */
 
 Rect figure_frame(Rect area)
 {
@@ -150,7 +43,7 @@ HostId figure_host_named(const FigureInput *input, TraceText name)
 {
     const TraceState *state = &input->model->state;
     for (uint32_t host = 0; host < state->hosts.count; host++) {
-        if (is_text(name, state->hosts.items[host].name)) return (HostId)host;
+        if (trace_text_equal(name, trace_text(state->hosts.items[host].name))) return (HostId)host;
     }
     return HOST_NONE;
 }
@@ -166,7 +59,7 @@ static void add_members(FigureInput *input)
     const Model *model = input->model;
     TraceText rows = input->rows;
     PictureRow row;
-    while (take_option(&rows, "cluster", &row)) {
+    while (figure_take_option(&rows, "cluster", &row)) {
         uint64_t member = picture_number(&row, 1, HOSTS_MAX - 1);
         uint16_t cluster =
             member < model->hosts.count ? model->hosts.items[member].cluster : CLUSTER_NONE;
@@ -182,7 +75,7 @@ static void find_actors(FigureInput *input)
     TraceText rows = input->rows;
     PictureRow row;
     bool has_node = false, has_any = false;
-    while (take_option(&rows, "actor", &row)) {
+    while (figure_take_option(&rows, "actor", &row)) {
         HostId host = (HostId)picture_number(&row, 1, HOSTS_MAX - 1);
         bitset_add(input->actors, host);
         has_any = true;
@@ -200,7 +93,7 @@ uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most)
     uint32_t count = 0, hosts = input->model->state.hosts.count;
     TraceText rows = input->rows;
     PictureRow row;
-    while (count < most && take_option(&rows, "actor", &row)) {
+    while (count < most && figure_take_option(&rows, "actor", &row)) {
         HostId host = (HostId)picture_number(&row, 1, HOSTS_MAX - 1);
         if (host >= hosts || bitset_has(written, host)) continue;
         bitset_add(written, host);
@@ -397,7 +290,8 @@ bool figure_find_node(const Model *model, TraceText name, NodeLook *look)
 {
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         const HostState *state = &model->state.hosts.items[host];
-        if (state->status == PROCESS_NEVER || !is_text(name, state->name)) continue;
+        if (state->status == PROCESS_NEVER || !trace_text_equal(name, trace_text(state->name)))
+            continue;
         *look = figure_node_look(model, (HostId)host);
         return true;
     }
