@@ -56,7 +56,6 @@ static void read_row(Turn *turn, const PictureRow *row)
     if (is(name, "hint")) turn->hint = value;
     if (is(name, "solution")) turn->solution = value;
     if (is(name, "limit")) turn->limit = (uint32_t)picture_number(row, 1, UINT8_MAX);
-    if (is(name, "number")) turn->exercise = (uint32_t)picture_number(row, 1, UINT32_MAX);
     if (is(name, "play")) turn->can_play = true;
     if (is(name, "choice")) array_push(NULL, &turn->choices, ((TurnChoice){value, cell(row, 2)}));
     if (is(name, "card")) {

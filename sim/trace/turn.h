@@ -53,9 +53,8 @@ typedef struct Turn {
     Text copy; /* of the record's texts, since a live trace moves them */
     TurnKind kind;
     TraceText name, goal, label, hint, solution;
-    uint32_t limit;    /* of the moves in one try */
-    uint32_t exercise; /* its number in the run, from 1 */
-    bool can_play;     /* a card */
+    uint32_t limit; /* of the moves in one try */
+    bool can_play;  /* a card */
     ARRAY_OF(TurnChoice) choices;
     ARRAY_OF(TurnCard) cards;
     TraceText first_hint; /* of an exercise, whose `hint` gives the answer away */

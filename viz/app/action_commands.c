@@ -1,8 +1,8 @@
 /* action_commands.c -- see action_commands.h. */
 #include "viz/app/action_commands.h"
 
+#include "sim/trace/host_address.h"
 #include "sim/base/quote.h"
-#include "sim/trace/address.h"
 #include "viz/app/actions.h"
 #include "viz/app/app.h"
 
@@ -10,25 +10,15 @@
 
 #define ACTION_OPTION ", { action = true })"
 
-static const AddrState *address_of(const Model *model, uint32_t host)
+static void append_signal(const Model *model, HostId host, const char *signal, Text *out)
 {
-    return &model->state.addrs.items[model->state.hosts.items[host].addr];
+    text_append(out, "pkill -%s -f %s\n", signal,
+                addr_text(host_address(&model->state, host)).chars);
 }
 
-static void append_signal(const Model *model, uint32_t host, const char *signal, Text *out)
-{
-    text_append(out, "pkill -%s -f %s\n", signal, addr_text(address_of(model, host)).chars);
-}
-
-static void append_start(const Model *model, uint32_t host, Text *out)
+static void append_start(const Model *model, HostId host, Text *out)
 {
     text_append(out, "redis-server %s/redis.conf\n", model->state.hosts.items[host].name);
-}
-
-static void append_cli(const Model *model, uint32_t host, Text *out)
-{
-    const AddrState *address = address_of(model, host);
-    text_append(out, "redis-cli -h %s -p %u ", addr_ip(address).chars, address->port);
 }
 
 static void append_administration(const App *app, LiveCommand command, Text *out)
@@ -36,21 +26,21 @@ static void append_administration(const App *app, LiveCommand command, Text *out
     const Model *model = &app->model;
     Sim *sim = script_sim(app->source.script);
     if (command.action == LIVE_FAIL_OVER) {
-        append_cli(model, command.argument, out);
-        text_append(out, "CLUSTER FAILOVER");
+        host_append_cli(out, &model->state, (HostId)command.argument, "redis-cli");
+        text_append(out, " CLUSTER FAILOVER");
     } else if (command.action == LIVE_REPLICATE) {
-        append_cli(model, command.host, out);
-        text_append(out, "CLUSTER REPLICATE %s",
+        host_append_cli(out, &model->state, command.host, "redis-cli");
+        text_append(out, " CLUSTER REPLICATE %s",
                     sim_node_id(sim, sim_host_node(sim, (HostId)command.argument)));
     } else if (command.action == LIVE_ADD_NODE) {
-        uint32_t added = model->hosts.count - 1;
+        HostId added = (HostId)(model->hosts.count - 1);
         append_start(model, added, out);
         text_append(out, "redis-cli --cluster add-node %s %s",
-                    addr_text(address_of(model, added)).chars,
-                    addr_text(address_of(model, command.host)).chars);
+                    addr_text(host_address(&model->state, added)).chars,
+                    addr_text(host_address(&model->state, command.host)).chars);
     } else if (command.action == LIVE_REBALANCE) {
         text_append(out, "redis-cli --cluster rebalance %s --cluster-use-empty-masters",
-                    addr_text(address_of(model, command.host)).chars);
+                    addr_text(host_address(&model->state, command.host)).chars);
     } else if (command.action == LIVE_REPAIR) {
         text_append(out, "%s",
                     text_chars(&app->live.screen.tested.repairs.items[command.argument].commands));
@@ -110,6 +100,7 @@ void action_commands_print(App *app, LiveCommand command, bool was_down)
     text_deinit(&call);
 }
 
+/* The text decides, because saved work and links keep nothing else of a line. */
 bool action_commands_is_printed(const HandCommand *entry)
 {
     size_t size = strlen(entry->text);

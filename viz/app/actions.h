@@ -14,7 +14,7 @@ bool hand_can_change(App *app, SimTime time);
  * message) when that cannot be. */
 bool hand_stand_here(App *app);
 /* Submits the command and tells its Lua line, or why it was refused. */
-bool hand_act(App *app, const Command *command, uint32_t *number);
+bool hand_act(App *app, const Command *command);
 /* The same for a line of Lua that is more than one command. */
 bool hand_do(App *app, const char *line);
 /* The same for lines of the terminal. Commands without redis-cli go to `host`, unless it is HOST_NONE. */

@@ -208,8 +208,7 @@ void app_frame(App *app, const TextMetrics *metrics)
     mouse_look(app);
     if (ui->lens == LENS_NODE && !panel_is_belief(&app->model, ui)) ui->lens = LENS_TRUTH;
     run_index_update(&app->index, app->source.trace);
-    if (app->want_dock && ui->dock == DOCK_CONSOLE &&
-        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0)
+    if (app->want_dock && ui->dock == DOCK_CONSOLE && app_terminal_is_empty(app))
         ui->dock = DOCK_REQUESTS; /* the page of that tab that is not empty */
     app->want_dock = false;
     ui->index = &app->index;

@@ -19,7 +19,7 @@ static bool has_host(App *app, HostId host)
 void fault_process(App *app, CommandKind kind, HostId host)
 {
     if (!has_host(app, host) || !hand_stand_here(app)) return;
-    hand_act(app, &(Command){.kind = kind, .host = host}, NULL);
+    hand_act(app, &(Command){.kind = kind, .host = host});
 }
 
 void fault_slow(App *app, HostId host)
@@ -28,7 +28,7 @@ void fault_slow(App *app, HostId host)
     bool is_slow = user_action_is_in_force(USER_SLOW, &app->model, host);
     Command command = {.kind = CMD_SLOW, .host = host};
     command.u.permille = is_slow ? 1000 : LIMP;
-    hand_act(app, &command, NULL);
+    hand_act(app, &command);
 }
 
 void fault_disk(App *app, HostId host)
@@ -36,7 +36,7 @@ void fault_disk(App *app, HostId host)
     if (!has_host(app, host) || !hand_stand_here(app)) return;
     Command command = {.kind = CMD_DISK_FULL, .host = host};
     command.u.number = !user_action_is_in_force(USER_FILL_DISK, &app->model, host);
-    hand_act(app, &command, NULL);
+    hand_act(app, &command);
 }
 
 void fault_cut(App *app, Command *command)
@@ -45,7 +45,7 @@ void fault_cut(App *app, Command *command)
     command->host = HOST_NONE;
     command->u.rule.id = SCRIPT_INTERACTIVE_FAULTS + app->next_fault++;
     command->u.rule.cut = true;
-    hand_act(app, command, NULL);
+    hand_act(app, command);
 }
 
 void fault_isolate(App *app, HostId host)
@@ -123,7 +123,7 @@ void fault_message(App *app, SimSpan delay)
     command.u.message = (MessageFault){message.to, message.kind, message.sent,
                                        count_earlier(app->source.trace, &message), delay};
     play_jump(app, message.sent - 1);
-    if (!hand_stand_here(app) || !hand_act(app, &command, NULL)) return;
+    if (!hand_stand_here(app) || !hand_act(app, &command)) return;
     source_run(&app->source, message.sent);
     play_jump(app, message.sent);
 }
@@ -143,6 +143,6 @@ void fault_heal(App *app)
     while (app->model.state.rules.count > 0) {
         Command command = {.kind = CMD_RULE_REMOVE, .host = HOST_NONE};
         command.u.rule.id = app->model.state.rules.items[0].rule;
-        if (!hand_act(app, &command, NULL)) return;
+        if (!hand_act(app, &command)) return;
     }
 }

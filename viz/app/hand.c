@@ -123,11 +123,11 @@ static bool is_refused_in_lab(App *app)
     return lab_is_shown(app);
 }
 
-bool hand_act(App *app, const Command *command, uint32_t *number)
+bool hand_act(App *app, const Command *command)
 {
     Error err = {{0}};
     if (is_refused_in_lab(app)) return false;
-    return report(app, source_submit(&app->source, command, number, &err), &err);
+    return report(app, source_submit(&app->source, command, &err), &err);
 }
 
 bool hand_do(App *app, const char *line)

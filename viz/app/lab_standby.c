@@ -65,7 +65,7 @@ bool lab_standby_work(LabStandby *standby, const Source *original, Error *err)
     model_seek(&standby->model, source_end(source));
     if (!next || source_end(source) < next->time) return true;
     return next->is_line ? source_do(source, next->text, err)
-                         : source_submit(source, &next->command, NULL, err);
+                         : source_submit(source, &next->command, err);
 }
 
 void lab_standby_take(LabStandby *standby, App *app)

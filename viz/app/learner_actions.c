@@ -158,7 +158,7 @@ static bool submit(App *app, const WorkEntry *action)
         if (command.kind == CMD_RULE_ADD &&
             command.u.rule.id >= SCRIPT_INTERACTIVE_FAULTS + app->next_fault)
             app->next_fault = command.u.rule.id - SCRIPT_INTERACTIVE_FAULTS + 1;
-        return source_submit(&app->source, &command, NULL, &err);
+        return source_submit(&app->source, &command, &err);
     }
     work_action_line(action, &line);
     bool is_accepted = source_do(&app->source, text_chars(&line), &err);

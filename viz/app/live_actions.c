@@ -87,7 +87,7 @@ void live_report_warnings(App *app)
 
 static bool submit(App *app, Command command)
 {
-    bool ok = hand_act(app, &command, NULL);
+    bool ok = hand_act(app, &command);
     if (!ok) report_failure(app, "That failed", app->ui.message);
     return ok;
 }

@@ -1,6 +1,7 @@
 /* live_terminal.c -- the terminal beside the figure of the live screen and of a walkthrough; see live.h. */
 #include "viz/app/app.h"
 
+#include "sim/trace/host_address.h"
 #include "viz/app/terminal.h"
 #include "viz/terminal/terminal.h"
 
@@ -46,12 +47,11 @@ void live_connect(App *app, HostId host)
 {
     const TraceState *state = &app->model.state;
     if (host >= state->hosts.count) return;
-    const AddrState *address = &state->addrs.items[state->hosts.items[host].addr];
     TerminalStatus status = terminal_status(app_terminal_model(app));
     bool is_busy = status.is_running || status.context == TERMINAL_IN_QUESTION;
     Text lines = {0};
     if (!is_busy && status.context == TERMINAL_IN_CLI) text_append(&lines, "quit\n");
-    text_append(&lines, "redis-cli -h %s -p %u", addr_ip(address).chars, address->port);
+    host_append_cli(&lines, state, host, "redis-cli");
     live_open_terminal(app);
     if (is_busy) app_terminal_set_line(app, text_chars(&lines));
     else app_terminal_submit(app, text_chars(&lines));

@@ -287,11 +287,11 @@ static bool keep_text(HandCommand *hand, Error *err)
     return true;
 }
 
-static bool give_hand(const Source *source, HandCommand *hand, Error *err)
+static bool give_hand(const Source *source, const HandCommand *hand, Error *err)
 {
     if (hand->is_branch) return script_diverge(source->script, hand->text, err);
     if (hand->is_line) return script_do(source->script, hand->text, err);
-    return script_submit(source->script, &hand->command, &hand->number, err);
+    return script_submit(source->script, &hand->command, NULL, err);
 }
 
 static bool add_hand(Source *source, HandCommand *hand, Error *err)
@@ -307,12 +307,9 @@ static bool add_hand(Source *source, HandCommand *hand, Error *err)
     return true;
 }
 
-bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err)
+bool source_submit(Source *source, const Command *command, Error *err)
 {
-    HandCommand hand = {.command = *command};
-    if (!add_hand(source, &hand, err)) return false;
-    if (number) *number = hand.number;
-    return true;
+    return add_hand(source, &(HandCommand){.command = *command}, err);
 }
 
 bool source_do(Source *source, const char *line, Error *err)

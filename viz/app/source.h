@@ -29,7 +29,6 @@ typedef struct HandCommand {
     bool is_line;    /* `text` is a line for the script; else it belongs to `command` */
     bool is_branch;  /* the line is the change of a branch */
     Command command; /* its text is `text` */
-    uint32_t number; /* of the connection or call it gave */
     char *text;
 } HandCommand;
 
@@ -75,8 +74,8 @@ SimTime source_end(const Source *source); /* how far it can be shown now */
 Error source_limit_label(const Source *source);
 /* As unused_settings_has, for a live run. */
 bool source_ignores_setting(const Source *source, uint32_t index, Error *warning);
-/* Submits a command now and remembers it; *number (may be NULL) as sim_submit gives it. */
-bool source_submit(Source *source, const Command *command, uint32_t *number, Error *err);
+/* Submits a command now and remembers it. */
+bool source_submit(Source *source, const Command *command, Error *err);
 /* Runs a line of Lua as a process of the script (lua/host/user_action.c) and remembers it. */
 bool source_do(Source *source, const char *line, Error *err);
 /* The same for the change of a branch, which may wait. */

@@ -62,6 +62,11 @@ TerminalOptions *app_terminal_options(App *app)
     return &app->terminal->options;
 }
 
+bool app_terminal_is_empty(const App *app)
+{
+    return records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0;
+}
+
 /* --- presence and focus --- */
 
 bool app_terminal_is_open(const App *app)
@@ -85,9 +90,7 @@ void app_terminal_close(App *app)
 void app_terminal_open_tab(App *app, bool is_enlarged)
 {
     UiState *ui = &app->ui;
-    bool stays_empty =
-        app_terminal_is_read_only(app) &&
-        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0;
+    bool stays_empty = app_terminal_is_read_only(app) && app_terminal_is_empty(app);
     if (stays_empty && ui->dock != DOCK_REQUESTS) {
         keys_show_tab(app, DOCK_REQUESTS, is_enlarged);
         return;

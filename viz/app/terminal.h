@@ -22,6 +22,7 @@ void app_terminal_destroy(App *app);
 void app_terminal_forget_run(App *app);      /* app->source is another run */
 TerminalModel *app_terminal_model(App *app); /* read up to the moment that is shown */
 TerminalOptions *app_terminal_options(App *app);
+bool app_terminal_is_empty(const App *app); /* at every moment that is indexed */
 
 /* Whether the live screen and the walkthrough have it beside the figure. The dashboard has it in a tab. */
 bool app_terminal_is_open(const App *app);

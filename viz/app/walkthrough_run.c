@@ -50,8 +50,7 @@ static bool is_simulated(const App *app)
 static void open_terminal_of_script(App *app)
 {
     if (app->walk.has_opened_terminal || !walkthrough_is_shown(app) ||
-        app->source.by_hand.count > 0 ||
-        records_between(&app->index.records, TRACE_TERMINAL, 0, UINT64_MAX).count == 0)
+        app->source.by_hand.count > 0 || app_terminal_is_empty(app))
         return;
     app->walk.has_opened_terminal = true;
     if (app_terminal_is_open(app)) return;

@@ -2,28 +2,24 @@
  * does is a comment. */
 #include "sim/analysis/diagnosis/lists.h"
 #include "sim/analysis/diagnosis/repair.h"
+#include "sim/trace/host_address.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define NAMES_SHOWN 4
 
-static void append_ip(Text *out, AddrState addr)
+static void append_ip(Text *out, const AddrState *addr)
 {
-    text_append(out, "%s", addr_ip(&addr).chars);
-}
-
-static AddrState address_of(const TraceState *state, HostId host)
-{
-    return state->addrs.items[state->hosts.items[host].addr];
+    text_append(out, "%s", addr_ip(addr).chars);
 }
 
 Endpoint action_endpoint(const TraceState *state, HostId host)
 {
     Endpoint endpoint;
-    AddrState address = address_of(state, host);
-    snprintf(endpoint.chars, sizeof(endpoint.chars), "%s:%u", addr_ip(&address).chars,
-             address.port);
+    const AddrState *address = host_address(state, host);
+    snprintf(endpoint.chars, sizeof(endpoint.chars), "%s:%u", addr_ip(address).chars,
+             address->port);
     return endpoint;
 }
 
@@ -55,7 +51,7 @@ bool action_needs_tls(const Action *action, const Facts *facts)
 static void append_ssh(Text *out, const TraceState *state, HostId host, const char *command)
 {
     text_append(out, "ssh ");
-    append_ip(out, address_of(state, host));
+    append_ip(out, host_address(state, host));
     text_append(out, " %s", command);
 }
 
@@ -64,15 +60,8 @@ static void append_systemctl(Text *out, const TraceState *state, HostId host, co
 {
     append_ssh(out, state, host, "systemctl");
     text_append(out, " %s redis-server", verb);
-    if (address_of(state, host).port != 6379) text_append(out, "@%u", address_of(state, host).port);
-}
-
-static void append_cli(Text *out, const TraceState *state, HostId host, const char *cli)
-{
-    AddrState address = address_of(state, host);
-    text_append(out, "%s -h ", cli);
-    append_ip(out, address);
-    if (address.port != 6379) text_append(out, " -p %u", address.port);
+    if (host_address(state, host)->port != 6379)
+        text_append(out, "@%u", host_address(state, host)->port);
 }
 
 /* "n1", "{n1, n2}", or "{n1, n2, n3, n4, ...}" */
@@ -92,10 +81,11 @@ static void append_open_port(Text *out, const TraceState *state, const NetRuleSt
 {
     for (uint32_t host = 0; host < state->hosts.count; host++) {
         if (!bitset_has(rule->to, host)) continue;
-        AddrState address = address_of(state, (HostId)host);
+        const AddrState *address = host_address(state, (HostId)host);
         if (out->size > 0) text_append(out, " && ");
         append_ssh(out, state, (HostId)host, "iptables -I INPUT -p tcp --dport");
-        text_append(out, " %u -j ACCEPT", rule->port == PORT_BUS ? address.bus_port : address.port);
+        text_append(out, " %u -j ACCEPT",
+                    rule->port == PORT_BUS ? address->bus_port : address->port);
     }
 }
 
@@ -105,7 +95,7 @@ static void append_closed_ports(Text *out, const TraceState *state, const NetRul
     const char *joint = "# let the other nodes connect to";
     for (uint32_t host = 0; host < state->hosts.count; host++) {
         if (!bitset_has(rule->to, host)) continue;
-        AddrState bus = address_of(state, (HostId)host);
+        AddrState bus = *host_address(state, (HostId)host);
         bus.port = bus.bus_port;
         text_append(out, "%s %s", joint, words_address(&bus).chars);
         joint = ",";
@@ -159,7 +149,7 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
     case ACTION_WAIT: break;
     case ACTION_HEAL: append_heal(out, facts, action); break;
     case ACTION_CALL:
-        append_cli(out, state, host, cli);
+        host_append_cli(out, state, host, cli);
         text_append(out, " %s", action->line);
         break;
     case ACTION_FIX_COVERAGE:
@@ -172,16 +162,16 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
                     state->nodes.items[state->hosts.items[action->other].node].id);
         break;
     case ACTION_MIGRATE_KEYS:
-        append_cli(out, state, host, cli);
+        host_append_cli(out, state, host, cli);
         text_append(out, " CLUSTER GETKEYSINSLOT %u 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ",
                     action->number);
-        append_cli(out, state, host, cli);
+        host_append_cli(out, state, host, cli);
         text_append(out, " MIGRATE ");
-        append_ip(out, address_of(state, action->other));
-        text_append(out, " %u '' 0 60000 REPLACE KEYS", address_of(state, action->other).port);
+        append_ip(out, host_address(state, action->other));
+        text_append(out, " %u '' 0 60000 REPLACE KEYS", host_address(state, action->other)->port);
         break;
     case ACTION_SET_MASTERAUTH:
-        append_cli(out, state, host, cli);
+        host_append_cli(out, state, host, cli);
         text_append(out, " CONFIG SET masterauth \"${PASSWORD-$REDISCLI_AUTH}\"");
         break;
     }
