@@ -1,7 +1,7 @@
 /* node_prefetch.c -- loads what a step of a node will need into the cache, ahead of the step.
  *
  * Changes no value. When it is called, sim/world/prefetch.c says. */
-#include "sim/cluster/node_prefetch.h"
+#include "sim/cluster/node.h"
 
 #include "sim/base/cache.h"
 #include "sim/cluster/large.h"
@@ -49,28 +49,9 @@ void node_prefetch_sender(const Node *self, const Msg *msg)
         cache_fetch_line(&table->pages.items[i].tiles[sender]);
 }
 
-/* What gossip about doubted nodes needs. */
-static void fetch_reports(const Node *self, const Msg *msg)
+void node_prefetch_entries(const Node *self, const Msg *msg)
 {
-    NodeId reporter = msg->sender;
     const ReportTable *table = &self->report_table;
-    if (table->count == 0 || reporter >= table->capacity) return;
-    cache_fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
-    cache_fetch(table->column_of, table->capacity * sizeof(uint16_t));
-    if (msg->replica_of != NODE_NONE) return; /* replicas make no reports */
-    if (msg->pfail_row) {
-        cache_fetch(msg->pfail_row->entries, msg->shared_count * sizeof(GossipEntry));
-        cache_fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
-    }
-    for (uint32_t i = 0; i < table->pages.count; i++) {
-        const ReportTile *tile = table->pages.items[i].tiles[reporter];
-        if (tile) cache_fetch(tile, sizeof(*tile) + 3 * sizeof(TileCells));
-    }
-}
-
-/* Derived.heard is read and written; an answer draws from the buckets. */
-void node_prefetch_message(const Node *self, const Msg *msg)
-{
     if (msg->sender >= self->capacity) return;
     cache_fetch(msg->gossip,
                 msg_own_entries(msg) * (msg->flag_row ? sizeof(BriefEntry) : sizeof(GossipEntry)));
@@ -78,6 +59,31 @@ void node_prefetch_message(const Node *self, const Msg *msg)
     cache_fetch_line(&self->out_links[msg->sender]);
     cache_fetch_line(&self->in_links[msg->sender]);
     cache_fetch_line(&self->derived.traits[msg->sender]);
+    if (msg->gossip_count == 0 || table->count == 0 || msg->sender >= table->capacity) return;
+    if (msg->replica_of != NODE_NONE) return; /* replicas make no reports */
+    if (msg->pfail_row)
+        cache_fetch(msg->pfail_row->entries, msg->shared_count * sizeof(GossipEntry));
+    for (uint32_t i = 0; i < table->pages.count; i++) {
+        const ReportTile *tile = table->pages.items[i].tiles[msg->sender];
+        if (tile) cache_fetch(tile, sizeof(*tile) + 3 * sizeof(TileCells));
+    }
+}
+
+/* What gossip about doubted nodes needs. */
+static void fetch_reports(const Node *self, const Msg *msg)
+{
+    const ReportTable *table = &self->report_table;
+    if (table->count == 0) return;
+    cache_fetch(self->derived.traits, self->capacity * sizeof(uint16_t));
+    cache_fetch(table->column_of, table->capacity * sizeof(uint16_t));
+    if (msg->replica_of == NODE_NONE && msg->pfail_row)
+        cache_fetch(table->columns.items, table->columns.count * sizeof(ReportColumn));
+}
+
+/* Derived.heard is read and written; an answer draws from the buckets. */
+void node_prefetch_message(const Node *self, const Msg *msg)
+{
+    node_prefetch_entries(self, msg);
     if (msg->gossip_count == 0) return;
     cache_fetch(self->derived.heard, self->capacity * sizeof(uint16_t));
     if (msg->kind == MSG_PING && !node_is_in_large_cluster(self)) {

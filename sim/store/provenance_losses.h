@@ -5,7 +5,7 @@
 #include "sim/store/provenance.h"
 
 typedef struct DataCopies {
-    Lineages current, outdated;     /* sim/world/observe_writes.c defines them */
+    Lineages current, outdated;     /* sim/world/copies.h defines them */
     ARRAY_OF(Keyspace *) keyspaces; /* of the current copies that are in memory */
     uint64_t now_ms;
 } DataCopies;

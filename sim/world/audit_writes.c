@@ -2,6 +2,7 @@
 #include "sim/world/audit_inside.h"
 
 #include "sim/cluster/peers.h"
+#include "sim/world/copies.h"
 #include "sim/world/service.h"
 
 #include <stdlib.h>
@@ -310,8 +311,8 @@ Judging *judging_create(const Sim *sim)
         judging->facts[i].primary = primary_of(sim, &sim->hosts.items[i]);
         judging->facts[i].is_endangered = is_endangered(sim, (HostId)i);
     }
-    observe_list_copies(sim, &judging->all_copies);
-    observe_list_current_copies(sim, &judging->current_copies);
+    copies_list_all(sim, &judging->all_copies);
+    copies_list_current(sim, &judging->current_copies);
     return judging;
 }
 

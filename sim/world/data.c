@@ -108,6 +108,7 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
     case EFFECT_SEND_LINK:
     case EFFECT_RECORD:
     case EFFECT_PERSIST:
+    case EFFECT_NEXT_PACKET:
     case EFFECT_KIND_COUNT: SIM_ASSERT(effect->kind == EFFECT_REPLICATE); /* not the data side's */
     }
     if (sim->watch) watch_keys_record(sim, number);

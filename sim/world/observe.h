@@ -13,6 +13,7 @@ typedef struct Observer {
     SimTime sample_due;     /* SIM_TIME_NEVER: nothing has to be sampled */
     Blob reply_writes;      /* WriteRefs of the reply that a simulated client is reading */
     bool copies_changed;    /* a copy of the data may have been replaced or lost in this event */
+    bool is_detached_stale; /* Host.is_detached is not kept up to date while nothing is written */
     SimTime next_count;     /* a sample before then counts no losses */
     bool has_risk;          /* some writes are at risk */
     bool has_late_ack;      /* of a write that is missing, or will be */
@@ -29,10 +30,6 @@ void observe_want_sample(Sim *sim);
 void observe_attach(Sim *sim, HostId host);
 /* After a turn: keeps the record of writes small. */
 void observe_compact(Sim *sim);
-/* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
-void observe_list_copies(const Sim *sim, Lineages *copies);
-/* Only those that clients are served from, or would be after a failover or a restart. */
-void observe_list_current_copies(const Sim *sim, Lineages *copies);
 
 /* A server has executed these writes of real clients in this turn. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes);
@@ -41,11 +38,7 @@ void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);
 /* The client has accepted Observer.reply_writes. */
 void observe_ack_reply(Sim *sim, uint32_t weight);
 
-/* Sets Observer.copies_changed if the record implies that. */
-void observe_note_record(Sim *sim, const TraceRecord *record);
 /* Records the writes that are newly discarded, and changes of those at risk. */
 void observe_losses(Sim *sim);
-/* After a process has loaded its data: records it if a primary has lost all its keys. */
-void observe_loaded_keys(Sim *sim, HostId host);
 
 #endif

@@ -8,9 +8,6 @@
 
 #include "sim/base/cache.h"
 #include "sim/cluster/large.h"
-#include "sim/cluster/node_prefetch.h"
-#include "sim/engine/queue_ahead.h"
-#include "sim/net/net_prefetch.h"
 #include "sim/world/process_inside.h"
 
 #include <stddef.h>
@@ -140,15 +137,22 @@ static void fetch_early_in_large(Sim *sim)
     fetch_sender(sim, queue_ahead(sim->queue, 1));
 }
 
+/* The kinds are not compared: queue_ahead may add bits to them. */
+static bool is_prefetched(const Sim *sim, const Event *event)
+{
+    const Event *last = &sim->prefetched;
+    return event->time == last->time && event->a == last->a && event->b == last->b;
+}
+
 void prefetch_next(Sim *sim, const Event *event)
 {
     bool is_large = sim->hosts.count > LARGE_CLUSTER;
-    if (event->time != sim->prefetched) fetch_late(sim, event);
+    if (!is_prefetched(sim, event)) fetch_late(sim, event);
     if (is_large) queue_look_ahead(sim->queue, STEPS_LARGE);
     const Event *next = queue_ahead(sim->queue, 0);
     if (!next) return;
     if (is_large) fetch_early_in_large(sim);
     else fetch_early(sim);
-    if (next->time != sim->prefetched) fetch_tables(next, turn_of(sim, next), sim->msgs);
-    sim->prefetched = next->time;
+    if (!is_prefetched(sim, next)) fetch_tables(next, turn_of(sim, next), sim->msgs);
+    sim->prefetched = *next;
 }

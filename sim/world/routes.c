@@ -4,6 +4,8 @@
 #include "sim/cluster/labels.h"
 #include "sim/config/rule.h"
 
+#define LOOPBACK_NETWORK 127 /* the first byte of an IPv4 address */
+
 static bool has_claimed(const Host *host, Slice name)
 {
     for (uint32_t i = 0; i < host->names.count; i++) {
@@ -73,20 +75,20 @@ Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse us
     return route;
 }
 
-bool routes_is_loopback(const Sim *sim, HostId from, AddrId addr)
+/* An IPv6 address has the number of the first AddrId with its text (world_addr). */
+static bool is_loopback_ip(const Sim *sim, uint32_t ip)
 {
-    return sim->addr_places.items[addr].machine == HOST_NONE &&
-           ip_is_loopback(addr_ip(&sim->addrs.items[addr]).chars) &&
-           !ip_is_loopback(addr_ip(&sim->addrs.items[sim->hosts.items[from].addr]).chars);
+    AddrId numbered = ip - IP_TEXT_FIRST;
+    if (numbered < sim->addrs.count) return ip_is_loopback(sim->addrs.items[numbered].name.chars);
+    return ip >> 24 == LOOPBACK_NETWORK;
 }
 
-uint32_t routes_outbound_ip(const Sim *sim, HostId from, uint32_t ip)
+bool routes_is_loopback(const Sim *sim, HostId from, uint32_t ip)
 {
-    uint32_t own = sim->hosts.items[from].ip;
-    if (!ip_is_loopback(ip_v4_text(ip).chars) || ip_is_loopback(ip_v4_text(own).chars)) return ip;
+    if (!is_loopback_ip(sim, ip) || is_loopback_ip(sim, sim->hosts.items[from].ip)) return false;
     for (uint32_t i = 0; i < sim->hosts.count; i++)
-        if (sim->hosts.items[i].ip == ip) return ip;
-    return own;
+        if (sim->hosts.items[i].ip == ip) return false;
+    return true;
 }
 
 void routes_set_loopback(Sim *sim, LinkId link, AddrId addr)

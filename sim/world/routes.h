@@ -15,10 +15,8 @@ void routes_claim_name(Sim *sim, Host *host, Slice name);
 uint32_t routes_look_up(const Sim *sim, HostId from, Slice text, uint16_t port);
 /* For LINK_BUS and LINK_REPL. */
 Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse use);
-/* Whether a connection to this address stays on the sender's machine, which has another IP. */
-bool routes_is_loopback(const Sim *sim, HostId from, AddrId addr);
-/* The same for MIGRATE and atomic migrations, in IPv4: the IP of the machine that such a connection reaches. */
-uint32_t routes_outbound_ip(const Sim *sim, HostId from, uint32_t ip);
+/* Whether a connection to this IP stays on the sender's machine, which has another one. */
+bool routes_is_loopback(const Sim *sim, HostId from, uint32_t ip);
 /* The connection was opened to this loopback address, or with ADDR_NONE to another address. */
 void routes_set_loopback(Sim *sim, LinkId link, AddrId addr);
 static inline AddrId routes_loopback(const Sim *sim, LinkId link)

@@ -198,6 +198,7 @@ static void carry_out(Pump *pump, HostId number, const Effect *effect)
     case EFFECT_DROP_KEYS:
     case EFFECT_FLUSH:
     case EFFECT_PAUSE_WRITES: break;
+    case EFFECT_NEXT_PACKET:
     case EFFECT_KIND_COUNT: SIM_ASSERT(false);
     }
 }

@@ -1,6 +1,5 @@
 /* test_queue.c -- the event queue against the plain heap, and its promises one by one. */
 #include "sim/base/rng.h"
-#include "sim/engine/queue_ahead.h"
 #include "tests/support/queue_heap.h"
 
 #include <CUnit/CUnit.h>
