@@ -98,7 +98,7 @@ static bool has_data_in_memory(const Host *host)
 }
 
 /* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. */
-static void find_detached(Sim *sim)
+void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;
     sim->observer.is_detached_stale = false;
@@ -119,7 +119,7 @@ static void find_detached(Sim *sim)
 
 bool copies_is_outdated_primary(Sim *sim, HostId host)
 {
-    find_detached(sim);
+    copies_find_detached(sim);
     return world_host(sim, host)->is_replaced || world_host(sim, host)->is_detached;
 }
 
@@ -178,9 +178,8 @@ static bool is_removed(const Host *host)
 }
 
 /* The files of a running server do not count: it overwrites them. */
-void copies_classify(Sim *sim, DataCopies *copies)
+void copies_classify(const Sim *sim, DataCopies *copies)
 {
-    find_detached(sim);
     uint64_t awaited[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *host = &sim->hosts.items[i], *primary = primary_of(sim, host);
@@ -199,7 +198,7 @@ void copies_classify(Sim *sim, DataCopies *copies)
     list_messages(sim, awaited, &copies->outdated);
 }
 
-void copies_list_current(Sim *sim, Lineages *copies)
+void copies_list_current(const Sim *sim, Lineages *copies)
 {
     DataCopies all = {.current = *copies};
     copies_classify(sim, &all);

@@ -14,13 +14,15 @@ void copies_note_record(Sim *sim, const TraceRecord *record);
 /* After a process has loaded its data: records it if a primary has lost all its keys. */
 void copies_note_loaded(Sim *sim, HostId host);
 
+/* Updates Host.is_detached if it is stale. The lists of current copies depend on it. */
+void copies_find_detached(Sim *sim);
 /* Whether this primary is replaced or detached. */
 bool copies_is_outdated_primary(Sim *sim, HostId host);
 /* Appends the current and the outdated copies. */
-void copies_classify(Sim *sim, DataCopies *copies);
+void copies_classify(const Sim *sim, DataCopies *copies);
 /* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
 void copies_list_all(const Sim *sim, Lineages *copies);
 /* Only those that clients are served from, or would be after a failover or a restart. */
-void copies_list_current(Sim *sim, Lineages *copies);
+void copies_list_current(const Sim *sim, Lineages *copies);
 
 #endif

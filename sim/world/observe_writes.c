@@ -111,7 +111,9 @@ void observe_losses(Sim *sim)
     bool is_due = observer->has_late_ack || (observer->copies_changed && observer->has_risk);
     observer->copies_changed = observer->has_late_ack = false;
     observer->is_detached_stale = true;
-    if (!observer->provenance || observer->provenance->key_count == 0) return;
+    bool has_writes = observer->provenance && observer->provenance->key_count > 0;
+    if (has_writes || sim->audit) copies_find_detached(sim);
+    if (!has_writes) return;
     DataCopies copies = {.now_ms =
                              server_unix_ms(trace_header(sim->trace)->unix_base_ms, sim->now)};
     copies_classify(sim, &copies);
