@@ -27,6 +27,12 @@ holds "no warning about a misspelt setting" grep -q 'typo: the scenario has no s
 wants 0 fork heal.lua --at 1s --reseed 2 --set typo=1
 holds "no warning about a misspelt setting in fork" grep -q 'typo: the scenario has no such setting' err
 
+# A frequent failure hides no other, even if that is never the first of its run.
+echo 'expect(false, "slow by %d ms", seed) expect(seed ~= 9, "no write is lost")' >two.lua
+wants 1 sweep two.lua --seeds 1..12
+holds "no count of the frequent failure" grep -qx 'and 7 more (12 of 12 runs)' out
+holds "the rare failure is hidden" test "$(sed -n '/^failed: no write is lost$/{n;p;}' out)" = "    slotscope run two.lua --seed 9"
+
 wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o alone --jobs 1
 holds "one process gives other results" diff -r whole alone
 

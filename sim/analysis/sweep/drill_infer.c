@@ -200,6 +200,7 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
         text_append(&text, "inferred from %s", model);
         set_text(root, "why", text_chars(&text));
     }
+    cJSON_DeleteItemFromObjectCaseSensitive(root, "also_failed"); /* they name the model's nodes */
     set_text(reports, "inferred from", model);
     cJSON_AddTrueToObject(root, "inferred");
     json_print(root, JSON_ONE_LINE, line);

@@ -10,6 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define FAILURES_MAX 20U /* in the line of one run */
+
 /* --- writing --- */
 
 static cJSON *begin(const SweepGroup *group, uint64_t seed, const char *end, const char *why)
@@ -43,27 +45,34 @@ static void add_numbers(cJSON *to, const RunNumbers *numbers, bool are_reports)
     }
 }
 
-/* The first expect that failed. */
-static void tell_failure(const Trace *trace, Text *out)
+/* The texts of the first expectations that failed, as an array. */
+static cJSON *list_failures(const Trace *trace)
 {
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+    cJSON *texts = cJSON_CreateArray();
+    uint32_t count = 0;
+    for (uint64_t seq = 1; seq <= trace_count(trace) && count < FAILURES_MAX; seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
         if (record.type != TRACE_EXPECT || record.u.EXPECT.held) continue;
-        text_append_bytes(out, record.u.EXPECT.text.chars, record.u.EXPECT.text.size);
-        return;
+        Text text = {0};
+        text_append_bytes(&text, record.u.EXPECT.text.chars, record.u.EXPECT.text.size);
+        cJSON_AddItemToArray(texts, cJSON_CreateString(text_chars(&text)));
+        text_deinit(&text);
+        count++;
     }
+    return texts;
 }
 
 static cJSON *begin_run(const SweepGroup *group, uint64_t seed, const Trace *trace, const char *why,
                         bool has_failed)
 {
-    Text reason = {0};
-    text_append(&reason, "%s", why);
-    if (reason.size == 0 && has_failed) tell_failure(trace, &reason);
-    const char *end = why[0] != '\0' ? "mistake" : has_failed ? "failed" : "held";
-    cJSON *root = begin(group, seed, end, text_chars(&reason));
-    text_deinit(&reason);
+    if (why[0] != '\0') return begin(group, seed, "mistake", why);
+    if (!has_failed) return begin(group, seed, "held", "");
+    cJSON *failures = list_failures(trace);
+    cJSON *root = begin(group, seed, "failed", cJSON_GetStringValue(failures->child));
+    cJSON_DeleteItemFromArray(failures, 0);
+    if (failures->child) cJSON_AddItemToObject(root, "also_failed", failures);
+    else cJSON_Delete(failures);
     return root;
 }
 
