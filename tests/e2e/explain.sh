@@ -54,6 +54,22 @@ END
 wants 1 explain promoted.lua --json -
 json_holds out "any('n5, then cancel' in r['title'] and 'check_stranded 0 0 10.0.0.2:6379 10.0.0.3:6379\n' in r['script'] for r in c['repairs'])"
 
+# A replica behind a silent link is too old only until repl-timeout (protocol §6.2).
+cat >silent.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true }
+cut(c.n1, c.n5)
+wait "30s"
+c.n1:kill()
+wait "15s"
+expect(not c:owner(0), "no failover yet")
+wait "20s"
+expect(c:owner(0) == c.n5, "a failover after repl-timeout")
+END
+wants 0 run silent.lua
+wants 1 explain silent.lua --at 45s
+holds "the replica's data age is not the cause" grep -q 'Cause: stale-replica (n5, n1)' out
+holds "no recovery is predicted" grep -q 'will recover by itself' out
+
 # Keys are compared before the network is repaired.
 cat >cut.lua <<'END'
 local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true }

@@ -220,7 +220,7 @@ static void the_card_warns_of_a_restart_that_empties_a_shard(void)
     crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 8);
 
     CU_ASSERT(says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
-    CU_ASSERT(says(&bench, "Writes that n1 has not received are lost."));
+    CU_ASSERT(says(&bench, "n1 takes over, so any writes that it lacks are lost."));
     CU_ASSERT(draws(&bench, "received"));
 
     click_on(&bench, LIVE_REPAIR, 0);

@@ -169,8 +169,8 @@ void risks_describe(const Risks *risks, const Survey *survey, Repair *repair)
                                 " have not synchronized, so their shards can lose all keys."},
         [RISK_ABANDONED] = {"This abandons any keys in the slots of ", ".", "."},
         [RISK_SNAPSHOT] = {"Writes since the last snapshot of ", " are lost.", " are lost."},
-        [RISK_BEHIND] = {"Writes that ", " has not received are lost.",
-                         " have not received are lost."},
+        [RISK_BEHIND] = {"", " takes over, so any writes that it lacks are lost.",
+                         " take over, so any writes that they lack are lost."},
         [RISK_OVERRULED] = {"Writes that only ", " has are lost.", " have are lost."},
     };
     for (uint32_t kind = 0; kind < RISK_KIND_COUNT; kind++) {

@@ -250,6 +250,11 @@ static void find_wait(Findings *findings, NodeId primary)
                      "%s can take over.",
                      duration_text(survey_timeout(survey, survey->witness), DURATION_EXACT).chars,
                      NAME(survey, primary), NAME(survey, replica));
+    } else if (survey_is_stale(survey, replica, 0)) {
+        findings_add(findings, CAUSE_STALE_REPLICA, DECISIVE, NODES(replica, primary),
+                     "The data of %s is too old for it to replace %s. Its age is reset when the "
+                     "silent link times out (`repl-timeout`).",
+                     NAME(survey, replica), NAME(survey, primary));
     } else {
         findings_add(findings, CAUSE_ELECTION, DECISIVE, NODES(replica, primary),
                      "%s is marked FAIL. Its replica %s %s.", NAME(survey, primary),
