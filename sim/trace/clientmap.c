@@ -4,6 +4,7 @@
 #include "sim/base/assert.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 void clientmap_add(Mem *mem, ClientMap *map, uint16_t first, HostId host)
 {
@@ -76,10 +77,11 @@ static void copy_part(Mem *mem, const ClientMap *from, uint32_t begin, uint32_t 
 {
     if (begin >= end) return;
     clientmap_add(mem, to, (uint16_t)begin, clientmap_host(from, (uint16_t)begin));
-    for (uint32_t i = parts_up_to(from, begin); i < from->count; i++) {
-        if (from->items[i].first >= end) return;
-        clientmap_add(mem, to, from->items[i].first, from->items[i].host);
-    }
+    uint32_t first = parts_up_to(from, begin), count = parts_up_to(from, end - 1) - first;
+    if (count == 0) return;
+    array_reserve(mem, to, to->count + count);
+    memcpy(to->items + to->count, from->items + first, count * sizeof(*to->items));
+    to->count += count;
 }
 
 bool clientmap_change(Mem *mem, const ClientMap *from, TraceText changes, uint32_t host_count,

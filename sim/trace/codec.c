@@ -41,11 +41,6 @@ static inline uint64_t get_bounded(CodecReader *reader, uint64_t max, const char
 }
 
 /* Ids are stored plus one, so that "none" (all ones) is 0. */
-static inline uint16_t get_id(CodecReader *reader, uint32_t count, const char *problem)
-{
-    return (uint16_t)(get_bounded(reader, count, problem) - 1);
-}
-
 static uint8_t *put_id(uint8_t *at, uint16_t id, uint32_t count)
 {
     SIM_ASSERT(id < count || id == 0xFFFF);
@@ -93,9 +88,9 @@ static uint64_t swap_time_codes(uint64_t code, SimTime now)
     return code == 0 ? zero : code;
 }
 
-static SimTime get_time(CodecReader *reader, SimTime now)
+static SimTime time_of(uint64_t stored, SimTime now)
 {
-    uint64_t code = swap_time_codes(codec_get_varint(reader), now);
+    uint64_t code = swap_time_codes(stored, now);
     return now + ((code >> 1) ^ (0 - (code & 1)));
 }
 
@@ -134,21 +129,20 @@ static SimTime get_time(CodecReader *reader, SimTime now)
 #define PUT_ENUM_FIGURE(v) put_enum(at, (uint32_t)(v), FIGURE_COUNT)
 #define PUT_ENUM_KEY(v) put_enum(at, (uint32_t)(v), KEY_CHANGE_COUNT)
 
-#define GET(type, max, what) (type) get_bounded(reader, max, what)
+/* Each decoder defines GET, GET_U64 and GET_TEXT. */
+#define GET_ID(count, what) (uint16_t)(GET(uint32_t, count, what) - 1)
 #define GET_ADDR GET(AddrId, UINT32_MAX, "an address number is out of range")
-#define GET_HOST get_id(reader, HOSTS_MAX, "a host number is out of range")
-#define GET_NODE get_id(reader, NODES_MAX, "a node number is out of range")
+#define GET_HOST GET_ID(HOSTS_MAX, "a host number is out of range")
+#define GET_NODE GET_ID(NODES_MAX, "a node number is out of range")
 #define GET_SLOTS GET(SlotsId, UINT32_MAX, "a slot set number is out of range")
 #define GET_BOOL GET(bool, 1, "a boolean is neither 0 nor 1")
 #define GET_U8 GET(uint8_t, UINT8_MAX, "a number is above 255")
 #define GET_U16 GET(uint16_t, UINT16_MAX, "a number is above 65535")
 #define GET_U32 GET(uint32_t, UINT32_MAX, "a number is above 4294967295")
-#define GET_U64 codec_get_varint(reader)
-#define GET_EPOCH codec_get_varint(reader)
+#define GET_EPOCH GET_U64
 #define GET_FLAGS GET(uint16_t, UINT16_MAX, "flags are above 65535")
-#define GET_TIME get_time(reader, record->time)
-#define GET_SPAN codec_get_varint(reader)
-#define GET_TEXT get_text(reader)
+#define GET_TIME time_of(GET_U64, record->time)
+#define GET_SPAN GET_U64
 #define GET_ENUM(type, count) GET(type, (uint64_t)(count) - 1, "an enum value is out of range")
 #define GET_ENUM_EXIT GET_ENUM(ExitReason, EXIT_COUNT)
 #define GET_ENUM_MSG GET_ENUM(MsgKind, MSG_COUNT)
@@ -209,11 +203,17 @@ uint8_t *codec_encode(uint8_t *at, const TraceRecord *record, SimTime before)
     return at;
 }
 
+/* --- decoding with checks --- */
+
+#define GET(type, max, what) (type) get_bounded(reader, max, what)
+#define GET_U64              codec_get_varint(reader)
+#define GET_TEXT             get_text(reader)
+
 /* Type, host, time and cause. */
 static void decode_head(CodecReader *reader, uint64_t seq, SimTime before, TraceRecord *record)
 {
     record->type = (uint16_t)get_bounded(reader, TRACE_TYPE_COUNT - 1, "its type is unknown");
-    record->host = get_id(reader, HOSTS_MAX, "its host number is out of range");
+    record->host = GET_ID(HOSTS_MAX, "its host number is out of range");
     record->time = before + get_bounded(reader, SIM_TIME_MAX - before, "its time is out of range");
     uint64_t distance = get_bounded(reader, seq - 1, "its cause is not an earlier record");
     record->cause = distance == 0 ? 0 : seq - distance;
@@ -240,4 +240,48 @@ bool codec_decode(CodecReader *reader, uint64_t seq, SimTime before, TraceRecord
 #define PAYLOAD
 #include "sim/trace/each_field.def"
     return reader->problem == NULL;
+}
+
+#undef GET
+#undef GET_U64
+#undef GET_TEXT
+
+/* --- decoding of valid bytes --- */
+
+/* Inlined for each field, so that the position stays in a register and each length is predicted apart. */
+__attribute__((always_inline)) static inline uint64_t get_valid_varint(const uint8_t **at)
+{
+    uint64_t byte = *(*at)++, value = byte & 0x7F;
+    for (unsigned shift = 7; byte >= 0x80; shift += 7) {
+        byte = *(*at)++;
+        value |= (byte & 0x7F) << shift;
+    }
+    return value;
+}
+
+__attribute__((always_inline)) static inline TraceText get_valid_text(const uint8_t **at)
+{
+    uint32_t size = (uint32_t)get_valid_varint(at);
+    *at += size;
+    return (TraceText){(const char *)*at - size, size};
+}
+
+#define GET(type, max, what) (type) get_valid_varint(&at)
+#define GET_U64              get_valid_varint(&at)
+#define GET_TEXT             get_valid_text(&at)
+
+const uint8_t *codec_decode_valid(const uint8_t *at, uint64_t seq, SimTime before,
+                                  TraceRecord *record)
+{
+    clear(record);
+    record->type = GET_U16;
+    record->host = GET_HOST;
+    record->time = before + GET_SPAN;
+    uint64_t distance = GET_U64;
+    record->cause = distance == 0 ? 0 : seq - distance;
+    record->seq = seq;
+#define F(kind, name) payload->name = GET_##kind;
+#define PAYLOAD
+#include "sim/trace/each_field.def"
+    return at;
 }

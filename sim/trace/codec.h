@@ -22,6 +22,9 @@ uint8_t *codec_encode(uint8_t *at, const TraceRecord *record, SimTime before);
 /* Reads the record that follows one at `before` and has number `seq`. Texts point into the bytes.
  * False and reader->problem for bytes that codec_encode cannot have written. */
 bool codec_decode(CodecReader *reader, uint64_t seq, SimTime before, TraceRecord *record);
+/* The same without checks, for bytes that codec_encode has written or codec_decode has accepted. Returns their end. */
+const uint8_t *codec_decode_valid(const uint8_t *at, uint64_t seq, SimTime before,
+                                  TraceRecord *record);
 
 static inline uint8_t *codec_put_varint(uint8_t *at, uint64_t value)
 {

@@ -76,9 +76,11 @@ static SimSpan lag_of(const Lags *lags, const LagHost *host, SimTime now)
 {
     if (!host->has_copy || host->primary >= lags->hosts.count) return 0;
     const LagHost *primary = &lags->hosts.items[host->primary];
-    uint32_t at; /* the first step that it has not */
-    array_search(at, 0, primary->steps.count, primary->steps.items[at].offset <= host->offset);
-    return at < primary->steps.count ? now - primary->steps.items[at].time : 0;
+    const Step *steps = primary->steps.items;
+    uint32_t count = primary->steps.count, at; /* the first step that it has not */
+    bool is_close = count > 1 && steps[count - 2].offset <= host->offset; /* nearly always */
+    array_search(at, is_close ? count - 1 : 0, count, steps[at].offset <= host->offset);
+    return at < count ? now - steps[at].time : 0;
 }
 
 HostId lags_next(Lags *lags, HostId host, SimTime now, SimSpan *lag)

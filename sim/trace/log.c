@@ -158,14 +158,15 @@ void log_append_encoded(Log *log, const TraceRecord *record, const uint8_t *byte
 /* --- reading --- */
 
 /* Decodes the record of its block that the cursor stands in front of, and moves past it. */
-static void read_next(const Log *log, LogCursor *cursor, TraceRecord *record)
+static inline void read_next(const Log *log, LogCursor *cursor, TraceRecord *record)
 {
     LogBlock *block = &log->blocks.items[cursor->block];
     note_place(log, block, cursor->seq - block->first, cursor->place);
-    CodecReader reader = {block->bytes + cursor->place.offset, block->bytes + block->size, NULL};
-    bool decoded = codec_decode(&reader, cursor->seq, cursor->place.before, record);
-    SIM_ASSERT(decoded); /* we wrote it, or the reader of its file has checked it */
-    cursor->place = (LogPlace){(uint32_t)(reader.at - block->bytes), record->time};
+    /* We wrote it, or the reader of its file has checked it. */
+    const uint8_t *end = codec_decode_valid(block->bytes + cursor->place.offset, cursor->seq,
+                                            cursor->place.before, record);
+    SIM_ASSERT(end <= block->bytes + block->size);
+    cursor->place = (LogPlace){(uint32_t)(end - block->bytes), record->time};
     cursor->seq++;
 }
 
@@ -192,7 +193,7 @@ static LogCursor cursor_before(const Log *log, uint64_t seq)
 static LogCursor *find_cursor(const Log *log, uint64_t seq)
 {
     for (uint32_t i = 0; i < LOG_CURSORS; i++) { /* most reading is sequential */
-        LogCursor *cursor = &log->reading->cursors[i];
+        LogCursor *cursor = &log->reading->cursors[(log->reading->recent + i) % LOG_CURSORS];
         if (cursor->seq == seq && cursor->place.offset < log->blocks.items[cursor->block].size)
             return cursor;
     }
@@ -219,6 +220,7 @@ void log_get(const Log *log, uint64_t seq, TraceRecord *record)
     SIM_ASSERT(seq <= log->count);
 
     LogCursor *cursor = find_cursor(log, seq);
+    log->reading->recent = (uint32_t)(cursor - log->reading->cursors);
     log->blocks.items[cursor->block].used = cursor->used = ++log->reading->count;
     while (cursor->seq <= seq) read_next(log, cursor, record);
 }

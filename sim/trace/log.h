@@ -44,6 +44,7 @@ typedef struct LogCursor {
 
 typedef struct LogReading {
     LogCursor cursors[LOG_CURSORS];
+    uint32_t recent;                 /* the cursor that was used last */
     uint64_t count;                  /* readings so far */
     uint32_t resident[LOG_RESIDENT]; /* with a spill: the blocks that have bytes */
     uint32_t resident_count;
