@@ -35,6 +35,7 @@ typedef struct Run {
     Script *script;
     Printer printer;
     Narrator *narrator;
+    StoryPrinter *story; /* printed at the end, because episodes merge until then; NULL: none */
     Summary summary;
     Metrics *metrics;
     OutFile trace, json, measures;
@@ -84,13 +85,6 @@ static Narrator *create_narrator(Run *run, const Trace *trace)
     if (run->tells_story) narrator_leave_out_events(narrator);
     if (run->tells_story && prompt_is_possible()) narrator_ask_with(narrator, ask_reader, run);
     return narrator;
-}
-
-/* Episodes merge until the run has ended, so a story without beats is printed only then. */
-static void finish_narration(const Run *run, Narrator *narrator, const Summary *summary)
-{
-    if (run->tells_story && !summary->is_lesson) story_print(narrator);
-    narrator_finish(narrator);
 }
 
 /* The summary needs only totals. */
@@ -155,18 +149,36 @@ static void read_records(Run *run)
     if (run->quiet && !run->measures.stream) return;
     for (uint64_t count = trace_count(trace); run->summary.seq < count;) {
         TraceRecord record;
-        trace_get(trace, run->summary.seq + 1, &record);
+        if (run->story) {
+            story_read_next(run->story, &record);
+        } else {
+            trace_get(trace, run->summary.seq + 1, &record);
+            metrics_take(run->metrics, trace, &record);
+        }
         summary_take(&run->summary, &record);
-        metrics_take(run->metrics, trace, &record);
         if (!run->quiet && !run->tells_story) narrator_take(run->narrator, &record);
     }
-    if (!run->quiet && run->summary.is_lesson) narrator_read(run->narrator);
+    if (run->quiet || !run->summary.is_lesson) return;
+    story_destroy(run->story); /* a lesson has beats instead */
+    run->story = NULL;
+    narrator_read(run->narrator);
+}
+
+/* The captions and diagnoses of a story need earlier states. Below level 2, folding the records is cheaper. */
+static void add_story_keyframe(const Run *run)
+{
+    Sim *sim = script_sim(run->script);
+    const Trace *trace = sim_trace(sim);
+    if (run->story && !run->trace.stream && trace_header(trace)->level == 2 &&
+        trace_wants_keyframe(trace))
+        sim_add_keyframe(sim);
 }
 
 static bool print_step(void *state)
 {
     Run *run = state;
     read_records(run);
+    add_story_keyframe(run);
     write_text(run);
     print_warnings(run);
     /* Nobody reads the text any more: go on only if a file is wanted. */
@@ -221,6 +233,8 @@ static int finish(Run *run, RunStatus end, Error *err)
     Summary *summary = &run->summary;
     Text idle = {0};
     const Sim *sim = script_sim(run->script);
+    read_records(run);
+    if (run->story) story_print(run->story);
     if (!run->quiet || run->measures.stream) metrics_read(run->metrics, sim_trace(sim));
     complete_summary(run);
     sim_idle_settings(sim, &idle);
@@ -228,7 +242,7 @@ static int finish(Run *run, RunStatus end, Error *err)
     if (run->quiet) {
         summary_failures(summary, &run->printer);
     } else {
-        finish_narration(run, run->narrator, summary);
+        narrator_finish(run->narrator);
     }
     bool has_summary = !run->quiet && wants_summary(run, summary);
     if (has_summary) summary_print(summary, run->metrics, &run->printer);
@@ -270,6 +284,7 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
     if (run->quiet) unused_options_warn(line, UNUSED_NO_NARRATION, NULL);
     run->narrator = create_narrator(run, sim_trace(script_sim(run->script)));
     run->metrics = create_metrics(run);
+    if (run->tells_story && !run->quiet) run->story = story_create(run->narrator, run->metrics);
     interrupt_catch();
     RunGoal goal = {.until = run->until, .observe = print_step, .state = run, .step = SLICE};
     RunStatus status = runner_advance(run->script, &goal, err);
@@ -297,7 +312,14 @@ static bool allow_trace(const Run *run, const CommandLine *line, Error *err)
 static void narrate_trace(Run *run, const Trace *trace, const Summary *summary)
 {
     Narrator *narrator = create_narrator(run, trace);
-    finish_narration(run, narrator, summary);
+    if (run->tells_story && !summary->is_lesson) {
+        Metrics *metrics = metrics_create_totals();
+        StoryPrinter *story = story_create(narrator, metrics);
+        story_print(story);
+        story_destroy(story);
+        metrics_destroy(metrics);
+    }
+    narrator_finish(narrator);
     narrator_destroy(narrator);
 }
 
@@ -407,6 +429,7 @@ int cmd_run(const CommandLine *line)
     outfile_abandon(&run.trace);
     outfile_abandon(&run.json);
     outfile_abandon(&run.measures);
+    story_destroy(run.story);
     narrator_destroy(run.narrator);
     summary_deinit(&run.summary);
     metrics_destroy(run.metrics);

@@ -9,35 +9,79 @@
 #include "sim/trace/record.h"
 #include "viz/text/narrate_inside.h"
 
-typedef struct Story {
+struct StoryPrinter {
     Narrator *narrator;
     Episodes *episodes;
-    TraceState state;            /* a streamed run has no keyframes, so it is folded forwards */
-    ARRAY_OF(uint64_t) narrated; /* of the folded records, those that the narrator needs */
+    uint64_t seq;                /* of the last record that was read */
+    ARRAY_OF(uint64_t) narrated; /* the records that the narrator needs */
+    TraceState state;            /* of the last caption */
     Caption caption;
     Text effect, reason; /* those of the previous episode */
-} Story;
+};
 
-static void advance(Story *self, uint64_t seq)
+StoryPrinter *story_create(Narrator *narrator, Metrics *metrics)
 {
-    while (self->state.seq < seq) {
-        TraceRecord record;
-        trace_get(self->narrator->trace, self->state.seq + 1, &record);
-        trace_fold(self->narrator->trace, &self->state, &record);
-        if (trace_type_level((TraceType)record.type) == 0 || narrator_refuses_conf(&record))
-            array_push(NULL, &self->narrated, record.seq);
+    StoryPrinter *self = mem_alloc(NULL, sizeof(*self));
+    self->narrator = narrator;
+    self->episodes = episodes_create_with(narrator->trace, metrics);
+    state_init(&self->state, NULL);
+    return self;
+}
+
+void story_destroy(StoryPrinter *self)
+{
+    if (!self) return;
+    episodes_destroy(self->episodes);
+    state_deinit(&self->state);
+    array_deinit(NULL, &self->narrated);
+    caption_deinit(&self->caption);
+    text_deinit(&self->effect);
+    text_deinit(&self->reason);
+    mem_free(NULL, self, sizeof(*self));
+}
+
+static bool is_narrated(const TraceRecord *record)
+{
+    switch ((unsigned)record->type) {
+    case TRACE_COMMAND: /* a migration has these three for each slot */
+    case TRACE_SLOTS_DEFINED:
+    case TRACE_OPERATION_MOVED: return false;
+    case TRACE_LOGGED: return narrator_refuses_conf(record);
+    default: return trace_type_level((TraceType)record->type) == 0;
     }
 }
 
-/* The first record after `seq` that the narrator may need. */
-static uint64_t next_narrated(const Story *self, uint64_t seq)
+void story_read_next(StoryPrinter *self, TraceRecord *record)
 {
-    uint32_t index = array_until(&self->narrated, seq);
-    if (index < self->narrated.count) return self->narrated.items[index];
-    return (seq > self->state.seq ? seq : self->state.seq) + 1;
+    episodes_read_next(self->episodes, record);
+    self->seq = record->seq;
+    if (is_narrated(record)) array_push(NULL, &self->narrated, record->seq);
 }
 
-static void narrate_until(Story *self, uint64_t seq)
+/* Only forwards, because the trace may have no keyframes. Those of level 0 know more than its records. */
+static void advance(StoryPrinter *self, uint64_t seq)
+{
+    const Trace *trace = self->narrator->trace;
+    uint32_t count;
+    array_search(count, 0, trace_keyframe_count(trace), trace_keyframe_seq(trace, count) <= seq);
+    if (count > 0 && trace_keyframe_seq(trace, count - 1) > self->state.seq &&
+        trace_header(trace)->level > 0)
+        trace_get_keyframe(trace, count - 1, &self->state);
+    while (self->state.seq < seq) {
+        TraceRecord record;
+        trace_get(trace, self->state.seq + 1, &record);
+        trace_fold(trace, &self->state, &record);
+    }
+}
+
+/* The first record after `seq` that the narrator needs; UINT64_MAX: none. */
+static uint64_t next_narrated(const StoryPrinter *self, uint64_t seq)
+{
+    uint32_t index = array_until(&self->narrated, seq);
+    return index < self->narrated.count ? self->narrated.items[index] : UINT64_MAX;
+}
+
+static void narrate_until(StoryPrinter *self, uint64_t seq)
 {
     Narrator *narrator = self->narrator;
     while (narrator->state.seq < seq) {
@@ -60,7 +104,7 @@ static void print_line(Narrator *narrator, const char *margin, const Text *text,
     printer->is_lesson = false;
 }
 
-static void print_episode(Story *self, uint32_t index, const Episode *episode)
+static void print_episode(StoryPrinter *self, uint32_t index, const Episode *episode)
 {
     Text margin = {0};
     Caption *caption = &self->caption;
@@ -122,21 +166,15 @@ static void print_owners(Printer *printer, RunResult result)
     text_deinit(&text);
 }
 
-void story_print(Narrator *narrator)
+void story_print(StoryPrinter *self)
 {
-    const Trace *trace = narrator->trace;
-    Story self = {.narrator = narrator, .episodes = episodes_create(trace)};
+    const Trace *trace = self->narrator->trace;
+    TraceRecord record;
     uint32_t count;
-    state_init(&self.state, NULL);
-    episodes_update(self.episodes, (Moment){trace_count(trace), trace_end(trace)}, true);
-    const Episode *list = episodes_list(self.episodes, &count);
-    for (uint32_t i = 0; i < count; i++) print_episode(&self, i, &list[i]);
-    narrator_answer(narrator);
-    print_owners(narrator->printer, episodes_result(self.episodes));
-    episodes_destroy(self.episodes);
-    state_deinit(&self.state);
-    array_deinit(NULL, &self.narrated);
-    caption_deinit(&self.caption);
-    text_deinit(&self.effect);
-    text_deinit(&self.reason);
+    while (self->seq < trace_count(trace)) story_read_next(self, &record);
+    episodes_update(self->episodes, (Moment){self->seq, trace_end(trace)}, true);
+    const Episode *list = episodes_list(self->episodes, &count);
+    for (uint32_t i = 0; i < count; i++) print_episode(self, i, &list[i]);
+    narrator_answer(self->narrator);
+    print_owners(self->narrator->printer, episodes_result(self->episodes));
 }

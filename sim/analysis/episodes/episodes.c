@@ -5,15 +5,22 @@
 
 #define SHOWN_LEAD (100 * SIM_MS)
 
-Episodes *episodes_create(const Trace *trace)
+Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
 {
     Episodes *self = mem_alloc(NULL, sizeof(*self));
     self->trace = trace;
-    self->metrics = metrics_create_totals();
+    self->metrics = metrics;
     self->facts = metrics_facts(self->metrics);
     for (uint32_t i = 0; i < TIMER_COUNT; i++) self->timers[i] = SIM_TIME_NEVER;
     groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
     episodes_update(self, self->now, false);
+    return self;
+}
+
+Episodes *episodes_create(const Trace *trace)
+{
+    Episodes *self = episodes_create_with(trace, metrics_create_totals());
+    self->owns_metrics = true;
     return self;
 }
 
@@ -23,7 +30,7 @@ void episodes_destroy(Episodes *self)
     for (uint32_t i = 0; i < self->hosts.count; i++) array_deinit(NULL, &self->hosts.items[i].map);
     for (uint32_t i = 0; i < self->explanations.count; i++)
         text_deinit(&self->explanations.items[i].text);
-    metrics_destroy(self->metrics);
+    if (self->owns_metrics) metrics_destroy(self->metrics);
     array_deinit(NULL, &self->hosts);
     array_deinit(NULL, &self->roles);
     array_deinit(NULL, &self->rule_changes);
@@ -62,24 +69,24 @@ static bool advance(Episodes *self, SimTime time)
     return has_fired;
 }
 
-static void read_record(Episodes *self)
+void episodes_read_next(Episodes *self, TraceRecord *record)
 {
-    TraceRecord record;
-    trace_get(self->trace, self->now.seq + 1, &record);
+    trace_get(self->trace, self->now.seq + 1, record);
     /* A diagnosis reads other records, after which the texts of this one are invalid. */
-    if (advance(self, record.time)) trace_get(self->trace, self->now.seq + 1, &record);
+    if (advance(self, record->time)) trace_get(self->trace, self->now.seq + 1, record);
     self->now.seq++;
-    metrics_take(self->metrics, self->trace, &record);
+    metrics_take(self->metrics, self->trace, record);
     while (self->hosts.count < self->facts->outline.hosts.count) {
         HostTrack track = {.shard = (HostId)self->hosts.count,
                            .primary = HOST_NONE,
                            .handover_at = SIM_TIME_NEVER};
         array_push(NULL, &self->hosts, track);
     }
-    node_events_take(self, &record);
-    admin_events_take(self, &record);
-    client_events_take(self, &record);
-    roles_take(self, &record);
+    bool is_traffic = trace_type_level((TraceType)record->type) == 2;
+    if (!is_traffic) node_events_take(self, record);
+    admin_events_take(self, record);
+    if (!is_traffic) client_events_take(self, record);
+    roles_take(self, record);
 }
 
 /* The peers with which a process starts are no event. */
@@ -157,8 +164,9 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
 
 void episodes_update(Episodes *self, Moment until, bool has_ended)
 {
+    TraceRecord record;
     while (self->now.seq < until.seq)
-        if (!skip_peers(self, until.seq)) read_record(self);
+        if (!skip_peers(self, until.seq)) episodes_read_next(self, &record);
     advance(self, until.time);
     bool is_current =
         self->parts.count > 0 && self->parts.items[self->parts.count - 1].end == self->groups.count;

@@ -63,7 +63,12 @@ typedef struct Episodes Episodes; /* opaque */
 
 /* The trace must outlive the list. After the trace was cut, create a new one. */
 Episodes *episodes_create(const Trace *trace);
+/* The same with the caller's new `metrics`, to which the list passes each record that it reads. */
+Episodes *episodes_create_with(const Trace *trace, Metrics *metrics);
 void episodes_destroy(Episodes *self);
+
+/* For a caller that shares the records: reads the next one into *record. The list changes only with the next update. */
+void episodes_read_next(Episodes *self, TraceRecord *record);
 
 /* Reads the new records up to `until`, and updates the list. If the run has ended, its last episode is EPISODE_END. */
 void episodes_update(Episodes *self, Moment until, bool has_ended);

@@ -130,6 +130,7 @@ typedef enum EpisodeTimer {
 struct Episodes {
     const Trace *trace;
     Metrics *metrics;
+    bool owns_metrics;
     const RunFacts *facts; /* of `metrics` */
     Moment now;            /* read so far */
     uint64_t instant;      /* the last record before now.time */
