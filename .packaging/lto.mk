@@ -8,6 +8,8 @@ LTO ?= yes
 # The flags for compiling and for merging.
 # Without -fPIE, gcc assumes that the result may go into a shared library, and inlines nothing between files.
 LTO_COMPILE_gcc := -flto
+# On x86-64, gcc otherwise clears and copies structs with string instructions, which are slow to start.
+LTO_COMPILE_gcc += $(if $(filter x86_64-%,$(shell $(CC) -dumpmachine 2>/dev/null)),-mstringop-strategy=libcall)
 LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -fPIE -r -nostdlib
 # A message passes through many small functions of these folders, more than -O2 inlines.
 LTO_HOT := sim/base sim/engine sim/net sim/cluster sim/world
