@@ -17,7 +17,8 @@
 #include <string.h>
 
 /* Ends the line of a run whose seed has given the cluster another layout than the one that was grouped. */
-#define OTHER_LAYOUT ",\"layout\":\"other\"}"
+#define OTHER_LAYOUT    ",\"layout\":\"other\"}"
+#define SMALL_NODES_MAX 32 /* a failure of so few nodes allocates much less than a huge page */
 
 typedef struct Drilling {
     Runs runs;
@@ -85,6 +86,7 @@ static void play(void *state, Text *line)
     Drilling *drilling = failure->drilling;
     Error err = {{0}};
     drilling->settings[drilling->setting_count - 1].value = failure->group->items[0].value;
+    if (drilling->cluster.nodes.count <= SMALL_NODES_MAX) child_avoid_huge_pages();
     SimTime until = 2 * runner_limit_time(RUN_LIMIT_ANALYSIS); /* the scenario, and the failure */
     if (runner_advance_to(drilling->script, until, &err) == RUN_STOPPED)
         error_set(&err, "the failure is not over after an hour");

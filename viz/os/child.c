@@ -4,6 +4,9 @@
 #include <errno.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#if defined(__linux__)
+#include <sys/prctl.h>
+#endif
 
 #define TRY_TIMEOUT_S 3600
 
@@ -47,6 +50,13 @@ ChildEnd run_in_child(void (*work)(void *state, Text *result), void *state, unsi
     }
     *signal_number = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     return WIFEXITED(status) ? CHILD_DONE : CHILD_CRASHED;
+}
+
+void child_avoid_huge_pages(void)
+{
+#if defined(PR_SET_THP_DISABLE)
+    (void)prctl(PR_SET_THP_DISABLE, 1UL, 0UL, 0UL, 0UL);
+#endif
 }
 
 typedef struct Attempt {
