@@ -611,6 +611,13 @@ static int l_owner_seen(lua_State *L)
     return 1;
 }
 
+/* core.is_unclaimed(host, slot) -> whether it has the slot's not-claiming bit */
+static int l_is_unclaimed(lua_State *L)
+{
+    lua_pushboolean(L, sim_is_unclaimed(host_of(L)->sim, host_check_host(L, 1), check_slot(L, 2)));
+    return 1;
+}
+
 /* core.known(host) -> how many nodes it knows; 0 while it shakes hands with one */
 static int l_known(lua_State *L)
 {
@@ -716,6 +723,7 @@ const luaL_Reg core_node_functions[] = {
     {"owner", l_owner},
     {"owner_among", l_owner},
     {"owner_seen", l_owner_seen},
+    {"is_unclaimed", l_is_unclaimed},
     {"known", l_known},
     {"ready", l_ready},
     {"text", l_text},
