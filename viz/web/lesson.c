@@ -176,6 +176,7 @@ EXPORT const char *page_lesson(void)
     bool is_live = app->live.is_open,
          has_figure = is_live || is_walkthrough || screen->beat < screen->beats.count;
     bool is_lab = is_live && app->lab;
+    LiveAction pending = app->live.pending.action;
     Content content = {0}, menu = {0};
     cJSON *json = cJSON_CreateObject();
     if (is_live) live_screen_content(&app->live.screen, screen, &content);
@@ -194,6 +195,8 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isLive", is_live);
     cJSON_AddBoolToObject(json, "isLab", is_lab);
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
+    cJSON_AddBoolToObject(json, "opensTerminal",
+                          pending == LIVE_TOGGLE_TERMINAL || pending == LIVE_TERMINAL);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
     cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
     cJSON_AddNumberToObject(json, "selected", app->live.menu.is_open ? app->live.menu.host : -1);

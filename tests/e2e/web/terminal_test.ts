@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { press, shows, write } from "./playground_test";
-import { type Setup, Tab } from "./tab";
+import { PHONE, type Setup, Tab } from "./tab";
 import { CLIPBOARD, copy, enter, field, paste, row } from "./terminal_steps";
+import { useMenu } from "./work_steps";
 
 const ELEMENTS_MAX = 2500;
 const hasFocus = (page: Page): Promise<boolean> => field(page).evaluate((it) => it === document.activeElement);
@@ -135,6 +136,36 @@ async function checkScreens(setup: Setup, tab: Tab): Promise<void> {
   await tab.picture("terminal-playground");
 }
 
+/** The replay that pauses the lesson is held back until all is typed. */
+async function checkTypeAhead(tab: Tab): Promise<void> {
+  const { page } = tab;
+  await tab.open("beats", "#beat=4");
+  const turn = await page.evaluateHandle(() => window.slotscope._page_turn);
+  await page.evaluate(() => void Object.assign(window.slotscope, { _page_turn: () => {} }));
+  await page.keyboard.press("t");
+  await page.locator(".unseen textarea:focus").waitFor({ state: "attached" });
+  await paste(page, "redis-cli -h n2 echo ");
+  await page.keyboard.type("above");
+  await turn.evaluate((it) => void Object.assign(window.slotscope, { _page_turn: it }));
+  await page.locator(".with-terminal textarea:focus").waitFor();
+  await tab.picture("terminal-typed-ahead");
+  await page.keyboard.press("Enter");
+  await row(page, '"above"').waitFor();
+}
+
+async function checkPhone(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup, PHONE),
+    { page } = tab;
+  await tab.open("free-play");
+  await enter(page, "redis-cli -h n1 cluster nodes", "myself");
+  assert.doesNotMatch(await row(page, "myself").innerText(), /[0-9a-f]{40}/);
+  await useMenu(page, "Show full IDs and times");
+  await row(page, /[0-9a-f]{40}.*myself/).waitFor();
+  await page.getByLabel("Menu").tap();
+  await tab.picture("terminal-phone-menu");
+  await tab.close();
+}
+
 export async function testTerminal(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, CLIPBOARD),
     { page } = tab;
@@ -144,6 +175,8 @@ export async function testTerminal(setup: Setup): Promise<void> {
   await checkText(tab);
   await checkLimits(page);
   await checkDashboard(page);
+  await checkTypeAhead(tab);
   await checkScreens(setup, tab);
   await tab.close();
+  await checkPhone(setup);
 }

@@ -91,6 +91,24 @@ async function checkSandbox(setup: Setup): Promise<void> {
   await tab.close();
 }
 
+/** The content security policy of the manual suffices, and a page says so if it lacks WebAssembly. */
+async function checkPolicy(setup: Setup): Promise<void> {
+  const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:; script-src 'unsafe-inline'",
+    html = readFileSync(join(setup.pages, "beats.html"), "utf8");
+  for (const [name, content] of Object.entries({ allowed: `${policy} 'wasm-unsafe-eval'`, blocked: policy })) {
+    const meta = `<meta http-equiv="Content-Security-Policy" content="${content}">`;
+    writeFileSync(join(setup.pages, `${name}.html`), html.replace("<title", `${meta}<title`));
+  }
+  const tab = await Tab.create(setup);
+  await tab.page.goto(`file://${setup.pages}/allowed.html`);
+  await finish(tab.page);
+  await handIn(tab.page, "Mia", join(setup.pages, "policy"));
+  const blocked = await tab.page.context().newPage();
+  await blocked.goto(`file://${setup.pages}/blocked.html`);
+  await shows(blocked, "[role=alert]", "wasm-unsafe-eval");
+  await tab.close();
+}
+
 async function checkSharedLesson(setup: Setup): Promise<void> {
   const teacher = await Tab.create(setup),
     student = await Tab.create(setup),
@@ -158,6 +176,6 @@ async function checkFreePlay(setup: Setup): Promise<void> {
 }
 
 export async function testWork(setup: Setup): Promise<void> {
-  for (const check of [checkTwoTabs, checkFullStorage, checkSandbox, checkSharedLesson, checkFreePlay])
+  for (const check of [checkTwoTabs, checkFullStorage, checkSandbox, checkPolicy, checkSharedLesson, checkFreePlay])
     await check(setup);
 }

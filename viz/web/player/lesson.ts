@@ -24,6 +24,7 @@ export interface LessonFacts extends HeaderFacts {
   isLive: boolean;
   isLab: boolean;
   hasTerminal: boolean;
+  opensTerminal: boolean; // as soon as the lesson is paused
   isLong: boolean; // the text needs a column
   isDone: boolean;
   work?: WorkFacts;
@@ -52,6 +53,7 @@ export class LessonView implements View {
   private readonly terminal: Terminal;
   private readonly work: WorkCard;
   private readonly workTools: ItemList;
+  private readonly typeAhead = element("div", "unseen"); // holds the terminal until it appears
   private dock: HTMLElement | null = null;
   isLab = false;
   private advice = ""; // of a lab, when it was last scrolled into view
@@ -66,13 +68,13 @@ export class LessonView implements View {
     const { slotscope } = session;
     this.slotscope = slotscope;
     this.workTools = new ItemList(slotscope, element("div", "rows"));
+    this.terminal = new Terminal(slotscope, () => this.root.focus());
     this.header = new LessonHeader(
-      [this.workTools.root, ...tools],
+      [this.workTools.root, this.terminal.menuRow, ...tools],
       (beat) => session.showBeat(beat),
       () => slotscope._page_control_motion(),
     );
     this.figure = new Figure(slotscope, (host) => this.terminal.takeNode(host) || slotscope._page_select_host(host));
-    this.terminal = new Terminal(slotscope, () => this.root.focus());
     this.goals = new ItemList(slotscope, Object.assign(element("ol", "goals"), { ariaLabel: "Goals" }));
     this.content = new ItemList(slotscope, element("div", "content"));
     this.navigation = new ItemList(slotscope, element("nav", ""));
@@ -87,6 +89,7 @@ export class LessonView implements View {
       this.navigation.root,
       this.figure.root,
       this.menu.root,
+      this.typeAhead,
     );
     listenToKeys(
       slotscope,
@@ -155,9 +158,9 @@ export class LessonView implements View {
     if (hadFocus && !this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
   }
 
-  private placeTerminal({ hasTerminal }: LessonFacts): void {
+  private placeTerminal({ hasTerminal, opensTerminal }: LessonFacts): void {
     const { root } = this.terminal,
-      parent = this.dock ?? (hasTerminal ? this.root : null);
+      parent = this.dock ?? (hasTerminal ? this.root : opensTerminal ? this.typeAhead : null);
     this.drawsCommands = hasTerminal;
     if (root.parentElement === parent) return;
     this.root.classList.toggle("with-terminal", parent === this.root);
@@ -165,6 +168,7 @@ export class LessonView implements View {
     else if (parent) parent.append(root);
     else root.remove();
     this.terminal.reset();
+    if (parent === this.typeAhead) this.terminal.prompt.offerFocus();
   }
 
   private get hasTerminal(): boolean {

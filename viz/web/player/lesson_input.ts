@@ -20,7 +20,8 @@ export function belongsToControl(event: KeyboardEvent): boolean {
 /** Up and Down move through the buttons of an open menu. */
 export function moveInPopup(event: KeyboardEvent): boolean {
   const target = event.target as HTMLElement,
-    rows = [...(target.closest(".popup")?.querySelectorAll<HTMLElement>("button, a") ?? [])];
+    all = target.closest(".popup")?.querySelectorAll<HTMLElement>("button, a") ?? [],
+    rows = [...all].filter((row) => row.offsetHeight > 0);
   if (rows.length === 0 || !/^Arrow(Up|Down)$/.test(event.key)) return false;
   rows.at((rows.indexOf(target) + (event.key === "ArrowUp" ? -1 : 1)) % rows.length)?.focus();
   return true;

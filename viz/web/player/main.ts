@@ -1,5 +1,6 @@
 // main.ts -- starts a page. A page consists of its run as JSON and this player; nothing is fetched and nothing is sent.
 import { readAddress } from "./address";
+import { element } from "./dom";
 import { Exam } from "./exam";
 import { createMeasure, loadFonts } from "./fonts";
 import { readModule, type Slotscope } from "./module";
@@ -25,6 +26,14 @@ async function loadModule(): Promise<Slotscope> {
   return slotscope;
 }
 
+function reportLoadFailure(error: unknown): never {
+  const text =
+    "The simulator cannot start. It needs a current browser with WebAssembly, and a content security policy " +
+    "must allow 'wasm-unsafe-eval' and fonts from data: URLs.";
+  document.body.append(Object.assign(element("p", "message", text), { role: "alert" }));
+  throw error;
+}
+
 function play(slotscope: Slotscope, session: Session): void {
   const player = new Player(session);
   player.start();
@@ -41,7 +50,7 @@ function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number): void
 /** The exam of the site is the only page without a run. */
 async function begin(): Promise<void> {
   const run = document.getElementById("run"),
-    slotscope = await loadModule();
+    slotscope = await loadModule().catch(reportLoadFailure);
   if (run) play(slotscope, new Session(slotscope, JSON.parse(run.textContent!) as RunData));
   else await new Exam(slotscope, (trace, from) => replayExam(slotscope, trace, from)).start();
 }

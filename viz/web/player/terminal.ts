@@ -12,6 +12,8 @@ const ANNOUNCED_ROWS = 12;
 export class Terminal {
   readonly root = element("section", "terminal own-keys");
   readonly prompt: TerminalPrompt;
+  /** For the menu of the page, in layouts without the terminal's bar. */
+  readonly menuRow = button("", () => this.full.click());
   private readonly log: TerminalLog;
   private readonly stop = button("Running \u00b7 Ctrl+C interrupts", () => this.prompt.interrupt());
   private readonly full = button("", () => this.slotscope._page_terminal_toggle_full());
@@ -37,6 +39,7 @@ export class Terminal {
       },
     });
     this.announcement.setAttribute("aria-live", "polite");
+    this.menuRow.className = "terminal-menu-row";
     this.root.setAttribute("aria-label", "Terminal");
     bar.append(element("h2", "", "Terminal"), this.stop, this.full);
     foot.append(this.explanation, keys);
@@ -48,6 +51,7 @@ export class Terminal {
   /** For another run, or after it has been put into the document. */
   reset(): void {
     this.log.follow();
+    this.prompt.fit();
   }
 
   show(): void {
@@ -57,7 +61,8 @@ export class Terminal {
     this.stop.hidden = !facts.isRunning;
     this.full.hidden = facts.isRunning;
     this.root.classList.toggle("running", facts.isRunning);
-    setText(this.full, facts.showsFull ? "Abridge IDs and times" : "Show full IDs and times");
+    for (const each of [this.full, this.menuRow])
+      setText(each, facts.showsFull ? "Abridge IDs and times" : "Show full IDs and times");
     this.explain(facts);
     this.prompt.show(facts, version);
     this.log.show(facts, version);

@@ -106,7 +106,7 @@ export class TerminalPrompt {
   }
 
   /** The field grows with its text. Its parent keeps its size meanwhile, or else the log would scroll. */
-  private fit(): void {
+  fit(): void {
     const { field } = this,
       line = field.parentElement!;
     line.style.height = `${line.offsetHeight}px`;
