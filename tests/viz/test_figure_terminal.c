@@ -489,6 +489,38 @@ static void processes_and_logs_are_evidence(void)
     play_close(&play);
 }
 
+static void the_low_path_of_a_key_follows_ask_and_marks_a_stale_copy(void)
+{
+    Play play;
+    play_open(&play, CLUSTER "c.n1:call 'MSET b 1 {b}2 2' c.n2:setslot(3300, 'importing', c.n1) "
+                             "c.n1:setslot(3300, 'migrating', c.n2) c.n1:migrate(c.n2, 'b') "
+                             "wait '1s' cli '-c -p 7000 get b' "
+                             "local r = c:replicas_of(c.n1)[1] r:admin 'CONFIG SET masterauth x' "
+                             "r:admin 'CLIENT KILL TYPE master' cli '-p 7000 set {b}2 3'");
+    next(&play);
+    const Diagram *still = draw(&play, FIGURE_TERMINAL_ROW);
+    CU_ASSERT_EQUAL(key_style(still, 1, "b"), KEY_SHOWN);
+    CU_ASSERT(still_has_text(still, "copy") && !still_has_text(still, "stale"));
+    next(&play);
+    CU_ASSERT(still_has_text(draw(&play, FIGURE_TERMINAL_ROW), "stale"));
+    play_close(&play);
+}
+
+static void a_single_tally_is_that_of_the_node_that_is_still_listed(void)
+{
+    Play play;
+    play_open(&play,
+              CLUSTER "lab { 'One', 'Two' } goal { 'Remove n4 and n5.', hints = { 'A.', 'B.' }, "
+                      "solution = '', why = 'C.', check = function() return true end, "
+                      "shows = 'members' } "
+                      "cli('--cluster del-node 127.0.0.1:7000 ' .. c.n4:id())" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "listed by no member"));
+    CU_ASSERT_EQUAL(still_count(draw(&play, FIGURE_TERMINAL_ROW), OBJECT_VOTER), 1 + 4);
+    CU_ASSERT_FALSE(still_has_text(still, "listed by no member"));
+    play_close(&play);
+}
+
 void test_figure_terminal_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure: beside the terminal", NULL, NULL);
@@ -509,4 +541,6 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, a_goal_about_all_members_ends_with_their_links);
     CU_ADD_TEST(suite, a_reset_node_is_listed_by_its_old_id);
     CU_ADD_TEST(suite, processes_and_logs_are_evidence);
+    CU_ADD_TEST(suite, the_low_path_of_a_key_follows_ask_and_marks_a_stale_copy);
+    CU_ADD_TEST(suite, a_single_tally_is_that_of_the_node_that_is_still_listed);
 }

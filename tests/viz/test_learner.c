@@ -3,6 +3,8 @@
 
 #include "lua/work/hand_in.h"
 #include "viz/app/learner.h"
+#include "viz/app/live_run.h"
+#include "viz/app/terminal.h"
 
 #include <CUnit/CUnit.h>
 
@@ -192,6 +194,26 @@ static void a_revealed_answer_gives_no_point(void)
     CU_ASSERT(card_says("0 of 3 points") && draws("after the answer") &&
               live_bench_is_legible(&bench));
     end();
+}
+
+static void a_try_counts_if_the_learner_does_not_wait(void)
+{
+    static const char slow[] = CLUSTER
+        "beat 'Start.' knob { 'size', 'Win.', choices = { 1, 2 }, start = 1, solution = 2,\n"
+        "  run = function(size) if size == 2 then wait '200s' end return 'Done.', size == 2 end }\n"
+        "beat 'End.'";
+    for (int solves = 0; solves < 2; solves++) {
+        restart(slow, 1);
+        type(&bench, "2");
+        CU_ASSERT(app->lesson.screen.turn.is_working);
+
+        if (solves) type(&bench, "w");
+        else lesson_go_to(app, 2);
+
+        restart(slow, 0);
+        CU_ASSERT(card_says("1 of 1 point"));
+        end();
+    }
 }
 
 static void the_dashboard_takes_and_reveals_answers_too(void)
@@ -441,12 +463,51 @@ static void free_play_resumes_in_turns_and_starts_again(void)
     end();
 }
 
+static void restart_in_dashboard(SimTime from)
+{
+    attach(app, FREE_PLAY_FILE, CLUSTER "wait '2s'", 1);
+    play_jump(app, source_reach(&app->source, from));
+    CU_ASSERT_TRUE_FATAL(live_open_free_play(app, false));
+    frame(&bench);
+}
+
+static void free_play_in_the_dashboard_is_saved_and_restored(void)
+{
+    restart_in_dashboard(0);
+    CU_ASSERT_EQUAL(app->time, 0);
+    CU_ASSERT(app_terminal_submit(app, "redis-cli -p 7000 echo first"));
+    frame(&bench);
+
+    restart_in_dashboard(5 * SIM_SEC);
+    CU_ASSERT(app->time == 5 * SIM_SEC && has_output("\"first\""));
+    CU_ASSERT(app_terminal_submit(app, "redis-cli -p 7000 echo second"));
+    frame(&bench);
+
+    restart_in_dashboard(0);
+    CU_ASSERT(!app->lesson.is_shown && has_output("\"first\"") && has_output("\"second\""));
+    lesson_toggle_dashboard(app);
+    CU_ASSERT(live_bench_is_legible(&bench));
+    end();
+}
+
+static void a_restored_action_is_undone_with_its_printed_command(void)
+{
+    restart_free_play(NULL);
+    live_command(app, (LiveCommand){LIVE_CRASH, 2, 0});
+    frame(&bench);
+    restart_free_play(NULL);
+
+    CU_ASSERT(live_undo(app) && app->source.by_hand.count == 0);
+    end();
+}
+
 void test_learner_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the learner's work", NULL, NULL);
     CU_ADD_TEST(suite, answers_and_tries_survive_a_restart);
     CU_ADD_TEST(suite, the_end_key_marks_nothing_and_finish_leads_back);
     CU_ADD_TEST(suite, a_revealed_answer_gives_no_point);
+    CU_ADD_TEST(suite, a_try_counts_if_the_learner_does_not_wait);
     CU_ADD_TEST(suite, the_dashboard_takes_and_reveals_answers_too);
     CU_ADD_TEST(suite, cards_resume_at_the_first_open_one);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
@@ -459,4 +520,6 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, an_edited_lab_resumes_only_if_its_goals_are_still_met);
     CU_ADD_TEST(suite, a_skipped_goal_can_be_finished_later);
     CU_ADD_TEST(suite, free_play_resumes_in_turns_and_starts_again);
+    CU_ADD_TEST(suite, free_play_in_the_dashboard_is_saved_and_restored);
+    CU_ADD_TEST(suite, a_restored_action_is_undone_with_its_printed_command);
 }

@@ -1,6 +1,8 @@
 /* test_live_terminal.c -- the terminal beside the figure of free play, a paused lesson and a walkthrough. */
 #include "tests/viz/live_bench.h"
 
+#include "viz/app/keys.h"
+
 #include <CUnit/CUnit.h>
 
 void test_live_terminal_suite(void);
@@ -136,6 +138,27 @@ static void a_script_opens_the_terminal_without_taking_the_keys(void)
     bench_close(&bench);
 }
 
+static void a_paste_waits_while_the_lesson_is_being_paused(void)
+{
+    for (int connects = 0; connects < 2; connects++) {
+        bench_open(&bench, CLUSTER "wait '60s' beat 'One.' wait '1s' beat 'Two.'");
+        lesson_show(app, 0);
+        lesson_finish_beat(app);
+        frame(&bench);
+        live_command(app, (LiveCommand){connects ? LIVE_CONNECT : LIVE_TOGGLE_TERMINAL, 1, 0});
+
+        app_paste(app, connects ? "ping\necho " : "redis-cli -p 7001\nping\necho ");
+        app_paste(app, "pasted");
+        CU_ASSERT_FALSE(live_has_terminal(app));
+        live_bench_pass(&bench, 200);
+        live_bench_enter(&bench, "");
+
+        CU_ASSERT(live_bench_has_output(&bench, "7001> ping\nPONG"));
+        CU_ASSERT(live_bench_has_output(&bench, "\"pasted\""));
+        bench_close(&bench);
+    }
+}
+
 void test_live_terminal_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the terminal beside the figure", NULL, NULL);
@@ -145,4 +168,5 @@ void test_live_terminal_suite(void)
     CU_ADD_TEST(suite, a_node_of_a_lesson_connects_redis_cli);
     CU_ADD_TEST(suite, a_line_acts_at_the_moment_of_the_walkthrough);
     CU_ADD_TEST(suite, a_script_opens_the_terminal_without_taking_the_keys);
+    CU_ADD_TEST(suite, a_paste_waits_while_the_lesson_is_being_paused);
 }

@@ -85,6 +85,19 @@ bool live_is_free_play(const char *scenario)
            slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
 }
 
+/* The dashboard cannot show a replay. It opens after the restored actions, unless a moment was
+ * chosen, because an action at an earlier moment discards them. */
+static void restore_in_dashboard(App *app, SimTime chosen)
+{
+    bool has_actions = learner_is_replaying(app);
+    while (learner_is_replaying(app)) learner_replay(app);
+    source_run(&app->source, chosen);
+    play_jump(app, has_actions && chosen == 0 ? source_end(&app->source) : chosen);
+    const char *notice = app->lesson.screen.work->notice;
+    if (notice) app_message(app, "%s", notice);
+    else if (has_actions) app_message(app, "The earlier actions are restored.");
+}
+
 bool live_open_free_play(App *app, bool is_shown)
 {
     Source *source = &app->source;
@@ -97,12 +110,12 @@ bool live_open_free_play(App *app, bool is_shown)
     SimTime end = source_reach(source, SIM_TIME_MAX);
     if (source->status != SCRIPT_FINISHED) return false;
     source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC); /* it starts on a whole second */
-    if (is_shown) learner_resume(app);
+    learner_resume(app);
     live_open_present(app);
     app->lesson.is_shown = is_shown;
     app_terminal_open(app);
     app_terminal_focus(app, is_shown);
-    if (!is_shown) play_jump(app, shown);
+    if (!is_shown) restore_in_dashboard(app, shown);
     return true;
 }
 

@@ -190,18 +190,28 @@ static void press(App *app, const Input *input)
     }
 }
 
-/* After T, a lesson is replayed before the terminal appears. What is typed meanwhile must not act as shortcuts. */
-static bool type_ahead(App *app, const Input *input)
+/* After T, a lesson is replayed before the terminal appears. A page has its own field meanwhile. */
+static bool is_opening(const App *app)
 {
     LiveAction action = app->live.pending.action;
-    if ((action != LIVE_TOGGLE_TERMINAL && action != LIVE_TERMINAL && action != LIVE_CONNECT) ||
-        lesson_screen_is_bare(&app->lesson.screen))
-        return false;
+    return (action == LIVE_TOGGLE_TERMINAL || action == LIVE_TERMINAL || action == LIVE_CONNECT) &&
+           !lesson_screen_is_bare(&app->lesson.screen);
+}
+
+/* The line that starts redis-cli must come before the user's. */
+static void connect_first(App *app)
+{
+    if (app->live.pending.action == LIVE_CONNECT) live_connect(app, app->live.pending.host);
+}
+
+/* What is typed before the terminal appears must not act as shortcuts. */
+static bool type_ahead(App *app, const Input *input)
+{
+    if (!is_opening(app)) return false;
     bool edits = input->kind == INPUT_KEY &&
                  (input->key == KEY_RETURN || (input->key >= KEY_TAB && input->key <= KEY_END));
-    bool must_wait =
-        action == LIVE_CONNECT && input->key == KEY_RETURN; /* for the prompt of redis-cli */
-    if (edits && !must_wait) press(app, input);
+    if (edits) connect_first(app);
+    if (edits) press(app, input);
     if (input->kind == INPUT_TEXT) edit_insert(&app->terminal->line, input->text);
     return edits || input->kind == INPUT_TEXT;
 }
@@ -253,7 +263,9 @@ static void paste(App *app, const char *text, bool ends_line)
 bool app_terminal_paste(App *app, const char *text)
 {
     Text plain = {0};
-    if (!app_terminal_takes_input(app) || !app_terminal_has_focus(app)) return false;
+    bool is_ready = app_terminal_takes_input(app) && app_terminal_has_focus(app);
+    if (!is_ready && !is_opening(app)) return false;
+    connect_first(app);
     app_terminal_clear_footer(app);
     if (!text[0] || !app_terminal_check_size(app, text)) return true;
     pasted_normalize(text, &plain);
