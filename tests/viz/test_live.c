@@ -221,7 +221,7 @@ static void the_card_warns_of_a_restart_that_empties_a_shard(void)
 
     CU_ASSERT(says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
     CU_ASSERT(says(&bench, "n1 takes over, so any writes that it lacks are lost."));
-    CU_ASSERT(draws(&bench, "received"));
+    CU_ASSERT(draws(&bench, "lacks"));
 
     click_on(&bench, LIVE_REPAIR, 0);
     pass(&bench, 30000);
