@@ -8,12 +8,37 @@
 #include "sim/world/routes.h"
 #include "sim/world/watch.h"
 
+/* The output limit of a replica that is far behind can expire in any turn. */
+static bool replicas_keep_up(const Repl *repl)
+{
+    for (uint32_t i = repl_replica_count(repl); i-- > 0;) {
+        ReplReplica replica = repl_replica(repl, i);
+        if (!replica.online || flow_beyond_sockets(repl_offset(repl) - replica.acked) > 0)
+            return false;
+    }
+    return true;
+}
+
+/* Unless refusals.h lists the attempts, each tick is followed by a turn for each crashed node. */
+static bool takes_refusals(const Sim *sim, const Host *host)
+{
+    if (host->is_refused || sim->hosts.count >= QUIET_HOSTS_MAX) return false;
+    if (sim->light.queue || sim->watch || sim->audit)
+        return false;
+    if (host->machine.memory > 0 || host->node->cfg.maxmemory > 0) return false;
+    return replicas_keep_up(host->repl);
+}
+
 void quiet_begin(Sim *sim, Host *host)
 {
     if (sim->long_way || host->exiting || host->loading || host->open_shown.count > 0) return;
     if (host->disk_trouble || host->clock_jumped) return;
     if (host->observed.condition & ~CONDITION_READS_WHEN_DOWN) return; /* it may end at any time */
-    if (!server_is_quiet(host->server, &host->quiet_until)) return;
+    if (!server_is_quiet(host->server, &host->quiet_until)) {
+        if (!host->turn_is_cron || !takes_refusals(sim, host) || !server_is_idle(host->server))
+            return;
+        host->quiet_until = 0; /* a server with clients needs each tick */
+    }
     repl_facts(host->repl, &host->facts);
     host->quiet = true;
 }
@@ -41,9 +66,25 @@ static void end_turn(Sim *sim, HostId number, NodeEnv *env)
 
 /* --- messages --- */
 
+static bool take_refusal(Sim *sim, const NetHappening *happening)
+{
+    Host *host = world_host(sim, happening->host);
+    if (sim->link_use.items[happening->link >> 1] != LINK_BUS || !takes_refusals(sim, host))
+        return false;
+    HostId peer = net_peer(sim->net, happening->link);
+    NodeEnv env = process_env_with(sim, host, &host->facts);
+    NodeInput input = {.kind = NODE_INPUT_LINK_DOWN, .link = happening->link,
+       .from = peer == HOST_NONE ? NODE_NONE : world_host(sim, peer)->identity};
+    node_step(host->node, &input, &env);
+    net_taken(sim->net, happening);
+    end_turn(sim, happening->host, &env);
+    return true;
+}
+
 bool quiet_take(Sim *sim, const NetHappening *happening)
 {
     Host *host = world_host(sim, happening->host);
+    if (host->quiet && happening->kind == NET_REFUSED) return take_refusal(sim, happening);
     if (!host->quiet || happening->kind != NET_ARRIVED) return false;
     MsgId id = process_bus_message(sim, happening->payload);
     if (id == MSG_NONE || routes_loopback(sim, happening->link) != ADDR_NONE) return false;

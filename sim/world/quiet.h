@@ -15,7 +15,7 @@
 
 /* After a whole turn: makes the host quiet if nothing is left to do. */
 void quiet_begin(Sim *sim, Host *host);
-/* The turn of a message that arrived at a host that can run. False: it needs a whole turn. */
+/* The turn of a message or of a refused connection at a host that can run. False: it needs a whole turn. */
 bool quiet_take(Sim *sim, const NetHappening *happening);
 /* The turn of a tick for which the event loop has woken. False: it needs a whole turn. */
 bool quiet_tick(Sim *sim, HostId host);

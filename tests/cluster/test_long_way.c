@@ -211,11 +211,55 @@ static void a_partition_by_the_long_way_gives_the_same_trace(void)
     expect_same(partition("valkey-9.1", false), partition("valkey-9.1", true));
 }
 
+/* Servers with clients are refused by two crashed nodes, and hear of a failover and of a handover. */
+static Outcome crash_with_clients(const char *profile, uint8_t level, HostId primaries, bool long_way)
+{
+    FixtureConfig config = fixture_config(level, primaries, 1, 2000);
+    fixture_choose_profile(&config, profile);
+    config.sim.trace_level = level;
+    config.formed = true;
+    Fixture fixture = fixture_open(&config);
+    fixture.sim->long_way = long_way;
+    WorkloadConfig work = workload_config_default();
+    work.rate = 20;
+    fixture_workload(&fixture, fixture_client(&fixture, "shop"), "cart:{1..100}", work);
+    fixture_run(&fixture, 2 * SIM_SEC);
+    fixture_kill(&fixture, 0, false);
+    fixture_kill(&fixture, 1, false);
+    fixture_run(&fixture, 6 * SIM_SEC);
+    bool is_quiet = false;
+    for (HostId i = 2; i < fixture.hosts; i++) {
+        const Host *host = world_host(fixture.sim, i);
+        is_quiet |= host->quiet && server_client_count(host->server) > 0;
+    }
+    CU_ASSERT_EQUAL(is_quiet, !long_way);
+    fixture_call(&fixture, primaries + 3, "CLUSTER FAILOVER");
+    fixture_call(&fixture, primaries + 4, "CLUSTER FAILOVER TAKEOVER");
+    fixture_command(&fixture, CMD_START, 0);
+    fixture_run(&fixture, 8 * SIM_SEC);
+    Outcome outcome = outcome_of(&fixture);
+    fixture_close(&fixture);
+    return outcome;
+}
+
+static void clients_by_the_long_way_give_the_same_trace(void)
+{
+    static const char *const profiles[] = {"redis-7.0", "redis-8.6", "valkey-9.1"};
+    for (size_t i = 0; i < ARRAY_LENGTH(profiles); i++) {
+        for (uint8_t level = 1; level <= 2; level++)
+            expect_same(crash_with_clients(profiles[i], level, 5, false),
+                        crash_with_clients(profiles[i], level, 5, true));
+ expect_same(crash_with_clients(profiles[i], 1, 20, false), crash_with_clients(profiles[i], 1, 20, true));
+    }
+}
+
 void test_long_way_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the long way", NULL, NULL);
     CU_add_test(suite, "a run without short cuts gives the same trace",
                 a_run_by_the_long_way_gives_the_same_trace);
+    CU_add_test(suite, "a crash with clients without short cuts gives the same trace",
+                clients_by_the_long_way_give_the_same_trace);
     CU_add_test(suite, "a mass failure without short cuts gives the same trace",
                 a_mass_failure_by_the_long_way_gives_the_same_trace);
     CU_add_test(suite, "a partition without short cuts gives the same trace",
