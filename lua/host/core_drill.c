@@ -22,12 +22,20 @@ const char *host_after(const Script *script, After after)
     return NULL;
 }
 
+static Service *services_of(Script *script)
+{
+    if (!script->served) script->served = mem_alloc(NULL, SERVICES * sizeof(*script->served));
+    return script->served;
+}
+
 void script_warm_up_drill(Script *script)
 {
     Error err; /* the next script_run reports it again */
     if (script->is_warming_up) return;
     script->is_warming_up = true;
     script_run(script, sim_now(script->sim) + WARM_UP - 1, &err);
+    /* The forked failures then share the pages that they do not change. */
+    for (uint32_t i = 0; i < SERVICES; i++) sim_service(script->sim, NULL, &services_of(script)[i]);
 }
 
 static bool is_cluster_node(const Sim *sim, HostId host)
@@ -84,7 +92,7 @@ static const Service *read_service(lua_State *L, bool is_later)
     Script *script = host_of(L);
     uint64_t hosts[BITSET_WORDS_HOSTS];
     bool is_one = host_check_cluster(L, 1, hosts);
-    Service *service = &script->served[is_later];
+    Service *service = &services_of(script)[is_later];
     sim_service(script->sim, is_one ? hosts : NULL, service);
     return service;
 }
@@ -93,7 +101,6 @@ static const Service *read_service(lua_State *L, bool is_later)
 static int l_served(lua_State *L)
 {
     Script *script = host_of(L);
-    if (!script->served) script->served = mem_alloc(NULL, SERVICES * sizeof(*script->served));
     script->outage = (Outage){0};
     lua_pushinteger(L, read_service(L, false)->slots);
     return 1;
@@ -159,6 +166,17 @@ static void push_slot(lua_State *L, const Service *before, uint32_t slot, uint32
     if (before->target[slot] != HOST_NONE) host_set_integer(L, "target", before->target[slot]);
 }
 
+/* The next slot from `first` on that may be a loss. */
+static uint32_t skip_intact(const Service *before, const Service *now, uint32_t first)
+{
+    enum { STEP = 256 };
+    while (first % STEP == 0 && first < SLOT_COUNT && is_served(now, first) &&
+           runs_end(now->owner, first + STEP, first) == first + STEP &&
+           memcmp(before->keys + first, now->keys + first, STEP * sizeof(*now->keys)) == 0)
+        first += STEP;
+    return first;
+}
+
 /* core.losses([hosts]) -> { host, slots, refused, keys } for each owner of slots that are not served any more:
  * `slots` have no owner, `refused` one that answers CLUSTERDOWN; { slot, host, target, keys } for each slot that is
  * served without some of its keys */
@@ -171,7 +189,7 @@ static int l_losses(lua_State *L)
     lua_Integer owners = 0, holes = 0;
     lua_newtable(L);
     lua_newtable(L);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot = skip_intact(before, now, slot + 1)) {
         uint32_t had = before->keys[slot], has = now->keys[slot];
         if (!is_served(before, slot)) continue;
         Loss *loss = &losses[before->owner[slot]];

@@ -31,23 +31,23 @@ static uint64_t epoch_of(const Sim *sim, HostId number)
 }
 
 /* The slots from `first` to before `end`, but for those that another process owns with a higher epoch. */
-static void add_range(const Sim *sim, HostId number, uint32_t first, uint32_t end, Service *service)
+static void add_range(const Sim *sim, HostId number, uint32_t first, uint32_t end, HostId *owners)
 {
     for (uint32_t next; first < end; first = next) {
-        HostId rival = service->owner[first];
-        next = runs_end(service->owner, end, first);
+        HostId rival = owners[first];
+        next = runs_end(owners, end, first);
         if (rival == HOST_NONE || epoch_of(sim, rival) < epoch_of(sim, number))
-            runs_fill(service->owner, first, next, number);
+            runs_fill(owners, first, next, number);
     }
 }
 
-static void add_owner(const Sim *sim, HostId number, Service *service)
+static void add_owner(const Sim *sim, HostId number, HostId *owners, Service *service)
 {
     const Node *node = sim->hosts.items[number].node;
     const uint64_t *slots = bitpool_words(sim->slots, node->peers[node->self].slots);
     for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
         uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
-        add_range(sim, number, first, end, service);
+        add_range(sim, number, first, end, owners);
         first = bitset_next(slots, SLOT_COUNT, end);
     }
     if (node->state != STATE_OK) bitset_add(service->refusing, number);
@@ -107,6 +107,17 @@ bool sim_has_settled(const Sim *sim, const uint64_t *hosts)
     return true;
 }
 
+/* A memcpy that skips equal parts: the forked runs of a drill pay for each page that they write to. */
+static void copy_changes(void *to, const void *from, size_t size)
+{
+    enum { PART = 1024 };
+    for (size_t at = 0; at < size; at += PART) {
+        size_t part = size - at < PART ? size - at : PART;
+        if (memcmp((char *)to + at, (const char *)from + at, part) != 0)
+            memcpy((char *)to + at, (const char *)from + at, part);
+    }
+}
+
 static void count_slots_and_keys(const Sim *sim, Service *service)
 {
     for (uint32_t first = 0, end; first < SLOT_COUNT; first = end) {
@@ -117,7 +128,7 @@ static void count_slots_and_keys(const Sim *sim, Service *service)
             memset(service->keys + first, 0, size);
             continue;
         }
-        memcpy(service->keys + first, keyspace_slot_counts(sim->hosts.items[owner].keys) + first,
+        copy_changes(service->keys + first, keyspace_slot_counts(sim->hosts.items[owner].keys) + first,
                size);
         if (!bitset_has(service->refusing, owner)) service->slots += end - first;
     }
@@ -125,15 +136,17 @@ static void count_slots_and_keys(const Sim *sim, Service *service)
 
 void sim_service(const Sim *sim, const uint64_t *hosts, Service *service)
 {
-    runs_fill(service->owner, 0, SLOT_COUNT, HOST_NONE);
-    runs_fill(service->target, 0, SLOT_COUNT, HOST_NONE);
+    HostId owners[SLOT_COUNT];
+    runs_fill(owners, 0, SLOT_COUNT, HOST_NONE);
+    copy_changes(service->target, owners, sizeof(owners));
     memset(service->refusing, 0, sizeof(service->refusing));
     service->slots = 0;
     service->has_settled = sim_has_settled(sim, hosts);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         if (is_serving(sim, hosts, i) && node_is_primary(sim->hosts.items[i].node))
-            add_owner(sim, (HostId)i, service);
+            add_owner(sim, (HostId)i, owners, service);
     }
+    copy_changes(service->owner, owners, sizeof(owners));
     count_slots_and_keys(sim, service);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         if (is_serving(sim, hosts, i)) add_moved_keys(sim, (HostId)i, service);
