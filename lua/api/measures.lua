@@ -52,13 +52,12 @@ local function measures_of(row, recorded, kind)
   if kind == "slot" then row.refused, row.closed = nil, nil end
   if kind == "slot" or kind == "node" then row.outage = nil end
   if not has_traffic then row.discarded = nil end
-  local names = tables.names_of(row)
   return setmetatable(row, { __index = function(_, key)
     if type(key) ~= "string" then return nil end
     if has_traffic and recorded[key] == false then
       fail("the measures have no %s: trace level 1 does not record it; run with --level 2", key)
     end
-    fail("the measures of a %s have no %s%s", kind, shown(key), errors.hint(key, names))
+    fail("the measures of a %s have no %s%s", kind, shown(key), errors.hint(key, tables.names_of(row)))
   end })
 end
 

@@ -99,7 +99,8 @@ end
 -- A node that sees the old primary return as a replica before it knows the new one has uncovered slots.
 local function await_owner_known(state, view, primary)
   local function is_outdated(text)
-    local flags = text and ("\n" .. text):match("\n" .. primary.id .. " %S+ (%S+)")
+    local at = text and ("\n" .. text):find("\n" .. primary.id .. " ", 1, true) -- a pattern would be tried at each byte
+    local flags = at and text:match("^%S* %S+ (%S+)", at)
     return flags and flags:find("slave", 1, true)
   end
   local rows = tables.filter(view.rows, function(row) return row.answers and is_outdated(row.text) end)
