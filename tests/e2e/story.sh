@@ -81,3 +81,23 @@ for way in --log --story; do
         fail "the lines of CLUSTER NODES are not whole: $(grep -A 12 "CLUSTER NODES" "$work/out")"
     prints '"a *b* \\c"' "$work/out"
 done
+
+group "a story is the same with and without a stored trace, across keyframes"
+cat >"$work/outage.lua" <<'LUA'
+local c = cluster { primaries = 3, node_timeout = "5s", formed = true }
+c:client { name = "shop", rate = 500 }
+wait "30s"
+c.n1:kill()
+wait "30s"
+report("down", "n1")
+c.n1:restart()
+wait "30s"
+LUA
+wants 0 run "$work/outage.lua" --story
+sed '/--- summary/,$d' "$work/out" >"$work/streamed"
+prints "is served again" "$work/streamed"
+wants 0 run "$work/outage.lua" --story --trace "$work/told.trace"
+wants 0 run "$work/outage.lua" --quiet --trace "$work/quiet.trace"
+cmp -s "$work/told.trace" "$work/quiet.trace" || fail "--story changes the trace"
+wants 0 run "$work/quiet.trace" --story
+sed '/--- summary/,$d' "$work/out" | diff - "$work/streamed" || fail "the stored trace has another story"
