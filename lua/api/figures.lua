@@ -45,6 +45,9 @@ end
 ---@param hosts integer[]
 ---@return string?
 local function gossip_problem(cells, nodes, hosts)
+  if tables.index_of(cells.show or {}, "unclaimed") and not (tables.index_of(cells.show, "owners") and nodes[1]) then
+    return "\"unclaimed\" marks the nodes of \"owners\"; show both, and list the nodes as the actors"
+  end
   if not tables.index_of(cells.show or {}, "connections") then return cells.title and "title needs show = \"connections\"; remove it" or nil end
   if #nodes ~= 2 or #hosts ~= 2 then return "\"connections\" draws one pair; list two nodes as the actors" end
 end
@@ -80,7 +83,7 @@ return {
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },
                 title = "text" },
     parts = { "addresses", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "owners", "pings",
-              "reports", "slots", "spread", "timers", "truth", "votes" } },
+              "reports", "slots", "spread", "timers", "truth", "unclaimed", "votes" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", keys = "keys", span = "span" },

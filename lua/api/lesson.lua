@@ -187,6 +187,16 @@ local function add_disk(rows, host, keys)
   rows[#rows + 1] = "disk slots\t" .. slots
 end
 
+---Appends the nodes that have the slot's not-claiming bit now. No record of the trace has it.
+---@param rows string[]
+---@param nodes integer[]
+---@param slot integer
+local function add_unclaimed(rows, nodes, slot)
+  for _, host in ipairs(nodes) do
+    if core.is_unclaimed(host, slot) then rows[#rows + 1] = "unclaimed\t" .. host end
+  end
+end
+
 ---@param options FigureSpec
 ---@return string ... the outputs of its sources
 function lesson.figure(options)
@@ -215,6 +225,7 @@ function lesson.figure(options)
   if kind.measures then require("mistakes").check_chart(cells.show or {}, narration.reported, kind.measures) end
   for _, keys in ipairs(cells.keys or {}) do require("mistakes").check_key_pattern(keys) end
   if cells.disk then add_disk(rows, cells.disk[1], cells.keys or {}) end
+  if kind[1] == "gossip" and tables.index_of(cells.show or {}, "unclaimed") then add_unclaimed(rows, nodes, cells.slot and cells.slot[1] or 0) end
   local lines, outputs = {}, {}
   if kind.has_sources then lines, outputs = require("evidence").read(options, entry_count(options), lesson.backstage) end
   table.move(lines, 1, #lines, #rows + 1, rows)

@@ -108,13 +108,13 @@ figure { "sequence", n2, n5, slot = SLOT, show = "claims", since = delayed_at - 
 beat "The next one claims the new slot, and overtakes it on the other connection. To *n5*, it looks as if *n2* has dropped the slot again."
 takeaway { "Old news can arrive last.", "TCP keeps the order only within one connection.", n2, n5 }
 
-local function show_owners() figure { "gossip", n1, n2, n5, show = "owners", slot = SLOT } end
+local function show_owners() figure { "gossip", n1, n2, n5, show = { "owners", "unclaimed" }, slot = SLOT } end
 show_owners()
 beat "*n5* still lists *n2* as the owner. But in its memory, it marks the slot as **unclaimed**: it will accept any claim for it."
 beat "The mark helps after a migration: the new owner's claim must win on *n5*, even if the old owner has the higher epoch."
 
 figure { "sequence", n2, n5, slot = SLOT, show = "claims" }
-beat "Later heartbeats claim the slot again. But they match the list that *n5* has stored, so it skips them, and the mark stays."
+beat "Later heartbeats claim the slot again. But they match the list that *n5* has stored, so it skips them, and corrects nothing."
   wait(timeout)
   expect(c:converged(), "all nodes agree")
 
@@ -125,7 +125,8 @@ beat "Later *n2* crashes, and *n5* takes over its slots with a higher epoch. Her
   crash_n2()
 
 backstage(function() wait "10s" end)
-beat("*n2* restarts, and claims its old slots with epoch %d. That should lose against %d, yet *n5* hands over the marked slot.",
+show_owners()
+beat("*n2* restarts, and claims its old slots with epoch %d. That should lose against %d, yet *n5* hands over the slot it had marked.",
   old_epoch, n5:epoch())
   restart_n2()
 
@@ -140,11 +141,13 @@ backstage(function() wait "1s" end)
 local cause = c:explain { repairs = false }.causes[1]
 expect(cause.id == "uncovered-slots" and cause.defect == "lost-slot", "the diagnosis is the defect lost-slot")
 
+show_owners()
+beat "Now *n1* and *n2* have the mark. A restart clears marks, and a primary then claims unassigned slots in which it has keys."
+
 local COUNT = "CLUSTER COUNTKEYSINSLOT " .. SLOT
 figure { "evidence", { n5, COUNT }, { n2, COUNT }, { n5, "INFO persistence", only = "^aof_enabled" } }
 beat "With the slot, *n5* dropped Mia's cart from memory, without logging a DEL. Then *n2* made a full copy of *n5*."
   expect(n5:call(COUNT) == 0 and n2:call(COUNT) == 0, "no node has the cart in memory")
-beat "Now *n2* has the mark. A restart clears marks, and a primary then claims unassigned slots in which it has keys."
 
 local function judge()
   wait(timeout + "10s")
@@ -164,7 +167,7 @@ local function judge()
 end
 
 challenge { "repair", "End the errors and get Mia's cart back. It must also survive the next failover.",
-  limit = 2, solution = "dc", hint = "Which copy has never seen the deletion? And who has the mark now?", judge = judge,
+  limit = 2, solution = "dc", hint = "Which copy has never seen the deletion? And which marked node can take over?", judge = judge,
   moves = { { "On *n5*, `ADDSLOTS`", function() n5:call("CLUSTER", "ADDSLOTS", SLOT) end },
             { "Run `--cluster fix`", function() c:fix() end },
             { "Restart *n2*", function() n2:restart() end },
@@ -173,8 +176,7 @@ challenge { "repair", "End the errors and get Mia's cart back. It must also surv
 
 ------------------------------------------------------------------------------------------------------------------------
 step "The repair"
-local function show_shard() figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, hide = { "slots", "epochs" } } end
-show_shard()
+figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, hide = { "slots", "epochs" } }
 beat "The append-only file of *n5* still has `cart:mia`. We restart *n5*, quickly enough that *n2* doesn't take over."
   restart_n5()
   await_sync(n2)
@@ -184,7 +186,8 @@ beat "*n5* finds the key, and claims its slot. The errors end, and the cart is b
   expect(cart:find "tea" and c:converged() and c:states() == 6, "the slot and the cart are back")
 takeaway { "A slot is not its keys.", "After you close a gap, check that the data is there too.", n5 }
 
-show_shard()
-beat "*n2* still has its mark, so we restart it next. The lasting repair is an upgrade to Redis 7.2.4 or later."
+show_owners()
+beat "*n1* and *n2* still have their marks. *n2* can replace *n5*, so the next failover could lose the slot again."
+beat "We restart *n2*, and its mark is gone. The lasting repair is an upgrade to Redis 7.2.4 or later."
   n2:restart()
   await_sync(n2)

@@ -11,15 +11,20 @@
 
 void test_figure_gossip_suite(void);
 
-enum { N1, N2, N3, N4, N7 = 6 };
+enum { N1, N2, N3, N4, N5, N7 = 6 };
 
-static void open_scenario(Bench *bench)
+static void open_file(Bench *bench, const char *path)
 {
     size_t size = 0;
-    char *source = script_read_file("tests/viz/scenarios/gossip.lua", &size);
+    char *source = script_read_file(path, &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(source);
     bench_open(bench, source);
     free(source);
+}
+
+static void open_scenario(Bench *bench)
+{
+    open_file(bench, "tests/viz/scenarios/gossip.lua");
 }
 
 static bool knows(const Diagram *still, HostId host)
@@ -325,6 +330,32 @@ static void the_curve_rises_with_the_nodes_that_know(void)
     bench_close(&bench);
 }
 
+/* protocol.md §6.10: the bit survives a promotion, but not an accepted claim or a restart. */
+static void the_not_claiming_bit_is_drawn_at_its_node(void)
+{
+    static const struct {
+        uint32_t beat;
+        bool is_marked[N7];
+    } rows[] = {
+        {8, {[N5] = true}},
+        {9, {[N5] = true}},
+        {11, {[N5] = true}},
+        {12, {false}},
+        {14, {[N1] = true, [N2] = true}},
+        {19, {[N1] = true, [N2] = true}},
+        {20, {[N1] = true}},
+    };
+    static Bench bench;
+    open_file(&bench, "scenarios/incidents/missing-slot.lua");
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        const Diagram *still = still_of_beat(&bench, rows[i].beat);
+        for (HostId host = 0; host < (HostId)N7; host++)
+            CU_ASSERT_EQUAL(diagram_find(still, OBJECT_FLAG, host, "mark: unclaimed") != NULL,
+                            rows[i].is_marked[host]);
+    }
+    bench_close(&bench);
+}
+
 void test_figure_gossip_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
@@ -341,4 +372,5 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, gossip_is_ignored_until_the_timer_ends);
     CU_ADD_TEST(suite, a_tombstone_misses_the_disk_of_a_dead_node);
     CU_ADD_TEST(suite, the_curve_rises_with_the_nodes_that_know);
+    CU_ADD_TEST(suite, the_not_claiming_bit_is_drawn_at_its_node);
 }

@@ -16,6 +16,7 @@
 #define CLAIM_WIDTH   280.0f /* at most */
 #define CLAIM_HEIGHT  116.0f
 #define CLAIM_GAP     24.0f
+#define MARK_OFFSET   28.0f
 #define ROW_HEIGHT    120.0f
 #define ZONE_HEIGHT   56.0f
 #define ZONE_WIDTH    84.0f /* this and the next two: in portrait */
@@ -122,6 +123,37 @@ static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *
     }
 }
 
+/* The rows list the hosts that had the not-claiming bit when the figure was chosen. It ends with the
+ * process, or with an accepted claim of the slot's owner. */
+static bool is_unclaimed(const FigureInput *input, HostId host, uint32_t slot)
+{
+    char number[8];
+    snprintf(number, sizeof(number), "%u", (unsigned)host);
+    if (!figure_lists(input, "unclaimed", number)) return false;
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_PROCESS_EXITED, input->scene.seq);
+    while (records_take_first(&records, &record)) {
+        if (record.host == host) return false;
+    }
+    NodeId owner = believed_owner(&input->model->state, host, slot);
+    records = figure_records(input, TRACE_SLOTS_MOVED, input->scene.seq);
+    while (records_take_first(&records, &record)) {
+        if (record.host == host && record.u.SLOTS_MOVED.peer == owner) return false;
+    }
+    return owner != NODE_NONE;
+}
+
+static void draw_unclaimed(Diagram *diagram, const FigureInput *input, const Lineup *lineup,
+                           uint32_t slot)
+{
+    for (uint32_t i = 0; i < lineup->count; i++) {
+        if (!is_unclaimed(input, lineup->hosts[i], slot)) continue;
+        Point at = rect_center(lineup_cell(lineup, i));
+        at.y += lineup->node_size / 2 + MARK_OFFSET;
+        diagram_flag(diagram, lineup->hosts[i], FLAG_NOTICE, "mark: unclaimed", at, ALIGN_CENTER);
+    }
+}
+
 /* A line and a name below the nodes of a zone, or at their left. */
 static void draw_zone(Diagram *diagram, const Lineup *lineup, Rect first, Rect last,
                       const char *name)
@@ -186,6 +218,7 @@ void owners_draw(Diagram *diagram, const FigureInput *input)
     }
     lineup_draw(diagram, input, &lineup);
     draw_zones(diagram, input->model, &lineup);
+    draw_unclaimed(diagram, input, &lineup, slot);
     lineup_draw_omitted(diagram, input, &lineup);
 }
 
