@@ -45,6 +45,9 @@ finds stale-open-slot valkey-9.1 2 'c.n2:call "CONFIG SET rdb-key-save-delay 100
     for _, replica in ipairs(of_n2) do replica:restart { delete_data = true } end
     wait "500ms" c.n2:setslot(0, "node", c.n2) wait "12s" of_n2[1]:failover()'
 finds stale-claim redis-8.6 4 "c.n1:kill() wait '5s' $reshard c:move_slot(16383, of_n1[1]) wait '1s' c.n1:restart()"
+finds lowered-epoch redis-8.6 2 'for _, node in ipairs(c.nodes) do node:call "CONFIG SET cluster-node-timeout 15000" end
+    cut(c.n1, of_n1[1]) of_n1[1]:failover { force = true } wait_until(function() return c.n1:primary() end, "15s")
+    c.n2:call "CLUSTER BUMPEPOCH" wait "200ms" of_n1[1]:call "CLUSTER BUMPEPOCH" heal() wait "10s"'
 
 finds unexplained-lost-key redis-7.0 2 'c:call "DEL {b}1"'
 finds "interrupted-migration unexplained-lost-key" redis-7.0 2 "$interrupt c:call 'DEL {b}1'"
@@ -53,6 +56,15 @@ finds unexplained-no-owner redis-7.0 2 'c.n1:delslots(77)'
 finds unexplained-stopped redis-7.0 2 'of_n1[1]:kill()'
 finds unexplained-refusal redis-7.0 2 'c.n1:call "CONFIG SET min-replicas-to-write 5"'
 finds unexplained-invariant redis-7.0 2 'invariant("never", function() return false end)'
+finds unexplained-invariant redis-8.6 2 'invariant("protocol", function() return false, "configEpoch of n1 falls from 9 to 8" end)'
+finds unexplained-invariant redis-8.6 2 'wait "200ms" c.n3:call "SAVE" c.n3:kill()
+    c.n3:write_nodes((c.n3:conf():gsub("(myself,master %S+ %d+ %d+) 3", "%1 2"))) c.n3:restart()'
+
+# The two mechanisms behind Valkey's histories of slot-on-replica, as they are replayed on real servers.
+for mechanism in missed setslot; do
+    wants 0 run "$root/tests/real/defects/slot-on-replica-$mechanism.lua" --profile valkey-9.1
+    holds "slot-on-replica-$mechanism does not occur" grep -q "slot on replica = 1" out
+done
 
 # A random history is reduced to explicit faults, with the same cause.
 search 0 --profile valkey-9.1 --count 40 --shrink 400
@@ -70,8 +82,10 @@ if [ -n "${THOROUGH:-}" ]; then
     holds "the lost slot is not found" grep -q lost-slot out
 fi
 
-sed -n 's/.*| allowed |.*(\.\.\/\(protocol[^)]*\)): "\(.*\)" |$/\1 \2/p' "$root/docs/internals/search.md" >cited
-holds "an allowed cause cites nothing" test "$(grep -c . cited)" = "$(grep -c '| allowed |' "$root/docs/internals/search.md")"
+sed -nE 's/.*\| (allowed|unspecified) \|.*\(\.\.\/(protocol[^)]*)\): "(.*)" \|$/\2 \3/p' "$root/docs/internals/search.md" >cited
+grep -E '[|] (allowed|unspecified) [|]' "$root/docs/internals/search.md" >rows
+holds "a cause that is no defect cites nothing" test "$(grep -c . cited)" = "$(grep -c . rows)"
+holds "an allowed cause does not cite the specification" test "$(grep -c '| allowed |.*/cluster-spec/#' rows)" = "$(grep -c '| allowed |' rows)"
 while read -r page sentence; do
     holds "$page does not say: $sentence" grep -qF "$sentence" "$root/docs/$page"
 done <cited

@@ -3,7 +3,6 @@
 local c = cluster { primaries = 3, replicas = setting("replicas", 1), node_timeout = "1s", formed = true,
   appendonly = true, appendfsync = "always", repl_diskless_sync_delay = 0 }
 local guarantees = c:guarantees()
-invariant "protocol"
 wait "500ms"
 local faults = nemesis {
   kinds = { "migration", "migration", "migration", "atomic_migration", "atomic_migration", "atomic_migration",

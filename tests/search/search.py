@@ -27,14 +27,12 @@ def read_verdicts() -> dict[str, str]:
     return {cause: re.sub(r"\[(.*?)\]\(.*?\)", r"\1", verdict) for cause, verdict in rows}
 
 
-def causes_of(run: Run, profile: str) -> list[str]:
+def causes_of(run: Run) -> list[str]:
     """The scenario reports its causes. Any other failure is a violated invariant, an error or a crash."""
     causes = [name for name in run.get("reports", {}) if name != "confirmed"]
     why = run.get("why", "")
     if run["end"] == "held" or why.partition(":")[0] in causes:
         return causes
-    if profile == "redis-8.6" and re.match(r'invariant "protocol": configEpoch of \w+ falls', why):
-        return sorted({*causes, "lowered-epoch"})
     return [*causes, "unexplained-invariant" if why.startswith("invariant") else f"unexplained-{run['end']}"]
 
 
@@ -66,13 +64,13 @@ def search(options: argparse.Namespace, profile: str, verdicts: dict[str, str]) 
     runs = sweep(options, profile, folder)
     groups: dict[str, list[Run]] = defaultdict(list)
     for run in runs:
-        for cause in causes_of(run, profile):
+        for cause in causes_of(run):
             groups[cause].append(run)
     passed = sum(run["end"] == "held" for run in runs)
     confirmed = sum(run.get("reports", {}).get("confirmed", 0) for run in runs)
     print(f"{profile}: {len(runs):,} histories with {confirmed:,} confirmed keys; {passed:,} without a violation")
     for cause, members in sorted(groups.items(), key=lambda group: -len(group[1])):
-        run = min(members, key=lambda each: len(causes_of(each, profile)))
+        run = min(members, key=lambda each: len(causes_of(each)))
         arguments = ["--seed", run["seed"], "--set", f"replicas={run['set']['replicas']}", "--set", f"profile={profile}"]
         verdict = verdicts.get(cause, "UNEXPLAINED")
         print(f"{len(members):7,}  {cause:24} {verdict:16} {' '.join(arguments)}", flush=True)

@@ -1,5 +1,6 @@
 -- Names the cause of a violation, but only on evidence in the past of its own slot, key or node. docs/internals/search.md
 -- describes each cause.
+local core = require "core"
 local tables = require "base.tables"
 local registry = require "hosts.registry"
 
@@ -104,11 +105,23 @@ end
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
   ["lost-key"] = of_lost_key, chain = of_chain, disagreement = of_disagreement }
 
+---Only one defect violates an invariant: a node of Redis 8.6 takes its own epoch from the heartbeat of a new replica.
+---@param violation table
+---@param past table
+---@return string?
+local function of_invariant(violation, past)
+  local record = core.record(violation.seq)
+  if record.type ~= "PEER_EPOCH" or record.hosts.peer ~= record.host then return nil end
+  local node = registry.by_host[record.host]
+  if node:version() == "redis-8.6" and past.nodes[node].followed[record.spans.time] then return "lowered-epoch" end
+end
+
 ---@param violation table
 ---@param past table
 ---@param defects table[]
 ---@return string? id
 function causes.find(violation, past, defects)
+  if violation.symptom == "invariant" then return of_invariant(violation, past) end
   local defect = tables.find(defects, function(each) return explains(each, violation, past) end)
   local find = BY_SYMPTOM[violation.symptom]
   return defect and defect.id or find and find(violation, past)

@@ -58,6 +58,7 @@ function Guarantees.methods.check(self)
   violations.add_open_slots(cluster, found)
   violations.add_keys(cluster, keys, found)
   if #found == 0 then violations.add_refusals(cluster, keys, found) end
+  violations.add_invariants(found)
 
   local ids, is_named = {}, {}
   local events, defects = found[1] and history.events(), found[1] and core.defects()

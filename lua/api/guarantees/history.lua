@@ -11,6 +11,8 @@ local READERS = {} -- type of record -> function(past, event, node), where `node
 ---@field shard Node the first primary of its present shard
 ---@field primary Node?
 ---@field has_slots table<Node, boolean> in its table
+---@field started integer? when it last read its table from nodes.conf
+---@field followed table<integer, boolean> the times at which a heartbeat announced a new replica of it
 ---@field is_misled boolean? it has taken its primary for a replica or an empty node, wrongly
 ---@field dropped integer? when it deleted the key with a lost slot, if it has not received it since
 ---@field owner Node? of the slot, in its table
@@ -51,7 +53,10 @@ function READERS.ROLE_CHANGED(past, event, node)
   end
 end
 
+function READERS.PROCESS_STARTED(_, event, node) node.started = event.time end
+
 function READERS.PEER_PRIMARY(past, event, node)
+  if event.primary == event.node and event.time ~= node.started then node.followed[event.time] = true end
   if event.primary and event.peer == node.primary and not past.nodes[event.peer].primary then node.is_misled = true end
 end
 
@@ -136,7 +141,7 @@ end
 function history.of(events, shards, slot, key)
   local past = { slot = slot, key = key, nodes = {}, claims = {}, releases = {}, imports = {} }
   setmetatable(past.nodes, { __index = function(nodes, node)
-    nodes[node] = { shard = shards[node] or node, primary = shards[node], has_slots = {} }
+    nodes[node] = { shard = shards[node] or node, primary = shards[node], has_slots = {}, followed = {} }
     return nodes[node]
   end })
   for _, event in ipairs(events) do READERS[event.type](past, event, event.node and past.nodes[event.node]) end

@@ -1,4 +1,4 @@
--- What a cluster without faults must not show. It reads only the present state, and knows no cause.
+-- What a cluster without faults must not show. It reads the present state and the invariants, and knows no cause.
 -- A violation has a `symptom` and a `text`, and names what it concerns in `node`, `other`, `slot` and `key`.
 local core = require "core"
 local tables = require "base.tables"
@@ -108,6 +108,15 @@ function violations.add_keys(cluster, keys, found)
   for _, key in ipairs(keys) do
     local violation = key.confirmed and key_violation(cluster, key)
     if violation then violation.key, violation.slot, found[#found + 1] = key, key.slot, violation end
+  end
+end
+
+---The first violation of each rule of `invariant "protocol"`, with its record in `seq`.
+---@param found table[]
+function violations.add_invariants(found)
+  for number in ipairs((core.protocol())) do
+    local text, seq = core.broken(number)
+    if text then found[#found + 1] = { symptom = "invariant", seq = seq, text = text } end
   end
 end
 
