@@ -350,7 +350,7 @@ static void the_not_claiming_bit_is_drawn_at_its_node(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         const Diagram *still = still_of_beat(&bench, rows[i].beat);
         for (HostId host = 0; host < (HostId)N7; host++)
-            CU_ASSERT_EQUAL(diagram_find(still, OBJECT_FLAG, host, "mark: unclaimed") != NULL,
+            CU_ASSERT_EQUAL(diagram_find(still, OBJECT_FLAG, host, "unclaimed") != NULL,
                             rows[i].is_marked[host]);
     }
     bench_close(&bench);

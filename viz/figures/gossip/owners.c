@@ -150,7 +150,7 @@ static void draw_unclaimed(Diagram *diagram, const FigureInput *input, const Lin
         if (!is_unclaimed(input, lineup->hosts[i], slot)) continue;
         Point at = rect_center(lineup_cell(lineup, i));
         at.y += lineup->node_size / 2 + MARK_OFFSET;
-        diagram_flag(diagram, lineup->hosts[i], FLAG_NOTICE, "mark: unclaimed", at, ALIGN_CENTER);
+        diagram_flag(diagram, lineup->hosts[i], FLAG_NOTICE, "unclaimed", at, ALIGN_CENTER);
     }
 }
 
