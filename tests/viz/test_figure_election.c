@@ -308,6 +308,41 @@ static void a_new_node_does_not_inherit_the_failure_of_its_host(void)
     bench_close(&bench);
 }
 
+static void all_four_votes_of_five_primaries_are_drawn(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 5, replicas = 1, formed = true,\n"
+                       "  node_timeout = '1s' } wait '12s'\n"
+                       "figure { 'election', c } beat 'a' c.n1:kill() wait '4s'");
+    const Diagram *still = still_of_beat(&bench, 1);
+    for (HostId voter = N2; voter < 5; voter++)
+        CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_PILL, voter, "V"));
+    bench_close(&bench);
+}
+
+static void only_a_voter_of_redis_pauses_after_its_vote(void)
+{
+    static Bench bench;
+    for (int is_valkey = 0; is_valkey <= 1; is_valkey++) {
+        Text script = {0};
+        text_append(&script,
+                    "profile '%s'\n"
+                    "local c = cluster { replicas = 1, formed = true, node_timeout = '1s' }\n"
+                    "wait '12s' cut(c:replicas_of(c.n1)[1], c.n3) c.n1:kill()\n"
+                    "local voted on('vote_granted', function() voted = true end)\n"
+                    "wait_until(function() return voted end, '9s')\n"
+                    "figure { 'election', c, subject = c.n1, show = 'rounds' }\n"
+                    "beat 'a' wait '1.9s'",
+                    is_valkey ? "valkey-9.1" : "redis-7.0");
+        bench_open(&bench, script.chars);
+        const Diagram *still = still_of_beat(&bench, 1);
+        CU_ASSERT_EQUAL(still_has_text(still, "gives no vote"), !is_valkey);
+        CU_ASSERT_EQUAL(still_has_text(still, "may vote again"), is_valkey);
+        bench_close(&bench);
+        text_deinit(&script);
+    }
+}
+
 void test_figure_election_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_election", NULL, NULL);
@@ -324,4 +359,6 @@ void test_figure_election_suite(void)
     CU_ADD_TEST(suite, a_voter_that_refuses_requests_does_not_seem_to_refuse_its_vote);
     CU_ADD_TEST(suite, a_new_node_does_not_inherit_the_failure_of_its_host);
     CU_ADD_TEST(suite, a_view_holds_the_nodes_that_reply);
+    CU_ADD_TEST(suite, all_four_votes_of_five_primaries_are_drawn);
+    CU_ADD_TEST(suite, only_a_voter_of_redis_pauses_after_its_vote);
 }

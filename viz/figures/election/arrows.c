@@ -9,6 +9,7 @@
 
 #define CLEARANCE      7.0f /* between an arrow and its nodes */
 #define LANE_COUNT     3u
+#define MERGED_MIN     3u    /* so many votes for one candidate share a lane */
 #define STRAIGHT_MIN   90.0f /* neighbours that are closer leave no room for a label */
 #define DIAMOND_RADIUS 21.0f
 #define PATH_POINTS    4u
@@ -17,7 +18,13 @@ typedef struct Path {
     Point points[PATH_POINTS];
     uint32_t count;
     bool is_blocked; /* it ends at a partition */
+    bool is_merged;  /* it joins other votes at its first corner */
 } Path;
+
+typedef struct RouteLane {
+    bool is_taken;
+    HostId candidate; /* whose votes share it; else HOST_NONE */
+} RouteLane;
 
 void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow)
 {
@@ -153,8 +160,17 @@ static void stop_at_partition(const Diagram *diagram, Path *path)
     }
 }
 
-/* Returns false if every way is blocked. `lanes` has a bit for each lane that is taken. */
-static bool route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lanes, Path *path)
+static bool merges(const Arrows *arrows, Arrow arrow)
+{
+    uint32_t votes = 0;
+    for (uint32_t i = 0; i < arrows->count; i++)
+        votes += arrow_is_vote(arrows->items[i]) && arrows->items[i].to == arrow.to;
+    return arrow_is_vote(arrow) && votes >= MERGED_MIN;
+}
+
+/* Returns false if every way is blocked. */
+static bool route(const Diagram *diagram, const Arrows *all, Arrow arrow, Rect room,
+                  RouteLane *lanes, Path *path)
 {
     Rect from = diagram_find(diagram, OBJECT_NODE, arrow.from, NULL)->bounds;
     Rect to = diagram_find(diagram, OBJECT_NODE, arrow.to, NULL)->bounds;
@@ -166,8 +182,11 @@ static bool route(const Diagram *diagram, Arrow arrow, Rect room, uint32_t *lane
                     (!is_level || point_distance(path->points[0], path->points[1]) >= STRAIGHT_MIN);
     for (uint32_t lane = 0; !is_found && lane < LANE_COUNT; lane++) {
         *path = detour(from, to, room, lane);
-        is_found = !(*lanes & 1u << lane) && is_clear(diagram, path);
-        if (is_found) *lanes |= 1u << lane;
+        path->is_merged = merges(all, arrow);
+        bool is_free =
+            !lanes[lane].is_taken || (path->is_merged && lanes[lane].candidate == arrow.to);
+        is_found = is_free && is_clear(diagram, path);
+        if (is_found) lanes[lane] = (RouteLane){true, path->is_merged ? arrow.to : HOST_NONE};
     }
     if (arrow.kind == ARROW_UNANSWERED || arrow.kind == ARROW_REQUEST)
         stop_at_partition(diagram, path);
@@ -252,7 +271,12 @@ static bool draw_label(Diagram *diagram, const Arrows *arrows, const Path *paths
     Point at;
     if (arrow_is_vote(arrow)) {
         Point size = {1.7f * DIAMOND_RADIUS, 1.7f * DIAMOND_RADIUS};
-        if (!find_place(diagram, paths, arrows->count, index, size, &at)) return false;
+        at = paths[index].points[1];
+        bool fits_corner =
+            paths[index].is_merged &&
+            arrows_have_room(diagram, (Rect){at.x - size.x / 2, at.y - size.y / 2, size.x, size.y});
+        if (!fits_corner && !find_place(diagram, paths, arrows->count, index, size, &at))
+            return false;
         arrows_draw_ballot(diagram, arrow, at);
         return true;
     }
@@ -279,9 +303,11 @@ static bool is_broadcast(Arrow arrow)
 void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
 {
     Path paths[ARROWS_MAX];
-    uint32_t lanes = 0, kept = 0;
+    RouteLane lanes[LANE_COUNT] = {0};
+    const Arrows all = *arrows;
+    uint32_t kept = 0;
     for (uint32_t i = 0; i < arrows->count; i++) {
-        if (route(diagram, arrows->items[i], room, &lanes, &paths[kept]))
+        if (route(diagram, &all, all.items[i], room, lanes, &paths[kept]))
             arrows->items[kept++] = arrows->items[i];
     }
     arrows->count = kept;

@@ -1,6 +1,7 @@
 /* rounds.c -- see forms.h. */
 #include "viz/figures/election/forms.h"
 
+#include "sim/config/rule.h"
 #include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 
@@ -24,6 +25,22 @@ typedef struct Round {
     Rect plot;
 } Round;
 
+/* §6.6: whether the host pauses after a vote. Valkey does not. */
+static bool spaces_votes(const FigureInput *input, HostId host)
+{
+    TraceText latest = trace_text(trace_header(input->model->trace)->profile);
+    Records records = figure_records(input, TRACE_RULES_SET, 0);
+    for (TraceRecord record; records_take_first(&records, &record);) {
+        if (record.host == host || record.host == HOST_NONE) latest = record.u.RULES_SET.rules;
+    }
+    Text text = {0};
+    Rules rules;
+    text_append_bytes(&text, latest.chars, latest.size);
+    bool is_read = rules_of_text(text_chars(&text), &rules, NULL);
+    text_deinit(&text);
+    return is_read && rule_on(&rules, RULE_VOTE_SPACING);
+}
+
 static bool add_lanes(Round *self, const FigureInput *input, const Failover *failover, int type)
 {
     const Model *model = input->model;
@@ -34,11 +51,13 @@ static bool add_lanes(Round *self, const FigureInput *input, const Failover *fai
         if (!record.seq || !figure_has_actor(input, host)) continue;
         if (self->count == LANES_MAX) return false;
         self->timeout = SIM_MS * model->state.hosts.items[host].node_timeout_ms;
-        SimTime end = record.time + 2 * self->timeout;
+        SimTime end = record.time;
         if (type == TRACE_ELECTION_STARTED) {
             TraceRecord retry =
                 records_last_of(figure_records(input, TRACE_ELECTION_DELAYED, record.seq), host);
             end = retry.seq ? retry.time : model->time;
+        } else if (spaces_votes(input, host)) {
+            end += 2 * self->timeout;
         }
         if (record.time < self->begin) self->begin = record.time;
         self->lanes[self->count++] = (WaitLane){record, end < model->time ? end : model->time};
@@ -81,7 +100,7 @@ static void draw_lane(Diagram *diagram, const FigureInput *input, const Round *s
                                : lane->record.u.ELECTION_STARTED.epoch)
             ->host = host;
     const char *pause = is_narrow ? "gives no vote" : "gives no vote for this shard";
-    draw_bar(diagram, host, (Rect){from, y - 19, to - from, 38}, is_voter,
+    draw_bar(diagram, host, (Rect){from, y - 19, fmaxf(to - from, 4), 38}, is_voter,
              is_voter ? pause : "waits to ask again");
     if (is_voter && x_of(self, input->model->time) - to > 170)
         diagram_label(diagram, (Point){to + 14, y}, (TextStyle){.size = TEXT_SIZE_SMALL},
