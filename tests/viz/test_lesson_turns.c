@@ -2,6 +2,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "viz/app/keys.h"
+#include "viz/screens/lesson/settings_strip.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -383,6 +384,39 @@ static void a_recording_shows_its_first_try_and_makes_no_other(void)
     app_close(&recording.app);
 }
 
+static void unequal_stops_lie_at_their_values(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               "cluster { primaries = 3, formed = true } wait '1s' beat 'a'\n"
+               "knob { 't', 'G', start = '500ms', from = '0s', to = '10s', step = '10s',\n"
+               "  solution = '2s', run = function(t) return 'Ran ' .. t:ms() // 1, true end }");
+    lesson_show(&bench.app, 1);
+    settle(&bench);
+    drag_to(&bench, 0.2f);
+    CU_ASSERT(says(&bench, "Ran 2000"));
+    drag_to(&bench, 0.05f);
+    CU_ASSERT(says(&bench, "Ran 500"));
+    bench_close(&bench);
+}
+
+static void a_curve_shows_no_settings_until_its_try_has_run(void)
+{
+    Bench bench;
+    StripChips chips = {0};
+    bench_open(&bench, forecasts);
+    lesson_show(&bench.app, 1);
+    settle(&bench);
+    drag_to(&bench, 0.7f);
+    settings_strip_read(&bench.app.lesson.screen, &chips);
+    CU_ASSERT_EQUAL(chips.count, 0);
+    choose(&bench, TURN_FORECAST, 0);
+    settings_strip_read(&bench.app.lesson.screen, &chips);
+    CU_ASSERT(chips.count > 0);
+    array_deinit(NULL, &chips);
+    bench_close(&bench);
+}
+
 void test_lesson_turns_suite(void)
 {
     CU_pSuite suite = CU_add_suite("turns in the window", NULL, NULL);
@@ -399,4 +433,6 @@ void test_lesson_turns_suite(void)
     CU_ADD_TEST(suite, a_range_of_durations_is_shown_with_round_ends_inside_it);
     CU_ADD_TEST(suite, cases_are_answered_one_by_one_and_then_played);
     CU_ADD_TEST(suite, a_recording_shows_its_first_try_and_makes_no_other);
+    CU_ADD_TEST(suite, unequal_stops_lie_at_their_values);
+    CU_ADD_TEST(suite, a_curve_shows_no_settings_until_its_try_has_run);
 }

@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
+#include "viz/screens/lesson/slider.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -24,8 +25,7 @@ static bool drag_slider(App *app, const Input *input)
         return false;
     Rect track = rect_inset(hit->rect, hit->rect.w * TURN_TRACK_MARGIN, 0);
     float part = fminf(fmaxf((input->at.x - track.x) / track.w, 0), 1);
-    turn_act(app, TURN_PICK,
-             (uint32_t)lroundf(part * (float)(screen->turn.turn.choices.count - 1)));
+    turn_act(app, TURN_PICK, slider_nearest_stop(&screen->turn.turn, part));
     if (input->kind == INPUT_MOUSE_UP) turn_release_slider(app);
     return true;
 }

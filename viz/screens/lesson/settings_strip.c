@@ -222,6 +222,8 @@ void settings_strip_read(const LessonScreen *screen, StripChips *chips)
         read_lab(screen->source.index, chips);
         return;
     }
+    /* The curve shows a try that has not run, so its settings are unknown. */
+    if (screen->turn.needs_forecast && screen->turn.turn.measure_count > 0) return;
     const MotionSource *source = lesson_screen_source(screen);
     Shot shot = screen->motion.shot;
     const Beat *beat = &source->beats->items[shot.beat];

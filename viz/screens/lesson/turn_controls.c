@@ -2,6 +2,7 @@
  * short case. From the top: the goal, the control, and the verdict. */
 #include "viz/screens/lesson/parts.h"
 
+#include "viz/screens/lesson/slider.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -63,7 +64,7 @@ void slider_draw(LessonScreen *screen, Rect row)
     uint32_t count = turn->turn.choices.count;
     if (count < 2 || turn->choice >= count) return;
     Rect track = rect_inset(row, row.w * TURN_TRACK_MARGIN, (row.h - 6) / 2);
-    Point thumb = {track.x + track.w * (float)turn->choice / (float)(count - 1),
+    Point thumb = {track.x + track.w * slider_position(&turn->turn, turn->choice),
                    rect_center(row).y};
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "slider");
     draw_rect(&page->list, track, 3, page->colors.text3, STROKE_NONE);

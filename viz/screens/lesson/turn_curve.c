@@ -5,6 +5,7 @@
 #include "viz/figures/chart/chart.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/scene/markup.h"
+#include "viz/screens/lesson/slider.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -42,7 +43,7 @@ static Rect track_of(Rect area)
 
 static float stop_x(const Turn *turn, Rect track, uint32_t stop)
 {
-    return track.x + track.w * (float)stop / (float)(turn->choices.count - 1);
+    return track.x + track.w * slider_position(turn, stop);
 }
 
 static double units(uint64_t thousandths)
