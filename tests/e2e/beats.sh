@@ -19,7 +19,7 @@ for lesson in "$root"/scenarios/lessons/*.lua; do passes "$lesson" --seeds "$see
 for incident in "$root"/scenarios/incidents/*.lua; do passes "$incident"; done
 passes "$root/scenarios/examples/library.lua"
 for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; done
-for script in partition growth branches; do passes "$root/tests/beats/$script.lua"; done
+for script in partition growth branches timings; do passes "$root/tests/beats/$script.lua"; done
 for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nodes; done
 
 # The checks themselves can fail.

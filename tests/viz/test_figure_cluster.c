@@ -359,6 +359,18 @@ static void a_side_that_is_down_keeps_its_zone_and_values_can_be_hidden(void)
     bench_close(&bench);
 }
 
+static void a_named_slot_near_the_edge_is_labelled(void)
+{
+    static Bench bench;
+    bench_open(&bench,
+               "local c = cluster { primaries = 3, formed = true }\n"
+               "local shop = c:client { name = 'shop', rate = 0 } shop:set('cart:mia', 'tea')\n"
+               "figure { 'cluster', c, shop, keys = 'cart:mia' }\n"
+               "beat 'It is in slot 1191.' shop:get 'cart:mia'");
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 1), "slot 1191"));
+    bench_close(&bench);
+}
+
 void test_figure_cluster_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_cluster", NULL, NULL);
@@ -381,4 +393,5 @@ void test_figure_cluster_suite(void)
     CU_ADD_TEST(suite, a_narrow_side_keeps_its_request_and_its_width);
     CU_ADD_TEST(suite, portrait_sides_stand_below_each_other_and_keep_their_cards);
     CU_ADD_TEST(suite, a_client_reaches_the_side_below_past_the_end_of_the_bricks);
+    CU_ADD_TEST(suite, a_named_slot_near_the_edge_is_labelled);
 }

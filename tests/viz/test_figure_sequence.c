@@ -269,6 +269,53 @@ static void a_heartbeat_has_the_claim_of_the_moment_it_was_sent(void)
     bench_close(&bench);
 }
 
+static void a_crashed_node_claims_no_slot(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "figure { 'sequence', n1, c.n2, slot = 7 } beat 'a' wait '300ms'\n"
+                            "n1:kill() wait '300ms' n1:restart() wait '300ms'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_EQUAL(count_named(still, "crashed"), 1);
+    CU_ASSERT_EQUAL(count_named(still, "owner"), 2);
+    bench_close(&bench);
+}
+
+static void ticks_follow_requests_that_labels_push_off_a_fixed_scale(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "for _, gap in ipairs { '400ms', '40ms' } do\n"
+                            "figure { 'sequence', shop, n1, span = '1s' } beat 'a'\n"
+                            "a:call 'PING' wait(gap) a:call 'GET cart:mia' wait '400ms' end");
+
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "not to scale"));
+    const Diagram *still = still_of_beat(&bench, 2);
+    const DiagramObject *tick = diagram_find(still, OBJECT_LABEL, HOST_NONE, "0.2 s");
+    const DiagramObject *get = diagram_find(still, OBJECT_PILL, HOST_NONE, "GET cart:mia");
+    CU_ASSERT(still_has_text(still, "not to scale"));
+    CU_ASSERT(tick && get && rect_center(tick->bounds).x > rect_right(get->bounds));
+    bench_close(&bench);
+}
+
+static void both_figures_call_a_read_stale_only_after_the_acknowledgement(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP
+               "cut(n1, n4) link(shop, n1, { latency = '50ms' })\n"
+               "figure { 'cluster', c, keys = 'cart:mia' }\n"
+               "spawn(function() a:call 'SET cart:mia jam' end)\n"
+               "for _ = 1, 2 do wait '70ms' for _, kind in ipairs { 'sequence', 'cluster' } do\n"
+               "figure { kind, n1, shop, n4, keys = 'cart:mia' }\n"
+               "beat 'a' b:call 'GET cart:mia' end end");
+
+    for (uint32_t beat = 1; beat <= 4; beat++) {
+        const DiagramObject *reply =
+            diagram_find(still_of_beat(&bench, beat), OBJECT_PILL, HOST_NONE, "tea");
+        CU_ASSERT(reply && (reply->state == PILL_ERROR) == (beat > 2));
+    }
+    bench_close(&bench);
+}
+
 void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
@@ -286,4 +333,7 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, a_heartbeat_has_the_claim_of_the_moment_it_was_sent);
     CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
     CU_ADD_TEST(suite, a_narrow_area_keeps_the_messages_in_order_downwards);
+    CU_ADD_TEST(suite, a_crashed_node_claims_no_slot);
+    CU_ADD_TEST(suite, ticks_follow_requests_that_labels_push_off_a_fixed_scale);
+    CU_ADD_TEST(suite, both_figures_call_a_read_stale_only_after_the_acknowledgement);
 }

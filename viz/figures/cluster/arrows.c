@@ -90,18 +90,19 @@ static bool says(TraceText sentence, const char *words)
     return false;
 }
 
-/* A compact area seldom has room to cross the bar at the slot. If the sentence names the slot, its
- * number then stands below the bar. */
-static void draw_named_slot(const Cluster *self, const Side *side, const Request *request)
+/* If the sentence names the slot and there is no room above the bar, its number stands below it, `gap`
+ * beside the descent. */
+static void draw_named_slot(const Cluster *self, const Side *side, const Request *request,
+                            float gap)
 {
     char text[24];
     TextStyle style = {TEXT_SIZE_SMALL, .is_mono = true};
     snprintf(text, sizeof(text), "slot %d", request_key_slot(request->exchange.key));
-    float x = request->descent.x + LANE_DISTANCE, below = rect_bottom(side->bar);
+    float x = request->descent.x + gap, below = rect_bottom(side->bar);
     float width = diagram_text_width(self->diagram, style, text);
-    if (x + width > rect_right(side->bar)) x -= 2 * LANE_DISTANCE + width;
-    if (self->is_compact && self->has_bar && !request->descent.is_bent &&
-        side->rows.y[0] - below >= 2 * NOTE_HEIGHT && says(self->input->sentence, text))
+    if (x + width > rect_right(side->bar)) x -= 2 * gap + width;
+    if (self->has_bar && !request->descent.is_bent && side->rows.y[0] - below >= 2 * NOTE_HEIGHT &&
+        says(self->input->sentence, text))
         diagram_label(self->diagram, (Point){x, below + 20}, style, "%s", text);
 }
 
@@ -116,7 +117,7 @@ static void draw_slot_label(const Cluster *self, const Side *side)
     }
     if (!request->descent.is_at_slot || request->is_aside || request->descent.is_blocked ||
         self->side_count > 1 || side->pill_rows > 0) {
-        draw_named_slot(self, side, request);
+        if (self->is_compact) draw_named_slot(self, side, request, LANE_DISTANCE);
         return;
     }
     bool is_left = request->descent.x < cluster_sender(self, request)->screen.x;
@@ -127,6 +128,7 @@ static void draw_slot_label(const Cluster *self, const Side *side)
     float room = is_left ? at.x - side->rect.x : rect_right(side->rect) - at.x;
     if (room >= diagram_text_width(self->diagram, style, "slot 16383"))
         diagram_label(self->diagram, at, style, "slot %d", request_key_slot(request->exchange.key));
+    else draw_named_slot(self, side, request, LANE_DISTANCE + 14);
 }
 
 static bool is_behind(const Request *request)

@@ -4,6 +4,7 @@
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/base/keyslot.h"
+#include "viz/scene/stale_read.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -182,13 +183,9 @@ static KeyStyle style_of(const Cluster *self, const NodeBox *node, uint32_t key,
 
 bool cluster_reply_is_stale(const Cluster *self, const Exchange *read)
 {
-    HostId primary = cluster_primary_of(self, read->node);
-    if (primary == HOST_NONE || !read->has_reply || self->input->is_question) return false;
-    const WatchedIndex *watched = &self->input->index->watched;
-    KeyState own = watched_state(watched, read->key, read->node, read->sent);
-    KeyState newest = watched_state(watched, read->key, primary, read->sent);
-    return own.exists && newest.exists && trace_text_equal(trace_text(read->reply), own.value) &&
-           !trace_text_equal(own.value, newest.value);
+    return !self->input->is_question &&
+           stale_read_detect(self->input->index, &self->model->state, read,
+                             cluster_primary_of(self, read->node));
 }
 
 /* A key that a node no longer has, or not yet. Returns false if its cell stays blank. */

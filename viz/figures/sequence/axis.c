@@ -11,6 +11,7 @@
 #define TICK_WIDTH  130.0f
 #define TICK_HEIGHT 70.0f /* beside columns */
 #define STRETCH_MAX 0.1f  /* of the axis; more is marked */
+#define SHIFT_MAX   0.06f /* the same, for one event on a fixed scale */
 
 typedef struct Ticks {
     const Sequence *self;
@@ -88,12 +89,40 @@ static void draw_break(Ticks *ticks, float x, SimSpan span)
     else draw_tick(ticks, x, text, false);
 }
 
+/* Whether labels have pushed an event far from its place on the fixed scale. */
+static bool is_off_scale(const Sequence *self)
+{
+    for (uint32_t i = 1; i < self->anchors.count; i++) {
+        const Anchor *anchor = &self->anchors.items[i];
+        float x = sequence_span_x(self, clock_since(anchor->at.time, self->start.time));
+        if (anchor->has_tick && anchor->x - x > SHIFT_MAX * self->plot.w) return true;
+    }
+    return false;
+}
+
+/* Where events are off the fixed scale, the ticks move with them. */
+static void draw_span_ticks(Ticks *ticks)
+{
+    const Sequence *self = ticks->self;
+    bool follows_events = is_off_scale(self);
+    for (SimSpan at = 0; at <= self->span; at += ticks->unit) {
+        Instant instant = {self->start.time + at, 0};
+        float x = sequence_span_x(self, at);
+        if (follows_events && sequence_x(self, instant) > x) {
+            if (instant.time > self->end.time) continue;
+            x = sequence_x(self, instant);
+        }
+        draw_time(ticks, x, at);
+    }
+}
+
 /* Whether labels and short flights, not time, take much of the room from the first tick to the last. */
 static bool is_stretched(const Sequence *self)
 {
+    if (self->span) return is_off_scale(self);
     float added = 0, between_ticks = 0;
     bool has_begun = false;
-    for (uint32_t i = 1; i < self->anchors.count && !self->span; i++) {
+    for (uint32_t i = 1; i < self->anchors.count; i++) {
         const Anchor *anchor = &self->anchors.items[i];
         SimSpan span = clock_since(anchor->at.time, anchor[-1].at.time);
         if (has_begun && !anchor->follows_break)
@@ -144,8 +173,7 @@ void sequence_draw_axis(const Sequence *self)
                       axis_style(self, ALIGN_RIGHT), ticks.has_seconds ? "(s)" : "(ms)");
     if (self->span) {
         ticks.unit = step;
-        for (SimSpan at = 0; at <= whole; at += step)
-            draw_time(&ticks, sequence_span_x(self, at), at);
+        draw_span_ticks(&ticks);
         return;
     }
     SimTime zero = SIM_TIME_NEVER;

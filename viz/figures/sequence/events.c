@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
+#include "viz/scene/stale_read.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -331,31 +332,6 @@ static void find_confirmation(const Sequence *self, Call *call)
     }
 }
 
-static bool is_acknowledged(const Sequence *self, KeyState write, uint64_t seq)
-{
-    for (uint32_t i = 0; i < self->call_count; i++) {
-        const Call *call = &self->calls[i];
-        if (call->arrived.order == 2 * write.seq) return call->ended.order <= 2 * seq;
-    }
-    return true;
-}
-
-/* A replica returns its old value, although the primary had acknowledged another one before the
- * request was sent. */
-static bool is_stale(const Sequence *self, const Call *call)
-{
-    const WatchedIndex *watched = &self->input->index->watched;
-    const Exchange *read = &call->exchange;
-    HostId primary = sequence_role_at(&self->tracks[call->node], call->sent).primary;
-    if (primary == HOST_NONE || !read->has_reply || read->end != CLIENT_OK) return false;
-    KeyState own = watched_state(watched, read->key, read->node, read->sent);
-    KeyState newest = watched_state(watched, read->key, primary, read->sent);
-    bool is_old = watched_state(watched, read->key, read->node, read->ended).seq == own.seq ||
-                  trace_text_equal(trace_text(read->reply), own.value);
-    return is_old && newest.change == KEY_STORED && !trace_text_equal(own.value, newest.value) &&
-           is_acknowledged(self, newest, read->sent);
-}
-
 /* Each element of an array has an indented line. */
 static bool has_inner_error(const Sequence *self, const Exchange *exchange)
 {
@@ -413,9 +389,10 @@ static void read_calls(Sequence *self)
             call->sent.order++;
         call->is_compact =
             !call->is_held && (self->detail == DETAIL_COMPACT || (is_read && self->call_count > 3));
+        call->is_stale =
+            stale_read_detect(self->input->index, &self->input->model->state, &found[i],
+                              sequence_role_at(&self->tracks[call->node], call->sent).primary);
     }
-    for (uint32_t i = 0; i < self->call_count; i++)
-        self->calls[i].is_stale = is_stale(self, &self->calls[i]);
 }
 
 void sequence_read_events(Sequence *self)

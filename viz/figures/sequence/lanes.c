@@ -232,6 +232,7 @@ static void draw_claim(const Sequence *self, const Track *track, bool is_owner, 
     const char *word = is_owner ? "owner" : "not owner";
     NodeLook look = figure_node_look(self->input->model, track->host);
     look.role = is_owner ? NODE_OWNS_SLOTS : NODE_REPLICATES; /* filled or hollow */
+    look.is_down = false;
     TextStyle style = diagram_card_text(diagram, look);
     for (Rect band; take_band(self, track, &left, right, &band);) {
         diagram_object(diagram, OBJECT_SHAPE, track->host, word);
@@ -240,6 +241,34 @@ static void draw_claim(const Sequence *self, const Track *track, bool is_owner, 
         if (self->has_columns) sequence_label_column(self, band, style, word);
         else if (diagram_text_width(diagram, style, word) + 2 * PADDING <= band.w)
             diagram_text(diagram, (Point){band.x + PADDING, track->y}, style, word);
+    }
+}
+
+/* Draws a claim, except where the process is down. */
+static void draw_claim_or_crash(const Sequence *self, const Track *track, bool is_owner,
+                                Instant from, Instant to)
+{
+    RoleChange role = sequence_role_at(track, from);
+    float left = from.order > 2 * self->start.seq ? sequence_x(self, from) : self->plot.x;
+    for (uint32_t i = 0; i <= track->roles.count; i++) {
+        bool is_last = i == track->roles.count;
+        RoleChange next = {.at = to};
+        if (!is_last) {
+            next = track->roles.items[i];
+            if (next.is_down == role.is_down || !instant_is_before(from, next.at) ||
+                !instant_is_before(next.at, to) || !sequence_has_passed(self, next.at))
+                continue;
+        }
+        float right =
+            sequence_has_passed(self, next.at) ? sequence_x(self, next.at) : lane_end(self);
+        if (role.is_down) {
+            for (Rect band; take_band(self, track, &left, right, &band);)
+                draw_role(self, track, role, band);
+        } else {
+            draw_claim(self, track, is_owner, left, right);
+        }
+        left = right;
+        role = next;
     }
 }
 
@@ -269,19 +298,19 @@ static void draw_claims(const Sequence *self, const Track *track, uint32_t slot)
     const Model *model = self->input->model;
     Records records =
         records_between(&self->input->index->records, TRACE_PEER_SLOTS, 0, self->now.order / 2);
-    float left = self->plot.x;
+    Instant from = instant_of(self->start.seq, self->start.time);
     bool was_owner = false;
     for (TraceRecord record; records_take_first(&records, &record);) {
         bool is_owner = was_owner;
         read_own_slots(model, &record, track->host, slot, &is_owner);
         if (is_owner != was_owner && record.seq > self->start.seq) {
-            float right = sequence_x(self, instant_of(record.seq, record.time));
-            draw_claim(self, track, was_owner, left, right);
-            left = right;
+            Instant to = instant_of(record.seq, record.time);
+            draw_claim_or_crash(self, track, was_owner, from, to);
+            from = to;
         }
         was_owner = is_owner;
     }
-    draw_claim(self, track, was_owner, left, lane_end(self));
+    draw_claim_or_crash(self, track, was_owner, from, INSTANT_NEVER);
 }
 
 static void draw_unknown(const Sequence *self, const Track *track)

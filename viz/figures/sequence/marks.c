@@ -107,7 +107,7 @@ static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color co
     diagram_object(self->diagram, OBJECT_SHAPE, track->host, "mark");
     sequence_draw_line(self, from, to, stroke_solid(color, 4));
     if (self->has_columns) sequence_note(self, from, to, style, text);
-    else diagram_label(self->diagram, (Point){x + 10, to.y + 10}, style, "%s", text);
+    else sequence_label(self, (Point){x + 10, to.y + 10}, style, text);
 }
 
 void sequence_draw_promotion(const Sequence *self, uint32_t track)

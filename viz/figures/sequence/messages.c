@@ -122,15 +122,14 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     for (uint32_t i = 0; i < self->call_count && !is_dashed && flight.to > flight.from + 1; i++)
         is_crowded = is_crowded || self->calls[i].is_held;
     if (is_crowded) {
-        diagram_label(diagram, (Point){x_at(from, to, to.y - 50) - 16, to.y - 38},
-                      (TextStyle){.align = ALIGN_RIGHT, .color = diagram->colors.text2}, "%s",
-                      label);
+        sequence_label(self, (Point){x_at(from, to, to.y - 50) - 16, to.y - 38},
+                       (TextStyle){.align = ALIGN_RIGHT, .color = diagram->colors.text2}, label);
         return;
     }
     /* Near the upper lane there is room on the outside of the arrow, below the line. */
     float y = fminf(from.y, to.y) + (is_dashed ? 0.62f * fabsf(to.y - from.y) : 20);
-    diagram_label(diagram, (Point){x_at(from, to, y + (is_dashed ? -12.0f : 12.0f)) + 16, y},
-                  (TextStyle){.color = diagram->colors.text2}, "%s", label);
+    sequence_label(self, (Point){x_at(from, to, y + (is_dashed ? -12.0f : 12.0f)) + 16, y},
+                   (TextStyle){.color = diagram->colors.text2}, label);
 }
 
 static void draw_link(const Sequence *self, const SlowLink *link)
@@ -148,8 +147,8 @@ static void draw_link(const Sequence *self, const SlowLink *link)
              link->is_one_way ? "one way" : "each way");
     if (self->has_columns) sequence_note(self, upper, lower, plain, text);
     else
-        diagram_label(diagram, (Point){lower.x + 14, self->tracks[link->lower].y - self->pitch / 2},
-                      plain, "%s", text);
+        sequence_label(self, (Point){lower.x + 14, self->tracks[link->lower].y - self->pitch / 2},
+                       plain, text);
 }
 
 /* --- calls --- */
@@ -282,7 +281,7 @@ static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
                 y - shift + (call->node > call->client ? -24.0f : 24.0f)};
     if (self->has_columns)
         sequence_note(self, (Point){path.sent.x, y}, (Point){right, y}, style, text);
-    else if (right - path.sent.x >= WAIT_LABEL_MIN) diagram_label(diagram, at, style, "%s", text);
+    else if (right - path.sent.x >= WAIT_LABEL_MIN) sequence_label(self, at, style, text);
 }
 
 static void draw_call_arrows(const Sequence *self, const Call *call)
@@ -333,8 +332,7 @@ static void draw_stale(const Sequence *self, const Call *call, CallPath path)
                       path.sent.x - sequence_x(self, call[-1].ended) < 150;
     if (is_left && is_crowded) y += 28;
     style.align = is_left ? ALIGN_RIGHT : ALIGN_LEFT;
-    diagram_label(diagram, (Point){is_left ? path.sent.x - 6 : path.ended.x + 6, y}, style,
-                  "stale");
+    sequence_label(self, (Point){is_left ? path.sent.x - 6 : path.ended.x + 6, y}, style, "stale");
 }
 
 static void draw_column_pill(const Sequence *self, const Call *call, PillLook look, float x)

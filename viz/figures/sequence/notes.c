@@ -42,6 +42,12 @@ void sequence_note(const Sequence *self, Point from, Point to, TextStyle style, 
     array_push(NULL, self->notes, note);
 }
 
+void sequence_label(const Sequence *self, Point at, TextStyle style, const char *text)
+{
+    sequence_note(self, at, at, style, text);
+    self->notes->items[self->notes->count - 1].has_place = true;
+}
+
 static void add_item(const Diagram *diagram, const DiagramObject *object, const DrawItem *item,
                      Obstacles *obstacles)
 {
@@ -137,11 +143,25 @@ static void try_places(const Sequence *self, const Note *note, const Obstacles *
     array_deinit(NULL, &in_row);
 }
 
+static bool is_place_free(const Sequence *self, const Note *note, const Obstacles *obstacles)
+{
+    float width = diagram_text_width(self->diagram, note->style, note->text);
+    Rect box = {note->from.x, note->from.y - TEXT_SIZE_LABEL / 2, width, TEXT_SIZE_LABEL};
+    if (note->style.align == ALIGN_RIGHT) box.x -= width;
+    if (note->style.align == ALIGN_CENTER) box.x -= width / 2;
+    return rect_right(box) <= rect_right(self->plot) + FIGURE_BLEED &&
+           covering_cost(obstacles, box) < COST_ARROW;
+}
+
 static void draw_note(const Sequence *self, const Note *note, const Obstacles *obstacles)
 {
     Diagram *diagram = self->diagram;
     TextStyle style = note->style;
     Spot best = {.cost = INFINITY};
+    if (note->has_place && is_place_free(self, note, obstacles)) {
+        diagram_label(diagram, note->from, style, "%s", note->text);
+        return;
+    }
     if (note->pill.text) {
         Paragraph size = {.width = diagram_pill_width(diagram, note->pill) + 6,
                           .height = PILL_HEIGHT};

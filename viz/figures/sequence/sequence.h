@@ -10,7 +10,7 @@
  *   signals.c   the messages of a failover or an atomic migration, and unanswered pings
  *   marks.c     a client's slot map, a promotion and the queue of a transaction
  *   columns.c   the form for narrow areas, in which time runs downwards
- *   notes.c     its labels of arrows and periods
+ *   notes.c     the labels of arrows and periods
  *   traffic.c   the dashboard's form, with all messages of the cluster bus
  *
  * In both forms, x is the direction of time and y leads across the lanes. sequence_point and
@@ -144,7 +144,8 @@ typedef struct Note {
     Point from, to; /* the line that it is about, in the figure */
     TextStyle style;
     char text[OBJECT_TEXT_SIZE];
-    PillLook pill; /* if it has a text, the note is this pill */
+    PillLook pill;  /* if it has a text, the note is this pill */
+    bool has_place; /* it stands at `from`, if that is free */
 } Note;
 
 typedef ARRAY_OF(Note) Notes;
@@ -160,7 +161,7 @@ typedef struct Sequence {
     float pitch; /* between two lanes, unless they are columns */
     bool has_columns;
     Rect heads;   /* above the columns, in the figure */
-    Notes *notes; /* of the columns, until all else is drawn */
+    Notes *notes; /* until all else is drawn */
     Detail detail;
     bool hides_backstage;
     Moment start, end;
@@ -265,6 +266,8 @@ float sequence_pill_y(const Sequence *self, const Call *call, float width);
 
 /* Asks for a label near a line. With style.on, it gets a background of that colour. */
 void sequence_note(const Sequence *self, Point from, Point to, TextStyle style, const char *text);
+/* Asks for a label at a point of the rows; if that is taken, at the nearest free one. */
+void sequence_label(const Sequence *self, Point at, TextStyle style, const char *text);
 void sequence_draw_notes(const Sequence *self);
 
 /* --- messages.c --- */

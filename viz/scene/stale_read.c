@@ -1,0 +1,36 @@
+/* stale_read.c -- see stale_read.h. */
+#include "viz/scene/stale_read.h"
+
+#include "viz/scene/request.h"
+
+typedef struct KeyWrite {
+    TraceText key;
+    KeyState state;
+} KeyWrite;
+
+static bool is_pending_write(const Exchange *exchange, const void *context)
+{
+    const KeyWrite *write = context;
+    return exchange->node == write->state.host && exchange->sent < write->state.seq &&
+           !exchange->ended &&
+           (trace_text_equal(exchange->key, write->key) ||
+            request_is_word(request_word(exchange->command, 0), "exec"));
+}
+
+bool stale_read_detect(const RunIndex *index, const TraceState *state, const Exchange *read,
+                       HostId primary)
+{
+    if (primary == HOST_NONE || !read->has_reply || read->end != CLIENT_OK) return false;
+    const WatchedIndex *watched = &index->watched;
+    KeyState own = watched_state(watched, read->key, read->node, read->sent);
+    KeyState newest = watched_state(watched, read->key, primary, read->sent);
+    if (!newest.exists && newest.change != KEY_STORED) return false;
+    bool is_old = watched_state(watched, read->key, read->node, read->ended).seq == own.seq ||
+                  trace_text_equal(trace_text(read->reply), own.value);
+    if (!is_old || trace_text_equal(own.value, newest.value)) return false;
+
+    KeyWrite write = {read->key, newest};
+    ExchangeQuery query = {0, read->sent, true, is_pending_write, &write};
+    Exchange pending;
+    return exchanges_last(index, state, &query, &pending, 1) == 0;
+}

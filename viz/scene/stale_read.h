@@ -1,0 +1,12 @@
+/* stale_read.h -- which replies the figures mark as stale. */
+#ifndef SCENE_STALE_READ_H
+#define SCENE_STALE_READ_H
+
+#include "viz/scene/exchanges.h"
+
+/* Whether a replica has replied from its old copy of a watched key, although its primary had acknowledged
+ * another value before the request was sent. `primary` is HOST_NONE if the node is not a replica. */
+bool stale_read_detect(const RunIndex *index, const TraceState *state, const Exchange *read,
+                       HostId primary);
+
+#endif
