@@ -130,6 +130,24 @@ static void figures_are_those_of_the_run(void)
     close_run(&run);
 }
 
+/* Jedis sleeps between its attempts, so some of its requests end long after the failover. */
+static void late_replies_differ_from_failures(void)
+{
+    static const char *const faults[] = {
+        "c.n1:kill()", "c:client { rate = 200, policy = 'jedis' } wait '1s' c.n1:kill() wait '6s'"};
+    TextMetrics metrics = draw_metrics_plain();
+    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
+        DrawList list = {0};
+        Run run = make_run(faults[i]);
+        Plot plot = {.width = 1920, .height = 1080, .run_count = 1, .runs = {plot_run(&run, "a")}};
+        plot_draw(&plot, &metrics, &list);
+        CU_ASSERT_EQUAL(draw_occurs(&list, "late replies") > 0, i == 1);
+        expect_room(&plot, &list, &metrics);
+        draw_deinit(&list);
+        close_run(&run);
+    }
+}
+
 /* tests/e2e/three_numbers.py compares the sweep with the other outputs; it cannot read a PNG. */
 static void the_three_numbers_are_those_of_a_sweep(void)
 {
@@ -192,6 +210,7 @@ void test_plot_suite(void)
     CU_pSuite suite = CU_add_suite("plot", NULL, NULL);
     CU_add_test(suite, "words have room", words_have_room);
     CU_add_test(suite, "figures are those of the run", figures_are_those_of_the_run);
+    CU_add_test(suite, "late replies", late_replies_differ_from_failures);
     CU_add_test(suite, "the three numbers are those of a sweep",
                 the_three_numbers_are_those_of_a_sweep);
     CU_add_test(suite, "a partial last second is no collapse",

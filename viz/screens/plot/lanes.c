@@ -1,6 +1,7 @@
 /* lanes.c -- what lasted from one time to another: no service, faults, operations (plot_inside.h). */
 #include "viz/screens/plot/plot_inside.h"
 
+#include "sim/analysis/facts/outages.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"
 
@@ -73,6 +74,35 @@ static bool place(const Page *page, SimTime from, SimTime to, float *x, float *w
     return true;
 }
 
+static void draw_delay(const Page *page, Stretch delay, Rect rect)
+{
+    static const char *const forms[] = {"late replies, no failures", "late replies", "late"};
+    const Ui *ui = page->ui;
+    if (!place(page, delay.from, delay.to, &rect.x, &rect.w)) return;
+    draw_rect(ui->list, rect_inset(rect, 1, 2), 0, ui->theme->panel, STROKE_NONE);
+    for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
+        if (label_width(ui, TYPE_LABEL, forms[i]) + 8 > rect.w) continue;
+        label_draw(ui, (Point){rect_center(rect).x, label_middle(ui, rect, TYPE_LABEL)},
+                   ALIGN_CENTER, TYPE_LABEL, ui->theme->danger_text, forms[i]);
+        break;
+    }
+}
+
+/* An outage lasts while any request is overdue. It is hollow where those succeed, and none fails. */
+static void draw_delays(const Page *page, Stretch outage, Rect rect)
+{
+    Stretches delays = {0};
+    for (uint32_t i = 0; i < page->rows[0].count; i++) {
+        const MetricsRow *row = &page->rows[0].items[i];
+        SimTime end = row->from + page->span;
+        if (row->from >= outage.from && end <= outage.to && row->failed == 0 &&
+            row->operations > 0 && row->p99 >= OVERDUE)
+            stretches_add(&delays, row->from, end);
+    }
+    for (uint32_t i = 0; i < delays.count; i++) draw_delay(page, delays.items[i], rect);
+    array_deinit(NULL, &delays);
+}
+
 static void draw_gaps(const Page *page, uint32_t run, Rect rect)
 {
     Stretches gaps = {0};
@@ -83,6 +113,7 @@ static void draw_gaps(const Page *page, uint32_t run, Rect rect)
         if (!place(page, gaps.items[i].from, gaps.items[i].to, &x, &w)) continue;
         draw_rect(page->ui->list, (Rect){x, rect.y, w, rect.h}, 0, page->ui->theme->danger,
                   STROKE_NONE);
+        if (page->plot->run_count == 1) draw_delays(page, gaps.items[i], rect);
     }
     array_deinit(NULL, &gaps);
 }
