@@ -57,6 +57,19 @@ static void keys_deleted_with_the_slot_are_lost(void)
     bench_close(&bench);
 }
 
+static void names_are_whole_if_a_prefix_saves_no_column(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        CLUSTER "for i = 1, 9 do c.n1:call('SET', 'k:' .. i .. '{cart58}', 'x') end\n"
+                "c.n2:setslot(1179, 'importing', c.n1) c.n1:setslot(1179, 'migrating', c.n2)\n"
+                "for i = 1, 9 do c.n1:migrate(c.n2, 'k:' .. i .. '{cart58}') end wait '1s'",
+        900);
+    CU_ASSERT_TRUE(still_has_text(still, "k:1{cart58}") && !still_has_text(still, "prefix"));
+    bench_close(&bench);
+}
+
 static void epochs_can_replace_a_mark_that_is_left(void)
 {
     Bench bench;
@@ -309,6 +322,7 @@ void test_figure_migration_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_migration", NULL, NULL);
     CU_ADD_TEST(suite, keys_deleted_with_the_slot_are_lost);
+    CU_ADD_TEST(suite, names_are_whole_if_a_prefix_saves_no_column);
     CU_ADD_TEST(suite, epochs_can_replace_a_mark_that_is_left);
     CU_ADD_TEST(suite, a_handover_has_the_messages_of_the_pause);
     CU_ADD_TEST(suite, lanes_show_who_owns_a_slot);

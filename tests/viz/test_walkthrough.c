@@ -299,6 +299,17 @@ static void the_present_chapter_of_a_crowded_bar_has_its_label(void)
     bench_close(&bench);
 }
 
+static void the_names_of_the_strip_are_beside_it(void)
+{
+    open_run(crash);
+    work();
+    time_bar_draw_alone(screen, 1200);
+    const DiagramObject *name =
+        diagram_find(&screen->lesson->page, OBJECT_LABEL, HOST_NONE, "of shop");
+    CU_ASSERT(name && rect_right(name->bounds) <= screen->chapters.items[0].x);
+    bench_close(&bench);
+}
+
 static void drained_sources_stand_in_slot_order_and_are_explained(void)
 {
     open_run("cluster { primaries = 40, replicas = 0, formed = true }:scale { primaries = 38 }");
@@ -422,6 +433,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, a_long_start_is_loaded_past_its_peer_tables);
     CU_ADD_TEST(suite, the_end_card_gives_extent_and_results);
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);
+    CU_ADD_TEST(suite, the_names_of_the_strip_are_beside_it);
     CU_ADD_TEST(suite, the_present_chapter_of_a_crowded_bar_has_its_label);
     CU_ADD_TEST(suite, drained_sources_stand_in_slot_order_and_are_explained);
     CU_ADD_TEST(suite, a_stored_trace_is_read_between_frames);

@@ -167,7 +167,7 @@ static Grid empty_grid(const MigrationLayout *layout)
     return grid;
 }
 
-/* Names that do not fit lose their prefix, and then get wider cells. */
+/* Names that do not fit lose their prefix, and then get wider cells. They keep it if those have room for it. */
 static Grid lay_out(MigrationScene *scene)
 {
     Grid grid = empty_grid(&scene->layout);
@@ -178,6 +178,11 @@ static Grid lay_out(MigrationScene *scene)
     while (!fits && grid.columns > COLUMNS_MIN) fits = try_columns(scene, grid.columns - 1, &grid);
     Grid single = grid; /* in a narrow card */
     if (!fits && try_columns(scene, 1, &single) && single.shown >= grid.shown) return single;
+    Grid whole = grid;
+    uint32_t prefix = scene->prefix;
+    scene->prefix = 0;
+    if (try_columns(scene, grid.columns, &whole)) return whole;
+    scene->prefix = prefix;
     return grid;
 }
 

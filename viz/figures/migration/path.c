@@ -152,8 +152,8 @@ static void draw_counts(const MigrationScene *scene)
     } else if (scene->prefix > 0) {
         style.color = diagram->colors.text3;
         style.size = TEXT_SIZE_SMALL;
-        diagram_label(diagram, (Point){at.x, at.y - 6}, style, "prefix %.*s", (int)scene->prefix,
-                      first_name(&scene->keys));
+        diagram_label(diagram, (Point){at.x, at.y - 6}, style, "prefix \"%.*s\"",
+                      (int)scene->prefix, first_name(&scene->keys));
     }
 }
 

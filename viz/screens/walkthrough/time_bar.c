@@ -66,7 +66,6 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
         bool is_last = screen->hidden_after > 0 && episodes[i].record == screen->hidden_after;
         if (i + 1 < count)
             chapter.span.to = is_last ? chapter.span.from : episodes[i + 1].begin.time;
-        if (is_wide && i == 0) chapter.width = fmaxf(chapter.width, names_width(screen));
         array_push(NULL, &screen->chapters, chapter);
         used += chapter.width;
         if (is_last) break;
@@ -242,25 +241,16 @@ static float cursor_of(const WalkScreen *screen)
                             (float)(chapter->span.to - chapter->span.from);
 }
 
-/* Returns the width that they cover. */
-static float draw_row_names(WalkScreen *screen, uint32_t clients, Rect rect)
+static void draw_row_names(WalkScreen *screen, Rect rect)
 {
     Diagram *page = &screen->lesson->page;
-    TextStyle style = {.size = TEXT_SIZE_DENSE,
-                       .width = 160,
-                       .on = clients > 0 ? strip_served_color(page) : page->colors.well};
-    float widest = 0;
+    TextStyle style = {
+        .size = TEXT_SIZE_DENSE, .width = rect.w - PADDING, .color = page->colors.text2};
     FigureText names[STRIP_ROWS_MAX];
     name_rows(screen, names);
-    for (uint32_t k = STRIP_ROWS_MAX; k-- > 0;) {
-        Point at = {rect.x + PADDING, k == 0 ? rect.y + 8 : rect_bottom(rect) - 8};
-        float width = diagram_text_width(page, style, names[k].chars);
-        diagram_object(page, OBJECT_LABEL, HOST_NONE, names[k].chars);
-        draw_rect(&page->list, (Rect){at.x - 2, at.y - 8, width + 4, 16}, 3, style.on, STROKE_NONE);
-        diagram_text(page, at, style, names[k].chars);
-        widest = fmaxf(widest, width);
-    }
-    return widest + PADDING;
+    for (uint32_t k = STRIP_ROWS_MAX; k-- > 0;)
+        diagram_label(page, (Point){rect.x, k == 0 ? rect.y + 8 : rect_bottom(rect) - 8}, style,
+                      "%s", names[k].chars);
 }
 
 static void draw_requests(WalkScreen *screen, Rect rect, bool is_wide)
@@ -286,8 +276,6 @@ static void draw_requests(WalkScreen *screen, Rect rect, bool is_wide)
     draw_disc(&page->list, (Point){x, rect_center(rect).y}, 6, page->colors.text, STROKE_NONE);
     hit_add(&screen->lesson->hits, rect_inset(rect, -6, -3), WALK_SCRUB, 0);
     if (!is_wide) return;
-    if (metrics_has_operations(source->index->measure))
-        rect_take_left(&rect, draw_row_names(screen, clients, rect));
     for (uint32_t i = 0; i < screen->chapters.count; i++)
         draw_zoom_note(screen, &screen->chapters.items[i], rect);
 }
@@ -369,10 +357,14 @@ void time_bar_draw(WalkScreen *screen, Rect rect)
     if (is_wide && last->kind != EPISODE_END)
         draw_pending(&screen->lesson->page,
                      rect_inset(rect_take_right(&rect, PENDING_WIDTH), 6, 28));
+    bool has_names = is_wide && metrics_has_operations(screen->lesson->source.index->measure);
+    Rect names = rect_take_left(&rect, has_names ? names_width(screen) : 0);
     place_chapters(screen, rect, used);
     draw_tabs(screen, rect_take_top(&rect, is_wide ? 25 : 6), is_wide);
     rect_take_top(&rect, GAP);
-    draw_requests(screen, rect_take_top(&rect, is_wide ? 34 : 20), is_wide);
+    Rect strip = rect_take_top(&rect, is_wide ? 34 : 20);
+    draw_requests(screen, strip, is_wide);
+    if (has_names) draw_row_names(screen, (Rect){names.x, strip.y, names.w, strip.h});
     if (is_wide) draw_times(screen, rect);
 }
 
