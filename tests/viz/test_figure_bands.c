@@ -177,6 +177,21 @@ static void later_stages_of_a_fault_have_their_words(void)
     }
 }
 
+static void writes_at_risk_are_shown_where_they_are(void)
+{
+    Bench bench;
+    char text[48];
+    const Diagram *still = open_at(
+        &bench, SIX "c.n1:kill() wait '6s' c.n1:restart() wait '1s' c.n5:freeze() wait '1s'",
+        8 * SIM_SEC);
+    const HostState *hosts = bench.app.model.state.hosts.items;
+    CU_ASSERT(hosts[0].observed.at_risk > 0 && hosts[4].observed.at_risk > 0);
+    snprintf(text, sizeof(text), "%u writes at risk",
+             (unsigned)(hosts[0].observed.at_risk + hosts[4].observed.at_risk));
+    CU_ASSERT(still_has_text(still, text));
+    bench_close(&bench);
+}
+
 static void a_real_client_is_drawn_once_it_has_connected(void)
 {
     Bench bench;
@@ -197,5 +212,6 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_click_enlarges_a_group_or_a_range_and_the_totals_stay);
     CU_ADD_TEST(suite, a_large_lesson_shows_the_losses_of_all_its_shards);
     CU_ADD_TEST(suite, the_header_counts_restarted_and_removed_nodes);
+    CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);
 }

@@ -147,7 +147,8 @@ static void print_owners(Printer *printer, RunResult result)
 {
     Text text = {0};
     if (!result.knows_owners || (result.failovers == 0 && result.migrated_slots == 0)) return;
-    append_counted(&text, result.new_owner_slots, "slot");
+    if (result.new_owner_slots > 0) append_counted(&text, result.new_owner_slots, "slot");
+    else text_append(&text, "none: every slot is back with its first owner");
     if (result.failovers > 0) {
         text_append(&text, ", after ");
         append_counted(&text, result.failovers, "failover");

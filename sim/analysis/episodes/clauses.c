@@ -92,6 +92,7 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
         use(clause, SENTENCE_SERVED_OFTEN);
         return;
     }
+    HostBits replaced = {{0}}; /* by a later failover */
     for (const RunEvent *event = last;
          event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
         if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
@@ -101,6 +102,8 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
             hosts_count(&clause->other) == 0)
             return;
         if (kind != EPISODE_FAILOVER) continue;
+        bitset_add(replaced.words, event->other);
+        if (bitset_has(replaced.words, event->host)) continue;
         bitset_add(clause->other.words, event->host);
         clause->seq = event->at.seq - 1;
         clause->full = template_text(SENTENCE_SERVED_FAILOVER);

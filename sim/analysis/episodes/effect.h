@@ -19,7 +19,8 @@ typedef struct ClientEffect {
         served; /* with a workload; those that get `worst`; those that get everything */
     Availability worst;
     HostBits risky;    /* primaries that acknowledge writes at risk now */
-    HostBits outdated; /* former primaries that have such writes */
+    HostBits outdated; /* former primaries whose datasets have such writes */
+    HostBits holders;  /* the hosts that still have those datasets */
     uint64_t waiting, at_risk, on_outdated;
     bool is_replaced; /* all of `risky` */
     uint64_t harm;    /* the rank of `worst` */

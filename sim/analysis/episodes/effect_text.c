@@ -79,7 +79,24 @@ static void survey_client(ClientEffect *self, HostId client, Availability *scrat
     *scratch = previous;
 }
 
-/* Without a workload, the majority side is judged. A primary on that side keeps its writes, replicated or not. */
+/* A primary on the majority side keeps its writes, replicated or not. */
+static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *roles)
+{
+    const Episodes *episodes = self->episodes;
+    uint64_t at_risk = self->state->hosts.items[writer].observed.at_risk;
+    if (at_risk == 0) return;
+    WriteHolders holders =
+        holders_find(metrics_sources(episodes->metrics), episodes->facts, self->state, writer);
+    uint8_t role = roles[holders.primary];
+    if (role != HOST_OWNER || !bitset_has(self->majority.words, holders.primary))
+        self->at_risk += at_risk;
+    if (role != HOST_REPLACED && role != HOST_REPLICA) return;
+    bitset_add(self->outdated.words, holders.primary);
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) self->holders.words[i] |= holders.hosts[i];
+    self->on_outdated += at_risk;
+}
+
+/* Without a workload, the majority side is judged. */
 static void survey(ClientEffect *self)
 {
     uint8_t roles[HOSTS_MAX];
@@ -88,13 +105,7 @@ static void survey(ClientEffect *self)
     sides_find_majority(self->state, self->majority.words);
     for (uint32_t i = 0; i < self->state->hosts.count; i++) {
         self->waiting += self->state->hosts.items[i].observed.waiting;
-        uint64_t at_risk = self->state->hosts.items[i].observed.at_risk;
-        if (roles[i] != HOST_OWNER || !bitset_has(self->majority.words, i))
-            self->at_risk += at_risk;
-        if (at_risk > 0 && (roles[i] == HOST_REPLACED || roles[i] == HOST_REPLICA)) {
-            bitset_add(self->outdated.words, i);
-            self->on_outdated += at_risk;
-        }
+        survey_writes(self, (HostId)i, roles);
         if (roles[i] == HOST_CLIENT) survey_client(self, (HostId)i, &scratch);
     }
     if (hosts_count(&self->clients) == 0) {

@@ -33,6 +33,7 @@ void episodes_destroy(Episodes *self)
     if (self->owns_metrics) metrics_destroy(self->metrics);
     array_deinit(NULL, &self->hosts);
     array_deinit(NULL, &self->roles);
+    array_deinit(NULL, &self->candidacies);
     array_deinit(NULL, &self->rule_changes);
     array_deinit(NULL, &self->events);
     array_deinit(NULL, &self->groups);

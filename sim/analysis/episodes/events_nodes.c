@@ -49,7 +49,7 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     if (fault->kind == FAULT_EXIT) {
         HostTrack *track = &self->hosts.items[fault->host];
         track->conditions = 0;
-        track->is_ok = track->syncs = false;
+        track->is_ok = track->syncs = track->is_too_old = false;
         if (track->has_left || fault->planned == PLANNED_REMOVAL)
             roles_set(self, fault->host, HOST_ABSENT);
         if (track->has_left) return;
@@ -254,6 +254,29 @@ void node_events_expire_handovers(Episodes *self)
     }
 }
 
+/* The age of a replica's data starts again when its link is established or closed (protocol.md §6.2). */
+static void take_link(HostTrack *track, ReplState link)
+{
+    if (link == REPL_CONNECTED) track->eligible = SENTENCE_LATE_SYNC;
+    else if (track->syncs && link < REPL_SYNC) track->eligible = SENTENCE_LATE_CLOSE;
+    track->syncs = link >= REPL_SYNC;
+}
+
+static void take_refusal(HostTrack *track, const TraceRecord *record)
+{
+    track->is_too_old = record->u.ELECTION_REFUSED.reason == ELECT_DATA_AGE;
+    track->eligible = SENTENCE_LATE_ELECTION;
+}
+
+static void take_candidacy(Episodes *self, HostId host)
+{
+    HostTrack *track = &self->hosts.items[host];
+    Candidacy candidacy = {self->now.time, host,
+                           track->is_too_old ? track->eligible : SENTENCE_LATE_ELECTION};
+    array_push(NULL, &self->candidacies, candidacy);
+    track->is_too_old = false;
+}
+
 static void take_promotion(Episodes *self, const Promotion *promotion)
 {
     HostId old = promotion->replaced;
@@ -287,6 +310,8 @@ static void take_discard(Episodes *self, const TraceRecord *record)
 {
     const HostTrack *track = &self->hosts.items[record->host];
     bool has_synced = track->role == HOST_REPLICA && track->syncs &&
+                      holders_source(metrics_sources(self->metrics), record->host, self->instant) ==
+                          record->host &&
                       state_runs_node(&self->facts->outline.hosts.items[record->host]);
     groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
                record->u.WRITES_DISCARDED.count);
@@ -321,7 +346,9 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_FAILED: take_mark(self, record->u.FAILED.peer); break;
     case TRACE_CLEARED: take_clearing(self, record->u.CLEARED.peer); break;
     case TRACE_SELF_STATE: take_state(self, record); break;
-    case TRACE_SELF_REPL: track->syncs = record->u.SELF_REPL.link >= REPL_SYNC; break;
+    case TRACE_SELF_REPL: take_link(track, (ReplState)record->u.SELF_REPL.link); break;
+    case TRACE_ELECTION_REFUSED: take_refusal(track, record); break;
+    case TRACE_ELECTION_DELAYED: take_candidacy(self, record->host); break;
     case TRACE_SERVER_CONDITION:
         track->has_saved = record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK;
         set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);

@@ -24,6 +24,7 @@
 #include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/facts/membership.h"
 #include "sim/analysis/facts/run_facts.h"
+#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/config/rules.h"
 #include "sim/trace/record.h"
 
@@ -101,6 +102,8 @@ typedef struct HostTrack {
     SimTime suspected_at, heard_at; /* it last suspected a node, or learned of a FAIL */
     SimTime handover_at;            /* of a primary that hands over; else SIM_TIME_NEVER */
     HostId successor;
+    bool is_too_old;   /* its data has kept it from an election */
+    Sentence eligible; /* if so, what has changed that */
     /* Of a client. */
     ClientMap map;
     uint32_t weight;
@@ -108,6 +111,13 @@ typedef struct HostTrack {
     SimTime affected_at, recovered_at, next_failure_sample;
     uint64_t replica_read; /* the first record of one; 0: none */
 } HostTrack;
+
+/* A replica schedules an election. */
+typedef struct Candidacy {
+    SimTime time;
+    HostId host;
+    Sentence why_late;
+} Candidacy;
 
 typedef struct Explanation {
     Text text;
@@ -137,6 +147,7 @@ struct Episodes {
 
     ARRAY_OF(HostTrack) hosts;
     Samples roles;
+    ARRAY_OF(Candidacy) candidacies;
     ARRAY_OF(RuleChange) rule_changes;
     ARRAY_OF(RunEvent) events;
     ARRAY_OF(EventGroup) groups;

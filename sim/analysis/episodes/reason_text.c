@@ -129,7 +129,8 @@ static bool of_outdated_copy(const ClientEffect *self)
 {
     return hosts_count(&self->outdated) > 0 &&
            groups_kind(self->episodes, self->group) != EPISODE_FAILOVER &&
-           reason_say(self, SENTENCE_ONLY_COPY, (Clause){.who = self->outdated});
+           reason_say(self, SENTENCE_ONLY_COPY,
+                      (Clause){.who = self->holders, .other = self->outdated});
 }
 
 /* A fault that no client notices, or not yet. */
@@ -158,6 +159,27 @@ static bool of_harmless_fault(const ClientEffect *self)
            reason_say(self, SENTENCE_QUORUM_INTACT, minority);
 }
 
+/* The time before the winner scheduled an election is no part of that election. */
+static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
+{
+    Sentence sentence = SENTENCE_PHASES;
+    SimTime until = failure->replaced;
+    for (uint32_t i = 0; i < self->episodes->candidacies.count; i++) {
+        const Candidacy *candidacy = &self->episodes->candidacies.items[i];
+        if (candidacy->host != failure->successor || candidacy->time < failure->failed) continue;
+        if (candidacy->time > failure->failed + SIM_SEC && candidacy->time <= until) {
+            sentence = candidacy->why_late;
+            until = candidacy->time;
+        }
+        break;
+    }
+    return reason_say(self, sentence,
+                      (Clause){.who = hosts_one(failure->host),
+                               .other = hosts_one(failure->successor),
+                               .t = failure->failed - failure->down,
+                               .text = impact_seconds(until - failure->failed).chars});
+}
+
 /* What the outage of a client has waited for. MINORITY and TAKEOVER count the nodes that reach a majority. */
 static bool of_recovery(const ClientEffect *self)
 {
@@ -177,10 +199,7 @@ static bool of_recovery(const ClientEffect *self)
             last = failure;
     }
     return last && groups_kind(self->episodes, self->group - 1) == EPISODE_FAILOVER &&
-           reason_say(self, SENTENCE_PHASES,
-                      (Clause){.who = hosts_one(last->host),
-                               .t = last->failed - last->down,
-                               .text = impact_seconds(last->replaced - last->failed).chars});
+           say_phases(self, last);
 }
 
 static bool of_short_fault(const ClientEffect *self)

@@ -61,7 +61,8 @@ static const struct {
      "n1 and shop are cut off from the other 5 nodes.|writes are at risk|The network heals|n1 "
      "copies its new primary and discards|writes were lost"},
     {"keys = 3000", "shop:stop() wait '1s' say(c.n1:call 'DBSIZE' .. ' keys') c.n1:restart()",
-     "999 keys|n1 crashes|restarts without its 999 keys|n1 returned before any failover|n5 copies "
+     "999 keys|n1 crashes|restarts without its 999 keys|n1 returned before it was replaced|n5 "
+     "copies "
      "the emptied n1: 999 keys are lost|but n1 restarted empty and lost 999 keys"},
     {"keys = 3000", "shop:stop() wait '1s' c.n1:restart() c.n2:restart() wait '3s' say 'Now.'",
      "The slots of n1 and n2 are served without their earlier keys"},
@@ -69,6 +70,23 @@ static const struct {
      "shop:stop() c.n4:kill() c.n6:kill() wait '1s' c.n1:restart() c.n2:restart() wait '3s' say "
      "'Now.'",
      "The slots of n1 are served without their earlier keys"},
+    {"", "c.n1:kill() wait '6s' c.n1:restart() wait '1s' c.n5:freeze() wait '7s' c.n5:thaw()",
+     "n1 was not eligible. Then it synchronized with n5"},
+    {"", "cut(c.n1, c.n5) wait '40s' c.n1:kill() wait '20s'",
+     "the data of n5 was too old for an election. Closing its dead link to n1"},
+    {"", "c.n5:freeze() c.n1:kill() wait '8s' c.n5:thaw()", "n5 began its election only"},
+    {"", "c.n1:kill()", "Detecting the failure of n1 took|and the election 0."},
+    {"", "c.n1:kill() wait '6s' c.n1:restart() wait '7s' c.n5:restart()",
+     "The slots of n5 are served without their earlier keys|n1 still has"},
+    {"", "isolate { c.n1, shop } wait '8s' heal()", "The missing writes are only on n1"},
+    {"replicas = 2",
+     "cut(c.n1, c.n5) wait '2s' c.n6:freeze() c.n1:kill() wait '8s' heal() c.n1:restart() wait "
+     "'8s' c.n6:thaw()",
+     "The missing writes are only on n6|that n1 acknowledged are lost"},
+    {"",
+     "c.n1:kill() wait_until(function() return c:owner(0) end) c.n5:freeze() c.n1:restart() wait "
+     "'6s' c.n1:failover { force = true }",
+     "s: n1 has taken over"},
     {"", "link(shop, c.n2, { latency = '300ms' })",
      "Requests to n2 are slow: 33% of the slots|The cluster bus still reaches n2"},
     {"", "one_way(c.n1, { c.n2, c.n3 })",

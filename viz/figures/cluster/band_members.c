@@ -1,6 +1,7 @@
 /* band_members.c -- the nodes and shards, and which of them are affected; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/trace/record.h"
 
 #include <math.h>
@@ -207,24 +208,34 @@ static void read_changes(Bands *self)
     }
 }
 
-/* The trace counts writes at risk at their primary, even if only its replica still has them. */
+/* The trace counts writes at risk at the primary that acknowledged them. */
+static void place_writes(Bands *self, Member *writer)
+{
+    const RunIndex *index = self->input->index;
+    uint64_t at_risk = bands_process(self, writer)->observed.at_risk;
+    Member *holder = NULL;
+    if (at_risk > 0 && index->measure)
+        holder = bands_member(self, holders_find(metrics_sources(index->measure), index->facts,
+                                                 &self->model->state, writer->look.host)
+                                        .first);
+    (holder ? holder : writer)->at_risk += at_risk;
+}
+
 static void read_data(Bands *self)
 {
     const RunFacts *facts = self->input->index->facts;
     uint64_t seq = self->model->state.seq;
     for (uint32_t i = 0; i < self->members.count; i++) {
-        Member *member = &self->members.items[i], *holder = member;
+        Member *member = &self->members.items[i];
         if (facts && !self->model->is_belief && !self->input->is_question &&
             member->look.role == NODE_OWNS_SLOTS && !member->is_replaced)
             member->emptied = empty_restarts_last(&facts->empty_restarts, member->look.host, seq);
         const EmptyRestart *restart = member->emptied;
         Member *replica = restart ? bands_member(self, restart->replica) : NULL;
         if (replica && replica->shard == member->shard && !replica->look.is_down &&
-            restart->end_seq >= self->input->begin.seq) {
+            restart->end_seq >= self->input->begin.seq)
             replica->emptied = restart;
-            if (restart->end_seq > seq) holder = replica;
-        }
-        holder->at_risk += bands_process(self, member)->observed.at_risk;
+        place_writes(self, member);
     }
 }
 
@@ -296,14 +307,14 @@ static void judge_member(const Bands *self, Member *member)
         member->flag = flag_of(self, member);
     member->look.badge = badge_of(self, member, result);
     member->is_refusing = member->look.badge == BADGE_REFUSING || result == RESULT_CLUSTERDOWN;
-    member->is_affected |=
-        member->side > 0 || member->is_replaced || member->is_demoted || member->lost > 0 ||
-        process->open_slots.count > 0 || member->flag == FLAG_FAIL || member->emptied ||
-        (process->observed.at_risk > 0 && member->look.role == NODE_REPLICATES) ||
-        bitset_has(self->input->named, member->look.host) ||
-        (member->look.badge &&
-         (member->look.badge != BADGE_REFUSING || result != RESULT_CLUSTERDOWN ||
-          4 * self->model->states_fail < self->model->states_ok));
+    member->is_affected |= member->side > 0 || member->is_replaced || member->is_demoted ||
+                           member->lost > 0 || process->open_slots.count > 0 ||
+                           member->flag == FLAG_FAIL || member->emptied ||
+                           (member->at_risk > 0 && member->look.role == NODE_REPLICATES) ||
+                           bitset_has(self->input->named, member->look.host) ||
+                           (member->look.badge &&
+                            (member->look.badge != BADGE_REFUSING || result != RESULT_CLUSTERDOWN ||
+                             4 * self->model->states_fail < self->model->states_ok));
 }
 
 static ShardPhase phase_of(const BandShard *shard)

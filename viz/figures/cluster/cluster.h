@@ -54,7 +54,7 @@
 typedef struct IsolatedWrites {
     uint64_t count;
     bool is_expected; /* there are some by the end of the beat, and they get a field */
-    bool is_lost;
+    bool is_lost, is_at_risk;
     bool is_detached; /* the field stands below all nodes of the side */
     Rect rect;
 } IsolatedWrites;

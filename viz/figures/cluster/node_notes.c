@@ -186,9 +186,9 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     if (node->writes.count > 0 && !node->writes.is_expected && !self->input->is_question) {
         Note note = {NOTE_HARM, ""};
         snprintf(note.text, sizeof(note.text), "%.15s %s", count_text(node->writes.count).chars,
-                 node->writes.is_lost                                           ? "lost"
-                 : cluster_process(self, node->look.host)->observed.at_risk > 0 ? "at risk"
-                                                                                : "only here");
+                 node->writes.is_lost      ? "lost"
+                 : node->writes.is_at_risk ? "at risk"
+                                           : "only here");
         add_note(self, &notes, room, note);
     }
     if (is_scattered(self, node)) {

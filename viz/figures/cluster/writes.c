@@ -4,6 +4,7 @@
  * records as at risk or discarded. A figure with keys follows only the writes to those keys. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/trace/record.h"
 
 #include <math.h>
@@ -144,10 +145,16 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
     return writes;
 }
 
+static uint64_t at_risk_on(const Cluster *self, HostId host)
+{
+    const Metrics *measure = self->input->index->measure;
+    return measure ? metrics_at_risk_on(measure, &self->model->state, host) : 0;
+}
+
 static IsolatedWrites recorded_writes(const Cluster *self, HostId host)
 {
     const Discards *discards = &self->input->index->facts->discards;
-    uint64_t at_risk = cluster_process(self, host)->observed.at_risk, discarded = 0;
+    uint64_t at_risk = at_risk_on(self, host), discarded = 0;
     for (uint32_t i = array_until(discards, self->model->state.seq); at_risk == 0 && i-- > 0;) {
         const Discard *discard = &discards->items[i];
         if (!is_recent(self, (Moment){discard->seq, discard->time})) break;
@@ -188,6 +195,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
     /* The count of a cut follows each write, while the recorded one is sampled. */
     if (!recorded.is_lost) writes = writes_of_cuts(self, host);
     if (!writes.is_expected) writes = recorded;
+    writes.is_at_risk = at_risk_on(self, host) > 0;
     if (cluster_hides(self, "writes")) return (IsolatedWrites){.is_lost = writes.is_lost};
     return writes;
 }

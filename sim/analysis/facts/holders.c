@@ -1,0 +1,104 @@
+/* holders.c -- see holders.h. */
+#include "sim/analysis/facts/holders.h"
+
+#include "sim/trace/record.h"
+
+static DataSource entry_of(const DataSources *sources, HostId host, uint64_t seq)
+{
+    for (uint32_t i = array_until(sources, seq); i-- > 0;)
+        if (sources->items[i].host == host) return sources->items[i];
+    return (DataSource){.host = host, .source = host};
+}
+
+void holders_take(DataSources *sources, const TraceState *outline, const TraceRecord *record)
+{
+    DataSource entry = {.seq = record->seq, .host = record->host, .source = record->host};
+    switch ((unsigned)record->type) {
+    case TRACE_RESTARTED_EMPTY: break;
+    case TRACE_ROLE_CHANGED:
+        if (record->u.ROLE_CHANGED.primary != NODE_NONE) return;
+        break;
+    case TRACE_SELF_REPL:
+        if (record->u.SELF_REPL.link != REPL_CONNECTED) return;
+        entry.source = state_host_of(outline, record->u.SELF_REPL.primary);
+        if (entry_of(sources, entry.source, record->seq).is_lost) /* it has a new dataset */
+            array_push(NULL, sources, ((DataSource){entry.seq, entry.source, entry.source, false}));
+        break;
+    case TRACE_SERVER_CONDITION:
+        if (!(record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK)) return;
+        entry.source = entry_of(sources, record->host, record->seq).source;
+        break;
+    case TRACE_PROCESS_EXITED:
+        entry.source = entry_of(sources, record->host, record->seq).source;
+        entry.is_lost = true;
+        break;
+    default: return;
+    }
+    array_push(NULL, sources, entry);
+}
+
+HostId holders_source(const DataSources *sources, HostId host, uint64_t seq)
+{
+    DataSource entry = entry_of(sources, host, seq);
+    return entry.is_lost ? HOST_NONE : entry.source;
+}
+
+/* HOST_NONE unless the host has been replaced since it was last promoted. */
+static HostId successor_of(const Failovers *failovers, HostId host, uint64_t seq)
+{
+    for (uint32_t i = array_until(&failovers->promotions, seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->host == host) break;
+        if (promotion->replaced == host) return promotion->host;
+    }
+    return HOST_NONE;
+}
+
+/* A failover would keep the data of this replica, so none of that is at risk. */
+static bool may_take_over(const RunFacts *facts, const TraceState *state, HostId host)
+{
+    HostId primary = state_host_of(state, state_own_entry(state, host)->primary);
+    return primary != HOST_NONE && !state_runs_node(&state->hosts.items[primary]) &&
+           successor_of(&facts->failovers, primary, state->seq) == HOST_NONE;
+}
+
+static void add_holder(WriteHolders *holders, HostId host)
+{
+    bitset_add(holders->hosts, host);
+    if (holders->first == HOST_NONE || host == holders->primary) holders->first = host;
+}
+
+static void add_copies(WriteHolders *holders, const DataSources *sources, const RunFacts *facts,
+                       const TraceState *state)
+{
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = array_until(sources, state->seq); i-- > 0;) {
+        const DataSource *entry = &sources->items[i];
+        if (entry->host >= state->hosts.count || bitset_has(seen, entry->host)) continue;
+        bitset_add(seen, entry->host);
+        if (entry->source == holders->primary && !entry->is_lost &&
+            !may_take_over(facts, state, entry->host))
+            add_holder(holders, entry->host);
+    }
+    if (!bitset_has(seen, holders->primary) && !may_take_over(facts, state, holders->primary))
+        add_holder(holders, holders->primary);
+}
+
+/* Each successor was promoted later than the one before it, so the search ends. */
+WriteHolders holders_find(const DataSources *sources, const RunFacts *facts,
+                          const TraceState *state, HostId writer)
+{
+    WriteHolders holders = {.primary = writer, .first = HOST_NONE};
+    for (;;) {
+        HostId successor = successor_of(&facts->failovers, holders.primary, state->seq);
+        if (successor == HOST_NONE) break;
+        add_copies(&holders, sources, facts, state);
+        if (holders.first != HOST_NONE) return holders;
+        holders.primary = successor;
+    }
+    const EmptyRestart *restart =
+        empty_restarts_last(&facts->empty_restarts, holders.primary, state->seq);
+    add_holder(&holders,
+               restart && restart->end_seq > state->seq ? restart->replica : holders.primary);
+    return holders;
+}
