@@ -156,9 +156,9 @@ static void begin(const Node *self, const Section *section, Reading *reading, co
     /* A record with a link has an address, and without rows both nodes know that of the directory. */
     reading->address_traits =
         section->addr_row || self->derived.addr_row ? TRAIT_KNOWN : TRAIT_NO_LINK;
-    failure_batch_begin(self,
-                        section->reports || section->may_withdraw ? section->sender : NODE_NONE,
-                        &reading->batch);
+    failure_batch_begin(
+        self, section->reports || gossip_may_withdraw(self, section) ? section->sender : NODE_NONE,
+        &reading->batch);
 }
 
 void gossip_take_batch(Node *self, const Msg *msg, uint32_t first, const Section *section,

@@ -179,18 +179,19 @@ static void note_pong(NodeId node, NodeMs pong_ms, NodeEnv *env)
 /* Is it certain that the rules would do nothing with an entry about a doubted node? While a partition lasts or heals,
  * most entries are of this kind. */
 static inline bool changes_nothing(const Node *self, NodeId node, bool is_healthy,
-                                   const Section *section)
+                                   const Section *section, const NodeEnv *env)
 {
     uint16_t traits = self->derived.traits[node];
     if (!(traits & TRAIT_KNOWN)) return false;
     if (!is_healthy) return !section->reports && !(section->counts && traits & FLAG_PFAIL);
-    if (section->may_withdraw && failure_has_report(self, node, section->sender)) return false;
+    if (gossip_may_withdraw(self, section) && failure_has_report(self, node, section->sender))
+        return false;
     /* A record with a link has an address, and without rows both nodes know that of the directory. */
     bool same_address = !(traits & TRAIT_NO_LINK) && !section->addr_row && !self->derived.addr_row;
     if (traits & (FLAG_PFAIL | FLAG_FAIL) && !same_address) return false;
     /* Its pong is not believed. */
-    return traits & TRAIT_PINGED ||
-           (!section->may_expire && report_column(self, node) != REPORT_COLUMN_NONE);
+    return traits & TRAIT_PINGED || (report_column(self, node) != REPORT_COLUMN_NONE &&
+                                     !failure_reports_may_expire(self, env));
 }
 
 /* Which entries are news the processor cannot predict. So each writes its word of Derived.heard, even if
@@ -208,7 +209,8 @@ static void take_brief(Node *self, const Msg *msg, uint32_t first, uint32_t end,
         int32_t known = heard[node], second = msg->brief[i].second + shift;
         if (known == HEARD_CLOSED) {
             GossipEntry entry = gossip_entry(msg, i);
-            if (!changes_nothing(self, node, !(entry.flags & (FLAG_FAIL | FLAG_PFAIL)), section))
+            if (!changes_nothing(self, node, !(entry.flags & (FLAG_FAIL | FLAG_PFAIL)), section,
+                                 env))
                 gossip_take_entry(self, &entry, section, env);
             continue;
         }
@@ -226,7 +228,7 @@ static void take_whole(Node *self, const GossipEntry *entry, const Section *sect
     bool is_healthy = !(entry->flags & (FLAG_FAIL | FLAG_PFAIL));
     if (known == HEARD_PINGED && is_healthy) return;
     if (known >= HEARD_PINGED || !is_healthy) {
-        if (!changes_nothing(self, entry->node, is_healthy, section))
+        if (!changes_nothing(self, entry->node, is_healthy, section, env))
             gossip_take_entry(self, entry, section, env);
         return;
     }
@@ -253,8 +255,6 @@ static void take_singly(Node *self, const Msg *msg, uint32_t first, uint32_t end
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env)
 {
-    section->may_withdraw = section->counts && failure_may_have_reported(self, section->sender);
-    section->may_expire = failure_reports_may_expire(self, env);
     section->second_max = (int32_t)(section->pong_max / 1000) - (int32_t)self->derived.heard_base_s;
     if (section->second_max >= HEARD_PINGED) section->second_max = HEARD_PINGED - 1;
     uint32_t next = 0;

@@ -18,20 +18,19 @@
 #define CLUSTER_GOSSIP_BRIEF_H
 
 #include "sim/cluster/peers.h"
+#include "sim/cluster/report_table.h"
 #include "sim/config/rule.h"
 
 /* --- shared with gossip.c --- */
 
 /* What holds for all entries of one packet. */
 typedef struct Section {
-    NodeId sender; /* NODE_NONE: not in the table */
-    bool reports;  /* its word on failures counts: it is a primary (§5.2) */
-    bool counts;   /* its entries withdraw its reports, and make this node count the others */
-    bool may_withdraw,
-        may_expire;          /* for the short ways: it has reports here; some are older than 2T */
-    bool introduces;         /* unknown nodes in it are added to the table (§4.4) */
-    NodeMs pong_max;         /* no later pong is believed; 0: none is (the rule is off) */
-    int32_t second_max;      /* for the short ways: pong_max, as Derived.heard counts */
+    NodeId sender;      /* NODE_NONE: not in the table */
+    bool reports;       /* its word on failures counts: it is a primary (§5.2) */
+    bool counts;        /* its entries withdraw its reports, and make this node count the others */
+    bool introduces;    /* unknown nodes in it are added to the table (§4.4) */
+    NodeMs pong_max;    /* no later pong is believed; 0: none is (the rule is off) */
+    int32_t second_max; /* for the short ways: pong_max, as Derived.heard counts */
     const AddrRow *addr_row; /* Msg.addr_row */
 } Section;
 
@@ -66,10 +65,18 @@ void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t coun
 uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
                            const NodeEnv *env);
 
+#define GOSSIP_SHARED_MIN 8 /* entries: fewer are copied, since they fit into a cache line */
+
 /* Are so many PFAIL records shared between messages, instead of being copied into each? */
 static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
 {
-    return pfails >= 8 && !env->long_way;
+    return pfails >= GOSSIP_SHARED_MIN && !env->long_way;
+}
+
+/* False if it is certain that the section withdraws no report. */
+static inline bool gossip_may_withdraw(const Node *self, const Section *section)
+{
+    return section->counts && failure_may_have_reported(self, section->sender);
 }
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);

@@ -48,10 +48,10 @@ void failure_deinit(Node *self, Mem *mem)
     *table = (ReportTable){0};
 }
 
-static uint16_t take_column(Node *self, NodeId peer, NodeEnv *env)
+/* No column before `at` is free. */
+static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
-    uint16_t at = 0;
     while (at < table->columns.count && table->columns.items[at].peer != NODE_NONE) at++;
     if (at == table->columns.count) array_push(env->mem, &table->columns, (ReportColumn){0});
     if (at / TILE_COLUMNS == table->pages.count) {
@@ -84,11 +84,12 @@ static NodeMs report_time(const NodeEnv *env)
 }
 
 /* The column for a report that is made now. */
-static inline uint16_t column_for(Node *self, NodeId peer, NodeEnv *env)
+static inline uint16_t column_for(Node *self, NodeId peer, uint16_t *used_before, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
     uint16_t column = table->column_of[peer];
-    if (column == REPORT_COLUMN_NONE) column = take_column(self, peer, env);
+    if (column == REPORT_COLUMN_NONE)
+        column = *used_before = take_column(self, peer, *used_before, env);
     /* The clock may have been put back. */
     report_lower_oldest(&table->columns.items[column].oldest_ms, env->now_ms);
     report_lower_oldest(&table->oldest_ms, env->now_ms);
@@ -122,7 +123,7 @@ bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env)
     ReportTable *table = &self->report_table;
     SIM_ASSERT(peer_known(self, peer) && peer_known(self, reporter));
     if (table->capacity < self->capacity) table_reserve(self, env->mem);
-    uint16_t column = column_for(self, peer, env);
+    uint16_t used_before = 0, column = column_for(self, peer, &used_before, env);
     ReportTile **tile = tile_of(table, column, reporter);
     bool is_new = !tile_has(*tile, column % TILE_COLUMNS);
     report_lower_oldest(&table->row_oldest_ms[reporter], env->now_ms);
@@ -278,6 +279,7 @@ void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch)
     const ReportTable *table = &self->report_table;
     batch->reporter = reporter;
     batch->has_renewed = false;
+    batch->used_before = 0;
     batch->held.words[REPORT_COLUMN_NONE % NODES_MAX / 64] = 0;
     for (uint32_t page = 0; page * TILE_COLUMNS < table->capacity; page++) {
         bool is_used = reporter != NODE_NONE && page < table->pages.count;
@@ -289,7 +291,7 @@ void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch)
 
 bool failure_batch_add(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env)
 {
-    uint16_t column = column_for(self, peer, env);
+    uint16_t column = column_for(self, peer, &batch->used_before, env);
     batch->has_renewed = true;
     bitset_add(batch->renewed.words, column);
     if (bitset_has(batch->held.words, column)) return false;
@@ -305,6 +307,7 @@ bool failure_batch_remove(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *
     bitset_remove(batch->held.words, column);
     bitset_remove(batch->renewed.words, column);
     bitset_add(batch->removed.words, column);
+    batch->used_before = 0;
     count_removed(self, column, batch->reporter, env);
     return true;
 }

@@ -62,7 +62,8 @@ typedef union ColumnSet {
 typedef struct ReportBatch {
     NodeId reporter; /* NODE_NONE: the batch holds nothing, and takes no changes */
     bool has_renewed;
-    ColumnSet held; /* may also be read at REPORT_COLUMN_NONE % NODES_MAX */
+    uint16_t used_before; /* no column before this one is free */
+    ColumnSet held;       /* may also be read at REPORT_COLUMN_NONE % NODES_MAX */
     ColumnSet renewed, removed;
 } ReportBatch;
 

@@ -79,8 +79,10 @@ TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *old
 {
     TileCells before = {{0}};
     for (uint32_t code = 1; tile && code <= last_code(tile->plane_count); code++) {
-        TileCells cells = cells_with(tile, code);
         NodeMs time_ms = times_of(tile)[code - 1];
+        bool is_later = time_ms >= limit_ms && *oldest_ms != 0 && time_ms >= *oldest_ms;
+        if (time_ms == 0 || is_later) continue;
+        TileCells cells = cells_with(tile, code);
         if (time_ms < limit_ms) add_cells(&before, &cells);
         else if (!is_empty(&cells)) report_lower_oldest(oldest_ms, time_ms);
     }
