@@ -1,4 +1,4 @@
-/* process_inside.h -- parts of a turn that process.c shares with the short turns of quiet.c. */
+/* process_inside.h -- parts of a turn that process.c shares with quiet.c and batch.c. */
 #ifndef WORLD_PROCESS_INSIDE_H
 #define WORLD_PROCESS_INSIDE_H
 
@@ -96,6 +96,10 @@ static inline void process_post_cron(Sim *sim, HostId number, SimTime time)
 void process_note_arrival(Sim *sim, HostId number, uint64_t payload);
 /* Posts the next look at the inbox, if there is a reason for one. */
 void process_post_wake(Sim *sim, HostId number);
+/* The steps of a whole turn: an entry leaves the inbox, becomes an input, and has its effects. */
+NetHappening process_take_out(Sim *sim, Host *host, uint32_t index);
+void process_take_happening(Sim *sim, HostId number, const NetHappening *happening);
+void process_end_turn(Sim *sim, HostId number);
 /* What comes after the effects of a turn, and concerns the server. */
 void process_finish_turn(Sim *sim, HostId number, SimTime done);
 

@@ -23,8 +23,7 @@ static bool replicas_keep_up(const Repl *repl)
 static bool takes_refusals(const Sim *sim, const Host *host)
 {
     if (host->is_refused || sim->hosts.count >= QUIET_HOSTS_MAX) return false;
-    if (sim->light.queue || sim->watch || sim->audit)
-        return false;
+    if (sim->light.queue || sim->watch || sim->audit) return false;
     if (host->machine.memory > 0 || host->node->cfg.maxmemory > 0) return false;
     return replicas_keep_up(host->repl);
 }
@@ -43,8 +42,7 @@ void quiet_begin(Sim *sim, Host *host)
     host->quiet = true;
 }
 
-/* The end of a turn whose node has made its step. */
-static void end_turn(Sim *sim, HostId number, NodeEnv *env)
+void quiet_end_turn(Sim *sim, HostId number, NodeEnv *env)
 {
     Host *host = world_host(sim, number);
     if (host->node->before_sleep != 0) node_before_sleep(host->node, env);
@@ -73,18 +71,18 @@ static bool take_refusal(Sim *sim, const NetHappening *happening)
         return false;
     HostId peer = net_peer(sim->net, happening->link);
     NodeEnv env = process_env_with(sim, host, &host->facts);
-    NodeInput input = {.kind = NODE_INPUT_LINK_DOWN, .link = happening->link,
-       .from = peer == HOST_NONE ? NODE_NONE : world_host(sim, peer)->identity};
+    NodeInput input = {.kind = NODE_INPUT_LINK_DOWN,
+                       .link = happening->link,
+                       .from = peer == HOST_NONE ? NODE_NONE : world_host(sim, peer)->identity};
     node_step(host->node, &input, &env);
     net_taken(sim->net, happening);
-    end_turn(sim, happening->host, &env);
+    quiet_end_turn(sim, happening->host, &env);
     return true;
 }
 
-bool quiet_take(Sim *sim, const NetHappening *happening)
+bool quiet_step(Sim *sim, const NetHappening *happening, NodeEnv *env)
 {
     Host *host = world_host(sim, happening->host);
-    if (host->quiet && happening->kind == NET_REFUSED) return take_refusal(sim, happening);
     if (!host->quiet || happening->kind != NET_ARRIVED) return false;
     MsgId id = process_bus_message(sim, happening->payload);
     if (id == MSG_NONE || routes_loopback(sim, happening->link) != ADDR_NONE) return false;
@@ -94,7 +92,6 @@ bool quiet_take(Sim *sim, const NetHappening *happening)
 
     bool is_recorded = !process_is_bus_message(happening);
     if (is_recorded) process_note_arrival(sim, happening->host, happening->payload);
-    NodeEnv env = process_env_with(sim, host, &host->facts);
     if (!net_was_left(sim->net, happening->link)) {
         NodeInput input = {.kind = NODE_INPUT_MSG,
                            .link = happening->link,
@@ -102,12 +99,22 @@ bool quiet_take(Sim *sim, const NetHappening *happening)
                            .from = msg->sender,
                            .msg = msg};
         if (sim->watch) watch_heartbeat(sim, happening, msg);
-        node_step(host->node, &input, &env);
+        node_step(host->node, &input, env);
     }
     if (is_recorded) effects_finish_payload(sim, happening->payload);
     else msg_release(sim->msgs, id);
     net_taken(sim->net, happening);
-    end_turn(sim, happening->host, &env);
+    return true;
+}
+
+bool quiet_take(Sim *sim, const NetHappening *happening)
+{
+    Host *host = world_host(sim, happening->host);
+    if (!host->quiet) return false;
+    if (happening->kind == NET_REFUSED) return take_refusal(sim, happening);
+    NodeEnv env = process_env_with(sim, host, &host->facts);
+    if (!quiet_step(sim, happening, &env)) return false;
+    quiet_end_turn(sim, happening->host, &env);
     return true;
 }
 
@@ -151,7 +158,7 @@ bool quiet_tick(Sim *sim, HostId number)
     NodeEnv env = process_env_with(sim, host, &host->facts);
     NodeInput input = {.kind = NODE_INPUT_CRON, .link = LINK_NONE, .from = NODE_NONE};
     node_step(host->node, &input, &env);
-    end_turn(sim, number, &env);
+    quiet_end_turn(sim, number, &env);
     return true;
 }
 

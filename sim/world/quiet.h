@@ -17,6 +17,9 @@
 void quiet_begin(Sim *sim, Host *host);
 /* The turn of a message or of a refused connection at a host that can run. False: it needs a whole turn. */
 bool quiet_take(Sim *sim, const NetHappening *happening);
+/* The two halves of quiet_take for a message. `env` has Host.facts. */
+bool quiet_step(Sim *sim, const NetHappening *happening, NodeEnv *env);
+void quiet_end_turn(Sim *sim, HostId host, NodeEnv *env);
 /* The turn of a tick for which the event loop has woken. False: it needs a whole turn. */
 bool quiet_tick(Sim *sim, HostId host);
 

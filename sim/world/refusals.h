@@ -25,6 +25,8 @@ void refusals_end_turn(Sim *sim, HostId host);
 void refusals_advance(Sim *sim, HostId host);
 /* The same when `happening` arrives. The caller then runs its turn or appends it to the inbox. */
 void refusals_on_happening(Sim *sim, const NetHappening *happening);
+/* Whether a refusal waits before the first entry of the inbox, which must not be empty. */
+bool refusals_come_first(const Host *host);
 /* Posts an EVENT_WAKE that an expansion can take back. */
 void refusals_post_wake(Sim *sim, Event wake);
 void refusals_on_event(Sim *sim, const Event *event); /* EVENT_REFUSALS */

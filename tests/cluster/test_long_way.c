@@ -2,6 +2,7 @@
  * trace. What the long way leaves out, NodeEnv.long_way and Sim.long_way say. */
 #include "sim/cluster/large.h"
 #include "sim/world/world.h"
+#include "tests/support/depth.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>
@@ -180,6 +181,11 @@ static void a_mass_failure_by_the_long_way_gives_the_same_trace(void)
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
         expect_same(mass_failure(&rows[i], i + 1, false), mass_failure(&rows[i], i + 1, true));
+    /* Batches of packets among refusals, until the elections. */
+    static const Crash large = {"valkey-9.1", LARGE_CLUSTER / 2 + 1, 30,           1000,
+                                50 * SIM_US,  50 * SIM_US,           2500 * SIM_MS};
+    if (test_depth(false, true))
+        expect_same(mass_failure(&large, 1, false), mass_failure(&large, 1, true));
 }
 
 /* --- gossip sections with many failure reports (gossip_batch.c) --- */
