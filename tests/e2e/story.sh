@@ -22,7 +22,7 @@ prints "New owner  5,461 slots, after 1 failover" "$work/out"
 grep -q "crashes\.$\|^New owner" "$work/log" && fail "piped output has episodes"
 grep -vE '^ *[0-9]+\.[0-9] s  |^ {9}[^ ]|^New owner' "$work/out" >"$work/rest"
 while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says more than the episodes and a run: $line"; done <"$work/rest"
-echo 'local c = cluster { replicas = 1, formed = true } c.n5:failover() wait "3s" c.n1:failover() wait "3s"' >"$work/back.lua"
+echo 'local c = cluster { replicas = 1, formed = true } wait "2s" c.n5:failover() wait "2s" c.n1:failover() wait "2s"' >"$work/back.lua"
 wants 0 run "$work/back.lua" --story
 prints "none: every slot is back with its first owner, after 2 failovers" "$work/out"
 refused "cannot be combined" run "$story" --story --log
