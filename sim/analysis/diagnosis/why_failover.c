@@ -122,12 +122,13 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
 {
     const Survey *survey = findings->survey;
     Nodes named = {0};
-    bool has_one = false, some_run = false;
+    bool has_one = false, some_run = false, all_frozen = true;
     array_push(NULL, &named, primary);
     for (EACH_REPLICA(replica, survey, primary)) {
         bool runs = survey->nodes[replica].runs;
         has_one |= has_voters ? survey_is_on_main_side(survey, replica) : runs;
         some_run |= runs;
+        all_frozen &= survey_state(survey, replica)->status == PROCESS_IS_FROZEN;
         array_push(NULL, &named, replica);
     }
     Nodes replicas = {.items = named.items + 1, .count = named.count - 1};
@@ -143,7 +144,9 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
         findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
                      "No replica can take over from %s: %s %s %s.", NAME(survey, primary),
                      LIST(survey, &replicas), VERB(&replicas, "is", "are"),
-                     some_run ? "cut off from the majority" : "down too");
+                     some_run     ? "cut off from the majority"
+                     : all_frozen ? "frozen"
+                                  : "down too");
     }
     array_deinit(NULL, &named);
 }
