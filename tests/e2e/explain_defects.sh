@@ -17,7 +17,7 @@ done <headings
 lost() {
     cat >lost.lua <<END
 local c = cluster { primaries = 3, replicas = $1, node_timeout = "1s", formed = true }
-local heir, spare = table.unpack(c:replicas_of(c.n2))
+local successor, spare = table.unpack(c:replicas_of(c.n2))
 local function crash(node) node:kill() wait "6s" node:restart() wait "9s" end
 local function repair()
   for _, step in ipairs(c:explain().repairs[1].steps) do step.node:call(step.command:match "CLUSTER.*") end
@@ -26,7 +26,7 @@ end
 local is_delayed
 on("msg_fault", function() is_delayed = true end)
 c:set("cart:mia", "tea")
-delay_message { from = c.n2, to = heir, kind = "PONG", by = "100ms" }
+delay_message { from = c.n2, to = successor, kind = "PONG", by = "100ms" }
 wait_until(function() return is_delayed end, "5s")
 c:move_slot(1191, c.n2)
 if spare then spare:call "CONFIG SET cluster-replica-no-failover yes" end
@@ -49,19 +49,19 @@ for profile in redis-8.6 valkey-9.1; do
 done
 
 # ADDSLOTS alone leaves the bit on the replica; the repair does not. A second replica still has the keys.
-lost 1 'heir:addslots(1191) wait "3s" crash(heir)'
+lost 1 'successor:addslots(1191) wait "3s" crash(successor)'
 diagnoses 'degraded uncovered-slots' lost.lua
 says '7\.2\.3\. n2 gave up slot 1191'
-lost 1 'repair() crash(heir)'
+lost 1 'repair() crash(successor)'
 diagnoses healthy lost.lua
 says 'Known defects in this run - At [0-9.]* s, n6 gave up'
 lost 2 'repair() local reader = spare:connect() reader:call "READONLY"
-    heir:call("RESTORE", "cart:mia", 0, reader:call "DUMP cart:mia", "REPLACE") wait "1s"
-    crash(heir) expect(c:get "cart:mia" == "tea" and c:converged())'
+    successor:call("RESTORE", "cart:mia", 0, reader:call "DUMP cart:mia", "REPLACE") wait "1s"
+    crash(successor) expect(c:get "cart:mia" == "tea" and c:converged())'
 wants 0 run lost.lua
 
 # The same gap, made by an operator.
-lost 1 'repair() heir:delslots(1191) wait "2s" local cause = c:explain().causes[1] expect(cause.id == "uncovered-slots" and not cause.defect)'
+lost 1 'repair() successor:delslots(1191) wait "2s" local cause = c:explain().causes[1] expect(cause.id == "uncovered-slots" and not cause.defect)'
 wants 0 run lost.lua
 
 # with_version RECORDING FIELD: the lists of real servers, with INFO of the first node.
@@ -160,6 +160,20 @@ remains() {
 }
 remains sub-replica redis-8.6 redis_version:8.6.2 replica-disconnected 'CLUSTER REPLICATE'
 remains stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
+remains slot-on-replica redis-8.6 redis_version:8.6.2 wrong-owner 'CLUSTER DELSLOTS'
+for id in stale-role unelected-primary; do
+    unrepaired $id redis-8.6 redis_version:8.6.2
+    diagnoses 'none replica-disconnected' state.lua --profile redis-8.6 --seed "$seed"
+    says "This is the known defect .$id.*Cause:"
+done
+
+# Redis trims a returning slot only if it has left by an atomic migration, and has not arrived yet.
+"$program" explain dropped-import --profile redis-8.6 --set returning=true >out
+says 'n7 was promoted, repeated the cleanup.* slot 0' '#dropped-import'
+"$program" explain dropped-import --profile redis-8.6 --set returning=true --set careful=true >out
+says 'Every request succeeds'
+lacks dropped-import
+
 unrepaired lowered-epoch redis-8.6 redis_version:8.6.2
 "$program" explain lists.txt >out
 says 'consistent with the known defect .lowered-epoch'

@@ -3,7 +3,6 @@
 #   tests/e2e/known_defects.sh BUILD
 set -u
 suite=known_defects
-staged=$PWD/tests/real/defects
 . tests/e2e/wants.sh
 
 # occurs_in VERSIONS SCENARIO SEEDS OPTIONS...
@@ -36,7 +35,7 @@ occurs_in "8.6 9.1" fix-deletes-keys 3
 occurs_in "8.6" sub-replica 12
 occurs_in "9.1" stale-open-slot 3
 occurs_in "8.6" lowered-epoch 3
-occurs_in "7.0 8.6" "$staged/stale-role.lua" 20
-occurs_in "8.6" "$staged/slot-on-replica.lua" 6
-occurs_in "8.6" "$staged/unelected-primary.lua" 2
+occurs_in "7.0 8.6" stale-role 20
+occurs_in "8.6" slot-on-replica 6
+occurs_in "8.6" unelected-primary 2
 verdict "the known defects of the servers"

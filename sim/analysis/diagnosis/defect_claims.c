@@ -122,13 +122,13 @@ static void examine_handover(DefectScan *scan, const TraceRecord *record)
 
 static void check_stale_claim(DefectScan *scan, HostId number)
 {
-    HostId heir = claimant_of(scan, number);
-    Text *text = add_release(scan, DEFECT_STALE_CLAIM, number, scan->hosts[heir].inherited);
+    HostId successor = claimant_of(scan, number);
+    Text *text = add_release(scan, DEFECT_STALE_CLAIM, number, scan->hosts[successor].inherited);
     if (!text) return;
     text_append(text,
                 ", and deleted any keys that it had there. *%s* had accepted an outdated claim of "
                 "its former primary, and inherited it.",
-                name_of(scan, heir));
+                name_of(scan, successor));
 }
 
 /* The claim was sent before its sender gave these slots away. */

@@ -1,7 +1,8 @@
 /* defect_scan.h -- the inside of defects.h: what a pass over a trace remembers.
  *
  *   defects.c        the pass, and the defects that follow a failover
- *   defect_claims.c  those in which a claim takes slots from their owner */
+ *   defect_claims.c  those in which a claim takes slots from their owner
+ *   defect_roles.c   those that leave a wrong role in a table */
 #ifndef DIAGNOSIS_DEFECT_SCAN_H
 #define DIAGNOSIS_DEFECT_SCAN_H
 
@@ -16,6 +17,13 @@ typedef struct WonElection {
     uint64_t
         stale_slots[SLOT_WORDS]; /* claimed, although a voter knew an owner with a higher epoch */
 } WonElection;
+
+/* The last atomic migration of a primary, if that has moved slots away. */
+typedef struct LastExport {
+    uint64_t seq; /* of its end; 0: none */
+    SlotsId slots;
+    uint64_t returned[SLOT_WORDS]; /* those in which it has keys again */
+} LastExport;
 
 typedef struct DefectHost {
     NodeId node, primary, former_primary;
@@ -35,6 +43,10 @@ typedef struct DefectHost {
     bool awaits_sync;               /* with a new primary */
     SimTime manual_time; /* of its last CLUSTER FAILOVER without FORCE or TAKEOVER; 0: none */
     uint64_t election_offset;
+    uint64_t role_seq; /* its start, or its last change of role */
+    bool is_replica;
+    uint64_t owners[BITSET_WORDS(NODES_MAX)]; /* the other nodes with slots in its table */
+    LastExport exported;
 } DefectHost;
 
 typedef struct DefectScan {
@@ -43,6 +55,7 @@ typedef struct DefectScan {
     DefectHost *hosts;
     uint64_t fix; /* the running operation of that name; 0: none */
     DefectEvents events;
+    ARRAY_OF(TraceRecord) demotions; /* PEER_PRIMARY, of replicas that still have slots there */
 } DefectScan;
 
 /* Returns its text, which begins with the name of the record's host. */
@@ -51,6 +64,18 @@ Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *r
 /* For PEER_SLOTS about the host itself, and for DATA_DROPPED. */
 void defect_take_own_slots(DefectScan *scan, const TraceRecord *record);
 void defect_check_dropped_keys(DefectScan *scan, const TraceRecord *record);
+
+/* defect_roles.c: for ROLE_CHANGED, the host's own PEER_FLAGS, records about other nodes, and the end of the pass. */
+void defect_check_stale_role(DefectScan *scan, const TraceRecord *record);
+void defect_take_own_flags(DefectScan *scan, const TraceRecord *record);
+void defect_take_peer_primary(DefectScan *scan, const TraceRecord *record);
+void defect_take_peer_slots(DefectScan *scan, const TraceRecord *record);
+void defect_finish_demotions(DefectScan *scan);
+
+static inline HostId host_of_node(const DefectScan *scan, NodeId node)
+{
+    return node < scan->last.nodes.count ? scan->last.nodes.items[node].host : HOST_NONE;
+}
 
 static inline HostId claimant_of(const DefectScan *scan, HostId host)
 {

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/defects.h"
 
 #include "sim/analysis/diagnosis/defect_scan.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 
@@ -36,15 +37,17 @@ Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *r
     return &scan->events.items[scan->events.count - 1].text;
 }
 
-/* An event that ends in the instant in which it began had no effect. */
+/* An event that ends in the instant in which it began had no effect. Nor had a stale role that heartbeats corrected. */
 static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot)
 {
     for (uint32_t i = scan->events.count; i-- > 0;) {
         DefectEvent *event = &scan->events.items[i];
         if (event->defect != defect || event->host != record->host || event->slot != slot) continue;
+        bool is_corrected = defect == DEFECT_STALE_ROLE && !event->is_over &&
+                            record->u.ROLE_CHANGED.reason != ROLE_COMMAND;
         event->is_over = true;
-        if (event->time != record->time) continue;
+        if (event->time != record->time && !is_corrected) continue;
         text_deinit(&event->text);
         array_remove(&scan->events, i);
     }
@@ -154,6 +157,47 @@ static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
                 words_slots(slots).chars);
 }
 
+static void take_atomic_step(DefectHost *host, const TraceRecord *record)
+{
+    const TraceATOMIC_MIGRATION *task = &record->u.ATOMIC_MIGRATION;
+    bool has_exported = !task->importing && task->step == ATOMIC_DONE;
+    host->exported = (LastExport){.seq = has_exported ? record->seq : 0, .slots = task->slots};
+}
+
+static void take_slot_keys(DefectScan *scan, const TraceRecord *record)
+{
+    LastExport *exported = &scan->hosts[record->host].exported;
+    uint16_t slot = record->u.SLOT_KEYS.slot;
+    if (exported->seq == 0 || !bitset_has(bitpool_words(scan->last.slots, exported->slots), slot))
+        return;
+    if (record->u.SLOT_KEYS.keys > 0) bitset_add(exported->returned, slot);
+    else bitset_remove(exported->returned, slot);
+}
+
+/* A promoted Redis replica trims the slots of its primary's last export, unless it owns them. A trim has no record. */
+static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
+{
+    const DefectHost *host = &scan->hosts[record->host];
+    HostId primary = host_of_node(scan, host->primary);
+    if (record->u.ROLE_CHANGED.reason != ROLE_PROMOTED || primary == HOST_NONE) return;
+    const LastExport *exported = &scan->hosts[primary].exported;
+    if (exported->seq <= host->role_seq || bitset_count(exported->returned, SLOT_WORDS) == 0)
+        return;
+    Facts facts;
+    uint64_t slots[SLOT_WORDS];
+    facts_of_trace(&facts, scan->trace, record->seq, record->time);
+    const uint64_t *owned =
+        facts_slots(&facts, state_belief(&facts.state, record->host, host->primary)->slots);
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] = exported->returned[i] & ~owned[i];
+    uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
+    if (first < SLOT_COUNT && !rule_on(&facts.details[record->host].rules, RULE_SETSLOT_REPLICATED))
+        text_append(defect_add_event(scan, DEFECT_DROPPED_IMPORT, record, first),
+                    " was promoted, repeated the cleanup of its shard's last atomic migration, and "
+                    "deleted any keys that had since returned to it in %s.",
+                    words_slots(slots).chars);
+    facts_deinit(&facts);
+}
+
 /* Redis 7.0 deletes the keys of lost slots without advancing its offset (protocol.md §6.10). */
 static void take_sync(DefectScan *scan, const TraceRecord *record)
 {
@@ -185,7 +229,13 @@ static void take_role_record(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
     switch (record->type) {
-    case TRACE_PEER_PRIMARY: take_primary(scan, record); break;
+    case TRACE_PEER_PRIMARY:
+        take_primary(scan, record);
+        defect_take_peer_primary(scan, record);
+        break;
+    case TRACE_PEER_FLAGS:
+        if (record->u.PEER_FLAGS.peer == host->node) defect_take_own_flags(scan, record);
+        break;
     case TRACE_ELECTION_STARTED: host->election_seq = record->seq; break;
     case TRACE_MANUAL_FAILOVER:
         host->manual_time = record->u.MANUAL_FAILOVER.force || record->u.MANUAL_FAILOVER.takeover
@@ -203,6 +253,11 @@ static void take_role_record(DefectScan *scan, const TraceRecord *record)
         if (record->u.ROLE_CHANGED.primary == NODE_NONE) host->promotion_seq = record->seq;
         host->awaits_sync = true;
         end_events(scan, DEFECT_SUB_REPLICA, record, SLOT_COUNT);
+        end_events(scan, DEFECT_STALE_ROLE, record, SLOT_COUNT);
+        end_events(scan, DEFECT_UNELECTED_PRIMARY, record, SLOT_COUNT);
+        defect_check_stale_role(scan, record);
+        check_trimmed_import(scan, record);
+        host->role_seq = record->seq;
         break;
     case TRACE_REPL_SYNCED: take_sync(scan, record); break;
     case TRACE_SLOT_OPENED: check_inherited_mark(scan, record); break;
@@ -218,8 +273,11 @@ static void take_host_record(DefectScan *scan, const TraceRecord *record)
     DefectHost *host = &scan->hosts[record->host];
     switch (record->type) {
     case TRACE_PROCESS_STARTED:
-        *host = (DefectHost){
-            .node = record->u.PROCESS_STARTED.node, .primary = NODE_NONE, .won = host->won};
+        *host = (DefectHost){.node = record->u.PROCESS_STARTED.node,
+                             .primary = NODE_NONE,
+                             .won = host->won,
+                             .role_seq = record->seq,
+                             .exported = host->exported};
         break;
     case TRACE_IDENTIFIED: host->node = record->u.IDENTIFIED.node; break;
     case TRACE_PEER_EPOCH:
@@ -234,7 +292,7 @@ static void take_host_record(DefectScan *scan, const TraceRecord *record)
         break;
     case TRACE_PEER_SLOTS:
         if (record->u.PEER_SLOTS.peer == host->node) defect_take_own_slots(scan, record);
-        else host->changed_peer = record->u.PEER_SLOTS.peer;
+        else defect_take_peer_slots(scan, record);
         break;
     case TRACE_DATA_DROPPED:
         defect_check_dropped_keys(scan, record);
@@ -243,6 +301,8 @@ static void take_host_record(DefectScan *scan, const TraceRecord *record)
         host->has_dropped_keys = true;
         host->dropped_for = host->claim.peer;
         break;
+    case TRACE_ATOMIC_MIGRATION: take_atomic_step(host, record); break;
+    case TRACE_SLOT_KEYS: take_slot_keys(scan, record); break;
     case TRACE_CALL_SENT:
         host->is_bumped_by_fix |=
             scan->fix > 0 &&
@@ -276,6 +336,7 @@ DefectEvents defect_events_find(const Trace *trace, uint64_t seq)
         if (record.host < count) take_host_record(&scan, &record);
         else take_operation(&scan, &record);
     }
+    defect_finish_demotions(&scan);
     mem_free(NULL, scan.hosts, count * sizeof(*scan.hosts));
     state_deinit(&scan.last);
     return scan.events;

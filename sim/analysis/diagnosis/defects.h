@@ -22,6 +22,12 @@ typedef ARRAY_OF(DefectEvent) DefectEvents;
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq);
 void defect_events_deinit(DefectEvents *events);
 
+/* Sets `slots` to those that the observer assigns to a replica, at an epoch that no present claim exceeds
+ * (protocol.md §6.10). False if there are none. */
+struct Facts;
+bool defect_list_replica_slots(const struct Facts *facts, HostId observer, NodeId replica,
+                               uint64_t *slots);
+
 /* "the known defect `lost-slot` of Redis 7.0.13 to 7.2.3" */
 void defect_append_name(DefectKind defect, Text *out);
 

@@ -335,6 +335,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
         act_on(planner, subject, ACTION_DISK_SPEED, "restore the disk speed of");
         break;
     case CAUSE_REPLICA_DISCONNECTED: reconnect(planner, subject); break;
+    case CAUSE_WRONG_OWNER: remedies_unassign_replicas(planner, subject); break;
     case CAUSE_FORGOTTEN: remedies_forget(planner, subject); break;
     /* These pass by themselves, or need another server. */
     case CAUSE_ELECTION:
@@ -349,7 +350,6 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_UNKNOWN:
     /* These are of node lists only (repair_lists.c). */
     case CAUSE_SEPARATE_CLUSTERS:
-    case CAUSE_WRONG_OWNER:
     case CAUSE_NOT_PROMOTED:
     case CAUSE_UNREACHABLE:
     case CAUSE_CONTRADICTION:

@@ -30,6 +30,7 @@ void remedies_forget(Planner *planner, HostId host);
 void remedies_replace_identity(Planner *planner, HostId host);
 void remedies_forget_absent(Planner *planner, HostId host);
 void remedies_cover(Planner *planner, const Hosts *former_owners);
+void remedies_unassign_replicas(Planner *planner, HostId host);
 void remedies_abandon(Planner *planner, HostId primary);
 
 /* repair_open_slots.c */

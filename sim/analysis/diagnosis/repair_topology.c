@@ -1,4 +1,5 @@
 /* repair_topology.c -- remedies that change node tables and the owners of slots (protocol.md §4, §9). */
+#include "sim/analysis/diagnosis/defects.h"
 #include "sim/analysis/diagnosis/repair_remedies.h"
 #include "sim/config/rule.h"
 
@@ -257,6 +258,17 @@ static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_
             slots_of(planner, state_belief(planner->state, host, host_of(planner, primary)->node));
         for (uint32_t k = 0; k < SLOT_WORDS; k++) marked[k] = listed[k] & slots[k];
         add_ranges(planner, host, "DELSLOTSRANGE", marked);
+    }
+}
+
+/* Any claim wins an unassigned slot. */
+void remedies_unassign_replicas(Planner *planner, HostId host)
+{
+    remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));
+    for (uint32_t node = 0; node < planner->state->nodes.count; node++) {
+        uint64_t slots[SLOT_WORDS];
+        if (defect_list_replica_slots(planner->facts, host, (NodeId)node, slots))
+            add_ranges(planner, host, "DELSLOTSRANGE", slots);
     }
 }
 

@@ -173,7 +173,7 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
     }
 }
 
-/* --- sub-replica: a replica keeps following its demoted primary --- */
+/* --- sub-replica and stale-role: a replica follows its demoted primary --- */
 
 /* The range of releases also excludes Valkey, whose redis_version is 7.2.4. */
 static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
@@ -184,6 +184,7 @@ static void find_sub_replica(const Survey *survey, History *history, Cause *caus
     if (middle == NODE_NONE || survey->nodes[middle].primary == NODE_NONE) return;
     if (!lists) {
         name_event(history, cause, DEFECT_SUB_REPLICA, host, NULL);
+        name_event(history, cause, DEFECT_STALE_ROLE, host, NULL);
         return;
     }
     NodeId top = survey->nodes[middle].primary;
@@ -193,6 +194,39 @@ static void find_sub_replica(const Survey *survey, History *history, Cause *caus
     text_append(name_suspect(cause, DEFECT_SUB_REPLICA, release),
                 "%s would have heard of the promotion of %s from its old primary first.",
                 NAME(survey, node), NAME(survey, top));
+}
+
+/* --- unelected-primary: node lists show only a primary without slots --- */
+
+static void find_unelected(const Survey *survey, History *history, Cause *cause)
+{
+    HostId host = cause->hosts.items[0];
+    if (!survey->facts->lists && survey->nodes[facts_host(survey->facts, host)->node].is_primary)
+        name_event(history, cause, DEFECT_UNELECTED_PRIMARY, host, NULL);
+}
+
+/* --- slot-on-replica --- */
+
+/* Lists show a replica with the epoch of its primary, so they cannot prove that the entry lasts. */
+static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
+{
+    HostId host = cause->hosts.items[0];
+    if (!survey->facts->lists) {
+        name_event(history, cause, DEFECT_SLOT_ON_REPLICA, host, NULL);
+        return;
+    }
+    uint32_t release =
+        reported_release(survey->facts->lists, facts_host(survey->facts, host)->node);
+    if (release > 0 && release < RELEASE(7, 2, 4)) return;
+    for (EACH_NODE(replica, &survey->members)) {
+        uint64_t slots[SLOT_WORDS];
+        if (!defect_list_replica_slots(survey->facts, host, replica, slots)) continue;
+        text_append(name_suspect(cause, DEFECT_SLOT_ON_REPLICA, release),
+                    "The replica %s would then keep %s in that table until `CLUSTER DELSLOTS`. A "
+                    "failover can briefly leave the same list.",
+                    NAME(survey, replica), words_slots(slots).chars);
+        return;
+    }
 }
 
 /* --- lowered-epoch: no request fails, so it has no cause --- */
@@ -216,7 +250,11 @@ void find_defects(Findings *findings)
     for (uint32_t i = 0; i < findings->out->causes.count; i++) {
         Cause *cause = &findings->out->causes.items[i];
         if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, &history, cause);
-        if (cause->kind == CAUSE_REPLICA_DISCONNECTED) find_sub_replica(survey, &history, cause);
+        if (cause->kind == CAUSE_REPLICA_DISCONNECTED) {
+            find_sub_replica(survey, &history, cause);
+            find_unelected(survey, &history, cause);
+        }
+        if (cause->kind == CAUSE_WRONG_OWNER) find_slot_on_replica(survey, &history, cause);
         if (cause->kind == CAUSE_OPEN_SLOT && survey->facts->operations == 0) {
             find_unsafe_fix(survey, cause);
             find_stale_mark(survey, &history, cause);

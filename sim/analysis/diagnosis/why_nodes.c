@@ -181,6 +181,18 @@ static void find_sync(Findings *findings, NodeId replica)
     }
 }
 
+static void find_replicating_primary(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    NodeId source = survey_state(survey, node)->repl_primary;
+    if (survey->facts->lists || source == NODE_NONE || survey->nodes[node].slots != SLOTS_EMPTY)
+        return;
+    findings_add(
+        findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(node, source),
+        "%s replicates %s, but announces itself as a primary. It cannot take over any slots.",
+        NAME(survey, node), NAME(survey, source));
+}
+
 /* A node with epoch 0 is most likely new, and has never had slots. */
 static bool may_have_replaced_any(const Survey *survey, NodeId primary)
 {
@@ -315,6 +327,7 @@ void find_node_causes(Findings *findings)
         find_handshakes(findings, node);
         find_forgotten(findings, node);
         if (member->primary != NODE_NONE) find_sync(findings, node);
+        if (member->is_primary) find_replicating_primary(findings, node);
     }
     for (EACH_NODE(node, &survey->outsiders)) find_handshakes(findings, node);
     for (EACH_NODE(node, &survey->voters)) {

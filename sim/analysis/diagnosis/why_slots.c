@@ -1,5 +1,6 @@
 /* why_slots.c -- slots without an owner, with two owners or half migrated, and primaries that refuse
  * writes (findings.h). */
+#include "sim/analysis/diagnosis/defects.h"
 #include "sim/analysis/diagnosis/findings.h"
 #include "sim/base/runs.h"
 
@@ -228,6 +229,21 @@ static void find_refusals(Findings *findings, NodeId node)
     }
 }
 
+static void find_replica_slots(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    for (EACH_NODE(replica, &survey->members)) {
+        uint64_t slots[SLOT_WORDS];
+        if (survey->nodes[replica].is_primary ||
+            !defect_list_replica_slots(survey->facts, survey->nodes[node].host, replica, slots))
+            continue;
+        findings_add(
+            findings, CAUSE_WRONG_OWNER, LASTS, NODES(node),
+            "%s redirects %s to the replica %s. The owner's epoch is too low to correct that.",
+            NAME(survey, node), words_slots(slots).chars, NAME(survey, replica));
+    }
+}
+
 void find_slot_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -236,6 +252,7 @@ void find_slot_causes(Findings *findings)
         const Member *member = &survey->nodes[node];
         if (!member->has_process) continue;
         if (member->runs && member->slots != SLOTS_EMPTY) find_two_owners(findings, node);
+        if (member->runs && !survey->facts->lists) find_replica_slots(findings, node);
         if (member->blocked_slot < SLOT_COUNT) find_blocked_import(findings, node);
         bool is_successor =
             member->primary != NODE_NONE && survey->nodes[member->primary].successor == node;

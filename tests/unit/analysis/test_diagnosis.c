@@ -153,7 +153,7 @@ static bool has_state(const char *id)
 static void each_cause_has_a_state(void)
 {
     for (int kind = 0; kind < CAUSE_UNKNOWN; kind++) {
-        /* No run has these; tests/e2e/explain_lists.sh has node lists for each. */
+        /* These need node lists (tests/e2e/explain_lists.sh) or a defect (explain_defects.sh). */
         if (kind == CAUSE_SEPARATE_CLUSTERS || kind == CAUSE_WRONG_OWNER ||
             kind == CAUSE_NOT_PROMOTED || kind == CAUSE_UNREACHABLE ||
             kind == CAUSE_CONTRADICTION || kind == CAUSE_REPORTED_ERROR)

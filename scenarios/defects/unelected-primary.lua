@@ -11,3 +11,16 @@ expect(wait_until(function() return first:primary() == second end, "15s"), "the 
 heal()
 wait "10s"
 report("unelected", first:nodes():find "myself,master" and 1 or 0)
+
+-- The repair. A primary with keys refuses CLUSTER REPLICATE, and a server that replicates refuses FLUSHALL.
+local function has_key() return first:call "DBSIZE" == 1 end
+second:call "SET bar 1"
+expect(wait_until(has_key, "20s"), "it still replicates")
+if not first:primary() then
+  first:call "SAVE"
+  first:kill()
+  first:restart()
+  expect(wait_until(function() return first:call "FLUSHALL" == "OK" end, "10s"), "the restart ends that")
+  first:call("CLUSTER", "REPLICATE", second:id())
+end
+expect(wait_until(has_key, "20s") and first:primary() == second, "it is a replica with the key")

@@ -21,3 +21,9 @@ wait "1s"
 heal()
 wait "20s"
 report("sub-replica", has_followed and observer:primary() == c.n1 and c.n1:primary() == promoted and 1 or 0)
+
+-- The repair
+if observer:primary() == c.n1 then observer:call("CLUSTER", "REPLICATE", promoted:id()) end
+local connection = promoted:connect()
+connection:call "SET bar 1"
+expect(connection:call "WAIT 2 20000" == 2, "both replicas confirm a write")
