@@ -19,6 +19,7 @@ static uint32_t unbook(Sim *sim, Host *host)
     Refusals *list = host->refusals;
     uint32_t booked = list->booked_count;
     if (host->busy_until != list->run_end || host->busy_until <= sim->now) return booked;
+    SIM_ASSERT(list->cost > 0); /* otherwise nothing has been booked */
     uint32_t later = (uint32_t)((host->busy_until - sim->now - 1) / list->cost);
     if (later > list->run_length) later = list->run_length;
     host->busy_until -= later * list->cost;
