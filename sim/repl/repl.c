@@ -458,6 +458,12 @@ AddrId repl_primary_addr(const Repl *repl)
     return repl->primary_addr;
 }
 
+/* Asked in each turn; database 0 nearly always decides. */
+static bool has_any_key(const Keyspace *keys)
+{
+    return keys && (keyspace_count(keys) > 0 || keyspace_total_count(keys) > 0);
+}
+
 void repl_facts(const Repl *repl, NodeFacts *facts)
 {
     *facts = (NodeFacts){
@@ -466,7 +472,7 @@ void repl_facts(const Repl *repl, NodeFacts *facts)
         .repl_target_set = repl->primary != NODE_NONE,
         .repl_last_io_s = repl->last_io_s,
         .repl_down_since_s = repl->down_since_s,
-        .has_keys = repl->data > 0 || (repl->keys && keyspace_total_count(repl->keys) > 0),
+        .has_keys = repl->data > 0 || has_any_key(repl->keys),
         .slot_keys = repl->keys && repl->data == 0 ? keyspace_slot_counts(repl->keys) : NULL,
     };
 }

@@ -123,7 +123,7 @@ static bool continues(const Compaction *compaction, const WriteRun *earlier, con
 }
 
 /* Appends `run` to a series, which has one run for each program. Returns the new length. */
-static uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
+static inline uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
 {
     uint8_t creates = count > 0 ? series[0].flags & WRITE_CREATES : 0;
     uint32_t at = 0;
@@ -137,7 +137,7 @@ static uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
         run.unacked += series[at].unacked;
         run.unconfirmed += series[at].unconfirmed;
         run.flags |= series[at].flags & (WRITE_REPLACES | WRITE_COPIED);
-        memmove(series + at, series + at + 1, (--count - at) * sizeof(*series));
+        for (count--; at < count; at++) series[at] = series[at + 1];
     }
     series[count] = run;
     series[0].flags |= creates;
@@ -245,6 +245,17 @@ static bool compact_key(Compaction *compaction, KeyHistory *history)
     return false;
 }
 
+/* The keys of a round have left the cache since they were written. */
+__attribute__((always_inline)) static inline void prefetch_keys(const Provenance *provenance,
+                                                                uint32_t index)
+{
+    if (index + 2 * KEYS_AHEAD >= provenance->changed.count) return;
+    const KeyHistory *near = provenance->changed.items[index + KEYS_AHEAD];
+    __builtin_prefetch(provenance->changed.items[index + 2 * KEYS_AHEAD]);
+    __builtin_prefetch(near->runs);
+    if (near->count > 1) __builtin_prefetch(&near->runs[near->count - 1]);
+}
+
 void provenance_compact(Provenance *provenance, const Lineages *copies)
 {
     Compaction compaction = {.provenance = provenance, .copies = copies};
@@ -252,6 +263,7 @@ void provenance_compact(Provenance *provenance, const Lineages *copies)
     list_cuts(&compaction);
     for (uint32_t i = 0; i < provenance->changed.count; i++) {
         KeyHistory *history = provenance->changed.items[i];
+        prefetch_keys(provenance, i);
         if (compact_key(&compaction, history)) provenance->changed.items[kept++] = history;
     }
     provenance->changed.count = kept;
