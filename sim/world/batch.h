@@ -8,7 +8,7 @@
 
 #include "sim/world/world.h"
 
-/* The turn of `first`, which has just left the inbox, and of the packets behind it. False: it needs a turn of its own. */
+/* The turn of `first`, which has just left the inbox, and of the packets behind it. False: it needs its own turn. */
 bool batch_take(Sim *sim, const NetHappening *first);
 
 #endif
