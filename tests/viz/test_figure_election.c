@@ -320,6 +320,24 @@ static void all_four_votes_of_five_primaries_are_drawn(void)
     bench_close(&bench);
 }
 
+static void the_votes_of_a_manual_failover_are_apart(void)
+{
+    static Bench bench;
+    bench_open(&bench,
+               "local c = cluster { primaries = 3, replicas = 1, formed = true } wait '1s'\n"
+               "figure { 'election', c, subject = c.n1 } beat 'a'\n"
+               "local r = c:replicas_of(c.n1)[1] link(c.n1, r, { latency = '10ms' })\n"
+               "link({ c.n2, c.n3 }, r, { latency = '200ms' }) r:failover()\n"
+               "wait_until(function() return r:role() == 'primary' end, '2s') wait '2ms'");
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *below = diagram_find(still, OBJECT_PILL, N1, "V");
+    const DiagramObject *far = diagram_find(still, OBJECT_PILL, N3, "V");
+    CU_ASSERT(below && below->bounds.x < diagram_find(still, OBJECT_NODE, N1, NULL)->bounds.x + 10);
+    CU_ASSERT(far &&
+              far->bounds.x + far->bounds.w < diagram_find(still, OBJECT_NODE, N3, NULL)->bounds.x);
+    bench_close(&bench);
+}
+
 static void only_a_voter_of_redis_pauses_after_its_vote(void)
 {
     static Bench bench;
@@ -360,5 +378,6 @@ void test_figure_election_suite(void)
     CU_ADD_TEST(suite, a_new_node_does_not_inherit_the_failure_of_its_host);
     CU_ADD_TEST(suite, a_view_holds_the_nodes_that_reply);
     CU_ADD_TEST(suite, all_four_votes_of_five_primaries_are_drawn);
+    CU_ADD_TEST(suite, the_votes_of_a_manual_failover_are_apart);
     CU_ADD_TEST(suite, only_a_voter_of_redis_pauses_after_its_vote);
 }

@@ -193,6 +193,25 @@ static bool route(const Diagram *diagram, const Arrows *all, Arrow arrow, Rect r
     return is_found;
 }
 
+/* A vote that is alone in its lane is not merged. A vertical arrow changes sides if another one ends beside it. */
+static void adjust_path(const Diagram *diagram, const Arrows *arrows, Path *paths, uint32_t index)
+{
+    Path *path = &paths[index], mirrored = *path;
+    bool is_shared = false, is_crowded = false;
+    for (uint32_t i = 0; i < arrows->count; i++) {
+        if (i == index || paths[i].count < PATH_POINTS) continue;
+        float gap = point_distance(paths[i].points[PATH_POINTS - 1], path->points[path->count - 1]);
+        is_shared |= gap < 1;
+        is_crowded |= gap < 2 * CLEARANCE;
+    }
+    path->is_merged &= is_shared;
+    if (!is_crowded || path->count != 2 || fabsf(path->points[0].x - path->points[1].x) >= 1)
+        return;
+    Rect from = diagram_find(diagram, OBJECT_NODE, arrows->items[index].from, NULL)->bounds;
+    mirrored.points[0].x = mirrored.points[1].x = 2 * rect_center(from).x - path->points[0].x;
+    if (is_clear(diagram, &mirrored)) *path = mirrored;
+}
+
 /* --- drawing --- */
 
 static void draw_shaft(Diagram *diagram, Arrow arrow, const Path *path)
@@ -311,6 +330,7 @@ void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
             arrows->items[kept++] = arrows->items[i];
     }
     arrows->count = kept;
+    for (uint32_t i = 0; i < arrows->count; i++) adjust_path(diagram, arrows, paths, i);
     for (uint32_t i = 0; i < arrows->count; i++) draw_shaft(diagram, arrows->items[i], &paths[i]);
     for (uint32_t i = 0; i < arrows->count; i++) {
         if (!is_broadcast(arrows->items[i])) draw_label(diagram, arrows, paths, i);
