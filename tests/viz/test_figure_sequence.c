@@ -316,6 +316,25 @@ static void both_figures_call_a_read_stale_only_after_the_acknowledgement(void)
     bench_close(&bench);
 }
 
+static void exists_is_stale_only_if_the_replica_lacks_the_key(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "cut(n1, n4) for _, key in ipairs { 'cart:mia', 'b' } do\n"
+                    "figure { 'cluster', n1, shop, n4, keys = key } a:call('SET', key, 'jam')\n"
+                    "beat 'a' b:call('EXISTS', key) end");
+
+    for (uint32_t beat = 1; beat <= 2; beat++) {
+        const Diagram *still = still_of_beat(&bench, beat);
+        uint32_t marked = 0;
+        for (uint32_t i = 0; i < still->objects.count; i++)
+            marked += still->objects.items[i].kind == OBJECT_PILL &&
+                      still->objects.items[i].state == PILL_ERROR;
+        CU_ASSERT_EQUAL(marked, beat - 1);
+    }
+    bench_close(&bench);
+}
+
 void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
@@ -334,6 +353,7 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
     CU_ADD_TEST(suite, a_narrow_area_keeps_the_messages_in_order_downwards);
     CU_ADD_TEST(suite, a_crashed_node_claims_no_slot);
+    CU_ADD_TEST(suite, exists_is_stale_only_if_the_replica_lacks_the_key);
     CU_ADD_TEST(suite, ticks_follow_requests_that_labels_push_off_a_fixed_scale);
     CU_ADD_TEST(suite, both_figures_call_a_read_stale_only_after_the_acknowledgement);
 }
