@@ -1,6 +1,8 @@
 /* times.c -- how long a lesson takes, for the teaching plan; see checks.h. */
 #include "tests/beats/checks.h"
 
+#include "tests/support/content_plain.h"
+
 #include <stdio.h>
 
 #define FRAME_MS 20u

@@ -1,6 +1,7 @@
 /* test_lesson_turns.c -- knobs, challenges and exercises in the window, with the mouse and the keys. */
 #include "tests/viz/app_bench.h"
 
+#include "tests/support/content_plain.h"
 #include "viz/app/keys.h"
 #include "viz/screens/lesson/settings_strip.h"
 #include "viz/ui/rect.h"

@@ -2,6 +2,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "sim/trace/record.h"
+#include "tests/support/content_plain.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>

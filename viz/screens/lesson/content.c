@@ -1,8 +1,6 @@
 /* content.c -- see content.h. */
 #include "viz/screens/lesson/parts.h"
 
-#include "viz/scene/markup.h"
-
 ContentItem *content_add(Content *content, ContentKind kind, TraceText text)
 {
     array_push(NULL, &content->items, ((ContentItem){.kind = kind}));
@@ -28,18 +26,6 @@ void content_add_navigation(const LessonScreen *screen, Content *content, const 
     ContentItem *item = content_add(content, CONTENT_NEXT, trace_text(next));
     item->action = LESSON_NEXT;
     item->mark = is_done ? CONTENT_PRIMARY : CONTENT_UNMARKED;
-}
-
-void content_append_plain(const Content *content, Text *out)
-{
-    for (uint32_t i = 0; i < content->items.count; i++) {
-        const ContentItem *item = &content->items.items[i];
-        if (item->kind == CONTENT_PREMISE || item->kind >= CONTENT_BACK) continue;
-        markup_plain(trace_text(text_chars(&item->text)), out);
-        if (item->value.size > 0) text_append(out, " ");
-        markup_plain(trace_text(text_chars(&item->value)), out);
-        text_append(out, "\n");
-    }
 }
 
 void content_deinit(Content *content)

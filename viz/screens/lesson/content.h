@@ -59,8 +59,6 @@ typedef struct Content {
 /* The item is valid until the next one is added. */
 ContentItem *content_add(Content *content, ContentKind kind, TraceText text);
 ContentItem *content_add_button(Content *content, const char *label, int action, int64_t argument);
-/* Appends the texts without markup, a line each. */
-void content_append_plain(const Content *content, Text *out);
 void content_deinit(Content *content);
 
 /* Fills an empty Content with the present beat, or the end card. */
