@@ -85,8 +85,7 @@ static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *role
     const Episodes *episodes = self->episodes;
     uint64_t at_risk = self->state->hosts.items[writer].observed.at_risk;
     if (at_risk == 0) return;
-    WriteHolders holders =
-        holders_find(metrics_sources(episodes->metrics), episodes->facts, self->state, writer);
+    WriteHolders holders = holders_find(episodes->facts, self->state, writer);
     uint8_t role = roles[holders.primary];
     if (role != HOST_OWNER || !bitset_has(self->majority.words, holders.primary))
         self->at_risk += at_risk;

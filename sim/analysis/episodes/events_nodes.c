@@ -309,10 +309,10 @@ static void take_role(Episodes *self, const TraceRecord *record)
 static void take_discard(Episodes *self, const TraceRecord *record)
 {
     const HostTrack *track = &self->hosts.items[record->host];
-    bool has_synced = track->role == HOST_REPLICA && track->syncs &&
-                      holders_source(metrics_sources(self->metrics), record->host, self->instant) ==
-                          record->host &&
-                      state_runs_node(&self->facts->outline.hosts.items[record->host]);
+    bool has_synced =
+        track->role == HOST_REPLICA && track->syncs &&
+        holders_source(&self->facts->sources, record->host, self->instant) == record->host &&
+        state_runs_node(&self->facts->outline.hosts.items[record->host]);
     groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
                record->u.WRITES_DISCARDED.count);
 }

@@ -24,7 +24,6 @@
 #include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/facts/membership.h"
 #include "sim/analysis/facts/run_facts.h"
-#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/config/rules.h"
 #include "sim/trace/record.h"
 

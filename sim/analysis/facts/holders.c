@@ -1,6 +1,7 @@
 /* holders.c -- see holders.h. */
 #include "sim/analysis/facts/holders.h"
 
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/trace/record.h"
 
 static DataSource entry_of(const DataSources *sources, HostId host, uint64_t seq)
@@ -68,9 +69,9 @@ static void add_holder(WriteHolders *holders, HostId host)
     if (holders->first == HOST_NONE || host == holders->primary) holders->first = host;
 }
 
-static void add_copies(WriteHolders *holders, const DataSources *sources, const RunFacts *facts,
-                       const TraceState *state)
+static void add_copies(WriteHolders *holders, const RunFacts *facts, const TraceState *state)
 {
+    const DataSources *sources = &facts->sources;
     uint64_t seen[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = array_until(sources, state->seq); i-- > 0;) {
         const DataSource *entry = &sources->items[i];
@@ -85,14 +86,13 @@ static void add_copies(WriteHolders *holders, const DataSources *sources, const 
 }
 
 /* Each successor was promoted later than the one before it, so the search ends. */
-WriteHolders holders_find(const DataSources *sources, const RunFacts *facts,
-                          const TraceState *state, HostId writer)
+WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer)
 {
     WriteHolders holders = {.primary = writer, .first = HOST_NONE};
     for (;;) {
         HostId successor = successor_of(&facts->failovers, holders.primary, state->seq);
         if (successor == HOST_NONE) break;
-        add_copies(&holders, sources, facts, state);
+        add_copies(&holders, facts, state);
         if (holders.first != HOST_NONE) return holders;
         holders.primary = successor;
     }
@@ -101,4 +101,14 @@ WriteHolders holders_find(const DataSources *sources, const RunFacts *facts,
     add_holder(&holders,
                restart && restart->end_seq > state->seq ? restart->replica : holders.primary);
     return holders;
+}
+
+uint64_t holders_at_risk_on(const RunFacts *facts, const TraceState *state, HostId host)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        uint64_t at_risk = state->hosts.items[i].observed.at_risk;
+        if (at_risk > 0 && holders_find(facts, state, (HostId)i).first == host) count += at_risk;
+    }
+    return count;
 }

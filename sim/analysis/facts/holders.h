@@ -4,7 +4,9 @@
 #ifndef ANALYSIS_FACTS_HOLDERS_H
 #define ANALYSIS_FACTS_HOLDERS_H
 
-#include "sim/analysis/facts/run_facts.h"
+#include "sim/trace/state.h"
+
+typedef struct RunFacts RunFacts;
 
 /* From record `seq` on, a host has the dataset of the primary `source`. Before its first entry, it has its own. */
 typedef struct DataSource {
@@ -26,7 +28,8 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
 
 /* The primary whose dataset a host has after record `seq`; HOST_NONE: it has none. */
 HostId holders_source(const DataSources *sources, HostId host, uint64_t seq);
-WriteHolders holders_find(const DataSources *sources, const RunFacts *facts,
-                          const TraceState *state, HostId writer);
+WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer);
+/* The writes at risk that a host has, whichever primary acknowledged them. Each counts at its first holder. */
+uint64_t holders_at_risk_on(const RunFacts *facts, const TraceState *state, HostId host);
 
 #endif

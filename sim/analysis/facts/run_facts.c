@@ -17,6 +17,7 @@ void run_facts_deinit(RunFacts *facts)
     outages_deinit(&facts->outages);
     migrations_deinit(&facts->migrations);
     array_deinit(NULL, &facts->discards);
+    array_deinit(NULL, &facts->sources);
     array_deinit(NULL, &facts->empty_restarts);
 }
 
@@ -28,5 +29,6 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
     empty_restarts_take(&facts->empty_restarts, &facts->outline, record);
     failovers_take(&facts->failovers, trace, &facts->outline, &facts->faults, record);
     outages_take(&facts->outages, &facts->outline, record, has_changed);
+    holders_take(&facts->sources, &facts->outline, record);
     migrations_take(&facts->migrations, &facts->outline, record);
 }

@@ -8,6 +8,7 @@
  *   outages.c    the outages of clients; stretches.c holds them
  *   failovers.c  detected failures and promotions
  *   discards.c   discarded writes
+ *   holders.c    the hosts that have the writes at risk
  *   empty_restarts.c primaries that restart without their keys
  *   migrations.c slots that move; migration_progress.c counts them up to a moment
  *   membership.c whether a node has joined
@@ -20,6 +21,7 @@
 #include "sim/analysis/facts/discards.h"
 #include "sim/analysis/facts/empty_restarts.h"
 #include "sim/analysis/facts/failovers.h"
+#include "sim/analysis/facts/holders.h"
 #include "sim/analysis/facts/migrations.h"
 #include "sim/analysis/facts/outages.h"
 
@@ -29,6 +31,7 @@ typedef struct RunFacts {
     Failovers failovers;
     Outages outages; /* their owner adds the operations of clients */
     Discards discards;
+    DataSources sources;
     EmptyRestarts empty_restarts;
     Migrations migrations;
 } RunFacts;

@@ -43,7 +43,6 @@ static void deinit(Metrics *measure)
     array_deinit(NULL, &measure->down);
     array_deinit(NULL, &measure->calls);
     run_facts_deinit(&measure->facts);
-    array_deinit(NULL, &measure->sources);
     array_deinit(NULL, &measure->marks);
     array_deinit(NULL, &measure->open_marks);
     tally_deinit(&measure->by_machine);
@@ -341,10 +340,7 @@ static void take(Metrics *measure, const Trace *trace, const TraceRecord *record
     bool is_rare = trace_type_level((TraceType)record->type) < 2;
     if (record->type == TRACE_SERVER_CONDITION)
         request_log_take_condition(measure->requests, &measure->facts.outline, record);
-    if (is_rare) {
-        run_facts_take(&measure->facts, trace, record);
-        holders_take(&measure->sources, &measure->facts.outline, record);
-    }
+    if (is_rare) run_facts_take(&measure->facts, trace, record);
     look_for_lag(measure, record);
     switch (record->type) {
     case TRACE_READ_ENDED:
@@ -503,23 +499,6 @@ const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count)
 const RunFacts *metrics_facts(const Metrics *measure)
 {
     return &measure->facts;
-}
-
-const DataSources *metrics_sources(const Metrics *measure)
-{
-    return &measure->sources;
-}
-
-uint64_t metrics_at_risk_on(const Metrics *measure, const TraceState *state, HostId host)
-{
-    uint64_t count = 0;
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        uint64_t at_risk = state->hosts.items[i].observed.at_risk;
-        if (at_risk > 0 &&
-            holders_find(&measure->sources, &measure->facts, state, (HostId)i).first == host)
-            count += at_risk;
-    }
-    return count;
 }
 
 bool metrics_has_discards(const Metrics *measure)

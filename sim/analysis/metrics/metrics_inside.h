@@ -15,7 +15,6 @@
 #include "sim/analysis/facts/membership.h"
 #include "sim/analysis/facts/run_facts.h"
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/analysis/facts/stretches.h"
 #include "sim/analysis/metrics/tally.h"
 #include "sim/base/bins.h"
@@ -111,7 +110,6 @@ struct Metrics {
     ARRAY_OF(Machine) machines;
     ARRAY_OF(ProgramMetrics) programs;
     RunFacts facts;
-    DataSources sources;
     SimTime real_outage_at; /* of the last record of one that had not ended; SIM_TIME_NEVER */
     Stretches *slots;       /* SLOT_COUNT: without service; NULL while there is none */
     Stretches vain;         /* of all clients */

@@ -1,7 +1,6 @@
 /* band_members.c -- the nodes and shards, and which of them are affected; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
-#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/trace/record.h"
 
 #include <math.h>
@@ -215,9 +214,8 @@ static void place_writes(Bands *self, Member *writer)
     uint64_t at_risk = bands_process(self, writer)->observed.at_risk;
     Member *holder = NULL;
     if (at_risk > 0 && index->measure)
-        holder = bands_member(self, holders_find(metrics_sources(index->measure), index->facts,
-                                                 &self->model->state, writer->look.host)
-                                        .first);
+        holder = bands_member(
+            self, holders_find(index->facts, &self->model->state, writer->look.host).first);
     (holder ? holder : writer)->at_risk += at_risk;
 }
 

@@ -4,7 +4,6 @@
  * records as at risk or discarded. A figure with keys follows only the writes to those keys. */
 #include "viz/figures/cluster/cluster.h"
 
-#include "sim/analysis/metrics/metrics_holders.h"
 #include "sim/trace/record.h"
 
 #include <math.h>
@@ -147,8 +146,8 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
 
 static uint64_t at_risk_on(const Cluster *self, HostId host)
 {
-    const Metrics *measure = self->input->index->measure;
-    return measure ? metrics_at_risk_on(measure, &self->model->state, host) : 0;
+    const RunFacts *facts = self->input->index->facts;
+    return facts ? holders_at_risk_on(facts, &self->model->state, host) : 0;
 }
 
 static IsolatedWrites recorded_writes(const Cluster *self, HostId host)
