@@ -156,7 +156,7 @@ static void add_chaos(ReportVerdict *verdict, const ChaosOutcome *chaos)
         report_append_count(out, chaos->repairs.count, "repair");
     }
     for (uint32_t i = 0; i < chaos->not_tried.count; i++)
-        text_append(out, "%s%s", i == 0 ? "; not tried: " : ", ",
+        text_append(out, "%s%s", i == 0 ? "; kinds not tried: " : ", ",
                     text_chars(&chaos->not_tried.items[i]));
     if (chaos->is_default) text_append(out, " (add --faults all)");
 }
