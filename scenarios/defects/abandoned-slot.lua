@@ -18,6 +18,7 @@ wait "8s"
 report("slot abandoned", c.n1:owner(0) == c.n3 and c.n3:owner(0) == c.n1 and c.n3:call "DBSIZE" == 0 and 1 or 0)
 
 -- The repair
+if not setting("repair", true) then return end
 c.n3:setslot(0, "importing", c.n1)
 c.n3:setslot(0, "node", c.n3)
 expect(wait_until(function() return c:check() end, "20s"), "all slots are covered")

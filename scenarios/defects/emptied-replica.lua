@@ -21,6 +21,7 @@ await_sync(successor)
 report("emptied replica", successor:call "DBSIZE" - c.n1:call "DBSIZE")
 
 -- The repair
+if not setting("repair", true) then return end
 c.n2:setslot(0, "stable")
 for _, primary in ipairs { c.n3, successor } do
   c.n1:call("CLUSTER", "REPLICATE", primary:id())

@@ -15,6 +15,7 @@ wait "10s"
 report("epoch fell", epoch() < before and 1 or 0)
 
 -- The repair
+if not setting("repair", true) then return end
 if epoch() < before then c.n5:call "CLUSTER BUMPEPOCH" end
 wait "1s"
 expect(epoch() >= before and c:check(), "the epoch is restored, and the nodes agree")

@@ -22,6 +22,7 @@ wait "20s"
 report("slot on replica", observer:owner(0) == promoted and promoted:primary() == c.n1 and 1 or 0)
 
 -- The repair
+if not setting("repair", true) then return end
 local owner = promoted:primary() or promoted -- the second failover can time out
 if observer:owner(0) ~= owner then observer:call "CLUSTER DELSLOTSRANGE 0 5460" end
 expect(wait_until(function() return observer:owner(0) == owner end, "30s") and c:check(), "the nodes agree")

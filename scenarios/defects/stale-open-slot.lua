@@ -18,6 +18,7 @@ wait "2s"
 report("slot open", c.n6:nodes():find "%[0%-" and 1 or 0)
 
 -- The repair
+if not setting("repair", true) then return end
 c.n6:setslot(0, "stable")
 wait "1s"
 expect(c:check(), "no slot is open")

@@ -23,6 +23,7 @@ wait "20s"
 report("sub-replica", has_followed and observer:primary() == c.n1 and c.n1:primary() == promoted and 1 or 0)
 
 -- The repair
+if not setting("repair", true) then return end
 if observer:primary() == c.n1 then observer:call("CLUSTER", "REPLICATE", promoted:id()) end
 local connection = promoted:connect()
 connection:call "SET bar 1"

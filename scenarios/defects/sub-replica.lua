@@ -10,6 +10,7 @@ wait "10s"
 report("sub-replica", sibling:primary() == c.n1 and 1 or 0)
 
 -- The repair
+if not setting("repair", true) then return end
 if sibling:primary() == c.n1 then sibling:call("CLUSTER", "REPLICATE", promoted:id()) end
 local connection = promoted:connect()
 connection:call "SET bar 1"

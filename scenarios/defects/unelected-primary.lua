@@ -13,6 +13,7 @@ wait "10s"
 report("unelected", first:nodes():find "myself,master" and 1 or 0)
 
 -- The repair. A primary with keys refuses CLUSTER REPLICATE, and a server that replicates refuses FLUSHALL.
+if not setting("repair", true) then return end
 local function has_key() return first:call "DBSIZE" == 1 end
 second:call "SET bar 1"
 expect(wait_until(has_key, "20s"), "it still replicates")

@@ -167,6 +167,16 @@ for id in stale-role unelected-primary; do
     says "This is the known defect .$id.*Cause:"
 done
 
+# No table has a gap, so the requests are redirected instead of refused.
+unrepaired abandoned-slot redis-7.0 redis_version:7.0.15
+echo 'for _, n in ipairs(c.nodes) do expect(n:cli("GET {06S}order"):match "MOVED") end' >>state.lua
+wants 0 run state.lua
+diagnoses 'degraded uncovered-slots' state.lua
+says 'slot 0 fail (.MOVED.)' 'Each node redirects'
+lacks CLUSTERDOWN
+diagnoses 'degraded uncovered-slots' lost-slot --set staged=true --set repair=false
+lacks abandoned-slot
+
 # Redis trims a returning slot only if it has left by an atomic migration, and has not arrived yet.
 "$program" explain dropped-import --profile redis-8.6 --set returning=true >out
 says 'n7 was promoted, repeated the cleanup.* slot 0' '#dropped-import'

@@ -131,11 +131,22 @@ static void check_stale_claim(DefectScan *scan, HostId number)
                 name_of(scan, successor));
 }
 
-/* The claim was sent before its sender gave these slots away. */
+static bool has_lost_slot(const DefectScan *scan, HostId host)
+{
+    for (uint32_t i = 0; i < scan->events.count; i++) {
+        const DefectEvent *event = &scan->events.items[i];
+        if (event->defect == DEFECT_LOST_SLOT && event->host == host && !event->is_over)
+            return true;
+    }
+    return false;
+}
+
+/* The claim was sent before its sender gave these slots away. After a lost slot, that is part of the same defect. */
 static void check_abandoned_slot(DefectScan *scan, HostId number)
 {
     uint64_t unclaimed[SLOT_WORDS];
     if (scan->hosts[number].claim.epoch <= scan->hosts[number].epoch) return;
+    if (has_lost_slot(scan, claimant_of(scan, number))) return;
     for (uint32_t i = 0; i < SLOT_WORDS; i++) unclaimed[i] = UINT64_MAX;
     for (uint32_t host = 0; host < scan->last.hosts.count; host++) {
         const uint64_t *owned = bitpool_words(scan->last.slots, scan->hosts[host].slots);

@@ -44,6 +44,8 @@ void findings_sort(Findings *findings);
 void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
 void find_failover_causes(Findings *findings);
 void find_slot_causes(Findings *findings);
+/* Does a running node list no owner for some slot? It then replies CLUSTERDOWN instead of MOVED. */
+bool some_table_has_gap(const Survey *survey);
 void find_network_causes(Findings *findings);
 void find_node_causes(Findings *findings);
 /* Hosts that do not run. `needed` has those whose absence clients notice. */

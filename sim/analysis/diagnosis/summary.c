@@ -41,15 +41,18 @@ static void append_missing(const Survey *survey, const uint64_t *served, Text *o
 /* " (`OOM`)": the errors with which primaries refuse requests; nothing if they only do not answer. */
 static void append_errors(const Survey *survey, Text *out)
 {
-    enum { IS_DOWN = REFUSES_REPLICAS << 1 };
+    enum { IS_DOWN = REFUSES_REPLICAS << 1, REDIRECTS = IS_DOWN << 1 };
     static const struct {
         unsigned bit;
         const char *error;
     } rows[] = {{IS_DOWN, "CLUSTERDOWN"},
+                {REDIRECTS, "MOVED"},
                 {REFUSES_MEMORY, "OOM"},
                 {REFUSES_DISK, "MISCONF"},
                 {REFUSES_REPLICAS, "NOREPLICAS"}};
-    unsigned found = survey->witness != NODE_NONE && survey->assigned < SLOT_COUNT ? IS_DOWN : 0;
+    unsigned found = 0;
+    if (survey->witness != NODE_NONE && survey->assigned < SLOT_COUNT)
+        found = some_table_has_gap(survey) ? IS_DOWN : REDIRECTS;
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         if (!member->runs || !member->has_process || member->slots == SLOTS_EMPTY) continue;

@@ -4,6 +4,20 @@
 #include "sim/analysis/diagnosis/findings.h"
 #include "sim/base/runs.h"
 
+bool some_table_has_gap(const Survey *survey)
+{
+    for (EACH_NODE(observer, &survey->members)) {
+        if (!survey->nodes[observer].runs || !survey->nodes[observer].has_process) continue;
+        uint64_t listed[SLOT_WORDS] = {0};
+        for (EACH_NODE(node, &survey->members)) {
+            SlotsId slots = survey_belief(survey, observer, node)->slots;
+            if (slots != SLOTS_EMPTY) slots_add(listed, facts_slots(survey->facts, slots));
+        }
+        if (bitset_count(listed, SLOT_WORDS) < SLOT_COUNT) return true;
+    }
+    return false;
+}
+
 static void find_uncovered(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -28,6 +42,10 @@ static void find_uncovered(Findings *findings)
     if (survey->assigned == 0) {
         findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
                      "No slot has an owner. A cluster serves only when all 16384 are assigned.");
+    } else if (!some_table_has_gap(survey)) {
+        findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
+                     "No node owns %s. Each node redirects such requests to another.",
+                     words_slots(slots).chars);
     } else {
         findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
                      "No node owns %s.%s", words_slots(slots).chars,
