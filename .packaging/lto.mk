@@ -11,8 +11,9 @@ LTO_COMPILE_gcc := -flto
 # On x86-64, gcc otherwise clears and copies structs with string instructions, which are slow to start.
 LTO_COMPILE_gcc += $(if $(filter x86_64-%,$(shell $(CC) -dumpmachine 2>/dev/null)),-mstringop-strategy=libcall)
 LTO_MERGE_gcc := -flto=auto -flinker-output=nolto-rel -fPIE -r -nostdlib
-# A message passes through many small functions of these folders, more than -O2 inlines.
-LTO_HOT := sim/base sim/engine sim/net sim/cluster sim/world
+# A message or request passes through many small functions of these folders, more than -O2 inlines.
+LTO_HOT := sim/base sim/engine sim/net sim/cluster sim/world sim/server sim/repl sim/trace sim/store sim/client \
+  sim/analysis/metrics
 LTO_HOT_gcc := --param max-inline-insns-auto=45
 LTO_COMPILE_clang := -flto
 LTO_MERGE_clang := -flto -r -nostdlib
