@@ -78,6 +78,13 @@ AclUser *acl_find(const AclUsers *users, Slice name)
     return NULL;
 }
 
+static AclUser *default_user(const AclUsers *users)
+{
+    AclUser *user = acl_find(users, slice_of("default"));
+    SIM_ASSERT(user); /* it cannot be deleted */
+    return user;
+}
+
 /* A new user may do nothing. The users stay in the order of their names. */
 static AclUser *add_user(AclUsers *users, Slice name, Mem *mem)
 {
@@ -183,7 +190,7 @@ bool acl_password_fits(const AclUser *user, Slice password)
 
 void acl_set_default_password(AclUsers *users, Slice password, Mem *mem)
 {
-    AclUser *user = acl_find(users, slice_of("default"));
+    AclUser *user = default_user(users);
     forget_passwords(user, mem);
     user->no_password = password.size == 0;
     if (password.size > 0) add_password(user, password, mem);
@@ -393,7 +400,7 @@ bool acl_set(AclUsers *users, Slice name, const Slice *rules, uint32_t count, Er
     Error why;
     AclUser *user = acl_find(users, name);
     if (!is_name(name)) return error_set(err, "Usernames can't contain spaces or null characters");
-    Profile version = acl_find(users, slice_of("default"))->version;
+    Profile version = default_user(users)->version;
     AclUser fresh = {.name = {(char *)(uintptr_t)name.chars, name.size},
                      .version = version,
                      .sanitizes = version != PROFILE_REDIS_7_0};
