@@ -128,8 +128,8 @@ static void count_slots_and_keys(const Sim *sim, Service *service)
             memset(service->keys + first, 0, size);
             continue;
         }
-        copy_changes(service->keys + first, keyspace_slot_counts(sim->hosts.items[owner].keys) + first,
-               size);
+        copy_changes(service->keys + first,
+                     keyspace_slot_counts(sim->hosts.items[owner].keys) + first, size);
         if (!bitset_has(service->refusing, owner)) service->slots += end - first;
     }
 }

@@ -218,7 +218,8 @@ static void a_partition_by_the_long_way_gives_the_same_trace(void)
 }
 
 /* Servers with clients are refused by two crashed nodes, and hear of a failover and of a handover. */
-static Outcome crash_with_clients(const char *profile, uint8_t level, HostId primaries, bool long_way)
+static Outcome crash_with_clients(const char *profile, uint8_t level, HostId primaries,
+                                  bool long_way)
 {
     FixtureConfig config = fixture_config(level, primaries, 1, 2000);
     fixture_choose_profile(&config, profile);
@@ -255,7 +256,8 @@ static void clients_by_the_long_way_give_the_same_trace(void)
         for (uint8_t level = 1; level <= 2; level++)
             expect_same(crash_with_clients(profiles[i], level, 5, false),
                         crash_with_clients(profiles[i], level, 5, true));
- expect_same(crash_with_clients(profiles[i], 1, 20, false), crash_with_clients(profiles[i], 1, 20, true));
+        expect_same(crash_with_clients(profiles[i], 1, 20, false),
+                    crash_with_clients(profiles[i], 1, 20, true));
     }
 }
 
