@@ -84,7 +84,7 @@ async function checkChanges(setup: Setup, tab: Tab, nodes: string): Promise<void
   await compare(page, SIMULATED, explain(setup, "twin.lua", script));
   await seek(page, 10);
   await press(page, "Back"); // from the end card
-  await shows(page, ".sentence", /^5 nodes/);
+  await shows(page, ".sentence", /^The twin runs 5 nodes/);
   await page.getByLabel("Actions for n3").click();
   await page.getByRole("button", { name: "Crash", exact: true }).click();
   await shows(page, SIMULATED, "The run differs");
