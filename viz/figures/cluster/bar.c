@@ -192,11 +192,12 @@ static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
     Rect place = {0, rect_bottom(range) + 2,
                   diagram_text_width(self->diagram, style, owner_name(self, *run)), 20};
-    for (int shift = 0; shift < 3; shift++) {
-        place.x = shift == 0   ? rect_center(range).x - place.w / 2
-                  : shift == 1 ? range.x
-                               : rect_right(range) - place.w;
-        place.x = fminf(fmaxf(place.x, side->bar.x - 8), rect_right(side->bar) + 8 - place.w);
+    /* If arrows descend through the middle of a narrow range, the name may overhang it. */
+    float right = rect_right(range) - place.w, overhang = place.w / 2 - 1;
+    const float lefts[] = {rect_center(range).x - place.w / 2, range.x, right, right + overhang,
+                           range.x - overhang};
+    for (size_t i = 0; i < ARRAY_LENGTH(lefts); i++) {
+        place.x = fminf(fmaxf(lefts[i], side->bar.x - 8), rect_right(side->bar) + 8 - place.w);
         if (is_crossed(self, side, place.x, rect_right(place)) || !claim(labels, place)) continue;
         diagram_text(self->diagram, rect_center(place), style, owner_name(self, *run));
         return true;
