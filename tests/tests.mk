@@ -5,7 +5,7 @@ $(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(CUNIT_CFLAGS) $(POSIX) -I$(OUT)/ge
 # The suites spend their time in the libraries, so optimising their own code would only slow the build.
 ifeq ($(MODE),release)
 $(call obj,$(call under,tests/unit tests/cluster tests/scenarios) $(filter tests/viz/test_%,$(SOURCES))): \
-  EXTRA += -O0 -Wno-format-truncation
+  EXTRA += $(UNOPTIMISED)
 endif
 
 # What `packages` finds, and CUnit.

@@ -26,8 +26,8 @@ static const char *const methods[PARAMETERS_MAX + 1] = {
           "machine measures meet owner rebalance receive replicas_of replicate reshard restart "
           "restart_all rolling_restart scale sees set_clock set_config_epoch set_masterauth "
           "slow spread_zones wait wait_ready write_conf write_nodes zone ",
-    [2] = " add_node addslotsrange del_node delslotsrange drain migrate_keys reconcile replace "
-          "resize ",
+    [2] = (" add_node addslotsrange del_node delslotsrange drain migrate_keys reconcile replace "
+           "resize "),
     [3] = " move_slot setslot ",
 };
 

@@ -227,7 +227,7 @@ void settings_strip_read(const LessonScreen *screen, StripChips *chips)
     const MotionSource *source = lesson_screen_source(screen);
     Shot shot = screen->motion.shot;
     const Beat *beat = &source->beats->items[shot.beat];
-    TraceRecord record = {.u.FIGURE = {FIGURE_CLUSTER, {"", 0}}};
+    TraceRecord record = {.u.FIGURE = {.kind = FIGURE_CLUSTER, .rows = {"", 0}}};
     if (beat->figure > 0) trace_get(source->model->trace, beat->figure, &record);
     Reader reader = {.input = {.model = source->model,
                                .index = source->index,
