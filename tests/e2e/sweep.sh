@@ -43,12 +43,15 @@ holds "parts give other results" diff -r whole merged
 for pause in 0.05 0.1 0.2; do
     "$program" sweep heal.lua --seeds 1..40 --vary T=1s,2s -o stopped --resume >/dev/null 2>&1 &
     child=$!
+    while [ ! -s stopped/sweep.json ] && kill -0 "$child" 2>/dev/null; do sleep 0.01; done
     sleep "$pause"
     kill -9 "$child" 2>/dev/null
     wait "$child" 2>/dev/null
 done
 printf '{"set":{"T":"1s"},"seed":"9' >>stopped/results.jsonl # half a line
+touch "stopped/.slotscope.part.$child.killed" "stopped/.slotscope.part.$$.active"
 wants 1 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o stopped --resume
+holds "the temporary file of a running process is deleted" rm "stopped/.slotscope.part.$$.active"
 holds "a stopped sweep gives other results" diff -r whole stopped
 
 wants 2 sweep heal.lua --seeds 1..40 --vary T=1s,2s -o whole

@@ -105,6 +105,7 @@ bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *so
     bool ok = output_make_folder(folder, err) &&
               (is_there(text_chars(&path)) ? reopen(folder, &wanted, resume, err)
                                            : create(folder, &wanted, source, err));
+    if (ok && resume) output_remove_orphans(folder);
     text_deinit(&path);
     text_deinit(&wanted);
     return ok;

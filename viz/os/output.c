@@ -7,7 +7,9 @@
 #include "viz/os/interrupt.h"
 #include "viz/os/place.h"
 
+#include <dirent.h>
 #include <errno.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -18,10 +20,10 @@
 #define st_mtim st_mtimespec
 #endif
 
-/* mkstemp replaces the last six characters. */
-#define TEMPORARY                                                                                  \
-    ".slotscope.part."                                                                             \
-    "XX"                                                                                           \
+/* The ID of the process follows, and then six characters that mkstemp replaces. */
+#define TEMPORARY_PREFIX ".slotscope.part."
+#define TEMPORARY_SUFFIX                                                                           \
+    ".XX"                                                                                          \
     "XX"                                                                                           \
     "XX"
 
@@ -180,7 +182,7 @@ static FILE *open_temporary(OutFile *file, const Target *target)
     mode_t mask = umask(0);
     umask(mask);
     text_append_bytes(&file->temporary, path, (uint32_t)(text_file_name(path) - path));
-    text_append(&file->temporary, TEMPORARY);
+    text_append(&file->temporary, TEMPORARY_PREFIX "%ld" TEMPORARY_SUFFIX, (long)getpid());
     interrupt_guard_outputs();
     int descriptor = mkstemp(file->temporary.chars);
     if (descriptor < 0) return NULL;
@@ -327,6 +329,24 @@ void output_remove_temporaries(void)
 {
     for (const OutFile *file = open_outputs; file; file = file->next)
         if (file->temporary.size > 0) unlink(file->temporary.chars);
+}
+
+static bool is_orphaned(const char *name)
+{
+    char *suffix;
+    if (strncmp(name, TEMPORARY_PREFIX, strlen(TEMPORARY_PREFIX)) != 0) return false;
+    long writer = strtol(name + strlen(TEMPORARY_PREFIX), &suffix, 10);
+    return writer > 0 && suffix[0] == '.' && strlen(suffix) == strlen(TEMPORARY_SUFFIX) &&
+           kill((pid_t)writer, 0) != 0 && errno == ESRCH;
+}
+
+void output_remove_orphans(const char *folder)
+{
+    DIR *directory = opendir(folder);
+    if (!directory) return;
+    for (const struct dirent *entry; (entry = readdir(directory)) != NULL;)
+        if (is_orphaned(entry->d_name)) unlinkat(dirfd(directory), entry->d_name, 0);
+    closedir(directory);
 }
 
 /* --- files that the program names --- */

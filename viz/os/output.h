@@ -78,5 +78,7 @@ FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *i
 
 /* Removes the temporary files of all open outputs. Safe in a signal handler. */
 void output_remove_temporaries(void);
+/* Removes those that killed processes have left in the folder. */
+void output_remove_orphans(const char *folder);
 
 #endif
