@@ -3,6 +3,7 @@
 
 #include "lua/codegen/loops.h"
 #include "lua/codegen/writer.h"
+#include "sim/cluster/large.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -131,6 +132,17 @@ static void append_left_out(const ScriptWriter *writer, Text *out)
     if (separator[0] == ',') text_append(out, ".\n");
 }
 
+bool codegen_changes_batching(const Trace *recorded)
+{
+    if (!trace_header(recorded)->lacks_observations) return false;
+    TraceState state;
+    state_init(&state, NULL);
+    trace_state_at(recorded, trace_count(recorded), &state);
+    bool is_large = state.nodes.count > LARGE_CLUSTER;
+    state_deinit(&state);
+    return is_large;
+}
+
 static void append_head(const ScriptWriter *writer, const char *name, Text *out)
 {
     uint64_t seed = trace_header(writer->recording.recorded)->seed;
@@ -148,6 +160,9 @@ static void append_head(const ScriptWriter *writer, const char *name, Text *out)
     if (writer->recording.has_diverged)
         text_append(out, "-- This version does not reproduce the recorded run, so the replies that "
                          "the trace does not store are estimates.\n");
+    if (codegen_changes_batching(writer->recording.recorded))
+        text_append(
+            out, "-- Unlike the recorded run, this one batches packets, so its results differ.\n");
     if (writer->by_clock)
         text_append(out, "\n-- Waits until the given virtual time.\n"
                          "local function till(time)\n"

@@ -1,24 +1,11 @@
 /* origin.c -- see origin.h. */
 #include "viz/cli/origin.h"
 
+#include "lua/codegen/codegen.h"
 #include "lua/run/replay.h"
-#include "sim/cluster/large.h"
-#include "sim/trace/state.h"
 #include "viz/os/unused_options.h"
 
 #include <string.h>
-
-/* A replay keeps the turns of 1.0 in a large cluster, but a scenario does not (sim/world/batch.h). */
-static bool has_old_turns(const Trace *recorded)
-{
-    if (!trace_header(recorded)->lacks_observations) return false;
-    TraceState state;
-    state_init(&state, NULL);
-    trace_state_at(recorded, trace_count(recorded), &state);
-    bool is_large = state.nodes.count > LARGE_CLUSTER;
-    state_deinit(&state);
-    return is_large;
-}
 
 /* What came into a recorded run, as a scenario. */
 static bool retell_trace(Origin *origin, Error *err)
@@ -27,7 +14,7 @@ static bool retell_trace(Origin *origin, Error *err)
     Trace *recorded = trace_read(origin->source.bytes, origin->source.size, err);
     bool fine = recorded && replay_write_scenario(recorded, text_chars(&origin->path), &text, err);
     if (fine) origin->seed = trace_header(recorded)->seed;
-    if (fine && (has_old_turns(recorded) || !cli_reproduces(recorded)))
+    if (fine && (codegen_changes_batching(recorded) || !cli_reproduces(recorded)))
         report_print(stderr,
                      "slotscope: this version does not reproduce the run in %s exactly, so the "
                      "results are those of a new run with the same commands\n",

@@ -184,11 +184,8 @@ static void what_a_script_did_comes_again_bit_for_bit(void)
     }
 }
 
-/* With another seed in its header, a trace is one that this simulator does not reproduce. */
-static Trace *with_other_seed(const Trace *trace)
+static Trace *with_header(const Trace *trace, TraceHeader header)
 {
-    TraceHeader header = *trace_header(trace);
-    header.seed++;
     Trace *copy = trace_create(NULL, &header);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
@@ -202,6 +199,14 @@ static Trace *with_other_seed(const Trace *trace)
     }
     trace_set_end(copy, trace_end(trace));
     return copy;
+}
+
+/* With another seed in its header, a trace is one that this simulator does not reproduce. */
+static Trace *with_other_seed(const Trace *trace)
+{
+    TraceHeader header = *trace_header(trace);
+    header.seed++;
+    return with_header(trace, header);
 }
 
 /* Without the comments at its head. */
@@ -229,6 +234,30 @@ static void the_scenario_does_not_depend_on_the_simulator(void)
         text_deinit(&same);
         text_deinit(&other);
     }
+}
+
+static bool reports_batching(const char *source, bool is_old)
+{
+    Text text = {0};
+    const char *body;
+    ScriptRun run = script_run_whole(source, 5);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    TraceHeader header = *trace_header(trace);
+    header.lacks_observations = is_old;
+    Trace *copy = with_header(trace, header);
+    retell_body(copy, &text, &body);
+    bool is_reported = strstr(text_chars(&text), "batches packets") != NULL;
+    trace_destroy(copy);
+    script_run_close(&run);
+    text_deinit(&text);
+    return is_reported;
+}
+
+static void batching_is_reported_for_a_large_old_trace(void)
+{
+    CU_ASSERT_TRUE(reports_batching("cluster { primaries = 513 } wait '100ms'", true));
+    CU_ASSERT_FALSE(reports_batching("cluster { primaries = 513 } wait '100ms'", false));
+    CU_ASSERT_FALSE(reports_batching("cluster { primaries = 512 } wait '100ms'", true));
 }
 
 /* Level 0 does not store when calls end, so it is simulated again. */
@@ -392,6 +421,7 @@ void test_codegen_suite(void)
     CU_add_test(suite, "what_a_script_did_comes_again_bit_for_bit",
                 what_a_script_did_comes_again_bit_for_bit);
     CU_ADD_TEST(suite, the_scenario_does_not_depend_on_the_simulator);
+    CU_ADD_TEST(suite, batching_is_reported_for_a_large_old_trace);
     CU_ADD_TEST(suite, a_divergence_at_level_0_is_reported);
     CU_add_test(suite, "requests_of_clients_are_calls", requests_of_clients_are_calls);
     CU_add_test(suite, "an_application_is_one_workload", an_application_is_one_workload);
