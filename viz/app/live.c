@@ -187,14 +187,14 @@ static void pause_lesson(App *app, bool is_free)
     live_diagnose(app);
 }
 
-static bool opens_terminal(LiveAction action)
+bool live_action_opens_terminal(LiveAction action)
 {
     return action == LIVE_TOGGLE_TERMINAL || action == LIVE_CONNECT || action == LIVE_TERMINAL;
 }
 
 static void carry_out(App *app, LiveCommand command)
 {
-    if (opens_terminal(command.action)) live_open_terminal(app);
+    if (live_action_opens_terminal(command.action)) live_open_terminal(app);
     else live_act(app, command);
     if (command.action == LIVE_CONNECT) live_connect(app, command.host);
     if (command.action == LIVE_TERMINAL) app_terminal_flush(app);
@@ -213,7 +213,7 @@ static void run_pending(App *app)
         return;
     }
     player->menu.is_open = false;
-    pause_lesson(app, command.action == LIVE_OPEN || opens_terminal(command.action));
+    pause_lesson(app, command.action == LIVE_OPEN || live_action_opens_terminal(command.action));
     if (command.action != LIVE_OPEN) carry_out(app, command);
 }
 
@@ -325,7 +325,7 @@ bool live_frame(App *app)
 {
     LivePlayer *player = &app->live;
     app->lesson.screen.is_preparing =
-        player->pending.action == LIVE_OPEN || opens_terminal(player->pending.action);
+        player->pending.action == LIVE_OPEN || live_action_opens_terminal(player->pending.action);
     if (!player->is_open || app->lesson.screen.is_blank) return false;
     player->screen.is_still = app->lesson.is_still;
     if (lab_is_shown(app)) lab_bind_screen(app);

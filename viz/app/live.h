@@ -90,6 +90,7 @@ void live_bind_terminal(App *app);        /* before a frame */
 void live_add_terminal(App *app);         /* after it */
 void live_open_terminal(App *app);        /* in a beat, it pauses the lesson */
 void live_connect(App *app, HostId host); /* starts redis-cli */
+bool live_action_opens_terminal(LiveAction action);
 
 /* live_input.c: both return false if it is the lesson's. */
 bool live_activate(App *app, Hit hit);

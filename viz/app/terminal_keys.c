@@ -193,8 +193,7 @@ static void press(App *app, const Input *input)
 /* After T, a lesson is replayed before the terminal appears. A page has its own field meanwhile. */
 static bool is_opening(const App *app)
 {
-    LiveAction action = app->live.pending.action;
-    return (action == LIVE_TOGGLE_TERMINAL || action == LIVE_TERMINAL || action == LIVE_CONNECT) &&
+    return live_action_opens_terminal(app->live.pending.action) &&
            !lesson_screen_is_bare(&app->lesson.screen);
 }
 

@@ -195,8 +195,9 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isLive", is_live);
     cJSON_AddBoolToObject(json, "isLab", is_lab);
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
+    /* After Connect, a line typed in advance would run before redis-cli has started. */
     cJSON_AddBoolToObject(json, "opensTerminal",
-                          pending == LIVE_TOGGLE_TERMINAL || pending == LIVE_TERMINAL);
+                          live_action_opens_terminal(pending) && pending != LIVE_CONNECT);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
     cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
     cJSON_AddNumberToObject(json, "selected", app->live.menu.is_open ? app->live.menu.host : -1);

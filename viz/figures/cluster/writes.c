@@ -150,10 +150,10 @@ static uint64_t at_risk_on(const Cluster *self, HostId host)
     return facts ? holders_at_risk_on(facts, &self->model->state, host) : 0;
 }
 
-static IsolatedWrites recorded_writes(const Cluster *self, HostId host)
+static IsolatedWrites recorded_writes(const Cluster *self, HostId host, uint64_t at_risk)
 {
     const Discards *discards = &self->input->index->facts->discards;
-    uint64_t at_risk = at_risk_on(self, host), discarded = 0;
+    uint64_t discarded = 0;
     for (uint32_t i = array_until(discards, self->model->state.seq); at_risk == 0 && i-- > 0;) {
         const Discard *discard = &discards->items[i];
         if (!is_recent(self, (Moment){discard->seq, discard->time})) break;
@@ -190,11 +190,12 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 {
     IsolatedWrites writes = {0};
     if (self->is_overview) return writes;
-    IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host) : writes;
+    uint64_t at_risk = at_risk_on(self, host);
+    IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host, at_risk) : writes;
     /* The count of a cut follows each write, while the recorded one is sampled. */
     if (!recorded.is_lost) writes = writes_of_cuts(self, host);
     if (!writes.is_expected) writes = recorded;
-    writes.is_at_risk = at_risk_on(self, host) > 0;
+    writes.is_at_risk = at_risk > 0;
     if (cluster_hides(self, "writes")) return (IsolatedWrites){.is_lost = writes.is_lost};
     return writes;
 }
