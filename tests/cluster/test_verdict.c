@@ -348,6 +348,15 @@ static void uses_wait(Fixture *fixture)
     write_in_minority(fixture, "SET b 1 NX\nWAIT 1 10\n");
 }
 
+static void writes_during_lag(Fixture *fixture)
+{
+    fixture_fault(fixture, 1, 32, (NetRule){.cut = true}); /* n6 is not its replica */
+    fixture_heal(fixture, fixture_fault(fixture, 1, 24, (NetRule){.cut = true}));
+    fixture_fault(fixture, 1, 8, (NetRule){.cut = true});
+    talk_to_owner(fixture, "SET b 1\n");
+    recovers(fixture);
+}
+
 static const struct {
     void (*play)(Fixture *fixture);
     int status;
@@ -379,6 +388,7 @@ static const struct {
     {hangs, 0, "no_timeout", "reply from n1", "n1 lost power"},
     {retries_incr, 0, "duplicate_writes", "(INCR b)", "n1 loses a reply"},
     {trusts_a_primary, 0, "discarded_writes", "1 acknowledged write", "cut: n1"},
+    {writes_during_lag, 0, "discarded_writes", "lagged (cut: n1 | n4 at ", "n1 killed"},
     {uses_wait, 0, "unconfirmed_writes", "WAIT", "cut: n1"},
     {loses_one_key, 0, "discarded_writes", "(\"b\")", "cut: n1"},
     {loses_two_keys, 0, "discarded_writes", ", …)", "cut: n1"},

@@ -162,6 +162,8 @@ const Annotation *report_cause_of_outage(const ClientReport *report, HostId node
 /* `step` is NULL for an undecided write. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
                                        const LostWrite *step);
+/* The cut that kept these writes from the promoted replica before their primary stopped, or NULL. */
+const Annotation *report_cause_of_lag(const ClientReport *report, const LossGroup *group);
 
 /* --- report_failovers.c, report_unserved.c: both need the events --- */
 

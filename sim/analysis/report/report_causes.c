@@ -194,3 +194,16 @@ const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLo
                       (Stretch){before > step->acked ? before : step->acked, step->step},
                       FOR_SILENCE);
 }
+
+const Annotation *report_cause_of_lag(const ClientReport *report, const LossGroup *group)
+{
+    const LostWrite *step = group->step;
+    if (step->window != LOSS_ASYNC || step->to == HOST_NONE) return NULL;
+    for (uint32_t i = 0; i < report->event_count && report->events[i].from <= group->last; i++) {
+        const Fault *fault = report->faults[i];
+        if (fault && fault->rule && fault->to > group->last &&
+            rule_cuts_path(fault->rule, step->from, step->to))
+            return &report->events[i];
+    }
+    return NULL;
+}

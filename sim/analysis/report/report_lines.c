@@ -270,7 +270,14 @@ void report_describe_outages(const ClientReport *report, const ReportedClient *c
 
 /* --- writes --- */
 
-static void explain_step(const ClientReport *report, const LostWrite *step, Text *out)
+static void append_lag(Text *out, const Annotation *cut)
+{
+    text_append(out, "replication lagged (%s at ", cut->text);
+    append_times(out, cut->from, cut->from);
+    text_append(out, ")");
+}
+
+static void explain_step(const ClientReport *report, const LossGroup *group, Text *out)
 {
     static const char *const reasons[LOSS_WINDOWS] = {
         [LOSS_FINDING] = "no longer has them",
@@ -285,12 +292,15 @@ static void explain_step(const ClientReport *report, const LostWrite *step, Text
         [LOSS_RANK] = "was replaced by a replica that was behind another one",
         [LOSS_MIGRATION] = "lost the keys of a slot migration",
         [LOSS_UNREADABLE] = "was replaced by a replica that could not load its copy"};
+    const LostWrite *step = group->step;
+    const Annotation *lag = report_cause_of_lag(report, group);
     bool is_replaced = step->to != HOST_NONE;
     if (step->window == LOSS_FINDING && is_replaced)
         text_append(out, "%s took over from %s without them", name_of(report, step->to),
                     name_of(report, step->from));
     else if (step->window == LOSS_FINDING)
         text_append(out, "the node that serves the keys does not have them");
+    else if (lag) append_lag(out, lag);
     else text_append(out, "%s %s", name_of(report, step->from), reasons[step->window]);
     if (step->window != LOSS_FINDING && is_replaced)
         text_append(out, "; %s took over", name_of(report, step->to));
@@ -298,7 +308,7 @@ static void explain_step(const ClientReport *report, const LostWrite *step, Text
 
 void report_explain_loss(const ClientReport *report, const LossGroup *group, Text *out)
 {
-    if (group->step) explain_step(report, group->step, out);
+    if (group->step) explain_step(report, group, out);
     else if (group->verdict == AUDIT_UNAVAILABLE)
         text_append(out, "the run ended while no node served their keys");
     else
