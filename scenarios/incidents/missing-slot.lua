@@ -142,7 +142,8 @@ local cause = c:explain { repairs = false }.causes[1]
 expect(cause.id == "uncovered-slots" and cause.defect == "lost-slot", "the diagnosis is the defect lost-slot")
 
 show_owners()
-beat "Now *n1* and *n2* have the mark. A restart clears marks, and a primary then claims unassigned slots in which it has keys."
+beat "The heartbeats of *n5* no longer claim the slot, so now *n1* and *n2* mark it as unclaimed."
+beat "A restart clears a node's marks. A restarted primary also claims unassigned slots in which it has keys."
 
 local COUNT = "CLUSTER COUNTKEYSINSLOT " .. SLOT
 figure { "evidence", { n5, COUNT }, { n2, COUNT }, { n5, "INFO persistence", only = "^aof_enabled" } }

@@ -342,8 +342,8 @@ static void the_not_claiming_bit_is_drawn_at_its_node(void)
         {11, {[N5] = true}},
         {12, {false}},
         {14, {[N1] = true, [N2] = true}},
-        {19, {[N1] = true, [N2] = true}},
-        {20, {[N1] = true}},
+        {20, {[N1] = true, [N2] = true}},
+        {21, {[N1] = true}},
     };
     static Bench bench;
     open_file(&bench, "scenarios/incidents/missing-slot.lua");
