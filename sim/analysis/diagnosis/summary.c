@@ -134,7 +134,8 @@ static bool describe_affected_client(const Survey *survey, Text *out)
     bool waits = state.hosts.items[client].observed.waiting > 0;
     text_append(out, "Every slot is served, but requests of %s ", words_host(survey, client).chars);
     if (stale.host == HOST_NONE)
-        text_append(out, waits ? "still wait." : "have failed within the last second.");
+        text_append(out, waits ? "still wait for a reply or for their next retry."
+                               : "have failed within the last second.");
     else
         text_append(out, "%s: its slot map leads to %s, which %s.", waits ? "wait" : "fail",
                     words_host(survey, stale.host).chars, service_predicate(stale.result));

@@ -163,6 +163,9 @@ static void the_diagnosis_says_what_clients_get(void)
     static const char *const rows[][2] = {
         {"c:client { policy = 'go-redis' } wait '1s' c.n1:kill() wait '20s'",
          "its slot map leads to *n1*, which is down"},
+        {"c:client { policy = 'jedis' } wait '1s' c.n1:kill() "
+         "wait_until(function() return c:owner(0) == replica end, '10s') wait '1s'",
+         "still wait for a reply or for their next retry."},
         {"replica:failover() wait_until(function() return c:owner(0) == replica end, '1s')",
          "Every request succeeds."}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
