@@ -92,6 +92,12 @@ class Homework(unittest.TestCase):
         for text in ("Your answer: Second", "won on try 2", "12 (first of 2 tries)", "2. Safe", "met (1 hint)", "7000 set b 1"):
             self.assertIn(text, self.read("marks/Mia Müller/marks.txt"))
 
+    def test_the_report_needs_no_legend(self) -> None:
+        self.grade(0, str(SAMPLES / "format-1.slotscope.json"))
+        report = self.read("marks/Mia Müller/marks.txt")
+        self.assertEqual(report.count('Copy; Delete, with the forecast "No"\n'), 2)
+        self.assertIn("Log of quiz (done), without predictions and cards:\n", report)
+
     def test_copies_and_parts(self) -> None:
         self.write("in/a (1).json", hand_in("Ann Lee", QUIZ))
         self.write("in/a (2).json", hand_in("Ann Lee", QUIZ))
@@ -122,7 +128,7 @@ class Homework(unittest.TestCase):
             reports.append({path: path.read_bytes() for path in self.folder.glob("marks/*/*")})
         self.assertEqual(reports[0], reports[1])
         self.assertNotIn(b"inbox", b"".join(reports[0].values()))
-        self.assertNotIn("Work on", self.read("marks/Ben/marks.txt"))
+        self.assertNotIn("Log of", self.read("marks/Ben/marks.txt"))
         lines = self.output.splitlines()
         self.assertEqual([line for line in lines if "inbox/a" in line], ["inbox/a (1).json is a duplicate"])
         self.assertEqual([line for line in lines if "not handed in" in line], ["Ben: not handed in: store"])
@@ -187,7 +193,7 @@ class Homework(unittest.TestCase):
         self.write("quiz.lua", source.replace("high = 35", 'high = 35, why = "A third."'))
         self.grade(0, "in")
         self.expect(6, [("Ann", 4)], "another edition with the same questions")
-        self.assertIn("A third.", self.read("marks/Ann/marks.txt"))
+        self.assertIn("Explanation: A third.", self.read("marks/Ann/marks.txt"))
         self.write("course.txt", "own/quiz.lua\n")
         self.write("own/quiz.lua", source.replace("answer = 2", "answer = 1"))
         self.grade(2, "in")

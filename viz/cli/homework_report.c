@@ -20,6 +20,19 @@ static void append_choice(const WorkQuestion *question, uint32_t choice, Text *o
     text_deinit(&label);
 }
 
+/* A table of answers writes a try with its forecast as "9 s @ No". */
+static void spell_out_forecast(Text *answer)
+{
+    const char *chars = text_chars(answer), *separator = NULL;
+    for (const char *at = chars; (at = strstr(at, " @ ")) != NULL; at++) separator = at;
+    if (!separator) return;
+    Text spelled = {0};
+    text_append(&spelled, "%.*s, with the forecast \"%s\"", (int)(separator - chars), chars,
+                separator + strlen(" @ "));
+    text_deinit(answer);
+    *answer = spelled;
+}
+
 /* With the labels that the student saw. This process has no limits, so it parses only short texts. */
 static void append_answer(const Assigned *scenario, const WorkQuestion *question,
                           const WorkEntry *entry, Text *out)
@@ -51,6 +64,7 @@ static void append_reason(const Assigned *scenario, const WorkQuestion *question
     else if (entry->kind == WORK_ANSWER && strlen(entry->text) <= TRY_TEXT_MAX)
         script_judge(scenario->script, question->index, entry->text, &grade, &ignored);
     if (grade.why.size > 0) {
+        text_append(out, "Explanation: ");
         grading_append_plain(out, text_chars(&grade.why));
         text_append(out, "\n");
     }
@@ -97,6 +111,7 @@ static void fill_mark(const Assigned *scenario, const WorkQuestion *question, Wo
         if (is_card)
             text_append(&grade->given, "%s%u. ", grade->given.size > 0 ? "; " : "", question->part);
         text_append(&grade->given, "%s", text_chars(&answer));
+        if (question->needs_forecast) spell_out_forecast(&grade->given);
         append_effort(question, mark, &grade->given);
     }
     const char *counted = mark.tries > 0 ? text_chars(&answer) : "";
@@ -120,25 +135,29 @@ static void append_subject(const Assigned *scenario, const WorkEntry *entry, Tex
     for (uint32_t i = 0; i < scenario->questions.list.count; i++) {
         const WorkQuestion *question = &scenario->questions.list.items[i];
         if (question->kind == WORK_ASKS_PREDICTION || question->number != entry->number) continue;
-        text_append(out, "%s: ", text_chars(&question->name));
-        if (work_answers(entry, question)) append_answer(scenario, question, entry, out);
+        Text answer = {0};
+        if (work_answers(entry, question)) append_answer(scenario, question, entry, &answer);
+        if (question->needs_forecast) spell_out_forecast(&answer);
+        text_append(out, "%s: %s", text_chars(&question->name), text_chars(&answer));
+        text_deinit(&answer);
         return;
     }
 }
 
 static void log_entry(const Assigned *scenario, const WorkEntry *entry, Text *out)
 {
-    static const char *const words[WORK_KIND_COUNT] = {[WORK_ANSWER] = "",
-                                                       [WORK_TRY] = "",
-                                                       [WORK_GOAL] = "",
-                                                       [WORK_SOLUTION] = "solution shown",
-                                                       [WORK_HINT] = "hint",
-                                                       [WORK_TYPED] = "typed: ",
-                                                       [WORK_EVIDENCE] = "evidence: ",
-                                                       [WORK_SKIP] = "skipped a goal",
-                                                       [WORK_COMMAND] = "not replayed: a fault",
-                                                       [WORK_LUA] = "not replayed: ",
-                                                       [WORK_REWIND] = "restarted"};
+    static const char *const words[WORK_KIND_COUNT] = {
+        [WORK_ANSWER] = "",
+        [WORK_TRY] = "",
+        [WORK_GOAL] = "",
+        [WORK_SOLUTION] = "solution shown",
+        [WORK_HINT] = "hint",
+        [WORK_TYPED] = "typed: ",
+        [WORK_EVIDENCE] = "evidence: ",
+        [WORK_SKIP] = "skipped a goal",
+        [WORK_COMMAND] = "ignored in grading: an injected fault",
+        [WORK_LUA] = "ignored in grading: the Lua line ",
+        [WORK_REWIND] = "restarted"};
     if (!words[entry->kind]) return;
     text_append(out, "  ");
     if (entry->kind < WORK_TYPED) append_subject(scenario, entry, out);
@@ -159,7 +178,7 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
     for (uint32_t i = 0; i < record->entries.count; i++)
         log_entry(scenario, &record->entries.items[i], &log);
     if (log.size > 0)
-        text_append(&paper->appendix, "\nWork on %s (%s)\n%s", name,
+        text_append(&paper->appendix, "\nLog of %s (%s), without predictions and cards:\n%s", name,
                     score.is_done ? "done" : "not done", text_chars(&log));
     text_deinit(&log);
     /* A summary of fewer questions was saved before the lesson had been simulated to its end. */
