@@ -15,7 +15,7 @@
 /* `name` is what the trace is called in the first line. False and *err when it has no commands. */
 bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngine *scripts,
                       Text *out, Error *err);
-/* True for a large cluster that 1.0 recorded: its scenario batches packets (sim/world/batch.h), and its replay does not. */
+/* True for a large cluster that 1.0 recorded: only its scenario batches packets (sim/world/batch.h). */
 bool codegen_changes_batching(const Trace *recorded);
 
 #endif
