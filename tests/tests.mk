@@ -262,7 +262,7 @@ compare-defects: servers
 	@.packaging/packages.sh compare defects
 	@$(MAKE) $(SUB) $(OUT)/slotscope
 	tests/real/defects/replay_defects.py $(if $(N),--trials $(N)) $(if $(PROFILE),--profile $(PROFILE)) $(addprefix --set ,$(SET)) \
-	    $(OUT)/slotscope "$(REDIS)" "$(VALKEY)" $(or $(FILES),scenarios/defects/*.lua)
+	    $(OUT)/slotscope "$(REDIS)" "$(VALKEY)" $(or $(FILES),scenarios/defects/*.lua tests/real/defects/*-*.lua)
 
 # Which commands, directives and INFO fields of the real servers are simulated. `make test` checks that the tables are current.
 .PHONY: record-coverage coverage-tables

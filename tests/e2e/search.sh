@@ -4,6 +4,7 @@
 set -u
 suite=search
 root=$PWD
+. tests/e2e/explain_text.sh
 . tests/e2e/wants.sh
 
 # search STATUS OPTIONS...
@@ -65,6 +66,23 @@ for mechanism in missed setslot; do
     wants 0 run "$root/tests/real/defects/slot-on-replica-$mechanism.lua" --profile valkey-9.1
     holds "slot-on-replica-$mechanism does not occur" grep -q "slot on replica = 1" out
 done
+
+# replayed SCENARIO PROFILE CAUSE PATTERN: its repair works. Without that, the search names the cause, and `explain` prints the pattern.
+replayed() {
+    wants 0 run "$root/tests/real/defects/$1.lua" --profile "$2"
+    says "$(echo "$3" | tr - ' ') = 1"
+    sed -e '/^local c = /s/$/ local guarantees = c:guarantees()/' -e '/^-- The repair/,$d' "$root/tests/real/defects/$1.lua" >unrepaired.lua
+    wants 1 explain unrepaired.lua --profile "$2"
+    says "$4.*Tested"
+    echo 'guarantees:check()' >>unrepaired.lua
+    wants 1 run unrepaired.lua --profile "$2"
+    says "$3 = 1"
+    lacks unexplained
+}
+replayed import-blocked redis-7.0 import-blocked 'as the owner and refuses all requests'
+replayed import-blocked-twice redis-8.6 import-blocked 'as the owner\. .*known defect .unelected-primary'
+replayed reopened-slot redis-7.0 reopened-slot 'Slot 3300 is open'
+replayed partial-setslot valkey-9.1 partial-setslot 'known defect .stale-open-slot.*NOREPLICAS'
 
 # A random history is reduced to explicit faults, with the same cause.
 search 0 --profile valkey-9.1 --count 40 --shrink 400

@@ -123,6 +123,7 @@ end
 function causes.find(violation, past, defects)
   if violation.symptom == "invariant" then return of_invariant(violation, past) end
   local defect = tables.find(defects, function(each) return explains(each, violation, past) end)
+  if defect and defect.id == "stale-open-slot" and past.has_partial_setslot then return "partial-setslot" end
   local find = BY_SYMPTOM[violation.symptom]
   return defect and defect.id or find and find(violation, past)
 end

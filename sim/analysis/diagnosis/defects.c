@@ -121,9 +121,18 @@ static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
     uint16_t slot = record->u.SLOT_OPENED.slot;
-    if (host->full_sync_seq == 0 || host->promotion_seq == 0 ||
-        record->cause != host->promotion_seq || was_open_since(scan, host->full_sync_seq, record))
+    if (host->promotion_seq == 0 || record->cause != host->promotion_seq) return;
+    if (!was_open_since(scan, 1, record)) {
+        bool is_owner = bitset_has(bitpool_words(scan->last.slots, host->slots), slot);
+        if (is_owner != record->u.SLOT_OPENED.importing) return;
+        text_append(defect_add_event(scan, DEFECT_STALE_OPEN_SLOT, record, slot),
+                    " was promoted with slot %u open, although the slot had moved. No primary had "
+                    "that mark, "
+                    "as after a SETSLOT that failed with NOREPLICAS.",
+                    slot);
         return;
+    }
+    if (host->full_sync_seq == 0 || was_open_since(scan, host->full_sync_seq, record)) return;
     text_append(defect_add_event(scan, DEFECT_STALE_OPEN_SLOT, record, slot),
                 " was promoted with slot %u open. That migration had ended before its full "
                 "synchronization did.",

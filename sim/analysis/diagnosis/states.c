@@ -96,6 +96,19 @@ static bool will_cover(const Survey *survey, NodeId node, View *view)
     return bitset_count(view->covered, SLOT_WORDS) == SLOT_COUNT;
 }
 
+/* Whether `node` assigns the slot to a replica that announces itself as a primary, and redirects to the owner. */
+static bool lists_unelected_primary(const Survey *survey, NodeId node, uint16_t slot)
+{
+    for (EACH_NODE(other, &survey->members)) {
+        SlotsId listed = survey_belief(survey, node, other)->slots;
+        if (!bitset_has(facts_slots(survey->facts, listed), slot)) continue;
+        if (!survey->nodes[other].runs || !matrix_has(&survey->links, node, other)) return false;
+        return survey->nodes[other].is_primary && !survey->facts->lists &&
+               survey_state(survey, other)->repl_primary != NODE_NONE;
+    }
+    return false;
+}
+
 /* An importing node ignores all claims of the slot, so it misses a failover of the source (§9.8). */
 static uint32_t find_blocked_slot(const Survey *survey, NodeId node)
 {
@@ -157,7 +170,9 @@ static void predict_state(Survey *survey, NodeId node)
             covered_in = span_max(covered_in, survey_clears_in(survey, node, (NodeId)owner));
     }
     if (member->is_primary) member->blocked_slot = find_blocked_slot(survey, node);
-    if (member->blocked_slot < SLOT_COUNT) is_covered = false;
+    if (member->blocked_slot < SLOT_COUNT &&
+        !lists_unelected_primary(survey, node, (uint16_t)member->blocked_slot))
+        is_covered = false;
     member->will_serve =
         reachable >= clusterstate_quorum_of(size) && (is_covered || !needs_coverage);
     bool is_in_minority = reachable_now < clusterstate_quorum_of(size);

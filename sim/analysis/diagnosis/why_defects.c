@@ -168,7 +168,7 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
         else if (lists->nodes[node].own && may_have_been_promoted(survey, node))
             text_append(name_suspect(cause, DEFECT_STALE_OPEN_SLOT, reported_release(lists, node)),
                         "%s would have missed the end of this migration as a replica, during a "
-                        "full synchronization.",
+                        "full synchronization, or applied a failed SETSLOT.",
                         NAME(survey, node));
     }
 }

@@ -136,11 +136,12 @@ function Node:setslot(slot, state, node) return self:call("CLUSTER", "SETSLOT", 
 ---@param ... string
 function Node:migrate(target, ...) return self:call("MIGRATE", target.ip, target.port, "", 0, 60000, "KEYS", ...) end
 
----@param options table
+---@param options table `atomic` needs valkey-cli.
 function Cluster:reshard(options)
-  checked(options, "slots from to")
+  checked(options, "slots from to atomic")
   assert(math.type(options.slots), "redis-cli takes a number of slots")
-  return request("tool", "reshard", "--cluster-slots", options.slots, "--cluster-from", options.from:id(), "--cluster-to", options.to:id())
+  return request("tool", "reshard", "--cluster-slots", options.slots, "--cluster-from", options.from:id(), "--cluster-to", options.to:id(),
+    table.unpack(options.atomic and { "--cluster-use-atomic-slot-migration" } or {}))
 end
 
 ---@param options table?

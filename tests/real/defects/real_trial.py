@@ -91,8 +91,12 @@ class Trial:
 
     def run_tool(self, *words: str) -> bool:
         command = [self.cli, "--cluster", *words, "--cluster-yes"]
-        with (self.cluster.folder / "tool.log").open("a") as log:
-            return subprocess.run(command, input=b"yes\n" * 3, stdout=log, stderr=log, timeout=120, check=False).returncode == 0
+        with (self.cluster.folder / "tool.log").open("a+") as log:
+            start = log.tell()
+            done = subprocess.run(command, input=b"yes\n" * 3, stdout=log, stderr=log, timeout=120, check=False)
+            log.seek(start)
+            # valkey-cli 9.1 exits with status 0 after a failed reshard.
+            return done.returncode == 0 and "clusterManagerMoveSlot failed" not in log.read()
 
     def do_create(self, primaries: str, replicas: str, *directives: str) -> str:
         """Like `formed = true`: the layout of redis-cli, with synchronized replicas whose offsets are not 0."""
