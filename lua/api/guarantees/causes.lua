@@ -123,7 +123,9 @@ end
 function causes.find(violation, past, defects)
   if violation.symptom == "invariant" then return of_invariant(violation, past) end
   local defect = tables.find(defects, function(each) return explains(each, violation, past) end)
-  if defect and defect.id == "stale-open-slot" and past.has_partial_setslot then return "partial-setslot" end
+  if defect and defect.id == "stale-open-slot" and past.has_partial_setslot and not past.opened_in[past.nodes[violation.node].shard] then
+    return "partial-setslot"
+  end
   local find = BY_SYMPTOM[violation.symptom]
   return defect and defect.id or find and find(violation, past)
 end

@@ -79,6 +79,7 @@ end
 function READERS.SLOT_OPENED(past, event, node)
   if event.slot ~= past.slot then return end
   node.opened, node.inherits_mark = event.time, node.inherits_mark or node.promoted == event.time
+  if node.promoted ~= event.time then past.opened_in[node.shard] = true end
 end
 
 function READERS.ATOMIC_MIGRATION(past, event, node)
@@ -139,7 +140,7 @@ end
 ---@param key string?
 ---@return table past
 function history.of(events, shards, slot, key)
-  local past = { slot = slot, key = key, nodes = {}, claims = {}, releases = {}, imports = {} }
+  local past = { slot = slot, key = key, nodes = {}, claims = {}, releases = {}, imports = {}, opened_in = {} }
   setmetatable(past.nodes, { __index = function(nodes, node)
     nodes[node] = { shard = shards[node] or node, primary = shards[node], has_slots = {}, followed = {} }
     return nodes[node]
