@@ -10,7 +10,7 @@
 #include "sim/engine/queue.h"
 #include "sim/world/sim.h"
 
-#define PREFETCH_HOSTS_MIN 64 /* with fewer hosts everything stays in the cache anyway */
+#define PREFETCH_HOSTS_MIN 128 /* with fewer hosts everything stays in the cache anyway */
 
 /* `event` is about to run. */
 void prefetch_next(Sim *sim, const Event *event);
