@@ -184,6 +184,23 @@ says 'n7 was promoted, repeated the cleanup.* slot 0' '#dropped-import'
 says 'Every request succeeds'
 lacks dropped-import
 
+# named SCENARIO CAUSE PATTERN: `explain` and the search name the defect of Redis 8.6, unless it is prevented.
+named() {
+    "$program" explain "$1" --profile redis-8.6 >out
+    says "$3"
+    "$program" explain "$1" --profile redis-8.6 --set careful=true >out
+    says 'What clients experience'
+    lacks 'Known defects in this run'
+    sed -e '/^local promoted/s/$/ local guarantees = c:guarantees()/' -e '$s/$/ guarantees:check()/' "$1" >checked.lua
+    wants 1 run checked.lua --profile redis-8.6
+    says "$2 = 1"
+}
+restarted=$root/tests/real/defects/foreign-keys-deleted.lua
+named "$root/scenarios/defects/late-takeover.lua" late-takeover 'n5 gave up slot 3300 for a claim of n2.*#late-takeover'
+named "$restarted" foreign-keys-deleted 'n6 restarted after a promotion.*#dropped-import'
+sed 's/^promoted:restart()/c.n1:kill() & wait "1s" c.n1:restart()/' "$restarted" >source-down.lua
+named source-down.lua foreign-keys-deleted '#dropped-import'
+
 unrepaired lowered-epoch redis-8.6 redis_version:8.6.2
 "$program" explain lists.txt >out
 says 'consistent with the known defect .lowered-epoch'

@@ -3,6 +3,7 @@
 #   tests/e2e/known_defects.sh BUILD
 set -u
 suite=known_defects
+root=$PWD
 . tests/e2e/wants.sh
 
 # occurs_in VERSIONS SCENARIO SEEDS OPTIONS...
@@ -31,6 +32,10 @@ occurs_in "9.1" dropped-import 3
 wants 0 run dropped-import --profile redis-8.6 --set returning=true
 holds "a returning slot keeps its key" grep -q "key lost = 1" out
 occurs_in "" dropped-import 3 --set careful=true
+occurs_in "8.6" "$root/tests/real/defects/foreign-keys-deleted.lua" 2
+occurs_in "" "$root/tests/real/defects/foreign-keys-deleted.lua" 2 --set careful=true
+occurs_in "8.6" late-takeover 2
+occurs_in "" late-takeover 2 --set careful=true
 occurs_in "8.6 9.1" fix-deletes-keys 3
 occurs_in "8.6" sub-replica 12
 occurs_in "9.1" stale-open-slot 3

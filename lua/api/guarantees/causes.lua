@@ -16,7 +16,7 @@ local function explains(defect, violation, past)
   if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- that slot kept the replica from following
   if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
   if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
-  if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time end
+  if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time and not past.loss.is_at_start end
   if defect.id == "unsynced-promotion" then return past.successor and past.successor.time == defect.time end
   if defect.id == "emptied-replica" then return violation.key and (past.nodes[node].dropped or math.huge) <= defect.time end
   return tables.find(past.releases, function(release) return release.node == node and release.time == defect.time end)

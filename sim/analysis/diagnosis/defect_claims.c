@@ -158,9 +158,39 @@ static void check_abandoned_slot(DefectScan *scan, HostId number)
             text, " that was outdated, and deleted any keys that it had there. No owner was left.");
 }
 
+/* Redis does not cancel an import when it learns that the source was replaced (protocol.md §13.4). */
+void defect_take_import(DefectScan *scan, const TraceRecord *record)
+{
+    const TraceATOMIC_MIGRATION *task = &record->u.ATOMIC_MIGRATION;
+    const uint64_t *imported = bitpool_words(scan->last.slots, task->slots);
+    for (uint32_t number = 0; number < scan->last.hosts.count; number++) {
+        DefectHost *successor = &scan->hosts[number];
+        if (successor->promotion_seq == 0 || successor->former_primary != task->peer) continue;
+        TraceState state;
+        state_init(&state, NULL);
+        trace_state_at(scan->trace, trace_last_at(scan->trace, record->time - 1), &state);
+        const uint64_t *known = bitpool_words(
+            scan->last.slots, state_belief(&state, record->host, successor->node)->slots);
+        for (uint32_t i = 0; i < SLOT_WORDS; i++) successor->overtaken[i] |= imported[i] & known[i];
+        state_deinit(&state);
+    }
+}
+
+static void check_late_takeover(DefectScan *scan, HostId number)
+{
+    Text *text = add_release(scan, DEFECT_LATE_TAKEOVER, number, scan->hosts[number].overtaken);
+    if (!text) return;
+    text_append(text,
+                ", and deleted any keys that it had there. *%s* had completed an atomic migration "
+                "from the former primary, although it knew of the failover.",
+                name_of(scan, claimant_of(scan, number)));
+}
+
 void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
+    const uint64_t *had = bitpool_words(scan->last.slots, host->slots);
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) host->overtaken[i] &= had[i];
     host->former_slots = host->slots;
     host->slots = record->u.PEER_SLOTS.slots;
     const uint64_t *owned = bitpool_words(scan->last.slots, host->slots);
@@ -181,6 +211,7 @@ void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
     check_stale_vote(scan, record->host);
     check_stale_claim(scan, record->host);
     check_abandoned_slot(scan, record->host);
+    check_late_takeover(scan, record->host);
 }
 
 /* `fix` names the new owner before it moves the keys (protocol.md §9.14). */

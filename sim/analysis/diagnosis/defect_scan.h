@@ -34,10 +34,11 @@ typedef struct DefectHost {
     SimTime claim_time;
     uint64_t claim_seq;   /* this and the other record numbers are 0 if there is none */
     uint64_t release_seq; /* the change of its own slots by that claim */
-    uint64_t election_seq, promotion_seq, full_sync_seq;
+    uint64_t election_seq, promotion_seq, full_sync_seq, exit_seq;
     WonElection won;                /* its last one */
     bool is_bumped_by_fix;          /* the running `fix` has sent it BUMPEPOCH */
     uint64_t inherited[SLOT_WORDS]; /* own slots from an outdated claim of its former primary */
+    uint64_t overtaken[SLOT_WORDS]; /* own slots that another node has imported from that primary */
     bool has_dropped_keys;          /* since its last synchronization, ... */
     NodeId dropped_for;             /* ... for a claim of this node */
     bool awaits_sync;               /* with a new primary */
@@ -61,9 +62,10 @@ typedef struct DefectScan {
 /* Returns its text, which begins with the name of the record's host. */
 Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot);
-/* For PEER_SLOTS about the host itself, and for DATA_DROPPED. */
+/* For PEER_SLOTS about the host itself, for DATA_DROPPED, and for the end of an atomic import. */
 void defect_take_own_slots(DefectScan *scan, const TraceRecord *record);
 void defect_check_dropped_keys(DefectScan *scan, const TraceRecord *record);
+void defect_take_import(DefectScan *scan, const TraceRecord *record);
 
 /* defect_roles.c: for ROLE_CHANGED, the host's own PEER_FLAGS, records about other nodes, and the end of the pass. */
 void defect_check_stale_role(DefectScan *scan, const TraceRecord *record);

@@ -139,38 +139,50 @@ static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
                 slot);
 }
 
-/* A promoted Valkey replica deletes its keys in the slots of others, unless it has their IMPORTING mark. */
+/* A promoted Valkey replica deletes its keys in the slots of others, unless it has their IMPORTING mark.
+ * One of Redis 8.6 never inherits the mark, and deletes them at its next start. */
 static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
-    if (host->promotion_seq == 0 || record->cause != host->promotion_seq) return;
+    bool is_at_start = host->won.epoch > 0 && host->promotion_seq == 0 && host->release_seq == 0;
+    if (!is_at_start && (host->promotion_seq == 0 || record->cause != host->promotion_seq)) return;
+    NodeId target = is_at_start ? host->won.replaced : host->former_primary;
     uint64_t slots[SLOT_WORDS] = {0};
-    TraceState state;
+    TraceState state, before_exit;
     state_init(&state, NULL);
+    state_init(&before_exit, NULL);
     trace_state_at(scan->trace, trace_last_at(scan->trace, record->time), &state);
     for (uint32_t source = 0; source < state.hosts.count; source++) {
         const OpenSlotStates *marks = &state.hosts.items[source].open_slots;
+        if (source < scan->last.hosts.count && scan->hosts[source].exit_seq > 0) {
+            trace_state_at(scan->trace, scan->hosts[source].exit_seq - 1, &before_exit);
+            marks = &before_exit.hosts.items[source].open_slots;
+        }
         for (uint32_t i = 0; i < marks->count; i++) {
             const OpenSlotState *mark = &marks->items[i];
-            if (!mark->importing && mark->peer == host->former_primary &&
+            if (!mark->importing && mark->peer == target &&
                 !has_mark(&state.hosts.items[record->host], mark->slot, true))
                 bitset_add(slots, mark->slot);
         }
     }
     state_deinit(&state);
+    state_deinit(&before_exit);
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
     if (first == SLOT_COUNT) return;
     text_append(defect_add_event(scan, DEFECT_DROPPED_IMPORT, record, first),
-                " was promoted without the IMPORTING mark of %s, and deleted the keys that had "
+                " %s without the IMPORTING mark of %s, and deleted the keys that had "
                 "moved to its shard.",
+                is_at_start ? "restarted after a promotion" : "was promoted",
                 words_slots(slots).chars);
 }
 
-static void take_atomic_step(DefectHost *host, const TraceRecord *record)
+static void take_atomic_step(DefectScan *scan, const TraceRecord *record)
 {
+    DefectHost *host = &scan->hosts[record->host];
     const TraceATOMIC_MIGRATION *task = &record->u.ATOMIC_MIGRATION;
     bool has_exported = !task->importing && task->step == ATOMIC_DONE;
     host->exported = (LastExport){.seq = has_exported ? record->seq : 0, .slots = task->slots};
+    if (task->importing && task->step == ATOMIC_DONE) defect_take_import(scan, record);
 }
 
 static void take_slot_keys(DefectScan *scan, const TraceRecord *record)
@@ -288,6 +300,7 @@ static void take_host_record(DefectScan *scan, const TraceRecord *record)
                              .role_seq = record->seq,
                              .exported = host->exported};
         break;
+    case TRACE_PROCESS_EXITED: host->exit_seq = record->seq; break;
     case TRACE_IDENTIFIED: host->node = record->u.IDENTIFIED.node; break;
     case TRACE_PEER_EPOCH:
         if (record->u.PEER_EPOCH.peer == host->node) take_own_epoch(scan, record);
@@ -310,7 +323,7 @@ static void take_host_record(DefectScan *scan, const TraceRecord *record)
         host->has_dropped_keys = true;
         host->dropped_for = host->claim.peer;
         break;
-    case TRACE_ATOMIC_MIGRATION: take_atomic_step(host, record); break;
+    case TRACE_ATOMIC_MIGRATION: take_atomic_step(scan, record); break;
     case TRACE_SLOT_KEYS: take_slot_keys(scan, record); break;
     case TRACE_CALL_SENT:
         host->is_bumped_by_fix |=
