@@ -344,6 +344,9 @@ void slottask_before_sleep(Server *server, NodeEnv *env)
     SlotTask *task = server->slottasks.active;
     server->slottasks.abandoned = NULL;
     if (server->slottasks.told && !server_is_replica(server)) finish_told(server, env);
+    if (server->slottasks.ended_channel != CLIENT_NONE &&
+        repl_state(server->parts.repl) == REPL_CONNECTED)
+        slottask_disconnect(server, &server->slottasks.ended_channel, env);
     if (task && task->is_import) slottask_step_import(server, task, env);
     else if (task) slottask_step_migrate(server, task, env);
     if (server->slottasks.active) slotnews_of_task(server, server->slottasks.active, env);

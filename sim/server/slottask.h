@@ -129,6 +129,8 @@ typedef struct SlotTasks {
      * again; redis-server looks at the clock no more often to see that somebody is silent. */
     uint64_t ticks, clock_ms;
     uint64_t buffer_peak; /* of all imports, in bytes */
+    /* The main channel after STREAM-EOF. It counts as a replica, so a demoted source closes it when it synchronizes. */
+    ClientId ended_channel;
     TaskPoint fail_channel;
     SlotTaskState fail_state;
 } SlotTasks;

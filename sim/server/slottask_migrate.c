@@ -304,7 +304,8 @@ static void end_stream(Server *server, SlotTask *task, Client *client, NodeEnv *
     slottask_append_word(&bytes, "STREAM-EOF");
     server_push(server, client, (Slice){text_chars(&bytes), bytes.size}, env);
     slottask_enter(server, task, TASK_STREAM_EOF, env);
-    task->main_client = CLIENT_NONE; /* the destination closes it, whatever happens here */
+    server->slottasks.ended_channel = task->main_client;
+    task->main_client = CLIENT_NONE; /* it outlives the task */
     text_deinit(&bytes);
 }
 

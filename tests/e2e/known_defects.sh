@@ -36,6 +36,14 @@ occurs_in "8.6" "$root/tests/real/defects/foreign-keys-deleted.lua" 2
 occurs_in "" "$root/tests/real/defects/foreign-keys-deleted.lua" 2 --set careful=true
 occurs_in "8.6" late-takeover 2
 occurs_in "" late-takeover 2 --set careful=true
+# As on real servers, the demoted source closes its channel when it synchronizes.
+sed '/^if setting("careful"/,$d' "$root/scenarios/defects/late-takeover.lua" >channel.lua
+cat >>channel.lua <<'END'
+expect(c.n1:call("CLIENT LIST"):find "syncslots", "the channel is open")
+heal() cut(c.n1, c.n2) wait "5s"
+expect(not c.n1:call("CLIENT LIST"):find "syncslots", "the channel is closed")
+END
+wants 0 run channel.lua --profile redis-8.6
 occurs_in "8.6 9.1" fix-deletes-keys 3
 occurs_in "8.6" sub-replica 12
 occurs_in "9.1" stale-open-slot 3
