@@ -196,7 +196,8 @@ named() {
     says "$2 = 1"
 }
 restarted=$root/tests/real/defects/foreign-keys-deleted.lua
-named "$root/scenarios/defects/late-takeover.lua" late-takeover 'n5 gave up slot 3300 for a claim of n2.*#late-takeover'
+sed '/accepts a write/s/$/ c.n4:call("CLUSTER", "REPLICATE", promoted:id()) wait "2s"/' "$root/scenarios/defects/late-takeover.lua" >confirmed.lua
+named confirmed.lua late-takeover 'n5 gave up slot 3300 for a claim of n2.*#late-takeover'
 named "$restarted" foreign-keys-deleted 'n6 restarted after a promotion.*#dropped-import'
 sed 's/^promoted:restart()/c.n1:kill() & wait "1s" c.n1:restart()/' "$restarted" >source-down.lua
 named source-down.lua foreign-keys-deleted '#dropped-import'
