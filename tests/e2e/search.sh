@@ -73,16 +73,25 @@ replayed() {
     says "$(echo "$3" | tr - ' ') = 1"
     sed -e '/^local c = /s/$/ local guarantees = c:guarantees()/' -e '/^-- The repair/,$d' "$root/tests/real/defects/$1.lua" >unrepaired.lua
     wants 1 explain unrepaired.lua --profile "$2"
-    says "$4.*Tested"
+    says "$4"
     echo 'guarantees:check()' >>unrepaired.lua
     wants 1 run unrepaired.lua --profile "$2"
     says "$3 = 1"
     lacks unexplained
 }
-replayed import-blocked redis-7.0 import-blocked 'as the owner and refuses all requests'
-replayed import-blocked-twice redis-8.6 import-blocked 'as the owner\. .*known defect .unelected-primary'
-replayed reopened-slot redis-7.0 reopened-slot 'Slot 3300 is open'
-replayed partial-setslot valkey-9.1 partial-setslot 'known defect .stale-open-slot.*NOREPLICAS'
+replayed import-blocked redis-7.0 import-blocked 'as the owner and refuses all requests.*Tested'
+replayed import-blocked-twice redis-8.6 import-blocked 'Every request succeeds.*as the owner\. .*known defect .unelected-primary'
+# Two redirections lead to the owner. A repair must leave no cause, so the slot gets one after that of the unelected primary.
+sed '$d' unrepaired.lua >redirected.lua
+cat >>redirected.lua <<'END'
+expect(c.n2:owner(0) == first and first:owner(0) == second and second:call("GET", KEY) == "paid", "the key is served")
+first:restart() wait "3s" first:call "FLUSHALL" first:call("CLUSTER", "REPLICATE", second:id()) wait "30s"
+END
+wants 0 run redirected.lua --profile redis-8.6
+wants 1 explain redirected.lua --profile redis-8.6
+says 'migrating slot 0.*Tested'
+replayed reopened-slot redis-7.0 reopened-slot 'Slot 3300 is open.*Tested'
+replayed partial-setslot valkey-9.1 partial-setslot 'known defect .stale-open-slot.*NOREPLICAS.*Tested'
 
 # A random history is reduced to explicit faults, with the same cause.
 search 0 --profile valkey-9.1 --count 40 --shrink 400

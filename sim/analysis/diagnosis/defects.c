@@ -127,8 +127,7 @@ static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
         if (is_owner != record->u.SLOT_OPENED.importing) return;
         text_append(defect_add_event(scan, DEFECT_STALE_OPEN_SLOT, record, slot),
                     " was promoted with slot %u open, although the slot had moved. No primary had "
-                    "that mark, "
-                    "as after a SETSLOT that failed with NOREPLICAS.",
+                    "that mark, as after a SETSLOT that failed with NOREPLICAS.",
                     slot);
         return;
     }

@@ -104,7 +104,7 @@ static void remove_blocked_slots(Survey *survey)
 {
     for (EACH_NODE(node, &survey->members)) {
         uint32_t slot = survey->nodes[node].blocked_slot;
-        if (slot == SLOT_COUNT || !survey_is_on_main_side(survey, node)) continue;
+        if (!survey->nodes[node].misroutes_slot || !survey_is_on_main_side(survey, node)) continue;
         bitset_remove(survey->present.writable, slot);
         bitset_remove(survey->future.writable, slot);
         survey->majority_serves = false;

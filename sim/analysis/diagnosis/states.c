@@ -170,9 +170,9 @@ static void predict_state(Survey *survey, NodeId node)
             covered_in = span_max(covered_in, survey_clears_in(survey, node, (NodeId)owner));
     }
     if (member->is_primary) member->blocked_slot = find_blocked_slot(survey, node);
-    if (member->blocked_slot < SLOT_COUNT &&
-        !lists_unelected_primary(survey, node, (uint16_t)member->blocked_slot))
-        is_covered = false;
+    member->misroutes_slot = member->blocked_slot < SLOT_COUNT &&
+                             !lists_unelected_primary(survey, node, (uint16_t)member->blocked_slot);
+    if (member->misroutes_slot) is_covered = false;
     member->will_serve =
         reachable >= clusterstate_quorum_of(size) && (is_covered || !needs_coverage);
     bool is_in_minority = reachable_now < clusterstate_quorum_of(size);

@@ -80,6 +80,7 @@ typedef struct Member {
     uint8_t refuses, will_refuse;
     uint32_t good_replicas; /* that it will have */
     uint32_t blocked_slot;  /* that it imports, and so keeps at a former owner; else SLOT_COUNT */
+    bool misroutes_slot;    /* that one: its redirections do not lead to the owner */
 } Member;
 
 typedef struct SlotService {
