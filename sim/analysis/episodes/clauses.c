@@ -216,6 +216,8 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         break;
     case VERB_FORGET: break;
     default:
+        if (verb == VERB_MINORITY && all_have_other(self, verb, events))
+            clause->full = template_text(SENTENCE_MINORITY_LATE);
         if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))
             clause->times = (uint32_t)clause->n;
         break;

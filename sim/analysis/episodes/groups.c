@@ -44,7 +44,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
         return continues_roll(self, opener, event);
     if (event->verb == VERB_DEMOTE)
         return last == EPISODE_HEALING || last == EPISODE_FAILOVER || is_soon;
-    if (event->verb == VERB_MINORITY && last == EPISODE_DETECTION) return is_soon || repeats;
+    if ((event->verb == VERB_MUTUAL || event->verb == VERB_MINORITY) && last == EPISODE_DETECTION)
+        return is_soon || repeats;
     if (kind == EPISODE_DETECTION && opener->verb == VERB_MINORITY && is_soon) return true;
     if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAILOVER && is_soon) return true;
     if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAULT && age <= STATE_DELAY) return true;

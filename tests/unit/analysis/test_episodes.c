@@ -88,6 +88,9 @@ static const struct {
      "c.n1:kill() wait_until(function() return c:owner(0) end) c.n5:freeze() c.n1:restart() wait "
      "'6s' c.n1:failover { force = true }",
      "s: n1 has taken over"},
+    {"primaries = 5, node_timeout = '3s'",
+     "c.n1:kill() wait '3s' isolate { c.n2, c.n3 } wait '3.9s' heal()",
+     "n1 is suspected|sides suspect each other|The network heals|Too few primaries have answered"},
     {"", "link(shop, c.n2, { latency = '300ms' })",
      "Requests to n2 are slow: 33% of the slots|The cluster bus still reaches n2"},
     {"", "one_way(c.n1, { c.n2, c.n3 })",
