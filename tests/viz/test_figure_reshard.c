@@ -117,6 +117,24 @@ static void each_command_or_series_is_one_migration(void)
     }
 }
 
+/* `scale` plans again after each step, and then takes a few slots from other sources. */
+static void a_target_keeps_its_planned_total(void)
+{
+    Play play;
+    MigrationProgress progress = {0};
+    play_open(&play, script_run_whole(CLUSTER(5) "c:scale { primaries = 7 }", 1));
+    for (uint32_t i = 0; i < play.migration->moves.count; i += 50) {
+        const MovedSlot *move = &play.migration->moves.items[i];
+        uint32_t planned = 0;
+        migration_progress(play.migration, (Moment){move->seq, move->time}, &progress);
+        for (uint32_t k = 0; k < progress.pairs.count; k++)
+            if (progress.pairs.items[k].to == move->to) planned += progress.pairs.items[k].planned;
+        CU_ASSERT_EQUAL(planned, SLOT_COUNT / 7);
+    }
+    migration_progress_deinit(&progress);
+    play_close(&play);
+}
+
 static uint32_t recorded_moves(const Play *play, uint64_t until)
 {
     return records_between(&play->index.records, TRACE_OPERATION_MOVED, play->slides.plan.seq,
@@ -260,6 +278,7 @@ void test_figure_reshard_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure: reshard", NULL, NULL);
     CU_ADD_TEST(suite, each_command_or_series_is_one_migration);
+    CU_ADD_TEST(suite, a_target_keeps_its_planned_total);
     CU_ADD_TEST(suite, arrows_add_up_to_the_plan_and_fills_to_the_moves);
     CU_ADD_TEST(suite, a_slot_is_followed_through_its_true_steps);
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);

@@ -26,17 +26,19 @@ static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, Ho
     return &progress->pairs.items[*cursor];
 }
 
-/* A slot outside the plan replaces one of the last slots of the plan. */
-static void balance_pairs(MigrationProgress *progress)
+/* A slot outside the plan replaces one of the last slots of the plan, or of the plan for its target. */
+static void balance_pairs(MigrationProgress *progress, bool keeps_target)
 {
     PairProgress *pairs = progress->pairs.items;
-    for (uint32_t i = 0, last = progress->pairs.count; i < progress->pairs.count; i++) {
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        uint32_t last = progress->pairs.count;
         while (last > 0 && pairs[i].moved > pairs[i].planned) {
-            if (pairs[last - 1].planned <= pairs[last - 1].moved) {
+            PairProgress *other = &pairs[last - 1];
+            if (other->planned <= other->moved || (keeps_target && other->to != pairs[i].to)) {
                 last--;
                 continue;
             }
-            pairs[last - 1].planned--;
+            other->planned--;
             pairs[i].planned++;
         }
     }
@@ -65,7 +67,8 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         planned_pair[move->slot] = 0;
         pair->planned++;
     }
-    balance_pairs(progress);
+    balance_pairs(progress, true);
+    balance_pairs(progress, false);
     if (progress->moved != progress->planned) return;
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         PairProgress pair = progress->pairs.items[i];
