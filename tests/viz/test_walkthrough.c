@@ -248,6 +248,10 @@ static void the_end_card_gives_extent_and_results(void)
         {CLUSTER "c:rolling_restart { profile = 'valkey-9.1' } wait '1s'",
          "failover",
          {"6 nodes restarted", "all 6 running nodes on valkey-9.1", "longest write pause"}},
+        {CLUSTER "c:scale { replicas = 0 } wait '1s'", "last scale", {"scale finished"}},
+        {CLUSTER "c:scale { replicas = 2 } c:scale { replicas = 1 } wait '1s'",
+         "added",
+         {"last scale finished"}},
         {CLUSTER "c:reshard { slots = 2000, from = c.n1, to = c.n3, background = true } "
                  "wait '100ms' c.n3:kill() wait '5s'",
          "finished",

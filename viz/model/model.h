@@ -171,6 +171,7 @@ typedef struct ProcedureModel {
     char name[16];        /* "rolling_restart" */
     SimTime begun, ended; /* ended 0: it is at work */
     bool done;            /* ended, and all was well */
+    bool is_first;        /* of the run */
     uint32_t before;      /* so many steps were done before it */
     ARRAY_OF(ProcedureStep) steps;
     uint32_t now;       /* index of the step under way; steps.count: all are done */

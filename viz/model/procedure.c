@@ -169,6 +169,7 @@ void procedure_at(const Model *model, uint64_t seq, SimTime time, ProcedureModel
     *procedure = (ProcedureModel){.steps = procedure->steps};
     if (!track) return;
     procedure->seq = track->seq;
+    procedure->is_first = !history_procedure(&model->cache->history, track->seq);
     procedure->begun = track->begun;
     memcpy(procedure->name, track->name, sizeof(procedure->name));
     if (track->ended_seq && track->ended_seq <= seq) {

@@ -35,8 +35,8 @@ static void add_procedure(OperationFacts *facts, const ProcedureModel *procedure
     static const char *const verbs[] = {
         [STEP_RESTART] = "restarted", [STEP_ADD] = "added", [STEP_REMOVE] = "removed"};
     if (procedure->done)
-        add_fact(facts, false, "%s finished in %s s", procedure->name,
-                 impact_seconds(procedure->ended - procedure->begun).chars);
+        add_fact(facts, false, "%s%s finished in %s s", procedure->is_first ? "" : "last ",
+                 procedure->name, impact_seconds(procedure->ended - procedure->begun).chars);
     else
         add_fact(facts, true, "%s %s: %u of %u step%s", procedure->name,
                  procedure->ended ? "stopped" : "unfinished", procedure->now,
