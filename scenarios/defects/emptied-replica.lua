@@ -19,10 +19,11 @@ local function await_sync(primary)
 end
 await_sync(successor)
 report("emptied replica", successor:call "DBSIZE" - c.n1:call "DBSIZE")
+c.n2:setslot(0, "stable")
+wait "3s"
 
 -- The repair
 if not setting("repair", true) then return end
-c.n2:setslot(0, "stable")
 for _, primary in ipairs { c.n3, successor } do
   c.n1:call("CLUSTER", "REPLICATE", primary:id())
   await_sync(primary)

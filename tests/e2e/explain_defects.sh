@@ -184,6 +184,10 @@ says 'n7 was promoted, repeated the cleanup.* slot 0' '#dropped-import'
 says 'Every request succeeds'
 lacks dropped-import
 
+wants 1 explain emptied-replica --set repair=false
+says 'is not healthy.*n1 lacks keys of its shard.*#emptied-replica.*the fault remains'
+wants 0 explain emptied-replica
+
 # named SCENARIO CAUSE PATTERN: `explain` and the search name the defect of Redis 8.6, unless it is prevented.
 named() {
     "$program" explain "$1" --profile redis-8.6 >out

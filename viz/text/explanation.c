@@ -64,8 +64,16 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     find_clusters(trace, state, explanation);
     explanation->impact = impact_of_trace(trace, time);
     explanation->defects = defect_events_find(trace, state->seq);
-    for (uint32_t i = 0; i < explanation->clusters.count; i++)
-        diagnose(explanation, sim, trace, &explanation->clusters.items[i]);
+    for (uint32_t i = 0; i < explanation->clusters.count; i++) {
+        ExplainedCluster *cluster = &explanation->clusters.items[i];
+        diagnose(explanation, sim, trace, cluster);
+        /* After the repairs, since their trials do not see these causes. */
+        for (uint32_t k = 0; k < explanation->defects.count; k++) {
+            const DefectEvent *event = &explanation->defects.items[k];
+            if (bitset_has(cluster->hosts, event->host))
+                defect_add_hidden_cause(&cluster->diagnosis, event, state);
+        }
+    }
 }
 
 bool explanation_is_healthy(const Explanation *explanation)

@@ -22,6 +22,9 @@ typedef ARRAY_OF(DefectEvent) DefectEvents;
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq);
 void defect_events_deinit(DefectEvents *events);
 
+/* why_defects.c: adds the cause that the state does not show, if the event has left a replica without its keys. */
+void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const TraceState *state);
+
 /* Sets `slots` to those that the observer assigns to a replica, at an epoch that no present claim exceeds
  * (protocol.md §6.10). False if there are none. */
 struct Facts;

@@ -2,6 +2,8 @@
 #include "sim/analysis/diagnosis/findings.h"
 #include "sim/analysis/facts/service.h"
 
+#define FAULT_REMAINS "Every slot is served, but the fault remains until it is repaired."
+
 #define GOSSIP_RESOLUTION SIM_SEC /* of the times in a gossip entry (protocol.md §3.9) */
 
 static bool is_complete(const uint64_t *slots)
@@ -261,9 +263,19 @@ static void forecast_recovery(const Findings *findings)
     } else if (!out->needs_repair) {
         text_append(&out->forecast, "This will pass by itself.");
     } else {
-        text_append(&out->forecast,
-                    "Every slot is served, but the fault remains until it is repaired.");
+        text_append(&out->forecast, FAULT_REMAINS);
     }
+}
+
+void summarize_lasting_cause(Diagnosis *out)
+{
+    bool passes = out->outlook == OUTLOOK_RECOVERS && out->impact == IMPACT_NONE &&
+                  out->recovers_in == 0 && !out->is_at_risk;
+    out->needs_repair = true;
+    if (!passes && !diagnosis_is_healthy(out)) return;
+    out->outlook = OUTLOOK_RECOVERS;
+    text_clear(&out->forecast);
+    text_append(&out->forecast, FAULT_REMAINS);
 }
 
 /* Nobody has a link to a primary that announces a wrong address, so only its own pings keep it from

@@ -229,6 +229,25 @@ static void find_slot_on_replica(const Survey *survey, History *history, Cause *
     }
 }
 
+/* --- emptied-replica --- */
+
+void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const TraceState *state)
+{
+    const HostState *host = &state->hosts.items[event->host];
+    if (event->defect != DEFECT_EMPTIED_REPLICA || event->is_over || !state_runs_node(host) ||
+        host->repl != REPL_CONNECTED || host->repl_primary == NODE_NONE)
+        return;
+    Cause cause = {.kind = CAUSE_REPLICA_DISCONNECTED};
+    array_push(NULL, &cause.hosts, event->host);
+    array_push(NULL, &cause.hosts, state->nodes.items[host->repl_primary].host);
+    text_append(&cause.text,
+                "*%s* lacks keys of its shard. Force a full synchronization before any failover.",
+                host->name);
+    text_append(name_defect(&cause, "This is", event->defect), "%s", text_chars(&event->text));
+    array_push(NULL, &out->causes, cause);
+    summarize_lasting_cause(out);
+}
+
 /* --- lowered-epoch: no request fails, so it has no cause --- */
 
 void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out)
