@@ -4,8 +4,6 @@
 #include "sim/base/bitset.h"
 #include "sim/base/assert.h"
 #include "sim/base/hash.h"
-#include "sim/rdb/rdb.h"
-#include "sim/rdb/rdb_value.h"
 #include "sim/store/dict.h"
 #include "sim/store/list.h"
 #include "sim/store/xstream.h"
@@ -192,31 +190,6 @@ uint64_t image_count(Slice bytes)
 {
     ByteReader in = {.bytes = (const uint8_t *)bytes.chars, .size = bytes.size};
     return bytes.size > 0 ? bytes_get_varint(&in) : 0;
-}
-
-bool image_compresses_below(Slice bytes, uint64_t limit, Mem *mem)
-{
-    ByteReader in = {.bytes = (const uint8_t *)bytes.chars, .size = bytes.size};
-    ByteWriter file = {.mem = mem};
-    for (uint64_t left = bytes_get_varint(&in); left > 0 && file.size < limit;) {
-        Slice name = get_slice(&in);
-        (void)bytes_get_varint(&in); /* the expiry */
-        SIM_ASSERT(in.at < in.size);
-        if (in.bytes[in.at] == VALUE_NONE) { /* the next database */
-            in.at++;
-            continue;
-        }
-        Value value;
-        get_value(&in, &value, mem);
-        bytes_put_u8(&file, (uint8_t)value.type);
-        rdb_put_string(&file, name);
-        rdb_put_value(&value, rdb_oldest_version(&value), &file);
-        value_free(mem, &value);
-        left--;
-    }
-    bool is_below = file.size < limit;
-    bytes_deinit(&file);
-    return is_below;
 }
 
 /* The database of the next key. */

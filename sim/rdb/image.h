@@ -11,8 +11,6 @@
 /* The keys of all databases with their expiries, and the libraries of functions. */
 void image_save(const Keyspace *keys, ByteWriter *out);
 uint64_t image_count(Slice bytes); /* keys in them */
-/* Whether the names and values take less than `limit` bytes in a compressed RDB file. */
-bool image_compresses_below(Slice bytes, uint64_t limit, Mem *mem);
 /* Replaces the contents of `keys`; false (and empty keys) for bytes that are none. */
 bool image_load(Keyspace *keys, Slice bytes, Mem *mem);
 

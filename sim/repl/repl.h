@@ -77,7 +77,6 @@ typedef struct ReplMsg {
     bool is_rdb_channel; /* CONF: this connection is for the RDB alone */
     uint64_t fsynced;    /* ACK: the offset that the append-only file has on disk; 0: none */
     uint8_t version;     /* of the RDB format. CONF: the replica's own; FULLRESYNC: of the copy */
-    bool is_compressed;  /* FULLRESYNC: the primary has rdbcompression */
     Blob
         content; /* STREAM: pieces, repl_stream.c; last RDB: the keyspace, image.h; CONF: password */
 } ReplMsg;
@@ -143,7 +142,6 @@ void repl_save_began(Repl *repl, NodeEnv *env);
 void repl_save_done(Repl *repl, const DiskRdb *rdb, NodeEnv *env);
 /* The copy of a full synchronisation that has come and waits to be loaded; false: there is none. */
 bool repl_copy(const Repl *repl, Slice *image, uint64_t *data);
-bool repl_copy_is_compressed(const Repl *repl);
 void repl_load_copy(Repl *repl, NodeEnv *env); /* nothing happens if it was given up meanwhile */
 /* repl-diskless-load, in the order of its words. */
 typedef enum ReplLoad {
@@ -157,7 +155,6 @@ void repl_set_load(Repl *repl, ReplLoad load);
 typedef enum ReplLoading { REPL_LOADS_NOTHING, REPL_LOADS, REPL_LOADS_ASIDE } ReplLoading;
 ReplLoading repl_loading(const Repl *repl);
 void repl_set_save_delay(Repl *repl, uint32_t delay_us); /* rdb-key-save-delay */
-void repl_set_compression(Repl *repl, bool compresses);  /* rdbcompression */
 /* dual-channel-replication-enabled or repl-rdb-channel, and replica-full-sync-buffer-limit (0: the
  * hard output limit for replicas). */
 void repl_set_channel(Repl *repl, bool is_enabled, uint64_t buffer_limit);

@@ -168,7 +168,6 @@ void follow_on_fullresync(Repl *repl, const ReplMsg *msg)
     repl->sync_offset = msg->offset;
     repl->sync_database = msg->database;
     repl->sync_version = msg->version;
-    repl->is_copy_compressed = msg->is_compressed;
 }
 
 /* --- full sync and stream --- */
@@ -309,11 +308,6 @@ bool repl_copy(const Repl *repl, Slice *image, uint64_t *data)
     *image = blob_slice(repl->copy);
     *data = repl->copy_data;
     return repl->has_copy;
-}
-
-bool repl_copy_is_compressed(const Repl *repl)
-{
-    return repl->is_copy_compressed;
 }
 
 /* The data set is replaced, and with it the history. The first ACK puts this replica online. */

@@ -159,7 +159,6 @@ struct Repl {
     bool has_copy;         /* all of it is there, and it is not loaded yet */
     Blob copy;
     uint64_t copy_data;
-    bool is_copy_compressed;
     Lineage copy_lineage;
     ReplLoad load;
     ReplLoading loading;  /* in state REPL_SYNC */
@@ -172,7 +171,6 @@ struct Repl {
     uint64_t attempts, attempts_total; /* to connect: since the link was last up; ever */
     uint32_t up_since_s;
     uint32_t save_delay_us;
-    bool compresses;
     uint32_t last_io_s, down_since_s;
 
     uint32_t client_ids;                             /* given so far */

@@ -19,11 +19,6 @@
 
 /* --- sending --- */
 
-void repl_set_compression(Repl *repl, bool compresses)
-{
-    repl->compresses = compresses;
-}
-
 /* The RDB in pieces, so that a slow transfer shows as progress. Simplified: it is read at one
  * instant and loaded in one. `data` is the size of what has no contents. */
 static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data, Lineage lineage,
@@ -69,7 +64,6 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
                      .offset = offset,
                      .database = repl->database,
                      .client = attached->client,
-                     .is_compressed = repl->compresses,
                      .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
     repl_send(repl, attached->link, reply, env);
 }

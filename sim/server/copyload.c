@@ -4,7 +4,6 @@
  * The process does nothing else meanwhile. But each time it has read loading-process-events-interval-bytes, it looks at
  * its clients, who get -LOADING, and at the cluster bus. Timers wait for the end. */
 #include "sim/base/assert.h"
-#include "sim/rdb/image.h"
 #include "sim/server/persist.h"
 #include "sim/server/server_inside.h"
 #include "sim/server/slotstates.h"
@@ -27,19 +26,14 @@ void copyload_on_config(Server *server)
                      configure_number(server, "replica-full-sync-buffer-limit", 0));
     uint64_t delay_us = configure_number(server, "rdb-key-save-delay", 0);
     repl_set_save_delay(server->parts.repl, (uint32_t)delay_us);
-    repl_set_compression(server->parts.repl, !configure_has(server, "rdbcompression", "no"));
 }
 
-/* How often the sockets are polled: never, if the file is shorter than the interval. Simplified: a longer file
- * counts with its uncompressed size. */
-static uint64_t looks_within(const Server *server, Slice image, uint64_t data)
+/* So often it looks up before it has read `bytes`; 0: not at all. */
+static uint64_t looks_within(const Server *server, uint64_t bytes)
 {
     uint64_t interval =
         configure_number(server, "loading-process-events-interval-bytes", INTERVAL_BYTES);
-    uint64_t looks = interval > 0 ? (image.size + data) / interval : 0;
-    if (looks == 0 || data >= interval || !repl_copy_is_compressed(server->parts.repl))
-        return looks;
-    return image_compresses_below(image, interval - data, server->mem) ? 0 : looks;
+    return interval > 0 ? bytes / interval : 0;
 }
 
 static void end_loading(Server *server, NodeEnv *env)
@@ -58,7 +52,7 @@ SimSpan server_take_copy(Server *server, NodeEnv *env)
     Persist *persist = &server->persist;
     if (server->copy_slice > 0 || !repl_copy(server->parts.repl, &image, &data)) return 0;
     SimSpan span = persist_image_span(server, image, data);
-    uint64_t bytes = image.size + data, looks = looks_within(server, image, data);
+    uint64_t bytes = image.size + data, looks = looks_within(server, bytes);
     if (repl_loading(server->parts.repl) != REPL_LOADS_NOTHING) span = 0; /* loaded as it came */
     if (persist->child.kind == CHILD_RDB)
         persist_stop_child(server); /* its file would be the older one */
