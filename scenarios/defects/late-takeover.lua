@@ -1,5 +1,5 @@
 -- Redis 8.6; --set careful=true avoids it: docs/reference/known-defects.md#late-takeover
-title "An atomic migration completes after its source was replaced"
+title "A migration completes from a replaced source"
 
 local KEY = "{b}order" -- in slot 3300
 local c = cluster { primaries = 3, replicas = 1, node_timeout = "3s", formed = true, repl_diskless_sync_delay = 0 }
