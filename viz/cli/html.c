@@ -3,6 +3,11 @@
 
 #include <string.h>
 
+/* If a local file uses localStorage before Chromium has committed the navigation, it gets an empty
+ * storage whose writes are lost without an error. Reading document.cookie waits for the commit. */
+#define AWAIT_COMMIT_SCRIPT                                                                        \
+    "<script>try{if(location.protocol==\"file:\")document.cookie}catch{}</script>\n"
+
 /* Applies the reader's theme before the first paint (viz/web/player/theme.ts). */
 #define THEME_SCRIPT                                                                               \
     "<script>try{document.documentElement.dataset.theme=new URLSearchParams(location.search)"      \
@@ -50,7 +55,7 @@ void html_begin(Text *out, const char *language, const char *root_class, const c
                 "<meta name=\"viewport\" content=\"width=device-width%s\">\n<title>",
                 root_class ? "" : ", viewport-fit=cover");
     html_append_text(out, title);
-    text_append(out, " - Slotscope</title>\n" THEME_SCRIPT);
+    text_append(out, " - Slotscope</title>\n" AWAIT_COMMIT_SCRIPT THEME_SCRIPT);
 }
 
 void html_begin_body(Text *out, const char *language, const char *body_class)

@@ -14,7 +14,7 @@ import { testPlayground, testWalkthrough } from "./playground_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 import { testTerminal } from "./terminal_test";
-import { testTheme } from "./theme_test";
+import { testLocalStorage, testTheme } from "./theme_test";
 import { testWork } from "./work_test";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
@@ -32,6 +32,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   site: testSite,
   "own-course": testOwnCourse,
   theme: testTheme,
+  "local-storage": testLocalStorage,
   work: testWork,
   homework: testHomework,
   exam: testExam,

@@ -1,5 +1,6 @@
 // theme_test.ts -- every page has the system's theme or the chosen one, from its first paint.
 import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { press } from "./playground_test";
@@ -8,6 +9,7 @@ import { type Setup, Tab } from "./tab";
 
 const [DARK, LIGHT, CONTRAST] = ["rgb(13, 16, 20)", "rgb(250, 250, 248)", "rgb(0, 0, 0)"];
 const PAGES = ["index", "guide", "exam", "04-hash-slots"];
+const RELOADS = 150;
 
 /** Scripts in files arrive after the first paint, so they are left out. */
 async function checkFirstPaints(page: Page, origin: string, color: string): Promise<void> {
@@ -50,4 +52,20 @@ export async function testTheme(setup: Setup): Promise<void> {
   } finally {
     server.close();
   }
+}
+
+/** The theme is the first use of the storage. See AWAIT_COMMIT_SCRIPT in viz/cli/html.c: the race is likeliest in a short page. */
+export async function testLocalStorage(setup: Setup): Promise<void> {
+  const html = readFileSync(join(setup.pages, "beats.html"), "utf8"),
+    file = join(setup.pages, "head.html");
+  writeFileSync(file, html.slice(0, html.indexOf("<style")));
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  await page.goto(`file://${file}`);
+  await page.evaluate(() => localStorage.setItem("slotscope theme", "contrast"));
+  for (let i = 1; i <= RELOADS; i++) {
+    await page.reload();
+    assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), "contrast", `reload ${i}`);
+  }
+  await tab.close();
 }
