@@ -12,6 +12,7 @@ const hasFocus = (page: Page): Promise<boolean> => field(page).evaluate((it) => 
 async function checkEcho(page: Page, line: string): Promise<void> {
   await field(page).fill(line);
   const shown = await field(page).evaluate(async (it) => {
+    it.closest(".terminal")!.querySelector(".terminal-log")!.scrollTop = 0; // its event arrives after the key
     it.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
     await new Promise(requestAnimationFrame);
     return it.closest(".terminal")!.textContent;

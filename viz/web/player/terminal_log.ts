@@ -132,6 +132,7 @@ export class TerminalLog {
   }
 
   private noteScroll(): void {
+    if (this.version === "") return; // an earlier scroll must not cancel follow() before the next frame
     const { scrollTop, scrollHeight, clientHeight } = this.root;
     if (scrollHeight - scrollTop - clientHeight < END_PX) this.follows = this.first + this.rows.length === this.count;
     else if (scrollTop < this.scrolledTo) this.follows = false;
