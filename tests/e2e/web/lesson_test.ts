@@ -140,6 +140,7 @@ export async function testTurns(setup: Setup): Promise<void> {
   await says(page, /Crash both/);
   await page.keyboard.press("2");
   await page.keyboard.press("1");
+  await page.getByRole("button", { name: "Run", exact: true, disabled: false }).waitFor(); // from the next frame on
   await tabTo(page, /^Run$/);
   await page.keyboard.press("Enter");
   await says(page, /Goal reached\. The moves were ba\./);
