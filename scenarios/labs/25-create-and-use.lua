@@ -220,6 +220,9 @@ local function after_failover(typed, owner)
     return lab.miss("%s is down, so it cannot even redirect you. Connect to a running node, such as port %d.", victim, owner.port), line
   end
   if typed.last.error:find "^MOVED" then return lab.progress("The slot has a new owner. Ask it on port %d, or use `redis-cli -c`.", owner.port), line end
+  if first_node(function(node) return node:status() == "running" and node:owner(MIA) == victim end) then
+    return lab.waiting("0s", "%s is a primary now, and announces its slots to the other nodes.", owner)
+  end
   return lab.progress("%s has replaced %s%s. Now ask a running node for the cart.", owner, victim, was_ordered(typed) and "" or " by a majority vote"), line
 end
 
