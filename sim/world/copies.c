@@ -65,6 +65,12 @@ static bool has_rival(const Sim *sim, const Host *host)
     return false;
 }
 
+static void note_role(Host *host, bool is_replica)
+{
+    host->has_old_history = is_replica && (host->is_replaced || host->has_old_history);
+    host->is_replaced = false;
+}
+
 void copies_note_record(Sim *sim, const TraceRecord *record)
 {
     switch ((unsigned)record->type) {
@@ -75,7 +81,10 @@ void copies_note_record(Sim *sim, const TraceRecord *record)
         if (record->u.ATOMIC_MIGRATION.step < ATOMIC_DONE) return;
         break;
     case TRACE_ROLE_CHANGED:
-    case TRACE_IDENTIFIED: world_host(sim, record->host)->is_replaced = false; break;
+        note_role(world_host(sim, record->host), record->u.ROLE_CHANGED.primary != NODE_NONE);
+        break;
+    case TRACE_IDENTIFIED: note_role(world_host(sim, record->host), false); break;
+    case TRACE_REPL_SYNCED: world_host(sim, record->host)->has_old_history = false; break;
     case TRACE_DATA_DROPPED:
     case TRACE_PROCESS_EXITED:
     case TRACE_PROCESS_FROZEN:
@@ -83,7 +92,6 @@ void copies_note_record(Sim *sim, const TraceRecord *record)
     case TRACE_NET_RULE_ADDED:
     case TRACE_NET_RULE_REMOVED:
     case TRACE_SELF_REPL:
-    case TRACE_REPL_SYNCED:
     case TRACE_COPY_REFUSED: break;
     default: return;
     }
@@ -97,7 +105,8 @@ static bool has_data_in_memory(const Host *host)
     return host_has_process(host) && !host->loading;
 }
 
-/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. */
+/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. A cut from only
+ * its predecessor does not count, because the writes that this has kept would then seem safe. */
 void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;
@@ -108,7 +117,8 @@ void copies_find_detached(Sim *sim)
         const Host *primary = primary_of(sim, &sim->hosts.items[i]);
         if (!primary || !has_data_in_memory(&sim->hosts.items[i])) continue;
         HostId number = (HostId)(primary - sim->hosts.items);
-        bitset_add(followed, number);
+        if (!sim->hosts.items[i].has_old_history || primary->status != PROCESS_RUNNING)
+            bitset_add(followed, number);
         if (primary->status == PROCESS_RUNNING && net_path(sim->net, number, (HostId)i, &path) &&
             path.loss_ppm < RULE_LOSS_OF_ALL_PPM)
             bitset_add(connected, number);
