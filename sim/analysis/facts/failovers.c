@@ -1,6 +1,7 @@
 /* failovers.c -- see failovers.h. */
 #include "sim/analysis/facts/failovers.h"
 
+#include "sim/analysis/facts/sides.h"
 #include "sim/base/slice.h"
 #include "sim/trace/record.h"
 
@@ -53,6 +54,18 @@ static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
     return &failovers->failures.items[number - 1];
 }
 
+/* An earlier fault, such as a cut link, has not caused a FAIL, and this voter suspects the node because of a later one. */
+static bool has_later_cause(const NodeFailure *last, const TraceState *outline,
+                            const FaultList *faults, const TraceRecord *record)
+{
+    if (last->failed || last->asked || faults->all.count == 0 ||
+        faults->all.items[faults->all.count - 1].from <= last->down ||
+        !sides_is_voter(state_own_entry(outline, record->host)))
+        return false;
+    const Fault *fault = faults_behind(faults, record);
+    return fault && fault->from > last->down;
+}
+
 /* A failure begins with the first suspicion of a silence. */
 static void take_suspicion(Failovers *failovers, const TraceState *outline, const FaultList *faults,
                            const TraceRecord *record)
@@ -61,7 +74,8 @@ static void take_suspicion(Failovers *failovers, const TraceState *outline, cons
     SimTime since = clock_since(record->time, record->u.SUSPECTED.silence);
     NodeFailure *last = failure_of(failovers, node);
 
-    if (node >= outline->nodes.count || (last && last->suspect >= since)) return;
+    if (node >= outline->nodes.count) return;
+    if (last && last->suspect >= since && !has_later_cause(last, outline, faults, record)) return;
     const Fault *fault = faults_behind(faults, record);
     NodeFailure failure = {.node = node,
                            .host = outline->nodes.items[node].host,
