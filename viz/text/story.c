@@ -104,36 +104,54 @@ static void print_line(Narrator *narrator, const char *margin, const Text *text,
     printer->is_lesson = false;
 }
 
+static double rounded_seconds(SimTime time)
+{
+    SimTime tenths = (time + 50 * SIM_MS) / (100 * SIM_MS);
+    return (double)tenths / 10;
+}
+
+/* The margin has the time at which an episode begins, but its counts are those of a later moment. */
+static void append_count_time(Text *line, SimTime time)
+{
+    text_append(line, " (Counted at %.1f s.)", rounded_seconds(time));
+}
+
+/* Returns whether the line has text, and differs from *previous, which it replaces. */
+static bool is_new_line(Text *previous, const Text *line)
+{
+    bool is_new = line->size > 0 && strcmp(text_chars(line), text_chars(previous)) != 0;
+    text_clear(previous);
+    text_append(previous, "%s", text_chars(line));
+    return is_new;
+}
+
 static void print_episode(StoryPrinter *self, uint32_t index, const Episode *episode)
 {
     Text margin = {0};
     Caption *caption = &self->caption;
-    SimTime tenths = (episode->begin.time + 50 * SIM_MS) / (100 * SIM_MS);
+    SimTime shown = episode->shown.time;
     narrate_until(self, episode->begin.seq);
     if (episode->kind == EPISODE_SAY || episode->kind == EPISODE_QUESTION) return;
     advance(self, episode->shown.seq);
     if (index == 0) narrate_until(self, self->state.title_seq);
     episodes_caption_of(self->episodes, index, &self->state, caption);
-    text_append(&margin, "%5.1f s  ", (double)tenths / 10);
+    text_append(&margin, "%5.1f s  ", rounded_seconds(episode->begin.time));
     print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
     if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* with all its redirects */
         advance(self, episode->end.seq);
-        episodes_caption_at(self->episodes, &self->state, episode->end.time, caption);
+        shown = episode->end.time;
+        episodes_caption_at(self->episodes, &self->state, shown, caption);
     }
-    bool is_news = index == 0
-                       ? caption->is_harmful
-                       : strcmp(text_chars(&caption->effect), text_chars(&self->effect)) != 0;
+    bool has_effect = is_new_line(&self->effect, &caption->effect) &&
+                      (index > 0 || caption->is_harmful) && episode->kind != EPISODE_END;
+    bool has_reason = is_new_line(&self->reason, &caption->reason) && index > 0;
+    if (caption->effect_counts_writes) append_count_time(&caption->effect, shown);
+    if (caption->reason_counts_writes) append_count_time(&caption->reason, shown);
     memset(margin.chars, ' ', margin.size);
-    if (is_news && caption->effect.size > 0 && episode->kind != EPISODE_END)
+    if (has_effect)
         print_line(self->narrator, text_chars(&margin), &caption->effect,
                    caption->is_harmful ? STYLE_BAD : STYLE_PLAIN);
-    if (index > 0 && caption->reason.size > 0 &&
-        strcmp(text_chars(&caption->reason), text_chars(&self->reason)) != 0)
-        print_line(self->narrator, text_chars(&margin), &caption->reason, STYLE_FAINT);
-    text_clear(&self->reason);
-    text_append(&self->reason, "%s", text_chars(&caption->reason));
-    text_clear(&self->effect);
-    text_append(&self->effect, "%s", text_chars(&caption->effect));
+    if (has_reason) print_line(self->narrator, text_chars(&margin), &caption->reason, STYLE_FAINT);
     text_deinit(&margin);
 }
 

@@ -168,6 +168,18 @@ static bool all_have_other(const Episodes *self, Verb verb, IndexRange events)
     return true;
 }
 
+/* Was one of the hosts down or frozen at this record? */
+static bool has_stopped_host(const Episodes *self, const HostBits *hosts, uint64_t seq)
+{
+    for (uint32_t i = 0; i < self->facts->faults.all.count; i++) {
+        const Fault *fault = &self->facts->faults.all.items[i];
+        if ((fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE) &&
+            fault_is_active(fault, seq) && bitset_has(hosts->words, fault->host))
+            return true;
+    }
+    return false;
+}
+
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
 {
     const VerbRow *row = template_verb(verb);
@@ -207,7 +219,10 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
     case VERB_SUSPECT:
     case VERB_MUTUAL:
         clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
-        if (all_have_other(self, verb, events)) clause->full = template_text(SENTENCE_SUSPECT_LINK);
+        if (all_have_other(self, verb, events))
+            clause->full = template_text(has_stopped_host(self, &clause->who, last->at.seq)
+                                             ? SENTENCE_SUSPECT_EARLY
+                                             : SENTENCE_SUSPECT_LINK);
         break;
     case VERB_HANDOVER:
         if (self->events.items[events.first].verb == VERB_ROLL)

@@ -95,6 +95,26 @@ static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *role
     self->on_outdated += at_risk;
 }
 
+static bool reaches_majority_nodes(const ClientEffect *self, HostId host)
+{
+    for (uint32_t i = 0; i < self->state->hosts.count; i++)
+        if (bitset_has(self->majority.words, i) &&
+            !(state_reachable(self->state, host, (HostId)i) &&
+              state_reachable(self->state, (HostId)i, host)))
+            return false;
+    return true;
+}
+
+/* A node that stands for the clients of the majority side, which a cut between two of its nodes does not affect. */
+static HostId majority_place(const ClientEffect *self, HostId observer)
+{
+    if (observer == HOST_NONE || reaches_majority_nodes(self, observer)) return observer;
+    for (uint32_t i = 0; i < self->state->hosts.count; i++)
+        if (bitset_has(self->majority.words, i) && reaches_majority_nodes(self, (HostId)i))
+            return (HostId)i;
+    return observer;
+}
+
 /* Without a workload, the majority side is judged. */
 static void survey(ClientEffect *self)
 {
@@ -109,7 +129,7 @@ static void survey(ClientEffect *self)
     }
     if (hosts_count(&self->clients) == 0) {
         HostId observer = effect_observer(self, HOST_NONE);
-        availability_from(&self->worst, self->state, observer, observer);
+        availability_from(&self->worst, self->state, majority_place(self, observer), observer);
     }
     availability_deinit(&scratch);
 }
@@ -171,6 +191,7 @@ static void say_at_risk(const ClientEffect *self)
     Sentence sentence = hosts_count(&self->majority) > 0 ? SENTENCE_AT_RISK : SENTENCE_UNREPLICATED;
     say(self, self->on_outdated == self->at_risk ? SENTENCE_LACKING : sentence,
         (Clause){.who = self->outdated, .n = self->at_risk});
+    self->out->effect_counts_writes = true;
 }
 
 static bool say_harm(const ClientEffect *self)

@@ -3,8 +3,6 @@
 
 #include "sim/analysis/metrics/metrics_peers.h"
 
-#define SHOWN_LEAD (100 * SIM_MS)
-
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
 {
     Episodes *self = mem_alloc(NULL, sizeof(*self));
@@ -200,7 +198,7 @@ static void caption_clear(Caption *caption)
     text_clear(&caption->event);
     text_clear(&caption->effect);
     text_clear(&caption->reason);
-    caption->is_harmful = false;
+    caption->is_harmful = caption->effect_counts_writes = caption->reason_counts_writes = false;
 }
 
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)

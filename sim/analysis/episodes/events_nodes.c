@@ -116,7 +116,11 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
     bool is_partial =
         bitset_has(self->majority.words, host) && !connects(outline, record->host, host);
-    groups_add(self, verb, host, is_partial ? record->host : HOST_NONE,
+    const HostState *process = &outline->hosts.items[host];
+    const Fault *cause = faults_behind(&self->facts->faults, record);
+    bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
+                         cause->from < process->since;
+    groups_add(self, verb, host, is_partial || was_cut_first ? record->host : HOST_NONE,
                record->u.SUSPECTED.silence);
 }
 

@@ -28,6 +28,7 @@
 #include "sim/trace/record.h"
 
 #define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
+#define SHOWN_LEAD  (100 * SIM_MS) /* a slide is usually this long before the end of its episode */
 
 typedef enum Verb {
 #define VERB(NAME, ...) VERB_##NAME,

@@ -99,6 +99,42 @@ static bool of_loss(const ClientEffect *self)
                       (Clause){0});
 }
 
+static bool reaches_replica(const TraceState *state, HostId primary)
+{
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (state_runs_node(&state->hosts.items[i]) &&
+            state_host_of(state, state_own_entry(state, (HostId)i)->primary) == primary &&
+            state_reachable(state, primary, (HostId)i))
+            return true;
+    return false;
+}
+
+/* Writes that were at risk at the previous slide, and are neither at risk nor lost now. */
+static bool of_survival(const ClientEffect *self)
+{
+    const RunFacts *facts = self->episodes->facts;
+    const TraceState *state = self->state;
+    HostBits survivors = {{0}}, stopped = {{0}}, running = {{0}};
+    Stretch window = {clock_since(self->opener->at.time, SHOWN_LEAD), self->time};
+    uint8_t roles[HOSTS_MAX];
+    discards_find_survivors(&facts->discards, window, survivors.words);
+    if (hosts_count(&survivors) == 0 || hosts_count(&self->risky) > 0) return false;
+    roles_at(self->episodes, state->seq, roles);
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        if (host->observed.at_risk > 0) return false;
+        /* After an empty restart, the writes at risk are those that a replica already has. */
+        if (bitset_has(survivors.words, i) && roles[i] == HOST_OWNER &&
+            reaches_replica(state, (HostId)i) &&
+            !empty_restarts_last(&facts->empty_restarts, (HostId)i, state->seq))
+            bitset_add(state_runs_node(host) ? running.words : stopped.words, i);
+    }
+    if (hosts_count(&stopped) > 0)
+        return reason_say(self, SENTENCE_DELIVERED, (Clause){.who = stopped});
+    return hosts_count(&running) > 0 &&
+           reason_say(self, SENTENCE_CATCHES_UP, (Clause){.who = running});
+}
+
 static bool of_detection(const ClientEffect *self)
 {
     if (hosts_count(&self->majority) == 0) return false;
@@ -150,6 +186,7 @@ static bool of_harmless_fault(const ClientEffect *self)
         unreplicated.n += self->state->hosts.items[i].observed.at_risk;
     }
     if (hosts_count(&minority.who) > 0) return reason_say(self, SENTENCE_NOTICES_LATER, minority);
+    self->out->reason_counts_writes = unreplicated.n > 0;
     if (unreplicated.n > 0) return reason_say(self, SENTENCE_NO_WAIT, unreplicated);
     if (self->opener->verb == VERB_FIREWALL)
         return fault_of(self)->rule->port == PORT_BUS &&
@@ -242,9 +279,9 @@ static bool of_verb(const ClientEffect *self)
 void reason_text(const ClientEffect *self)
 {
     static bool (*const reasons[])(const ClientEffect *) = {
-        of_start,       of_empty_restart, of_loss,          of_detection,      of_takeover,
-        of_recovery,    of_risk,          reason_of_outage, of_outdated_copy,  of_harmless_fault,
-        of_short_fault, of_migration,     of_verb,          reason_of_slowness};
+        of_start,          of_empty_restart, of_loss,      of_survival,      of_detection,
+        of_takeover,       of_recovery,      of_risk,      reason_of_outage, of_outdated_copy,
+        of_harmless_fault, of_short_fault,   of_migration, of_verb,          reason_of_slowness};
     if (groups_kind(self->episodes, self->group) == EPISODE_SAY) return;
     for (size_t i = 0; i < ARRAY_LENGTH(reasons) && !reasons[i](self); i++) continue;
 }

@@ -23,5 +23,7 @@ void discards_take(Discards *discards, const TraceState *outline, const TraceRec
 /* The writes of a host (HOST_NONE: of all) that were discarded from window.from to before window.to. */
 uint64_t discards_within(const Discards *discards, HostId host, Stretch window);
 uint64_t discards_at_risk(const Discards *discards, SimTime time);
+/* Adds the hosts whose writes at risk have become fewer within the window, although none was discarded. */
+void discards_find_survivors(const Discards *discards, Stretch window, uint64_t *hosts);
 
 #endif
