@@ -1,5 +1,6 @@
 /* table.c -- the results of a sweep for people and for spreadsheets. */
 #include "sim/analysis/sweep/line.h"
+#include "sim/analysis/sweep/numbers.h"
 #include "sim/analysis/sweep/series.h"
 #include "sim/base/quote.h"
 #include "sim/base/utf8.h"
@@ -146,6 +147,16 @@ static void put_number(Text *out, double value)
     text_deinit(&digits);
 }
 
+/* What follows the numbers of a series whose name could be taken for another. */
+static const char *remark_of(const Series *series)
+{
+    if (series->is_report) return numbers_is_measure(series->name) ? " (report)" : "";
+    if (strcmp(series->name, "broken") == 0) return " (invariants)";
+    return strcmp(series->name, "held") == 0 || strcmp(series->name, "failed") == 0
+               ? " (expectations)"
+               : "";
+}
+
 static void put_rows(const Table *table, const Series *series, Text *out)
 {
     static const double parts[] = {0.5, 0.1, 0.9, 0.99};
@@ -162,7 +173,7 @@ static void put_rows(const Table *table, const Series *series, Text *out)
             put_number(out, series_quantile(values, n, parts[k]));
         if (n > 0) put_number(out, values[0]);
         if (n > 0) put_number(out, values[n - 1]);
-        text_append(out, "\n");
+        text_append(out, "%s\n", remark_of(series));
     }
 }
 
@@ -240,6 +251,7 @@ static void put_constants(const SeriesList *list, Text *out)
         text_append(out, any ? ", " : "\nequal in all runs: ");
         quote_terminal(out, slice_of(series->name), TERMINAL_LINE);
         text_append(out, json_is_exact_integer(value) ? " %.0f" : " %.6g", value);
+        text_append(out, "%s", remark_of(series));
         any = true;
     }
     if (any) text_append(out, "\n");
