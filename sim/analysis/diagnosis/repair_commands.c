@@ -129,7 +129,9 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
              action_needs_tls(action, facts) ? " --tls" : "");
     switch (action->kind) {
     case ACTION_START: /* node lists do not show how a server is started */
-        if (!facts->lists) append_systemctl(out, state, host, "start");
+        if (facts->details[host].has_no_power)
+            text_append(out, "# power on %s, and start its server", state->hosts.items[host].name);
+        else if (!facts->lists) append_systemctl(out, state, host, "start");
         else
             text_append(out, "# start or resume %s, or repair its network",
                         state->hosts.items[host].name);

@@ -436,6 +436,20 @@ static void a_trace_gets_untested_repairs_with_real_commands(void)
     script_run_close(&run);
 }
 
+static void a_machine_without_power_is_not_reached_by_ssh(void)
+{
+    ScriptRun run = script_run_whole(CLUSTER("") "c.n5:power_off() wait '8s'", 1);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Diagnosis diagnosis = {0};
+    diagnose_trace(&diagnosis, trace, trace_count(trace), trace_end(trace), NULL);
+    diagnosis_suggest_repairs(&diagnosis, trace, trace_count(trace), NULL);
+    CU_ASSERT_FATAL(diagnosis.repairs.count > 0);
+    CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.repairs.items[0].steps.items[0].command),
+                           "# power on n5, and start its server");
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
 void test_repairs_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_repairs", NULL, NULL);
@@ -449,4 +463,5 @@ void test_repairs_suite(void)
     CU_ADD_TEST(suite, the_loss_is_what_the_ledger_finds_afterwards);
     CU_ADD_TEST(suite, an_earlier_empty_restart_is_no_loss_of_the_repair);
     CU_ADD_TEST(suite, a_trace_gets_untested_repairs_with_real_commands);
+    CU_ADD_TEST(suite, a_machine_without_power_is_not_reached_by_ssh);
 }
