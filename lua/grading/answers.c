@@ -39,6 +39,16 @@ static bool read_letters(const Questions *questions, const char *text, Text *let
     return letters->size == count;
 }
 
+bool answers_are_letters(const Questions *questions, const char *text)
+{
+    Text letters = {0};
+    GradeReport paper = {0};
+    bool fits = read_letters(questions, text, &letters, &paper) && paper.errors.size == 0;
+    grade_report_deinit(&paper);
+    text_deinit(&letters);
+    return fits;
+}
+
 /* --- a row --- */
 
 /* A form with sections has several columns for one question, of which each student fills one. */

@@ -21,6 +21,8 @@ void answers_from_row(Answers *answers, const Questions *questions, const Answer
 /* Lines such as "lost = 33". The same questions count whatever the text has. */
 void answers_from_text(Answers *answers, const ColumnQuiz *quiz, const char *text,
                        GradeReport *paper);
+/* Has the text exactly one letter for each prediction, as in "bab-c"? */
+bool answers_are_letters(const Questions *questions, const char *text);
 void answers_deinit(Answers *answers);
 
 #endif

@@ -380,7 +380,8 @@ static void report_column(AnswerColumns *sheet, const Questions *questions, uint
     Text names = {0};
     const char *heading = columns_heading(sheet, i), *near = columns_near_name(questions, heading);
     questions_append_names(questions, ", ", &names);
-    if (near)
+    /* "prediction 2" means one question, not the column of all predictions. */
+    if (near && !(strcmp(near, "predictions") == 0 && strpbrk(heading, "0123456789")))
         error_set(columns_add_remark(sheet, true),
                   "the heading \"%s\" is not an exercise; did you mean \"%s\"?", heading, near);
     else

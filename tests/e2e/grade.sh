@@ -47,6 +47,14 @@ wants 1 run 12-healing-epochs-factions.lua --set recover=bac
 printf 'name,prediction 2\nAnna,All six nodes\n' >reworded.csv
 wants 0 grade 15 --answers reworded.csv -o reworded
 holds "the earlier wording of a choice is not graded" grep -q '1 of 1' reworded/Anna/marks.txt
+for row in bca:0 bc:1; do # lesson 11 had two predictions, and has three
+    printf 'name,predictions\nAnna,%s\n' "${row%:*}" >letters.csv
+    wants 0 grade 11 --answers letters.csv -o letters
+    holds "$row: the wrong version" test "$(cat out err | grep -c 'version 1.0')" = "${row#*:}"
+done
+printf 'name,prediction 3,most\nAnna,a,1200\n' >numbered.csv
+wants 2 grade 11 --answers numbered.csv -o numbered
+holds "the names of the questions are missing" grep -q 'one of most, prediction 1, stock, short' err
 
 # The same in UTF-16, with a mark and tabs.
 printf 'Name\tanswers\tlost\nAnna M\303\274ller\tyn\t33\n' | iconv -f UTF-8 -t UTF-16 >wide.csv

@@ -8,6 +8,7 @@ typedef struct TableFit {
     uint32_t match;           /* the sum of HeadingMatch over its columns */
     uint32_t unknown_choices; /* cells; the choices of a question may have been reworded */
     bool uses_positions, has_errors;
+    bool has_letters; /* a row has one letter for each prediction */
 } TableFit;
 
 static uint32_t count_unknown_choices(const AnswerColumns *sheet, uint32_t column,
@@ -19,6 +20,14 @@ static uint32_t count_unknown_choices(const AnswerColumns *sheet, uint32_t colum
         count += quiz->fit(quiz->state, index,
                            csv_at(sheet->cells, sheet->students.items[i], column)) == FIT_MALFORMED;
     return count;
+}
+
+static bool has_letters(const AnswerColumns *sheet, uint32_t column, const Questions *questions)
+{
+    for (uint32_t i = 0; i < sheet->students.count; i++)
+        if (answers_are_letters(questions, csv_at(sheet->cells, sheet->students.items[i], column)))
+            return true;
+    return false;
 }
 
 static TableFit fit_table(Grading *grading, const CsvTable *cells)
@@ -41,6 +50,8 @@ static TableFit fit_table(Grading *grading, const CsvTable *cells)
         fit.match += match;
         if (column->kind == COLUMN_ANSWER)
             fit.unknown_choices += count_unknown_choices(&sheet, i, &quiz);
+        if (column->kind == COLUMN_PREDICTIONS)
+            fit.has_letters |= has_letters(&sheet, i, quiz.questions);
         fit.uses_positions |= match == MATCH_NONE;
     }
     columns_deinit(&sheet);
@@ -104,7 +115,7 @@ void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice)
     Grading retired = {0};
     if (open_retired(&retired, grading)) {
         TableFit before = fit_table(&retired, cells), now = fit_table(grading, cells);
-        bool wins_tie = !before.has_errors &&
+        bool wins_tie = !before.has_errors && (before.has_letters || !now.has_letters) &&
                         (before.uses_positions || before.unknown_choices < now.unknown_choices);
         if (before.match > now.match || (before.match == now.match && wins_tie))
             switch_to(&retired, grading, notice);
