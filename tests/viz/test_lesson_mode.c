@@ -388,6 +388,21 @@ static void a_script_without_beats_stays_in_the_dashboard(void)
     }
 }
 
+static void a_staged_question_has_no_earlier_premise(void)
+{
+    static const char source[] =
+        CLUSTER "beat 'Kept.' step 'A' predict { 'One?', choices = { 'a', 'b' }, answer = 1 }\n"
+                "beat 'Outdated.' backstage(function() wait '1s' end) step 'B'\n"
+                "predict { 'Two?', choices = { 'a', 'b' }, answer = 1 }";
+    Bench bench;
+    open_at_beat(&bench, source, 1);
+    CU_ASSERT(shows(&bench, "One?") && shows(&bench, "Kept."));
+    bench_close(&bench);
+    open_at_beat(&bench, source, 3);
+    CU_ASSERT(shows(&bench, "Two?") && !shows(&bench, "Outdated."));
+    bench_close(&bench);
+}
+
 void test_lesson_mode_suite(void)
 {
     CU_pSuite suite = CU_add_suite("lesson mode", NULL, NULL);
@@ -408,4 +423,5 @@ void test_lesson_mode_suite(void)
     CU_ADD_TEST(suite, motion_waits_for_the_reader_and_obeys_its_button);
     CU_ADD_TEST(suite, a_question_has_a_back_button);
     CU_ADD_TEST(suite, the_strip_has_what_differs_from_the_defaults);
+    CU_ADD_TEST(suite, a_staged_question_has_no_earlier_premise);
 }

@@ -196,12 +196,16 @@ static void write_verdict(const Card *card, Text *text)
     else if (choice != answer) text_append(text, "The answer is number %d.", answer);
 }
 
-/* The sentence of the previous beat. */
+/* The sentence of the previous beat, unless a new step has staged another situation. */
 static TraceText premise_of(const LessonScreen *screen)
 {
     TraceRecord record;
     const Beat *before = screen->beat > 0 ? &screen->beats.items[screen->beat - 1] : NULL;
     if (!before || before->kind != BEAT_SENTENCE) return (TraceText){"", 0};
+    const RecordLists *records = &screen->source.index->records;
+    if (records_between(records, TRACE_STEP, before->begin.seq, before[1].question).count > 0 &&
+        records_between(records, TRACE_BACKSTAGE, before->begin.seq, before[1].question).count > 0)
+        return (TraceText){"", 0};
     trace_get(screen->source.model->trace, before->begin.seq, &record);
     return record.u.SAY.text;
 }
