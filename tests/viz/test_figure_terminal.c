@@ -521,6 +521,22 @@ static void a_single_tally_is_that_of_the_node_that_is_still_listed(void)
     play_close(&play);
 }
 
+static void a_cut_stays_visible_during_a_failover(void)
+{
+    Play play;
+    play_open(&play,
+              CLUSTER GOAL(
+                  "keys = { 'b' }, shows = 'votes'") "terminal 'redis-cli -p 7000 set b something' "
+                                                     "wait '1s' c.n1:kill() wait '6s' cut(c.n5, "
+                                                     "c.n6) wait '6s' mark()" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "replaced") && !still_has_text(still, "not yet"));
+    const DiagramObject *cut = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "cut"),
+                        *key = diagram_find(still, OBJECT_KEY, 4, NULL);
+    CU_ASSERT(cut && key && cut->bounds.y >= rect_bottom(key->bounds));
+    play_close(&play);
+}
+
 void test_figure_terminal_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure: beside the terminal", NULL, NULL);
@@ -543,4 +559,5 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, processes_and_logs_are_evidence);
     CU_ADD_TEST(suite, the_low_path_of_a_key_follows_ask_and_marks_a_stale_copy);
     CU_ADD_TEST(suite, a_single_tally_is_that_of_the_node_that_is_still_listed);
+    CU_ADD_TEST(suite, a_cut_stays_visible_during_a_failover);
 }

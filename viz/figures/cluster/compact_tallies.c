@@ -196,27 +196,34 @@ static bool find_silence(Compact *self)
     return false;
 }
 
-/* The last primary that has failed during the goal, and is still down or was replaced. */
+static bool has_come(const Compact *self, SimTime time)
+{
+    return time > 0 && time <= self->cluster->model->time;
+}
+
+/* The last primary that has failed during the goal, and is still down or was replaced. One that runs, and is only
+ * suspected, is shown if there is no other. */
 static void find_timeline(Compact *self)
 {
     const Cluster *cluster = self->cluster;
     const Failovers *facts = &cluster->input->index->facts->failovers;
     TraceRecord goal;
     trace_get(cluster->model->trace, cluster->input->terminal->subject.begun, &goal);
+    const NodeFailure *shown = NULL;
     for (uint32_t i = facts->failures.count; self->tally_count == 0 && i-- > 0;) {
         const NodeFailure *failure = &facts->failures.items[i];
         if (failure->down < goal.time || failure->suspect > cluster->model->time ||
             !cluster_node(cluster, failure->host))
             continue;
-        if (failure->replaced > 0 ||
-            (!failure->is_cleared && figure_is_voter(cluster->model, failure->host)))
-            add_tally(self, (NodeTally){failure->host, .failure = failure});
+        if (failure->replaced == 0 &&
+            (failure->is_cleared || !figure_is_voter(cluster->model, failure->host)))
+            continue;
+        bool has_failed = has_come(self, failure->failed) ||
+                          !state_runs_node(cluster_process(cluster, failure->host));
+        if (!shown || has_failed) shown = failure;
+        if (has_failed) break;
     }
-}
-
-static bool has_come(const Compact *self, SimTime time)
-{
-    return time > 0 && time <= self->cluster->model->time;
+    if (shown) add_tally(self, (NodeTally){shown->host, .failure = shown});
 }
 
 /* A goal that began with an election keeps it. Notes could not say to which of two they belong. */

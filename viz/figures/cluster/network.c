@@ -233,6 +233,9 @@ void cluster_draw_backgrounds(const Cluster *self)
 
 /* --- cut links --- */
 
+/* Beside the terminal, labels hang from the upper row, so a cut is drawn this far above the lower one. */
+#define LOW_CUT 14.0F
+
 static void draw_bricks(const Cluster *self, Point at, Point size)
 {
     Rect rect = {at.x - size.x / 2, at.y - size.y / 2, size.x, size.y};
@@ -257,6 +260,8 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     if (!has_gap) part = 0.6f; /* below the notes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
+    bool is_low = has_gap && self->input->terminal;
+    if (is_low) y = below + room - LOW_CUT - 3 * (float)number;
     Point points[4];
     for (size_t i = 0; i < 2; i++) {
         Rect rect = ends[i]->rect;
@@ -272,7 +277,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     diagram_arrow(self->diagram, 0, points, 4, style);
     float length = fabsf(points[2].x - points[1].x),
           x = points[2].x - way * fminf(length / 2, 70 + 40 * (float)number);
-    draw_bricks(self, (Point){x, y}, (Point){24, 36});
+    draw_bricks(self, (Point){x, y}, (Point){24, is_low ? 20 : 36});
 }
 
 /* Bricks on the link of a replica, or between two nodes of a column. Returns false for other pairs. */
@@ -285,6 +290,8 @@ static bool draw_cut_in_column(const Cluster *self, const NodeBox *a, const Node
     if (cluster_primary_of(self, replica->look.host) != other->look.host ||
         !cluster_link_ends(self, replica, &from, &to))
         return false;
+    if (self->input->terminal && to.y - from.y > 2 * LOW_CUT)
+        from = point_between(to, from, 2 * LOW_CUT / (to.y - from.y));
     draw_bricks(self, (Point){(from.x + to.x) / 2, (from.y + to.y) / 2},
                 (Point){48, fabsf(to.y - from.y) > 56 ? 40 : 20});
     return true;
