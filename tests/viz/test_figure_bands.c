@@ -56,7 +56,7 @@ static void each_state_has_its_words(void)
         {MANY "link(shop, c.n2, { latency = '300ms' })", {"14% slow", "latency +300 ms"}},
         {MANY "c.n2:freeze() c.n3:slow(4)", {"frozen", "slowed", "14% waiting"}},
         {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
-        {MANY "node {}:meet(c.n1)", {"15 nodes", "new"}},
+        {MANY "node {}:meet(c.n1)", {"15 nodes", "new nodes"}},
         {SIX "c.n2:call 'CONFIG SET maxmemory 1'", {"out of memory", "refused by n2"}},
         {SIX "one_way(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 })",
          {"only downwards", "shop reaches both sides", "33% at risk"}},
@@ -204,6 +204,17 @@ static void a_real_client_is_drawn_once_it_has_connected(void)
     bench_close(&bench);
 }
 
+static void served_slots_do_not_hide_waiting_requests(void)
+{
+    Bench bench;
+    const Diagram *still =
+        open_at(&bench, SIX "isolate(shop) wait '2s' heal() wait '9s'", 2510 * SIM_MS);
+    CU_ASSERT(still_has_text(still, "100% served") && still_has_text(still, "but requests wait"));
+    still_at(&bench, FIGURE_CLUSTER, 10 * SIM_SEC);
+    CU_ASSERT_FALSE(still_has_text(draw(&bench, "show\tservice\n"), "but requests wait"));
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -214,4 +225,5 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, the_header_counts_restarted_and_removed_nodes);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);
+    CU_ADD_TEST(suite, served_slots_do_not_hide_waiting_requests);
 }

@@ -274,6 +274,24 @@ static void a_fault_brings_back_all_nodes(void)
     play_close(&play);
 }
 
+static void a_change_of_colours_is_explained(void)
+{
+    static const struct {
+        const char *script;
+        bool changes;
+    } rows[] = {{CLUSTER(6) "c:scale { primaries = 7 }", true},
+                {CLUSTER(7) "c:scale { primaries = 6 }", true},
+                {CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", false},
+                {CLUSTER(8) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", false}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Play play;
+        play_open(&play, script_run_whole(rows[i].script, 1));
+        draw(&play, FIGURE_CLUSTER, play.slides.plan, FIGURE_AREA, THEME_DARK);
+        CU_ASSERT_EQUAL(still_has_text(&play.still, "above six shards"), rows[i].changes);
+        play_close(&play);
+    }
+}
+
 void test_figure_reshard_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure: reshard", NULL, NULL);
@@ -284,4 +302,5 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
+    CU_ADD_TEST(suite, a_change_of_colours_is_explained);
 }

@@ -385,5 +385,8 @@ const char *bands_spare_word(const Bands *self)
         are_new &= !member->look.is_down && !member->is_restarted && process->since > 0 &&
                    model_shard_of(self->model, member->look.host) == SHARD_NONE;
     }
-    return are_servers ? "standalone" : are_removed ? "removed" : are_new ? "new" : "no slots";
+    return are_servers   ? "standalone"
+           : are_removed ? "removed"
+           : are_new     ? "new nodes"
+                         : "no slots";
 }

@@ -218,7 +218,7 @@ const char *bands_fitting(const Bands *self, TextStyle style, float width, const
 void bands_find_members(Bands *self);
 void bands_find_affected(Bands *self); /* once the sides and the faults of links are known */
 float bands_node_width(const Bands *self, Member *member, float size);
-/* What the nodes without slots have in common: "new", "removed", "standalone" or "no slots". */
+/* What the nodes without slots have in common: "new nodes", "removed", "standalone" or "no slots". */
 const char *bands_spare_word(const Bands *self);
 
 /* --- band_sides.c --- */

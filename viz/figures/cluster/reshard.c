@@ -104,7 +104,16 @@ static void put_status(const Reshard *self, Rect *row)
              text.chars);
 }
 
-static void put_drained(const Reshard *self, Rect *row)
+static uint32_t owner_count(const Reshard *self, ReshardBar bar)
+{
+    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+        if (self->owners[bar][slot] != HOST_NONE) bitset_add(owners, self->owners[bar][slot]);
+    return bitset_count(owners, BITSET_WORDS_HOSTS);
+}
+
+/* Why nodes look different from the slides before or after this one. */
+static void put_remark(const Reshard *self, Rect *row)
 {
     for (uint32_t i = 0; i < self->sources.host_count; i++) {
         if (!reshard_is_drained(self, self->sources.hosts[i])) continue;
@@ -112,6 +121,10 @@ static void put_drained(const Reshard *self, Rect *row)
                  "(a source that loses its last slot becomes a replica)");
         return;
     }
+    if (self->diagram->palette.by_position &&
+        (owner_count(self, BAR_BEFORE) <= SHARD_HUES || owner_count(self, BAR_PLAN) <= SHARD_HUES))
+        put_text(self->diagram, row, (TextStyle){18, .color = self->diagram->colors.text2},
+                 "(above six shards, colour marks only the targets)");
 }
 
 /* What clients have got since the migration began. */
@@ -145,7 +158,7 @@ static void draw_header(const Reshard *self, Rect *room)
     if (is_narrow) row.w = left - row.x;
     else row = rect_take_top(room, 26);
     if (!is_narrow || self->progress.status == MIGRATION_STOPPED) put_status(self, &row);
-    if (!is_narrow) put_drained(self, &row);
+    if (!is_narrow) put_remark(self, &row);
     draw_requests(self, row);
 }
 

@@ -92,7 +92,9 @@ static void add_name(Vantage *vantage, ClientLook look)
 void vantages_add(Vantages *all, const FigureInput *input, HostId from, HostId observer)
 {
     Vantage *vantage = need_vantage(all, &input->model->state, from, observer);
-    if (figure_is_client(input, from)) add_name(vantage, figure_client_look(input->model, from));
+    if (!figure_is_client(input, from)) return;
+    add_name(vantage, figure_client_look(input->model, from));
+    vantage->has_waiting |= input->model->state.hosts.items[from].observed.waiting > 0;
 }
 
 void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer)
@@ -181,6 +183,11 @@ static void put_line(Pen *pen, const Vantage *vantage, uint32_t others, const ch
     TextStyle plain = {form.size > 18 ? 18 : form.size, .color = pen->diagram->colors.text2};
     uint32_t names = vantage->client_count < form.names ? vantage->client_count : form.names;
     char text[32];
+    if (vantage->has_waiting && vantage->service.slots[SERVICE_SERVED] == SLOT_COUNT &&
+        form.states > 1)
+        put_text(pen,
+                 (TextStyle){plain.size, WEIGHT_BOLD, .color = pen->diagram->colors.danger_text},
+                 "but requests wait");
     for (uint32_t state = SERVICE_STATE_COUNT, shown = 0; state-- > 0;) {
         if (vantage->service.slots[state] > 0 && shown++ < form.states)
             put_share(pen, vantage, (ServiceState)state, form);

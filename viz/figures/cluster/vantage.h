@@ -14,6 +14,7 @@ typedef struct Vantage {
     uint64_t signature; /* of the slot map and the network rules of its last client */
     ClientLook clients[VANTAGE_NAMES];
     uint32_t client_count; /* 0: a client would get this */
+    bool has_waiting;      /* a request of one of them is overdue */
 } Vantage;
 
 typedef ARRAY_OF(Vantage) Vantages; /* the worst is first */
