@@ -301,8 +301,9 @@ void twin_script(const Twin *twin, Text *out)
                 "\nwait \"10s\"\n"
                 "say(\"The twin runs %%d nodes, which have %%s.%s\",\n"
                 "  #c:running(), c:converged() and \"converged\" or \"not converged\")\n\n",
-                lacks_key_counts(twin) ? " Shards without a key count in the input start empty."
-                                       : "");
+                lacks_key_counts(twin)
+                    ? " By default, shards without a key count in the input start empty."
+                    : "");
     text_append(
         out, "-- Inject a fault here, for example:\n"
              "-- c.n1:kill()\n"
