@@ -71,8 +71,15 @@ static void note_role(Host *host, bool is_replica)
     host->is_replaced = false;
 }
 
+bool copies_ends_unique_keys(const TraceRecord *record)
+{
+    return record->type == TRACE_REPL_SYNCED || record->type == TRACE_ROLE_CHANGED ||
+           record->type == TRACE_PROCESS_EXITED;
+}
+
 void copies_note_record(Sim *sim, const TraceRecord *record)
 {
+    if (copies_ends_unique_keys(record)) world_host(sim, record->host)->unique_keys = 0;
     switch ((unsigned)record->type) {
     case TRACE_PEER_SLOTS:
         note_slots(sim, world_host(sim, record->host), &record->u.PEER_SLOTS);
@@ -233,6 +240,8 @@ void copies_note_loaded(Sim *sim, HostId host)
         empty.replica = (HostId)i;
         empty.replica_keys = keyspace_total_count(replica->keys);
     }
+    if (empty.replica != HOST_NONE)
+        world_host(sim, empty.replica)->unique_keys = empty.replica_keys;
     world_note(sim, host,
                &(TraceRecord){.type = TRACE_RESTARTED_EMPTY, .u.RESTARTED_EMPTY = empty});
 }

@@ -14,6 +14,8 @@ void copies_note_record(Sim *sim, const TraceRecord *record);
 /* After a process has loaded its data: records it if a primary has lost all its keys. */
 void copies_note_loaded(Sim *sim, HostId host);
 
+/* Does the record reset HostDetails.unique_keys of its host? */
+bool copies_ends_unique_keys(const TraceRecord *record);
 /* Updates Host.is_detached if it is stale. The lists of current copies depend on it. */
 void copies_find_detached(Sim *sim);
 /* Whether this primary is replaced or detached. */

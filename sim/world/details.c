@@ -33,6 +33,7 @@ void sim_host_details(const Sim *sim, HostDetails *details)
             .starts_in = host->booting && !host->powered ? host->machine.boot_time : 0,
             .has_no_power = !host->powered && !host->booting,
             .ended_badly = host->ended_badly,
+            .unique_keys = host->unique_keys,
         };
         if (host->node) read_process(sim, host, &details[i]);
     }

@@ -13,6 +13,17 @@ while read -r heading; do
     holds "the manual lacks the defect $heading" grep -qix "## $heading" "$root/docs/reference/known-defects.md"
 done <headings
 
+# A synchronization that erases the last copy is no harmless state, in the run and in its trace.
+echo 'local c = cluster { replicas = 1, keys = 3000, formed = true } c.n1:restart() wait "9s" c.n5:restart { delete_data = true } wait "9s"' >empty.lua
+wants 0 run empty.lua --trace empty.trace
+for run in empty.lua empty.trace; do
+    for row in 1s:1 3s:1 12s:0; do
+        "$program" explain $run --at "${row%:*}" | tr -s '\n ' ' ' >out
+        holds "$run, $row: no synchronization" grep -q 'n5 is synchronizing' out
+        holds "$run, $row: wrong warning" test "$(grep -c 'erases its 999 keys.*about to be lost' out)" = "${row#*:}"
+    done
+done
+
 # lost REPLICAS LUA: a heartbeat is overtaken during a migration, and the target is replaced.
 lost() {
     cat >lost.lua <<END

@@ -7,6 +7,7 @@
 #include "sim/cluster/clusterstate.h"
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"
+#include "sim/world/copies.h"
 
 #include <string.h>
 
@@ -316,6 +317,15 @@ static HostId *find_limited_owners(const Facts *facts)
     return owners;
 }
 
+static void take_unique_keys(Facts *facts, const TraceRecord *record)
+{
+    const TraceRESTARTED_EMPTY *empty = &record->u.RESTARTED_EMPTY;
+    if (record->type == TRACE_RESTARTED_EMPTY && empty->replica < facts->state.hosts.count)
+        facts->details[empty->replica].unique_keys = empty->replica_keys;
+    else if (record->host < facts->state.hosts.count && copies_ends_unique_keys(record))
+        facts->details[record->host].unique_keys = 0;
+}
+
 static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
 {
     uint32_t count = facts->state.hosts.count;
@@ -329,6 +339,7 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
         trace_get(trace, i, &record);
         if (rule_begins(&record)) take_rule(&scan, &record);
         else if (record.host < count) take_own_record(&scan, &record);
+        take_unique_keys(facts, &record);
     }
     for (uint32_t i = 0; i < count; i++) finish_host(&scan, (HostId)i);
     for (uint32_t i = 0; i < count; i++) array_deinit(NULL, &scan.hosts[i].marks);

@@ -23,6 +23,7 @@ typedef struct Findings {
     bool is_uncertain;   /* a fault makes the outcome a matter of chance */
     bool has_obstacle;   /* a decisive cause lasts */
     bool misses_replica; /* a client cannot reach a replica from which it reads */
+    bool loses_keys;     /* a replica is about to copy a primary that restarted empty */
 } Findings;
 
 enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* of a cause; bits */

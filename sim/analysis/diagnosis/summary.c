@@ -261,7 +261,9 @@ static void forecast_recovery(const Findings *findings)
                     "suspect it when its own pings are late.",
                     NAME(survey, at_risk));
     } else if (!out->needs_repair) {
-        text_append(&out->forecast, "This will pass by itself.");
+        text_append(&out->forecast, findings->loses_keys
+                                        ? "The synchronization will finish by itself."
+                                        : "This will pass by itself.");
     } else {
         text_append(&out->forecast, FAULT_REMAINS);
     }
@@ -367,6 +369,7 @@ void summarize(Findings *findings)
                     out->impact == IMPACT_NONE ? "keep serving" : "recover by itself");
     } else if (will_serve) {
         forecast_recovery(findings);
+        if (findings->loses_keys) text_append(&out->forecast, " Data is about to be lost.");
     } else {
         forecast_outage(findings);
     }

@@ -1,5 +1,6 @@
 /* why_nodes.c -- processes, clocks, replication and membership (findings.h). */
 #include "sim/analysis/diagnosis/findings.h"
+#include "sim/base/count.h"
 
 #include "sim/base/duration.h"
 
@@ -134,6 +135,19 @@ static bool stays_sub_replica(const Survey *survey, NodeId replica)
     return true;
 }
 
+static void add_syncing(Findings *findings, NodeId replica, NodeId primary)
+{
+    const Survey *survey = findings->survey;
+    uint32_t keys = survey_details(survey, replica)->unique_keys;
+    Cause *cause = findings_add(findings, CAUSE_REPLICA_SYNCING, PASSES, NODES(replica, primary),
+                                "%s is synchronizing with its primary %s%s.", NAME(survey, replica),
+                                NAME(survey, primary), keys > 0 ? ", which restarted empty" : "");
+    if (keys == 0) return;
+    text_append(&cause->text, " That erases its %s key%s, unless it takes over first.",
+                count_text(keys).chars, keys == 1 ? "" : "s");
+    findings->loses_keys = true;
+}
+
 static void find_sync(Findings *findings, NodeId replica)
 {
     const Survey *survey = findings->survey;
@@ -154,10 +168,8 @@ static void find_sync(Findings *findings, NodeId replica)
     case SYNC_PRIMARY_DOWN:
     case SYNC_PASSWORD: break;
     case SYNC_WORKS:
-        if (survey_state(survey, replica)->repl == REPL_CONNECTED) break;
-        findings_add(findings, CAUSE_REPLICA_SYNCING, PASSES, pair,
-                     "%s is synchronizing with its primary %s.", NAME(survey, replica),
-                     NAME(survey, primary));
+        if (survey_state(survey, replica)->repl != REPL_CONNECTED)
+            add_syncing(findings, replica, primary);
         break;
     case SYNC_NO_PATH:
     case SYNC_DISK:
