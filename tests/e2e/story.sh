@@ -109,3 +109,15 @@ wants 0 run "$work/outage.lua" --quiet --trace "$work/quiet.trace"
 cmp -s "$work/told.trace" "$work/quiet.trace" || fail "--story changes the trace"
 wants 0 run "$work/quiet.trace" --story
 sed '/--- summary/,$d' "$work/out" | diff - "$work/streamed" || fail "the stored trace has another story"
+
+group "a late reply does not move a loss to the end of the outage"
+cat >"$work/late.lua" <<'LUA'
+local c = cluster { replicas = 1, zones = { "east", "west", "north" }, node_timeout = "5s", formed = true }
+c:client { name = "shop", zone = "east", policy = "jedis", rate = 100, keys = "o:{1..100000}", in_order = true }
+c:client { name = "till", zone = "west", policy = "lettuce", rate = 100, keys = "b:{1..100000}", in_order = true }
+wait "5s" isolate "east" wait "15s" heal() wait "20s"
+LUA
+wants 0 run "$work/late.lua" --story
+tr -s '\n ' ' ' <"$work/out" >"$work/joined"
+prints "acknowledged writes. Every slot has a working primary, but some requests are waiting" "$work/joined"
+prints "1 acknowledged write is lost. till is served again" "$work/joined"

@@ -18,9 +18,11 @@ typedef struct ClientEffect {
     HostBits clients, harmed,
         served; /* with a workload; those that get `worst`; those that get everything */
     Availability worst;
-    HostBits risky;    /* primaries that acknowledge writes at risk now */
-    HostBits outdated; /* former primaries whose datasets have such writes */
-    HostBits holders;  /* the hosts that still have those datasets */
+    HostBits risky;       /* primaries that acknowledge writes at risk now */
+    HostBits outdated;    /* former primaries whose datasets have such writes */
+    HostBits holders;     /* the hosts that still have those datasets */
+    HostBits endangered;  /* the primaries whose writes `at_risk` counts */
+    bool has_other_risks; /* on the majority side */
     uint64_t waiting, at_risk, on_outdated;
     bool is_replaced; /* all of `risky` */
     uint64_t harm;    /* the rank of `worst` */

@@ -87,8 +87,12 @@ static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *role
     if (at_risk == 0) return;
     WriteHolders holders = holders_find(episodes->facts, self->state, writer);
     uint8_t role = roles[holders.primary];
-    if (role != HOST_OWNER || !bitset_has(self->majority.words, holders.primary))
+    if (role != HOST_OWNER || !bitset_has(self->majority.words, holders.primary)) {
         self->at_risk += at_risk;
+        bitset_add(self->endangered.words, holders.primary);
+    } else {
+        self->has_other_risks = true;
+    }
     if (role != HOST_REPLACED && role != HOST_REPLICA) return;
     bitset_add(self->outdated.words, holders.primary);
     for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) self->holders.words[i] |= holders.hosts[i];
@@ -189,8 +193,9 @@ static bool has_just_failed(const ClientEffect *self)
 static void say_at_risk(const ClientEffect *self)
 {
     Sentence sentence = hosts_count(&self->majority) > 0 ? SENTENCE_AT_RISK : SENTENCE_UNREPLICATED;
+    if (self->has_other_risks) sentence = SENTENCE_AT_RISK_ON;
     say(self, self->on_outdated == self->at_risk ? SENTENCE_LACKING : sentence,
-        (Clause){.who = self->outdated, .n = self->at_risk});
+        (Clause){.who = self->endangered, .n = self->at_risk, .names_max = 2});
     self->out->effect_counts_writes = true;
 }
 

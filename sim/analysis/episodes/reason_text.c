@@ -6,6 +6,8 @@
 #include "sim/analysis/facts/sides.h"
 #include "sim/config/rule.h"
 
+#define LATE_RECOVERY (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
+
 /* Is the rule switched off for the cluster, or for any node? */
 static bool is_disabled(const ClientEffect *self, Rule rule)
 {
@@ -91,6 +93,10 @@ static bool of_empty_restart(const ClientEffect *self)
 static bool of_loss(const ClientEffect *self)
 {
     const RunEvent *discard = find_event(self, VERB_DISCARD);
+    /* A late reply can add to the loss of the previous episode, which has given the reason. */
+    if (discard && find_event(self, VERB_SERVED) &&
+        groups_kind(self->episodes, self->group - 1) == EPISODE_LOSS)
+        return false;
     if (discard && discard->other == HOST_NONE &&
         (find_event(self, VERB_CRASH) || find_event(self, VERB_POWER)))
         return reason_say(self, SENTENCE_ONLY_MEMORY, (Clause){0});
@@ -239,6 +245,21 @@ static bool of_recovery(const ClientEffect *self)
            say_phases(self, last);
 }
 
+/* A client is served again long after the last repair or failover. */
+static bool of_late_recovery(const ClientEffect *self)
+{
+    const RunEvent *served = find_event(self, VERB_SERVED);
+    for (const RunEvent *event = served; event && event > self->episodes->events.items; event--) {
+        EpisodeKind kind = template_verb(event->verb)->kind;
+        SimSpan age = served->at.time - event->at.time;
+        if (kind == EPISODE_HEALING || kind == EPISODE_FAILOVER)
+            return age > LATE_RECOVERY && age < served->number &&
+                   reason_say(self, SENTENCE_BACKS_OFF, (Clause){0});
+        if (event->verb != VERB_SERVED && kind != EPISODE_LOSS && kind != EPISODE_SAY) break;
+    }
+    return false;
+}
+
 static bool of_short_fault(const ClientEffect *self)
 {
     const Promotion *last =
@@ -281,7 +302,8 @@ void reason_text(const ClientEffect *self)
     static bool (*const reasons[])(const ClientEffect *) = {
         of_start,          of_empty_restart, of_loss,      of_survival,      of_detection,
         of_takeover,       of_recovery,      of_risk,      reason_of_outage, of_outdated_copy,
-        of_harmless_fault, of_short_fault,   of_migration, of_verb,          reason_of_slowness};
+        of_harmless_fault, of_short_fault,   of_migration, of_verb,          reason_of_slowness,
+        of_late_recovery};
     if (groups_kind(self->episodes, self->group) == EPISODE_SAY) return;
     for (size_t i = 0; i < ARRAY_LENGTH(reasons) && !reasons[i](self); i++) continue;
 }

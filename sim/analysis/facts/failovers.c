@@ -54,7 +54,7 @@ static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
     return &failovers->failures.items[number - 1];
 }
 
-/* An earlier fault, such as a cut link, has not caused a FAIL, and this voter suspects the node because of a later one. */
+/* An earlier fault, such as a cut link, caused no FAIL, and this voter suspects the node because of a later one. */
 static bool has_later_cause(const NodeFailure *last, const TraceState *outline,
                             const FaultList *faults, const TraceRecord *record)
 {

@@ -102,6 +102,12 @@ static const struct {
      "cut(c.n1, c.n5) wait '4s' shop:stop() c.n5:failover { takeover = true } wait '5s' say 'Now.'",
      "Now. The new primary lacks"},
     {"", "shop:stop() wait '1s' cut(c.n1, c.n2)", "cut off from n2. Every slot is served."},
+    {"", "c:client { name = 'till', rate = 50 } wait '1s' isolate { c.n1, c.n6, shop }",
+     "writes are at risk on n1."},
+    {"",
+     "shop:stop() c:client { name = 'till', rate = 50, policy = 'lettuce' } wait '1s' "
+     "isolate(c.n1) wait '15s' heal() wait '9s'",
+     "till is served again|A client can recover later than the cluster"},
     {"", "link(shop, c.n2, { latency = '300ms' })",
      "Requests to n2 are slow: 33% of the slots|The cluster bus still reaches n2"},
     {"", "one_way(c.n1, { c.n2, c.n3 })",
