@@ -123,7 +123,8 @@ static void note_health(Twin *twin)
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         TwinNode *node = &twin->nodes.items[i];
         node->is_unlinked = bitset_has(unlinked.bits, i);
-        if (assumptions_is_uncounted(node)) bitset_add(uncounted.bits, i);
+        if (!node->has_keys && bitset_count(node->slots, ARRAY_LENGTH(node->slots)) > 0)
+            bitset_add(uncounted.bits, i);
     }
     account_nodes(
         twin, TWIN_ASSUMED, "INFO of ", &unlinked,
@@ -134,11 +135,6 @@ static void note_health(Twin *twin)
     bool has_unlinked = bitset_count(unlinked.bits, ARRAY_LENGTH(unlinked.bits)) > 0;
     twin_note(twin, TWIN_ASSUMED, "%sall links work, replicas are in sync, and no node is busy",
               has_unlinked ? "otherwise, " : "");
-}
-
-bool assumptions_is_uncounted(const TwinNode *node)
-{
-    return !node->has_keys && bitset_count(node->slots, ARRAY_LENGTH(node->slots)) > 0;
 }
 
 void assumptions_note(Twin *twin)

@@ -4,8 +4,6 @@
 
 #include "sim/twin/twin.h"
 
-/* It owns slots, and the input has no count of its keys. */
-bool assumptions_is_uncounted(const TwinNode *node);
 /* The last step of twin_finish. */
 void assumptions_note(Twin *twin);
 

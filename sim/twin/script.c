@@ -7,7 +7,6 @@
 #include "sim/base/quote.h"
 #include "sim/config/config.h"
 #include "sim/trace/state.h"
-#include "sim/twin/assumptions.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -235,14 +234,6 @@ static void append_zones(const Twin *twin, Text *out)
     text_append(out, "  },\n");
 }
 
-static bool lacks_key_counts(const Twin *twin)
-{
-    for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        if (assumptions_is_uncounted(&twin->nodes.items[i])) return true;
-    }
-    return false;
-}
-
 static void append_keys(const Twin *twin, Text *out)
 {
     uint64_t total = 0, share = 1;
@@ -297,13 +288,9 @@ void twin_script(const Twin *twin, Text *out)
     twin_nodes_literal(twin, out);
     text_append(out, " }\n");
     append_empty_replicas(twin, out);
-    text_append(out,
-                "\nwait \"10s\"\n"
-                "say(\"The twin runs %%d nodes, which have %%s.%s\",\n"
-                "  #c:running(), c:converged() and \"converged\" or \"not converged\")\n\n",
-                lacks_key_counts(twin)
-                    ? " By default, shards without a key count in the input start empty."
-                    : "");
+    text_append(
+        out, "\nwait \"10s\"\n"
+             "if not c:converged() then say \"The nodes of the twin have not converged.\" end\n\n");
     text_append(
         out, "-- Inject a fault here, for example:\n"
              "-- c.n1:kill()\n"

@@ -84,11 +84,11 @@ async function checkChanges(setup: Setup, tab: Tab, nodes: string): Promise<void
   await compare(page, SIMULATED, explain(setup, "twin.lua", script));
   await seek(page, 10);
   await press(page, "Back"); // from the end card
-  await shows(page, ".sentence", /^The twin runs 5 nodes/);
+  await shows(page, ".sentence", /^3 primaries share all/);
   await page.getByLabel("Actions for n3").click();
   await page.getByRole("button", { name: "Crash", exact: true }).click();
   await shows(page, SIMULATED, "The run differs");
-  await page.locator(".sentence", { hasText: "5 nodes" }).waitFor({ state: "detached" });
+  await page.locator(".sentence", { hasText: "3 primaries share" }).waitFor({ state: "detached" });
   await shows(page, ".subject", "not of your changes");
   await compare(page, PASTED, explain(setup, "pasted text", nodes));
   await takePictures(tab, "killed");
