@@ -277,7 +277,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     diagram_arrow(self->diagram, 0, points, 4, style);
     float length = fabsf(points[2].x - points[1].x),
           x = points[2].x - way * fminf(length / 2, 70 + 40 * (float)number);
-    draw_bricks(self, (Point){x, y}, (Point){24, is_low ? 20 : 36});
+    draw_bricks(self, (Point){x, y}, is_low ? (Point){48, 20} : (Point){24, 36});
 }
 
 /* Bricks on the link of a replica, or between two nodes of a column. Returns false for other pairs. */

@@ -56,7 +56,9 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     bool shares_hue = diagram->palette.by_position && self->targets.host_count > SHARD_TARGETS_MAX;
     if (bar->is_fragmented)
         return color_mix(hue, diagram->colors.stage, diagram->palette.by_position ? 0.55F : 0.72F);
-    return bar->which == BAR_NOW && !shares_hue ? hue : color_mix(hue, diagram->colors.stage, 0.5F);
+    /* Half of blue on white would be sky blue, the hue of another shard. */
+    float fade = diagram->colors.name == THEME_LIGHT ? 0.75F : 0.5F;
+    return bar->which == BAR_NOW && !shares_hue ? hue : color_mix(hue, diagram->colors.stage, fade);
 }
 
 static void draw_runs(const Bar *bar, bool moving)

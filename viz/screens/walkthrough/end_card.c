@@ -41,7 +41,7 @@ static void describe_extent(ResultCard *card, const Metrics *metrics, bool is_op
     double percent = 100.0 * (double)extent.affected / (double)extent.sent;
     if (extent.is_partial) card->title = is_open ? "Partial outage, not ended" : "Partial outage";
     PRINT(card->aside[0], "for %s%.0f%%", percent < 1 ? "< " : "", fmax(percent, 1));
-    PRINT(card->aside[1], "of its requests");
+    PRINT(card->aside[1], "of the traffic");
 }
 
 /* What clients have noticed without an outage. */
@@ -117,7 +117,7 @@ static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const Mo
         card->title = "Lost data";
         card->is_harm = true;
         PRINT(card->value, "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
-        PRINT(card->detail, "and %s acknowledged write%s", count_text(impact->discarded).chars,
+        PRINT(card->detail, "by restart; %s write%s in all", count_text(impact->discarded).chars,
               impact->discarded == 1 ? "" : "s");
         if (impact->discarded == 0) PRINT(card->detail, "in a restart without data");
     } else if (last && last->replica_keys > 0) {
