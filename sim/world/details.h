@@ -22,8 +22,8 @@ typedef struct HostDetails {
     NodeFacts replication; /* only the fields about the link to its primary */
     AddrId primary_addr;   /* where it connects for replication; ADDR_NONE: not known */
     NodeMs minority_ms;    /* when it last missed the majority; 0: never */
-    uint32_t
-        unique_keys; /* its keys, if its primary has restarted empty since it last synchronized */
+    /* Its keys, if its primary has restarted empty since it last synchronized. */
+    uint32_t unique_keys;
 } HostDetails;
 
 /* What decides when a node suspects another one, and when it clears FAIL (protocol.md §5). By the

@@ -20,7 +20,7 @@ for run in empty.lua empty.trace; do
     for row in 1s:1 3s:1 12s:0; do
         "$program" explain $run --at "${row%:*}" | tr -s '\n ' ' ' >out
         holds "$run, $row: no synchronization" grep -q 'n5 is synchronizing' out
-        holds "$run, $row: wrong warning" test "$(grep -c 'erases its 999 keys.*about to be lost' out)" = "${row#*:}"
+        holds "$run, $row: wrong warning" test "$(grep -c 'erases the 999 keys on.*about to be lost' out)" = "${row#*:}"
     done
 done
 

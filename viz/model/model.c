@@ -233,7 +233,7 @@ void model_look_at(Model *model, HostId host)
 
 bool model_reachable(const Model *model, HostId a, HostId b)
 {
-    return state_reachable(&model->state, a, b) && state_reachable(&model->state, b, a);
+    return state_reachable_both_ways(&model->state, a, b);
 }
 
 SimTime model_cut_since(const Model *model)

@@ -206,8 +206,7 @@ static uint32_t last_io_s(const Facts *facts, HostId replica)
     if (primary >= facts->state.nodes.count) return 0;
     HostId host = facts->state.nodes.items[primary].host;
     bool is_silent = facts_host(facts, host)->status != PROCESS_RUNNING ||
-                     !state_reachable(&facts->state, host, replica) ||
-                     !state_reachable(&facts->state, replica, host);
+                     !state_reachable_both_ways(&facts->state, host, replica);
     NodeMs last_ms = is_silent ? facts_peer_times(facts, replica, primary).data_ms
                                : facts_clock(facts, replica, 0);
     return last_ms / 1000;

@@ -55,8 +55,7 @@ void remedies_meet(Planner *planner, const Hosts *lost)
     for (uint32_t i = 0; i < lost->count; i++) {
         if (lost->items[i] == anchor || !runs(planner, lost->items[i])) continue;
         meet(planner, anchor, lost->items[i]);
-        if (state_reachable(planner->state, anchor, lost->items[i]) &&
-            state_reachable(planner->state, lost->items[i], anchor))
+        if (state_reachable_both_ways(planner->state, anchor, lost->items[i]))
             last = lost->items[i];
     }
     if (last != HOST_NONE) meet(planner, last, anchor);

@@ -143,8 +143,9 @@ static void add_syncing(Findings *findings, NodeId replica, NodeId primary)
                                 "%s is synchronizing with its primary %s%s.", NAME(survey, replica),
                                 NAME(survey, primary), keys > 0 ? ", which restarted empty" : "");
     if (keys == 0) return;
-    text_append(&cause->text, " That erases its %s key%s, unless it takes over first.",
-                count_text(keys).chars, keys == 1 ? "" : "s");
+    text_append(&cause->text, " That erases the %s key%s on %s, unless %s takes over first.",
+                count_text(keys).chars, keys == 1 ? "" : "s", NAME(survey, replica),
+                NAME(survey, replica));
     findings->loses_keys = true;
 }
 

@@ -103,8 +103,7 @@ static bool reaches_majority_nodes(const ClientEffect *self, HostId host)
 {
     for (uint32_t i = 0; i < self->state->hosts.count; i++)
         if (bitset_has(self->majority.words, i) &&
-            !(state_reachable(self->state, host, (HostId)i) &&
-              state_reachable(self->state, (HostId)i, host)))
+            !state_reachable_both_ways(self->state, host, (HostId)i))
             return false;
     return true;
 }

@@ -81,11 +81,6 @@ static void end_fault(Episodes *self, const TraceRecord *record)
 
 /* --- detection --- */
 
-static bool connects(const TraceState *state, HostId one, HostId other)
-{
-    return state_reachable(state, one, other) && state_reachable(state, other, one);
-}
-
 static const HostBits *majority_of(Episodes *self)
 {
     if (!self->knows_majority) sides_find_majority(&self->facts->outline, self->majority.words);
@@ -114,8 +109,8 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
     if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(verb))) return;
     if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
-    bool is_partial =
-        bitset_has(self->majority.words, host) && !connects(outline, record->host, host);
+    bool is_partial = bitset_has(self->majority.words, host) &&
+                      !state_reachable_both_ways(outline, record->host, host);
     const HostState *process = &outline->hosts.items[host];
     const Fault *cause = faults_behind(&self->facts->faults, record);
     bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
@@ -161,7 +156,7 @@ static bool has_client(const Episodes *self, HostId host)
     bool has_any = false;
     for (uint32_t i = 0; i < self->hosts.count; i++) {
         if (self->hosts.items[i].role != HOST_CLIENT) continue;
-        if (connects(&self->facts->outline, (HostId)i, host)) return true;
+        if (state_reachable_both_ways(&self->facts->outline, (HostId)i, host)) return true;
         has_any = true;
     }
     return !has_any;

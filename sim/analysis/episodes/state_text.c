@@ -49,8 +49,7 @@ bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out
         const HostState *host = &state->hosts.items[i];
         HostId primary = state_host_of(state, host->repl_primary);
         if (state_runs_node(host) && primary != HOST_NONE && host->repl == REPL_CONNECTED &&
-            state_reachable(state, (HostId)i, primary) &&
-            state_reachable(state, primary, (HostId)i))
+            state_reachable_both_ways(state, (HostId)i, primary))
             bitset_remove(clause.who.words, primary);
     }
     return append_if_any(
