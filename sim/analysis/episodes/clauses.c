@@ -82,6 +82,10 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
                               Clause *clause)
 {
     SimSpan totals[HOSTS_MAX] = {0};
+    if (last->at.time > self->events.items[events.first].at.time + SHOWN_LEAD)
+        template_fill(self, template_text(SENTENCE_SERVED_LATER), &(Clause){.t = last->at.time},
+                      &clause->buffer);
+    clause->state = text_chars(&clause->buffer);
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != VERB_SERVED) continue;
@@ -180,6 +184,38 @@ static bool has_stopped_host(const Episodes *self, const HostBits *hosts, uint64
     return false;
 }
 
+static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
+{
+    Rules initial;
+    for (uint32_t i = array_until(&self->rule_changes, seq); i-- > 0;) {
+        const RuleChange *change = &self->rule_changes.items[i];
+        if (change->host == host || change->host == HOST_NONE) return rules_version(&change->rules);
+    }
+    return rules_of_text(trace_header(self->trace)->profile, &initial, NULL)
+               ? rules_version(&initial)
+               : PROFILE_COUNT;
+}
+
+/* Names the version if all restarts that have ended changed to the same one. */
+static void describe_upgrade(const Episodes *self, IndexRange events, Moment at, Clause *clause)
+{
+    Profile target = PROFILE_COUNT;
+    for (const RunEvent *event = self->events.items + events.first;
+         event < self->events.items + events.end; event++) {
+        if (event->verb != VERB_ROLL ||
+            fault_is_active(&self->facts->faults.all.items[event->number], at.seq))
+            continue;
+        Profile version = version_at(self, event->host, at.seq);
+        if (version == version_at(self, event->host, event->at.seq) ||
+            (target != PROFILE_COUNT && version != target))
+            return;
+        target = version;
+    }
+    if (target == PROFILE_COUNT) return;
+    clause->state = profile_name(target);
+    use(clause, SENTENCE_ROLL_VERSION);
+}
+
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
 {
     const VerbRow *row = template_verb(verb);
@@ -231,6 +267,9 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         break;
     case VERB_FORGET: break;
     default:
+        if (verb == VERB_ROLL) describe_upgrade(self, events, at, clause);
+        if (verb == VERB_FOLLOW && clause->is_paired && clause->n > NAMES_MAX)
+            use(clause, SENTENCE_FOLLOW_EACH);
         if (verb == VERB_MINORITY && all_have_other(self, verb, events))
             clause->full = template_text(SENTENCE_MINORITY_LATE);
         if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))

@@ -41,6 +41,7 @@ HostBits effect_hosts(const Availability *availability, ServiceState state);
 void reason_text(const ClientEffect *self);
 bool reason_say(const ClientEffect *self, Sentence sentence, Clause clause);
 Clause reason_quorum(const ClientEffect *self); /* {n} of {m} primaries, and the node timeout */
+bool reason_of_stranded(const ClientEffect *self);
 bool reason_of_outage(const ClientEffect *self);
 bool reason_of_slowness(const ClientEffect *self);
 

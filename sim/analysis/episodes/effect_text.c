@@ -143,12 +143,6 @@ static void say(const ClientEffect *self, Sentence sentence, Clause clause)
     template_say(self->episodes, sentence, &clause, &self->out->effect);
 }
 
-static Sample sample_at(const Samples *samples, uint64_t seq)
-{
-    uint32_t count = array_until(samples, seq);
-    return count > 0 ? samples->items[count - 1] : (Sample){0};
-}
-
 /* --- harm --- */
 
 static bool serves_some_reads(const ClientEffect *self)
@@ -184,7 +178,7 @@ static void say_unserved(const ClientEffect *self)
 
 static bool has_just_failed(const ClientEffect *self)
 {
-    Sample failure = sample_at(&self->episodes->failures, self->state->seq);
+    Sample failure = samples_at(&self->episodes->failures, self->state->seq);
     return failure.seq > (self->opener->verb == VERB_SERVED ? self->opener->at.seq : 0) &&
            self->time < failure.value + RECENT;
 }
@@ -234,11 +228,11 @@ static void say_served(const ClientEffect *self)
     bool has_clients = hosts_count(&self->clients) > 0;
     bool is_planned = kind == EPISODE_START || kind == EPISODE_HANDOVER || kind == EPISODE_JOIN ||
                       kind == EPISODE_MIGRATION;
-    Sample slowest = sample_at(&episodes->latencies, self->state->seq);
+    Sample slowest = samples_at(&episodes->latencies, self->state->seq);
     Text rest = {0};
     Clause clause = {.t = slowest.seq > opener->at.seq ? slowest.value : 0,
-                     .n = sample_at(&episodes->redirects, self->state->seq).value -
-                          sample_at(&episodes->redirects, opener->at.seq).value,
+                     .n = samples_at(&episodes->redirects, self->state->seq).value -
+                          samples_at(&episodes->redirects, opener->at.seq).value,
                      .state = has_clients ? "request" : "slot"};
     Sentence sentence = SENTENCE_EVERY_SERVED;
     if (has_clients && opener->verb == VERB_MIGRATE && clause.n > 0) sentence = SENTENCE_REDIRECTED;

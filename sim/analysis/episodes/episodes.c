@@ -41,6 +41,7 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->migrating);
     array_deinit(NULL, &self->failures);
     array_deinit(NULL, &self->redirects);
+    array_deinit(NULL, &self->resumptions);
     array_deinit(NULL, &self->latencies);
     mem_free(NULL, self, sizeof(*self));
 }
@@ -150,13 +151,18 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     Episode episode = {.kind = template_verb(event_text_verb(self, groups))->kind,
                        .begin = groups_opener(self, groups.first)->at,
                        .end = end_of(self, groups)};
-    Moment handover = self->groups.items[(groups.first + groups.end) / 2].handover;
+    uint32_t middle = (groups.first + groups.end) / 2;
+    Moment handover = self->groups.items[middle].handover;
     episode.shown = late_moment(self, groups, &episode);
     if (episode.kind >= EPISODE_SAY) episode.record = episode.begin.seq;
 
     if (episode.kind == EPISODE_MIGRATION) choose_migration_moment(self, groups, &episode);
     if (episode.kind == EPISODE_HANDOVER && handover.seq > 0)
         episode.shown = end_of_instant(self, handover.time, &episode);
+    /* Only the first shard of a rolling restart shows its handover; the others show the progress. */
+    if (episode.kind == EPISODE_HANDOVER && groups_opener(self, middle)->verb == VERB_ROLL &&
+        groups_opener(self, middle - 1)->verb == VERB_ROLL)
+        episode.shown = end_of(self, (IndexRange){middle, middle + 1});
     event_text_label(self, groups, &episode);
     return episode;
 }
@@ -261,6 +267,9 @@ RunResult episodes_result(Episodes *self)
     RunResult result = {.impact = impact_so_far(self),
                         .knows_owners = trace_header(self->trace)->level > 0,
                         .failovers = self->facts->failovers.promotions.count};
+    result.are_planned = true;
+    for (uint32_t i = 0; i < result.failovers; i++)
+        result.are_planned &= self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
     MigrationProgress progress = {0};
     size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
     HostId *owners = mem_alloc(NULL, size);

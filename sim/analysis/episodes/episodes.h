@@ -52,6 +52,7 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
+    bool are_planned;  /* all failovers are handovers */
     bool knows_owners; /* a trace of level 0 records no failover and no owner */
 } RunResult;
 

@@ -24,15 +24,19 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
                                       {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
+    uint32_t handovers = 0;
     HostBits emptied = {{0}};
     for (uint32_t i = events.end; i-- > events.first;) {
         const RunEvent *event = &self->events.items[i];
         bool restarts = event->verb == VERB_RESTART || event->verb == VERB_RELOAD;
+        handovers += event->verb == VERB_HANDOVER;
         if (event->verb == VERB_EMPTY) bitset_add(emptied.words, event->host);
         if (!restarts || !bitset_has(emptied.words, event->host)) verbs |= VERB_BIT(event->verb);
     }
     for (size_t i = 0; i < ARRAY_LENGTH(implied); i++)
         if (verbs & VERB_BIT(implied[i][0])) verbs &= ~VERB_BIT(implied[i][1]);
+    if (handovers > 1 && self->events.items[events.first].verb == VERB_ROLL)
+        verbs &= ~VERB_BIT(VERB_HANDOVER);
     for (uint32_t i = events.first; i < events.end; i++) {
         Verb verb = self->events.items[i].verb;
         if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;

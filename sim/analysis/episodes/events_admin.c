@@ -92,13 +92,24 @@ static void follow_migrations(Episodes *self)
     }
 }
 
+/* False only if no slot is open, and running nodes claim each slot once. */
+static bool needs_fix(const TraceState *outline)
+{
+    uint32_t slots = 0;
+    for (uint32_t i = 0; i < outline->hosts.count; i++) {
+        if (outline->hosts.items[i].open_slots.count > 0) return true;
+        slots += bitpool_members(outline->slots, service_claim(outline, (HostId)i));
+    }
+    return slots != SLOT_COUNT;
+}
+
 /* The creation of the cluster belongs to the start, unless something has happened before it. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
         if (trace_text_equal(name, trace_text("fix")))
-            groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0);
+            groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, needs_fix(&self->facts->outline));
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
     } else if (record->type == TRACE_OPERATION_ENDED) {

@@ -168,6 +168,8 @@ static void take_state(Episodes *self, const TraceRecord *record)
     HostTrack *track = &self->hosts.items[record->host];
     bool was_ok = track->is_ok;
     track->is_ok = record->u.SELF_STATE.state == STATE_OK;
+    if (track->is_ok && !was_ok && track->role == HOST_OWNER)
+        array_push(NULL, &self->resumptions, ((Sample){record->seq, record->time, record->host}));
     if (track->is_ok || !was_ok || track->role != HOST_OWNER) return;
     Verb verb = VERB_DOWN;
     if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)

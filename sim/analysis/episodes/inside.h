@@ -169,9 +169,10 @@ struct Episodes {
 
     ClientParts client_parts;
     uint64_t failed;
-    Samples failures;  /* their times and clients, a few each second */
-    Samples redirects; /* running totals, in the groups of migrations */
-    Samples latencies; /* the highest of a group so far */
+    Samples failures;    /* their times and clients, a few each second */
+    Samples redirects;   /* running totals, in the groups of migrations */
+    Samples resumptions; /* the times at which an owner's cluster_state became ok */
+    Samples latencies;   /* the highest of a group so far */
 };
 
 static inline uint32_t hosts_count(const HostBits *hosts)
@@ -184,6 +185,12 @@ static inline HostBits hosts_one(HostId host)
     HostBits hosts = {{0}};
     bitset_add(hosts.words, host);
     return hosts;
+}
+
+static inline Sample samples_at(const Samples *samples, uint64_t seq)
+{
+    uint32_t count = array_until(samples, seq);
+    return count > 0 ? samples->items[count - 1] : (Sample){0};
 }
 
 static inline EventGroup *groups_last(const Episodes *self)

@@ -49,20 +49,24 @@ static bool awaits_timeout(const ClientEffect *self)
 
 /* What decides the cluster_state of a node (protocol.md §5.6). */
 typedef struct OwnerSummary {
+    HostBits failed;
     bool has_failed_owner, is_complete, has_quorum;
 } OwnerSummary;
 
 static OwnerSummary owner_table(const TraceState *state, HostId host)
 {
     uint32_t slots = 0, reachable = 0, flags = 0;
+    HostBits failed = {{0}};
     for (uint32_t node = 0; node < state->nodes.count; node++) {
         const Belief *belief = state_belief(state, host, (NodeId)node);
         if (!sides_is_voter(belief)) continue;
         slots += bitpool_members(state->slots, belief->slots);
         reachable += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
         flags |= belief->flags;
+        HostId owner = state_host_of(state, (NodeId)node);
+        if (belief->flags & FLAG_FAIL && owner != HOST_NONE) bitset_add(failed.words, owner);
     }
-    return (OwnerSummary){flags & FLAG_FAIL, slots == SLOT_COUNT,
+    return (OwnerSummary){failed, flags & FLAG_FAIL, slots == SLOT_COUNT,
                           reachable >= sides_quorum(state->hosts.items[host].size)};
 }
 
@@ -82,6 +86,20 @@ static bool has_just_started(const ClientEffect *self, HostId host)
     return false;
 }
 
+/* protocol.md §5.5 */
+static bool say_failed_owners(const ClientEffect *self, HostId observer, const HostBits *failed)
+{
+    bool are_back = true;
+    for (uint32_t i = 0; i < self->state->hosts.count; i++)
+        if (bitset_has(failed->words, i))
+            are_back &= bitset_has(self->majority.words, i) &&
+                        service_claim(self->state, (HostId)i) != SLOTS_EMPTY &&
+                        state_reachable_both_ways(self->state, observer, (HostId)i);
+    return hosts_count(failed) > 0 &&
+           reason_say(self, are_back ? SENTENCE_STILL_MARKED : SENTENCE_UNREPLACED,
+                      (Clause){.who = *failed});
+}
+
 /* Why a node that reaches the majority replies CLUSTERDOWN. */
 static bool of_refusal(const ClientEffect *self, HostId host)
 {
@@ -89,7 +107,7 @@ static bool of_refusal(const ClientEffect *self, HostId host)
     Clause clause = {.who = hosts_one(host)};
     if (has_just_started(self, host) && reason_say(self, SENTENCE_JUST_STARTED, clause))
         return true;
-    if (table.has_failed_owner) return reason_say(self, SENTENCE_UNREPLACED, clause);
+    if (table.has_failed_owner) return say_failed_owners(self, host, &table.failed);
     if (!table.has_quorum) return reason_say(self, SENTENCE_NOT_REJOINED, clause);
     return table.is_complete && service_claim(self->state, host) != SLOTS_EMPTY &&
            reason_say(self, SENTENCE_REJOINING, clause);
@@ -145,16 +163,66 @@ static bool serves_partially(const ClientEffect *self)
            owner_table(self->state, observer).has_failed_owner;
 }
 
+/* Owners that are down, with all their replicas. */
+bool reason_of_stranded(const ClientEffect *self)
+{
+    const TraceState *state = self->state;
+    HostId observer = effect_observer(self, HOST_NONE);
+    uint8_t roles[HOSTS_MAX];
+    HostBits copied = {{0}};
+    Clause clause = {0};
+    if (groups_kind(self->episodes, self->group) != EPISODE_FAULT || observer == HOST_NONE ||
+        hosts_count(&self->majority) == 0)
+        return false;
+    roles_at(self->episodes, state->seq, roles);
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        HostId primary = state_host_of(state, state_own_entry(state, (HostId)i)->primary);
+        if (primary != HOST_NONE) bitset_add(copied.words, primary);
+    }
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        if (roles[i] != HOST_OWNER || host->status != PROCESS_DEAD || bitset_has(copied.words, i) ||
+            host->node >= state->nodes.count)
+            continue;
+        bitset_add(clause.who.words, i);
+        clause.n += bitpool_members(state->slots, state_belief(state, observer, host->node)->slots);
+    }
+    return clause.n > 0 && reason_say(self, SENTENCE_STRANDED, clause);
+}
+
+/* Does a node that has its majority refuse requests, because of a failed owner? */
+static bool lacks_coverage(const ClientEffect *self)
+{
+    HostId observer = effect_observer(self, HOST_NONE);
+    if (observer == HOST_NONE || self->state->hosts.items[observer].state == STATE_OK) return false;
+    OwnerSummary table = owner_table(self->state, observer);
+    return table.has_failed_owner && table.has_quorum;
+}
+
+static bool gets_only_clusterdown(const Availability *availability)
+{
+    for (uint32_t i = 0; i < availability->ranges.count; i++) {
+        const ServiceRange *range = &availability->ranges.items[i];
+        if (range->state >= SERVICE_WAITING && range->result != RESULT_CLUSTERDOWN) return false;
+    }
+    return true;
+}
+
 bool reason_of_outage(const ClientEffect *self)
 {
     if (unserved_slots(&self->worst) == 0) return false;
     Clause quorum = reason_quorum(self);
     if (of_open_slot(self)) return true;
+    if (self->opener->verb == VERB_CAUSE &&
+        !self->episodes->explanations.items[self->opener->number].needs_repair)
+        return lacks_coverage(self) && of_majority(self);
     if (self->opener->verb == VERB_CAUSE)
-        return self->episodes->explanations.items[self->opener->number].needs_repair &&
-               reason_say(self, SENTENCE_NO_RECOVERY, quorum);
+        return reason_say(self, lacks_coverage(self) ? SENTENCE_NO_COVERAGE : SENTENCE_NO_RECOVERY,
+                          quorum);
     if (has_stale_map(self))
-        return reason_say(self, SENTENCE_STALE_MAP, (Clause){.who = self->harmed});
+        return reason_say(
+            self, gets_only_clusterdown(&self->worst) ? SENTENCE_STALE_REFUSED : SENTENCE_STALE_MAP,
+            (Clause){.who = self->harmed});
     if (serves_partially(self)) return reason_say(self, SENTENCE_PARTIAL, quorum);
     if (hosts_count(&self->majority) == 0)
         return quorum.m > 1 && reason_say(self, SENTENCE_NO_QUORUM, quorum);

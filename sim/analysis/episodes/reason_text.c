@@ -79,15 +79,34 @@ static bool of_start(const ClientEffect *self)
 
 static bool of_empty_restart(const ClientEffect *self)
 {
-    const RunEvent *restart = find_event(self, VERB_EMPTY);
+    Clause owners = {0};
+    for (const RunEvent *event = self->opener; event <= self->last; event++)
+        if (event->verb == VERB_EMPTY && service_claim(self->state, event->host) != SLOTS_EMPTY)
+            bitset_add(owners.who.words, event->host);
     if (find_event(self, VERB_ERASE)) return reason_say(self, SENTENCE_COPIES_EMPTY, (Clause){0});
-    if (restart && service_claim(self->state, restart->host) != SLOTS_EMPTY &&
-        reason_say(self, SENTENCE_KEEPS_SLOTS, (Clause){.who = hosts_one(restart->host)}))
-        return true;
+    if (hosts_count(&owners.who) > 0 && reason_say(self, SENTENCE_KEEPS_SLOTS, owners)) return true;
     return self->emptied && reason_say(self, SENTENCE_LAST_COPY,
                                        (Clause){.who = hosts_one(self->emptied->replica),
                                                 .other = hosts_one(self->emptied->host),
                                                 .n = self->emptied->replica_keys});
+}
+
+/* The nodes that had the dataset of `writer` when the group began, and have synchronized since. */
+static bool say_overwritten(const ClientEffect *self, HostId writer)
+{
+    const DataSources *sources = &self->episodes->facts->sources;
+    uint64_t before = self->episodes->groups.items[self->group].instant;
+    uint32_t end = array_until(sources, self->state->seq);
+    Clause clause = {0};
+    for (uint32_t i = array_until(sources, before); i < end; i++) {
+        const DataSource *now = &sources->items[i];
+        if (now->is_lost || now->source == writer || now->source == now->host ||
+            now->source == HOST_NONE || holders_source(sources, now->host, before) != writer)
+            continue;
+        bitset_add(clause.who.words, now->host);
+        bitset_add(clause.other.words, now->source);
+    }
+    return hosts_count(&clause.who) > 0 && reason_say(self, SENTENCE_OVERWRITTEN, clause);
 }
 
 static bool of_loss(const ClientEffect *self)
@@ -100,6 +119,9 @@ static bool of_loss(const ClientEffect *self)
     if (discard && discard->other == HOST_NONE &&
         (find_event(self, VERB_CRASH) || find_event(self, VERB_POWER)))
         return reason_say(self, SENTENCE_ONLY_MEMORY, (Clause){0});
+    if (discard && discard == self->opener && discard->other == HOST_NONE &&
+        say_overwritten(self, discard->host))
+        return true;
     return discard &&
            reason_say(self, discard->other == HOST_NONE ? SENTENCE_NO_COPY : SENTENCE_NO_MERGE,
                       (Clause){0});
@@ -160,6 +182,27 @@ static bool of_takeover(const ClientEffect *self)
            reason_say(self, SENTENCE_QUORUM_RESTORED, reason_quorum(self));
 }
 
+/* A primary that ran all along was suspected before the network healed, and marked FAIL just after. */
+static bool of_pooled_suspicions(const ClientEffect *self)
+{
+    const Failovers *failovers = &self->episodes->facts->failovers;
+    if (self->opener->verb != VERB_PROMOTE) return false;
+    const RunEvent *heal = self->opener - 1;
+    while (heal > self->episodes->events.items && heal->verb != VERB_HEAL &&
+           heal->verb != VERB_PROMOTE)
+        heal--;
+    const HostState *old = &self->state->hosts.items[self->opener->other];
+    for (uint32_t i = 0; i < failovers->failures.count && heal->verb == VERB_HEAL; i++) {
+        const NodeFailure *failure = &failovers->failures.items[i];
+        if (failure->host == self->opener->other && state_runs_node(old) &&
+            old->since < failure->suspect && failure->suspect < heal->at.time &&
+            failure->failed >= heal->at.time && failure->failed < self->opener->at.time &&
+            self->state->rules.count == 0)
+            return reason_say(self, SENTENCE_POOLED, (Clause){0});
+    }
+    return false;
+}
+
 static bool of_risk(const ClientEffect *self)
 {
     return hosts_count(&self->risky) > 0 &&
@@ -171,6 +214,7 @@ static bool of_outdated_copy(const ClientEffect *self)
 {
     return hosts_count(&self->outdated) > 0 &&
            groups_kind(self->episodes, self->group) != EPISODE_FAILOVER &&
+           self->opener->verb != VERB_ADOPT &&
            reason_say(self, SENTENCE_ONLY_COPY,
                       (Clause){.who = self->holders, .other = self->outdated});
 }
@@ -229,10 +273,17 @@ static bool of_recovery(const ClientEffect *self)
     const Failovers *failovers = &self->episodes->facts->failovers;
     if (self->opener->verb != VERB_SERVED) return false;
     SimTime end = self->opener->at.time, begin = clock_since(end, self->opener->number);
+    SimTime repaired = 0;
     for (const RunEvent *event = self->opener;
-         event > self->episodes->events.items && event->at.time >= begin; event--)
+         event > self->episodes->events.items && event->at.time >= begin; event--) {
+        bool repairs =
+            event->verb == VERB_TAKEOVER ||
+            (template_verb(event->verb)->kind == EPISODE_HEALING && event->verb != VERB_DEMOTE);
+        if (repairs && repaired == 0) repaired = event->at.time;
         if (event->verb == VERB_MINORITY && event->number == 0)
-            return reason_say(self, SENTENCE_REJOINING, (Clause){0});
+            return end < repaired + 2 * LATE_RECOVERY &&
+                   reason_say(self, SENTENCE_REJOINING, (Clause){0});
+    }
     const NodeFailure *last = NULL;
     for (uint32_t i = 0; i < failovers->failures.count; i++) {
         const NodeFailure *failure = &failovers->failures.items[i];
@@ -245,10 +296,13 @@ static bool of_recovery(const ClientEffect *self)
            say_phases(self, last);
 }
 
-/* A client is served again long after the last repair or failover. */
+/* A client is served again long after the last repair or failover, and later than the nodes were ready. */
 static bool of_late_recovery(const ClientEffect *self)
 {
     const RunEvent *served = find_event(self, VERB_SERVED);
+    if (served &&
+        served->at.time < samples_at(&self->episodes->resumptions, served->at.seq).value + SIM_SEC)
+        return false;
     for (const RunEvent *event = served; event && event > self->episodes->events.items; event--) {
         EpisodeKind kind = template_verb(event->verb)->kind;
         SimSpan age = served->at.time - event->at.time;
@@ -279,6 +333,14 @@ static bool of_migration(const ClientEffect *self)
     return reason_say(self, is_atomic ? SENTENCE_BY_SNAPSHOT : SENTENCE_KEY_BY_KEY, (Clause){0});
 }
 
+static bool of_operation(const ClientEffect *self)
+{
+    const RunEvent *fix = find_event(self, VERB_FIX);
+    if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
+    return self->last->verb == VERB_ROLL && find_event(self, VERB_SWAP) &&
+           reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});
+}
+
 static bool of_verb(const ClientEffect *self)
 {
     static const struct {
@@ -300,10 +362,10 @@ static bool of_verb(const ClientEffect *self)
 void reason_text(const ClientEffect *self)
 {
     static bool (*const reasons[])(const ClientEffect *) = {
-        of_start,          of_empty_restart, of_loss,      of_survival,      of_detection,
-        of_takeover,       of_recovery,      of_risk,      reason_of_outage, of_outdated_copy,
-        of_harmless_fault, of_short_fault,   of_migration, of_verb,          reason_of_slowness,
-        of_late_recovery};
+        of_start,         of_empty_restart, reason_of_stranded,   of_loss,         of_survival,
+        of_detection,     of_takeover,      of_pooled_suspicions, of_recovery,     of_risk,
+        reason_of_outage, of_outdated_copy, of_harmless_fault,    of_short_fault,  of_migration,
+        of_operation,     of_verb,          reason_of_slowness,   of_late_recovery};
     if (groups_kind(self->episodes, self->group) == EPISODE_SAY) return;
     for (size_t i = 0; i < ARRAY_LENGTH(reasons) && !reasons[i](self); i++) continue;
 }

@@ -6,7 +6,8 @@
 
 #include <string.h>
 
-#define CYCLE_MAX 10U /* groups */
+#define CYCLE_MAX    10U /* groups */
+#define RESTARTS_MAX 3U  /* shards that get an episode each */
 
 static EpisodeKind kind_of(const Episodes *self, uint32_t part)
 {
@@ -82,6 +83,18 @@ static bool merge_cheapest(Episodes *self)
     return best > 0;
 }
 
+/* Of a rolling restart, the first shard stays as an example. */
+static void merge_restarts(Episodes *self)
+{
+    for (uint32_t first = 1; first < self->parts.count; first++) {
+        uint32_t end = first;
+        while (end < self->parts.count &&
+               groups_opener(self, self->parts.items[end].first)->verb == VERB_ROLL)
+            end++;
+        if (end > first + RESTARTS_MAX) merge(self, first + 1, end);
+    }
+}
+
 void shorten_groups(Episodes *self)
 {
     uint32_t limit = EPISODES_MAX - 1; /* the end has no group */
@@ -90,6 +103,7 @@ void shorten_groups(Episodes *self)
         array_push(NULL, &self->parts, ((IndexRange){i, i + 1}));
         limit += groups_kind(self, i) >= EPISODE_SAY;
     }
+    merge_restarts(self);
     while (self->parts.count > limit && merge_cycles(self)) continue;
     while (self->parts.count > limit && merge_cheapest(self)) continue;
 }

@@ -176,11 +176,14 @@ void state_text_end(Episodes *self, const TraceState *state, Caption *out)
     if (state->expect_failed > 0)
         template_say(self, SENTENCE_END_FAILED, &(Clause){.n = state->expect_failed}, &out->event);
     if (effect_text(self, state, self->now.time, true, &now)) {
-        bool has_rest = append_aftermath(self, &rest) || state_text_fault(self, state, &rest) ||
-                        state_text_exposed(self, state, &rest);
+        bool has_fault = append_aftermath(self, &rest) || state_text_fault(self, state, &rest);
+        bool has_rest = has_fault || state_text_exposed(self, state, &rest);
         template_say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
                      &(Clause){.text = text_chars(&rest)}, &out->event);
+        text_clear(&rest);
         say_critical_zone(self, state, &out->reason);
+        if (out->reason.size == 0 && has_fault && state_text_exposed(self, state, &rest))
+            template_sentence(self, "{text}.", &(Clause){.text = text_chars(&rest)}, &out->reason);
     } else if (now.effect.size > 0) {
         text_append(&out->reason, "%s", text_chars(&now.reason));
         template_sentence(self, "{text}", &(Clause){.text = text_chars(&now.effect)}, &out->event);
