@@ -166,15 +166,45 @@ static void later_stages_of_a_fault_have_their_words(void)
 {
     static const struct {
         const char *script, *text;
-    } rows[] = {{CLUSTER("primaries = 5") "one_way(c.n2, { c.n1, c.n3, c.n4 })", "marked FAIL"},
-                {CLUSTER("primaries = 70") "c.n1:kill()", "down, FAIL"},
-                {CLUSTER("primaries = 12") "c.n1:kill()", "all refuse"},
-                {SIX "isolate { c.n1, shop }", "only here"}};
+    } rows[] = {
+        {CLUSTER("primaries = 5") "one_way(c.n2, { c.n1, c.n3, c.n4 })", "marked FAIL"},
+        {CLUSTER("primaries = 70") "c.n1:kill()", "down, FAIL"},
+        {CLUSTER("primaries = 12") "c.n1:kill()", "all refuse"},
+        {SIX "isolate { c.n1, shop }", "only here"},
+        {CLUSTER("primaries = 3, replicas = 2") SHOP "isolate { c.n1, c.n5, shop }",
+         "writes at risk"},
+        {CLUSTER("primaries = 70") "c.n1:kill()", "with no node left"},
+        {CLUSTER("primaries = 70") "c.n1:kill()", "234 or 235 slots each"},
+        {CLUSTER("primaries = 30, replicas = 2, zones = { 'a', 'b', 'c' }") "c:client { zone = "
+                                                                            "'a', rate = 50 } wait "
+                                                                            "'1s' isolate 'a'",
+         "acknowledged writes at risk"},
+        {CLUSTER("primaries = 40, replicas = 1") "c:rolling_restart { profile = 'valkey-9.1' }",
+         "shards restarted"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;
         CU_ASSERT(still_has_text(open_at(&bench, rows[i].script, 7 * SIM_SEC), rows[i].text));
         bench_close(&bench);
     }
+}
+
+static void a_single_version_is_not_shown(void)
+{
+    Bench bench;
+    CU_ASSERT_FALSE(still_has_text(
+        open_at(&bench, CLUSTER("primaries = 8, profile = 'valkey-9.1'"), SIM_SEC), "valkey"));
+    bench_close(&bench);
+}
+
+static void new_nodes_share_columns(void)
+{
+    Bench bench;
+    const Diagram *still =
+        open_at(&bench, SIX "for i = 1, 4 do node {}:meet(c.n1) end", 3 * SIM_SEC);
+    Point upper = rect_center(diagram_find(still, OBJECT_NODE, HOST_NONE, "n7")->bounds),
+          lower = rect_center(diagram_find(still, OBJECT_NODE, HOST_NONE, "n9")->bounds);
+    CU_ASSERT(upper.x == lower.x && upper.y < lower.y && still_has_text(still, "4 without slots"));
+    bench_close(&bench);
 }
 
 static void writes_at_risk_are_shown_where_they_are(void)
@@ -223,6 +253,8 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_click_enlarges_a_group_or_a_range_and_the_totals_stay);
     CU_ADD_TEST(suite, a_large_lesson_shows_the_losses_of_all_its_shards);
     CU_ADD_TEST(suite, the_header_counts_restarted_and_removed_nodes);
+    CU_ADD_TEST(suite, a_single_version_is_not_shown);
+    CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);
     CU_ADD_TEST(suite, served_slots_do_not_hide_waiting_requests);

@@ -105,6 +105,11 @@ static bool is_main(const Bands *self, const Segment *segment)
            (segment->range.first >= shard->first_slot && segment->range.last <= shard->last_slot);
 }
 
+static bool has_room_for_names(const Bands *self)
+{
+    return self->detail != DETAIL_MIXED || self->columns[0].width >= 36;
+}
+
 /* From the longest form to the shortest. */
 static void find_labels(const Bands *self, const Segment *segment, FigureText labels[4])
 {
@@ -136,7 +141,8 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
     } else if (range.state != SERVICE_SERVED) {
         labels[1] = bands_text("%s %s", phrases[range.state], name);
         if (range.result == RESULT_REFUSED) labels[1] = bands_text("%s is down", name);
-        if (!is_main(self, segment)) labels[2] = bands_text("%s", name);
+        if (!is_main(self, segment) && range.host == self->holder[range.first])
+            labels[2] = bands_text("%s", name);
         if (self->detail == DETAIL_FULL)
             labels[0] = bands_text("%s: %s", numbers.chars, labels[1].chars);
     } else if (!is_main(self, segment) || self->is_zoomed || self->model->is_belief) {
@@ -144,20 +150,25 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
         labels[2] = bands_text("%s", name);
     } else if (bands_is_gathered(self)) {
         labels[1] = slots;
-        labels[2] = bands_text("%s", count_text(segment->slots).chars);
+        labels[2] = bands_text("%s", has_room_for_names(self) ? name : "");
     } else {
-        if (self->bands[0].axis.h <= 0 && segment->rect.w >= 130) labels[1] = numbers;
-        if (self->detail == DETAIL_MIXED ? self->columns[0].width >= 36 : self->rows == ROWS_ZONES)
+        if (segment->rect.w >= 130) labels[1] = numbers;
+        if (self->range_count > self->owning_shards || self->rows == ROWS_ZONES ||
+            self->column_count > 12)
+            labels[2] = (FigureText){""};
+        if (has_room_for_names(self) && (self->detail == DETAIL_MIXED || !labels[2].chars[0]))
             labels[3] = bands_text("%s", name);
     }
 }
 
-/* On a narrow range with a texture: only the name of its node, on a plate that leaves the texture around it. */
+/* On a narrow range with a texture: only the name of its owner, on a plate that leaves the texture around it. */
 static void draw_plate(const Bands *self, const Segment *segment, TextStyle style)
 {
     const Member *member = bands_member(self, segment->range.host);
     Rect rect = segment->rect;
-    if (!member || self->detail == DETAIL_GROUPED) return;
+    if (!member || self->detail == DETAIL_GROUPED ||
+        (member->look.host != self->holder[segment->range.first] && member->side == 0))
+        return;
     style.size = TEXT_SIZE_DENSE;
     float spare = rect.w - diagram_text_width(self->diagram, style, member->look.name);
     if (spare < (rect.h < 30 ? 14.0F : 2.0F)) return;
@@ -350,8 +361,8 @@ static void leave_room_for_spares(const Bands *self, Band *band)
     rect_take_left(&rect, 8);
     if (band != self->bands || rect.h < LABELLED_BAR) return;
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, word);
-    draw_rect(&diagram->list, rect_inset(rect, 1, 1), 4, COLOR_NONE,
-              stroke_dashed(diagram->colors.text3, 1.5F, 5, 4));
+    draw_rect(&diagram->list, (Rect){rect.x, rect_bottom(rect) - 1, rect.w, 1}, 0,
+              diagram->colors.text3, STROKE_NONE);
     diagram_text(diagram, rect_center(rect), style, word);
 }
 

@@ -2,11 +2,13 @@
 #include "viz/figures/cluster/bands.h"
 
 #include <math.h>
+#include <string.h>
 
 #define CAPTION     22.0F
 #define NODE_TIGHT  34.0F
 #define NAMED_MAX   24U /* nodes of a block */
-#define PITCH_MOST  20U
+#define PITCH_MOST  30U
+#define PITCH_CALM  18.0F /* at most, for bystanders */
 #define PITCH_LEAST 7U
 #define LISTED      3U    /* names in a caption */
 #define SIDE_WIDTH  30.0F /* at least, with its bricks */
@@ -73,36 +75,46 @@ void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool 
     draw_mark(self->diagram, member, rect);
 }
 
+static bool is_bystander(const Bands *self, const Block *block)
+{
+    for (uint32_t i = 0; i < block->count; i++) {
+        if (!bands_is_bystander(self, &self->shards.items[block->items[i]->shard])) return false;
+    }
+    return true;
+}
+
 /* --- captions --- */
 
 typedef enum MemberKind {
     MEMBER_PRIMARY,
     MEMBER_PROMOTED,
     MEMBER_REPLACED,
+    MEMBER_DEMOTED,
     MEMBER_REPLICA,
     MEMBER_OTHER,
     MEMBER_KINDS
 } MemberKind;
 
-static MemberKind kind_of(const Member *member)
+static MemberKind kind_of(const Bands *self, const Member *member)
 {
-    if (member->look.role == NODE_REPLICATES) return MEMBER_REPLICA;
+    const Member *primary = self->shards.items[member->shard].members;
+    if (member->look.role == NODE_REPLICATES)
+        return primary->predecessor == member->look.host ? MEMBER_DEMOTED : MEMBER_REPLICA;
     if (member->is_replaced) return MEMBER_REPLACED;
     if (member->look.role != NODE_OWNS_SLOTS) return MEMBER_OTHER;
     return member->predecessor != HOST_NONE ? MEMBER_PROMOTED : MEMBER_PRIMARY;
 }
 
 /* "34 primaries, 2 replicas" */
-static FigureText roles_text(const Block *block)
+static FigureText roles_text(const Bands *self, const Block *block)
 {
-    static const char *const nouns[MEMBER_KINDS][2] = {{"primary", "primaries"},
-                                                       {"new primary", "new primaries"},
-                                                       {"old primary", "old primaries"},
-                                                       {"replica", "replicas"},
-                                                       {"node", "nodes"}};
+    static const char *const nouns[MEMBER_KINDS][2] = {
+        {"primary", "primaries"},         {"new primary", "new primaries"},
+        {"old primary", "old primaries"}, {"demoted primary", "demoted primaries"},
+        {"replica", "replicas"},          {"node", "nodes"}};
     uint32_t counts[MEMBER_KINDS] = {0};
     FigureText text = {""};
-    for (uint32_t i = 0; i < block->count; i++) counts[kind_of(block->items[i])]++;
+    for (uint32_t i = 0; i < block->count; i++) counts[kind_of(self, block->items[i])]++;
     for (uint32_t i = 0; i < MEMBER_KINDS; i++) {
         if (counts[i] > 0)
             text = bands_text("%s%s%s %s", text.chars, text.chars[0] ? ", " : "",
@@ -150,6 +162,7 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
         down += member->is_silent && member->look.is_down;
         frozen += member->look.is_frozen;
         refusing += member->is_refusing;
+        if (member->look.role == NODE_WITHOUT_SLOTS) continue;
         cut += member->side == 0 && primary->side > 0;
         orphans += primary->look.is_down && primary->is_silent;
     }
@@ -169,12 +182,38 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
     return cut == block->count || orphans == block->count;
 }
 
+/* Acknowledged writes that the nodes have lost or can lose, in a long and a short form. False: none. */
+static bool find_writes(const Block *block, FigureText texts[2])
+{
+    uint64_t lost = 0, at_risk = 0;
+    for (uint32_t i = 0; i < block->count; i++) {
+        lost += block->items[i]->lost;
+        if (block->items[i]->is_affected) at_risk += block->items[i]->at_risk;
+    }
+    uint64_t count = lost > 0 ? lost : at_risk;
+    const char *word = lost > 0 ? "lost" : "at risk";
+    texts[0] =
+        bands_text("%s acknowledged write%s %s", count_text(count).chars, plural_s(count), word);
+    texts[1] = bands_text("%s write%s %s", count_text(count).chars, plural_s(count), word);
+    return count > 0;
+}
+
+/* False unless versions are shown, and all nodes run the same one. */
+static bool find_version(const Bands *self, const Block *block, FigureText texts[2])
+{
+    texts[0] = texts[1] = bands_version(self, block->items[0]);
+    for (uint32_t i = 1; i < block->count && texts[0].chars[0]; i++) {
+        if (strcmp(bands_version(self, block->items[i]).chars, texts[0].chars) != 0) return false;
+    }
+    return texts[0].chars[0] != '\0';
+}
+
 static void draw_caption(const Bands *self, const Block *block, Rect rect, const char *title,
                          bool has_names)
 {
     Diagram *diagram = self->diagram;
     FigureText notes[2],
-        texts[] = {title ? bands_text("%s", title) : roles_text(block),
+        texts[] = {title ? bands_text("%s", title) : roles_text(self, block),
                    bands_text("%s node%s", count_text(block->count).chars, plural_s(block->count))};
     bool is_harm = find_harm(self, block, notes) && !title,
          leads = is_harm || block->items[0]->look.role == NODE_OWNS_SLOTS;
@@ -189,10 +228,19 @@ static void draw_caption(const Bands *self, const Block *block, Rect rect, const
         diagram_label(diagram, (Point){rect.x, rect_center(rect).y}, style, "%s", text);
         rect_take_left(&rect, diagram_text_width(diagram, style, text) + 16);
     }
-    if (has_names || (!leads && !block->items[0]->is_affected)) return;
-    notes[0] = names_text(block, LISTED);
-    notes[1] = names_text(block, 1);
-    style = (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_RIGHT, .color = diagram->colors.text2};
+    style.align = ALIGN_RIGHT;
+    if (!self->input->is_question && !self->handover.from && find_writes(block, notes)) {
+        style.weight = WEIGHT_BOLD;
+    } else if (find_version(self, block, notes)) {
+        style.color = COLOR_NONE;
+    } else {
+        if (has_names || is_bystander(self, block) ||
+            (block->items[0]->look.role != NODE_OWNS_SLOTS && !block->items[0]->is_affected))
+            return;
+        notes[0] = names_text(block, LISTED);
+        notes[1] = names_text(block, 1);
+        style.color = diagram->colors.text2;
+    }
     diagram_label(diagram, (Point){rect_right(rect), rect_center(rect).y}, style, "%s",
                   bands_fitting(self, style, rect.w, notes, ARRAY_LENGTH(notes)));
 }
@@ -206,8 +254,9 @@ static float grid_height(uint32_t count, Point pitch, float width)
 
 static Point named_pitch(const Bands *self, const Block *block, float size)
 {
-    Point pitch = {block->count > NAMED_MAX ? INFINITY : 0, size + 2};
-    for (uint32_t i = 0; i < block->count && block->count <= NAMED_MAX; i++) {
+    uint32_t most = is_bystander(self, block) ? BAND_FEW : NAMED_MAX;
+    Point pitch = {block->count > most ? INFINITY : 0, size + 2};
+    for (uint32_t i = 0; i < block->count && block->count <= most; i++) {
         float gap =
             size > BAND_NODE_LEAST || (block->items[i]->look.badge && size > NODE_TIGHT) ? 7 : 2;
         pitch = (Point){fmaxf(pitch.x, bands_node_width(self, block->items[i], size) + gap),
@@ -267,7 +316,8 @@ static void draw_marks(const Bands *self, const Block *block, Rect rect)
                      (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER},
                      bands_text("%s running", count_text(counted).chars).chars);
     }
-    float pitch = mark_pitch(block->count - counted, rect),
+    float pitch = fminf(mark_pitch(block->count - counted, rect),
+                        is_bystander(self, block) ? PITCH_CALM : INFINITY),
           size = pitch - (pitch > BAND_MARK_PITCH ? floorf(pitch / 5)
                           : pitch > 3             ? 1.0F
                                                   : 0.0F);

@@ -14,11 +14,14 @@
 #define SAMPLE_DISTANCE    7U     /* while nothing is affected, one shard in so many has names */
 #define MIXED_AFFECTED_MAX 24U    /* more are easier to read as groups */
 #define FULL_COLUMN        280.0F /* has room for notes */
-#define ROW_NODES_MAX      8U     /* of one shard, on average */
+#define NOTED_COLUMNS      6U     /* so many leave room for short notes */
+#define NOTED_SHARDS       3U     /* among more, so many can get NOTE_WIDTH */
+#define NOTE_WIDTH         140.0F
+#define ROW_NODES_MAX      8U /* of one shard, on average */
 
 typedef struct Attempt {
     float size, mark;
-    bool has_gaps;
+    bool has_gaps, has_notes;
     float cells[BAND_COLUMNS_MAX][LANES]; /* their widths */
     float heights[LANES];
 } Attempt;
@@ -72,6 +75,14 @@ static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t 
     return true;
 }
 
+/* The room for notes to the right of a column. */
+static float note_room(const Bands *self, const Attempt *attempt, uint32_t column)
+{
+    return attempt->has_notes && self->columns[column].shard->phase <= SHARD_FAILED_OVER
+               ? NOTE_WIDTH
+               : 0;
+}
+
 /* Columns are equal if they can be. Otherwise they are packed, and share what is left. */
 static bool place_columns(Bands *self, const Attempt *attempt)
 {
@@ -88,10 +99,15 @@ static bool place_columns(Bands *self, const Attempt *attempt)
             widest = fmaxf(widest, cells[lane]);
         }
         self->columns[i].x = x;
+        if (note_room(self, attempt, i) <= 0) continue;
+        end += note_room(self, attempt, i);
+        widest = INFINITY;
+        for (uint32_t lane = 0; lane < LANES; lane++) edges[lane] = end;
     }
     float room = self->right - self->left, equal = room / count;
-    float shift =
-        self->detail == DETAIL_FULL && widest < equal / 2 ? fminf(70, (equal - widest) / 3) : 0;
+    float shift = (self->detail == DETAIL_FULL || self->shows_versions) && widest < equal / 2
+                      ? fminf(70, (equal - widest) / 3)
+                      : 0;
     for (uint32_t i = 0; i < self->column_count; i++) {
         BandColumn *column = &self->columns[i];
         float middle = (float)i + 0.5F;
@@ -134,10 +150,10 @@ static bool place_rows(Bands *self, const Attempt *attempt)
     return true;
 }
 
-static bool try_size(Bands *self, float size, bool has_gaps)
+static bool try_size(Bands *self, float size, bool has_gaps, bool has_notes)
 {
     float equal = (self->right - self->left) / (float)self->column_count;
-    Attempt attempt = {size, size, .has_gaps = has_gaps};
+    Attempt attempt = {size, size, .has_gaps = has_gaps, .has_notes = has_notes};
     if (self->detail == DETAIL_MIXED) {
         attempt.mark =
             size > 44 ? fmaxf(fminf(floorf(equal * size / 100), 28), MARK_LEAST + 2) : MARK_LEAST;
@@ -166,9 +182,23 @@ static bool try_size(Bands *self, float size, bool has_gaps)
     return true;
 }
 
-static bool try_rows(Bands *self, Crowding most)
+/* Room for the notes of a few affected shards is worth smaller nodes. */
+static bool try_sizes(Bands *self, bool has_gaps)
 {
     static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};
+    bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
+                       self->column_count > NOTED_COLUMNS && self->affected_shards > 0 &&
+                       self->affected_shards <= NOTED_SHARDS;
+    for (uint32_t turn = wants_notes ? 0 : 1; turn < 2; turn++) {
+        for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
+            if (try_size(self, sizes[k], has_gaps, turn == 0)) return true;
+        }
+    }
+    return false;
+}
+
+static bool try_rows(Bands *self, Crowding most)
+{
     static const struct {
         RowKind rows;
         bool has_gaps;
@@ -178,9 +208,7 @@ static bool try_rows(Bands *self, Crowding most)
         self->rows = forms[i].rows;
         bands_set_margins(self);
         for (self->crowding = CROWDING_NONE; self->crowding <= most; self->crowding++) {
-            for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
-                if (try_size(self, sizes[k], forms[i].has_gaps)) return true;
-            }
+            if (try_sizes(self, forms[i].has_gaps)) return true;
         }
     }
     return false;
@@ -190,7 +218,9 @@ bool bands_fit_columns(Bands *self, Detail least, Crowding most)
 {
     if (!self->is_zoomed && self->members.count > ROW_NODES_MAX * BAND_COLUMNS_MAX) return false;
     for (Detail detail = DETAIL_NAMED; detail <= least; detail++) {
-        if (detail == DETAIL_MIXED && self->affected > MIXED_AFFECTED_MAX) break;
+        bool is_dense =
+            detail == DETAIL_MIXED || (self->sides.count > 1 && self->column_count > 2 * BAND_FEW);
+        if (is_dense && self->affected > MIXED_AFFECTED_MAX) break;
         self->detail = detail;
         if (try_rows(self, most)) return true;
     }

@@ -123,7 +123,7 @@ static void add_conditions(Bands *self)
                       bands_keys_text(self, member));
         if (member->lost > 0) add_condition(self, member->look.host, BADGE_LOSS, loss);
     }
-    for (uint32_t i = 0; i < self->members.count && self->model->versions.count > 1; i++) {
+    for (uint32_t i = 0; i < self->members.count && self->shows_versions; i++) {
         const Member *member = &self->members.items[i];
         add_condition(self, member->look.host, BADGE_NONE, bands_version(self, member));
     }
@@ -158,6 +158,8 @@ static void find_words(const Bands *self, FaultEntry *entry)
         entry->names[end] = bands_text("%s", text_chars(&text));
         text_clear(&text);
     }
+    if (!rule && !entry->badge && size_of(entry->ends[0]) > MARKED_MAX)
+        entry->names[0] = bands_text("%s nodes", count_text(size_of(entry->ends[0])).chars);
     for (uint32_t end = 0;
          end < 2 && size_of(entry->ends[0]) + size_of(entry->ends[1]) >= size_of(self->hosts);
          end++) {

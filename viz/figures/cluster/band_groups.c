@@ -9,6 +9,7 @@
 #define GROUP_GAP   8.0F
 #define BLOCK_LEAST 46.0F /* a caption and some marks */
 #define TITLED_BODY 230.0F
+#define TITLE_LINE  28.0F
 
 /* What distinguishes groups. Each step ignores more. */
 typedef enum Grouping { BY_ZONE, BY_SIDE, BY_STATE, BY_KIND, BY_AFFECTED } Grouping;
@@ -24,7 +25,8 @@ static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping group
     uint32_t key = (shard->phase * SERVICE_STATE_COUNT + state) * BANDS_MAX +
                    (is_spare ? 0U : shard->members->band);
     bool has_zone = grouping == BY_ZONE && self->zone_count > 0 && !is_spare &&
-                    shard->phase != SHARD_FAILED_OVER;
+                    shard->phase != SHARD_FAILED_OVER && shard->phase != SHARD_RESTARTED &&
+                    !bands_is_bystander(self, shard);
     return key * BAND_ROWS_MAX + (has_zone ? shard->members->zone : 0U);
 }
 
@@ -64,18 +66,22 @@ void bands_find_groups(Bands *self)
 
 /* --- places --- */
 
+/* Affected shards get room for the names of their nodes. */
+static float weight_of(const Bands *self, const BandColumn *column)
+{
+    return sqrtf((float)column->nodes) * (bands_is_bystander(self, column->shard) ? 1.0F : 1.6F);
+}
+
 static void place_groups(Bands *self)
 {
     float x = self->rows == ROWS_ZONES ? self->left : self->bands[0].header.x, weights = 0;
     float count = (float)self->column_count, room = self->right - x + GROUP_GAP;
     float least = fminf(room / count, GROUP_WIDTH + 40);
-    for (uint32_t i = 0; i < self->column_count; i++)
-        weights += sqrtf((float)self->columns[i].nodes);
+    for (uint32_t i = 0; i < self->column_count; i++) weights += weight_of(self, &self->columns[i]);
     for (BandColumn *column = self->columns; column < self->columns + self->column_count;
          column++) {
         column->width =
-            floorf(least + (room - count * least) * sqrtf((float)column->nodes) / weights) -
-            GROUP_GAP;
+            floorf(least + (room - count * least) * weight_of(self, column) / weights) - GROUP_GAP;
         column->x = x + column->width / 2;
         x += column->width + GROUP_GAP;
     }
@@ -88,7 +94,8 @@ static float funnel_height(const Band *band)
 
 static float title_height(const Bands *self, const Band *band)
 {
-    return band == self->bands && band->body.h >= fmaxf(TITLED_BODY, band->body_need + 50) ? 30 : 0;
+    if (band != self->bands || band->body.h < fmaxf(TITLED_BODY, band->body_need + 50)) return 0;
+    return band->body.h >= band->body_need + 170 ? 2 * TITLE_LINE : TITLE_LINE;
 }
 
 static uint32_t count_zones(const Bands *self, uint32_t side)
@@ -160,6 +167,30 @@ bool bands_fit_groups(Bands *self, Crowding most)
 
 /* --- drawing --- */
 
+/* "slots 0-233", "136 or 137 slots each" */
+static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, TextAlign align)
+{
+    uint32_t least = SLOT_COUNT, most = 0;
+    const BandShard *first = column->shard;
+    for (const BandShard *shard = first; shard < self->shards.items + self->shards.count; shard++) {
+        if (shard->column != first->column) continue;
+        if (shard->slots < least) least = shard->slots;
+        if (shard->slots > most) most = shard->slots;
+    }
+    FigureText text = bands_text("%s slot%s%s", count_text(most).chars, plural_s(most),
+                                 column->shards > 1 ? " each" : "");
+    if (least < most)
+        text = bands_text("%s %s %s", count_text(least).chars, least + 1 == most ? "or" : "to",
+                          text.chars);
+    if (first->last_slot + 1U - first->first_slot == column->slots)
+        text = bands_text("Slots %u\xE2\x80\x93%u", first->first_slot, first->last_slot);
+    TextStyle style = {TEXT_SIZE_DENSE, .align = align, .color = self->diagram->colors.text2};
+    Point at = align == ALIGN_LEFT ? (Point){rect.x, rect.y + 9}
+                                   : (Point){rect_right(rect), rect_center(rect).y};
+    if (most > 0)
+        diagram_label(self->diagram, at, style, "%s", bands_fitting(self, style, rect.w, &text, 1));
+}
+
 static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
 {
     static const char *const phases[] = {[SHARD_STRANDED] = " with no node left",
@@ -168,6 +199,7 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
                                          [SHARD_FAILED_OVER] = " failed over",
                                          [SHARD_CHANGING] = "",
                                          [SHARD_WEAKENED] = " with a faulty replica",
+                                         [SHARD_RESTARTED] = " restarted",
                                          [SHARD_STEADY] = "",
                                          [SHARD_SPARE] = ""};
     ShardPhase phase = column->shard->phase;
@@ -178,9 +210,8 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
     FigureText titles[] = {bands_text("%s shard%s%s", count.chars, plural_s(column->shards), words),
                            bands_text("%s%s", count.chars, words),
                            bands_text("%s shard%s", count.chars, plural_s(column->shards))};
-    const BandShard *shard = column->shard;
-    if (phase <= SHARD_IMPAIRED && shard->last_slot + 1U - shard->first_slot == column->slots)
-        titles[0] = bands_text("Slots %u\xE2\x80\x93%u", shard->first_slot, shard->last_slot);
+    if (!words[0] && bands_is_bystander(self, column->shard))
+        titles[0] = bands_text("%s other shard%s", count.chars, plural_s(column->shards));
     if (column->phases & 1U << SHARD_SPARE) {
         if (phase != SHARD_SPARE || self->owning_shards == 0) return;
         titles[0] = bands_text("%s", bands_spare_word(self));
@@ -188,8 +219,11 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD,
                        .color = phase <= SHARD_IMPAIRED ? self->diagram->colors.danger_text
                                                         : COLOR_NONE};
-    diagram_label(self->diagram, (Point){rect.x, rect_center(rect).y}, style, "%s",
-                  bands_fitting(self, style, rect.w, titles, ARRAY_LENGTH(titles)));
+    const char *title = bands_fitting(self, style, rect.w, titles, ARRAY_LENGTH(titles));
+    Rect line = rect_take_top(&rect, TITLE_LINE);
+    diagram_label(self->diagram, (Point){line.x, rect_center(line).y}, style, "%s", title);
+    rect_take_left(&line, diagram_text_width(self->diagram, style, title) + 16);
+    draw_shares(self, column, rect.h > 0 ? rect : line, rect.h > 0 ? ALIGN_LEFT : ALIGN_RIGHT);
 }
 
 /* Primaries stand above the other nodes if there is room for two blocks. */
@@ -230,6 +264,18 @@ static float fill_blocks(const Bands *self, const Band *band, uint32_t column, B
     return bottom;
 }
 
+static void draw_absence(const Bands *self, const Block *blocks, Rect lane)
+{
+    const FigureText texts[] = {{"no node of these shards on this side"}, {"no node here"}};
+    TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_CENTER,
+                       .color = self->diagram->colors.text2};
+    for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
+        if (blocks[row].count > 0) return;
+    }
+    diagram_label(self->diagram, rect_center(lane), style, "%s",
+                  bands_fitting(self, style, lane.w - 12, texts, ARRAY_LENGTH(texts)));
+}
+
 static void draw_group(const Bands *self, const Band *band, uint32_t index)
 {
     Diagram *diagram = self->diagram;
@@ -239,17 +285,25 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
     float bottom = fill_blocks(self, band, index, blocks);
     Rect lane = {column->x - column->width / 2, band->body.y + funnel_height(band), column->width,
                  0};
-    if (self->rows != ROWS_ZONES && band == self->bands) bottom = rect_bottom(band->rows[0]);
-    if (bottom > 0 && band->ranges[index].w > 0) {
-        Color hue = band->states[index] >= SERVICE_WAITING ? diagram->colors.danger
-                                                           : bands_column_hue(self, index);
-        lane.h = bottom - lane.y;
+    for (uint32_t row = 0;
+         row < BAND_ROWS_MAX && band == self->bands && (bottom <= 0 || self->rows != ROWS_ZONES);
+         row++)
+        lane.h = fmaxf(lane.h, rect_bottom(band->rows[row]) - lane.y);
+    lane.h = fmaxf(lane.h, bottom - lane.y);
+    if (lane.h > 0 && band->ranges[index].w > 0) {
+        bool is_cause =
+            band->states[index] >= SERVICE_WAITING && bands_is_cause(self, band, column->shard);
+        Color hue = is_cause ? diagram->colors.danger : bands_column_hue(self, index);
         DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "group");
         object->zoom = bands_zoom_of(self, column->shard);
         object->bounds = lane;
         symbol_funnel(diagram, band->ranges[index], lane, color_alpha(hue, 0.16F));
+        if (column->phases == 1U << SHARD_STRANDED && !self->is_narrow && band == self->bands)
+            draw_rect(&diagram->list, lane, 6, COLOR_NONE,
+                      stroke_solid(diagram->colors.danger_text, 2));
     }
     diagram->background = diagram_tinted(diagram);
+    if (band == self->bands && lane.h >= BLOCK_LEAST) draw_absence(self, blocks, lane);
     lane = (Rect){lane.x + (self->is_narrow ? 2.0F : 8.0F), lane.y,
                   lane.w - (self->is_narrow ? 3.0F : 16.0F), title_height(self, band)};
     if (lane.h > 0) draw_title(self, column, lane);

@@ -23,7 +23,7 @@ void bands_find_handover(Bands *self)
     Member *from =
         bands_member(self, won ? won->replaced
                                : figure_host_of(model, model->hosts.items[request.host].primary));
-    if (!from || !to || from->look.is_down || to->look.is_down) return;
+    if (!from || !to || from->look.is_down || to->look.is_down || (won && from->is_rolled)) return;
     uint32_t done = bands_process(self, from)->observed.condition & CONDITION_WRITES_PAUSED ? 1 : 0;
     if (model->election.active && model->election.candidate == request.host) done = 2;
     if (won) done = from->look.role == NODE_OWNS_SLOTS ? 3 : BAND_STEPS;

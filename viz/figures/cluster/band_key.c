@@ -80,6 +80,11 @@ void bands_draw_key(const Bands *self)
                               : bands_text("%u replica%s", replicas, plural_s(replicas)).chars,
                   &at))
         draw_disc(&diagram->list, at, 6.5F, COLOR_NONE, stroke_solid(diagram->colors.text3, 2));
+    if (roles[NODE_WITHOUT_SLOTS] > 0 && has_counts && primaries > 0 &&
+        add_entry(diagram, &line, bands_text("%u without slots", roles[NODE_WITHOUT_SLOTS]).chars,
+                  &at))
+        draw_rect(&diagram->list, (Rect){at.x - 6, at.y - 6, 12, 12}, 2, COLOR_NONE,
+                  stroke_solid(diagram->colors.text3, 2));
     if (diagram->palette.by_position &&
         bitset_count(diagram->palette.affected, BITSET_WORDS_HOSTS) > 0 &&
         add_entry(diagram, &line, "affected shard", &at))

@@ -7,7 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RANK_BITS 2 /* of Member.order; the others are the position of its shard */
+#define RANK_BITS   2  /* of Member.order; the others are the position of its shard */
+#define SINGLES_MAX 3U /* nodes without a shard that get a column each */
 
 /* --- shards --- */
 
@@ -73,6 +74,28 @@ static int by_order(const void *a, const void *b)
                                       : one->look.host - other->look.host;
 }
 
+/* Nodes without slots and without replicas share columns: one node of each zone, or else two. */
+static void pack_single_nodes(Bands *self)
+{
+    uint16_t sizes[HOSTS_MAX] = {0}, singles[HOSTS_MAX];
+    uint32_t count = 0, in_zone[BAND_ROWS_MAX] = {0};
+    Member *members = self->members.items;
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        uint32_t position = members[i].order >> RANK_BITS;
+        if (position >= SLOT_COUNT) sizes[position - SLOT_COUNT]++;
+    }
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        if (sizes[members[i].look.host] == 1 && members[i].look.role == NODE_WITHOUT_SLOTS &&
+            !members[i].is_replaced)
+            singles[count++] = (uint16_t)i;
+    }
+    for (uint32_t i = 0; i < count && count > SINGLES_MAX && self->range_count > 0; i++) {
+        Member *member = &members[singles[i]];
+        uint32_t column = self->zone_count > 0 ? in_zone[member->zone]++ : i % ((count + 1) / 2);
+        member->order = (SLOT_COUNT + (uint32_t)members[singles[column]].look.host) << RANK_BITS;
+    }
+}
+
 static void find_shards(Bands *self, const Holdings *holdings)
 {
     for (uint32_t i = 0; i < self->members.count; i++) {
@@ -85,6 +108,7 @@ static void find_shards(Bands *self, const Holdings *holdings)
                                                  : member->is_replaced       ? 1U
                                                                              : 2U);
     }
+    pack_single_nodes(self);
     qsort(self->members.items, self->members.count, sizeof(Member), by_order);
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
@@ -181,7 +205,10 @@ static void read_promotions(Bands *self, const Failovers *failovers)
             continue;
         bool matters =
             promotion->time >= self->input->begin.time || old->is_replaced || old->is_demoted;
-        member->predecessor = matters ? promotion->replaced : HOST_NONE;
+        bool is_completed =
+            promotion->kind == FAILOVER_MANUAL && member->is_rolled && old->is_rolled;
+        member->is_affected |= matters && is_completed;
+        member->predecessor = matters && !is_completed ? promotion->replaced : HOST_NONE;
     }
 }
 
@@ -212,11 +239,13 @@ static void place_writes(Bands *self, Member *writer)
 {
     const RunIndex *index = self->input->index;
     uint64_t at_risk = bands_process(self, writer)->observed.at_risk;
-    Member *holder = NULL;
-    if (at_risk > 0 && index->measure)
-        holder = bands_member(
-            self, holders_find(index->facts, &self->model->state, writer->look.host).first);
-    (holder ? holder : writer)->at_risk += at_risk;
+    Member *holder = writer;
+    if (at_risk > 0 && index->measure) {
+        WriteHolders holders = holders_find(index->facts, &self->model->state, writer->look.host);
+        if (bands_member(self, holders.first)) holder = bands_member(self, holders.first);
+        holder->shares_writes |= bitset_count(holders.hosts, BITSET_WORDS_HOSTS) > 1;
+    }
+    holder->at_risk += at_risk;
 }
 
 static void read_data(Bands *self)
@@ -318,36 +347,40 @@ static void judge_member(const Bands *self, Member *member)
 static ShardPhase phase_of(const BandShard *shard)
 {
     const Member *primary = shard->members;
-    bool has_node = false, has_fault = false;
+    bool has_node = false, has_fault = false, are_rolled = true;
     for (const Member *member = primary; member < primary + shard->count; member++) {
+        are_rolled &= member->is_rolled;
         has_node |= member->side == 0 && !member->is_silent;
         has_fault |= member->is_silent || member->look.badge == BADGE_IMPAIRED;
     }
     if (shard->slots == 0) return SHARD_SPARE;
     if (primary->is_silent || primary->side > 0)
         return has_node ? SHARD_LEADERLESS : SHARD_STRANDED;
+    if (are_rolled && !has_fault && !primary->look.badge) return SHARD_RESTARTED;
     if (primary->predecessor != HOST_NONE) return SHARD_FAILED_OVER;
     if (!primary->is_affected) return has_fault ? SHARD_WEAKENED : SHARD_STEADY;
     return primary->look.badge && primary->look.badge < BADGE_LOSS ? SHARD_IMPAIRED
                                                                    : SHARD_CHANGING;
 }
 
-/* The flag of an owner matters until it is replaced. Those of a few replicas are shown too. */
+/* The flag of an owner matters until it is replaced. Those of a few other nodes are shown too. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
     for (uint32_t i = 0; i < self->members.count; i++) flagged += self->members.items[i].flag != 0;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        member->shows_flag = member->flag && !member->is_replaced &&
-                             member->look.badge != BADGE_STOPPED &&
-                             member->look.badge != BADGE_SUSPECTED &&
-                             (member->look.role == NODE_OWNS_SLOTS || flagged <= BAND_FEW);
+        member->shows_flag =
+            member->flag && member->look.badge != BADGE_STOPPED &&
+            member->look.badge != BADGE_SUSPECTED &&
+            ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) || flagged <= BAND_FEW);
     }
 }
 
 void bands_find_affected(Bands *self)
 {
+    self->shows_versions = model_is_mixed(self->model) ||
+                           (self->model->versions.count > 1 && self->sides.items[0].rolled > 0);
     read_changes(self);
     read_migration(self);
     read_data(self);
@@ -362,6 +395,7 @@ void bands_find_affected(Bands *self)
     for (uint32_t i = 0; i < self->shards.count; i++) {
         BandShard *shard = &self->shards.items[i];
         shard->phase = phase_of(shard);
+        self->affected_shards += shard->phase < SHARD_WEAKENED;
         if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
             bitset_add(self->diagram->palette.affected, shard->members->look.shard);
     }
@@ -377,8 +411,12 @@ float bands_node_width(const Bands *self, Member *member, float size)
 const char *bands_spare_word(const Bands *self)
 {
     bool are_new = true, are_removed = true, are_servers = true;
-    for (uint32_t i = self->owning_shards; i < self->shards.count; i++) {
-        const Member *member = self->shards.items[i].members;
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        if (member->shard < self->owning_shards ||
+            (member->look.role == NODE_REPLICATES &&
+             member != self->shards.items[member->shard].members))
+            continue;
         const HostState *process = bands_process(self, member);
         are_servers &= !state_in_cluster(process);
         are_removed &= member->fault && member->fault->planned == PLANNED_REMOVAL;

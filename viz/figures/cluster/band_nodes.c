@@ -21,7 +21,9 @@ static void draw_funnel(const Bands *self, const NodePlace *place)
                        rect_bottom(node) + 4 - band->rows[0].y};
     }
     bool is_harm = band->states[place->column] >= SERVICE_WAITING &&
-                   (place->is_gap || place->member->is_silent || diagram->palette.by_position);
+                   (place->is_gap || place->member->is_silent ||
+                    (diagram->palette.by_position &&
+                     bands_is_cause(self, band, self->columns[place->column].shard)));
     DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
     object->host = place->member->look.host;
     object->id += place->member->look.shard;
@@ -86,8 +88,8 @@ static void draw_gap(const Bands *self, const NodePlace *place)
     if (place->member->least_width > 52) style.size = TEXT_SIZE_DENSE;
     diagram_object(diagram, OBJECT_SHAPE, place->member->look.host, "gap");
     draw_rect(&diagram->list, rect_inset(place->rect, 1, 1),
-              place->rect.h * (is_owner ? 0.17F : 0.48F), diagram->background,
-              stroke_dashed(style.color, 1.5F, 4, 3));
+              place->rect.h * (place->member->look.role == NODE_REPLICATES ? 0.48F : 0.17F),
+              diagram->background, stroke_dashed(style.color, 1.5F, 4, 3));
     if (place->is_named)
         diagram_text(diagram, rect_center(place->rect), style, place->member->look.name);
 }
@@ -125,6 +127,15 @@ static void draw_dividers(const Bands *self)
     }
 }
 
+static void draw_restarted(Diagram *diagram, const NodePlace *place)
+{
+    Rect rect = place->rect;
+    diagram_object(diagram, OBJECT_SHAPE, place->member->look.host, CLUSTER_RESTARTED);
+    if (place->is_named)
+        symbol_success(diagram, (Point){rect_right(rect) - 5, rect_bottom(rect) - 4}, 9);
+    else symbol_tick(diagram, rect_center(rect), rect.w * 0.3F, diagram->colors.text, 2);
+}
+
 void bands_draw_columns(Bands *self)
 {
     draw_dividers(self);
@@ -143,12 +154,8 @@ void bands_draw_columns(Bands *self)
             !self->is_overview)
             bands_draw_flag(self->diagram, places[i].member->flag,
                             (Point){rect_right(rect) - 5, rect_bottom(rect) - 3});
-        if (places[i].is_named && !places[i].is_gap && places[i].member->is_rolled &&
-            !places[i].member->flag) {
-            diagram_object(self->diagram, OBJECT_SHAPE, places[i].member->look.host,
-                           CLUSTER_RESTARTED);
-            symbol_success(self->diagram, (Point){rect_right(rect) - 5, rect_bottom(rect) - 4}, 9);
-        }
+        if (!places[i].is_gap && places[i].member->is_rolled && !places[i].member->flag)
+            draw_restarted(self->diagram, &places[i]);
         float badge = places[i].member->look.badge ? rect.h / 6 : 0;
         array_push(NULL, &self->taken,
                    (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});

@@ -8,8 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LINE_HEIGHT 23.0F
-#define TIMES       "\xC3\x97"
+#define LINE_HEIGHT  23.0F
+#define NOTED_COLUMN 175.0F /* has room for a node and its version */
+#define TIMES        "\xC3\x97"
 
 typedef struct Remark {
     FigureText text, brief; /* the latter may be empty */
@@ -56,8 +57,8 @@ FigureText bands_condition(const Bands *self, const Member *member)
 FigureText bands_version(const Bands *self, const Member *member)
 {
     uint8_t index = self->model->hosts.items[member->look.host].version;
-    bool is_known =
-        index < self->model->versions.count && !member->look.is_down && !self->model->is_belief;
+    bool is_known = self->shows_versions && index < self->model->versions.count &&
+                    !member->look.is_down && !self->model->is_belief;
     return bands_text("%s", is_known ? self->model->versions.items[index].name.chars : "");
 }
 
@@ -77,6 +78,12 @@ FigureText bands_keys_text(const Bands *self, const Member *member)
 }
 
 /* --- what to say --- */
+
+static bool has_room_for_all(const Bands *self)
+{
+    return self->detail == DETAIL_FULL ||
+           (self->shows_versions && self->columns[0].width >= NOTED_COLUMN);
+}
 
 static void add(Remarks *remarks, Remark remark)
 {
@@ -130,7 +137,8 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
                               bands_text("reaches %u of %u", member->reached,
                                          bands_voters(self, self->sides.items).all),
                               .is_harm = true});
-    if (at_risk > 0 && member->is_replaced && !member->look.is_down && !member->is_restarted)
+    if (at_risk > 0 && member->is_replaced && !member->shares_writes && !member->look.is_down &&
+        !member->is_restarted)
         add(remarks, (Remark){bands_text("%s write%s only here", risked.chars, plural_s(at_risk)),
                               bands_text("%s only here", risked.chars), .is_harm = true});
     /* It has restarted without them, and only a replica still has them. */
@@ -204,16 +212,20 @@ static Remarks remarks_of(const Bands *self, const Member *member)
             (Remark){.text = bands_text("replaced %s", name_of(self, member->predecessor))});
     const BandShard *shard = &self->shards.items[member->shard];
     if (member == shard->members && shard->stale_entry != HOST_NONE && self->main_client)
-        add(&remarks, (Remark){bands_text("%s still asks %s", self->main_client,
-                                          name_of(self, shard->stale_entry)),
-                               .is_harm = true});
+        add(&remarks,
+            (Remark){bands_text("%s still asks %s", self->main_client,
+                                name_of(self, shard->stale_entry)),
+                     bands_text("%s asks %s", self->main_client, name_of(self, shard->stale_entry)),
+                     .is_harm = true});
     if (self->has_bar && !state_in_cluster(bands_process(self, member)))
         add(&remarks, (Remark){{"standalone"}, .is_minor = true});
-    if (self->detail == DETAIL_FULL && self->model->versions.count > 1)
+    if (has_room_for_all(self))
         add(&remarks, (Remark){bands_version(self, member), .is_minor = !member->is_rolled});
+    if (shard->phase == SHARD_RESTARTED && !member->flag) return remarks;
     if (member->is_restarted && !member->look.is_down)
         add(&remarks, (Remark){.text = {"restarted"}});
-    if (self->detail == DETAIL_FULL || remarks.count > 0 || member->shows_flag)
+    if (self->detail == DETAIL_FULL || remarks.count > 0 || member->shows_flag ||
+        member->is_demoted)
         add_details(self, member, &remarks);
     return remarks;
 }
@@ -306,16 +318,22 @@ static Remarks wrapped(Remark remark)
     return lines;
 }
 
-/* Where columns are too close for notes, harm is written below the column, with the name of its node. */
-static void draw_below(Bands *self, const NodePlace *place, Remarks remarks)
+/* A note without room at its node names it, and stands beside its row. Harm may also stand below its column. */
+static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
 {
-    NodePlace foot = *place;
+    NodePlace foot = *place, row = *place;
     for (const NodePlace *next = place; next < self->places.items + self->places.count &&
                                         next->column == place->column && next->band == place->band;
-         next++)
+         next++) {
         foot.rect = (Rect){rect_center(place->rect).x, rect_bottom(next->rect) + 4, 0, 0};
+        if (next->row == place->row) row.rect.w = rect_right(next->rect) - row.rect.x;
+    }
     Remark *first = remarks.items;
     first->text = bands_text("%s: %s", place->member->look.name, first->text.chars);
+    Remarks lines = wrapped(*first);
+    if (try_note(self, &row, &remarks, 1, 1) || try_note(self, &row, &lines, lines.count, 2) ||
+        !first->is_harm)
+        return;
     if (!try_note(self, &foot, &remarks, remarks.count, 2)) try_note(self, &foot, &remarks, 1, 1);
 }
 
@@ -329,8 +347,9 @@ static void draw_note(Bands *self, const NodePlace *place)
         return;
     if (try_note(self, place, &remarks, 1, 1) || try_note(self, place, &first, first.count, 2))
         return;
-    if (!try_note(self, place, &remarks, 1, 0) && remarks.items[0].is_harm)
-        draw_below(self, place, remarks);
+    if (!try_note(self, place, &remarks, 1, 0) &&
+        (remarks.items[0].is_harm || place->member->is_demoted))
+        draw_apart(self, place, remarks);
 }
 
 /* The votes of the last election, while it runs or its winner is new. */
@@ -365,7 +384,7 @@ void bands_draw_notes(Bands *self)
     }
     for (uint32_t i = 0; i < self->places.count; i++) {
         const NodePlace *place = &self->places.items[i];
-        if (place->is_named && !place->is_gap && (self->detail == DETAIL_FULL || noted <= BAND_FEW))
+        if (place->is_named && !place->is_gap && (has_room_for_all(self) || noted <= BAND_FEW))
             draw_note(self, place);
     }
 }

@@ -51,9 +51,10 @@ typedef struct Member {
     bool lacks_quorum;   /* a voter whose side has one, because of partial cuts */
     bool is_singled_out; /* by a fault of its links */
     bool shows_flag;
-    bool is_rolled;    /* a rolling operation has restarted it */
-    bool is_silent;    /* down or frozen, and not by plan */
-    float least_width; /* with its name; 0: not measured yet */
+    bool shares_writes; /* another node may have those of `at_risk` too */
+    bool is_rolled;     /* a rolling operation has restarted it */
+    bool is_silent;     /* down or frozen, and not by plan */
+    float least_width;  /* with its name; 0: not measured yet */
 } Member;
 
 /* From worst to best. */
@@ -61,6 +62,7 @@ typedef enum ShardPhase {
     SHARD_STRANDED,   /* the first side has no running node of it */
     SHARD_LEADERLESS, /* it has only replicas */
     SHARD_IMPAIRED,
+    SHARD_RESTARTED, /* all its nodes, by a rolling operation */
     SHARD_FAILED_OVER,
     SHARD_CHANGING, /* its primary is affected in another way */
     SHARD_WEAKENED, /* a replica has a fault */
@@ -152,7 +154,9 @@ typedef struct Bands {
     HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
     const char *main_client; /* the one whose states the shards have; NULL */
     Handover handover;
-    uint32_t affected; /* nodes */
+    uint32_t affected;        /* nodes */
+    uint32_t affected_shards; /* by their primaries */
+    bool shows_versions;
 
     Detail detail;
     RowKind rows;
@@ -185,6 +189,19 @@ static inline bool bands_has_lost_keys(const Bands *self, const Member *member)
 {
     return member->emptied && (member->emptied->host == member->look.host ||
                                member->emptied->end_seq <= self->model->state.seq);
+}
+
+/* Its primary is not affected, unlike that of another shard. */
+static inline bool bands_is_bystander(const Bands *self, const BandShard *shard)
+{
+    return self->affected_shards > 0 && shard->phase >= SHARD_WEAKENED && shard->slots > 0;
+}
+
+/* If its slots are not served in this band: is that more than a consequence of another shard's failure? */
+static inline bool bands_is_cause(const Bands *self, const Band *band, const BandShard *shard)
+{
+    return band != self->bands || shard->phase <= SHARD_IMPAIRED ||
+           shard->stale_entry != HOST_NONE || self->affected_shards == 0;
 }
 
 static inline bool band_has_client(const Band *band)
@@ -287,7 +304,7 @@ void bands_draw_key(const Bands *self); /* if the nodes and notes have left room
 
 /* Of a process that exists: "frozen"; "". */
 FigureText bands_condition(const Bands *self, const Member *member);
-/* "" if the run has had only one. */
+/* "" unless versions are mixed, or an upgrade runs. */
 FigureText bands_version(const Bands *self, const Member *member);
 /* After an empty restart: "last copy: 6,667 keys"; "". */
 FigureText bands_keys_text(const Bands *self, const Member *member);
