@@ -303,6 +303,23 @@ static void the_present_chapter_of_a_crowded_bar_has_its_label(void)
     bench_close(&bench);
 }
 
+static void every_chapter_has_a_label_or_a_number(void)
+{
+    open_run(CLUSTER "c.n1:kill() wait '6s' c.n1:restart() wait '3s' c.n2:freeze() wait '6s' "
+                     "c.n2:thaw() wait '3s'");
+    work();
+    for (uint32_t step = 0; step < screen->steps.count; step++) {
+        walkthrough_go_to(app, step, true);
+        const DrawList *list = time_bar_draw_alone(screen, 1140);
+        uint32_t labels = 0;
+        for (uint32_t i = 0; i < list->items.count; i++)
+            labels += list->items.items[i].kind == DRAW_TEXT &&
+                      list->items.items[i].face == FONT_SANS_SEMIBOLD;
+        CU_ASSERT_EQUAL(labels, screen->chapters.count);
+    }
+    bench_close(&bench);
+}
+
 static void the_names_of_the_strip_are_beside_it(void)
 {
     open_run(crash);
@@ -439,6 +456,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);
     CU_ADD_TEST(suite, the_names_of_the_strip_are_beside_it);
     CU_ADD_TEST(suite, the_present_chapter_of_a_crowded_bar_has_its_label);
+    CU_ADD_TEST(suite, every_chapter_has_a_label_or_a_number);
     CU_ADD_TEST(suite, drained_sources_stand_in_slot_order_and_are_explained);
     CU_ADD_TEST(suite, a_stored_trace_is_read_between_frames);
 }

@@ -7,6 +7,8 @@
 #define TOTALS_WIDTH  164.0F
 #define PENDING_WIDTH 110.0F
 #define BARE_WIDTH    16.0F
+#define NUMBER_WIDTH  30.0F
+#define SHIFT_MAX     30.0F /* a tab moves so far from its strip to keep its label */
 #define PADDING       6.0F
 #define GAP           3.0F
 
@@ -17,7 +19,7 @@ static const char *const short_labels[] = {
     [EPISODE_START] = "Start",       [EPISODE_FAULT] = "Fault",
     [EPISODE_DETECTION] = "Detect",  [EPISODE_OUTAGE] = "Outage",
     [EPISODE_FAILOVER] = "Failover", [EPISODE_HANDOVER] = "Planned",
-    [EPISODE_RECOVERY] = "Recovery", [EPISODE_JOIN] = "Change",
+    [EPISODE_RECOVERY] = "Served",   [EPISODE_JOIN] = "Change",
     [EPISODE_MIGRATION] = "Slots",   [EPISODE_HEALING] = "Return",
     [EPISODE_LOSS] = "Loss",         [EPISODE_SAY] = "Note",
     [EPISODE_QUESTION] = "Quiz",     [EPISODE_END] = "End"};
@@ -73,8 +75,8 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
     return used;
 }
 
-/* Shortens or drops labels until all fit, the longest first; those of faults and losses count as half of their width.
- * Returns the new sum of the widths. */
+/* Shortens labels, or drops them for numbers, until all fit, the longest first; those of faults and losses count as
+ * half of their width. Returns the new sum of the widths. */
 static float shorten_labels(WalkScreen *screen, float used, float room, bool drops)
 {
     uint32_t count;
@@ -86,7 +88,7 @@ static float shorten_labels(WalkScreen *screen, float used, float room, bool dro
             int factor = kind == EPISODE_FAULT || kind == EPISODE_LOSS ? 2 : 1;
             if (chapter->width < (float)(factor * limit)) continue;
             float width = fminf(chapter->width,
-                                drops ? BARE_WIDTH : tab_width(screen, short_labels[kind]) - 1);
+                                drops ? NUMBER_WIDTH : tab_width(screen, short_labels[kind]) - 1);
             used -= chapter->width - width;
             chapter->width = width;
         }
@@ -152,7 +154,10 @@ static void draw_tab(WalkScreen *screen, const Episode *episode, Rect rect, bool
     Diagram *page = &screen->lesson->page;
     const Theme *colors = &page->colors;
     bool is_present = episode == walk_screen_episode(screen);
-    const char *forms[] = {episode->label, short_labels[episode->kind]};
+    uint32_t count;
+    CountText number =
+        count_text((uint64_t)(episode - episodes_list(screen->episodes, &count)) + 1);
+    const char *forms[] = {episode->label, short_labels[episode->kind], number.chars};
     TextStyle style = label_style;
     style.on = is_present ? colors->text : is_wide ? colors->raised : colors->line2;
     style.color = is_present ? colors->ink : colors->text2;
@@ -167,46 +172,32 @@ static void draw_tab(WalkScreen *screen, const Episode *episode, Rect rect, bool
     }
 }
 
-/* The present tab has room for its whole label, at the cost of those after it, or at the end of those before it. */
+/* The present tab has room for its whole label. The others yield, but keep room for their numbers. */
 static void draw_tabs(WalkScreen *screen, Rect row, bool is_wide)
 {
     uint32_t count;
     const Episode *episodes = episodes_list(screen->episodes, &count);
     const Chapter *present = present_chapter(screen);
-    Rect front = {present->x, row.y, present->width, row.h};
-    if (is_wide) front.w = fmaxf(front.w, tab_width(screen, walk_screen_episode(screen)->label));
-    front.x = fminf(front.x, rect_right(row) - front.w);
+    float front = is_wide ? tab_width(screen, walk_screen_episode(screen)->label) : 0,
+          taken = row.x;
+    float unit = is_wide ? fminf(NUMBER_WIDTH, (row.w - front) / (float)screen->chapters.count) : 0;
     for (uint32_t i = 0, step = 0; i < screen->chapters.count; i++) {
         const Chapter *chapter = &screen->chapters.items[i];
-        Rect rect = {chapter->x, row.y, chapter->width, row.h};
-        if (chapter == present) rect = front;
-        else if (chapter < present) rect.w = fminf(rect.w, front.x - GAP - rect.x);
-        else rect_take_left(&rect, fmaxf(rect_right(front) + GAP - rect.x, 0));
+        float least =
+            fminf(chapter->width, tab_width(screen, short_labels[episodes[i].kind]) - PADDING);
+        if (taken - chapter->x > SHIFT_MAX) least = unit - GAP;
+        if (chapter == present) least = front;
+        float limit = rect_right(row) - unit * (float)(screen->chapters.count - 1 - i) -
+                      (chapter < present ? front + GAP - unit : 0);
+        Rect rect = {taken, row.y,
+                     fminf(fmaxf(chapter->x + chapter->width - taken, least), limit - taken),
+                     row.h};
         if (rect.w <= 0) continue;
+        taken = rect_right(rect) + GAP;
         draw_tab(screen, &episodes[i], rect, is_wide);
         while (screen->steps.items[step].episode < i) step++;
         hit_add(&screen->lesson->hits, rect, LESSON_GO_TO, step);
     }
-}
-
-/* A label makes a brief chapter far wider than its share of the time, and its strip says so. */
-static void draw_zoom_note(WalkScreen *screen, const Chapter *chapter, Rect strip)
-{
-    Diagram *page = &screen->lesson->page;
-    SimSpan span = chapter->span.to - chapter->span.from;
-    TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = page->colors.text2,
-                       .on = page->colors.stage};
-    SimTime end = screen->chapters.items[screen->chapters.count - 1].span.to;
-    const char *text = "zoomed";
-    if (span == 0 || span >= SIM_SEC / 2 ||
-        chapter->width / strip.w < 10 * (float)span / (float)end)
-        return;
-    float width = diagram_text_width(page, style, text) + 8;
-    Rect rect = {chapter->x + (chapter->width - width) / 2, strip.y + 4, width, 18};
-    if (width + 4 > chapter->width || rect.x < strip.x) return;
-    diagram_object(page, OBJECT_LABEL, HOST_NONE, text);
-    draw_rect(&page->list, rect, 5, style.on, STROKE_NONE);
-    diagram_text(page, rect_center(rect), style, text);
 }
 
 static void draw_times(WalkScreen *screen, Rect row)
@@ -253,7 +244,7 @@ static void draw_row_names(WalkScreen *screen, Rect rect)
                       "%s", names[k].chars);
 }
 
-static void draw_requests(WalkScreen *screen, Rect rect, bool is_wide)
+static void draw_requests(WalkScreen *screen, Rect rect)
 {
     Diagram *page = &screen->lesson->page;
     const MotionSource *source = &screen->lesson->source;
@@ -275,9 +266,6 @@ static void draw_requests(WalkScreen *screen, Rect rect, bool is_wide)
               stroke_solid(page->colors.stage, 1));
     draw_disc(&page->list, (Point){x, rect_center(rect).y}, 6, page->colors.text, STROKE_NONE);
     hit_add(&screen->lesson->hits, rect_inset(rect, -6, -3), WALK_SCRUB, 0);
-    if (!is_wide) return;
-    for (uint32_t i = 0; i < screen->chapters.count; i++)
-        draw_zoom_note(screen, &screen->chapters.items[i], rect);
 }
 
 /* The requests of real clients have no records of their own while they wait. */
@@ -363,7 +351,7 @@ void time_bar_draw(WalkScreen *screen, Rect rect)
     draw_tabs(screen, rect_take_top(&rect, is_wide ? 25 : 6), is_wide);
     rect_take_top(&rect, GAP);
     Rect strip = rect_take_top(&rect, is_wide ? 34 : 20);
-    draw_requests(screen, strip, is_wide);
+    draw_requests(screen, strip);
     if (has_names) draw_row_names(screen, (Rect){names.x, strip.y, names.w, strip.h});
     if (is_wide) draw_times(screen, rect);
 }
