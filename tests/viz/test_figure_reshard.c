@@ -240,7 +240,7 @@ static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
     CU_ASSERT(still_has_text(&play.still, "21 slots moved") &&
               !still_has_text(&play.still, "plan"));
     CU_ASSERT(still_has_text(&play.still, "5,440 slots now") &&
-              still_has_text(&play.still, "before 5,461"));
+              still_has_text(&play.still, "5,461 → 5,440"));
     Point at = rect_center(diagram_find(&play.still, OBJECT_SHAPE, 1, RESHARD_MOVING)->bounds);
     CU_ASSERT_EQUAL(reshard_slot_at(&play.still, at), 710);
     CU_ASSERT_EQUAL(reshard_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
@@ -274,22 +274,99 @@ static void a_fault_brings_back_all_nodes(void)
     play_close(&play);
 }
 
-static void a_change_of_colours_is_explained(void)
+static void the_middle_slide_gives_shares_and_explains_its_colours(void)
 {
     static const struct {
-        const char *script;
-        bool changes;
-    } rows[] = {{CLUSTER(6) "c:scale { primaries = 7 }", true},
-                {CLUSTER(7) "c:scale { primaries = 6 }", true},
-                {CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", false},
-                {CLUSTER(8) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", false}};
+        const char *script, *source, *target;
+        uint32_t arrows;
+        bool has_key;
+    } rows[] = {
+        {CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "5,461 → 5,452",
+         "5,462 → 5,471", 1, false},
+        {CLUSTER(8) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "2,048 → 2,039",
+         "2,048 → 2,057", 1, true},
+        {CLUSTER(6) "c:scale { primaries = 7 }", "each about 2,731 → 2,341", "0 → 2,340", 6, true},
+        {CLUSTER(7) "c:scale { primaries = 6 }", "2,341 → 0", "2,341 → 2,731", 6, false},
+        {CLUSTER(40) "c:scale { primaries = 50 }", "40 sources, each about 410 → 328 slots",
+         "10 targets, each 0 → ", 1, true}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Play play;
         play_open(&play, script_run_whole(rows[i].script, 1));
-        draw(&play, FIGURE_CLUSTER, play.slides.plan, FIGURE_AREA, THEME_DARK);
-        CU_ASSERT_EQUAL(still_has_text(&play.still, "above six shards"), rows[i].changes);
+        draw(&play, FIGURE_CLUSTER, play.slides.middle, FIGURE_AREA, THEME_DARK);
+        CU_ASSERT(still_has_text(&play.still, rows[i].source));
+        CU_ASSERT(still_has_text(&play.still, rows[i].target));
+        CU_ASSERT_EQUAL(still_count(&play.still, OBJECT_ARROW), rows[i].arrows);
+        CU_ASSERT_EQUAL(still_has_text(&play.still, "not moving"), rows[i].has_key);
         play_close(&play);
     }
+}
+
+static float node_x(const Play *play, HostId host)
+{
+    const DiagramObject *node = diagram_find(&play->still, OBJECT_NODE, host, NULL);
+    CU_ASSERT_PTR_NOT_NULL(node);
+    return node ? node->bounds.x : 0;
+}
+
+static void a_scale_in_has_its_final_hues_and_no_crossing_arrows(void)
+{
+    Play play;
+    play_open(&play, script_run_whole(CLUSTER(8) "c:scale { primaries = 5 }", 1));
+    Moment moments[] = {play.slides.plan, play.slides.middle, play.slides.result};
+    const PlannedRange *plan = play.migration->plan.items;
+    for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
+        draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
+        const Theme *colors = &play.still.colors;
+        for (uint16_t shard = 0; shard < 8; shard++)
+            CU_ASSERT_EQUAL(diagram_fill(&play.still, shard),
+                            shard < 5 ? colors->shard[shard] : colors->neutral[2]);
+        for (uint32_t a = 0; a < play.migration->plan.count; a++) {
+            for (uint32_t b = 0; b < a; b++)
+                CU_ASSERT((node_x(&play, plan[a].from) - node_x(&play, plan[b].from)) *
+                              (node_x(&play, plan[a].to) - node_x(&play, plan[b].to)) >=
+                          0);
+        }
+    }
+    play_close(&play);
+}
+
+static void crowded_bars_name_the_subjects_and_no_bystander(void)
+{
+    Play play;
+    play_open(&play, script_run_whole(
+                         CLUSTER(36) "c:rebalance { weights = { [c.n3] = 0, [c.n20] = 0 } }", 1));
+    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+    for (HostId host = 0; host < 36; host++) {
+        const char *name = play.model.state.hosts.items[host].name;
+        CU_ASSERT_EQUAL(diagram_find(&play.still, OBJECT_LABEL, HOST_NONE, name) != NULL,
+                        host == 2 || host == 19);
+    }
+    uint32_t borders = 0; /* in the bar "now": a drained range of 31 px has several */
+    for (uint32_t i = 0; i < play.still.list.items.count; i++) {
+        const DrawItem *item = &play.still.list.items.items[i];
+        borders += item->kind == DRAW_RECT && item->rect.w == 1 && item->rect.h == 38;
+    }
+    CU_ASSERT(borders >= 35 + 4);
+    play_close(&play);
+}
+
+static void an_unfinished_plan_stays_after_a_repair(void)
+{
+    Play play;
+    play_open(
+        &play,
+        script_run_whole(
+            CLUSTER(
+                3) "c:reshard { slots = 2000, from = c.n1, to = c.n2, background = true } "
+                   "wait '300ms' c.n2:kill() wait '1s' c.n2:restart() wait '5s' c:fix() wait '3s'",
+            1));
+    const Trace *trace = sim_trace(script_sim(play.run.script));
+    Moment end = {trace_count(trace), trace_end(trace)};
+    model_seek_moment(&play.model, end.seq, end.time);
+    FigureInput input = {.model = &play.model, .index = &play.index, .begin = end, .end = end};
+    CU_ASSERT_EQUAL(play.model.open_slots.count, 0);
+    CU_ASSERT(reshard_strip_height(&input) > 0);
+    play_close(&play);
 }
 
 void test_figure_reshard_suite(void)
@@ -302,5 +379,8 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
-    CU_ADD_TEST(suite, a_change_of_colours_is_explained);
+    CU_ADD_TEST(suite, the_middle_slide_gives_shares_and_explains_its_colours);
+    CU_ADD_TEST(suite, a_scale_in_has_its_final_hues_and_no_crossing_arrows);
+    CU_ADD_TEST(suite, crowded_bars_name_the_subjects_and_no_bystander);
+    CU_ADD_TEST(suite, an_unfinished_plan_stays_after_a_repair);
 }

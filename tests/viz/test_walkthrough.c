@@ -337,7 +337,7 @@ static void drained_sources_stand_in_slot_order_and_are_explained(void)
     work();
     walkthrough_seek(app, app->index.facts->migrations.list.items[0].end.time);
     CU_ASSERT(rect_of(LIVE_SELECT, 38).x < rect_of(LIVE_SELECT, 39).x);
-    CU_ASSERT(has_text(&live_still(app)->list, "becomes a replica"));
+    CU_ASSERT(has_text(&live_still(app)->list, "has become a replica"));
     bench_close(&bench);
 }
 

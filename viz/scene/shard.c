@@ -55,6 +55,7 @@ bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *
     const Theme *theme = palette->theme;
     uint32_t hue = SHARD_HUES;
     if (shard != SHARD_NONE && palette->all_have_hues) hue = shard % SHARD_HUES;
+    if (palette->first_drained > 0 && shard >= palette->first_drained) hue = SHARD_HUES;
     for (uint32_t i = 0; i < palette->pin_count; i++) {
         if (palette->pins[i] == shard) hue = palette->count <= SHARD_HUES ? shard : i;
     }

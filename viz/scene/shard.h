@@ -20,6 +20,8 @@ typedef struct ShardPalette {
     const Theme *theme;
     uint32_t count; /* shards there are */
     bool all_have_hues;
+    uint16_t
+        first_drained; /* unless 0: a migration empties the shards from here on; they are grey */
     uint16_t pins[SHARD_PINS_MAX]; /* only when not all have hues */
     uint32_t pin_count;
     bool by_position; /* instead of pins: shards have HUE_AFFECTED or HUE_PLAIN */

@@ -11,7 +11,8 @@
 #include <string.h>
 
 #define HEIGHT_MIN  420.0F
-#define GUTTER      84.0F /* for the names of bars and rows */
+#define GUTTER      84.0F  /* for the names of bars and rows */
+#define KEY_X       420.0F /* beyond the status, whose width changes */
 #define CLICK_REACH 4.0F
 
 FigureText reshard_format(const char *format, ...)
@@ -104,29 +105,6 @@ static void put_status(const Reshard *self, Rect *row)
              text.chars);
 }
 
-static uint32_t owner_count(const Reshard *self, ReshardBar bar)
-{
-    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        if (self->owners[bar][slot] != HOST_NONE) bitset_add(owners, self->owners[bar][slot]);
-    return bitset_count(owners, BITSET_WORDS_HOSTS);
-}
-
-/* Why nodes look different from the slides before or after this one. */
-static void put_remark(const Reshard *self, Rect *row)
-{
-    for (uint32_t i = 0; i < self->sources.host_count; i++) {
-        if (!reshard_is_drained(self, self->sources.hosts[i])) continue;
-        put_text(self->diagram, row, (TextStyle){18, .color = self->diagram->colors.text2},
-                 "(a source that loses its last slot becomes a replica)");
-        return;
-    }
-    if (self->diagram->palette.by_position &&
-        (owner_count(self, BAR_BEFORE) <= SHARD_HUES || owner_count(self, BAR_PLAN) <= SHARD_HUES))
-        put_text(self->diagram, row, (TextStyle){18, .color = self->diagram->colors.text2},
-                 "(above six shards, colour marks only the targets)");
-}
-
 /* What clients have got since the migration began. */
 static void draw_requests(const Reshard *self, Rect row)
 {
@@ -158,7 +136,10 @@ static void draw_header(const Reshard *self, Rect *room)
     if (is_narrow) row.w = left - row.x;
     else row = rect_take_top(room, 26);
     if (!is_narrow || self->progress.status == MIGRATION_STOPPED) put_status(self, &row);
-    if (!is_narrow) put_remark(self, &row);
+    if (!is_narrow && self->diagram->palette.by_position) {
+        rect_take_left(&row, fmaxf(room->x + KEY_X - row.x, 0));
+        reshard_draw_key(self, &row);
+    }
     draw_requests(self, row);
 }
 
@@ -174,9 +155,14 @@ static void draw_all(Reshard *self)
     diagram->background = diagram->colors.hull1;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "band");
     draw_rect(&diagram->list, figure_frame(room), 12, diagram->background, STROKE_NONE);
+    reshard_find_columns(self, room.w - (is_narrow ? 0 : GUTTER));
     draw_header(self, &room);
     reshard_draw_bars(self, &room, is_narrow ? 58 : GUTTER);
-    rect_take_top(&room, is_narrow ? 8 : 14);
+    if (is_narrow && diagram->palette.by_position) {
+        Rect key = rect_take_top(&room, 18);
+        reshard_draw_key(self, &key);
+    }
+    rect_take_top(&room, 8);
     rect_take_bottom(&room, 4);
     Rect gutter = rect_take_left(&room, is_narrow ? 0 : GUTTER);
     reshard_draw_arrows(self, reshard_draw_nodes(self, room));

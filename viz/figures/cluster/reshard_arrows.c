@@ -9,7 +9,8 @@
 #define HEAD_BARB    6.0F
 #define WIDTH_MIN    3.0F
 #define WIDTH_MAX    30.0F
-#define LABELLED_MIN 48.0F /* a label would hide a shorter arrow */
+#define LABELLED_MIN 48.0F  /* a label would hide a shorter arrow */
+#define UNIT_ROOM    155.0F /* for each arrow, if labels are to say "slots" */
 #define FLOWS_MAX    (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
 
 typedef struct Flow {
@@ -137,6 +138,10 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
     Diagram *diagram = self->diagram;
     const PairProgress *sum = &flow->sum;
     Color hue = diagram_stroke(diagram, self->shards[sum->to]);
+    for (uint32_t i = 0; self->targets.is_grouped && i < self->targets.host_count; i++) {
+        if (diagram_stroke(diagram, self->shards[self->targets.hosts[i]]) != hue)
+            hue = diagram->colors.text2; /* no hue stands for the whole group */
+    }
     DiagramObject *object = diagram_object(diagram, OBJECT_ARROW, sum->to, RESHARD_MOVING);
     object->id += sum->from;
     object->first_slot = object->last_slot = first_slot(self, sum);
@@ -159,6 +164,9 @@ static bool place_label(const Reshard *self, const Flows *flows, Flow *flow, flo
     for (size_t k = 0; k < ARRAY_LENGTH(places); k++) {
         Point at = on_shaft(flow, room,
                             self->sources.count < self->targets.count ? 1 - places[k] : places[k]);
+        if (flows->count == 1 && !figure_is_portrait(self->input)) /* beside it, to show its fill */
+            at = (Point){fmaxf(flow->x[0], flow->x[1]) + (flow->width + width) / 2 + 12,
+                         rect_center(room).y};
         Rect rect = {fminf(fmaxf(at.x - width / 2, room.x), rect_right(room) - width),
                      fmaxf(at.y - height / 2, room.y + 1), width, height};
         bool is_free = true;
@@ -177,7 +185,7 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     const Theme *colors = &diagram->colors;
     const PairProgress *sum = &flow->sum;
     if (slots_of(sum) == 0 || flows->room.h < LABELLED_MIN) return;
-    FigureText text = flows->count <= 4 && !figure_is_portrait(self->input)
+    FigureText text = flows->room.w >= UNIT_ROOM * (float)flows->count
                           ? reshard_count(slots_of(sum), "slot")
                           : reshard_format("%s", count_text(slots_of(sum)).chars);
     if (sum->moved > 0 && sum->moved < sum->planned)

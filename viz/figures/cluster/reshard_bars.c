@@ -3,13 +3,16 @@
 
 #include <math.h>
 
-#define MANY_RANGES 32U /* above this, the slots that stay are dimmed */
+#define MANY_RANGES 32U   /* above this, the slots that stay are dimmed */
+#define WIDE_RANGE  80.0F /* it has a name even if other bystanders have none */
 
 typedef struct Bar {
     const Reshard *reshard;
     ReshardBar which;
     Rect rect;
     bool is_fragmented;
+    bool names_bystanders; /* the nodes without a column of their own */
+    bool names_subjects;   /* the others; if not, they are named above the bars */
 } Bar;
 
 static float slot_x(Rect bar, uint32_t slot)
@@ -40,7 +43,13 @@ static bool is_fragmented(const Reshard *self)
         moving += bitset_has(self->moving, slot);
         all++;
     }
-    return moving > MANY_RANGES || all > 2 * MANY_RANGES;
+    return moving > MANY_RANGES || (all > 2 * MANY_RANGES && !self->diagram->palette.by_position);
+}
+
+/* Above six shards, all slots that stay look the same. */
+static Color staying_color(const Diagram *diagram)
+{
+    return color_mix(diagram->colors.line2, diagram->colors.stage, 0.3F);
 }
 
 static Color fill_of(const Bar *bar, uint32_t slot)
@@ -50,15 +59,14 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     HostId owner = self->owners[bar->which][slot];
     if (owner == HOST_NONE) return diagram->colors.well;
     Color hue = diagram_fill(diagram, self->shards[owner]);
+    if (diagram->palette.by_position)
+        return bitset_has(self->moving, slot) ? hue : staying_color(diagram);
     if (bitset_has(self->moving, slot))
         return bar->is_fragmented ? diagram_stroke(diagram, self->shards[owner]) : hue;
-    /* Many targets share one hue, so only its brightness shows what they have received. */
-    bool shares_hue = diagram->palette.by_position && self->targets.host_count > SHARD_TARGETS_MAX;
-    if (bar->is_fragmented)
-        return color_mix(hue, diagram->colors.stage, diagram->palette.by_position ? 0.55F : 0.72F);
+    if (bar->is_fragmented) return color_mix(hue, diagram->colors.stage, 0.72F);
     /* Half of blue on white would be sky blue, the hue of another shard. */
     float fade = diagram->colors.name == THEME_LIGHT ? 0.75F : 0.5F;
-    return bar->which == BAR_NOW && !shares_hue ? hue : color_mix(hue, diagram->colors.stage, fade);
+    return bar->which == BAR_NOW ? hue : color_mix(hue, diagram->colors.stage, fade);
 }
 
 static void draw_runs(const Bar *bar, bool moving)
@@ -71,9 +79,6 @@ static void draw_runs(const Bar *bar, bool moving)
         if (bitset_has(self->moving, slot) != moving) continue;
         Rect rect = {slot_x(bar->rect, slot), bar->rect.y, 0, bar->rect.h};
         rect.w = slot_x(bar->rect, end) - rect.x;
-        if ((rect.w > 6 || (rect.w > 3 && !bar->is_fragmented)) && end < SLOT_COUNT &&
-            owners[end] != owners[slot])
-            rect.w -= 1;
         if (moving) rect.w = fmaxf(rect.w, bar->is_fragmented ? 1 : 3);
         if (rect.w <= 0 || rect_right(rect) <= painted) continue;
         painted = rect_right(rect);
@@ -89,6 +94,23 @@ static void draw_runs(const Bar *bar, bool moving)
     }
 }
 
+/* Lines between owners, at least 4 px apart: many small ranges of one colour become a comb, not a block. */
+static void draw_borders(const Bar *bar)
+{
+    const Reshard *self = bar->reshard;
+    const HostId *owners = self->owners[bar->which];
+    float edge = bar->rect.x;
+    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "borders")->id += bar->which;
+    for (uint32_t slot = 0; (slot = end_of_run(self, bar->which, slot)) < SLOT_COUNT;) {
+        float x = slot_x(bar->rect, slot);
+        bool is_border = owners[slot] != owners[slot - 1] && x - edge >= 4;
+        if (is_border)
+            draw_rect(&self->diagram->list, (Rect){x - 1, bar->rect.y, 1, bar->rect.h}, 0,
+                      self->diagram->background, STROKE_NONE);
+        if (is_border || fill_of(bar, slot) != fill_of(bar, slot - 1)) edge = x;
+    }
+}
+
 /* The slot that is open, or else the last one of a running migration; SLOT_COUNT. */
 static uint32_t cursor_slot(const Reshard *self)
 {
@@ -99,35 +121,120 @@ static uint32_t cursor_slot(const Reshard *self)
                                    : self->progress.open_slot;
 }
 
-/* Each range of an owner has its name in the longest part of one colour. */
-static void draw_names(const Bar *bar)
+static bool has_column(const ReshardRow *row, HostId host)
+{
+    return !row->is_grouped && row->columns[row->column_of[host]].host == host;
+}
+
+static bool is_subject(const Reshard *self, HostId host)
+{
+    return has_column(&self->sources, host) || has_column(&self->targets, host);
+}
+
+static float name_width(const Reshard *self, HostId host)
+{
+    return diagram_text_width(self->diagram,
+                              (TextStyle){TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD},
+                              self->input->model->state.hosts.items[host].name);
+}
+
+/* Either all subjects have their names in the bars or none has, and likewise the bystanders. */
+static void choose_names(Bar *bar, float width)
+{
+    const Reshard *self = bar->reshard;
+    uint16_t longest[HOSTS_MAX] = {0};
+    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
+        HostId owner = self->owners[BAR_BEFORE][slot];
+        end = end_of_run(self, BAR_BEFORE, slot);
+        if (owner != HOST_NONE && end - slot > longest[owner])
+            longest[owner] = (uint16_t)(end - slot);
+    }
+    bar->names_subjects = bar->names_bystanders = true;
+    for (HostId host = 0; host < HOSTS_MAX; host++) {
+        if (longest[host] == 0 ||
+            width * (float)longest[host] / SLOT_COUNT >= name_width(self, host) + 7)
+            continue;
+        if (is_subject(self, host)) bar->names_subjects = false;
+        else bar->names_bystanders = false;
+    }
+}
+
+/* Names each subject above its first range. False if the row is too short. */
+static bool draw_callouts(const Reshard *self, Rect row)
+{
+    Diagram *diagram = self->diagram;
+    uint64_t left[BITSET_WORDS_HOSTS] = {0};
+    float needed = 0, taken = row.x;
+    for (HostId host = 0; host < HOSTS_MAX; host++) {
+        if (self->shares[BAR_BEFORE][host] == 0 || !is_subject(self, host)) continue;
+        bitset_add(left, host);
+        needed += name_width(self, host) + 8;
+    }
+    if (needed > row.w) return false;
+    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
+        HostId host = self->owners[BAR_BEFORE][slot];
+        end = end_of_owner(self->owners[BAR_BEFORE], slot, SLOT_COUNT);
+        if (host == HOST_NONE || !bitset_has(left, host)) continue;
+        bitset_remove(left, host);
+        float width = name_width(self, host) + 8, middle = slot_x(row, (slot + end) / 2);
+        float x = fminf(fmaxf(middle - width / 2, taken), rect_right(row) - needed) + width / 2;
+        diagram_label(diagram, (Point){x, row.y + 9},
+                      (TextStyle){TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "%s",
+                      self->input->model->state.hosts.items[host].name);
+        draw_line(&diagram->list, (Point){x, rect_bottom(row) - 7},
+                  (Point){middle, rect_bottom(row)}, stroke_solid(diagram->colors.text, 1.5F));
+        taken = x + width / 2;
+        needed -= width;
+    }
+    return true;
+}
+
+static bool is_wide(const Bar *bar, uint32_t first, uint32_t after)
+{
+    return slot_x(bar->rect, after) - slot_x(bar->rect, first) >= WIDE_RANGE;
+}
+
+static void draw_name(const Bar *bar, uint32_t first, uint32_t after)
 {
     const Reshard *self = bar->reshard;
     Diagram *diagram = self->diagram;
+    HostId owner = self->owners[bar->which][first];
+    uint32_t cursor = bar->which == BAR_NOW ? cursor_slot(self) : SLOT_COUNT;
+    if (cursor > first && cursor < after)
+        *(cursor - first > after - cursor ? &after : &first) = cursor;
+    float left = slot_x(bar->rect, first), right = slot_x(bar->rect, after);
+    uint16_t shard = self->shards[owner];
+    TextStyle style = {bar->which == BAR_NOW && right - left > 56 ? 18 : TEXT_SIZE_DENSE,
+                       WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .on = fill_of(bar, first),
+                       .width = right - left - 6};
+    if (style.on == diagram_fill(diagram, shard)) style.color = diagram_ink(diagram, shard);
+    reshard_label(diagram, (Point){(left + right) / 2, rect_center(bar->rect).y}, style,
+                  self->input->model->state.hosts.items[owner].name);
+}
+
+/* Each range of an owner has its name in all wide parts of one colour, or else in the longest. */
+static void draw_names(const Bar *bar)
+{
+    const Reshard *self = bar->reshard;
     const HostId *owners = self->owners[bar->which];
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         end = end_of_owner(owners, slot, SLOT_COUNT);
-        if (owners[slot] == HOST_NONE || slot_x(bar->rect, end) - slot_x(bar->rect, slot) < 20)
-            continue;
+        if (owners[slot] == HOST_NONE) continue;
+        bool is_named =
+            is_subject(self, owners[slot]) ? bar->names_subjects : bar->names_bystanders;
+        if (slot_x(bar->rect, end) - slot_x(bar->rect, slot) < 20) continue;
         uint32_t first = slot, after = slot;
-        for (uint32_t at = slot, from = slot, next; at < end; at = next) {
-            next = end_of_run(self, bar->which, at);
-            if (fill_of(bar, at) != fill_of(bar, from)) from = at;
-            if (next - from <= after - first) continue;
-            first = from;
-            after = next;
+        for (uint32_t at = slot, from = slot; at < end;) {
+            at = end_of_run(self, bar->which, at);
+            if (at < end && fill_of(bar, at) == fill_of(bar, from)) continue;
+            if (is_wide(bar, from, at)) draw_name(bar, from, at);
+            if (at - from > after - first) {
+                first = from;
+                after = at;
+            }
+            from = at;
         }
-        uint32_t cursor = bar->which == BAR_NOW ? cursor_slot(self) : SLOT_COUNT;
-        if (cursor > first && cursor < after)
-            *(cursor - first > after - cursor ? &after : &first) = cursor;
-        float left = slot_x(bar->rect, first), right = slot_x(bar->rect, after);
-        uint16_t shard = self->shards[owners[slot]];
-        TextStyle style = {bar->which == BAR_NOW && right - left > 56 ? 18 : TEXT_SIZE_DENSE,
-                           WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .on = fill_of(bar, first),
-                           .width = right - left - 6};
-        if (style.on == diagram_fill(diagram, shard)) style.color = diagram_ink(diagram, shard);
-        reshard_label(diagram, (Point){(left + right) / 2, rect_center(bar->rect).y}, style,
-                      self->input->model->state.hosts.items[owners[slot]].name);
+        if (is_named && !is_wide(bar, first, after)) draw_name(bar, first, after);
     }
 }
 
@@ -149,11 +256,39 @@ static void draw_cursor(const Bar *bar)
 {
     Diagram *diagram = bar->reshard->diagram;
     uint32_t slot = cursor_slot(bar->reshard);
-    if (slot == SLOT_COUNT) return;
+    float moving = bar->rect.w *
+                   (float)bitset_count(bar->reshard->moving, BITSET_WORDS(SLOT_COUNT)) / SLOT_COUNT;
+    if (slot == SLOT_COUNT || (moving < 12 && diagram->palette.by_position))
+        return; /* it would hide them */
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
     draw_rect(&diagram->list,
               (Rect){slot_x(bar->rect, slot) - 2, bar->rect.y - 4, 5, bar->rect.h + 8}, 1,
               diagram->colors.text, stroke_solid(diagram->colors.stage, 1));
+}
+
+void reshard_draw_key(const Reshard *self, Rect *row)
+{
+    Diagram *diagram = self->diagram;
+    const struct {
+        const char *text;
+        const ReshardRow *owners;
+    } entries[] = {
+        {"not moving", NULL}, {"at source", &self->sources}, {"at target", &self->targets}};
+    TextStyle style = {TEXT_SIZE_DENSE, .color = diagram->colors.text2};
+    for (size_t i = 0; i < ARRAY_LENGTH(entries); i++) {
+        const ReshardRow *owners = entries[i].owners;
+        uint32_t hues = owners && owners->host_count <= SHARD_TARGETS_MAX ? owners->host_count : 1;
+        Rect swatch = rect_inset(rect_take_left(row, 24), 0, row->h / 2 - 7);
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "legend");
+        for (uint32_t k = 0; k < hues; k++)
+            draw_rect(&diagram->list, rect_column(swatch, k, hues, 0), 0,
+                      owners ? diagram_fill(diagram, self->shards[owners->hosts[k]])
+                             : staying_color(diagram),
+                      STROKE_NONE);
+        diagram_label(diagram, (Point){row->x + 5, rect_center(*row).y}, style, "%s",
+                      entries[i].text);
+        rect_take_left(row, diagram_text_width(diagram, style, entries[i].text) + 15);
+    }
 }
 
 void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
@@ -162,9 +297,13 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
     Diagram *diagram = self->diagram;
     bool is_portrait = figure_is_portrait(self->input);
     Bar bar = {.reshard = self, .is_fragmented = is_fragmented(self)};
-    Rect axis = rect_take_top(room, is_portrait ? 4 : 22);
+    choose_names(&bar, room->w - gutter);
+    bool has_callouts =
+        !bar.names_subjects && diagram->palette.by_position; /* or hues tell them apart */
+    bar.names_subjects = !has_callouts;
+    Rect axis = rect_take_top(room, has_callouts ? 26 : is_portrait ? 4 : 22);
     rect_take_left(&axis, gutter);
-    if (!is_portrait) draw_axis(diagram, axis);
+    if (!(has_callouts && draw_callouts(self, axis)) && !is_portrait) draw_axis(diagram, axis);
     for (; bar.which < (self->has_plan ? BAR_COUNT : BAR_PLAN); bar.which++) {
         bool is_now = bar.which == BAR_NOW;
         bar.rect = rect_take_top(room, !is_now ? 22.0F : is_portrait ? 30.0F : 38.0F);
@@ -177,6 +316,7 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, names[bar.which]);
         draw_runs(&bar, false);
         draw_runs(&bar, true);
+        draw_borders(&bar);
         draw_names(&bar);
         if (is_now) draw_cursor(&bar);
     }

@@ -3,11 +3,17 @@
 
 #include <math.h>
 
-#define CHIP_SIZE  25.0F
-#define CARD_INSET 10.0F
-#define CARD_TEXT  180.0F /* the least room beside the node of a card */
-#define CARD_MAX   340.0F /* the width of a card with one node */
-#define NOTE_WIDTH 230.0F
+#define CHIP_MIN     25U
+#define CHIP_MAX     40U
+#define MARK_MAX     20U
+#define CARD_INSET   10.0F
+#define CARD_NODE    46.0F
+#define CARD_TEXT    128.0F /* the least width of the text of a card */
+#define CARD_MAX     300.0F
+#define NOTE_WIDTH   190.0F /* beside a source */
+#define GROUP_HEIGHT 90.0F
+#define GROUP_MIN    540.0F
+#define TITLE_HEIGHT 26.0F
 
 static float widest_node(const Reshard *self, const ReshardRow *row, float size)
 {
@@ -19,15 +25,69 @@ static float widest_node(const Reshard *self, const ReshardRow *row, float size)
     return width;
 }
 
-static void draw_panel(const Reshard *self, const ReshardColumn *column)
+static void draw_panel(const Reshard *self, ReshardColumn *column, float width, bool is_active)
 {
     Diagram *diagram = self->diagram;
-    bool is_active = column->sum.is_active && column->phase == RESHARD_ACTIVE;
+    column->rect = rect_inset(column->rect, fmaxf(column->rect.w - width, 0) / 2, 0);
+    column->width = column->rect.w - 2 * CARD_INSET;
     diagram->background = diagram->colors.raised;
     diagram_object(diagram, OBJECT_SHAPE, column->host, "card");
     draw_rect(&diagram->list, column->rect, 10, diagram->background,
               is_active ? stroke_solid(diagram->colors.text, 2)
                         : stroke_solid(diagram->colors.line, 1));
+}
+
+/* Omits the suffix if there is no room for it. */
+static bool draw_fitted(Diagram *diagram, Point at, TextStyle style, FigureText text,
+                        const char *suffix)
+{
+    return reshard_label(diagram, at, style, reshard_format("%s%s", text.chars, suffix).chars) ||
+           reshard_label(diagram, at, style, text.chars);
+}
+
+/* --- shares --- */
+
+/* "2,048 → 3,277". Shares within 5% of each other are given as their mean, and others as a range. */
+static FigureText change_text(const Reshard *self, const HostId *hosts, uint32_t count)
+{
+    FigureText ends[2];
+    bool is_rounded = false;
+    SIM_ASSERT(count > 0);
+    for (size_t end = 0; end < ARRAY_LENGTH(ends); end++) {
+        uint32_t least = SLOT_COUNT, most = 0, sum = 0;
+        for (uint32_t i = 0; i < count; i++) {
+            uint32_t share = self->shares[end == 0 ? BAR_BEFORE : BAR_PLAN][hosts[i]];
+            if (share < least) least = share;
+            if (share > most) most = share;
+            sum += share;
+        }
+        bool is_even = most - least <= most / 20;
+        const char *prefix = is_even && least < most && !is_rounded ? "about " : "";
+        is_rounded = prefix[0] != '\0';
+        ends[end] =
+            is_even ? reshard_format("%s%s", prefix, count_text((sum + count / 2) / count).chars)
+                    : reshard_format("%s–%s", count_text(least).chars, count_text(most).chars);
+    }
+    return reshard_format("%s → %s", ends[0].chars, ends[1].chars);
+}
+
+/* "40 sources, each about 410 → 328 slots" */
+static void draw_title(const Reshard *self, const ReshardRow *row, Rect rect)
+{
+    uint32_t drained = 0;
+    for (uint32_t i = 0; i < row->host_count; i++)
+        drained += reshard_is_drained(self, row->hosts[i]);
+    FigureText count = reshard_count(row->host_count, row == &self->sources ? "source" : "target");
+    FigureText change = change_text(self, row->hosts, row->host_count);
+    FigureText title =
+        reshard_format("%s, %s%s", count.chars, row->host_count > 1 ? "each " : "", change.chars);
+    FigureText note = reshard_format(" slots; %u %s now", drained,
+                                     drained == 1 ? "is a replica" : "are replicas");
+    TextStyle style = {figure_is_portrait(self->input) ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD,
+                       .align = ALIGN_CENTER, .width = rect.w};
+    if (!draw_fitted(self->diagram, rect_center(rect), style, title,
+                     drained > 0 && !figure_is_portrait(self->input) ? note.chars : " slots"))
+        draw_fitted(self->diagram, rect_center(rect), style, change, " slots each");
 }
 
 /* --- groups --- */
@@ -38,200 +98,145 @@ static uint32_t cells_in(Rect room, Point cell)
     return (uint32_t)(room.w / cell.x) * (uint32_t)(room.h / cell.y);
 }
 
-/* Nodes have their names if these fit, or else are marks. If those do not fit either, the title counts them. */
-static void draw_members(const Reshard *self, const ReshardRow *row, uint32_t index, Rect room)
+/* A named node, or a mark if it is too small. */
+static void draw_member(const Reshard *self, HostId host, Rect rect)
 {
     Diagram *diagram = self->diagram;
-    uint32_t count = row->columns[index].count, drawn = 0;
-    Point cell = {widest_node(self, row, CHIP_SIZE) + 4, CHIP_SIZE + 2};
-    bool has_names = cells_in(room, cell) >= count;
-    for (uint32_t size = 18; cells_in(room, cell) < count; size--) {
-        if (size < 7) return;
-        cell = (Point){(float)size, (float)size};
+    NodeLook look = reshard_look(self, host);
+    Color hue = diagram_stroke(diagram, look.shard);
+    float size = rect.h;
+    if (size >= CHIP_MIN) {
+        diagram_node(diagram, look, rect_center(rect), size);
+    } else {
+        diagram_object(diagram, OBJECT_NODE, look.host, look.name)->state = look.role;
+        draw_rect(&diagram->list, rect_inset(rect, (rect.w - size) / 2, 0),
+                  look.role == NODE_REPLICATES ? size / 2 : size / 12,
+                  look.role == NODE_OWNS_SLOTS ? diagram_fill(diagram, look.shard) : COLOR_NONE,
+                  stroke_solid(hue, 1.5F));
+    }
+}
+
+/* Members are as large as they can be. If not even marks fit, the title counts them. */
+static void draw_group(const Reshard *self, ReshardRow *row)
+{
+    Rect room = rect_inset(row->columns[0].rect, 5, 2), title = rect_take_top(&room, TITLE_HEIGHT);
+    uint32_t count = row->host_count, size = CHIP_MAX, drawn = 0;
+    Point cell;
+    for (;; size -= size > MARK_MAX ? 5 : 1) {
+        float side = (float)size, gap = fmaxf(side / 5, 3);
+        cell = (Point){(size >= CHIP_MIN ? widest_node(self, row, side) : side) + gap, side + gap};
+        if (cells_in(room, cell) >= count || size == 4) break;
     }
     uint32_t lines = (count - 1) / (uint32_t)(room.w / cell.x) + 1,
              across = (count - 1) / lines + 1;
-    room = rect_inset(room, (room.w - cell.x * (float)across) / 2,
-                      (room.h - cell.y * (float)lines) / 2);
+    room = rect_inset(room, (room.w - cell.x * (float)across) / 2, 0);
+    draw_panel(self, &row->columns[0], fmaxf(room.w + 2 * CARD_INSET, GROUP_MIN), false);
+    draw_title(self, row, rect_inset(title, (title.w - row->columns[0].rect.w) / 2 + 4, 0));
+    if (cell.y * (float)lines > room.h) return;
+    room.y += (room.h - cell.y * (float)lines) / 2;
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t i = 0; i < row->host_count; i++) {
-        if (row->column_of[row->hosts[i]] == index) bitset_add(members, row->hosts[i]);
-    }
+    for (uint32_t i = 0; i < count; i++) bitset_add(members, row->hosts[i]);
     for (uint32_t host = bitset_next(members, HOSTS_MAX, 0); host < HOSTS_MAX;
          host = bitset_next(members, HOSTS_MAX, host + 1)) {
-        NodeLook look = reshard_look(self, (HostId)host);
         uint32_t line = drawn / across;
         Rect rect = {roundf(room.x + cell.x * (float)(drawn++ % across)),
                      roundf(room.y + cell.y * (float)line), cell.x, cell.y};
-        if (has_names) {
-            diagram_node(diagram, look, rect_center(rect), CHIP_SIZE);
-            continue;
-        }
-        Color hue = diagram_stroke(diagram, look.shard);
-        diagram_object(diagram, OBJECT_NODE, look.host, look.name)->state = look.role;
-        draw_rect(&diagram->list, rect_inset(rect, 1.5F, 1.5F),
-                  look.role == NODE_REPLICATES ? cell.x / 2 : cell.x / 12,
-                  look.role == NODE_OWNS_SLOTS ? hue : COLOR_NONE, stroke_solid(hue, 1.5F));
+        draw_member(self, (HostId)host, rect_take_top(&rect, (float)size));
+        if (lines == 1 && self->has_plan) /* between two lines, a meter could belong to either */
+            reshard_meter(
+                self->diagram, (Rect){rect.x + rect.h / 2, rect.y + 4, rect.w - rect.h, 4},
+                row->sums[host].moved, row->sums[host].planned, self->diagram->colors.text2);
     }
 }
 
-static void draw_group(const Reshard *self, const ReshardRow *row, uint32_t index, Rect room)
-{
-    static const char *const phases[] = {"done", "active", "pending"};
-    const ReshardColumn *column = &row->columns[index];
-    const char *phase = phases[column->phase];
-    if (self->progress.status == MIGRATION_STOPPED && column->phase != RESHARD_DONE)
-        phase = "not done";
-    if (!self->has_plan && column->phase == RESHARD_DONE) phase = "so far";
-    CountText count = count_text(column->count);
-    Point at = rect_center(rect_take_top(&room, 22));
-    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = room.w};
-    FigureText title = reshard_count(column->count, row == &self->sources ? "source" : "target");
-    if (row->count > 1) title = reshard_format("%s %s", title.chars, phase);
-    if (!reshard_label(self->diagram, at, style, title.chars) &&
-        !reshard_label(self->diagram, at, style, reshard_format("%s %s", count.chars, phase).chars))
-        reshard_label(self->diagram, at, style, count.chars);
-    draw_members(self, row, index, room);
-}
+/* --- single nodes --- */
 
-/* --- sources --- */
-
-static uint32_t slots_of(const Reshard *self, ReshardBar bar, HostId host)
-{
-    uint32_t count = 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) count += self->owners[bar][slot] == host;
-    return count;
-}
-
-/* A slot counts for its source until its move is complete, as it does in the header. */
-static uint32_t slots_now(const Reshard *self, HostId host)
-{
-    const SlotMigration *migration = self->last;
-    uint64_t seq = self->input->model->state.seq;
-    uint32_t count = slots_of(self, BAR_NOW, host), begun = array_until(&migration->transfers, seq);
-    if (self->progress.status != MIGRATION_RUNNING ||
-        begun != array_until(&migration->moves, seq) + 1)
-        return count;
-    const SlotTransfer *transfer = &migration->transfers.items[begun - 1];
-    if (!self->has_plan || self->owners[BAR_NOW][transfer->slot] != transfer->to) return count;
-    return count + (host == transfer->from) - (host == transfer->to);
-}
-
-static void draw_totals(const Reshard *self, HostId host, Point at)
+static void draw_source(const Reshard *self, ReshardColumn *column, bool has_note)
 {
     Diagram *diagram = self->diagram;
-    FigureText others =
-        reshard_format("before %s", count_text(slots_of(self, BAR_BEFORE, host)).chars);
-    if (self->has_plan)
-        others = reshard_format("%s, plan %s", others.chars,
-                                count_text(slots_of(self, BAR_PLAN, host)).chars);
-    uint32_t slots = slots_now(self, host);
-    if (reshard_is_drained(self, host)) others = reshard_format("has become a replica");
-    diagram_label(diagram, (Point){at.x, at.y - 13}, (TextStyle){20, .weight = WEIGHT_BOLD},
-                  "%s now", reshard_count(slots, "slot").chars);
-    diagram_label(diagram, (Point){at.x, at.y + 13},
-                  (TextStyle){17, .color = diagram->colors.text2}, "%s", others.chars);
-}
-
-static void draw_source(Reshard *self, uint32_t index)
-{
-    ReshardColumn *column = &self->sources.columns[index];
-    Rect rect = column->rect;
-    if (column->count > 1) {
-        draw_panel(self, column);
-        draw_group(self, &self->sources, index, rect_inset(rect, 5, 5));
-        return;
-    }
-    NodeLook look = reshard_look(self, column->host);
-    float width = diagram_node_width(self->diagram, look, RESHARD_NODE_SIZE);
-    float y = rect_bottom(rect) - RESHARD_NODE_SIZE / 2;
+    HostId host = column->host;
+    NodeLook look = reshard_look(self, host);
+    float width = diagram_node_width(diagram, look, RESHARD_NODE_SIZE),
+          y = rect_center(column->rect).y;
     column->width = width - 6;
-    if (rect.w >= width + NOTE_WIDTH - 10) {
-        column->x = fminf(column->x, rect_right(rect) + 10 - NOTE_WIDTH - width / 2);
-        draw_totals(self, column->host, (Point){column->x + width / 2 + 12, y});
-    } else if (reshard_is_drained(self, column->host)) {
-        float x = column->x + width / 2 + 8;
-        TextStyle style = {TEXT_SIZE_DENSE, .color = self->diagram->colors.text2,
-                           .width = rect_right(rect) + 12 - x};
-        if (reshard_label(self->diagram, (Point){x, y + 10}, style, "now a replica"))
-            reshard_label(self->diagram, (Point){x, y - 10}, style, "no slots left:");
+    if (has_note) {
+        column->x = fminf(column->x, rect_right(column->rect) - NOTE_WIDTH - width / 2);
+        float x = column->x + width / 2 + 10;
+        FigureText now =
+            reshard_is_drained(self, host)
+                ? reshard_format("has become a replica")
+                : reshard_format("%s now",
+                                 reshard_count(self->shares[BAR_NOW][host], "slot").chars);
+        diagram_label(diagram, (Point){x, y - 13}, (TextStyle){20, .weight = WEIGHT_BOLD}, "%s",
+                      change_text(self, &host, 1).chars);
+        diagram_label(diagram, (Point){x, y + 13}, (TextStyle){17, .color = diagram->colors.text2},
+                      "%s", now.chars);
     }
-    diagram_node(self->diagram, look, (Point){column->x, y}, RESHARD_NODE_SIZE);
+    diagram_node(diagram, look, (Point){column->x, y}, RESHARD_NODE_SIZE);
 }
 
-/* --- targets --- */
-
-static void draw_progress(const Reshard *self, const ReshardColumn *column, Rect room)
+/* A stacked card has its node above the text, and any other beside it. */
+static void draw_target(const Reshard *self, ReshardColumn *column, bool is_stacked)
 {
     Diagram *diagram = self->diagram;
     const PairProgress *sum = &column->sum;
-    bool has_plan = self->has_plan && sum->planned > 0;
-    CountText moved = count_text(sum->moved), planned = count_text(sum->planned);
-    FigureText forms[] = {
-        reshard_format("%s of %s", moved.chars, reshard_count(sum->planned, "slot").chars),
-        reshard_format("%s of %s", moved.chars, planned.chars),
-        reshard_format("+%s", reshard_count(sum->moved, "slot").chars),
-        reshard_format("+%s", moved.chars)};
-    TextStyle style = {room.w < 160 ? 16 : 17, WEIGHT_BOLD, .width = room.w};
-    float y = rect_center(room).y, step = has_plan ? fminf(room.h / 2 - 9, 24) : 13;
-    for (size_t i = has_plan ? 0 : 2; i < ARRAY_LENGTH(forms); i++) {
-        if (reshard_label(diagram, (Point){room.x, y - step}, style, forms[i].chars)) break;
-    }
-    if (has_plan)
+    NodeLook look = reshard_look(self, column->host);
+    float size = is_stacked ? 36 : CARD_NODE, width = diagram_node_width(diagram, look, size);
+    draw_panel(self, column, CARD_MAX + width - size,
+               sum->is_active && (!self->has_plan || sum->moved < sum->planned));
+    Rect room = rect_inset(column->rect, CARD_INSET, 6);
+    diagram_node(
+        diagram, look,
+        rect_center(is_stacked ? rect_take_top(&room, size + 2) : rect_take_left(&room, width)),
+        size);
+    if (!is_stacked) rect_take_left(&room, CARD_INSET);
+    float y = rect_center(room).y, step = self->has_plan ? room.h / 2 - 11 : 13;
+    TextStyle style = {room.w < 150 ? 17 : 20, WEIGHT_BOLD, .width = room.w + 8};
+    reshard_label(diagram, (Point){room.x, y - step}, style,
+                  change_text(self, &column->host, 1).chars);
+    if (self->has_plan)
         reshard_meter(diagram, (Rect){room.x, y - 4, room.w, 9}, sum->moved, sum->planned,
                       diagram_stroke(diagram, self->shards[column->host]));
-    FigureText keys = sum->moved > 0
-                          ? reshard_count(sum->keys, "key")
-                          : reshard_format("%s", sum->is_active ? "in progress" : "none yet");
-    style.weight = WEIGHT_MEDIUM;
-    style.color = diagram->colors.text2;
-    reshard_label(diagram, (Point){room.x, y + step}, style, keys.chars);
-    if (has_plan && column->phase == RESHARD_DONE &&
-        diagram_text_width(diagram, style, keys.chars) + 26 < room.w)
-        symbol_success(diagram, (Point){rect_right(room) - 10, y + step}, 10);
+    style = (TextStyle){17, .color = diagram->colors.text2, .width = style.width};
+    draw_fitted(diagram, (Point){room.x, y + step}, style,
+                reshard_count(self->shares[BAR_NOW][column->host], "slot"), " now");
 }
 
-/* A stacked card has its nodes above the progress, and any other beside it. */
-static void draw_target(Reshard *self, uint32_t index, bool is_stacked)
+/* --- rows --- */
+
+static void count_columns(ReshardRow *row, float columns_max)
 {
-    ReshardColumn *column = &self->targets.columns[index];
-    NodeLook look = reshard_look(self, column->host);
-    float size = is_stacked ? 40 : 56, width = diagram_node_width(self->diagram, look, size);
-    float spare = column->count > 1 ? 0 : fmaxf(column->rect.w - CARD_MAX - (width - size), 0) / 2;
-    column->rect = rect_inset(column->rect, spare, 0);
-    column->width = column->rect.w - 2 * CARD_INSET;
-    draw_panel(self, column);
-    Rect room = rect_inset(column->rect, CARD_INSET, 6), nodes;
-    if (is_stacked) {
-        nodes = rect_inset(rect_take_top(&room, room.h - 56), -5, 0);
-    } else {
-        nodes = rect_take_left(&room, column->count > 1 ? room.w - fmaxf(CARD_TEXT, room.w * 0.3F)
-                                                        : width);
-        rect_take_left(&room, CARD_INSET);
-    }
-    if (column->count > 1) draw_group(self, &self->targets, index, nodes);
-    else diagram_node(self->diagram, look, rect_center(nodes), size);
-    draw_progress(self, column, room);
-    if (self->targets.count == 1 && spare > NOTE_WIDTH + 16) {
-        self->diagram->background = self->diagram->colors.hull1;
-        draw_totals(self, column->host,
-                    (Point){rect_right(column->rect) + 16, rect_center(room).y});
+    row->is_grouped = (float)row->host_count > fmaxf(columns_max, 1);
+    row->count = row->is_grouped ? 1 : row->host_count;
+}
+
+static void fill_columns(ReshardRow *row)
+{
+    for (uint32_t i = 0; i < row->host_count; i++) {
+        HostId host = row->hosts[i];
+        uint8_t index = row->is_grouped ? 0 : (uint8_t)i;
+        row->column_of[host] = index;
+        row->columns[index].host = row->hosts[index];
+        reshard_add(&row->columns[index].sum, &row->sums[host]);
     }
 }
 
-/* Beside groups, a single node gets its width and at most `more`. */
-static void place_columns(ReshardRow *row, Rect rect, float gap, float node, float more)
+void reshard_find_columns(Reshard *self, float width)
 {
-    float groups = 0, width = rect_column(rect, 0, row->count, gap).w;
-    for (uint32_t i = 0; i < row->count; i++) groups += row->columns[i].count > 1 ? 1.0F : 0.0F;
-    float single = groups == 0 ? width : fmaxf(fminf(width, node + more), node + 8);
-    if (groups > 0) width += (width - single) * ((float)row->count - groups) / groups;
+    float source = widest_node(self, &self->sources, RESHARD_NODE_SIZE) + 16;
+    float target = fmaxf(widest_node(self, &self->targets, CARD_NODE), CARD_TEXT) + 2 * CARD_INSET;
+    count_columns(&self->sources, fminf(width / source, RESHARD_COLUMNS_MAX));
+    count_columns(&self->targets, fminf(width / target, SHARD_HUES));
+    reshard_order(self);
+    fill_columns(&self->sources);
+    fill_columns(&self->targets);
+}
+
+static void place_columns(ReshardRow *row, Rect rect, float gap)
+{
     for (uint32_t i = 0; i < row->count; i++) {
-        ReshardColumn *column = &row->columns[i];
-        column->rect = rect_take_left(&rect, column->count > 1 ? width : single);
-        rect_take_left(&rect, gap);
-        column->x = rect_center(column->rect).x;
-        column->width = column->rect.w - 2 * CARD_INSET;
+        row->columns[i].rect = rect_column(rect, i, row->count, gap);
+        row->columns[i].x = rect_center(row->columns[i].rect).x;
     }
 }
 
@@ -239,21 +244,26 @@ Rect reshard_draw_nodes(Reshard *self, Rect room)
 {
     ReshardRow *sources = &self->sources, *targets = &self->targets;
     Color background = self->diagram->background;
-    float gap = figure_is_narrow(self->input) ? 6 : 14, target = widest_node(self, targets, 56);
-    float hues = self->diagram->palette.by_position ? SHARD_TARGETS_MAX : SHARD_HUES;
-    reshard_group(sources,
-                  (uint32_t)(room.w / (widest_node(self, sources, RESHARD_NODE_SIZE) + 16)));
-    reshard_group(targets, (uint32_t)fminf(hues, room.w / fmaxf(112, target + 16)));
-    float beside = (targets->is_grouped ? fmaxf(target, 130) : target) + CARD_TEXT + 2 * CARD_INSET;
-    bool is_stacked = rect_column(room, 0, targets->count, gap).w < beside;
-    float height = !is_stacked ? 88.0F : targets->is_grouped ? 124.0F : 114.0F;
-    place_columns(sources, rect_take_top(&room, sources->is_grouped ? 66 : RESHARD_NODE_SIZE), gap,
-                  widest_node(self, sources, RESHARD_NODE_SIZE), is_stacked ? 20 : NOTE_WIDTH);
-    place_columns(targets, rect_take_bottom(&room, height), gap, target,
-                  CARD_TEXT + 3 * CARD_INSET);
+    float gap = figure_is_narrow(self->input) ? 6 : 14;
+    float group = fminf(fmaxf(room.h / 3, GROUP_HEIGHT), 4 * GROUP_HEIGHT / 3);
+    bool has_notes = rect_column(room, 0, sources->count, gap).w >=
+                     widest_node(self, sources, RESHARD_NODE_SIZE) + NOTE_WIDTH;
+    bool is_stacked = rect_column(room, 0, targets->count, gap).w <
+                      widest_node(self, targets, CARD_NODE) + CARD_TEXT + 3 * CARD_INSET;
+    if (!sources->is_grouped && !has_notes)
+        draw_title(self, sources, rect_take_top(&room, TITLE_HEIGHT + 4));
+    place_columns(sources, rect_take_top(&room, sources->is_grouped ? group : RESHARD_NODE_SIZE),
+                  gap);
+    place_columns(targets,
+                  rect_take_bottom(&room, targets->is_grouped ? group
+                                          : is_stacked        ? 106
+                                                              : 78),
+                  gap);
     for (uint32_t i = 0; i < sources->count + targets->count; i++) {
-        if (i < sources->count) draw_source(self, i);
-        else draw_target(self, i - sources->count, is_stacked);
+        ReshardRow *row = i < sources->count ? sources : targets;
+        if (row->is_grouped) draw_group(self, row);
+        else if (row == sources) draw_source(self, &row->columns[i], has_notes);
+        else draw_target(self, &row->columns[i - sources->count], is_stacked);
         self->diagram->background = background;
     }
     return room;

@@ -117,16 +117,33 @@ static void read_hues(Reshard *self)
     figure_color_targets(self->diagram, model, &self->progress);
 }
 
+/* A slot counts for its source until its move is complete, as it does in the header. */
+static void read_shares(Reshard *self)
+{
+    for (ReshardBar bar = 0; bar < BAR_COUNT; bar++) {
+        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+            if (self->owners[bar][slot] != HOST_NONE) self->shares[bar][self->owners[bar][slot]]++;
+    }
+    if (!self->has_plan || self->progress.status != MIGRATION_RUNNING) return;
+    for (uint32_t host = 0; host < self->input->model->hosts.count; host++) {
+        const PairProgress *in = &self->targets.sums[host], *out = &self->sources.sums[host];
+        uint32_t before = self->shares[BAR_BEFORE][host];
+        if (before + in->planned < out->planned || before + in->moved < out->moved) continue;
+        self->shares[BAR_NOW][host] = (uint16_t)(before + in->moved - out->moved);
+        if (self->first == self->last) /* a later plan may repeat slots of an earlier one */
+            self->shares[BAR_PLAN][host] = (uint16_t)(before + in->planned - out->planned);
+    }
+}
+
+/* By their first moving slots. */
 static void sort_row(const Reshard *self, ReshardRow *row, ReshardBar bar)
 {
     uint16_t rank[HOSTS_MAX] = {0}; /* higher is further left */
-    if (row->host_count < 2) return;
     for (uint32_t slot = SLOT_COUNT; slot-- > 0;) {
         HostId owner = self->owners[bar][slot];
         if (owner != HOST_NONE && bitset_has(self->moving, slot))
             rank[owner] = (uint16_t)(SLOT_COUNT - slot);
     }
-    row->runs_left = rank[row->hosts[0]] < rank[row->hosts[row->host_count - 1]];
     for (uint32_t i = 1; i < row->host_count; i++) {
         HostId host = row->hosts[i];
         uint32_t at = i;
@@ -136,13 +153,34 @@ static void sort_row(const Reshard *self, ReshardRow *row, ReshardBar bar)
     }
 }
 
+static void reverse_row(ReshardRow *row)
+{
+    for (uint32_t i = 0, k = row->host_count - 1; i < k; i++, k--) {
+        HostId host = row->hosts[i];
+        row->hosts[i] = row->hosts[k];
+        row->hosts[k] = host;
+    }
+}
+
+/* A plan finishes one node before it begins the next, so in its order no arrows cross. Those of one column never do. */
+void reshard_order(Reshard *self)
+{
+    ReshardRow *sources = &self->sources, *targets = &self->targets;
+    if (sources->count == 1 || targets->count == 1) {
+        sort_row(self, sources, BAR_BEFORE);
+        sort_row(self, targets, BAR_PLAN);
+    } else if (sources->hosts[0] > sources->hosts[sources->host_count - 1]) {
+        reverse_row(sources);
+        reverse_row(targets);
+    }
+}
+
 void reshard_read(Reshard *self)
 {
     read_progress(self);
     read_owners(self);
+    read_shares(self);
     read_hues(self);
-    sort_row(self, &self->sources, BAR_BEFORE);
-    sort_row(self, &self->targets, BAR_PLAN);
 }
 
 bool reshard_is_drained(const Reshard *self, HostId host)
@@ -161,36 +199,4 @@ NodeLook reshard_look(const Reshard *self, HostId host)
     if (look.role != NODE_OWNS_SLOTS && sent->moved > 0 && sent->moved >= sent->planned)
         look.is_down = false; /* an emptied node is shut down on purpose */
     return look;
-}
-
-static ReshardPhase phase_of(const PairProgress *sum)
-{
-    if (sum->planned > 0 && sum->moved >= sum->planned) return RESHARD_DONE;
-    if (sum->is_active) return RESHARD_ACTIVE;
-    if (sum->moved == 0) return RESHARD_WAITING;
-    return sum->planned > 0 ? RESHARD_ACTIVE : RESHARD_DONE;
-}
-
-static void add_to_column(ReshardRow *row, HostId host)
-{
-    ReshardPhase phase = phase_of(&row->sums[host]);
-    if (!row->is_grouped || row->count == 0 || row->columns[row->count - 1].phase != phase)
-        row->columns[row->count++] = (ReshardColumn){.host = host, .phase = phase};
-    ReshardColumn *column = &row->columns[row->count - 1];
-    reshard_add(&column->sum, &row->sums[host]);
-    column->count++;
-    row->column_of[host] = (uint8_t)(row->count - 1);
-}
-
-void reshard_group(ReshardRow *row, uint32_t columns_max)
-{
-    row->is_grouped = row->host_count > columns_max || row->host_count > RESHARD_COLUMNS_MAX;
-    for (ReshardPhase k = RESHARD_DONE; k <= RESHARD_WAITING; k++) {
-        ReshardPhase phase = row->runs_left ? RESHARD_WAITING - k : k;
-        for (uint32_t i = 0; i < row->host_count; i++) {
-            HostId host = row->hosts[i];
-            if (phase == (row->is_grouped ? phase_of(&row->sums[host]) : RESHARD_DONE))
-                add_to_column(row, host);
-        }
-    }
 }

@@ -7,7 +7,8 @@
 #define LINE_HEIGHT  26.0F
 #define STRIP_HEIGHT 26.0F
 
-/* The last migration while it runs. One that has stopped stays for the beat, and while it has an open slot. */
+/* The last migration while it runs. One that has stopped stays for the beat, while it has an open slot, and
+ * while its plan is unfinished: a repair closes the open slot, but does not resume the plan. */
 static const SlotMigration *find_shown(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -17,7 +18,12 @@ static const SlotMigration *find_shown(const FigureInput *input)
     if (!migration) return NULL;
     MigrationStatus status = migration_status(migration, (Moment){model->state.seq, model->time});
     if (status == MIGRATION_RUNNING || migration->end.seq >= input->begin.seq) return migration;
-    return status == MIGRATION_STOPPED && model->open_slots.count > 0 ? migration : NULL;
+    if (status == MIGRATION_STOPPED && model->open_slots.count > 0) return migration;
+    while (migration > input->index->facts->migrations.list.items && migration->planned == 0 &&
+           migration->moves.count <= 1)
+        migration--;
+    return array_until(&migration->moves, model->state.seq) + 1 < migration->planned ? migration
+                                                                                     : NULL;
 }
 
 float reshard_strip_height(const FigureInput *input)

@@ -1,6 +1,24 @@
 /* targets.c -- see targets.h. */
 #include "viz/figures/input/targets.h"
 
+/* The highest shard that has slots once the plan is complete. */
+static uint16_t last_remaining_shard(const Model *model, const MigrationProgress *progress)
+{
+    uint32_t outgoing[HOSTS_MAX] = {0};
+    uint16_t last = 0;
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        const PairProgress *pair = &progress->pairs.items[i];
+        uint16_t shard = figure_node_look(model, pair->to).shard;
+        if (pair->planned > pair->moved) outgoing[pair->from] += pair->planned - pair->moved;
+        if (shard > last) last = shard;
+    }
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        uint16_t shard = model_shard_of(model, host);
+        if (model->hosts.items[host].slot_count > outgoing[host] && shard > last) last = shard;
+    }
+    return last;
+}
+
 void figure_color_targets(Diagram *diagram, const Model *model, const MigrationProgress *progress)
 {
     ShardPalette palette = {.theme = diagram->palette.theme, .count = model->shards.count};
@@ -12,6 +30,11 @@ void figure_color_targets(Diagram *diagram, const Model *model, const MigrationP
         if (shard >= SHARD_HUES) palette.by_position = true;
         if (palette.target_count < SHARD_TARGETS_MAX) palette.targets[palette.target_count] = shard;
         palette.target_count++;
+    }
+    uint16_t last = last_remaining_shard(model, progress);
+    if (palette.by_position && last < SHARD_HUES) {
+        palette.by_position = false;
+        palette.first_drained = (uint16_t)(last + 1);
     }
     if (!palette.by_position) palette.target_count = 0;
     palette.all_have_hues = !palette.by_position;
