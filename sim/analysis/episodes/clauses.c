@@ -145,7 +145,11 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
     char stop = why.size > LINE_LENGTH ? ':' : '\n';
     while (why.size > 0 && (*why.chars == '*' || *why.chars == ' '))
         why = (TraceText){why.chars + 1, why.size - 1};
-    while (size < why.size && why.chars[size] != '\n' && why.chars[size] != stop) size++;
+    /* A long error ends after the reply that it quotes. */
+    for (uint32_t quotes = 0;
+         quotes < 2 && size < why.size && why.chars[size] != '\n' && why.chars[size] != stop;
+         size++)
+        quotes += why.size > LINE_LENGTH && why.chars[size] == '"';
     if (size > 0 && why.chars[size - 1] == '.') size--;
     emphasis_escape((Slice){why.chars, size}, &clause->buffer);
     clause->text = text_chars(&clause->buffer);

@@ -149,6 +149,8 @@ static const struct {
      "The network heals|the old suspicions added up to a majority"},
     {"replicas = 0", "c.n1:freeze() wait '4.5s' c.n1:thaw()",
      "n1 is reachable, but an owner of slots stays marked FAIL"},
+    {"primaries = 8, replicas = 0", "c:rebalance { weights = { [c.n2] = 0, [c.n7] = 0 } }",
+     "The migration stops|replied \"ERR Please use SETSLOT only with masters.\""},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},

@@ -127,7 +127,7 @@ static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const Mo
     }
 }
 
-static ResultCard owner_card(const RunResult *result, const Failovers *failovers)
+static ResultCard owner_card(const RunResult *result)
 {
     ResultCard card = {"Slots with a new owner",       "none", {""},
                        "no failover and no migration", false,  end_draw_owners};
@@ -137,15 +137,12 @@ static ResultCard owner_card(const RunResult *result, const Failovers *failovers
         PRINT(card.detail, "this trace does not record them");
         return card;
     }
-    bool are_planned = true;
-    for (uint32_t i = 0; i < failovers->promotions.count; i++)
-        are_planned = are_planned && failovers->promotions.items[i].kind == FAILOVER_MANUAL;
     CountText migrated = count_text(result->migrated_slots);
     if (result->new_owner_slots > 0)
         PRINT(card.value, "%s", count_text(result->new_owner_slots).chars);
     if (result->failovers > 0)
         PRINT(card.detail, "after %u %s%s; %s migrated", result->failovers,
-              are_planned ? "handover" : "failover", result->failovers == 1 ? "" : "s",
+              result->are_planned ? "handover" : "failover", result->failovers == 1 ? "" : "s",
               result->migrated_slots > 0 ? migrated.chars : "none");
     else if (result->migrated_slots > 0)
         PRINT(card.detail, "%s migrated in %s s", migrated.chars,
@@ -159,7 +156,7 @@ static void read_cards(const WalkScreen *screen, ResultCard cards[CARD_COUNT])
     cards[0] = outage_card(&result.impact, &screen->lesson->source);
     cards[1] = loss_card(&result.impact);
     add_lost_keys(&cards[1], &result.impact, &screen->lesson->source);
-    cards[2] = owner_card(&result, &screen->lesson->source.index->facts->failovers);
+    cards[2] = owner_card(&result);
 }
 
 static void draw_line_of(Diagram *diagram, Rect row, TextStyle style, const char *text)
