@@ -110,10 +110,15 @@ void faults_read(FaultList *faults, const TraceRecord *record)
     read_operation(faults, record);
     if (record->type == TRACE_NODE_DEFINED) {
         while (faults->nodes.count <= record->u.NODE_DEFINED.node)
-            array_push(NULL, &faults->nodes, (FaultNode){record->seq, record->host});
+            array_push(NULL, &faults->nodes, (FaultNode){record->seq, record->host, 0});
     }
     if (record->type == TRACE_NODE_ADOPTED && record->u.NODE_ADOPTED.node < faults->nodes.count)
-        faults->nodes.items[record->u.NODE_ADOPTED.node] = (FaultNode){record->seq, record->host};
+        faults->nodes.items[record->u.NODE_ADOPTED.node] =
+            (FaultNode){record->seq, record->host, 0};
+    if (record->type == TRACE_PEER_REMOVED && record->u.PEER_REMOVED.peer < faults->nodes.count) {
+        FaultNode *node = &faults->nodes.items[record->u.PEER_REMOVED.peer];
+        if (node->removed_seq == 0 && node->host != record->host) node->removed_seq = record->seq;
+    }
     if (!fault_changes(record)) return;
     for (uint32_t i = rule_begins(record) ? 0 : faults->active.count; i-- > 0;) {
         Fault *fault = &faults->all.items[faults->active.items[i]];
@@ -143,6 +148,20 @@ void faults_read(FaultList *faults, const TraceRecord *record)
         array_push(NULL, &faults->active, faults->all.count);
     }
     array_push(NULL, &faults->all, fault);
+}
+
+bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host)
+{
+    NodeId node = state->hosts.items[host].node;
+    uint64_t removed = node < faults->nodes.count ? faults->nodes.items[node].removed_seq : 0;
+    bool has_cluster = false;
+    if (state->hosts.items[host].status != PROCESS_DEAD || removed == 0 || removed > state->seq)
+        return false;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        if (state_belief(state, (HostId)i, node)->known) return false;
+        has_cluster |= state_runs_node(&state->hosts.items[i]) && state->hosts.items[i].size > 0;
+    }
+    return has_cluster;
 }
 
 void faults_deinit(FaultList *faults)

@@ -45,6 +45,7 @@ typedef struct Fault {
 typedef struct FaultNode {
     uint64_t seq; /* the record that defined it */
     HostId host;
+    uint64_t removed_seq; /* the first record in which another node removes it from its table; 0 */
 } FaultNode;
 
 typedef struct FaultOperation {
@@ -64,6 +65,8 @@ typedef struct FaultList {
 void faults_read(FaultList *faults, const TraceRecord *record);
 void faults_deinit(FaultList *faults); /* leaves the list empty */
 
+/* The host is down, and all other nodes have removed it from their tables. `state` is no outline. */
+bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host);
 /* Whether record `seq`, which has been read, is a planned stop. */
 PlannedStop faults_planned(const FaultList *faults, uint64_t seq);
 /* Its texts, without their subject: "removed", "is switched off after its removal". */

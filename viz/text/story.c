@@ -110,10 +110,10 @@ static double rounded_seconds(SimTime time)
     return (double)tenths / 10;
 }
 
-/* The margin has the time at which an episode begins, but its counts are those of a later moment. */
+/* The margin has the time at which an episode begins, but its effects and counts are those of a later moment. */
 static void append_count_time(Text *line, SimTime time)
 {
-    text_append(line, " (Counted at %.1f s.)", rounded_seconds(time));
+    text_append(line, " (As of %.1f s.)", rounded_seconds(time));
 }
 
 /* Returns whether the line has text, and differs from *previous, which it replaces. */
@@ -145,7 +145,8 @@ static void print_episode(StoryPrinter *self, uint32_t index, const Episode *epi
     bool has_effect = is_new_line(&self->effect, &caption->effect) &&
                       (index > 0 || caption->is_harmful) && episode->kind != EPISODE_END;
     bool has_reason = is_new_line(&self->reason, &caption->reason) && index > 0;
-    if (caption->effect_counts_writes) append_count_time(&caption->effect, shown);
+    bool changes = caption->is_harmful && episode->last_event > episode->begin.time + 100 * SIM_MS;
+    if (caption->effect_counts_writes || changes) append_count_time(&caption->effect, shown);
     if (caption->reason_counts_writes) append_count_time(&caption->reason, shown);
     memset(margin.chars, ' ', margin.size);
     if (has_effect)

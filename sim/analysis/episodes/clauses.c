@@ -188,6 +188,20 @@ static bool has_stopped_host(const Episodes *self, const HostBits *hosts, uint64
     return false;
 }
 
+static void describe_suspicion(const Episodes *self, IndexRange events, const RunEvent *last,
+                               Clause *clause)
+{
+    clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
+    if (!all_have_other(self, last->verb, events)) return;
+    Sentence sentence = SENTENCE_SUSPECT_LINK;
+    if (clause->n == 2 && hosts_equal(&clause->who, &clause->other)) {
+        sentence = SENTENCE_SUSPECT_BOTH;
+        clause->names_zones = false;
+    }
+    if (has_stopped_host(self, &clause->who, last->at.seq)) sentence = SENTENCE_SUSPECT_EARLY;
+    clause->full = template_text(sentence);
+}
+
 static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
 {
     Rules initial;
@@ -201,9 +215,14 @@ static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
 }
 
 /* Names the version if all restarts that have ended changed to the same one. */
-static void describe_upgrade(const Episodes *self, IndexRange events, Moment at, Clause *clause)
+static void describe_restarts(const Episodes *self, IndexRange events, Moment at, Clause *clause)
 {
     Profile target = PROFILE_COUNT;
+    uint32_t group = groups_find(self, self->events.items[events.first].at);
+    bool is_rest = group > 0 && groups_opener(self, group - 1)->verb == VERB_ROLL &&
+                   clause->n > NAMES_MAX && clause->is_paired &&
+                   groups_find(self, self->events.items[events.end - 1].at) > group;
+    if (is_rest) use(clause, SENTENCE_ROLL_REST);
     for (const RunEvent *event = self->events.items + events.first;
          event < self->events.items + events.end; event++) {
         if (event->verb != VERB_ROLL ||
@@ -217,7 +236,7 @@ static void describe_upgrade(const Episodes *self, IndexRange events, Moment at,
     }
     if (target == PROFILE_COUNT) return;
     clause->state = profile_name(target);
-    use(clause, SENTENCE_ROLL_VERSION);
+    use(clause, is_rest ? SENTENCE_ROLL_REST_VERSION : SENTENCE_ROLL_VERSION);
 }
 
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
@@ -253,17 +272,13 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
     case VERB_SERVED: describe_recovery(self, events, last, clause); break;
     case VERB_DISCARD:
         clause->n = clause->m;
-        if (all_have_other(self, verb, events)) clause->full = template_text(SENTENCE_DISCARD_SYNC);
+        if (!all_have_other(self, verb, events)) break;
+        clause->full = template_text(SENTENCE_DISCARD_SYNC);
+        clause->noun = template_text(SENTENCE_FORMER);
         break;
     case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;
     case VERB_SUSPECT:
-    case VERB_MUTUAL:
-        clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
-        if (all_have_other(self, verb, events))
-            clause->full = template_text(has_stopped_host(self, &clause->who, last->at.seq)
-                                             ? SENTENCE_SUSPECT_EARLY
-                                             : SENTENCE_SUSPECT_LINK);
-        break;
+    case VERB_MUTUAL: describe_suspicion(self, events, last, clause); break;
     case VERB_HANDOVER:
         if (self->events.items[events.first].verb == VERB_ROLL)
             clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
@@ -271,7 +286,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         break;
     case VERB_FORGET: break;
     default:
-        if (verb == VERB_ROLL) describe_upgrade(self, events, at, clause);
+        if (verb == VERB_ROLL) describe_restarts(self, events, at, clause);
         if (verb == VERB_FOLLOW && clause->is_paired && clause->n > NAMES_MAX)
             use(clause, SENTENCE_FOLLOW_EACH);
         if (verb == VERB_MINORITY && all_have_other(self, verb, events))

@@ -163,6 +163,8 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     if (episode.kind == EPISODE_HANDOVER && groups_opener(self, middle)->verb == VERB_ROLL &&
         groups_opener(self, middle - 1)->verb == VERB_ROLL)
         episode.shown = end_of(self, (IndexRange){middle, middle + 1});
+    episode.last_event =
+        self->events.items[groups_events(self, groups, episode.shown).end - 1].at.time;
     event_text_label(self, groups, &episode);
     return episode;
 }
@@ -182,8 +184,9 @@ void episodes_update(Episodes *self, Moment until, bool has_ended)
         array_push(NULL, &self->list, episode);
     }
     if (has_ended)
-        array_push(NULL, &self->list,
-                   ((Episode){EPISODE_END, self->now, self->now, self->now, 0, "End"}));
+        array_push(
+            NULL, &self->list,
+            ((Episode){EPISODE_END, self->now, self->now, self->now, 0, "End", self->now.time}));
 }
 
 const Episode *episodes_list(const Episodes *self, uint32_t *count)

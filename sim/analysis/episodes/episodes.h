@@ -35,6 +35,7 @@ typedef struct Episode {
     Moment shown;      /* the moment of its slide */
     uint64_t record;   /* its SAY or PREDICT; of a migration, the first record of that; else 0 */
     char label[EPISODE_LABEL_SIZE]; /* "8 failovers"; plain text */
+    SimTime last_event;
 } Episode;
 
 /* All zero is empty. */

@@ -95,8 +95,7 @@ static void append_verbs(const Episodes *self, const VerbList *list, IndexRange 
         clause_of(self, list->items[i], events, at, &clause);
         const char *text = list->count == 1 ? clause.full : clause.brief;
         bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
-        if (has_subject && hosts_count(&previous) > 0 &&
-            memcmp(&previous, &clause.who, sizeof(previous)) == 0) {
+        if (has_subject && hosts_count(&previous) > 0 && hosts_equal(&previous, &clause.who)) {
             text_cut(out, out->size - 1);
             text_append(out, ", then");
             template_fill(self, text + strlen(SUBJECT), &clause, out);

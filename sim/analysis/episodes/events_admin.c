@@ -103,11 +103,29 @@ static bool needs_fix(const TraceState *outline)
     return slots != SLOT_COUNT;
 }
 
+static void take_purpose(Episodes *self, const TraceRecord *record)
+{
+    static const struct {
+        const char *name;
+        Sentence purpose;
+    } rows[] = {{"replace", SENTENCE_FOR_REPLACE},
+                {"spread_zones", SENTENCE_FOR_ZONES},
+                {"rebalance_by_operations", SENTENCE_FOR_LOAD},
+                {"rebalance_by_keys", SENTENCE_FOR_DATA},
+                {"rebalance_by_bytes", SENTENCE_FOR_DATA}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        if (!trace_text_equal(record->u.OPERATION_BEGUN.name, trace_text(rows[i].name))) continue;
+        self->operation = record->seq;
+        self->purpose = template_text(rows[i].purpose);
+    }
+}
+
 /* The creation of the cluster belongs to the start, unless something has happened before it. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
+        take_purpose(self, record);
         if (trace_text_equal(name, trace_text("fix")))
             groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, needs_fix(&self->facts->outline));
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
@@ -115,6 +133,7 @@ static void take_operation(Episodes *self, const TraceRecord *record)
     } else if (record->type == TRACE_OPERATION_ENDED) {
         const RunEvent *last = &self->events.items[self->events.count - 1];
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
+        if (record->u.OPERATION_ENDED.operation == self->operation) self->purpose = NULL;
         if (!record->u.OPERATION_ENDED.done &&
             (last->verb != VERB_INTERRUPT || last->at.time != record->time))
             groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, record->u.OPERATION_ENDED.operation);

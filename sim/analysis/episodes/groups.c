@@ -101,6 +101,11 @@ void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t n
     if (self->groups.count == 0 || !joins_last_group(self, &event)) {
         EventGroup group = {
             .first = self->events.count, .instant = self->instant, .failed = self->failed};
+        EpisodeKind kind = template_verb(verb)->kind;
+        if (kind == EPISODE_JOIN || kind == EPISODE_HANDOVER || kind == EPISODE_MIGRATION) {
+            group.purpose = self->purpose;
+            self->purpose = NULL;
+        }
         array_push(NULL, &self->groups, group);
     }
     groups_last(self)->verbs |= VERB_BIT(verb);

@@ -27,6 +27,8 @@
 #include "sim/config/rules.h"
 #include "sim/trace/record.h"
 
+#include <string.h>
+
 #define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
 #define SHOWN_LEAD  (100 * SIM_MS) /* a slide is usually this long before the end of its episode */
 
@@ -57,11 +59,12 @@ typedef struct RunEvent {
 } RunEvent;
 
 typedef struct EventGroup {
-    uint32_t first;   /* event */
-    uint64_t verbs;   /* a bit each */
-    uint64_t instant; /* the last record before the time at which it begins */
-    uint64_t failed;  /* requests, before it */
-    Moment handover;  /* its first planned promotion; seq 0: none */
+    uint32_t first;      /* event */
+    uint64_t verbs;      /* a bit each */
+    uint64_t instant;    /* the last record before the time at which it begins */
+    uint64_t failed;     /* requests, before it */
+    Moment handover;     /* its first planned promotion; seq 0: none */
+    const char *purpose; /* of the operation that begins with it; NULL */
 } EventGroup;
 
 typedef struct IndexRange {
@@ -167,6 +170,9 @@ struct Episodes {
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
 
+    uint64_t operation;  /* the running one that has a purpose; 0 */
+    const char *purpose; /* its template, until a group has taken it; NULL */
+
     ClientParts client_parts;
     uint64_t failed;
     Samples failures;    /* their times and clients, a few each second */
@@ -178,6 +184,11 @@ struct Episodes {
 static inline uint32_t hosts_count(const HostBits *hosts)
 {
     return bitset_count(hosts->words, BITSET_WORDS_HOSTS);
+}
+
+static inline bool hosts_equal(const HostBits *a, const HostBits *b)
+{
+    return memcmp(a, b, sizeof(*a)) == 0;
 }
 
 static inline HostBits hosts_one(HostId host)
@@ -235,9 +246,10 @@ typedef struct Clause {
     uint64_t n, m;
     SimSpan t;
     const char *text, *state;
-    Text buffer;    /* may hold `text` */
-    char name[32];  /* and this `state` */
-    uint32_t times; /* the events, if a host has several */
+    const char *noun; /* for a count of `who`; NULL: by their roles */
+    Text buffer;      /* may hold `text` */
+    char name[32];    /* and this `state` */
+    uint32_t times;   /* the events, if a host has several */
 
     bool is_paired, names_zones;
     uint32_t more_links; /* network faults that the sentence leaves out */

@@ -128,7 +128,14 @@ static bool of_majority(const ClientEffect *self)
         if (has_majority && range->result == RESULT_CLUSTERDOWN)
             return of_refusal(self, range->host);
     }
-    return is_unnoticed && reason_say(self, SENTENCE_UNNOTICED, unreached);
+    if (is_unnoticed) return reason_say(self, SENTENCE_UNNOTICED, unreached);
+    /* Another client, on the majority side, may be refused as well. */
+    for (uint32_t i = 0; i < self->state->hosts.count && hosts_count(&self->harmed) > 1; i++)
+        if (bitset_has(self->majority.words, i) &&
+            service_claim(self->state, (HostId)i) != SLOTS_EMPTY &&
+            self->state->hosts.items[i].state != STATE_OK)
+            return of_refusal(self, (HostId)i);
+    return false;
 }
 
 /* The only unserved slot is one whose source redirects. */
@@ -199,6 +206,14 @@ static bool lacks_coverage(const ClientEffect *self)
     return table.has_failed_owner && table.has_quorum;
 }
 
+static bool all_nodes_run(const TraceState *state)
+{
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (state_in_cluster(&state->hosts.items[i]) && !state_runs_node(&state->hosts.items[i]))
+            return false;
+    return true;
+}
+
 static bool gets_only_clusterdown(const Availability *availability)
 {
     for (uint32_t i = 0; i < availability->ranges.count; i++) {
@@ -216,6 +231,9 @@ bool reason_of_outage(const ClientEffect *self)
     if (self->opener->verb == VERB_CAUSE &&
         !self->episodes->explanations.items[self->opener->number].needs_repair)
         return lacks_coverage(self) && of_majority(self);
+    if (self->opener->verb == VERB_CAUSE && hosts_count(&self->majority) == 0 &&
+        all_nodes_run(self->state) && self->state->rules.count > 0)
+        return reason_say(self, SENTENCE_UNTIL_HEALED, quorum);
     if (self->opener->verb == VERB_CAUSE)
         return reason_say(self, lacks_coverage(self) ? SENTENCE_NO_COVERAGE : SENTENCE_NO_RECOVERY,
                           quorum);

@@ -212,11 +212,14 @@ static bool of_risk(const ClientEffect *self)
 
 static bool of_outdated_copy(const ClientEffect *self)
 {
+    bool are_writers = hosts_equal(&self->holders, &self->outdated);
     return hosts_count(&self->outdated) > 0 &&
            groups_kind(self->episodes, self->group) != EPISODE_FAILOVER &&
            self->opener->verb != VERB_ADOPT &&
            reason_say(self, SENTENCE_ONLY_COPY,
-                      (Clause){.who = self->holders, .other = self->outdated});
+                      (Clause){.who = self->holders,
+                               .other = self->outdated,
+                               .noun = are_writers ? template_text(SENTENCE_FORMER) : NULL});
 }
 
 /* A fault that no client notices, or not yet. */
@@ -336,6 +339,11 @@ static bool of_migration(const ClientEffect *self)
 static bool of_operation(const ClientEffect *self)
 {
     const RunEvent *fix = find_event(self, VERB_FIX);
+    const char *purpose = self->episodes->groups.items[self->group].purpose;
+    if (purpose) {
+        template_sentence(self->episodes, purpose, &(Clause){0}, &self->out->reason);
+        return true;
+    }
     if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
     return self->last->verb == VERB_ROLL && find_event(self, VERB_SWAP) &&
            reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});
@@ -364,8 +372,8 @@ void reason_text(const ClientEffect *self)
     static bool (*const reasons[])(const ClientEffect *) = {
         of_start,         of_empty_restart, reason_of_stranded,   of_loss,         of_survival,
         of_detection,     of_takeover,      of_pooled_suspicions, of_recovery,     of_risk,
-        reason_of_outage, of_outdated_copy, of_harmless_fault,    of_short_fault,  of_migration,
-        of_operation,     of_verb,          reason_of_slowness,   of_late_recovery};
+        reason_of_outage, of_outdated_copy, of_harmless_fault,    of_short_fault,  of_operation,
+        of_migration,     of_verb,          reason_of_slowness,   of_late_recovery};
     if (groups_kind(self->episodes, self->group) == EPISODE_SAY) return;
     for (size_t i = 0; i < ARRAY_LENGTH(reasons) && !reasons[i](self); i++) continue;
 }

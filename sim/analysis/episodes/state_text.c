@@ -95,6 +95,8 @@ bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
     Clause clause = {.seq = state->seq, .names_zones = true, .n = state->rules.count};
     uint8_t roles[HOSTS_MAX];
     roles_at(self, state->seq, roles);
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (faults_is_forgotten(&self->facts->faults, state, (HostId)i)) roles[i] = HOST_ABSENT;
     find_cut_off(state, roles, &clause.who);
     if (append_if_any(self, SENTENCE_STILL_CUT, &clause, out)) return true;
     for (uint32_t kind = FAULT_EXIT; kind < FAULT_NETWORK; kind++) {
@@ -154,15 +156,20 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
             service_claim(state, (HostId)i) == SLOTS_EMPTY)
             continue;
         Clause clause = {.m = hosts[i].size, .seq = state->seq, .names_zones = true};
+        bool has_other_zone = false;
         for (uint32_t k = 0; k < state->hosts.count; k++) {
-            if (!state_in_cluster(&hosts[k]) || hosts[k].status == PROCESS_NEVER ||
-                strcmp(hosts[k].zone, hosts[i].zone) != 0)
+            if (!state_in_cluster(&hosts[k]) || hosts[k].status == PROCESS_NEVER) continue;
+            if (strcmp(hosts[k].zone, hosts[i].zone) != 0) {
+                has_other_zone |= state_runs_node(&hosts[k]);
                 continue;
+            }
             bitset_add(counted.words, k);
             bitset_add(clause.who.words, k);
             clause.n += self->hosts.items[k].role == HOST_OWNER;
         }
-        if (clause.n >= clause.m || clause.m - clause.n >= sides_quorum(hosts[i].size)) continue;
+        if (!has_other_zone || clause.n > clause.m ||
+            clause.m - clause.n >= sides_quorum(hosts[i].size))
+            continue;
         template_say(self, SENTENCE_CRITICAL_ZONE, &clause, out);
         return;
     }

@@ -48,6 +48,7 @@ typedef struct Subject {
     const char *zones[ZONES_MAX]; /* if the nodes are whole zones */
     uint32_t node_count, client_count, zone_count;
     uint32_t roles[HOST_CLIENT + 1];
+    const char *noun;
     uint32_t rest; /* nodes that are not among them */
 } Subject;
 
@@ -77,7 +78,7 @@ static Subject subject_of(const TraceState *state, const uint8_t *roles, const C
                           uint32_t side)
 {
     const HostBits *hosts = side == 0 ? &clause->who : &clause->other;
-    Subject subject = {0};
+    Subject subject = {.noun = side == 0 ? clause->noun : NULL};
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         if (!bitset_has(hosts->words, i)) {
             subject.rest += is_node(roles[i]);
@@ -126,6 +127,7 @@ static void list_names(Listing *list, const HostId *hosts, uint32_t count)
 static const char *noun_of(const Subject *subject)
 {
     bool is_one = subject->node_count == 1;
+    if (subject->noun && !is_one) return subject->noun;
     if (subject->roles[HOST_OWNER] == subject->node_count) return is_one ? "primary" : "primaries";
     if (subject->roles[HOST_REPLICA] == subject->node_count) return is_one ? "replica" : "replicas";
     if (subject->roles[HOST_REPLACED] == subject->node_count)

@@ -136,7 +136,7 @@ static const struct {
     {"", "c:rolling_restart()",
      "n5 and n1 restart one at a time, as planned. Before its restart, n1 hands over to n5."},
     {"primaries = 5", "c:rolling_restart { profile = 'valkey-9.1' }",
-     "n7 and n1 restart one at a time with valkey-9.1.|8 nodes restart one at a time with "
+     "n7 and n1 restart one at a time with valkey-9.1.|8 more nodes restart one at a time with "
      "valkey-9.1. Every request is served."},
     {"profile = 'valkey-9.1'", "c:rolling_restart()", "one at a time, as planned"},
     {"", "c.n1:kill() c.n5:kill()",
@@ -151,6 +151,13 @@ static const struct {
      "n1 is reachable, but an owner of slots stays marked FAIL"},
     {"primaries = 8, replicas = 0", "c:rebalance { weights = { [c.n2] = 0, [c.n7] = 0 } }",
      "The migration stops|replied \"ERR Please use SETSLOT only with masters.\""},
+    {"", "c.n4:kill() wait '5s' c:replace(c.n4)",
+     "The new node is a replacement|forget n4|every primary has a replica"},
+    {"zones = { 'a', 'b', 'c' }", "c.n1:kill() wait '6s' c.n1:restart() wait '8s' c:spread_zones()",
+     "as planned|The goal: after the loss of any one zone"},
+    {"zones = { 'a', 'b' }", "isolate 'b' wait '6s' heal() wait '8s'",
+     "Zone a has 3 of the 3 voters"},
+    {"zones = { 'a', 'b', 'c' }", "isolate 'a' isolate 'b'", "This lasts until the network heals"},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},
@@ -164,7 +171,8 @@ static const struct {
     {"", "isolate(shop)",
      "shop is cut off from all 6 nodes. No request of shop|The outage has not ended"},
     {"", "cut(c.n2, c.n3)",
-     "Primary n2 is cut off from n3. Every request is served|n2 and n3 are suspected, although"},
+     "Primary n2 is cut off from n3. Every request is served|n2 and n3 suspect each other, "
+     "although"},
     {"zones = { 'a', 'b', 'c' }", "isolate 'a'",
      "Zone a, with 1 primary, is cut off from zones b and c and from shop."},
     {"", "c.n1:kill() c.n5:kill()", "n1 and n5 crash|are suspected|replica|It needs a repair."},
