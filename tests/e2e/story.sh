@@ -28,8 +28,8 @@ prints "none: every slot is back with its first owner, after 2 failovers" "$work
 echo 'local c = cluster { replicas = 1, formed = true } c:client {} wait "1s" cut(c.n1, c.n5) wait "3s" c.n1:kill() wait "2s"' >"$work/counts.lua"
 wants 0 run "$work/counts.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
-prints "that no replica has. (Counted at 3.9 s.)" "$work/joined"
-prints "are at risk. (Counted at 6.0 s.)" "$work/joined"
+prints "that no replica has. (As of 3.9 s.)" "$work/joined"
+prints "are at risk. (As of 6.0 s.)" "$work/joined"
 refused "cannot be combined" run "$story" --story --log
 if available script "output on a terminal"; then
     on_a_terminal run "$story"

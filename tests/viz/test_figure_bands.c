@@ -169,6 +169,10 @@ static void later_stages_of_a_fault_have_their_words(void)
     } rows[] = {
         {CLUSTER("primaries = 5") "one_way(c.n2, { c.n1, c.n3, c.n4 })", "marked FAIL"},
         {CLUSTER("primaries = 70") "c.n1:kill()", "down, FAIL"},
+        {SIX "isolate { c.n2, c.n5 }", "not replicated"},
+        {SIX "c.n4:kill() for _, n in ipairs(c:running()) do n:call('CLUSTER FORGET ' .. "
+             "c.n4:id()) end",
+         "5 nodes; 1 removed"},
         {CLUSTER("primaries = 12") "c.n1:kill()", "all refuse"},
         {SIX "isolate { c.n1, shop }", "only here"},
         {CLUSTER("primaries = 3, replicas = 2") SHOP "isolate { c.n1, c.n5, shop }",
@@ -239,9 +243,10 @@ static void served_slots_do_not_hide_waiting_requests(void)
     Bench bench;
     const Diagram *still =
         open_at(&bench, SIX "isolate(shop) wait '2s' heal() wait '9s'", 2510 * SIM_MS);
-    CU_ASSERT(still_has_text(still, "100% served") && still_has_text(still, "but requests wait"));
+    CU_ASSERT(still_has_text(still, "100% served") &&
+              still_has_text(still, "earlier requests still wait"));
     still_at(&bench, FIGURE_CLUSTER, 10 * SIM_SEC);
-    CU_ASSERT_FALSE(still_has_text(draw(&bench, "show\tservice\n"), "but requests wait"));
+    CU_ASSERT_FALSE(still_has_text(draw(&bench, "show\tservice\n"), "earlier requests still wait"));
     bench_close(&bench);
 }
 

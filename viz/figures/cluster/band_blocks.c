@@ -6,7 +6,6 @@
 
 #define CAPTION     22.0F
 #define NODE_TIGHT  34.0F
-#define NAMED_MAX   24U /* nodes of a block */
 #define PITCH_MOST  30U
 #define PITCH_CALM  18.0F /* at most, for bystanders */
 #define PITCH_LEAST 7U
@@ -183,12 +182,13 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
 }
 
 /* Acknowledged writes that the nodes have lost or can lose, in a long and a short form. False: none. */
-static bool find_writes(const Block *block, FigureText texts[2])
+static bool find_writes(const Bands *self, const Block *block, FigureText texts[2])
 {
     uint64_t lost = 0, at_risk = 0;
     for (uint32_t i = 0; i < block->count; i++) {
         lost += block->items[i]->lost;
-        if (block->items[i]->is_affected) at_risk += block->items[i]->at_risk;
+        if (block->items[i]->is_affected && !bands_keeps_writes(self, block->items[i]))
+            at_risk += block->items[i]->at_risk;
     }
     uint64_t count = lost > 0 ? lost : at_risk;
     const char *word = lost > 0 ? "lost" : "at risk";
@@ -215,8 +215,10 @@ static void draw_caption(const Bands *self, const Block *block, Rect rect, const
     FigureText notes[2],
         texts[] = {title ? bands_text("%s", title) : roles_text(self, block),
                    bands_text("%s node%s", count_text(block->count).chars, plural_s(block->count))};
-    bool is_harm = find_harm(self, block, notes) && !title,
-         leads = is_harm || block->items[0]->look.role == NODE_OWNS_SLOTS;
+    bool has_primary = false;
+    for (uint32_t i = 0; i < block->count; i++)
+        has_primary |= block->items[i]->look.role == NODE_OWNS_SLOTS;
+    bool is_harm = find_harm(self, block, notes) && !title, leads = is_harm || has_primary;
     TextStyle style = {rect.w < 300 ? TEXT_SIZE_DENSE : 18, leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                        .color = leads ? COLOR_NONE : diagram->colors.text2};
     const char *text = bands_fitting(self, style, rect.w, texts, ARRAY_LENGTH(texts));
@@ -229,13 +231,13 @@ static void draw_caption(const Bands *self, const Block *block, Rect rect, const
         rect_take_left(&rect, diagram_text_width(diagram, style, text) + 16);
     }
     style.align = ALIGN_RIGHT;
-    if (!self->input->is_question && !self->handover.from && find_writes(block, notes)) {
+    if (!self->input->is_question && !self->handover.from && find_writes(self, block, notes)) {
         style.weight = WEIGHT_BOLD;
     } else if (find_version(self, block, notes)) {
         style.color = COLOR_NONE;
     } else {
         if (has_names || is_bystander(self, block) ||
-            (block->items[0]->look.role != NODE_OWNS_SLOTS && !block->items[0]->is_affected))
+            (!has_primary && !block->items[0]->is_affected))
             return;
         notes[0] = names_text(block, LISTED);
         notes[1] = names_text(block, 1);
@@ -254,11 +256,14 @@ static float grid_height(uint32_t count, Point pitch, float width)
 
 static Point named_pitch(const Bands *self, const Block *block, float size)
 {
-    uint32_t most = is_bystander(self, block) ? BAND_FEW : NAMED_MAX;
+    uint32_t most = is_bystander(self, block) ? BAND_FEW : BAND_NAMED_MAX;
     Point pitch = {block->count > most ? INFINITY : 0, size + 2};
     for (uint32_t i = 0; i < block->count && block->count <= most; i++) {
         float gap =
-            size > BAND_NODE_LEAST || (block->items[i]->look.badge && size > NODE_TIGHT) ? 7 : 2;
+            size > BAND_NODE_LEAST ||
+                    ((block->items[i]->look.badge || self->rows == ROWS_ZONES) && size > NODE_TIGHT)
+                ? 7
+                : 2;
         pitch = (Point){fmaxf(pitch.x, bands_node_width(self, block->items[i], size) + gap),
                         fmaxf(pitch.y, size + gap)};
     }

@@ -11,7 +11,6 @@
 #define NODE_GAP           4.0F
 #define FUNNEL_LEAST       8.0F
 #define EXTRA_MAX          190.0F /* that all rows of a band get beyond their need, unless they are zones */
-#define SAMPLE_DISTANCE    7U     /* while nothing is affected, one shard in so many has names */
 #define MIXED_AFFECTED_MAX 24U    /* more are easier to read as groups */
 #define FULL_COLUMN        280.0F /* has room for notes */
 #define NOTED_COLUMNS      6U     /* so many leave room for short notes */
@@ -34,7 +33,7 @@ static uint32_t lane_of(const NodePlace *place)
 static bool needs_name(const Bands *self, const BandShard *shard, const NodePlace *place)
 {
     if (self->detail != DETAIL_MIXED) return true;
-    if (self->affected == 0) return place->column % SAMPLE_DISTANCE == 0;
+    if (self->affected == 0) return place->column == 0 || place->column + 1U == self->column_count;
     if (place->is_gap) return place->member == shard->members;
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
@@ -187,8 +186,9 @@ static bool try_sizes(Bands *self, bool has_gaps)
 {
     static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};
     bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
-                       self->column_count > NOTED_COLUMNS && self->affected_shards > 0 &&
-                       self->affected_shards <= NOTED_SHARDS;
+                       self->column_count > NOTED_COLUMNS &&
+                       (self->rows != ROWS_ZONES || self->column_count <= 2 * NOTED_COLUMNS) &&
+                       self->affected_shards > 0 && self->affected_shards <= NOTED_SHARDS;
     for (uint32_t turn = wants_notes ? 0 : 1; turn < 2; turn++) {
         for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
             if (try_size(self, sizes[k], has_gaps, turn == 0)) return true;
@@ -218,9 +218,7 @@ bool bands_fit_columns(Bands *self, Detail least, Crowding most)
 {
     if (!self->is_zoomed && self->members.count > ROW_NODES_MAX * BAND_COLUMNS_MAX) return false;
     for (Detail detail = DETAIL_NAMED; detail <= least; detail++) {
-        bool is_dense =
-            detail == DETAIL_MIXED || (self->sides.count > 1 && self->column_count > 2 * BAND_FEW);
-        if (is_dense && self->affected > MIXED_AFFECTED_MAX) break;
+        if (detail == DETAIL_MIXED && self->affected > MIXED_AFFECTED_MAX) break;
         self->detail = detail;
         if (try_rows(self, most)) return true;
     }

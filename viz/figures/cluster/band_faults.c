@@ -32,7 +32,9 @@ static bool find_ends(const Bands *self, FaultEntry *entry)
         for (uint32_t host = 0; host < hosts; host++) {
             if (!bitset_has(all[end], host) || !bitset_has(self->hosts, host)) continue;
             uint16_t side = rule_cuts(entry->rule) ? self->side_of[host] : 0;
-            if (side == INDEX_NONE) continue;
+            if (side == INDEX_NONE ||
+                (bands_member(self, host) && bands_member(self, host)->is_removed))
+                continue;
             if (turn < 2) bitset_add(sides[end], side);
             else if (bitset_has(sides[1 - end], side)) bitset_add(entry->ends[end], host);
         }

@@ -269,7 +269,8 @@ static void draw_zone(Bands *self, const Band *band, uint32_t zone)
     Point at = {band->header.x, rect_center(rect).y - (note[0] ? 12.0F : 0.0F)};
     diagram_text(diagram, at, style, label_of(self, zone).chars);
     diagram_text(diagram, (Point){at.x, at.y + 25}, small, note);
-    if (!is_down || note[0] == '\0' || count.nodes <= ZONE_BADGES) return;
+    if (!is_down || note[0] == '\0' || count.nodes <= ZONE_BADGES || self->detail == DETAIL_GROUPED)
+        return;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
         member->look.hides_badge |= is_in_row(self, member, band, zone);

@@ -187,6 +187,10 @@ static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, 
     TextStyle style = {TEXT_SIZE_DENSE, .align = align, .color = self->diagram->colors.text2};
     Point at = align == ALIGN_LEFT ? (Point){rect.x, rect.y + 9}
                                    : (Point){rect_right(rect), rect_center(rect).y};
+    if (first->stale_entry != HOST_NONE && self->main_client) {
+        text = bands_text("%s has an old map", self->main_client);
+        style.color = self->diagram->colors.danger_text;
+    }
     if (most > 0)
         diagram_label(self->diagram, at, style, "%s", bands_fitting(self, style, rect.w, &text, 1));
 }
@@ -197,7 +201,7 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
                                          [SHARD_LEADERLESS] = " without a primary",
                                          [SHARD_IMPAIRED] = " impaired",
                                          [SHARD_FAILED_OVER] = " failed over",
-                                         [SHARD_CHANGING] = "",
+                                         [SHARD_CHANGING] = " affected",
                                          [SHARD_WEAKENED] = " with a faulty replica",
                                          [SHARD_RESTARTED] = " restarted",
                                          [SHARD_STEADY] = "",
@@ -248,15 +252,18 @@ static void draw_roles(const Bands *self, Block blocks[2], Rect rect)
 static float fill_blocks(const Bands *self, const Band *band, uint32_t column, Block *blocks)
 {
     float bottom = 0;
+    /* Named nodes keep the order of their shards, so that those of one shard stand below each other. */
+    bool by_shard = self->rows == ROWS_ZONES && self->columns[column].shards <= BAND_NAMED_MAX &&
+                    !bands_is_bystander(self, self->columns[column].shard);
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t i = 0; i < self->members.count; i++) {
             Member *member = &self->members.items[i];
             if (&self->bands[member->band] != band ||
                 self->shards.items[member->shard].column != column ||
-                (member->look.role == NODE_OWNS_SLOTS) != (turn == 0))
+                (by_shard || member->look.role == NODE_OWNS_SLOTS) != (turn == 0))
                 continue;
             array_push(NULL, &blocks[self->rows == ROWS_ZONES ? member->zone : turn], member);
-            if (turn == 0)
+            if (member->look.role == NODE_OWNS_SLOTS)
                 bottom = fmaxf(
                     bottom, rect_bottom(band->rows[self->rows == ROWS_ZONES ? member->zone : 0]));
         }

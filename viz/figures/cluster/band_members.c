@@ -167,6 +167,10 @@ static void read_faults(Bands *self)
         member->is_rolled =
             (procedure->ended == 0 || procedure->ended >= self->input->begin.time) &&
             bitset_has(procedure->restarted, member->look.host) && !member->look.is_down;
+        member->is_removed =
+            facts && member->fault && member->look.is_down &&
+            (member->fault->planned == PLANNED_REMOVAL ||
+             faults_is_forgotten(&facts->faults, &self->model->state, member->look.host));
         member->is_silent = member->look.is_frozen ||
                             (member->look.is_down && !(member->fault && member->fault->planned));
     }
@@ -297,8 +301,8 @@ static uint16_t flag_of(const Bands *self, const Member *member)
     HostId observer = self->sides.items[0].observer;
     NodeId node = bands_process(self, member)->node;
     if (figure_lists(self->input, "hide", "flags")) return 0;
-    if (self->model->is_belief || member->is_silent || member->side > 0 || member->lacks_quorum ||
-        member->fault)
+    if (self->model->is_belief || self->has_no_majority || member->is_silent || member->side > 0 ||
+        member->lacks_quorum || member->fault)
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
     uint16_t flags = state_belief(state, observer, node)->flags;
@@ -379,6 +383,8 @@ static void choose_flags(Bands *self)
 
 void bands_find_affected(Bands *self)
 {
+    self->has_no_majority = self->sides.count > 1 && !self->model->is_belief &&
+                            !bands_voters(self, self->sides.items).has_quorum;
     self->shows_versions = model_is_mixed(self->model) ||
                            (self->model->versions.count > 1 && self->sides.items[0].rolled > 0);
     read_changes(self);
@@ -399,6 +405,10 @@ void bands_find_affected(Bands *self)
         if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
             bitset_add(self->diagram->palette.affected, shard->members->look.shard);
     }
+    /* A colour that applies to all shards, or to an arbitrary side, marks nothing. */
+    if (self->name.chars[0] == '\0' &&
+        (self->has_no_majority || self->affected_shards == self->owning_shards))
+        memset(self->diagram->palette.affected, 0, sizeof(self->diagram->palette.affected));
 }
 
 float bands_node_width(const Bands *self, Member *member, float size)
@@ -419,7 +429,7 @@ const char *bands_spare_word(const Bands *self)
             continue;
         const HostState *process = bands_process(self, member);
         are_servers &= !state_in_cluster(process);
-        are_removed &= member->fault && member->fault->planned == PLANNED_REMOVAL;
+        are_removed &= member->is_removed;
         are_new &= !member->look.is_down && !member->is_restarted && process->since > 0 &&
                    model_shard_of(self->model, member->look.host) == SHARD_NONE;
     }

@@ -146,6 +146,10 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
              member == self->shards.items[member->shard].members &&
              self->model->state.rules.count == 0)
         add(remarks, (Remark){bands_text("lacks %s of its writes", risked.chars), .is_harm = true});
+    else if (at_risk > 0 && bands_keeps_writes(self, member))
+        add(remarks,
+            (Remark){bands_text("%s write%s not replicated", risked.chars, plural_s(at_risk)),
+                     bands_text("%s not replicated", risked.chars), .is_minor = true});
     else if (at_risk > 0 && member != self->handover.from)
         add(remarks, (Remark){bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
                               bands_text("%s at risk", risked.chars), .is_harm = true});
@@ -164,6 +168,7 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
     const Model *model = self->model;
     const HostState *process = bands_process(self, member);
     const HostModel *facts = &model->hosts.items[member->look.host];
+    const Member *primary = self->shards.items[member->shard].members;
     if (member->voted_for != HOST_NONE)
         add(remarks, (Remark){bands_text("voted for %s", name_of(self, member->voted_for)),
                               .is_minor = true});
@@ -189,9 +194,14 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
         add(remarks,
             (Remark){bands_text("%s", member->flag == FLAG_FAIL ? "marked FAIL" : "suspected"),
                      .is_minor = true});
-    if (member->is_demoted)
+    bool follows_successor =
+        primary->predecessor != HOST_NONE && primary->predecessor != member->look.host;
+    if (member->is_demoted && (!follows_successor || self->detail == DETAIL_FULL))
         add(remarks, (Remark){bands_text("now replicates %s",
                                          name_of(self, figure_host_of(model, facts->primary))),
+                              .is_minor = true});
+    if (member->predecessor != HOST_NONE && !self->input->beats)
+        add(remarks, (Remark){bands_text("with epoch %s", count_text(facts->epoch).chars),
                               .is_minor = true});
     if (process->repl == REPL_SYNC)
         add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
@@ -343,7 +353,7 @@ static void draw_note(Bands *self, const NodePlace *place)
     if (remarks.count == 0) return;
     if (remarks.count == 2 &&
         (try_note(self, place, &remarks, 2, 2) || try_note(self, place, &remarks, 2, 1) ||
-         try_note(self, place, &remarks, 2, 0)))
+         (!remarks.items[1].is_minor && try_note(self, place, &remarks, 2, 0))))
         return;
     if (try_note(self, place, &remarks, 1, 1) || try_note(self, place, &first, first.count, 2))
         return;
@@ -372,19 +382,32 @@ static void find_votes(const Bands *self)
     }
 }
 
+/* If there are too many notes, the less important ones are left out. */
+typedef enum NoteRank { NOTE_HARM, NOTE_MAJOR, NOTE_MINOR, NOTE_NONE, NOTE_RANKS } NoteRank;
+
+static NoteRank rank_of(const Bands *self, const NodePlace *place)
+{
+    if (!place->is_named || place->is_gap) return NOTE_NONE;
+    Remarks remarks = remarks_of(self, place->member);
+    if (remarks.count == 0) return NOTE_NONE;
+    return remarks.items[0].is_harm    ? NOTE_HARM
+           : remarks.items[0].is_minor ? NOTE_MINOR
+                                       : NOTE_MAJOR;
+}
+
 void bands_draw_notes(Bands *self)
 {
-
     if (self->is_overview || self->input->is_question) return;
     if (self->detail == DETAIL_FULL && !self->model->is_belief) find_votes(self);
-    uint32_t noted = 0;
-    for (uint32_t i = 0; i < self->places.count; i++) {
-        const NodePlace *place = &self->places.items[i];
-        noted += place->is_named && !place->is_gap && remarks_of(self, place->member).count > 0;
-    }
-    for (uint32_t i = 0; i < self->places.count; i++) {
-        const NodePlace *place = &self->places.items[i];
-        if (place->is_named && !place->is_gap && (has_room_for_all(self) || noted <= BAND_FEW))
-            draw_note(self, place);
+    uint32_t counts[NOTE_RANKS] = {0}, shown = 0;
+    for (uint32_t i = 0; i < self->places.count; i++)
+        counts[rank_of(self, &self->places.items[i])]++;
+    for (NoteRank rank = NOTE_HARM; rank < NOTE_NONE; rank++) {
+        shown += counts[rank];
+        for (uint32_t i = 0;
+             i < self->places.count && (has_room_for_all(self) || shown <= BAND_FEW); i++) {
+            if (rank_of(self, &self->places.items[i]) == rank)
+                draw_note(self, &self->places.items[i]);
+        }
     }
 }

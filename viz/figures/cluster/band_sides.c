@@ -21,10 +21,10 @@ static bool observes_better(const Bands *self, HostId host, HostId than)
 static void count_member(const Bands *self, BandSide *side, const Member *member)
 {
     side->nodes++;
-    side->removed += member->fault && member->fault->planned == PLANNED_REMOVAL;
+    side->removed += member->is_removed;
     side->rolled += member->is_rolled;
     side->in_zone[member->zone]++;
-    side->down += member->look.is_down && member->is_silent;
+    side->down += member->look.is_down && member->is_silent && !member->is_removed;
     if (!state_runs_node(bands_process(self, member))) return;
     side->owners += bands_is_voter(self, member);
     side->replaced += member->look.role == NODE_OWNS_SLOTS && member->is_replaced;
@@ -95,7 +95,9 @@ FigureText bands_side_name(const Bands *self, const BandSide *side)
         return bands_text("%s node%s", count_text(side->nodes - side->removed).chars,
                           plural_s(side->nodes - side->removed));
     if (count > 2) return bands_text("%u zones", count);
-    bool is_short = strlen(zones[0]) <= 2;
+    bool is_short = false;
+    for (uint32_t zone = 0; zone < self->zone_count; zone++)
+        is_short |= strlen(self->zones[zone]) <= 2;
     return count == 1 ? bands_text("%s%s", is_short ? "Zone " : "", zones[0])
                       : bands_text("%s%s and %s", is_short ? "Zones " : "", zones[0], zones[1]);
 }

@@ -29,8 +29,9 @@
 #define BAND_NODE_LEAST  40.0F /* with a name */
 #define BAND_MARK_PITCH  10.0F /* at which a mark keeps 6 px on the smallest dashboard */
 #define BAND_KEY_HEIGHT  28.0F
-#define BAND_FEW         8U /* the same note or badge on more nodes is clutter */
-#define BAND_STEPS       4U /* of a handover */
+#define BAND_FEW         8U  /* the same note or badge on more nodes is clutter */
+#define BAND_NAMED_MAX   24U /* nodes of a block */
+#define BAND_STEPS       4U  /* of a handover */
 #define INDEX_NONE       0xFFFF
 
 typedef struct Member {
@@ -50,6 +51,7 @@ typedef struct Member {
     bool is_refusing;    /* perhaps beside another badge */
     bool lacks_quorum;   /* a voter whose side has one, because of partial cuts */
     bool is_singled_out; /* by a fault of its links */
+    bool is_removed;     /* down, and no member of the cluster any more */
     bool shows_flag;
     bool shares_writes; /* another node may have those of `at_risk` too */
     bool is_rolled;     /* a rolling operation has restarted it */
@@ -156,6 +158,7 @@ typedef struct Bands {
     Handover handover;
     uint32_t affected;        /* nodes */
     uint32_t affected_shards; /* by their primaries */
+    bool has_no_majority;     /* in a partition */
     bool shows_versions;
 
     Detail detail;
@@ -194,7 +197,8 @@ static inline bool bands_has_lost_keys(const Bands *self, const Member *member)
 /* Its primary is not affected, unlike that of another shard. */
 static inline bool bands_is_bystander(const Bands *self, const BandShard *shard)
 {
-    return self->affected_shards > 0 && shard->phase >= SHARD_WEAKENED && shard->slots > 0;
+    return self->affected_shards > 0 && !self->has_no_majority && shard->phase >= SHARD_WEAKENED &&
+           shard->slots > 0;
 }
 
 /* If its slots are not served in this band: is that more than a consequence of another shard's failure? */
@@ -202,6 +206,14 @@ static inline bool bands_is_cause(const Bands *self, const Band *band, const Ban
 {
     return band != self->bands || shard->phase <= SHARD_IMPAIRED ||
            shard->stale_entry != HOST_NONE || self->affected_shards == 0;
+}
+
+/* A working primary on the majority side of a partition is not replaced, so it keeps its unreplicated writes. */
+static inline bool bands_keeps_writes(const Bands *self, const Member *member)
+{
+    return self->sides.count > 1 && !self->has_no_majority && member->side == 0 &&
+           member->look.role == NODE_OWNS_SLOTS && !member->is_replaced && !member->is_silent &&
+           !member->lacks_quorum && !member->flag;
 }
 
 static inline bool band_has_client(const Band *band)

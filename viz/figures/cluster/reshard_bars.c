@@ -69,6 +69,16 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     return bar->which == BAR_NOW ? hue : color_mix(hue, diagram->colors.stage, fade);
 }
 
+/* Of the slots in the pixels of `rect`. As a height, it keeps scattered slots from filling the bar. */
+static float moving_share(const Bar *bar, Rect rect)
+{
+    float scale = SLOT_COUNT / bar->rect.w, left = rect.x - bar->rect.x - 0.5F;
+    uint32_t first = (uint32_t)fmaxf(left * scale, 0), count = 0;
+    uint32_t end = (uint32_t)fminf((left + rect.w) * scale, SLOT_COUNT);
+    for (uint32_t slot = first; slot < end; slot++) count += bitset_has(bar->reshard->moving, slot);
+    return (float)count / (rect.w * scale);
+}
+
 static void draw_runs(const Bar *bar, bool moving)
 {
     const Reshard *self = bar->reshard;
@@ -80,8 +90,13 @@ static void draw_runs(const Bar *bar, bool moving)
         Rect rect = {slot_x(bar->rect, slot), bar->rect.y, 0, bar->rect.h};
         rect.w = slot_x(bar->rect, end) - rect.x;
         if (moving) rect.w = fmaxf(rect.w, bar->is_fragmented ? 1 : 3);
+        else if (bar->is_fragmented && end < SLOT_COUNT)
+            rect.w += 1; /* behind a mark of less height */
         if (rect.w <= 0 || rect_right(rect) <= painted) continue;
         painted = rect_right(rect);
+        if (moving && bar->is_fragmented && rect.w <= 1)
+            rect = rect_take_bottom(
+                &rect, fminf(fmaxf(roundf(rect.h * moving_share(bar, rect)), 3), rect.h));
         if (moving) {
             DiagramObject *object =
                 diagram_object(self->diagram, OBJECT_SHAPE, owners[slot], RESHARD_MOVING);

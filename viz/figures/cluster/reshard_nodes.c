@@ -13,6 +13,7 @@
 #define NOTE_WIDTH   190.0F /* beside a source */
 #define GROUP_HEIGHT 90.0F
 #define GROUP_MIN    540.0F
+#define GROUP_MOUTH  200.0F /* arrows meet at the title of a group, not above single members */
 #define TITLE_HEIGHT 26.0F
 
 static float widest_node(const Reshard *self, const ReshardRow *row, float size)
@@ -131,6 +132,7 @@ static void draw_group(const Reshard *self, ReshardRow *row)
              across = (count - 1) / lines + 1;
     room = rect_inset(room, (room.w - cell.x * (float)across) / 2, 0);
     draw_panel(self, &row->columns[0], fmaxf(room.w + 2 * CARD_INSET, GROUP_MIN), false);
+    row->columns[0].width = fminf(row->columns[0].width, GROUP_MOUTH);
     draw_title(self, row, rect_inset(title, (title.w - row->columns[0].rect.w) / 2 + 4, 0));
     if (cell.y * (float)lines > room.h) return;
     room.y += (room.h - cell.y * (float)lines) / 2;

@@ -187,7 +187,7 @@ static void put_line(Pen *pen, const Vantage *vantage, uint32_t others, const ch
         form.states > 1)
         put_text(pen,
                  (TextStyle){plain.size, WEIGHT_BOLD, .color = pen->diagram->colors.danger_text},
-                 "but requests wait");
+                 "earlier requests still wait");
     for (uint32_t state = SERVICE_STATE_COUNT, shown = 0; state-- > 0;) {
         if (vantage->service.slots[state] > 0 && shown++ < form.states)
             put_share(pen, vantage, (ServiceState)state, form);

@@ -117,8 +117,8 @@ static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const Mo
         card->title = "Lost data";
         card->is_harm = true;
         PRINT(card->value, "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
-        PRINT(card->detail, "the run lost %s write%s in total", count_text(impact->discarded).chars,
-              impact->discarded == 1 ? "" : "s");
+        PRINT(card->detail, "and %s acknowledged write%s of this run",
+              count_text(impact->discarded).chars, impact->discarded == 1 ? "" : "s");
         if (impact->discarded == 0) PRINT(card->detail, "in a restart without data");
     } else if (last && last->replica_keys > 0) {
         if (!card->is_harm) PRINT(card->value, "none yet");

@@ -207,14 +207,17 @@ static void draw_times(WalkScreen *screen, Rect row)
     float taken = 0;
     for (uint32_t i = 0; i < screen->chapters.count; i++) {
         const Chapter *chapter = &screen->chapters.items[i];
-        bool is_close = i > 0 && chapter->span.from - chapter[-1].span.from < 100 * SIM_MS;
+        bool is_close = (i > 0 && chapter->span.from - chapter[-1].span.from < 100 * SIM_MS) ||
+                        (i + 1 < screen->chapters.count &&
+                         chapter[1].span.from - chapter->span.from < 100 * SIM_MS);
         double parts = is_close ? 100 : 10;
         char text[32];
         snprintf(text, sizeof(text), "%g s",
                  round((double)chapter->span.from / 1e9 * parts) / parts);
         float width = diagram_text_width(page, style, text);
         float x = fminf(chapter->x, rect_right(row) + 4 - width);
-        if (x < taken) continue;
+        if (x < taken || (i > 0 && chapter->span.from - chapter[-1].span.from < 10 * SIM_MS))
+            continue;
         diagram_label(page, (Point){x, rect_center(row).y}, style, "%s", text);
         taken = x + width + 8;
     }
