@@ -5,6 +5,7 @@
 
 #include <CUnit/CUnit.h>
 
+#include <stdio.h>
 #include <string.h>
 
 void test_figure_sequence_suite(void);
@@ -256,6 +257,61 @@ static void a_queue_a_promotion_and_a_map_are_marked(void)
     bench_close(&bench);
 }
 
+static void a_replica_reaches_the_offset_of_its_paused_primary(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "delay_message { from = n1, to = n4, kind = 'REPL', by = '100ms' }\n"
+                            "figure { 'sequence', n1, n4, keys = 'cart:mia', span = '200ms',\n"
+                            "  show = { 'failover', 'offsets' }, hide = 'lag' } beat 'a'\n"
+                            "a:call 'SET cart:mia jam' n4:call 'CLUSTER FAILOVER' wait '60ms'\n"
+                            "beat 'b' while n4:offset() < n1:offset() do wait '10us' end");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    char offset[OBJECT_TEXT_SIZE] = "none";
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const char *name = still->objects.items[i].name;
+        if (strncmp(name, "PING ", 5) == 0) snprintf(offset, sizeof(offset), "%s", name + 5);
+    }
+    CU_ASSERT_EQUAL(count_named(still, offset), 1);
+    CU_ASSERT_EQUAL(count_named(still, "copy"), 1);
+    CU_ASSERT_EQUAL(count_named(still_of_beat(&bench, 2), offset), 2);
+    bench_close(&bench);
+}
+
+static void acks_a_timeout_an_election_and_a_restart_are_shown(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "figure { 'sequence', n1, n4, show = 'acks' }\n"
+                    "beat 'a' wait '2s' isolate(n1)\n"
+                    "figure { 'sequence', shop, n1, n4, keys = 'cart:mia', span = '9s',\n"
+                    "  show = { 'timeout', 'election', 'restarts' } }\n"
+                    "beat 'b' wait '500ms' beat 'c' wait '5s' heal() n1:restart() wait '1s'");
+
+    CU_ASSERT_EQUAL(count_named(still_of_beat(&bench, 1), "ACK"), 2);
+    const Diagram *still = still_of_beat(&bench, 2);
+    CU_ASSERT_FALSE(still_has_text(still, "node timeout") || still_has_text(still, "votes"));
+    still = still_of_beat(&bench, 3);
+    CU_ASSERT_EQUAL(count_named(still, "node timeout"), 1);
+    CU_ASSERT(still_has_text(still, "waits for votes"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_PILL, HOST_NONE, "restart"));
+    bench_close(&bench);
+}
+
+static void an_unknown_lane_hides_its_replies(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "link(n1, n4, { latency = '80ms' })\n"
+                            "figure { 'sequence', n1, shop, n4, keys = 'cart:mia', unknown = n4,\n"
+                            "  show = 'unknown' } beat 'a'\n"
+                            "a:call 'SET cart:mia jam' b:call 'GET cart:mia'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_PILL, HOST_NONE, "?"));
+    CU_ASSERT_FALSE(still_has_text(still, "stale"));
+    bench_close(&bench);
+}
+
 static void a_heartbeat_has_the_claim_of_the_moment_it_was_sent(void)
 {
     Bench bench;
@@ -342,6 +398,9 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, only_reads_between_the_ok_and_the_copy_are_stale);
     CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
     CU_ADD_TEST(suite, a_queue_a_promotion_and_a_map_are_marked);
+    CU_ADD_TEST(suite, a_replica_reaches_the_offset_of_its_paused_primary);
+    CU_ADD_TEST(suite, acks_a_timeout_an_election_and_a_restart_are_shown);
+    CU_ADD_TEST(suite, an_unknown_lane_hides_its_replies);
     CU_ADD_TEST(suite, a_stuck_reply_and_unanswered_pings_are_drawn);
     CU_ADD_TEST(suite, a_manual_failover_has_a_pause_and_five_messages);
     CU_ADD_TEST(suite, a_full_copy_among_messages_is_labelled);

@@ -30,7 +30,8 @@ static float wanted_breadth(const Sequence *self, const Track *track)
         return fmaxf(diagram_text_width(self->diagram, style, name) + 18, 64) + LAPTOP_BASE;
     }
     if (is_crowded) return 44;
-    if (figure_lists(self->input, "show", "writes")) return 160;
+    if (figure_lists(self->input, "show", "writes"))
+        return self->track_count > 2 && figure_is_portrait(self->input) ? 110 : 160;
     if (!figure_is_portrait(self->input)) return 130;
     bool has_neighbour = (track > self->tracks && !track[-1].is_client) ||
                          (track + 1 < self->tracks + self->track_count && !track[1].is_client);

@@ -212,7 +212,7 @@ static void read_values(Sequence *self)
         if (at == TRACK_NONE || !trace_text_equal(key->key, self->tracks[at].key)) continue;
         ValueChange value = {instant_of(record.seq, record.time), key->value, key->exists,
                              key->change};
-        add_empty_restart(&self->tracks[at], start, value.at);
+        if (key->change != KEY_LOADED) add_empty_restart(&self->tracks[at], start, value.at);
         array_push(NULL, &self->tracks[at].values, value);
         if (!sequence_shows(self, record.seq)) continue;
         Transfer arrival = {from,     at,         {record.time, value.at.order - 1},

@@ -29,7 +29,8 @@ static void choose_tracks(Sequence *self)
         Track *track = &self->tracks[i];
         *track = (Track){.host = hosts[i], .is_client = figure_is_client(self->input, hosts[i])};
         track->is_unknown =
-            self->input->is_question && figure_node_option(self->input, "unknown") == hosts[i];
+            (self->input->is_question || figure_lists(self->input, "show", "unknown")) &&
+            figure_node_option(self->input, "unknown") == hosts[i];
         if (!track->is_client) track->key = key_of(self, hosts[i]);
         else track->has_map = figure_lists(self->input, "show", "map");
     }
@@ -109,7 +110,7 @@ static bool fits(Sequence *self, Moment start, Detail detail)
     return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
 }
 
-/* Earlier beats give way before the labels do. */
+/* Earlier beats give way before the labels do, unless they show why a timeout expires. */
 static void choose_detail(Sequence *self)
 {
     Moment scene = start_of(self), beat = self->input->begin;
@@ -129,6 +130,9 @@ static void choose_detail(Sequence *self)
         !sequence_has_workload(self)) {
         for (Detail detail = DETAIL_FULL; detail < DETAIL_BULK; detail++) {
             if (fits(self, scene, detail)) return;
+            if (has_earlier && figure_lists(self->input, "show", "timeout") &&
+                fits(self, scene, DETAIL_COMPACT))
+                return;
             if (has_earlier && fits(self, beat, detail) && self->call_count > 0) return;
         }
     }
@@ -174,6 +178,7 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
     else if (self.detail != DETAIL_BULK && !figure_lists(input, "hide", "lag"))
         sequence_draw_lag(&self);
     if (figure_lists(input, "show", "queue")) sequence_draw_queue(&self);
+    if (figure_lists(input, "show", "election")) sequence_draw_election(&self);
     sequence_draw_axis(&self);
     if (self.detail == DETAIL_BULK) sequence_draw_bulk(&self);
     sequence_draw_lanes(&self);

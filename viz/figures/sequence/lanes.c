@@ -402,7 +402,7 @@ void sequence_draw_lanes(const Sequence *self)
         else if (figure_lists(self->input, "show", "writes")) sequence_draw_writes(self, track);
         else draw_bands(self, track);
     }
-    for (uint32_t i = 0; i < self->track_count; i++) sequence_draw_promotion(self, i);
+    for (uint32_t i = 0; i < self->track_count; i++) sequence_draw_marks(self, i);
 }
 
 void sequence_draw_period(const Sequence *self, float left, float right, FlagKind kind,

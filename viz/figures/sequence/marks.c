@@ -1,10 +1,12 @@
-/* marks.c -- a client's slot map, a promotion and the queue of a transaction; see sequence.h. */
+/* marks.c -- a client's slot map, the moments of a failover, offsets, and a transaction's queue;
+ * see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -71,7 +73,87 @@ void sequence_draw_map(const Sequence *self, const Track *track)
     draw_entry(self, track, entry, rect_right(self->plot) + 4);
 }
 
-/* --- promotions --- */
+/* --- offsets --- */
+
+bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_t *offset)
+{
+    if (!figure_lists(self->input, "show", "offsets")) return false;
+    for (uint64_t at = seq; at > 0 && seq - at < RECORDS_MAX; at--) {
+        TraceRecord record;
+        trace_get(self->input->model->trace, at, &record);
+        if (record.host != self->tracks[track].host) continue;
+        if (record.type == TRACE_PROCESS_EXITED) return false;
+        if (record.type != TRACE_SELF_OFFSET) continue;
+        *offset = record.u.SELF_OFFSET.offset;
+        return true;
+    }
+    return false;
+}
+
+/* Each value is labelled with the last offset at which the node had it. */
+static void draw_offsets(const Sequence *self, uint32_t index)
+{
+    const Track *track = &self->tracks[index];
+    const ValueChange *values = track->values.items;
+    const Theme *colors = &self->diagram->colors;
+    for (uint32_t i = 0; i < track->values.count && sequence_has_passed(self, values[i].at); i++) {
+        bool is_old = i + 1 < track->values.count && sequence_has_passed(self, values[i + 1].at);
+        uint64_t offset, seq = self->now.order / 2;
+        if (is_old) seq = trace_last_at(self->input->model->trace, values[i + 1].at.time - 1);
+        if (!sequence_offset(self, index, seq, &offset)) continue;
+        char text[OBJECT_TEXT_SIZE];
+        snprintf(text, sizeof(text), "offset %" PRIu64, offset);
+        TextStyle style = {.weight = WEIGHT_BOLD, .color = is_old ? colors->text2 : colors->text};
+        Point at = {(i > 0 ? sequence_x(self, values[i].at) : self->plot.x) + 14, track->y};
+        if (self->has_columns) {
+            sequence_note(self, at, (Point){at.x + 8, at.y}, style, text);
+            continue;
+        }
+        at.y += (index > 0 ? 1.0f : -1.0f) * (track->breadth / 2 + 16);
+        sequence_label(self, at, style, text);
+    }
+}
+
+/* --- failovers --- */
+
+Instant sequence_timeout(const Sequence *self, uint32_t track)
+{
+    if (!figure_lists(self->input, "show", "timeout")) return INSTANT_NEVER;
+    Records records = records_between(&self->input->index->records, TRACE_SUSPECTED,
+                                      self->start.seq, self->end.seq);
+    for (TraceRecord record; records_take_first(&records, &record);) {
+        Instant at = instant_of(record.seq, record.time);
+        if (record.host == self->tracks[track].host)
+            return sequence_role_at(&self->tracks[track], at).is_replica ? INSTANT_NEVER : at;
+    }
+    return INSTANT_NEVER;
+}
+
+/* The first election of an actor, until it is won or has expired. */
+void sequence_draw_election(const Sequence *self)
+{
+    static const int ends[] = {TRACE_ELECTION_WON, TRACE_ELECTION_EXPIRED, TRACE_PROCESS_EXITED};
+    const RunIndex *index = self->input->index;
+    Instant to = self->now;
+    TraceRecord asked;
+    Records records =
+        records_between(&index->records, TRACE_ELECTION_STARTED, self->start.seq, to.order / 2);
+    do {
+        if (!records_take_first(&records, &asked)) return;
+    } while (sequence_track(self, asked.host) == TRACK_NONE);
+    for (size_t i = 0; i < ARRAY_LENGTH(ends); i++) {
+        records = records_between(&index->records, ends[i], asked.seq, to.order / 2);
+        for (TraceRecord end; records_take_first(&records, &end);) {
+            if (end.host == asked.host && 2 * end.seq < to.order)
+                to = instant_of(end.seq, end.time);
+        }
+    }
+    char label[OBJECT_TEXT_SIZE];
+    snprintf(label, sizeof(label), "%.16s waits for votes",
+             self->input->model->state.hosts.items[asked.host].name);
+    sequence_draw_period(self, sequence_x(self, instant_of(asked.seq, asked.time)),
+                         sequence_x(self, to), FLAG_NOTICE, label);
+}
 
 Instant sequence_promotion(const Sequence *self, uint32_t track)
 {
@@ -95,29 +177,42 @@ const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant
     return NULL;
 }
 
-/* A word above a lane, with a line to its moment. */
+bool sequence_marks_below(const Sequence *self, uint32_t track)
+{
+    return !self->has_columns && self->track_count > 3 && track > 0 &&
+           !self->tracks[track - 1].is_client;
+}
+
+/* A word beside a lane, with a line to its moment. */
 static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color color,
                       const char *text)
 {
     const Track *track = &self->tracks[index];
     TextStyle style = {.weight = WEIGHT_BOLD, .color = color};
     float x = sequence_x(self, at), half = track->breadth / 2;
-    Point from = {x, track->y + half},
-          to = {x, track->y - half - (self->has_columns ? 0.0f : 30.0f)};
+    float side = sequence_marks_below(self, index) ? 1 : -1;
+    /* The line stays outside a band, which has its own text. */
+    Point from = {x, track->y + side * (self->detail == DETAIL_BULK ? -half : half)},
+          to = {x, track->y + side * (half + (self->has_columns ? 12.0f : 30.0f))};
     diagram_object(self->diagram, OBJECT_SHAPE, track->host, "mark");
     sequence_draw_line(self, from, to, stroke_solid(color, 4));
     if (self->has_columns) sequence_note(self, from, to, style, text);
-    else sequence_label(self, (Point){x + 10, to.y + 10}, style, text);
+    else sequence_label(self, (Point){x + 10, to.y - side * 10}, style, text);
 }
 
-void sequence_draw_promotion(const Sequence *self, uint32_t track)
+void sequence_draw_marks(const Sequence *self, uint32_t track)
 {
     const Theme *colors = &self->diagram->colors;
-    Instant at = sequence_promotion(self, track);
+    if (self->tracks[track].is_client || self->tracks[track].is_unknown) return;
+    if (self->detail != DETAIL_BULK) draw_offsets(self, track);
+    Instant at = sequence_timeout(self, track);
+    if (sequence_has_passed(self, at)) draw_mark(self, track, at, colors->text, "node timeout");
+    at = sequence_promotion(self, track);
     if (!sequence_has_passed(self, at)) return;
     draw_mark(self, track, at, colors->text, "promoted");
     const Transfer *lost = sequence_lost_copy(self, track, at);
-    if (lost) draw_mark(self, lost->from, lost->sent, colors->danger_text, "not copied");
+    if (lost && self->detail != DETAIL_BULK && self->track_count <= 3)
+        draw_mark(self, lost->from, lost->sent, colors->danger_text, "not copied");
 }
 
 /* --- transactions --- */

@@ -101,16 +101,23 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
 {
     Diagram *diagram = self->diagram;
     if (!sequence_has_passed(self, flight.sent) || self->tracks[flight.from].is_unknown) return;
+    if (self->tracks[flight.to].is_unknown && sequence_has_passed(self, flight.arrived))
+        return; /* its slope would give the arrival away */
     uint16_t shard = model_shard_of(self->input->model, self->tracks[flight.from].host);
     Point from = sequence_port(self, flight.from, flight.to, flight.sent);
     Point to = sequence_port(self, flight.to, flight.from, flight.arrived);
     if (!is_dashed) from.x += 8;
     Color color = diagram_stroke(diagram, shard);
-    sequence_draw_flight(self, flight, from, to,
-                         (ArrowStyle){.color = color, .width = 4, .is_dashed = is_dashed});
-    if (flight.is_full && self->signal_count > 0 && sequence_has_passed(self, flight.arrived))
+    Point tip = sequence_draw_flight(
+        self, flight, from, to, (ArrowStyle){.color = color, .width = 4, .is_dashed = is_dashed});
+    if (flight.is_full && sequence_has_passed(self, flight.arrived))
         sequence_note(self, from, to, (TextStyle){.color = diagram->colors.text}, "full copy");
-    if (!label || !sequence_has_passed(self, flight.arrived) ||
+    if (label && !flight.is_full && self->signal_count > 0) {
+        sequence_note(self, point_between(from, tip, 0.6f), tip,
+                      (TextStyle){.color = diagram->colors.text2}, label);
+        return;
+    }
+    if (!label || flight.is_full || !sequence_has_passed(self, flight.arrived) ||
         to.x - from.x < (self->has_columns ? 60.0f : 200.0f) ||
         sequence_cut(self, flight.from, flight.to, flight.sent))
         return;
@@ -155,8 +162,8 @@ static void draw_link(const Sequence *self, const SlowLink *link)
 
 static bool shows_stale(const Sequence *self, const Call *call)
 {
-    return call->is_stale && sequence_has_passed(self, call->ended) &&
-           !figure_lists(self->input, "hide", "stale");
+    return call->is_stale && !self->tracks[call->node].is_unknown &&
+           sequence_has_passed(self, call->ended) && !figure_lists(self->input, "hide", "stale");
 }
 
 /* The client has given up. Its waiting bar says so, instead of a pill. */
@@ -184,6 +191,7 @@ static PillLook reply_pill(const Sequence *self, const Call *call, char *text)
     const Exchange *exchange = &call->exchange;
     TraceText command = request_word(exchange->command, 0);
     const char *reply = exchange->has_reply ? exchange->reply : "no reply";
+    if (exchange->has_reply && self->tracks[call->node].is_unknown) reply = "?";
     bool has_key = exchange->key.size > 0 && figure_lists(self->input, "show", "keys");
     if (call->is_compact)
         snprintf(text, COMPACT_SIZE, "%.20s%s%.20s \xE2\x86\x92 %s", figure_text(command).chars,
@@ -414,8 +422,7 @@ void sequence_draw_messages(const Sequence *self)
             draw_link(self, &self->links.items[i]);
     }
     for (uint32_t i = 0; i < self->copies.count; i++)
-        draw_transfer(self, self->copies.items[i], false,
-                      self->copies.count == 1 && self->signal_count == 0 ? "copy" : NULL);
+        draw_transfer(self, self->copies.items[i], false, self->copies.count == 1 ? "copy" : NULL);
     for (uint32_t i = 0; i < self->call_count; i++) {
         if (sequence_has_passed(self, self->calls[i].sent)) draw_call_arrows(self, &self->calls[i]);
     }

@@ -18,6 +18,7 @@
 #define PAUSE_WIDTH   90.0f
 #define SIGNAL_WIDTH  44.0f
 #define SPAN_MARGIN   140.0f /* before a fixed scale, for the first labels */
+#define MARK_WIDTH    150.0f
 #define MARGIN        24.0f
 #define PX_PER_NS_MAX (150.0 / SIM_MS)
 #define IDLE_FACTOR   4u /* a break is so many times longer than all that is drawn to scale */
@@ -126,8 +127,16 @@ static void add_column_call(Sequence *self, const Call *call)
 static void add_track(Sequence *self, uint32_t index)
 {
     const Track *track = &self->tracks[index];
-    add(self, (Anchor){.at = sequence_promotion(self, index),
-                       .row = index > 0 && !self->has_columns ? 2 * index - 1 : TRACK_NONE});
+    uint32_t above = index > 0 && !self->has_columns ? 2 * index - 1 : TRACK_NONE;
+    Anchor promotion = {.at = sequence_promotion(self, index), .row = above};
+    if (sequence_marks_below(self, index)) {
+        promotion.row = 2 * index + 1;
+        promotion.right = MARK_WIDTH;
+    }
+    add(self, promotion);
+    add(self, (Anchor){.at = sequence_timeout(self, index),
+                       .row = above,
+                       .right = self->has_columns ? 0 : MARK_WIDTH});
     for (uint32_t i = 1; i < track->values.count; i++) {
         const ValueChange *value = &track->values.items[i];
         if (!sequence_shows(self, value->at.order / 2)) continue;

@@ -8,7 +8,7 @@
  *   bulk.c      many of them, and the periods in which nodes acknowledge writes
  *   pauses.c    the periods in which a node holds requests
  *   signals.c   the messages of a failover or an atomic migration, and unanswered pings
- *   marks.c     a client's slot map, a promotion and the queue of a transaction
+ *   marks.c     a client's slot map, the moments of a failover, offsets, and a transaction's queue
  *   columns.c   the form for narrow areas, in which time runs downwards
  *   notes.c     the labels of arrows and periods
  *   traffic.c   the dashboard's form, with all messages of the cluster bus
@@ -28,7 +28,8 @@
 #define TRACK_NONE       UINT32_MAX
 #define CALLS_MAX        8u /* more requests are bulk traffic */
 #define SIGNALS_MAX      9u
-#define SIGNAL_TEXT_SIZE 32
+#define SIGNAL_TEXT_SIZE 40
+#define RECORDS_MAX      200000u /* of types without an index, which are read one by one */
 #define BAND_HEIGHT      42.0f
 #define MAP_HEIGHT       34.0f
 #define WALL_HEIGHT      26.0f
@@ -104,7 +105,8 @@ typedef struct Signal { /* a message between nodes; from a track to itself, a de
     PillKind kind;
     AtomicStep awaits; /* the receiver's step at its arrival, or ATOMIC_COUNT */
     bool is_ping;
-    bool is_queued; /* it leaves only when its sender next wakes */
+    bool is_periodic; /* it has no label if a cut stops it */
+    bool is_queued;   /* it leaves only when its sender next wakes */
     char text[SIGNAL_TEXT_SIZE];
 } Signal;
 
@@ -245,8 +247,15 @@ void sequence_draw_map(const Sequence *self, const Track *track); /* for the fir
 Instant sequence_promotion(const Sequence *self, uint32_t track); /* INSTANT_NEVER: none is shown */
 /* The last copy that a replica, promoted by this instant, has never received; or NULL. */
 const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant instant);
-void sequence_draw_promotion(const Sequence *self, uint32_t track);
-void sequence_draw_queue(const Sequence *self); /* behind the lanes */
+/* When a primary first suspects another node. INSTANT_NEVER: that is not shown. */
+Instant sequence_timeout(const Sequence *self, uint32_t track);
+/* A node's replication offset after record `seq`. False: it is not shown, or not recorded. */
+bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_t *offset);
+bool sequence_marks_below(const Sequence *self,
+                          uint32_t track); /* no room is left above the lane */
+void sequence_draw_marks(const Sequence *self, uint32_t track);
+void sequence_draw_election(const Sequence *self); /* behind the lanes */
+void sequence_draw_queue(const Sequence *self);    /* behind the lanes */
 
 /* --- axis.c --- */
 

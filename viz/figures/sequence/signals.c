@@ -1,5 +1,5 @@
 /* signals.c -- the messages between nodes that a script asks for: those of a failover or an atomic
- * migration, claims of a slot, and unanswered pings; see sequence.h. */
+ * migration, claims of a slot, ACKs, restarts, and unanswered pings; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "sim/trace/record.h"
@@ -7,7 +7,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define RECORDS_MAX  200000u /* heartbeats have no index, so the records are read one by one */
 #define PING_OVERDUE (500 * SIM_MS)
 
 typedef struct Reader {
@@ -35,6 +34,15 @@ static Signal *add(const Reader *reader, uint32_t to, PillKind kind, const char 
                        .awaits = ATOMIC_COUNT};
     snprintf(signal->text, sizeof(signal->text), "%s", text);
     return signal;
+}
+
+static void add_offset(const Reader *reader, uint32_t to)
+{
+    uint64_t offset;
+    Signal *signal = add(reader, to, PILL_REPLY, "PING offset");
+    if (signal && sequence_offset(reader->self, reader->track, reader->record->seq, &offset))
+        snprintf(signal->text, sizeof(signal->text), "%soffset %" PRIu64,
+                 reader->self->has_columns ? "" : "PING ", offset);
 }
 
 static void read_failover(Reader *reader)
@@ -65,7 +73,7 @@ static void read_failover(Reader *reader)
         add(reader, to, is_vote ? PILL_REPLY : PILL_REQUEST, is_vote ? "vote" : "AUTH_REQUEST");
     } else if (sent->kind == MSG_PING && reader->track == reader->paused &&
                to == reader->candidate) {
-        add(reader, to, PILL_REPLY, "PING offset");
+        add_offset(reader, to);
         reader->paused = TRACK_NONE;
     } else if (sent->kind == MSG_PONG && reader->track == reader->winner &&
                to == reader->replaced) {
@@ -165,6 +173,29 @@ static void read_claims(const Reader *reader, uint32_t slot)
              slot);
 }
 
+/* Once it has its copy, a replica sends its primary nothing but REPLCONF ACK. */
+static void read_ack(const Reader *reader)
+{
+    const TraceRecord *record = reader->record;
+    const Sequence *self = reader->self;
+    if (record->type != TRACE_MSG_SENT || record->u.MSG_SENT.kind != MSG_REPL) return;
+    Records links = records_between(&self->input->index->records, TRACE_SELF_REPL, 0, record->seq);
+    if (records_last_of(links, record->host).u.SELF_REPL.link != REPL_CONNECTED) return;
+    Signal *signal = add(reader, sequence_track(self, record->u.MSG_SENT.to), PILL_REQUEST, "ACK");
+    if (signal) signal->is_periodic = true;
+}
+
+/* The trace does not say who has started a process. The first actor stands for that. */
+static void read_restart(const Reader *reader)
+{
+    if (reader->record->type != TRACE_PROCESS_STARTED) return;
+    Signal *signal = add(reader, reader->track, PILL_REQUEST, "restart");
+    if (!signal) return;
+    signal->flight.from = 0;
+    signal->flight.arrived = signal->flight.sent;
+    signal->flight.sent.order--;
+}
+
 static bool delivers(const Sequence *self, const TraceRecord *record, const Signal *signal)
 {
     if (record->type == TRACE_MSG_RECEIVED)
@@ -207,13 +238,15 @@ void sequence_read_signals(Sequence *self)
     bool migration = figure_lists(self->input, "show", "migration") ||
                      figure_lists(self->input, "show", "handover") ||
                      figure_lists(self->input, "show", "grant");
+    bool acks = figure_lists(self->input, "show", "acks"),
+         restarts = figure_lists(self->input, "show", "restarts");
     uint32_t slot = 0;
     bool claims = figure_lists(self->input, "show", "claims") &&
                   figure_number(self->input, "slot", SLOT_COUNT - 1, &slot);
     TraceRecord record;
     Reader reader = {self, &record, .paused = TRACK_NONE, .winner = TRACK_NONE};
     self->signal_count = 0;
-    if (!failover && !pings && !migration && !claims) return;
+    if (!failover && !pings && !migration && !claims && !acks && !restarts) return;
     for (uint64_t seq = self->start.seq + 1;
          seq <= self->end.seq && seq - self->start.seq < RECORDS_MAX; seq++) {
         trace_get(self->input->model->trace, seq, &record);
@@ -229,6 +262,8 @@ void sequence_read_signals(Sequence *self)
         if (failover) read_failover(&reader);
         if (migration) read_migration(&reader);
         if (pings) read_pings(&reader);
+        if (acks) read_ack(&reader);
+        if (restarts) read_restart(&reader);
         if (claims) read_claims(&reader, slot);
     }
     drop_recent_pings(self, TRACK_NONE, TRACK_NONE, self->end.time);
@@ -247,7 +282,9 @@ void sequence_stop_at_signal(Sequence *self, uint32_t number)
 
 void sequence_draw_signals(const Sequence *self)
 {
-    bool has_numbers = !figure_lists(self->input, "show", "pings");
+    bool has_numbers = !figure_lists(self->input, "show", "pings") &&
+                       !figure_lists(self->input, "show", "acks") &&
+                       !figure_lists(self->input, "show", "restarts");
     for (uint32_t i = self->signal_count; i-- > 0;) { /* the last note is placed first */
         const Signal *signal = &self->signals[i];
         Transfer flight = signal->flight;
@@ -258,6 +295,8 @@ void sequence_draw_signals(const Sequence *self)
             to = sequence_draw_flight(self, flight, from, to,
                                       (ArrowStyle){.color = self->diagram->colors.text});
         }
+        if (signal->is_periodic && sequence_cut(self, flight.from, flight.to, flight.sent))
+            continue;
         if (sequence_has_passed(self, flight.arrived) &&
             sequence_cut(self, flight.from, flight.to, flight.sent))
             from.x = to.x; /* it has waited at the cut */
