@@ -12,11 +12,14 @@ local function is_whole(client) return find(client):ledger().lost == 0 end
 claim("*%s* finds its slots there, so it is still the primary, and *%s* copies whatever it has.", function(primary, replica)
   return primary:conf():find "myself,master[^\n]* 0%-5460" and replica:primary() == primary and replica:call "DBSIZE" > 0
 end)
-claim("Even with its keys, a restarted primary refuses requests", function()
+claim("Even with persistence, a restarted primary refuses requests", function()
   wait "800ms"
   return find "n1":call "DBSIZE" > 0 and find "n1":state() == "fail"
 end)
-claim("The delayed copy takes *n4* to the same offset", function() return find "n4":offset() == find "n1":offset() end)
+claim("The delayed copy takes *n4* to the same offset", function()
+  wait "65ms"
+  return find "n4":offset() == find "n1":offset()
+end)
 claim("Only then does *%s* ask for votes.", function(node)
   wait_until(function() return node:role() == "primary" end, "5s")
   return node == elections[#elections].node and now() - elections[#elections].time < duration "500ms"
@@ -25,11 +28,13 @@ claim("we've delayed the copy of Mia's latest write", function()
   wait "40ms"
   return find "n4":offset() < find "n1":offset()
 end)
-claim("it means that the full copy has been loaded.", function()
+claim("We wait until *n4* has loaded its own", function()
+  wait_until(function() return find "n4":replication() == "connected" end, "30s")
+  wait "1ms"
   return last_of(copies, "n4").full and last_of(copies, "n4").time > last_of(started, "n4").time and find "n4":replication() == "connected"
 end)
 claim("Only now does *n1* restart, as a replica", function() return find "n1":conf():find "myself,slave" end)
-claim("Simple restarts lose these writes, and every older key too.", function()
+claim("but none is lost, and none fails.", function()
   local loop, file, careful = find "loop", find "file", find "careful"
   local early = 0   -- the client wrote 30 keys before the first restart
   for _, write in ipairs(loop:ledger().writes) do early = early + (tonumber(write.key:match "%d+$") <= 30 and 1 or 0) end
