@@ -23,7 +23,7 @@ claim("It restarts *%s*, and asks again.", function(node)
   wait "100ms"
   return count_since(starts, crashes[1].time) == 1 and starts[#starts].node == node and node == crashes[1].node
 end)
-claim("Suppose instead that *n1* is only cut off.", function()
+claim("But suppose that *n1* is only cut off.", function()
   -- The next beat begins at the same instant, and restarts nodes.
   return #cuts == 1 and count_since(crashes, cuts[1].time) == count_since(crashes, now()) and reports_five()
     and wins[#wins].node == find "n4"
@@ -38,11 +38,15 @@ claim("*n1* copies its successor, the empty *n4*.", function()
   wait_until(function() return old:role() == "replica" and old:replication() == "connected" end, "60s")
   return before == 2 and keys_on(old) == 0
 end)
-claim("a fast copy, *%s* is promoted with no keys.", function(node) return wins[#wins].node == node and keys_on(node) == 0 end)
+claim("and *%s* is promoted with no keys.", function(node)
+  wait_until(function() return find "n4":role() == "primary" end, "10s")
+  wait "1ms"
+  return wins[#wins].node == node and keys_on(node) == 0
+end)
 claim("After the election, the same restart is harmless:", function()
   return starts[#starts].time >= wins[#wins].time and keys_on(find "n1") == 2 and keys_on(find "n4") == 2
 end)
-claim("directly. *%s* refuses the connection", function(crashed)
+claim("Another day, *%s* refuses the connection", function(crashed)
   wait "50ms"
   return replies[#replies].to == crashed and replies[#replies].reply == "connection refused"
 end)
