@@ -46,16 +46,16 @@ claim("With %s sales lost, the stock reads %s, but only %s mugs are left.", func
   local kept = sales_of(find "n4")
   return lost == #sales_of(find "n1") and stock_left(kept[#kept]) == stock and stock == 500 - #kept and left == stock - lost
 end)
-claim("About %s seconds passed between *n1*'s last sale and *n4*'s first.", function(gap)
+claim("*n1* sold until %s s, and clients found the promoted *n4* at %s s.", function(last, first)
+  local function is_at(sale, time) return math.abs(time - (sale.time - cuts[#cuts].time):seconds()) <= 0.05 end
   local old = sales_of(find "n1")
-  return about(sales_of(find "n4")[1].time - old[#old].time) == gap .. " seconds"
+  return is_at(old[#old], last) and is_at(sales_of(find "n4")[1], first)
 end)
-claim("Now two primaries sell the same mugs at once", function()
-  wait_until(function() return find("n1"):state() == "fail" end, "60s")
+claim("This time *n1* has more writes, and the latest one.", function()
   local old, new = sales_of(find "n1"), sales_of(find "n4")
-  return new[1].time < old[#old].time and stock_left(new[1]) == stock_left(old[1])
+  return #old == 2 and #new == 1 and new[1].time < old[#old].time and stock_left(new[1]) == stock_left(old[1])
 end)
-claim("*n1* has only %s sales to lose this time. But the promoted *%s* has no replica either", function(count, promoted)
+claim("so %s sales got through. And the promoted *%s* has no replica", function(count, promoted)
   local refusals = since_cut(replies, function(e) return e.to == promoted and e.reply:find "NOREPLICAS" end)
   return count == #sales_of(find "n1") and count < 30 and promoted == wins[#wins].node and #refusals > 0 and #sales_of(promoted) == 0
 end)
