@@ -56,7 +56,7 @@ beat "On its own, *n1* is **linearizable**: once a write has been acknowledged o
 ------------------------------------------------------------------------------------------------------------------------
 backstage(start_again)
 step "A partition"
-figure { "sequence", mia, n1, n4, zoe, keys = CART, show = "rows", hide = "lag" }
+figure { "sequence", mia, n1, n4, zoe, keys = CART, show = { "rows", "promotion", "timeout" }, hide = "lag" }
 
 beat "Does that hold in a partition? We replay the write with Mia and *n1* cut off. *n1* notices nothing yet, and replies `OK`."
   isolate { n1, mia }
@@ -65,7 +65,7 @@ beat "Does that hold in a partition? We replay the write with Mia and *n1* cut o
 
 beat "The other side elects *n4*, and Zoe reads from it. She gets tea, long after mug was acknowledged: that is not linearizable."
   await_successor()
-  wait(timeout)
+  wait_until(function() return n1:state() == "fail" end, timeout)
   expect(read(n4) == "tea", "Zoe reads the older value")
 
 local function mia_reads()
@@ -78,21 +78,25 @@ predict { "Mia is still cut off, and asks *n1* for her cart. What does she get?"
   why = { "*n1* has missed its quorum for a node timeout, so it refuses even reads.",
           "Without a quorum, *n1* can't know whether mug is still the latest value.",
           "No message crosses the partition, so *n1* hasn't heard of the election." } }
-  wait "1s"
+  wait "1ms"
   mia_reads()
 
 local answering, refusing = backstage(function()
   figure { "sequence", mia, n1, n4, zoe, keys = CART, show = "rows", hide = "lag" }
   read(n4)
-  local first = branch { "n1 accepted mug alone", harm = "Not consistent: a stale read" }
+  local first = branch { "Answer, like n4", harm = "Not linearizable: tea is stale" }
   wait "1ms"
   figure { "sequence", mia, n1, n4, zoe, keys = CART, show = "rows", hide = "lag" }
   mia_reads()
-  return first, branch { "Now n1 refuses", harm = "Not available: up, but no service" }
+  return first, branch { "Refuse, like n1", harm = "Not available: up, but no service" }
 end)
 figure { "branches", answering, refusing }
-beat "The **CAP theorem**: no write crosses a Partition, so Consistency or Availability must go. Redis Cluster guarantees neither."
+beat "A node can't know what the other side has written. It has only two choices: answer, and risk an old value, or refuse."
 takeaway { "Neither side of CAP.", "In a partition, it can both lose writes and refuse requests.", n1, mia }
+
+figure { "evidence", { "Consistent: linearizable", text = "No: n4 gave Zoe tea, after mug was acknowledged." },
+  { "Available: every running node serves requests", text = "No: n1 gave Mia CLUSTERDOWN." } }
+beat "That is the **CAP theorem**: no system can be both Consistent and Available in a Partition. Redis Cluster guarantees neither."
 
 ------------------------------------------------------------------------------------------------------------------------
 local n7 = backstage(function()
@@ -107,10 +111,15 @@ step "Two majorities"
 figure { "sequence", mia, n1, n4, n7, keys = CART, hide = "lag" }
 
 beat "Can WAIT save the mug? We start again, with a second replica. The write misses *n7*, but `WAIT 1` confirms two of three copies."
-  expect(write_mug(n1, 1) == 1, "one replica confirms the write")
+  local to_n1 = mia:connect(n1)
+  to_n1:call("SET", CART, "mug")
+  expect(to_n1:call "WAIT 1 500" == 1, "one replica confirms the write")
+
+beat "After `WAIT 2`, either replica could take over safely. But one failed link makes it time out, so we settle for two of three."
+  expect(to_n1:call "WAIT 2 500" == 1, "the second replica does not confirm")
 
 figure { "election", c, subject = n1, keys = CART, show = { "candidates", "delays" }, hide = "epochs" }
-beat "*n1* crashes. The replica with more data asks for votes sooner, so normally *n4* wins, and the mug survives."
+beat "*n1* crashes. Both replicas can reach the voters. The one with more data asks sooner, so normally *n4* wins, with the mug."
   n1:power_off()
   heal()
   await_successor()
@@ -140,15 +149,14 @@ local apart = branch { "Redis Cluster", harm = "Goes on, and loses the write" }
 
 ------------------------------------------------------------------------------------------------------------------------
 step "Consensus"
-figure { "election", c, subject = n1, keys = CART, show = { "copies", "raft" } }
+local function show_raft() figure { "election", c, subject = n1, keys = CART, show = { "copies", "raft" } } end
+show_raft()
+figure { "branches", apart, branch { "Raft", result = "Waits for n4, and keeps the write" } }
 beat "**Raft**, a **consensus** protocol, confirms a write only once a majority has it. The same nodes vote, so the majorities overlap."
-local overlapping = branch { "Raft", result = "Waits, and keeps the write" }
 
-beat "When *n4* wakes up, it votes no: a Raft voter rejects a candidate that is behind it. Only a node with the write can win."
+show_raft()
+beat "So every winner needs the vote of *n4*. It wakes up, and rejects a candidate that is behind it. Only a node with the mug can win."
   n4:thaw()
-
-figure { "branches", apart, overlapping }
-beat "So Raft chooses consistency, and stops while two of three copies are silent. Redis Cluster goes on with the one that is left."
 
 backstage(function()
   wait_until(function() return n4:primary() == n7 and n4:replication() == "connected" end, "60s")
@@ -157,8 +165,9 @@ backstage(function()
   wait "1s"
 end)
 figure { "sequence", mia, n7, n4, keys = CART, hide = "lag" }
-beat "Redis also gains speed: even with *n4* far away, Mia gets `OK` at once. Raft always waits for a round trip, as `WAIT` does here."
+beat "Raft pays with a round trip for every write, like this `WAIT`. Redis chooses speed: even with *n4* far away, `OK` comes at once."
   expect(write_mug(n7, 1) == 1, "n4 confirms the write")
+takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n7 }
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
@@ -166,12 +175,11 @@ backstage(function()
   wait "1s"
 end)
 step "What remains"
-figure { "sequence", mia, n7, zoe, keys = CART }
-beat "What remains? A primary like *n7* is linearizable until it crashes or is replaced. Keep what you can't lose somewhere else too."
-  read(n7)
-  mia:connect(n7):call("SET", CART, "pot")
-  expect(read(n7) == "pot", "Zoe reads Mia's write")
-takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n7, zoe }
+figure { "evidence", { "A plain write", text = "The primary has it. Later reads there see it." },
+  { "A write with WAIT", text = "The counted replicas have it too, in memory." },
+  { "A read from a replica", text = "It can be stale, even without a fault." },
+  { "A failover", text = "It keeps only what the winner has copied." } }
+beat "What remains? A primary is linearizable until it crashes or is replaced. Keep what you can't lose somewhere else too."
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
