@@ -68,8 +68,9 @@ takeaway { "A timeout means: unknown.", "The request may have been executed, or 
 restock()
 step "Retries"
 show_time()
-beat "Sent once, a sale counts **at most once**. If we **retry** until a reply comes, **at least once**. Let's start again, and freeze *n1*."
+beat "A request may also never arrive, so many clients **retry**. We start again, and freeze *n1*. The first attempt times out."
   n1:freeze()
+  shop:call "DECR mugs"
 
 predict { "Two attempts time out. *n1* resumes, and answers the third. The stock?", name = "retries",
   choices = { "496", "497", "498", "499" }, answer = 2,
@@ -78,11 +79,27 @@ predict { "Two attempts time out. *n1* resumes, and answers the third. The stock
           "A freeze discards nothing: even the oldest request was still waiting at *n1*.",
           "*n1* can't recognise a repeat. Three customers would have sent the same three requests." } }
   spawn(function()
-    wait "2500ms"
+    wait "1500ms"
     n1:thaw()
   end)
-  for _ = 1, 3 do shop:call "DECR mugs" end
+  for _ = 1, 2 do shop:call "DECR mugs" end
 takeaway { "A retry can count twice.", "The node can't distinguish it from a new request.", "DECR", "mugs" }
+
+local function show_attempts() figure { "sequence", shop, n1, keys = "mugs", clock = false } end
+local sent_once = backstage(function()
+  restock()
+  show_attempts()
+  one_way(shop, n1)
+  shop:call "DECR mugs"
+  local first = branch { "Never retry", harm = "A sale may not count" }
+  restock()
+  show_attempts()
+  lose_reply "DECR mugs"
+  shop:call "DECR mugs"
+  return first
+end)
+figure { "branches", sent_once, branch { "Retry until a reply comes", harm = "A sale may count twice" } }
+beat "Without retries, a sale counts **at most once**. With them, it counts **at least once**. The shop needs both."
 
 restock()
 show_time()
@@ -111,7 +128,12 @@ beat "To recognise a repeat, the shop numbers each sale: an **idempotency key**.
 restock()
 local function show_receipt() figure { "sequence", shop, n1, keys = { "mugs", "{mugs}:17" }, show = "pair", clock = false } end
 show_receipt()
-beat "Could `DECR` be a second request? Replay with a lost reply: the retry finds the receipt, so the sale is never counted."
+beat "So the shop's rule is: store the receipt, and send `DECR` only if the reply, `OK`, says that it was new."
+  expect(shop:call "SET {mugs}:17 1 NX" and shop:call "DECR mugs" == 499, "the sale counts")
+
+restock()
+show_receipt()
+beat "Again, but that reply is lost. The retry finds the receipt, so the shop skips `DECR`. The sale is never counted."
   lose_reply "SET {mugs}:17 1 NX"
   expect(not shop:call "SET {mugs}:17 1 NX" and stock() == 500, "the receipt exists without its sale")
 
@@ -120,11 +142,11 @@ beat "So a **script** does both in one request, with nothing in between. The tag
 
 restock()
 show_receipt()
-beat "From 500 again. The retry finds receipt 17, so the sale counts **exactly once**. A failover after `sold` can still lose it."
+beat "From 500 again, with a lost reply. The retry finds receipt 17 and changes nothing, so *n1* counts the sale **exactly once**."
   lose_reply("EVAL", SELL, 2, "mugs", "{mugs}:17")
   shop:call("EVAL", SELL, 2, "mugs", "{mugs}:17")
   expect(stock() == 499, "the sale counts once")
-takeaway { "Retry, and recognise repeats.", "While its receipt lasts, no sale counts twice. A failover can still lose a sale.", "EVAL", n1 }
+takeaway { "Retry, and recognise repeats.", "While its receipt lasts, no sale counts twice. Like any write, both can be lost.", "EVAL", n1 }
 
 show_receipt()
 beat "Receipts take memory, so `EX 20` deletes ours after 20 s. A later retry counts again: keep them longer than any retry takes."
@@ -135,7 +157,6 @@ beat "Receipts take memory, so `EX 20` deletes ours after 20 s. A later retry co
 restock()
 step "Your turn"
 figure { "cluster", shop, c, keys = "mugs", hide = { "epochs", "flags", "roles" } }
-beat "Back to 500: now design the receipts yourself. `mugs` is one key in a cluster, and customers come back."
 
 -- One attempt at a sale. `send` returns whether the reply came, and that reply.
 local METHODS = {

@@ -13,7 +13,7 @@ end
 
 claim("What if the shop computes", function() return replies_to "DECR mugs"[6] == ":497" end) -- the previous beat
 claim("To recognise a repeat,", function() -- the previous beat
-  return replies_to "DECR mugs"[7] == ":498" and replies_to "SET mugs 499"[4] == "+OK"
+  return replies_to "DECR mugs"[10] == ":498" and replies_to "SET mugs 499"[4] == "+OK"
 end)
 claim("look the same to it.", function()
   local found = replies_to "DECR mugs"
