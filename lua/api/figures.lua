@@ -48,7 +48,8 @@ local function gossip_problem(cells, nodes, hosts)
   if tables.index_of(cells.show or {}, "unclaimed") and not (tables.index_of(cells.show, "owners") and nodes[1]) then
     return "\"unclaimed\" marks the nodes of \"owners\"; show both, and list the nodes as the actors"
   end
-  if not tables.index_of(cells.show or {}, "connections") then return cells.title and "title needs show = \"connections\"; remove it" or nil end
+  if tables.index_of(cells.show or {}, "owners") then return end
+  if not tables.index_of(cells.show or {}, "connections") then return cells.title and "title needs show = \"connections\" or \"owners\"; remove it" or nil end
   if #nodes ~= 2 or #hosts ~= 2 then return "\"connections\" draws one pair; list two nodes as the actors" end
 end
 
@@ -61,7 +62,7 @@ end
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", disk = "node" },
-    parts = { "codes", "epochs", "firewalls", "flags", "operator", "quorum", "refusals", "roles", "slots",
+    parts = { "codes", "epochs", "firewalls", "flags", "history", "operator", "quorum", "refusals", "roles", "slots",
               "values", "versions", "voters", "writes", "zones" } },
 
   { "slots",
@@ -82,8 +83,8 @@ return {
   { "gossip", watch = "heartbeats", problem = gossip_problem,
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },
                 title = "text" },
-    parts = { "addresses", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "owners", "pings",
-              "reports", "slots", "spread", "timers", "truth", "unclaimed", "votes" } },
+    parts = { "addresses", "ages", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "lists", "mesh", "news",
+              "owners", "pings", "reports", "sides", "slots", "spread", "timers", "truth", "unclaimed", "votes" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", keys = "keys", span = "span" },

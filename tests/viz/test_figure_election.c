@@ -93,7 +93,7 @@ static void each_kind_of_failure_is_explained(void)
 {
     static const struct {
         const char *meter, *boxes, *text;
-    } beats[] = {{"reaches", "ccc", "a quorum"},    {"reaches", "css", "Refuses writes"},
+    } beats[] = {{"reaches", "ccc", "a quorum"},    {"reaches", "css", "Refuses clients"},
                  {"votes", "ccs", "n1 is cut off"}, {"votes", "ccp", "manual failover"},
                  {"votes", "", "without votes"},    {"suspects", "css", "No quorum is left"},
                  {"suspects", "ccs", "no replica"}, {"suspects", "ppp", "n2 answers again"}};
@@ -105,7 +105,7 @@ static void each_kind_of_failure_is_explained(void)
         if (!still_has_text(still, beats[i].text)) printf("\n  no \"%s\"\n", beats[i].text);
         CU_ASSERT_TRUE(still_has_text(still, beats[i].text));
     }
-    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "n1 suspects"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "suspected"));
     bench_close(&bench);
 }
 
@@ -241,7 +241,8 @@ static void the_quorums_of_two_candidates_overlap(void)
     CU_ASSERT_FATAL(candidate && voter && still_has_text(still, "may vote again"));
     CU_ASSERT_DOUBLE_EQUAL(candidate->bounds.w / voter->bounds.w, 2, 0.05);
     still = still_of_beat(&bench, 9);
-    CU_ASSERT(still_has_text(still, "random") && still_has_text(still, "for less data"));
+    CU_ASSERT(still_has_text(still, "0.5 s fixed + ") && still_has_text(still, "random") &&
+              still_has_text(still, "for less data"));
     still = still_of_beat(&bench, 11);
     expect_meter(still, "ballots", "ccccppp");
     expect_within(still, "solid frame", "234");

@@ -7,6 +7,7 @@
  *
  *   members.c   which nodes and clients are drawn, on which side and in which column
  *   writes.c    writes that exist on one side of a cut only
+ *   history.c   those writes as the branches of a fork
  *   layout.c    which nodes are open, and how large they are
  *   rows.c      the heights of sides and rows
  *   columns.c   the widths of sides and columns, and the places of what is in them
@@ -222,6 +223,14 @@ const NodeBox *cluster_operator_target(const Cluster *self);
 
 IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host);
 void cluster_draw_writes(const Cluster *self);
+/* Those that a host has acknowledged between two records. */
+uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, uint64_t until);
+void cluster_draw_write_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color);
+
+/* --- history.c --- */
+
+/* False unless the figure shows "history", and one of its two nodes was promoted after a cut. */
+bool cluster_draw_history(const Cluster *cluster);
 
 /* --- layout.c --- */
 

@@ -106,6 +106,7 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     draw_title(&self);
     if (disk_figure_draw(diagram, input, self.area)) return;
     find_keys(&self);
+    if (cluster_draw_history(&self)) return;
     if (wants_bands(input) || !lay_out_with_crossings(&self)) {
         if (self.area.y > input->area.y) rect_take_top(&self.area, 8); /* below the title */
         bands_draw(diagram, input, figure_frame(self.area), false);

@@ -62,22 +62,21 @@ static uint32_t weight_of(const Cluster *self, HostId client)
     return 1;
 }
 
-static uint64_t count_writes(const Cluster *self, HostId host, Span span)
+uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, uint64_t until)
 {
     const RunIndex *index = self->input->index;
     uint64_t count = 0;
     if (self->key_count > 0) {
         TraceRecord record;
-        Records records =
-            records_between(&index->records, TRACE_KEY_CHANGED, span.after, span.until);
+        Records records = records_between(&index->records, TRACE_KEY_CHANGED, after, until);
         while (records_take_first(&records, &record))
             count += record.host == host && record.u.KEY_CHANGED.change == KEY_STORED &&
                      is_watched(self, record.u.KEY_CHANGED.key);
         return count;
     }
     HostId client = HOST_NONE;
-    uint32_t weight = 1, end = array_until(&index->clients, span.until);
-    for (uint32_t i = array_until(&index->clients, span.after); i < end; i++) {
+    uint32_t weight = 1, end = array_until(&index->clients, until);
+    for (uint32_t i = array_until(&index->clients, after); i < end; i++) {
         const ClientEvent *event = &index->clients.items[i];
         const ClientOperation *operation = &event->operation;
         if (operation->to != host || operation->end != CLIENT_OK || !operation->is_workload ||
@@ -137,10 +136,10 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
         writes.is_lost = true;
     }
     uint64_t now = self->model->state.seq;
-    writes.count = count_writes(self, host, (Span){cut.after, ended.seq < now ? ended.seq : now});
+    writes.count = cluster_count_writes(self, host, cut.after, ended.seq < now ? ended.seq : now);
     writes.is_expected =
         writes.count > 0 || (ended.seq == NEVER && input->end.seq > now &&
-                             count_writes(self, host, (Span){now, input->end.seq}) > 0);
+                             cluster_count_writes(self, host, now, input->end.seq) > 0);
     return writes;
 }
 
@@ -203,7 +202,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 /* --- drawing --- */
 
 /* A mark for each write, as large as the room allows, and as many as it holds. */
-static void draw_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color)
+void cluster_draw_write_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color)
 {
     uint32_t count = writes.count < MARKS_MAX ? (uint32_t)writes.count : MARKS_MAX, columns, rows;
     uint32_t pitch = 18;
@@ -265,8 +264,9 @@ static void draw_field(const Cluster *self, const NodeBox *node)
     diagram_text(diagram, (Point){rect_center(heading).x, y}, style, title);
     if (writes.count == 1) return;
     rect.h -= 6;
-    draw_marks(diagram, writes, rect_inset(rect, fmaxf(12, (rect.w - MARKS_WIDTH) / 2), 0),
-               is_harm ? colors->danger_text : colors->text2);
+    cluster_draw_write_marks(diagram, writes,
+                             rect_inset(rect, fmaxf(12, (rect.w - MARKS_WIDTH) / 2), 0),
+                             is_harm ? colors->danger_text : colors->text2);
 }
 
 void cluster_draw_writes(const Cluster *self)

@@ -205,7 +205,7 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
         diagram_label(diagram, left, style, "%s epoch %" PRIu64, has_won ? "has won" : "asked in",
                       candidate->election.u.ELECTION_STARTED.epoch);
     else if (delay.seq && figure_lists(self->input, "show", "delays"))
-        diagram_label(diagram, left, style, "waits %.1f s",
+        diagram_label(diagram, left, style, "waits %.2f s",
                       (double)delay.u.ELECTION_DELAYED.delay / SIM_SEC);
     else diagram_label(diagram, left, style, "replica");
 
@@ -224,15 +224,8 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
     }
 }
 
-static void draw_delay_part(Diagram *diagram, Rect bar, float seconds, const char *cause)
-{
-    diagram_label(diagram, (Point){bar.x, rect_bottom(bar) + 20}, (TextStyle){0}, "%.1f s",
-                  (double)seconds);
-    diagram_label(diagram, (Point){bar.x, rect_bottom(bar) + 48}, (TextStyle){0}, "%s", cause);
-}
-
-/* The wait before its election, on the same scale for both candidates. In Redis it is a random 0.5 to 1 s, plus 1 s
- * for each replica with more data; any other wait is not divided. */
+/* The wait before its election, on the same scale for both candidates. In Redis it is 0.5 s, up to 0.5 s at random,
+ * and 1 s for each replica with more data; any other wait is not divided. */
 static void draw_delay(const Race *self, const Candidate *candidate, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -241,21 +234,29 @@ static void draw_delay(const Race *self, const Candidate *candidate, Rect rect)
     uint32_t rank = record.u.ELECTION_DELAYED.rank;
     float seconds = (float)record.u.ELECTION_DELAYED.delay / (float)SIM_SEC;
     diagram_label(diagram, (Point){rect.x, rect.y + 16},
-                  (TextStyle){24, WEIGHT_BOLD, .width = rect.w}, "%s waits %.1f s",
+                  (TextStyle){24, WEIGHT_BOLD, .width = rect.w}, "%s waits %.2f s",
                   form_name(self->input, candidate->host), (double)seconds);
     diagram_object(diagram, OBJECT_SHAPE, candidate->host, "delay");
     Rect bar = {rect.x, rect.y + 38, rect.w * fminf(seconds / DELAY_SCALE, 1), 30};
     float drawn = seconds - (float)rank;
-    if (drawn >= 0.5f && drawn < 1) {
-        Rect rest = bar;
-        bar = rect_take_left(&rest, rect.w * drawn / DELAY_SCALE);
-        if (rank > 0) {
-            draw_rect(&diagram->list, rest, 4, diagram->colors.danger_text, STROKE_NONE);
-            draw_delay_part(diagram, rest, (float)rank, "for less data");
-        }
-        draw_delay_part(diagram, bar, drawn, "random");
+    if (drawn < 0.5f || drawn >= 1) {
+        draw_rect(&diagram->list, bar, 4, diagram->colors.text, STROKE_NONE);
+        return;
     }
-    draw_rect(&diagram->list, bar, 4, diagram->colors.text, STROKE_NONE);
+    const Theme *colors = &diagram->colors;
+    const Color fills[] = {colors->text3, colors->text, colors->danger_text};
+    const float parts[] = {0.5f, drawn - 0.5f, (float)rank};
+    for (uint32_t i = 0; i < (rank > 0 ? 3u : 2u); i++)
+        draw_rect(&diagram->list,
+                  rect_take_left(&bar, fminf(bar.w, rect.w * parts[i] / DELAY_SCALE)), 0, fills[i],
+                  STROKE_NONE);
+    Point at = {rect.x, rect_bottom(bar) + 20};
+    diagram_label(diagram, at, (TextStyle){.size = TEXT_SIZE_SMALL}, "0.5 s fixed + %.2f s random",
+                  (double)parts[1]);
+    if (rank > 0)
+        diagram_label(diagram, (Point){at.x, at.y + 28},
+                      (TextStyle){TEXT_SIZE_SMALL, .color = fills[2]}, "+ %u s for less data",
+                      rank);
 }
 
 static void draw_tally(const Race *self, const Candidate *candidate, Rect rect)

@@ -164,7 +164,10 @@ static Phases phases_of(const FigureInput *input, const Failover *failover)
         }
         add_phase(&phases, silent, marks ? "One node timeout" : "Still accepts writes",
                   marks ? "Timeout" : "Accepts", marks ? 2 : 0);
-        add_phase(&phases, stop, "Refuses writes", "Refuses", -1);
+        const HostState *process = &input->model->state.hosts.items[failover->subject];
+        bool serves_reads = process->state != STATE_OK && !observed_rejects(process, ACCESS_READ);
+        add_phase(&phases, stop, serves_reads ? "Refuses writes" : "Refuses clients", "Refuses",
+                  -1);
     } else if (figure_lists(input, "hide", "phases") ||
                (input->is_question && figure_lists(input, "show", "timeout"))) {
         add_phase(&phases, failover->begin, "Outage", "Outage", -1);

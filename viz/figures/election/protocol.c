@@ -177,12 +177,10 @@ static void draw_opinions(Diagram *diagram, const FigureInput *input, const Fail
     }
 }
 
-/* A node that is cut off suspects healthy ones, so the flag names it. Without room, only the meter shows this. */
-static void draw_suspected(Diagram *diagram, const DiagramObject *node, const char *viewer,
-                           Rect room)
+/* A node that is cut off suspects healthy ones. Without room, only the meter shows this. */
+static void draw_suspected(Diagram *diagram, const DiagramObject *node, Rect room)
 {
-    char text[OBJECT_TEXT_SIZE];
-    snprintf(text, sizeof(text), "%s suspects", viewer);
+    const char *text = "suspected";
     float width = diagram_flag_width(diagram, FLAG_NOTICE, text);
     Rect place = {rect_center(node->bounds).x - width / 2, node->bounds.y - 8 - FLAG_HEIGHT / 2,
                   width, FLAG_HEIGHT};
@@ -216,8 +214,7 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, const Failove
         /* Bands have no room for more, and their marks without names have none at all. */
         if (node.zoom > 0 || (diagram->is_dense && flag && node.host != failover->subject))
             continue;
-        if (flag == FLAG_PFAIL && failover->is_inside)
-            draw_suspected(diagram, &node, model->state.hosts.items[viewer].name, room);
+        if (flag == FLAG_PFAIL && failover->is_inside) draw_suspected(diagram, &node, room);
         else if (flag) draw_flag(diagram, node.host, flag, node.bounds, room);
         else if (timer >= 0) draw_timer(diagram, node.host, node.bounds, timer);
         if (facts->deadline == DEADLINE_VOTES && !figure_lists(input, "hide", "votes"))

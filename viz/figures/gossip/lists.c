@@ -240,6 +240,10 @@ static FigureText news_text(const Lists *self, uint32_t from, uint32_t to, uint3
         snprintf(text.chars, sizeof(text.chars), "%s %s %.39s",
                  fact_message_word(self->input->model, &record), row == to ? "to" : "from",
                  addr_ip(&self->state->addrs.items[record.u.PEER_ADDR.addr]).chars);
+    else if (record.type == TRACE_PEER_ADDED && row != from &&
+             figure_lists(self->input, "show", "addresses"))
+        snprintf(text.chars, sizeof(text.chars), "%s's ID, address",
+                 self->state->hosts.items[self->hosts[row]].name);
     else if (row == from) snprintf(text.chars, sizeof(text.chars), "my %s", entry->part);
     else
         snprintf(text.chars, sizeof(text.chars), "%s's %s",
@@ -290,6 +294,47 @@ static void draw_row(const Lists *self, uint32_t list, Rect row)
     if (has_table) draw_table(self, list, row);
 }
 
+/* The node of the list stands at the left, and the others of its side at the right. */
+static void draw_side(const Lists *self, uint32_t list, Rect column)
+{
+    const Model *model = self->input->model;
+    Rect head = rect_take_top(&column, 60);
+    diagram_node(self->diagram, figure_node_look(model, self->hosts[list]),
+                 rect_center(rect_take_left(&head, 54)), 50);
+    diagram_label(self->diagram, rect_center(rect_take_left(&head, 48)),
+                  (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "lists");
+    for (uint32_t i = self->count; --i > list && head.w >= 46;) {
+        if (model->hosts.items[self->hosts[i]].island ==
+            model->hosts.items[self->hosts[list]].island)
+            diagram_node(self->diagram, figure_node_look(model, self->hosts[i]),
+                         rect_center(rect_take_right(&head, 46)), 42);
+    }
+    draw_table(self, list, column);
+}
+
+/* One list for each side of a partition, that of its first node. False if there is only one side. */
+static bool draw_sides(const Lists *self, Rect rect)
+{
+    const HostModel *hosts = self->input->model->hosts.items;
+    uint32_t lists[LISTS_MAX], count = 0;
+    for (uint32_t list = 0; list < self->count; list++) {
+        uint32_t first = 0;
+        while (hosts[self->hosts[first]].island != hosts[self->hosts[list]].island) first++;
+        if (first == list) lists[count++] = list;
+    }
+    if (count < 2) return false;
+    float gap = PARTITION_WIDTH + rect.w / 40;
+    rect = rect_inset(rect, fmaxf(rect.w - (LIST_WIDTH_MAX + gap) * (float)count, 0) / 2, 0);
+    for (uint32_t i = 0; i < count; i++) {
+        Rect column = rect_column(rect, i, count, gap);
+        draw_side(self, lists[i], column);
+        if (i > 0)
+            diagram_partition(self->diagram, (Rect){column.x - (gap + PARTITION_WIDTH) / 2, rect.y,
+                                                    PARTITION_WIDTH, rect.h});
+    }
+    return true;
+}
+
 void lists_draw(Diagram *diagram, const FigureInput *input)
 {
     Lists self = {diagram, input, &input->model->state,
@@ -310,6 +355,7 @@ void lists_draw(Diagram *diagram, const FigureInput *input)
         diagram_label(diagram, (Point){rest.x, rect_center(rect_take_bottom(&rest, 30)).y},
                       (TextStyle){TEXT_SIZE_SMALL, .color = diagram->colors.text2},
                       "%u of %u nodes shown", self.count, self.total);
+    if (figure_lists(input, "show", "sides") && draw_sides(&self, rest)) return;
     if (is_stacked) {
         for (uint32_t list = 0; list < self.count; list++) {
             float pitch = (rest.h + 12) / STACKED_MAX;

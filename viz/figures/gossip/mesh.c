@@ -300,6 +300,14 @@ static Point draw_counts(const Mesh *self, Point at)
         }
     }
     TextStyle style = {.size = 26, .weight = WEIGHT_BOLD};
+    uint32_t meets = 0;
+    for (uint32_t a = 0; a < self->count; a++) {
+        for (uint32_t b = 0; b < self->count; b++) meets += self->meets[a][b];
+    }
+    if (pairs == 0 && meets > 0) {
+        diagram_label(diagram, at, style, "About to connect");
+        return (Point){at.x, at.y + 50};
+    }
     diagram_label(diagram, at, style, "%s connected pair%s", count_text(pairs).chars,
                   pairs == 1 ? "" : "s");
     diagram_label(diagram, (Point){at.x, at.y + 38}, style, "%s connection%s",

@@ -5,6 +5,7 @@
 #include "viz/figures/gossip/owners.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/gossip/fact.h"
 #include "viz/figures/gossip/lineup.h"
 #include "viz/ui/rect.h"
 
@@ -186,6 +187,32 @@ static void draw_zones(Diagram *diagram, const Model *model, const Lineup *lineu
     }
 }
 
+/* Below a row of nodes: the last message of the beat that has changed an owner. */
+static void draw_correction(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
+{
+    TraceRecord record;
+    Records records = figure_records(input, TRACE_SLOTS_MOVED, input->messages);
+    if (lineup->is_column || !records_take_last(&records, &record)) return;
+    HostId sender = fact_sender(input->model, &record);
+    HostId owner = figure_host_of(input->model, record.u.SLOTS_MOVED.peer);
+    Point from = {0}, to = {0};
+    for (uint32_t i = 0; i < lineup->count; i++) {
+        if (lineup->hosts[i] == sender) from = rect_center(lineup_cell(lineup, i));
+        if (lineup->hosts[i] == record.host) to = rect_center(lineup_cell(lineup, i));
+    }
+    if (from.y == 0 || to.y == 0 || owner == HOST_NONE) return;
+    float y = to.y + lineup->node_size / 2 + 6;
+    Point path[] = {{from.x, y}, {from.x, y + 28}, {to.x, y + 28}, {to.x, y}};
+    char text[OBJECT_TEXT_SIZE];
+    snprintf(text, sizeof(text), "%s, epoch %" PRIu64, figure_node_look(input->model, owner).name,
+             record.u.SLOTS_MOVED.epoch);
+    diagram_arrow(diagram, record.seq, path, ARRAY_LENGTH(path), (ArrowStyle){0});
+    diagram_pill(
+        diagram,
+        (PillLook){record.seq, PILL_REPLY, text, .align = ALIGN_CENTER, .size = TEXT_SIZE_SMALL},
+        (Point){(from.x + to.x) / 2, y + 52});
+}
+
 static Rect claim_rect(const Lineup *lineup, Rect area, uint32_t index, uint32_t count)
 {
     if (!lineup->is_column) {
@@ -217,7 +244,8 @@ void owners_draw(Diagram *diagram, const FigureInput *input)
         draw_believers(diagram, &lineup, &claims.items[i], card);
     }
     lineup_draw(diagram, input, &lineup);
-    draw_zones(diagram, input->model, &lineup);
+    if (figure_lists(input, "show", "news")) draw_correction(diagram, input, &lineup);
+    else draw_zones(diagram, input->model, &lineup);
     draw_unclaimed(diagram, input, &lineup, slot);
     lineup_draw_omitted(diagram, input, &lineup);
 }

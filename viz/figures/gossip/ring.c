@@ -291,6 +291,12 @@ typedef struct Note {
     char value[32];
 } Note;
 
+/* Without flags, notes tell observing from hearing, which one badge and one count would confuse. */
+static bool is_about_silence(const Ring *ring)
+{
+    return ring->fact->kind == FACT_SUSPICION && figure_lists(ring->input, "hide", "flags");
+}
+
 static Note note_of(const Ring *ring, HostId host)
 {
     const Fact *fact = ring->fact;
@@ -313,6 +319,8 @@ static Note note_of(const Ring *ring, HostId host)
         other = knowledge->from;
     } else if (knowledge->is_origin && figure_lists(ring->input, "hide", "flags")) {
         note = (Note){"gets no", "reply"};
+    } else if (knowledge->knows && is_about_silence(ring)) {
+        note = (Note){"is only", "told"};
     } else if (knowledge->is_origin) {
         note.word = "suspects";
         other = fact->subject;
@@ -393,7 +401,8 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
     Point corner = {outward.x < 0 ? bounds.x + inset : rect_right(bounds) - inset,
                     outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - inset
                                                        : bounds.y + inset};
-    if (is_counted && ignores == 0) draw_badge(diagram, host, knows, corner);
+    if (is_counted && ignores == 0 && !is_about_silence(ring))
+        draw_badge(diagram, host, knows, corner);
     diagram_focus(diagram, true);
     Note note = note_of(ring, host);
     if (note.word && (matters || ring->places <= LARGE_MAX))
@@ -431,13 +440,11 @@ static void draw_count(Diagram *diagram, const Ring *ring)
         listeners += is_listener(ring, host);
         knowing += is_listener(ring, host) && fact->hosts.items[host].knows;
     }
-    if (listeners == 0) return;
+    if (listeners == 0 || is_about_silence(ring)) return;
     const char *name = ring->input->model->state.hosts.items[fact->subject].name;
     char text[OBJECT_TEXT_SIZE];
     if (fact->kind == FACT_NODE) snprintf(text, sizeof(text), "know of %s", name);
     else if (fact->kind == FACT_SLOTS) snprintf(text, sizeof(text), "know %s's slots", name);
-    else if (figure_lists(ring->input, "hide", "flags"))
-        snprintf(text, sizeof(text), "made or got a report");
     else snprintf(text, sizeof(text), "know that %s is suspected", name);
     TextStyle style = {ring->is_small ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, .align = ALIGN_CENTER,
                        .color = diagram->colors.text2, .width = ring->is_small ? 124 : 170};
