@@ -60,20 +60,17 @@ claim("With this **fencing**, only one side accepts orders.", function()
   return all_of("n2 n3 n4", function(node) return node:status() == "dead" end) and all_of("n1 n5 n6", is_primary)
     and last(orders_of(find "n4")).time <= began
 end)
-claim("save the %s orders that were never copied. Waiting loses none here", function(lost)
+claim("lacks the %s orders that were never copied. Waiting loses none here", function(lost)
   for _, write in ipairs(find("web2"):ledger().writes) do
     if write.acked > cuts[#cuts - 1].time and write.acked < last(cuts).time then return false end
   end
   return lost == #orders_of(find "n4")
 end)
-claim("the south had gone higher unseen.", function() return find("n4"):epoch() > find("n1"):current_epoch() end)
-claim("the replaced *n4* wins, and the north's orders are lost.", function()
-  local old, web = find "n1", find "web1"
-  wait_until(function() return old:primary() == find "n4" end, "60s")
-  local lost = 0
-  for _, write in ipairs(web:ledger().writes) do lost = lost + (write.acked > last(cuts).time and 1 or 0) end
-  return lost > 0 and lost == #orders_of(old)
+claim("load their old slots from disk, and are a quorum again.", function()
+  return wait_until(function() return all_of("n1 n4", function(node) return node:state() == "ok" and node:owner(SLOT) == node end) end, "60s")
 end)
+claim("if it has saved the %s missing orders", function(lost) return lost == #orders_of(find "n4") end)
+claim("the southern nodes claim nothing.", function() return all_of("n2 n3 n4", function(node) return node:slots() == 0 end) end)
 claim("the shop must move north", function()
   return all_of("n2 n3 n4", is_primary) and last(cuts).time > last(heals).time and #orders_of(find "n4") == 0
 end)
