@@ -15,12 +15,12 @@ claim("The others notice only that a PING gets no reply.", function() return #cr
 claim("The first to time out **suspects** *%s*,", function(node)
   return soon(function() return suspicions[1] end) and suspicions[1].peer == node and suspicions[1].silence >= setting("T", "5s")
 end)
-claim("To rule out a fault in *%s*'s own link", function(node)
+claim("The fault could be in *%s*'s own link", function(node)
   for _, suspicion in ipairs(suspicions) do
     if suspicion.node:role() == "primary" then return suspicion.node == node and #failures == 0 end
   end
 end)
-claim("to hold two will mark *%s* as **FAIL**", function(failed)
+claim("two primaries that do, it marks *%s* as **FAIL**", function(failed)
   return soon(function() return failures[1] end) and failed == failures[1].peer and failures[1].reports == 2 and failures[1].quorum == 2
 end)
 claim("*%s* sends FAIL to all nodes.", function(node) return node == failures[1].node end)
