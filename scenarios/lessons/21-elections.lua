@@ -33,14 +33,15 @@ local function start_again()
   wait_until(is_settled, "60s")
   n1:failover()
   expect(wait_until(function() return n1:role() == "primary" and is_settled() end, "60s"), "n1 is the primary")
+  n1:call "SET cart:mia tea"
   n1:call "CONFIG SET cluster-allow-replica-migration yes"
   wait(timeout * 4)   -- until the replicas may ask again
 end
 
--- n7 misses the last writes of n1. Returns when both replicas have scheduled their elections.
+-- n7 misses the last write of n1. Returns when both replicas have scheduled their elections.
 local function crash()
   local fault = cut(n1, n7)
-  n1:feed(4096)
+  n1:call "SET cart:mia mug"
   wait "100ms"
   n1:power_off()
   fault:heal()
@@ -72,9 +73,9 @@ expect(wait_until(is_settled, "60s"), "both replicas have their copies")
 
 ------------------------------------------------------------------------------------------------------------------------
 step "Two replicas"
-figure { "cluster", n1, n6, n7, keys = "cart:mia", hide = "slots" }
+figure { "cluster", n1, n6, n7, keys = "cart:mia", hide = { "slots", "operator", "writes" } }
 
-beat "*n1* crashes, and is marked FAIL. That says who is gone, but not who follows: both *n6* and *n7* have a copy of Mia's cart."
+beat "*n1* crashes, and is marked FAIL. But who follows? Both *n6* and *n7* have Mia's cart, though *n7* has missed the last write."
   crash()
 
 backstage(function()
@@ -83,9 +84,9 @@ backstage(function()
   n6:call "CLUSTER FAILOVER TAKEOVER"
   n7:call "CLUSTER FAILOVER TAKEOVER"
 end)
-figure { "cluster", n6, n7, keys = "cart:mia", hide = { "slots", "epochs", "operator" } }
+figure { "cluster", n6, n7, keys = "cart:mia", hide = { "slots", "epochs", "operator", "writes" } }
 beat "Suppose that each simply took over. Then both accept writes, and Mia has two different carts. So only one may be promoted."
-  expect(n6:call "SET cart:mia mug" == "OK" and n7:call "SET cart:mia pot" == "OK", "both accept a write")
+  expect(n6:call "SET cart:mia cup" == "OK" and n7:call "SET cart:mia pot" == "OK", "both accept a write")
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
@@ -95,9 +96,9 @@ backstage(function()
   stage_tie()
 end)
 step "An election"
-figure { "election", c, subject = n1, show = "candidates", hide = "epochs" }
+figure { "election", c, subject = n1, show = "candidates", hide = "epochs", keys = "cart:mia" }
 
-beat "Back to the crash. Each replica is a **candidate**, and asks the primaries, the **voters**. It needs three of five: *n1* still counts."
+beat "Instead, each is a **candidate**, and needs three of the five primaries, the **voters**. *n1* counts too, as it may only be cut off."
   wait "150ms"
   local began = now()
 
@@ -120,7 +121,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat "To give a winner time to announce itself, a voter pauses for two node timeouts after its vote, even if a new epoch begins."
+beat "Had one won, its rival could win the next epoch before hearing of it. So after a vote, a voter pauses for two node timeouts."
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."
@@ -129,8 +130,8 @@ beat "The candidates wait twice as long, so that every voter is free again. The 
   hold_replicas "2.8s"   -- they count from the time at which they were due to ask
   expect(wait_until(function() return delays[n6] and delays[n7] end, "1s"), "both schedule another election")
 
-show_candidates("epochs", "delays")
-beat "A random wait before each election makes ties rare. Heartbeats show *n7* that *n6* has more data, so *n7* adds a second."
+figure { "election", c, subject = n1, show = { "candidates", "epochs", "delays" }, keys = "cart:mia" }
+beat "A partly random wait before asking makes ties rare. Heartbeats show *n7* that *n6* has more data, so *n7* adds a second."
 takeaway { "Timing finds a winner.", "Replicas wait for different times, so the best copy usually asks first.", n6, n7 }
 
 show_candidates "epochs"
@@ -158,10 +159,10 @@ backstage(function()
   fault:heal()
 end)
 step "The old primary returns"
-figure { "gossip", c, show = "owners" }
+figure { "gossip", c, show = { "owners", "news" } }
 beat("*n6* claims the slots with epoch %d. Now *n1* restarts, and claims them too, with the epoch in which it got them.", asked[n6])
 
-beat "The others answer *n1* with the claim of *n6*. A higher epoch means a later election, so *n1* yields, and becomes a replica."
+beat("*n1* is answered with the claim of *n6*. Epoch %d is higher than its own %d, so it yields, and becomes a replica.", asked[n6], n1:epoch())
   expect(wait_until(function() return n1:primary() == n6 end, "10s"), "n1 steps down")
 takeaway { "The higher epoch wins.", "An old primary that returns becomes a replica of its successor.", n6, n1 }
 
