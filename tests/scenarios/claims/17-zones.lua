@@ -21,7 +21,7 @@ claim("All six nodes are healthy, and every shard has its two copies again.", fu
   wait_until(function() return replies[#replies].time == now() and replies[#replies].reply:find "tea" end, "1s")
   return is_healthy and replies[#replies].reply:find "tea"
 end)
-claim("the healthy *%s* can't rule out that it was replaced. So it refuses", function(node)
+claim("So the healthy *%s* refuses", function(node)
   wait "10ms"
   local reply = replies[#replies]
   return reply.to == node and reply.reply:find "CLUSTERDOWN"
