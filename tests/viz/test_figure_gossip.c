@@ -1,6 +1,7 @@
 /* test_figure_gossip.c -- the gossip figure shows who knows a fact, and the heartbeat that told it. */
 #include "tests/viz/figure_bench.h"
 
+#include "sim/trace/record.h"
 #include "tests/support/script_run.h"
 #include "viz/figures/gossip/lists.h"
 #include "viz/figures/gossip/mesh.h"
@@ -356,6 +357,58 @@ static void the_not_claiming_bit_is_drawn_at_its_node(void)
     bench_close(&bench);
 }
 
+static void the_ages_mark_each_ping(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/06-the-mesh-and-the-rumour.lua");
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "0 connected"));
+    const Diagram *still = still_of_beat(&bench, 4);
+    const Model *model = &bench.app.model;
+    uint32_t pings[N7] = {0};
+    for (uint64_t seq = 1; seq <= model->state.seq; seq++) {
+        TraceRecord record;
+        trace_get(model->trace, seq, &record);
+        if (record.type == TRACE_HEARTBEAT && record.time + 10 * SIM_SEC > model->time &&
+            record.u.HEARTBEAT.from == N1 && record.u.HEARTBEAT.kind == MSG_PING)
+            pings[record.host]++;
+    }
+    for (HostId host = N2; host < (HostId)N7; host++) {
+        const DiagramObject *row = diagram_find(still, OBJECT_SHAPE, host, "age");
+        CU_ASSERT(row && row->state == pings[host]);
+    }
+    still = still_of_beat(&bench, 12);
+    CU_ASSERT(still_has_text(still, "told") && !diagram_find(still, OBJECT_SHAPE, N3, "knows"));
+    bench_close(&bench);
+}
+
+static void each_side_has_a_list_and_a_history(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/12-healing-epochs-factions.lua");
+    const Diagram *still = still_of_beat(&bench, 6);
+    for (HostId host = 0; host < (HostId)N7; host++)
+        CU_ASSERT_EQUAL(diagram_find(still, OBJECT_SHAPE, host, "list") != NULL, host <= N2);
+    still = still_of_beat(&bench, 10);
+    CU_ASSERT(still_has_text(still, "n1 takes over") && !still_has_text(still, "lost"));
+    still = still_of_beat(&bench, 11);
+    const DiagramObject *loser = diagram_find(still, OBJECT_SHAPE, N4, "history");
+    CU_ASSERT(loser && loser->state && still_has_text(still, " lost"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, N1, "65 writes"));
+    bench_close(&bench);
+}
+
+static void messages_name_their_news(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/21-elections.lua");
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 12), "n6, epoch"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 13), "n6, epoch 12"));
+    bench_close(&bench);
+    open_file(&bench, "scenarios/lessons/05-birth-of-a-cluster.lua");
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 7), "n3's ID, address"));
+    bench_close(&bench);
+}
+
 void test_figure_gossip_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
@@ -373,4 +426,7 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, a_tombstone_misses_the_disk_of_a_dead_node);
     CU_ADD_TEST(suite, the_curve_rises_with_the_nodes_that_know);
     CU_ADD_TEST(suite, the_not_claiming_bit_is_drawn_at_its_node);
+    CU_ADD_TEST(suite, the_ages_mark_each_ping);
+    CU_ADD_TEST(suite, each_side_has_a_list_and_a_history);
+    CU_ADD_TEST(suite, messages_name_their_news);
 }
