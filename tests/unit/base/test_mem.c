@@ -95,6 +95,21 @@ static void large_blocks_keep_their_bytes_and_come_back_zero(void)
     mem_destroy(mem);
 }
 
+/* realloc may return memory that was in use. */
+static void large_heap_blocks_grow_with_zeros(void)
+{
+    size_t size = ((size_t)5 << 20) + 5;
+    for (int round = 0; round < 3; round++) {
+        unsigned char *block = memset(mem_alloc(NULL, size), 7, size);
+
+        block = mem_resize(NULL, block, size, 2 * size);
+
+        EXPECT_EQ_IN("kept", count_other_than(block, size, 7), 0);
+        EXPECT_EQ_IN("added", count_other_than(block + size, size, 0), 0);
+        mem_free(NULL, memset(block, 9, 2 * size), 2 * size);
+    }
+}
+
 void test_mem_suite(void);
 void test_mem_suite(void)
 {
@@ -102,4 +117,5 @@ void test_mem_suite(void)
     CU_ADD_TEST(suite, tiny_blocks_reuse_a_freed_buffer);
     CU_ADD_TEST(suite, blocks_stay_apart_across_a_restore);
     CU_ADD_TEST(suite, large_blocks_keep_their_bytes_and_come_back_zero);
+    CU_ADD_TEST(suite, large_heap_blocks_grow_with_zeros);
 }
