@@ -27,6 +27,20 @@ static void queue_pops_by_time_then_by_order_of_posting(void)
     queue_destroy(queue);
 }
 
+static void queue_orders_a_large_burst(void)
+{
+    enum { COUNT = 100000 };
+    Queue *queue = queue_create(NULL);
+    for (uint32_t i = 0; i < COUNT; i++) queue_post(queue, at(SIM_SEC + i * 7919 % 5003, i));
+
+    uint32_t in_order = 0;
+    for (Event last = {0}, next; queue_pop(queue, 2 * SIM_SEC, &next); last = next)
+        in_order += next.time > last.time || (next.time == last.time && next.a > last.a);
+
+    CU_ASSERT_EQUAL(in_order, COUNT);
+    queue_destroy(queue);
+}
+
 static void queue_gives_nothing_that_is_not_due(void)
 {
     Event event;
@@ -214,6 +228,7 @@ static void looking_ahead_keeps_the_order(void)
 void test_queue_suite(void)
 {
     CU_pSuite suite = CU_add_suite("queue", NULL, NULL);
+    CU_ADD_TEST(suite, queue_orders_a_large_burst);
     CU_add_test(suite, "pops by time, then by order of posting",
                 queue_pops_by_time_then_by_order_of_posting);
     CU_add_test(suite, "gives nothing that is not due", queue_gives_nothing_that_is_not_due);
