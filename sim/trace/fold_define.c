@@ -116,6 +116,8 @@ static bool fold_node(TraceState *state, const TraceRecord *record, Error *err)
         return fold_refuse(err, record, "a node ID has 40 lower-case letters and digits");
     }
 
+    /* A formed cluster defines all hosts first. Its matrix of beliefs is then allocated once. */
+    if (payload->node == 0) state_cover(state, state->hosts.count, state->hosts.count);
     NodeState *node = state_need_node(state, payload->node);
     memcpy(node->id, payload->id.chars, NODE_ID_SIZE);
     node->host = record->host;
