@@ -182,7 +182,7 @@ static int l_host_add(lua_State *L)
     }
     lua_pushinteger(L, number);
     lua_pushinteger(L, command.u.add.port);
-    return 2;
+    return host_return_costly(L, 2);
 }
 
 /* core.real_place(number of a node) -> where real clients reach it: { ip, port, bus_port }; nil: nobody does */
@@ -264,14 +264,15 @@ static int l_process(lua_State *L)
     Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};
     command.u.power = what == 2;
     int results = submit_or_say(L, &command);
-    return results > 0 ? results : host_return_costly(L);
+    return results > 0 ? results : host_return_costly(L, 0);
 }
 
 /* core.form(plan) -> nil, or why not: new hosts start as one cluster (sim/world/form.c) */
 static int l_form(lua_State *L)
 {
     Command command = {.kind = CMD_FORM, .host = HOST_NONE, .text = host_text(L, 1)};
-    return submit_or_say(L, &command);
+    int results = submit_or_say(L, &command);
+    return results > 0 ? results : host_return_costly(L, 0);
 }
 
 /* core.write("nodes" | "conf", host, text) -> nil, or why not */

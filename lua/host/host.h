@@ -179,7 +179,7 @@ struct Script {
     uint64_t records_seen;
     Round round;
     uint32_t slice_left; /* work until a task is suspended; 0: no limit */
-    uint64_t slice_last_event;
+    uint64_t slice_last_work;
     uint32_t current; /* index of the task that runs */
     bool by_hand;     /* what runs was given by hand, and so is what it spawns */
     bool failed, has_hosts;
@@ -245,8 +245,9 @@ void host_observe_calls(lua_State *L);
 void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* Lets the running task wait; to be returned from a C function. */
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
-/* Returns from a C function without results whose command has touched every host. It may suspend the task. */
-int host_return_costly(lua_State *L);
+/* Returns from a C function whose command has touched every host, or is incomplete. It may suspend the task. */
+int host_return_costly(lua_State *L, int results);
+bool host_can_suspend(lua_State *L);
 void host_note_profile(Script *script, const char *profile); /* a node gets this version */
 /* An empty text that may be left behind by a Lua error. */
 Text *host_scratch(lua_State *L);

@@ -6,6 +6,7 @@
 #include "sim/base/scan.h"
 #include "sim/twin/settings.h"
 #include "sim/world/terminal.h"
+#include "sim/world/slices.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -126,7 +127,12 @@ bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err
     }
     if (script->by_hand) return script_submit(script, command, number, err);
     if (host_omits_command(L, command) || host_skips_fault(script, command)) return true;
-    return sim_submit(script->sim, command, number, err);
+    if (command->kind != CMD_FORM || !host_can_suspend(L))
+        return sim_submit(script->sim, command, number, err);
+    sim_begin_slice(script->sim, script->slice_last_work); /* host_return_costly awaits the rest */
+    bool is_accepted = sim_submit(script->sim, command, number, err);
+    sim_end_slice(script->sim);
+    return is_accepted;
 }
 
 uint32_t host_submit(lua_State *L, const Command *command)

@@ -9,9 +9,9 @@
 
 #include <string.h>
 
-#define VISITS_MAX   100000u
-#define SLICE_EVENTS 4000U
-#define SLICE_WORK   2000u /* commands times hosts */
+#define VISITS_MAX     100000u
+#define SLICE_SIM_WORK 200U  /* see sim_work */
+#define SLICE_WORK     2000u /* commands times hosts */
 
 /* Counts instructions in a task; set again to every single one when the limit is passed, so that
  * pcall cannot hide it. */
@@ -75,19 +75,30 @@ int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
     return lua_yield(L, 0);
 }
 
-int host_return_costly(lua_State *L)
+bool host_can_suspend(lua_State *L)
+{
+    const Script *script = host_of(L);
+    return script->slice_left > 0 && lua_isyieldable(L) &&
+           script->tasks.items[script->current].thread == L;
+}
+
+static int return_results(lua_State *L, int status, lua_KContext results)
+{
+    (void)L, (void)status;
+    return (int)results;
+}
+
+int host_return_costly(lua_State *L, int results)
 {
     Script *script = host_of(L);
     uint32_t work = sim_host_count(script->sim);
-    if (script->slice_left == 0 || !lua_isyieldable(L) ||
-        script->tasks.items[script->current].thread != L)
-        return 0;
-    if (script->slice_left > work) {
+    if (!host_can_suspend(L)) return results;
+    if (script->slice_left > work && !sim_is_forming(script->sim)) {
         script->slice_left -= work;
-        return 0;
+        return results;
     }
     script->round.is_suspended = true;
-    return lua_yield(L, 0);
+    return lua_yieldk(L, 0, results, return_results);
 }
 
 bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, int line)
@@ -493,7 +504,7 @@ static bool run_events(Script *script, SimTime until)
     Round *round = &script->round;
     bool notices;
     SimTime target = next_time(script, until, &notices);
-    if (script->slice_left > 0) sim_begin_slice(script->sim, script->slice_last_event);
+    if (script->slice_left > 0) sim_begin_slice(script->sim, script->slice_last_work);
     if (round->awaits_events && round->follows_notice) {
         sim_continue_keyframe(script->sim);
     } else {
@@ -504,11 +515,21 @@ static bool run_events(Script *script, SimTime until)
     return !round->awaits_events;
 }
 
+/* False if the slice ends first. */
+static bool complete_forming(Script *script)
+{
+    if (script->slice_left > 0) sim_begin_slice(script->sim, script->slice_last_work);
+    sim_continue_forming(script->sim);
+    sim_end_slice(script->sim);
+    return !sim_is_forming(script->sim);
+}
+
 ScriptStatus script_run(Script *script, SimTime until, Error *err)
 {
     if (!script_is_suspended(script)) script->round.follows_notice = false;
     if (until > NODE_RUN_MAX) until = NODE_RUN_MAX;
     script->lua_revision++; /* the caller may have run a line of the user */
+    if (sim_is_forming(script->sim) && !complete_forming(script)) return SCRIPT_RUNNING;
     if (script->round.awaits_events && !run_events(script, until)) return SCRIPT_RUNNING;
     while (!script->failed) {
         bool noticed = script->round.follows_notice;
@@ -533,7 +554,7 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
 ScriptStatus script_run_slice(Script *script, SimTime until, Error *err)
 {
     script->slice_left = SLICE_WORK;
-    script->slice_last_event = sim_event_count(script->sim) + SLICE_EVENTS;
+    script->slice_last_work = sim_work(script->sim) + SLICE_SIM_WORK;
     ScriptStatus status = script_run(script, until, err);
     script->slice_left = 0;
     return status;

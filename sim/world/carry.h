@@ -21,4 +21,8 @@ typedef uint32_t CommandCarry(Sim *sim, const Command *command); /* the number i
 #include "sim/world/commands.def"
 #undef COMMAND
 
+/* form.c, for a CMD_FORM that a slice has left incomplete (slices.h) */
+void form_continue(Sim *sim);
+void form_release(Sim *sim); /* frees sim->forming, which may be NULL */
+
 #endif

@@ -19,6 +19,17 @@
 #include <stdio.h>
 #include <string.h>
 
+#define SLICE_PAIRS 4000U /* of members, that one slice handles */
+
+/* A CMD_FORM in progress. Each phase is carried out for all members before the next begins. */
+typedef struct Forming {
+    FormPlan plan;
+    FormedMember *members;
+    LinkId *links;   /* [i * count + k]: the end at i of the connection that i has opened to k */
+    uint64_t record; /* CLUSTER_FORMED */
+    uint32_t step;   /* the next one: phase * count + member */
+} Forming;
+
 /* --- checks --- */
 
 static bool check_host(const Sim *sim, HostId number, Error *err)
@@ -105,41 +116,35 @@ static uint32_t index_of(const FormPlan *plan, HostId host)
 }
 
 /* All identities exist before the first table of nodes is made, so that no table has to grow. */
-static void name_members(Sim *sim, const FormPlan *plan, FormedMember *members)
+static void name_member(Sim *sim, Forming *forming, uint32_t index)
 {
-    for (uint32_t i = 0; i < plan->nodes.count; i++) {
-        const FormNode *node = &plan->nodes.items[i];
-        NodeId identity = node->has_id ? world_name_identity(sim, node->host, node->id)
-                                       : world_new_identity(sim, node->host);
-        Host *host = world_host(sim, node->host);
-        host->identity = identity;
-        members[i] = (FormedMember){.node = identity,
-                                    .addr = host->told,
-                                    .epoch = node->epoch,
-                                    .slots = bitpool_intern(sim->slots, node->slots),
-                                    .primary = FORMED_PRIMARY,
-                                    .flags = node->marks,
-                                    .seen = host->told};
-        if (node->is_replica) members[i].primary = index_of(plan, node->follows);
-        if (!node->is_elsewhere) continue;
-        const AddrState *seen = &node->seen;
-        members[i].seen = seen->ip ? world_addr(sim, *seen) : ADDR_NONE;
-    }
+    const FormNode *node = &forming->plan.nodes.items[index];
+    FormedMember *member = &forming->members[index];
+    NodeId identity = node->has_id ? world_name_identity(sim, node->host, node->id)
+                                   : world_new_identity(sim, node->host);
+    Host *host = world_host(sim, node->host);
+    host->identity = identity;
+    *member = (FormedMember){.node = identity,
+                             .addr = host->told,
+                             .epoch = node->epoch,
+                             .slots = bitpool_intern(sim->slots, node->slots),
+                             .primary = FORMED_PRIMARY,
+                             .flags = node->marks,
+                             .seen = host->told};
+    if (node->is_replica) member->primary = index_of(&forming->plan, node->follows);
+    if (node->is_elsewhere) member->seen = node->seen.ip ? world_addr(sim, node->seen) : ADDR_NONE;
 }
 
-/* links[i * count + k]: the end at i of the connection that i has opened to k. */
-static void connect_members(Sim *sim, const FormPlan *plan, LinkId *links)
+static void connect_member(Sim *sim, Forming *forming, uint32_t index)
 {
-    uint32_t count = plan->nodes.count;
-    const FormNode *nodes = plan->nodes.items;
-    net_reserve(sim->net, count * count);
-    for (uint32_t i = 0; i < count; i++) {
-        for (uint32_t k = 0; k < count; k++) {
-            LinkId *link = &links[(size_t)i * count + k];
-            *link = LINK_NONE;
-            if (i == k || nodes[i].is_dead || nodes[k].is_dead) continue;
-            *link = effects_adopt(sim, nodes[i].host, nodes[k].host, LINK_BUS);
-        }
+    uint32_t count = forming->plan.nodes.count;
+    const FormNode *nodes = forming->plan.nodes.items;
+    if (index == 0) net_reserve(sim->net, count * count);
+    for (uint32_t k = 0; k < count; k++) {
+        LinkId *link = &forming->links[(size_t)index * count + k];
+        *link = LINK_NONE;
+        if (index == k || nodes[index].is_dead || nodes[k].is_dead) continue;
+        *link = effects_adopt(sim, nodes[index].host, nodes[k].host, LINK_BUS);
     }
 }
 
@@ -157,34 +162,34 @@ static void list_moves(const FormPlan *plan, const FormedMember *members, uint32
     }
 }
 
-static void start_members(Sim *sim, const FormPlan *plan, const FormedMember *members,
-                          const LinkId *links)
+static void start_member(Sim *sim, Forming *forming, uint32_t index)
 {
+    const FormPlan *plan = &forming->plan;
     uint32_t count = plan->nodes.count;
     const FormNode *nodes = plan->nodes.items;
-    TraceRecord record = {.type = TRACE_CLUSTER_FORMED};
-    record.u.CLUSTER_FORMED.nodes = count;
-    uint64_t formed = world_note(sim, HOST_NONE, &record);
+    if (index == 0) {
+        TraceRecord record = {.type = TRACE_CLUSTER_FORMED};
+        record.u.CLUSTER_FORMED.nodes = count;
+        forming->record = world_note(sim, HOST_NONE, &record);
+    }
     LinkId *inbound = mem_alloc(NULL, count * sizeof(LinkId));
     Moves moves = {0};
-    for (uint32_t i = 0; i < count; i++) {
-        for (uint32_t k = 0; k < count; k++) {
-            LinkId link = links[(size_t)k * count + i];
-            inbound[k] = link == LINK_NONE ? LINK_NONE : link ^ 1;
-        }
-        list_moves(plan, members, i, &moves);
-        FormedCluster cluster = {.members = members,
-                                 .count = count,
-                                 .first = i ? world_host(sim, nodes[0].host)->node : NULL,
-                                 .me = i,
-                                 .outbound = &links[(size_t)i * count],
-                                 .inbound = inbound,
-                                 .epoch = plan->epoch,
-                                 .moves = moves.items,
-                                 .move_count = moves.count};
-        sim->cause = formed;
-        process_start_formed(sim, nodes[i].host, &cluster);
+    for (uint32_t k = 0; k < count; k++) {
+        LinkId link = forming->links[(size_t)k * count + index];
+        inbound[k] = link == LINK_NONE ? LINK_NONE : link ^ 1;
     }
+    list_moves(plan, forming->members, index, &moves);
+    FormedCluster cluster = {.members = forming->members,
+                             .count = count,
+                             .first = index ? world_host(sim, nodes[0].host)->node : NULL,
+                             .me = index,
+                             .outbound = &forming->links[(size_t)index * count],
+                             .inbound = inbound,
+                             .epoch = plan->epoch,
+                             .moves = moves.items,
+                             .move_count = moves.count};
+    sim->cause = forming->record;
+    process_start_formed(sim, nodes[index].host, &cluster);
     array_deinit(NULL, &moves);
     mem_free(NULL, inbound, count * sizeof(LinkId));
 }
@@ -353,30 +358,60 @@ static void fill_keys(Sim *sim, const FormPlan *plan)
     mem_free(NULL, missing, count * sizeof(*missing));
 }
 
+/* --- phases --- */
+
+/* A replica has the data of its dead primary, too. */
+static void replicate_member(Sim *sim, Forming *forming, uint32_t index)
+{
+    const FormNode *node = &forming->plan.nodes.items[index];
+    if (index == 0) fill_keys(sim, &forming->plan);
+    if (node->is_replica) follow(sim, node);
+}
+
+static void kill_dead_member(Sim *sim, Forming *forming, uint32_t index)
+{
+    const FormNode *node = &forming->plan.nodes.items[index];
+    if (node->is_dead) process_kill(sim, node->host, false);
+}
+
+void form_release(Sim *sim)
+{
+    Forming *forming = sim->forming;
+    if (!forming) return;
+    size_t count = forming->plan.nodes.count;
+    mem_free(NULL, forming->links, count * count * sizeof(LinkId));
+    mem_free(NULL, forming->members, count * sizeof(FormedMember));
+    formplan_deinit(&forming->plan);
+    mem_free(NULL, forming, sizeof(*forming));
+    sim->forming = NULL;
+}
+
+void form_continue(Sim *sim)
+{
+    static void (*const phases[])(Sim *, Forming *, uint32_t) = {
+        name_member, connect_member, start_member, replicate_member, kill_dead_member};
+    Forming *forming = sim->forming;
+    SIM_ASSERT(forming);
+    uint32_t count = forming->plan.nodes.count;
+    uint32_t left = sim->slice.is_on ? SLICE_PAIRS / count + 1 : UINT32_MAX;
+    for (; forming->step / count < ARRAY_LENGTH(phases); forming->step++, left--) {
+        if (left == 0) return;
+        phases[forming->step / count](sim, forming, forming->step % count);
+    }
+    form_release(sim);
+}
+
 uint32_t command_form(Sim *sim, const Command *command)
 {
-    FormPlan plan = {0};
+    Forming *forming = mem_alloc(NULL, sizeof(*forming));
     Error err;
-    bool is_fine = formplan_read(command->text, &plan, &err);
+    bool is_fine = formplan_read(command->text, &forming->plan, &err);
     SIM_ASSERT(is_fine); /* allow_form has read it */
 
-    uint32_t count = plan.nodes.count;
-    const FormNode *nodes = plan.nodes.items;
-    size_t pairs = (size_t)count * count;
-    FormedMember *members = mem_alloc(NULL, count * sizeof(*members));
-    LinkId *links = mem_alloc(NULL, pairs * sizeof(*links));
-    name_members(sim, &plan, members);
-    connect_members(sim, &plan, links);
-    start_members(sim, &plan, members, links);
-    fill_keys(sim, &plan);
-    for (uint32_t i = 0; i < count; i++) { /* a replica has the data of its dead primary, too */
-        if (nodes[i].is_replica) follow(sim, &nodes[i]);
-    }
-    for (uint32_t i = 0; i < count; i++) {
-        if (nodes[i].is_dead) process_kill(sim, nodes[i].host, false);
-    }
-    mem_free(NULL, links, pairs * sizeof(*links));
-    mem_free(NULL, members, count * sizeof(*members));
-    formplan_deinit(&plan);
+    size_t count = forming->plan.nodes.count;
+    forming->members = mem_alloc(NULL, count * sizeof(FormedMember));
+    forming->links = mem_alloc(NULL, count * count * sizeof(LinkId));
+    sim->forming = forming;
+    form_continue(sim);
     return 0;
 }

@@ -94,8 +94,23 @@ static void keep(Sim *sim, const Command *command)
     bytes_deinit(&bytes);
 }
 
+static void finish_command(Sim *sim, const Command *command)
+{
+    bool adds_keys = command->kind == CMD_FORM || command->kind == CMD_IMPORT;
+    for (uint32_t i = 0; sim->watch && adds_keys && i < sim->hosts.count; i++)
+        watch_keys_record(sim, (HostId)i);
+    world_drain_net(sim);
+    if (command->kind == CMD_WIPE || command->kind == CMD_DELETE_DATA ||
+        command->kind == CMD_KILL) {
+        observe_condition(sim, command->host);
+        sim->observer.copies_changed = true;
+    }
+    if (sim->observer.copies_changed) observe_losses(sim);
+}
+
 bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
 {
+    SIM_ASSERT(!sim->forming);
     sim_continue_keyframe(sim);
     if (!check_command(sim, command, err)) return false;
 
@@ -110,15 +125,17 @@ bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
     net_set_time(sim->net, sim->now);
     uint32_t given = rows[command->kind].carry_out(sim, command);
     if (number) *number = given;
-    bool adds_keys = command->kind == CMD_FORM || command->kind == CMD_IMPORT;
-    for (uint32_t i = 0; sim->watch && adds_keys && i < sim->hosts.count; i++)
-        watch_keys_record(sim, (HostId)i);
-    world_drain_net(sim);
-    if (command->kind == CMD_WIPE || command->kind == CMD_DELETE_DATA ||
-        command->kind == CMD_KILL) {
-        observe_condition(sim, command->host);
-        sim->observer.copies_changed = true;
-    }
-    if (sim->observer.copies_changed) observe_losses(sim);
+    if (!sim->forming) finish_command(sim, command);
     return true;
+}
+
+bool sim_is_forming(const Sim *sim)
+{
+    return sim->forming != NULL;
+}
+
+void sim_continue_forming(Sim *sim)
+{
+    form_continue(sim);
+    if (!sim->forming) finish_command(sim, &(Command){.kind = CMD_FORM, .host = HOST_NONE});
 }
