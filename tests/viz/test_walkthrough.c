@@ -406,6 +406,99 @@ static void a_slice_ends_after_many_events(void)
     bench_close(&bench);
 }
 
+static const char forming[] = "spawn(function() report('other task', 1) end)\n"
+                              "local c = cluster { primaries = 100, replicas = 1, keys = 500 }\n"
+                              "report('primaries', #c:primaries()) wait '10ms'";
+
+static void open_within_forming(void)
+{
+    bench_open(&bench, forming);
+    app->source.options.reads_lazily = true;
+    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    while (trace_count(app->source.trace) < 10000) {
+        walkthrough_pass_time(app, 16, NULL);
+        frame(&bench);
+    }
+    CU_ASSERT(screen->is_loading && sim_is_forming(script_sim(app->source.script)));
+}
+
+static uint64_t close_with_hash(void)
+{
+    uint64_t hash = trace_hash(app->source.trace);
+    bench_close(&bench);
+    return hash;
+}
+
+static void forming_is_sliced_without_changing_the_run(void)
+{
+    open_run(forming);
+    walkthrough_complete(app);
+    uint64_t hash = close_with_hash();
+
+    open_within_forming();
+    walkthrough_play_step(app, 0);
+    CU_ASSERT_EQUAL(app->model.state.seq, 0);
+    work();
+    CU_ASSERT(!screen->is_loading && app->model.states_ok == 200);
+    CU_ASSERT_EQUAL(close_with_hash(), hash);
+
+    open_within_forming();
+    walkthrough_toggle_dashboard(app);
+    CU_ASSERT_EQUAL(app->model.states_ok, 200);
+    walkthrough_toggle_dashboard(app);
+    work();
+    CU_ASSERT_EQUAL(close_with_hash(), hash);
+
+    open_within_forming();
+    bench_close(&bench); /* the sanitizers look for leaks */
+}
+
+/* The second cluster forms in a callback, where a task cannot be suspended. */
+static void later_clusters_are_formed_without_changing_the_run(void)
+{
+    static const char script[] =
+        "local function form() cluster { primaries = 60, formed = true } end\n"
+        "wait '1ms' form() wait '1ms' string.gsub('x', 'x', form) wait '1ms'";
+    CU_ASSERT(count_suspensions(script, false) > 0);
+}
+
+static uint64_t hash_after_crash_at_start(void)
+{
+    walkthrough_command(app, (LiveCommand){LIVE_CRASH, 5, HOST_NONE});
+    while (app->walk.pending.action) walkthrough_pass_time(app, 0, NULL);
+    CU_ASSERT_EQUAL(app->model.state.hosts.items[5].status, PROCESS_DEAD);
+    source_run(&app->source, 20 * SIM_MS);
+    return close_with_hash();
+}
+
+static void a_change_waits_until_the_cluster_is_formed(void)
+{
+    open_run(forming);
+    uint64_t hash = hash_after_crash_at_start();
+    open_within_forming();
+    CU_ASSERT_EQUAL(hash_after_crash_at_start(), hash);
+    open_run(forming);
+    work(); /* so the change needs a replay */
+    CU_ASSERT_EQUAL(hash_after_crash_at_start(), hash);
+}
+
+static uint64_t tick(void *now)
+{
+    return ++*(uint64_t *)now;
+}
+
+static void a_turn_works_for_its_spare_time(void)
+{
+    uint64_t now = 0;
+    open_run(crash);
+    walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now, .spare_ms = 12});
+    CU_ASSERT_EQUAL(now, 12);
+    SimTime end = source_end(&app->source);
+    walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now}); /* it is late */
+    CU_ASSERT(now == 13 && source_end(&app->source) > end);
+    bench_close(&bench);
+}
+
 static void a_long_start_is_loaded_past_its_peer_tables(void)
 {
     char path[] = "/tmp/slotscope-walkthrough-XXXXXX";
@@ -451,6 +544,10 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, a_mass_crash_is_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, keyframes_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_slice_ends_after_many_events);
+    CU_ADD_TEST(suite, forming_is_sliced_without_changing_the_run);
+    CU_ADD_TEST(suite, later_clusters_are_formed_without_changing_the_run);
+    CU_ADD_TEST(suite, a_change_waits_until_the_cluster_is_formed);
+    CU_ADD_TEST(suite, a_turn_works_for_its_spare_time);
     CU_ADD_TEST(suite, a_long_start_is_loaded_past_its_peer_tables);
     CU_ADD_TEST(suite, the_end_card_gives_extent_and_results);
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);

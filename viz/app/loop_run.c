@@ -88,11 +88,21 @@ static int rest_of_frame(const RunLoop *run, uint64_t begun)
     return spent < FRAME_MS ? (int)(FRAME_MS - spent) : 1;
 }
 
+/* Input is answered at once. Where drawing is slow, it must not starve the work ahead. */
+static uint32_t spare_ms(const RunLoop *run)
+{
+    uint32_t rest = (uint32_t)rest_of_frame(run, run->frame_at);
+    if (run->app->dirty) return 0;
+    return rest > FRAME_MS / 3 ? rest : FRAME_MS / 3;
+}
+
 /* How long to wait for input; negative: until there is some. */
 static int timeout_ms(const RunLoop *run, const Wall *wall)
 {
     App *app = run->app;
     if (app->dirty || tabs_are_busy(app)) return 0;
+    if (walkthrough_is_shown(app) && walkthrough_has_work(app))
+        return 0; /* it uses the spare time */
     if (app->lesson.is_shown) return lesson_is_busy(app) ? rest_of_frame(run, run->frame_at) : -1;
     bool is_paused =
         app->branches ? app->branches->picture.ui.paused : app->ui.paused || app->ui.question_open;
@@ -136,6 +146,7 @@ Destination loop_run(Loop *loop, App *app, Start *start)
         if (app->dirty) show(&run);
         set_title(&run);
         take_input(&run, timeout_ms(&run, &wall));
+        wall.spare_ms = spare_ms(&run);
         play_turn(app, &wall);
         if (app->source.status == SCRIPT_FAILED && !has_reported) {
             loop_refuse(app->source.failure.text);
@@ -150,7 +161,7 @@ Destination loop_run(Loop *loop, App *app, Start *start)
 int loop_serve(Loop *loop, App *app, const Options *options)
 {
     RunLoop run = {.loop = loop, .app = app};
-    Wall wall = {.milliseconds = milliseconds, .state = loop->window};
+    Wall wall = {.milliseconds = milliseconds, .state = loop->window, .spare_ms = FRAME_MS / 2};
     Error err = {{0}};
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);

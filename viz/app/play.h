@@ -20,8 +20,9 @@ void play_took(App *app, uint64_t wall_ms); /* how long that took: longer stride
 typedef struct Wall { /* the clock of whoever shows the run: a window, a page */
     uint64_t (*milliseconds)(void *state);
     void *state;
-    uint64_t last; /* turn */
-    bool stood;    /* time stood then, at a pause or a question */
+    uint64_t last;     /* turn */
+    bool stood;        /* time stood then, at a pause or a question */
+    uint32_t spare_ms; /* that a turn can take without delaying the next frame */
 } Wall;
 void wall_start(Wall *wall, const App *app); /* time begins to pass now */
 /* Between two pictures: lets the time pass since the last turn. */

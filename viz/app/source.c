@@ -178,13 +178,17 @@ void source_close(Source *source)
     memset(source, 0, sizeof(*source));
 }
 
+bool source_is_suspended(const Source *source)
+{
+    return source->script && (!source->has_begun || script_is_suspended(source->script));
+}
+
 /* As far as the script goes: its end is the end of the run, unless somebody wants more. */
 static void run_script(Source *source, SimTime time, bool is_slice)
 {
     Error failure;
     if (!source->script) return;
-    if (source->has_begun && time <= source_end(source) && !script_is_suspended(source->script))
-        return;
+    if (time <= source_end(source) && !source_is_suspended(source)) return;
     source->has_begun = true;
     /* What was begun by hand goes on after the end of the script. */
     ScriptStatus status =
@@ -393,4 +397,12 @@ void source_follow(Source *source, SimTime time, uint32_t *done)
     }
     if (source->status == SCRIPT_RUNNING) source_run_script(source, time);
     else source_run(source, time);
+}
+
+void source_follow_slice(Source *source, SimTime time, uint32_t *done)
+{
+    if (*done < source->by_hand.count && source->by_hand.items[*done].time < time)
+        time = source->by_hand.items[*done].time;
+    if (source->status == SCRIPT_RUNNING) source_run_slice(source, time);
+    if (!source_is_suspended(source)) source_follow(source, time, done);
 }

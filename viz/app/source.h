@@ -5,7 +5,7 @@
 #include "lua/run/replay.h"
 #include "lua/run/runner.h"
 
-#define SOURCE_FIRST_RECORDS 100000U
+#define SOURCE_FIRST_RECORDS 100000U /* of a lazily read trace, are read when it is opened */
 
 typedef struct SourceOptions {
     uint64_t seed;
@@ -19,8 +19,9 @@ typedef struct SourceOptions {
     ScriptSkippedFault spared; /* a fault that this future does not have */
     ScriptPause pause;
     ScriptWatchdog *watchdog;
-    bool has_learner;  /* the goals of a lab wait for the user */
-    bool reads_lazily; /* of a trace, only SOURCE_FIRST_RECORDS are read when it is opened */
+    bool has_learner; /* the goals of a lab wait for the user */
+    /* A walkthrough may open before the start of the run is read or simulated. */
+    bool reads_lazily;
 } SourceOptions;
 
 /* A command given by hand, kept so that the run can be done again without the last one. */
@@ -91,5 +92,9 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
 /* Runs a copy on, and gives it its commands by hand when their time comes; `done` counts them. Where its script ends it
  * stops; the next call goes on from there. */
 void source_follow(Source *source, SimTime time, uint32_t *done);
+/* The same, but it may stop earlier, as source_run_slice does. */
+void source_follow_slice(Source *source, SimTime time, uint32_t *done);
+/* Whether the script has more to do at source_end: it has not begun, or a slice has ended there. */
+bool source_is_suspended(const Source *source);
 
 #endif

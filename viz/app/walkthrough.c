@@ -42,6 +42,8 @@ static void settle(App *app)
 
 static void move_to(App *app, Moment moment)
 {
+    if (app->walk.screen.is_loading && moment.time == 0)
+        moment = now_of(app); /* loading gets there */
     model_seek_moment(&app->model, moment.seq, moment.time);
     app->walk.held_ms = 0;
     app->walk.screen.is_slide = false;
@@ -149,9 +151,7 @@ bool walkthrough_open(App *app)
     app->live.screen.figure.subject = HOST_NONE;
     text_clear(&app->live.screen.event);
     lesson_bind_screen(app);
-    source_run_script(&app->source, 0);
-    app->index.limit = app->index.seq + SOURCE_FIRST_RECORDS;
-    walk->screen.is_loading = walkthrough_has_long_start(app);
+    walkthrough_begin_run(app);
     if (app->model.state.seq == 0 && !walk->screen.is_loading) model_seek(&app->model, 0);
     jump_to(app, app->model.time > 0 ? walk->screen.step : 0, now_of(app));
     if (app->model.time == 0 && walk->screen.step > 0) walkthrough_play_step(app, 0);
@@ -307,9 +307,11 @@ void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     live->figure.elapsed += wall_ms;
     walk->event_ms = live->event.size > 0 ? walk->event_ms + wall_ms : 0;
     if (walk->event_ms > EVENT_MS) text_clear(&live->event);
+    settle(app);
+    /* Playing comes first, so that the work ahead gets only the rest of the turn. */
+    if (walk->wanted == 0 && wall_ms > 0 && is_playing(app)) play(app, wall_ms);
     walkthrough_work(app, wall);
     if (!walkthrough_is_shown(app)) return;
     settle(app);
     if (walk->wanted > 0) walkthrough_go_to(app, walk->wanted - 1, walk->wants_final);
-    else if (wall_ms > 0 && is_playing(app)) play(app, wall_ms);
 }

@@ -56,6 +56,8 @@ void walkthrough_read_to(App *app, Moment moment); /* which exists */
 void walkthrough_complete(App *app);               /* runs and reads to the end */
 /* Whether records of time 0 are still unread. A formed cluster of 2,000 nodes has millions. */
 bool walkthrough_has_long_start(const App *app);
+/* Simulates and reads time 0, or sets `is_loading` and leaves that to later turns. */
+void walkthrough_begin_run(App *app);
 bool walkthrough_has_work(const App *app);
 void walkthrough_work(App *app, const Wall *wall);
 /* Carries out a command, or WALK_UNDO, at the moment that is shown. That may take several turns. */

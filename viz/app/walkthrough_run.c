@@ -1,7 +1,6 @@
 /* walkthrough_run.c -- simulates, reads and changes the run in slices; see walkthrough.h. */
 #include "viz/app/app.h"
 
-#include "lua/host/script_slice.h"
 #include "sim/trace/peer_runs.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
@@ -9,14 +8,15 @@
 #include "viz/scene/markup.h"
 #include "viz/terminal/terminal.h"
 
-#define WORK_MS        8U   /* of wall time between two frames */
-#define READ_WORK_MS   3U   /* for a stored trace, which is read faster than it plays */
-#define URGENT_WORK_MS 40U  /* while the viewer waits for it */
+#define WORK_MS        2U   /* of wall time in a turn, even if none is spare */
+#define HOSTS_PER_MS   600U /* a larger cluster gets more */
+#define URGENT_WORK_MS 25U  /* while nothing plays until it is done */
+#define OPENING_SLICES 16U  /* so that a small run opens with its first picture */
 #define SLICE_WORK     400U /* events and records */
 #define SLICE_MIN      ((SimSpan)50)
 #define SLICE_MAX      ((SimSpan)400 * SIM_MS) /* divided by the number of hosts */
-#define READ_RECORDS   2000U
-#define LOAD_RECORDS   200000U /* of time 0, that the model folds between two frames */
+#define READ_RECORDS   1000U
+#define LOAD_RECORDS   100000U /* of time 0, that the model folds in one slice */
 #define AHEAD_SPAN     ((SimSpan)600 * SIM_SEC)
 #define AHEAD_RECORDS  2000000U
 #define WANTED_FACTOR  10U /* so much further ahead is a wanted step looked for */
@@ -119,32 +119,52 @@ static uint64_t work_done(const Source *source)
     return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
 }
 
+static bool is_starting(const Source *source)
+{
+    return source_end(source) == 0 && source_is_suspended(source);
+}
+
+void walkthrough_begin_run(App *app)
+{
+    Source *source = &app->source;
+    if (!source->options.reads_lazily || app->ui.is_served) source_run_script(source, 0);
+    for (uint32_t i = 0; i < OPENING_SLICES && is_starting(source); i++)
+        source_run_slice(source, 0);
+    app->index.limit = app->index.seq + SOURCE_FIRST_RECORDS;
+    app->walk.screen.is_loading = is_starting(source) || walkthrough_has_long_start(app);
+}
+
 static bool can_simulate(const App *app)
 {
     const Source *source = &app->source;
     uint64_t factor = app->walk.wanted > 0 ? WANTED_FACTOR : 1;
-    if (app->walk.pending.action) return source_end(source) < app->walk.pending_at;
+    if (app->walk.screen.is_loading) return is_starting(source);
+    if (app->walk.pending.action)
+        return source_end(source) < app->walk.pending_at || source_is_suspended(source);
     return !is_simulated(app) && !app->ui.is_served &&
            source_end(source) < app->time + factor * AHEAD_SPAN &&
            trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
 }
 
-/* After a mass failure a microsecond holds thousands of events, so the slices follow the work that they find. */
+/* After a mass failure a microsecond holds thousands of events, so the slices follow the work that they find. While the
+ * script runs, it ends them itself. */
 static void simulate_slice(App *app)
 {
     Walkthrough *walk = &app->walk;
     Source *source = &app->source;
     SimSpan longest = SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
-    SimTime until = source_end(source) + SLICE_MIN + walk->slice;
+    SimTime until =
+        source_end(source) + (source->status == SCRIPT_RUNNING ? longest : SLICE_MIN + walk->slice);
+    if (is_starting(source)) until = 0;
     uint64_t before = work_done(source);
     if (walk->pending.action)
-        source_follow(source, until < walk->pending_at ? until : walk->pending_at, &walk->replayed);
+        source_follow_slice(source, until < walk->pending_at ? until : walk->pending_at,
+                            &walk->replayed);
     else if (source->status == SCRIPT_RUNNING) source_run_slice(source, until);
     else source_run(source, until < walk->run_until ? until : walk->run_until);
     uint64_t work = work_done(source) - before;
     walk->slice = work > SLICE_WORK ? walk->slice * SLICE_WORK / work : 2 * walk->slice + SLICE_MIN;
     if (walk->slice > longest) walk->slice = longest;
-    if (script_is_suspended(source->script)) walk->slice = 0; /* a burst of events follows */
 }
 
 /* --- changes --- */
@@ -203,6 +223,7 @@ static bool rewind_run(App *app, SimTime time, bool keeps_last)
     }
     source_close(&app->source);
     app->source = copy;
+    app->source.options.reads_lazily = true;
     app->walk.replayed = 0;
     if (!keeps_last) hand_log(app, time, "-- the lines of this time were undone");
     else if (copy.by_hand.count < original.by_hand.count)
@@ -215,7 +236,7 @@ static bool rewind_run(App *app, SimTime time, bool keeps_last)
     app->answers.count = 0;
     hand_take_run(app, 0);
     app->answers.count = answered;
-    app->index.limit = SOURCE_FIRST_RECORDS;
+    walkthrough_begin_run(app);
     return true;
 }
 
@@ -238,8 +259,8 @@ void walkthrough_command(App *app, LiveCommand command)
     text_clear(&app->live.screen.event);
     walk->pending = command;
     walk->pending_at = time;
-    if (is_present) carry_out(app);
-    else walkthrough_seek(app, 0);
+    if (!is_present) walkthrough_seek(app, 0);
+    else if (!walk->screen.is_loading && !source_is_suspended(source)) carry_out(app);
 }
 
 /* --- between two frames --- */
@@ -249,12 +270,14 @@ static bool has_unread(const App *app)
     return moment_is_after(end_of(&app->source), app->walk.read);
 }
 
-/* The model waits until time 0 is read, because a keyframe usually follows that. */
+/* The model waits until time 0 is read, because a keyframe usually follows that. The first records define the nodes
+ * and cost the most, so the slices begin small. */
 static void load_start(App *app)
 {
     const Trace *trace = app->source.trace;
-    if (walkthrough_has_long_start(app)) return;
-    uint64_t last = trace_last_at(trace, 0), next = app->model.state.seq + LOAD_RECORDS;
+    uint64_t seq = app->model.state.seq, count = READ_RECORDS + seq / 8;
+    uint64_t last = trace_last_at(trace, 0),
+             next = seq + (count < LOAD_RECORDS ? count : LOAD_RECORDS);
     for (uint32_t i = 0; i < trace_keyframe_count(trace) && trace_keyframe_seq(trace, i) <= last;
          i++)
         if (trace_keyframe_seq(trace, i) > next) next = trace_keyframe_seq(trace, i);
@@ -268,24 +291,43 @@ bool walkthrough_has_work(const App *app)
            can_simulate(app);
 }
 
+/* False if there is nothing to do. */
+static bool work_slice(App *app)
+{
+    const Walkthrough *walk = &app->walk;
+    if (can_simulate(app) && trace_count(app->source.trace) < walk->read.seq + READ_RECORDS)
+        simulate_slice(app);
+    else if (walk->screen.is_loading && !is_starting(&app->source) &&
+             (walk->read.time > 0 || !has_unread(app)))
+        load_start(app);
+    else if (has_unread(app)) read_slice(app);
+    else return false;
+    return true;
+}
+
+/* When playback catches up with the simulation, it slows down and the frame rate is kept. */
+static uint32_t work_ms(const App *app, const Wall *wall)
+{
+    const Walkthrough *walk = &app->walk;
+    uint32_t least = WORK_MS + app->model.hosts.count / HOSTS_PER_MS;
+    if (walk->wanted > 0 || walk->pending.action || walk->screen.is_loading) return URGENT_WORK_MS;
+    return wall->spare_ms > least ? wall->spare_ms : least;
+}
+
+static void follow_replay(App *app)
+{
+    if (app->walk.screen.is_loading) return;
+    if (can_simulate(app) || has_unread(app)) walkthrough_seek(app, app->walk.read.time);
+    else carry_out(app);
+}
+
 void walkthrough_work(App *app, const Wall *wall)
 {
-    Walkthrough *walk = &app->walk;
-    bool is_urgent = walk->wanted > 0 || walk->pending.action ||
-                     (!app->ui.paused && app->time >= walk->read.time);
-    uint32_t usual = app->source.script ? WORK_MS : READ_WORK_MS;
-    uint64_t deadline = wall ? wall->last + (is_urgent ? URGENT_WORK_MS : usual) : 0;
-    do {
-        if (can_simulate(app) && trace_count(app->source.trace) < walk->read.seq + READ_RECORDS)
-            simulate_slice(app);
-        else if (has_unread(app)) read_slice(app);
-        else break;
-    } while (wall && wall->milliseconds(wall->state) < deadline);
-    if (has_unread(app)) read_slice(app);
-    if (walk->screen.is_loading) load_start(app);
-    if (walk->pending.action && (can_simulate(app) || has_unread(app)))
-        walkthrough_seek(app, walk->read.time);
-    else if (walk->pending.action) carry_out(app);
+    while (work_slice(app) && wall &&
+           wall->milliseconds(wall->state) < wall->last + work_ms(app, wall))
+        continue;
+    if (app->source.script && has_unread(app)) read_slice(app);
+    if (app->walk.pending.action) follow_replay(app);
     else if (app->source.by_hand.count > 0) live_report_warnings(app);
     if (lesson_is_available(app)) lesson_show(app, 0); /* a large trace whose first beat is late */
 }

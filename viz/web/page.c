@@ -47,7 +47,7 @@ static uint64_t milliseconds(void *state)
     return (uint64_t)emscripten_get_now();
 }
 
-static Wall wall = {.milliseconds = milliseconds};
+static Wall wall = {.milliseconds = milliseconds, .spare_ms = 10};
 
 /* How wide the player's font makes a text; proportional to the size. */
 EM_JS(float, js_text_width, (int face, float size, const char *chars, int count),
