@@ -9,11 +9,13 @@
  * that is early waits for the next thirtieth of a second without using it. Questions are skipped. The director, which
  * slows time down for rare messages, is off unless --director is given.
  *
- * With --walkthrough it plays that screen instead. Input waits for at most the slowest frame. */
+ * With --walkthrough it plays that screen instead. Input waits for at most the slowest frame. The window also
+ * works ahead instead of waiting for the next frame (Wall.spare_ms), so it needs fewer frames for a simulated run. */
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
 #include "viz/sdl/painter.h"
 
+#include <math.h>
 #include <sys/resource.h>
 
 #define FRAME_MS (1000.0 / 30)
@@ -71,7 +73,7 @@ static void print_times(const char *label, Times *times)
         printf("   %s %5.1f %6.1f", names[part], values[count / 2], values[count - 1]);
     }
     for (uint32_t i = 0; i < count; i++) late += times->of[PART_FRAME].items[i] > FRAME_MS;
-    printf("   late %u\n", late);
+    printf("   p99 %5.1f   late %u\n", times->of[PART_FRAME].items[count * 99 / 100], late);
     fflush(stdout);
     for (uint32_t part = 0; part < PART_COUNT; part++) array_deinit(NULL, &times->of[part]);
 }
@@ -111,9 +113,12 @@ static void play(Player *player)
     wall_start(&wall, app);
     /* A scenario does what it does at time 0 in the first turn in which time passes. */
     player->waited_ms += 1;
-    frame(player, &wall, parts);
-    while (app->walk.screen.is_loading) frame(player, &wall, parts); /* those show no cluster */
+    double opening = cpu_ms(), slowest = frame(player, &wall, parts);
+    while (app->walk.screen.is_loading) /* those show no cluster */
+        slowest = fmax(slowest, frame(player, &wall, parts));
     figure("seconds until the first picture", cpu_seconds(), 0);
+    figure("ms until the first frame begins", opening, 0);
+    figure("ms of the slowest frame until the first picture", slowest, 0);
     printf("ms of a frame: median and slowest; late: above %.1f\n", FRAME_MS);
     wall_start(&wall, app);
     player->waited_ms += FRAME_MS;
