@@ -91,9 +91,12 @@ static int rest_of_frame(const RunLoop *run, uint64_t begun)
 /* Input is answered at once. Where drawing is slow, it must not starve the work ahead. */
 static uint32_t spare_ms(const RunLoop *run)
 {
+    const App *app = run->app;
+    if (app->dirty || !walkthrough_is_shown(app) || !walkthrough_has_work(app)) return 0;
+    uint64_t share = (window_milliseconds(run->loop->window) - run->frame_at) * 2 / 3;
+    uint32_t least = share < FRAME_MS ? (uint32_t)share : FRAME_MS;
     uint32_t rest = (uint32_t)rest_of_frame(run, run->frame_at);
-    if (run->app->dirty) return 0;
-    return rest > FRAME_MS / 3 ? rest : FRAME_MS / 3;
+    return rest > least ? rest : least;
 }
 
 /* How long to wait for input; negative: until there is some. */
