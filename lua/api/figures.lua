@@ -25,6 +25,7 @@ local function chart_problem(cells)
     return "stack names the two parts of each bar; give two names, list results of report in show, and omit series"
   end
   if measures == #show then
+    if cells.goal then return "goal describes bars; list results of report in show" end
     if cells.max or cells.limit then return "max and limit describe bars; list results of report in show" end
     return (cells.labels or cells.series or cells.harm) and "labels, series and harm describe bars; list results of report in show" or nil
   end
@@ -72,7 +73,7 @@ return {
 
   { "migration", nodes = 2, watch = "slot",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },
-    parts = { "ask", "detours", "epochs", "plan", "rules", "steps", "stream" } },
+    parts = { "ask", "detours", "epochs", "plan", "rules", "steps", "stream", "claim" } },
 
   { "sequence", actors = { 2, 5 }, problem = sequence_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time", span = "span", unknown = "node", upto = "integer",
@@ -93,11 +94,11 @@ return {
 
   { "queue", watch = "load",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", limit = "integer", max = "integer" },
-    parts = { "throughput", "latency", "request", "utilisation", "machine" } },
+    parts = { "throughput", "latency", "request", "utilisation", "machine", "machines" } },
 
   { "chart", problem = chart_problem, measures = MEASURES,
     options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts",
-                marks = "texts", stack = "texts", max = "integer", limit = "integer" },
+                marks = "texts", stack = "texts", max = "integer", limit = "integer", goal = "span" },
     parts = { "events" } },
 
   { "evidence", has_sources = true, options = { title = "text" } },

@@ -115,6 +115,20 @@ static void bars_keep_their_units(void)
     bench_close(&bench);
 }
 
+static void a_goal_has_the_scale_of_the_durations(void)
+{
+    Bench bench;
+    bench_open(&bench, "cluster { formed = true } report('a', duration '2ms')\n"
+                       "figure { 'chart', show = 'a', goal = '0.5ms' } beat 'a'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *line = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "limit");
+    const DiagramObject *bar = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "a");
+    float part = line && bar ? (line->bounds.x - bar->bounds.x) / bar->bounds.w : 0;
+    CU_ASSERT(part > 0.2f && part < 0.26f && still_has_text(still, "goal: 0.5 ms"));
+    bench_close(&bench);
+}
+
 void test_figure_chart_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_chart", NULL, NULL);
@@ -124,4 +138,5 @@ void test_figure_chart_suite(void)
     CU_ADD_TEST(suite, a_named_report_marks_its_moment);
     CU_ADD_TEST(suite, a_stacked_bar_adds_its_parts);
     CU_ADD_TEST(suite, bars_keep_their_units);
+    CU_ADD_TEST(suite, a_goal_has_the_scale_of_the_durations);
 }

@@ -318,6 +318,37 @@ static void small_areas_shorten_requests_and_steps(void)
     bench_close(&bench);
 }
 
+static void messages_from_the_target_are_drawn(void)
+{
+    Bench bench;
+    bench_open(&bench, CLUSTER HALF_MOVED
+               "figure { 'migration', c.n1, c.n2, slot = 1179, show = 'claim' }\n"
+               "beat 'a' c.n2:migrate(c.n1, key(1))\n"
+               "beat 'b' c.n2:setslot(1179, 'node', c.n2) wait '2s'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "RESTORE") && !still_has_text(still, "claim"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(!still_has_text(still, "RESTORE") && still_has_text(still, "claim"));
+    bench_close(&bench);
+}
+
+static void a_command_for_both_nodes_has_two_arrows(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               CLUSTER HALF_MOVED "local a = c:client { rate = 0 } a:get 'x'\n"
+                                  "for _, nodes in ipairs { { c.n1 }, { c.n2, c.n1 } } do\n"
+                                  "  figure { 'migration', c.n1, c.n2, a, slot = 1179 } beat 'a'\n"
+                                  "  for _, n in ipairs(nodes) do n:setslot(1179, 'stable') end\n"
+                                  "  a:get(key(1))\n"
+                                  "end");
+
+    uint32_t arrows = still_count(still_of_beat(&bench, 1), OBJECT_ARROW);
+    CU_ASSERT_EQUAL(still_count(still_of_beat(&bench, 2), OBJECT_ARROW), arrows + 1);
+    bench_close(&bench);
+}
+
 void test_figure_migration_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_migration", NULL, NULL);
@@ -338,4 +369,6 @@ void test_figure_migration_suite(void)
     CU_ADD_TEST(suite, a_lesson_needs_only_a_key);
     CU_ADD_TEST(suite, small_areas_shorten_requests_and_steps);
     CU_add_test(suite, "keys on disk are not lost", keys_on_disk_are_not_lost);
+    CU_ADD_TEST(suite, messages_from_the_target_are_drawn);
+    CU_ADD_TEST(suite, a_command_for_both_nodes_has_two_arrows);
 }

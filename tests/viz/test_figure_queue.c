@@ -56,8 +56,8 @@ static void two_clusters_stand_side_by_side(void)
                        "figure { 'queue', lone, b } beat 'c' lone[1]:kill() wait '90ms'");
 
     const Diagram *still = still_of_beat(&bench, 1);
-    CU_ASSERT(still_has_text(still, "Together: 170,000") &&
-              still_has_text(still, "Together: 57,000"));
+    CU_ASSERT(still_has_text(still, "Total: about 170,000") &&
+              still_has_text(still, "Total: about 57,000"));
     still = still_of_beat(&bench, 2);
     const DiagramObject *key = diagram_find(still, OBJECT_KEY, HOST_NONE, "cart:mia");
     const DiagramObject *next = diagram_find(still, OBJECT_NODE, HOST_NONE, "b2");
@@ -85,6 +85,20 @@ static void every_node_has_a_column_of_utilisation(void)
     bench_close(&bench);
 }
 
+static void each_node_can_have_its_own_machine(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true }\n"
+                       "figure { 'queue', c, show = 'machines' } beat 'a'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *first = diagram_find(still, OBJECT_SHAPE, 0, "machine");
+    const DiagramObject *second = diagram_find(still, OBJECT_SHAPE, 1, "machine");
+    CU_ASSERT(first && second && first->bounds.y + first->bounds.h < second->bounds.y);
+    CU_ASSERT(still_has_text(still, "Total: 0 a second"));
+    bench_close(&bench);
+}
+
 void test_figure_queue_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_queue", NULL, NULL);
@@ -92,4 +106,5 @@ void test_figure_queue_suite(void)
     CU_ADD_TEST(suite, the_busiest_of_many_nodes_get_a_row);
     CU_ADD_TEST(suite, two_clusters_stand_side_by_side);
     CU_ADD_TEST(suite, every_node_has_a_column_of_utilisation);
+    CU_ADD_TEST(suite, each_node_can_have_its_own_machine);
 }

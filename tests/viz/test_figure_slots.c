@@ -183,6 +183,20 @@ static void each_client_has_its_own_map(void)
     bench_close(&bench);
 }
 
+static void a_single_slot_of_a_map_is_named(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "local a = c:client { rate = 0, refresh = false } a:get 'x'\n"
+                       "c:reshard { slots = '1190-1192', to = c.n2 }\n"
+                       "figure { 'slots', c, a, show = 'maps' } beat 'a'\n"
+                       "beat 'b' a:get 'cart:mia'");
+
+    CU_ASSERT(!still_has_text(still_of_beat(&bench, 1), "slot 1191"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "slot 1191"));
+    bench_close(&bench);
+}
+
 void test_figure_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("slots figure", NULL, NULL);
@@ -193,4 +207,5 @@ void test_figure_slots_suite(void)
     CU_ADD_TEST(suite, a_large_cluster_keeps_both_ends_of_a_move);
     CU_ADD_TEST(suite, a_crashed_node_without_slots_keeps_its_lane_while_it_is_named);
     CU_ADD_TEST(suite, a_new_divisor_leaves_a_key_on_the_wrong_server);
+    CU_ADD_TEST(suite, a_single_slot_of_a_map_is_named);
 }

@@ -159,15 +159,18 @@ static void draw_label_above(Diagram *diagram, const BarLayout *layout, const ch
     diagram_text(diagram, at, layout->label, text);
 }
 
-static void draw_limit(Diagram *diagram, const Axis *axis, double limit)
+static void draw_limit(Diagram *diagram, const Axis *axis, const Bars *bars)
 {
-    Point top = {axis_position(axis, limit), axis->area.y};
+    TextStyle style = {.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+    Point top = {axis_position(axis, bars->limit), axis->area.y};
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "limit");
     draw_line(&diagram->list, top, (Point){top.x, rect_bottom(axis->area)},
               stroke_dashed(diagram->colors.text, 3, 8, 6));
-    diagram_label(diagram, (Point){top.x, top.y - LABEL_HEIGHT / 2},
-                  (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "limit: %s%s",
-                  count_text((uint64_t)limit).chars, axis->unit && axis->unit[0] == '%' ? "%" : "");
+    top.y -= LABEL_HEIGHT / 2;
+    if (bars->goal.chars[0]) diagram_label(diagram, top, style, "goal: %s", bars->goal.chars);
+    else
+        diagram_label(diagram, top, style, "limit: %s%s", count_text((uint64_t)bars->limit).chars,
+                      axis->unit && axis->unit[0] == '%' ? "%" : "");
 }
 
 void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
@@ -179,7 +182,7 @@ void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
     BarLayout layout = layout_of(diagram, bars, area);
     layout.axis.unit = bars->unit;
     chart_draw_axis(diagram, &layout.axis);
-    if (bars->limit > 0) draw_limit(diagram, &layout.axis, bars->limit);
+    if (bars->limit > 0) draw_limit(diagram, &layout.axis, bars);
     for (uint32_t i = 0; i < bars->row_count; i++) {
         const BarRow *row = &bars->rows[i];
         float middle = area.y + ((float)i + 0.5f) * layout.row_height + layout.label_height / 2;

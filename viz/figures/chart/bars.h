@@ -30,6 +30,7 @@ typedef struct Bars {
     FigureText stack[2]; /* the names of the parts; empty unless the bars are stacked */
     double most;         /* the axis reaches at least this value */
     double limit;        /* a line across the bars; 0: none */
+    FigureText goal;     /* replaces the label of that line */
     const char *unit;    /* of the axis; may be NULL */
 } Bars;
 

@@ -64,6 +64,7 @@ static void use_milliseconds(Bars *bars)
 {
     bars->unit = "ms";
     bars->most *= 1000;
+    bars->limit *= 1000;
     for (uint32_t row = 0; row < bars->row_count; row++) {
         for (uint32_t i = 0; i < BAR_SERIES_MAX; i++) bars->rows[row].bars[i].value *= 1000;
     }
@@ -124,6 +125,11 @@ static void read_bars(Bars *bars, const FigureInput *input)
     }
     uint32_t number;
     if (figure_number(input, "limit", UINT32_MAX, &number)) bars->limit = number;
+    if (figure_option(input, "goal", 0, &text)) {
+        Bar goal = parse_result(figure_text(text), 0).bar;
+        bars->limit = goal.value;
+        bars->goal = goal.text;
+    }
     if (figure_number(input, "max", UINT32_MAX, &number)) bars->most = fmax(bars->most, number);
     bars->most = fmax(bars->most, bars->limit);
     if (bars->unit && strcmp(bars->unit, "s") == 0 && bars->most < 1) use_milliseconds(bars);

@@ -1,11 +1,13 @@
 /* path.c -- what lies between the cards: the way of the keys, their count, and a change of owner. */
 #include "viz/figures/migration/parts.h"
 
+#include "sim/trace/record.h"
 #include "viz/figures/migration/orders.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define ARC_POINTS  25u
 #define OWNER_WIDTH 216.0f /* of the label that names another owner */
@@ -66,6 +68,49 @@ static bool moves_keys_back(const MigrationScene *scene)
     const Exchange *last = commands->count > 0 ? &commands->items[commands->count - 1] : NULL;
     return last && last->node == scene->migration.hosts[SIDE_TARGET] &&
            order_key(last->command, scene->migration.slot, 0).size > 0;
+}
+
+/* A message from one card to the other, when they stand side by side. */
+static void draw_across(const MigrationScene *scene, Side from, float y, PillLook look)
+{
+    Rect middle = scene->layout.middle;
+    Point ends[] = {{middle.x, y}, {rect_right(middle), y}};
+    look.align = ALIGN_CENTER;
+    diagram_arrow(scene->diagram, look.message, (Point[]){ends[from], ends[from == SIDE_SOURCE]}, 2,
+                  (ArrowStyle){.is_dashed = look.kind == PILL_ASK});
+    diagram_pill(scene->diagram, look, (Point){rect_center(middle).x, y});
+}
+
+/* A MIGRATE against the direction of the marks: the source redirects its RESTORE. */
+static bool draw_refused_return(const MigrationScene *scene)
+{
+    const Chain *commands = &scene->traffic.commands;
+    if (!moves_keys_back(scene) || commands->count != 1) return false;
+    const Exchange *migrate = &commands->items[0];
+    if (migrate->ended == 0) return false;
+    TraceRecord record;
+    trace_get(scene->input->model->trace, migrate->ended, &record);
+    if (record.type != TRACE_CALL_REPLIED ||
+        !strstr(figure_text(record.u.CALL_REPLIED.reply).chars, "error: ASK"))
+        return false;
+    float y = scene->layout.path_y;
+    draw_across(scene, SIDE_TARGET, y - LANE_GAP - 4,
+                (PillLook){migrate->sent, PILL_REQUEST, .text = "RESTORE"});
+    draw_across(scene, SIDE_SOURCE, y, (PillLook){migrate->ended, PILL_ASK, .text = "ASK"});
+    return true;
+}
+
+/* `show = "claim"`: the source has given up the slot that the target took in this beat. */
+static bool draw_claim(const MigrationScene *scene)
+{
+    const Migration *migration = &scene->migration;
+    if (!figure_lists(scene->input, "show", "claim") ||
+        migration->taken <= scene->input->begin.seq ||
+        migration_claims(scene->input->model, migration->hosts[SIDE_SOURCE], migration->slot))
+        return false;
+    draw_across(scene, SIDE_TARGET, scene->layout.path_y,
+                (PillLook){migration->taken, PILL_REPLY, .text = "claim"});
+    return true;
 }
 
 static void draw_way(const MigrationScene *scene)
@@ -222,7 +267,10 @@ void migration_draw_path(const MigrationScene *scene)
         migration_draw_stream(scene);
         return;
     }
-    if (!draw_transfer(scene)) draw_way(scene);
+    bool has_room = is_free && scene->layout.has_guest && !scene->layout.is_portrait;
+    bool has_message =
+        draw_transfer(scene) || (has_room && (draw_refused_return(scene) || draw_claim(scene)));
+    if (!has_message) draw_way(scene);
     draw_counts(scene);
     if (migration_side(migration, migration->owner) == SIDE_COUNT) draw_other_owner(scene);
 

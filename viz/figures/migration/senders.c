@@ -259,7 +259,7 @@ static void draw_operator(const MigrationScene *scene)
     }
 }
 
-/* Below a client, with its last command above it and an arrow to the node. */
+/* Below a client, with its last command above it and an arrow to each node that got it. */
 static void draw_operator_below(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;
@@ -269,10 +269,13 @@ static void draw_operator_below(const MigrationScene *scene)
     if (commands->count == 0 || scene->traffic.is_operator_down) return;
     Exchange command = abridged(scene, commands->items[commands->count - 1]);
     migration_fit_request(scene, &command, 0, layout->middle.w + 16);
-    bool is_left = command.node == scene->migration.hosts[SIDE_SOURCE];
-    Point way[] = {{is_left ? screen.x - 8 : rect_right(screen) + 8, y},
-                   {is_left ? layout->middle.x - 12 : rect_right(layout->middle) + 12, y}};
-    diagram_arrow(scene->diagram, 2 * command.sent, way, 2, (ArrowStyle){0});
+    for (const Exchange *each = commands->items; each < commands->items + commands->count; each++) {
+        if (strcmp(each->request, commands->items[commands->count - 1].request) != 0) continue;
+        bool is_left = each->node == scene->migration.hosts[SIDE_SOURCE];
+        Point way[] = {{is_left ? screen.x - 8 : rect_right(screen) + 8, y},
+                       {is_left ? layout->middle.x - 12 : rect_right(layout->middle) + 12, y}};
+        diagram_arrow(scene->diagram, 2 * each->sent, way, 2, (ArrowStyle){0});
+    }
     diagram_pill(scene->diagram,
                  (PillLook){2 * command.sent, PILL_REQUEST, command.request, .align = ALIGN_CENTER,
                             .size = TEXT_SIZE_SMALL, .width = layout->middle.w + 16},

@@ -66,11 +66,11 @@ static Point draw_row(const Queue *self, const NodeLoad *node, Rect row)
 }
 
 /* A frame around the cards, which are at the right of `rows`. */
-static void draw_shared_machine(const Queue *self, Rect rows)
+static void draw_machine(const Queue *self, HostId host, Rect rows)
 {
     float width = figure_is_narrow(self->input) ? CARD_COMPACT : CARD_WIDTH;
-    Rect frame = rect_inset(rect_take_right(&rows, width), -FRAME_MARGIN + 2, -FRAME_MARGIN / 2);
-    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "machine");
+    Rect frame = rect_inset(rect_take_right(&rows, width), -FRAME_MARGIN + 2, 0);
+    diagram_object(self->diagram, OBJECT_SHAPE, host, "machine");
     draw_rect(&self->diagram->list, frame, 16, self->diagram->colors.raised,
               stroke_solid(self->diagram->colors.text, 3));
 }
@@ -84,6 +84,8 @@ static void draw_rows(const Queue *self)
     Rect header = is_portrait ? rect_take_bottom(&area, QUEUE_HEADER - 8)
                               : rect_take_top(&area, QUEUE_HEADER);
     bool is_shared = figure_lists(self->input, "show", "machine");
+    bool is_separate = !is_shared && figure_lists(self->input, "show", "machines");
+    if (is_separate) area.w -= FRAME_MARGIN;
     if (is_shared) area = (Rect){area.x, area.y + 12, area.w - FRAME_MARGIN, area.h - 24};
     float source = is_portrait ? rect_take_top(&area, 106).y + 48 : rect_center(area).y;
     float left = queue_draw_clients(self, source), count = (float)self->load.row_count;
@@ -96,7 +98,9 @@ static void draw_rows(const Queue *self)
         pill_size = (Point){rect_right(area), source + 42};
         latency = (Point){left + 110, source - 24};
     }
-    if (is_shared) draw_shared_machine(self, rect_inset(area, 0, (area.h - pitch * count) / 2));
+    if (is_shared)
+        draw_machine(self, HOST_NONE,
+                     rect_inset(area, 0, (area.h - pitch * count - FRAME_MARGIN) / 2));
     queue_draw_total(self, header);
     queue_draw_pill_size(self, pill_size, ALIGN_RIGHT);
     if (queue_shows(self, "latency") && self->load.latency > 0)
@@ -105,8 +109,12 @@ static void draw_rows(const Queue *self)
                       "latency: %s", rounded_span_text(self->load.latency).chars);
     for (uint32_t i = 0; i < self->load.row_count; i++) {
         float top = rect_center(area).y + ((float)i - count / 2) * pitch;
-        Point end =
-            draw_row(self, &self->load.rows[i], (Rect){fork, top, rect_right(area) - fork, pitch});
+        Rect row = {fork, top, rect_right(area) - fork, pitch};
+        if (is_separate && self->load.rows[i].host != HOST_NONE) {
+            row = rect_inset(row, 0, 4);
+            draw_machine(self, self->load.rows[i].host, row);
+        }
+        Point end = draw_row(self, &self->load.rows[i], row);
         Point path[] = {
             start, {fork, source}, {fork, end.y}, {end.x - (is_narrow ? 4.0f : 10.0f), end.y}};
         bool is_level = fabsf(end.y - source) < 1;

@@ -275,9 +275,11 @@ void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card)
 void queue_draw_total(const Queue *self, Rect header)
 {
     if (!queue_shows(self, "throughput")) return;
-    bool is_tight = self->is_side && figure_is_narrow(self->input);
+    const char *total = self->load.throughput > 0 ? "Total: about " : "Total: ";
+    bool is_shared = self->is_side || figure_lists(self->input, "show", "utilisation");
+    bool is_tight = is_shared && figure_is_narrow(self->input);
     diagram_label(self->diagram, (Point){rect_right(header), header.y + 26},
                   (TextStyle){queue_heading_size(self), WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s%s",
-                  self->load.nodes > 1 && !is_tight ? "Together: " : "",
+                  self->load.nodes > 1 && !is_tight ? total : "",
                   queue_rate_text(self, self->load.throughput).chars);
 }

@@ -11,6 +11,7 @@
 #define CLIENTS_MAX 3u
 #define PITCH_MAX   124.0f
 #define CLIENT_ROW  68.0f /* in portrait, a client stands above its map */
+#define SINGLES_MAX 3u
 #define BAR_HEIGHT  44.0f
 
 typedef struct MapRow {
@@ -79,6 +80,30 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
     diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
 }
 
+/* Names the entries of a single slot, which are too thin to see, if they are few. No label begins before `left`. */
+static void draw_pins(Diagram *diagram, const ClientMap *map, Rect bar, float left)
+{
+    uint16_t slots[SINGLES_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < map->count; i++) {
+        uint32_t end = i + 1 < map->count ? map->items[i + 1].first : SLOT_COUNT;
+        if (end - map->items[i].first != 1 || map->items[i].host == HOST_NONE) continue;
+        if (count == SINGLES_MAX) return;
+        slots[count++] = map->items[i].first;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        char text[24];
+        snprintf(text, sizeof(text), "slot %u", slots[i]);
+        TextStyle style = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
+        float x = slots_x(bar, slots[i]), width = diagram_text_width(diagram, style, text);
+        float start = fmaxf(left, fminf(x - width / 2, rect_right(bar) - width));
+        if (start > x || start + width > rect_right(bar) + 1) continue;
+        diagram_label(diagram, (Point){start, bar.y - 34}, style, "%s", text);
+        diagram_arrow(diagram, 0, (Point[]){{x, bar.y - 20}, {x, bar.y - 2}}, 2, (ArrowStyle){0});
+        left = start + width + 12;
+    }
+}
+
 static void draw_rows(Diagram *diagram, const FigureInput *input, Rect area, MapRow *maps,
                       uint32_t count)
 {
@@ -91,8 +116,12 @@ static void draw_rows(Diagram *diagram, const FigureInput *input, Rect area, Map
     float pitch = floorf(fminf((area.h - BAR_HEIGHT - 16) / (float)count, PITCH_MAX + above));
     float y = area.y + floorf((area.h - BAR_HEIGHT - pitch * (float)count) / 2);
     for (uint32_t i = 0; i < count; i++) {
-        draw_row(diagram, input, &maps[i],
-                 (Rect){area.x + left, y + pitch * (float)i, area.w - left, RANGE_HEIGHT});
+        Rect row = {area.x + left, y + pitch * (float)i, area.w - left, RANGE_HEIGHT};
+        float laptop = is_stacked ? diagram_client_width(diagram, look_of(&maps[i])) + 32 : 0;
+        draw_row(diagram, input, &maps[i], row);
+        if (maps[i].host != HOST_NONE && pitch >= PITCH_MAX && row.y + above - area.y >= 48)
+            draw_pins(diagram, &input->model->state.hosts.items[maps[i].host].client_map, row,
+                      row.x + laptop);
         array_deinit(NULL, &maps[i].supplied);
     }
     Rect bar = {area.x + left, y + pitch * (float)count, area.w - left, BAR_HEIGHT};
