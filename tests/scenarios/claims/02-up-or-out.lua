@@ -23,10 +23,10 @@ end
 
 local function machine_of(name) return find(name):machine() end
 
-claim("This one has four **cores**", function() return machine_of("a1").cores == 4 and is_near(peaks.users1, SMALL) end)
-claim("A thread uses one core.", function() return is_near(peaks.users1, machine_of("a1").core_speed * SMALL) end)
+claim("and four **cores**", function() return machine_of("a1").cores == 4 and is_near(peaks.users1, SMALL) end)
+claim("which uses one core.", function() return is_near(peaks.users1, machine_of("a1").core_speed * SMALL) end)
 claim("is a **hot key**.", function() return is_near(peaks.users2, 4 * SMALL) and is_near(peaks.users4, 4 * peaks.users1) end)
-claim("Only *%s* writes it,", function(owner) return owner == find("s1"):owner(slot_of "stock:tea") end)
+claim("Only *%s* stores it,", function(owner) return owner == find("s1"):owner(slot_of "stock:tea") end)
 claim("gets only 20%%", function() -- and the beat before: "the faster core wins"
   return machine_of("a1").memory == 4 * machine_of("s1").memory and is_near(peaks.fans1, 1.5 * peaks.fans2)
 end)
