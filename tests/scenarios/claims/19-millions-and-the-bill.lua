@@ -27,7 +27,7 @@ local function owner_of(key) return find("n1"):owner(slot_of(key)) end
 claim("Each node gets %s and could execute %s: a **utilisation** of %s.", function(each, most, share)
   return is_near(each, 40000) and is_near(most, CAPACITY) and is_near(most, peaks.crowd3 / 3) and share == "70%"
 end)
-claim("the **tail latency** climbs.", function() return find("steady99").p99 > find("steady60").p99 * 2 end)
+claim("Queues form even below", function() return find("steady99").p99 > find("steady60").p99 * 2 end)
 claim("we limit the load to", function() return find("steady90").p99 < duration "0.5ms" and find("steady95").p99 > duration "0.5ms" end)
 claim("must therefore stay below %s%% / 1.5 = %s%%.", function(peak, usual) return peak == 1.5 * usual end)
 claim("moves a quarter of the slots to it.", function() return find("n4"):slots() == 4096 and find("n1"):slots() == 4096 end)
