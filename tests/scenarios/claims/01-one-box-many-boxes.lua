@@ -41,14 +41,14 @@ end)
 claim("After %s, the others notice", function(time)
   return find("n2"):state() == "fail" and is_near(time, " seconds?", (now() - exits[2].time):seconds(), 1)
 end)
-claim("Next year, the shop grows", function() -- the beat before: "promote n4"
+claim("The shop buys four more", function() -- the beat before: "promote n4"
   local promoted
   for _, e in ipairs(roles) do
     if e.node ~= find "n1" then promoted = e.node end -- n1 has returned as a replica since
   end
   return find "n4" == promoted and find("n4"):role() == "primary" and keys_of "n2" + keys_of "n3" + keys_of "n4" == 6
 end)
-claim("*n3* refuses too", function() return find("n3"):state() == "fail" end)
+claim("*n3* stops too", function() return find("n3"):state() == "fail" end)
 
 answer("What is the throughput with 400 clients?", function() return math.abs(peaks.x400.rate / peaks.x50.rate - 1) < 0.03 and "The same" end)
 answer("What does it get?", function()
