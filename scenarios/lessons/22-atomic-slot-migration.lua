@@ -58,12 +58,12 @@ backstage(function()
 end)
 show_stream { "rules", "plan" }
 
-beat "**Atomic migration** copies the whole slot, then switches its owner. We follow the protocol of **Valkey**, a fork of Redis."
+beat "**Atomic migration** copies the slot, then switches its owner. We follow **Valkey**, a fork of Redis; Redis has its own since 8.4."
   migrate()
   reach(n4, "connects")
 
 show_stream { "rules", "plan" }
-beat "*n1* sends *n4* a **snapshot**: the slot's keys as they are now. It keeps the originals."
+beat "*n1* now has the plan, and needs no tool. It sends *n4* a **snapshot** of the slot's keys, and keeps the originals."
   reach(n4, "follows")
 
 show_stream "plan"
@@ -79,7 +79,7 @@ step "Stream, pause, switch"
 
 beat "Each write follows in a stream, so a busy slot's copy is always behind. If *n4* took over now, it would answer `tea`, not `mug`."
 
-beat "So *n1* pauses writes, and the stream runs empty. The whole node pauses: even `stock:mug`, in another slot, waits."
+beat "So *n1* pauses writes, and the stream runs empty. Reads go on, but all writes wait: even that of `stock:mug`, in another slot."
   reach(n1, "pauses")
   local cart, stock
   spawn(function() stock = to_n1:call "DECR stock:mug" end)
@@ -89,9 +89,16 @@ beat "So *n1* pauses writes, and the stream runs empty. The whole node pauses: e
   expect(not cart and not stock, "both writes wait")
 takeaway { "Copy, stream, pause, switch.", "Only a pause lets the copy become exact.", n1, n4 }
 
-beat "The copy is now exact, and stays so while the writes wait. So *n1* sends *n4* a **grant**: the permission to take the slot."
-  reach(n1, "grants")
+local function show_handover()
+  figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms", span = latency * 5, show = "handover" }
+end
 
+show_handover()
+beat "The stream ends with \"paused\". Once *n4* confirms that, its copy is exact. So *n1* sends a **grant**: the permission to take the slot."
+  reach(n1, "grants")
+  while now() < steps[n1].grants + latency * 0.9 do wait(latency / 20) end -- the grant has almost arrived
+
+figure { "migration", n1, n4, shop, slot = SLOT, keys = "cart:mia", show = { "stream", "claim" } }
 beat "*n4* claims the slot with the highest epoch. When *n1* hears that claim, it deletes its keys and ends the pause."
   reach(n1, "done")
   wait(latency)
@@ -103,7 +110,7 @@ beat "Mia's write of `pot` now gets MOVED, and the shop repeats it at *n4*. The 
 local pause = steps[n1].done - steps[n1].pauses
 expect(cart:find "^MOVED" and stock == 499, "one write is redirected, and the other executed")
 report("pause", pause)
-figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms", span = latency * 5, show = "handover" }
+show_handover()
 
 beat "Such a **live migration** pauses only for the handover: one exchange empties the stream, one switches the owner."
 
@@ -220,8 +227,10 @@ local timely = backstage(function()
   spawn(function() freeze "9s" end)
   expect(shop:set("cart:mia", "mug") == "OK" and n4:call "GET cart:mia" == "mug", "the write reaches n4")
   wait(began + duration "22s" - now())
-  return capture { "Claim within the pause", result = "The mug is kept" }
+  return capture { "Claim within the pause", result = "The shop repeats its write at n4" }
 end)
 figure { "branches", timely, late }
 
-beat "Only a claim within the pause is safe. To ensure that, *n1* would have to wait for ever, or let a quorum decide the owner."
+beat "Only a claim within the pause is safe: the write is still waiting, so *n1* redirects it. After the pause, *n1* has acknowledged it."
+
+beat "Even a grant that expires could lead to a claim that arrives late. To be safe, *n1* must wait for ever, or let a quorum decide."
