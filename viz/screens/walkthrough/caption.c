@@ -40,7 +40,7 @@ void walk_caption_read(WalkScreen *screen)
     if (screen->is_loading) {
         text_clear(&caption->event);
         text_clear(&caption->effect);
-        text_append(&caption->event, "Reading the start of the run: %s records so far.",
+        text_append(&caption->event, "Loading the start of the run: %s records so far.",
                     count_text(screen->lesson->source.index->seq).chars);
     } else if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
     else if ((screen->is_slide || episode->kind == EPISODE_END) &&
