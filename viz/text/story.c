@@ -147,7 +147,7 @@ static void print_episode(StoryPrinter *self, uint32_t index, const Episode *epi
     bool has_reason = is_new_line(&self->reason, &caption->reason) && index > 0;
     bool changes = caption->is_harmful && episode->last_event > episode->begin.time + 100 * SIM_MS;
     if (caption->effect_counts_writes || changes) append_count_time(&caption->effect, shown);
-    if (caption->reason_counts_writes) append_count_time(&caption->reason, shown);
+    if (caption->reason_has_count) append_count_time(&caption->reason, shown);
     memset(margin.chars, ' ', margin.size);
     if (has_effect)
         print_line(self->narrator, text_chars(&margin), &caption->effect,

@@ -31,6 +31,7 @@ typedef struct Cause {
     Hosts hosts;      /* the nodes that it is about, the subject first (causes.def) */
     Text text;        /* one or two short sentences */
     bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
+    bool lasts;       /* it does not pass by itself */
     uint32_t more;    /* further cases of this kind, whose subjects end `hosts` */
     uint16_t slot;    /* of CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 

@@ -18,7 +18,10 @@ Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const N
     const Member *members = findings->survey->nodes;
     out->needs_repair |= (weight & LASTS) != 0;
     findings->has_obstacle |= weight == (LASTS | DECISIVE);
-    array_push(NULL, &out->causes, (Cause){.kind = kind, .is_decisive = (weight & DECISIVE) != 0});
+    array_push(NULL, &out->causes,
+               (Cause){.kind = kind,
+                       .is_decisive = (weight & DECISIVE) != 0,
+                       .lasts = (weight & LASTS) != 0});
     Cause *cause = &out->causes.items[out->causes.count - 1];
     for (uint32_t i = 0; nodes && i < nodes->count; i++) {
         /* An absent node has no host of its own. */

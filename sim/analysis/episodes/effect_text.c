@@ -238,9 +238,9 @@ static void say_served(const ClientEffect *self)
     if (has_clients && opener->verb == VERB_MIGRATE && clause.n > 0) sentence = SENTENCE_REDIRECTED;
     else if (has_clients && kind == EPISODE_FAULT && clause.t >= SLOW_REQUEST)
         sentence = SENTENCE_SERVED_SLOWLY;
-    else if (kind == EPISODE_FAULT ? state_text_exposed(episodes, self->state, &rest)
-                                   : !is_planned && kind != EPISODE_DETECTION &&
-                                         state_text_fault(episodes, self->state, &rest))
+    else if (kind == EPISODE_FAULT || kind == EPISODE_DETECTION
+                 ? state_text_exposed(episodes, self->state, &rest)
+                 : !is_planned && state_text_fault(episodes, self->state, &rest))
         sentence = SENTENCE_SERVED_BUT;
     clause.text = text_chars(&rest);
     say(self, sentence, clause);

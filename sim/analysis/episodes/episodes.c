@@ -207,7 +207,7 @@ static void caption_clear(Caption *caption)
     text_clear(&caption->event);
     text_clear(&caption->effect);
     text_clear(&caption->reason);
-    caption->is_harmful = caption->effect_counts_writes = caption->reason_counts_writes = false;
+    caption->is_harmful = caption->effect_counts_writes = caption->reason_has_count = false;
 }
 
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)

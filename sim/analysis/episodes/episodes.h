@@ -44,7 +44,7 @@ typedef struct Caption {
     Text effect;     /* what clients get; may be empty */
     Text reason;     /* the rule behind them; may be empty */
     bool is_harmful; /* the emphasized part of `effect` describes harm */
-    bool effect_counts_writes, reason_counts_writes; /* that line has a count of this moment */
+    bool effect_counts_writes, reason_has_count; /* that line has a count of this moment */
 } Caption;
 
 /* The result of the run so far. Slots count if their owner differs from the first one that served them. */

@@ -2,6 +2,9 @@
 #include "sim/analysis/episodes/inside.h"
 
 #include "sim/base/resp.h"
+#include "sim/trace/steps.h"
+
+#define REPLACE_STEPS 16U /* more than a replacement has */
 
 /* --- membership --- */
 
@@ -116,7 +119,24 @@ static void take_purpose(Episodes *self, const TraceRecord *record)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (!trace_text_equal(record->u.OPERATION_BEGUN.name, trace_text(rows[i].name))) continue;
         self->operation = record->seq;
-        self->purpose = template_text(rows[i].purpose);
+        self->purpose = (Purpose){template_text(rows[i].purpose), HOST_NONE,
+                                  rows[i].purpose == SENTENCE_FOR_REPLACE ? UINT64_MAX : 0};
+    }
+}
+
+/* A replacement starts its new node, and with it a group, before it plans its steps. */
+static void take_steps(Episodes *self, const TraceRecord *record)
+{
+    Purpose *purpose = &groups_last(self)->purpose;
+    OperationStep step;
+    if (record->u.OPERATION_STEPS.operation != self->operation || self->purpose.text ||
+        purpose->removed != HOST_NONE)
+        return;
+    for (uint32_t i = 1; i <= REPLACE_STEPS && steps_at(record->u.OPERATION_STEPS.steps, i, &step);
+         i++) {
+        if (step.kind != STEP_REMOVE || step.host >= self->hosts.count) continue;
+        purpose->removed = step.host;
+        purpose->known_from = record->seq;
     }
 }
 
@@ -130,10 +150,12 @@ static void take_operation(Episodes *self, const TraceRecord *record)
             groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, needs_fix(&self->facts->outline));
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
+    } else if (record->type == TRACE_OPERATION_STEPS) {
+        take_steps(self, record);
     } else if (record->type == TRACE_OPERATION_ENDED) {
         const RunEvent *last = &self->events.items[self->events.count - 1];
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
-        if (record->u.OPERATION_ENDED.operation == self->operation) self->purpose = NULL;
+        if (record->u.OPERATION_ENDED.operation == self->operation) self->purpose.text = NULL;
         if (!record->u.OPERATION_ENDED.done &&
             (last->verb != VERB_INTERRUPT || last->at.time != record->time))
             groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, record->u.OPERATION_ENDED.operation);

@@ -179,7 +179,8 @@ void client_events_explain(Episodes *self)
         const Cause *cause = &diagnosis.causes.items[i];
         if (!cause->is_decisive || !is_news(cause->kind)) continue;
         if (bitset_has(&self->explained_causes, cause->kind)) break;
-        Explanation explanation = {.needs_repair = diagnosis.outlook == OUTLOOK_STAYS};
+        Explanation explanation = {.needs_repair =
+                                       cause->lasts && diagnosis.outlook == OUTLOOK_STAYS};
         text_append(&explanation.text, "%s", text_chars(&cause->text));
         array_push(NULL, &self->explanations, explanation);
         bitset_add(&self->explained_causes, cause->kind);

@@ -104,7 +104,7 @@ void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t n
         EpisodeKind kind = template_verb(verb)->kind;
         if (kind == EPISODE_JOIN || kind == EPISODE_HANDOVER || kind == EPISODE_MIGRATION) {
             group.purpose = self->purpose;
-            self->purpose = NULL;
+            self->purpose.text = NULL;
         }
         array_push(NULL, &self->groups, group);
     }

@@ -58,13 +58,19 @@ typedef struct RunEvent {
     uint64_t number; /* a count, a duration, or the index of a fault, migration or explanation */
 } RunEvent;
 
+typedef struct Purpose {
+    const char *text;    /* a template; NULL: none */
+    HostId removed;      /* its {who}; HOST_NONE */
+    uint64_t known_from; /* the record from which it can be stated */
+} Purpose;
+
 typedef struct EventGroup {
-    uint32_t first;      /* event */
-    uint64_t verbs;      /* a bit each */
-    uint64_t instant;    /* the last record before the time at which it begins */
-    uint64_t failed;     /* requests, before it */
-    Moment handover;     /* its first planned promotion; seq 0: none */
-    const char *purpose; /* of the operation that begins with it; NULL */
+    uint32_t first;   /* event */
+    uint64_t verbs;   /* a bit each */
+    uint64_t instant; /* the last record before the time at which it begins */
+    uint64_t failed;  /* requests, before it */
+    Moment handover;  /* its first planned promotion; seq 0: none */
+    Purpose purpose;  /* of the operation that begins with it */
 } EventGroup;
 
 typedef struct IndexRange {
@@ -170,8 +176,8 @@ struct Episodes {
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
 
-    uint64_t operation;  /* the running one that has a purpose; 0 */
-    const char *purpose; /* its template, until a group has taken it; NULL */
+    uint64_t operation; /* the running one that has a purpose; 0 */
+    Purpose purpose;    /* until a group has taken it */
 
     ClientParts client_parts;
     uint64_t failed;

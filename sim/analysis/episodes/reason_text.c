@@ -4,6 +4,7 @@
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/analysis/facts/sides.h"
+#include "sim/base/count.h"
 #include "sim/config/rule.h"
 
 #define LATE_RECOVERY (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
@@ -163,6 +164,34 @@ static bool of_survival(const ClientEffect *self)
            reason_say(self, SENTENCE_CATCHES_UP, (Clause){.who = running});
 }
 
+/* Counts those about one node that is not marked FAIL, an owner of slots if possible. */
+static bool say_suspicions(const ClientEffect *self)
+{
+    const TraceState *state = self->state;
+    HostId observer = effect_observer(self, HOST_NONE), subject = HOST_NONE;
+    uint32_t count = 0;
+    for (const RunEvent *event = self->opener; event <= self->last && observer != HOST_NONE;
+         event++) {
+        NodeId node =
+            event->verb == VERB_SUSPECT ? state->hosts.items[event->host].node : NODE_NONE;
+        if (node >= state->nodes.count || state_belief(state, observer, node)->flags & FLAG_FAIL)
+            continue;
+        subject = event->host;
+        if (sides_is_voter(state_belief(state, observer, node))) break;
+    }
+    if (subject == HOST_NONE) return false;
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        count += service_claim(state, (HostId)i) != SLOTS_EMPTY &&
+                 state_belief(state, (HostId)i, state->hosts.items[subject].node)->flags &
+                     (FLAG_PFAIL | FLAG_FAIL);
+    CountText counted = count_text(count);
+    Clause clause = reason_quorum(self);
+    clause.who = hosts_one(subject);
+    clause.text = counted.chars;
+    self->out->reason_has_count = true;
+    return reason_say(self, SENTENCE_NEEDS_QUORUM, clause);
+}
+
 static bool of_detection(const ClientEffect *self)
 {
     if (hosts_count(&self->majority) == 0) return false;
@@ -170,8 +199,7 @@ static bool of_detection(const ClientEffect *self)
         return reason_say(self, SENTENCE_FULL_COVERAGE, (Clause){0});
     if (find_event(self, VERB_MINORITY))
         return reason_say(self, SENTENCE_STOPS_ITSELF, (Clause){0});
-    return self->last->verb == VERB_SUSPECT &&
-           reason_say(self, SENTENCE_NEEDS_QUORUM, reason_quorum(self));
+    return self->last->verb == VERB_SUSPECT && say_suspicions(self);
 }
 
 static bool of_takeover(const ClientEffect *self)
@@ -199,6 +227,21 @@ static bool of_pooled_suspicions(const ClientEffect *self)
             failure->failed >= heal->at.time && failure->failed < self->opener->at.time &&
             self->state->rules.count == 0)
             return reason_say(self, SENTENCE_POOLED, (Clause){0});
+    }
+    return false;
+}
+
+/* The writes were lost with the last fault of the replaced primary. */
+static bool of_stale_winner(const ClientEffect *self)
+{
+    if (self->opener->verb != VERB_PROMOTE) return false;
+    Clause clause = {.who = hosts_one(self->opener->host)};
+    for (const RunEvent *event = self->opener - 1; event > self->episodes->events.items; event--) {
+        if (event->host == self->opener->host && event->verb != VERB_SUSPECT) return false;
+        if (event->host != self->opener->other) continue;
+        if (event->verb == VERB_DISCARD) clause.n += event->number;
+        if (event->verb == VERB_CRASH || event->verb == VERB_POWER)
+            return clause.n > 0 && reason_say(self, SENTENCE_STALE_WINNER, clause);
     }
     return false;
 }
@@ -239,7 +282,7 @@ static bool of_harmless_fault(const ClientEffect *self)
         unreplicated.n += self->state->hosts.items[i].observed.at_risk;
     }
     if (hosts_count(&minority.who) > 0) return reason_say(self, SENTENCE_NOTICES_LATER, minority);
-    self->out->reason_counts_writes = unreplicated.n > 0;
+    self->out->reason_has_count = unreplicated.n > 0;
     if (unreplicated.n > 0) return reason_say(self, SENTENCE_NO_WAIT, unreplicated);
     if (self->opener->verb == VERB_FIREWALL)
         return fault_of(self)->rule->port == PORT_BUS &&
@@ -339,9 +382,11 @@ static bool of_migration(const ClientEffect *self)
 static bool of_operation(const ClientEffect *self)
 {
     const RunEvent *fix = find_event(self, VERB_FIX);
-    const char *purpose = self->episodes->groups.items[self->group].purpose;
-    if (purpose) {
-        template_sentence(self->episodes, purpose, &(Clause){0}, &self->out->reason);
+    Purpose purpose = self->episodes->groups.items[self->group].purpose;
+    if (purpose.text && purpose.known_from <= self->state->seq) {
+        Clause clause = {.seq = self->state->seq};
+        if (purpose.removed != HOST_NONE) clause.who = hosts_one(purpose.removed);
+        template_sentence(self->episodes, purpose.text, &clause, &self->out->reason);
         return true;
     }
     if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
@@ -369,11 +414,26 @@ static bool of_verb(const ClientEffect *self)
 
 void reason_text(const ClientEffect *self)
 {
-    static bool (*const reasons[])(const ClientEffect *) = {
-        of_start,         of_empty_restart, reason_of_stranded,   of_loss,         of_survival,
-        of_detection,     of_takeover,      of_pooled_suspicions, of_recovery,     of_risk,
-        reason_of_outage, of_outdated_copy, of_harmless_fault,    of_short_fault,  of_operation,
-        of_migration,     of_verb,          reason_of_slowness,   of_late_recovery};
+    static bool (*const reasons[])(const ClientEffect *) = {of_start,
+                                                            of_empty_restart,
+                                                            reason_of_stranded,
+                                                            of_loss,
+                                                            of_survival,
+                                                            of_detection,
+                                                            of_takeover,
+                                                            of_pooled_suspicions,
+                                                            of_stale_winner,
+                                                            of_recovery,
+                                                            of_risk,
+                                                            reason_of_outage,
+                                                            of_outdated_copy,
+                                                            of_harmless_fault,
+                                                            of_short_fault,
+                                                            of_operation,
+                                                            of_migration,
+                                                            of_verb,
+                                                            reason_of_slowness,
+                                                            of_late_recovery};
     if (groups_kind(self->episodes, self->group) == EPISODE_SAY) return;
     for (size_t i = 0; i < ARRAY_LENGTH(reasons) && !reasons[i](self); i++) continue;
 }
