@@ -196,10 +196,10 @@ void walkthrough_frame(App *app)
     screen->can_undo = source->by_hand.count > 0;
     screen->problem =
         source->status == SCRIPT_FAILED ? source->failure : source_limit_label(source);
-    screen->status = walk->pending.action ? "replaying up to your change"
-                     : walk->wanted == 0  ? NULL
-                     : source->script     ? "simulating"
-                                          : "reading the trace";
+    screen->status = walk->pending.action                     ? "replaying up to your change"
+                     : walk->wanted == 0 && !walk->is_held_up ? NULL
+                     : source->script                         ? "simulating"
+                                                              : "reading the trace";
     app->live.screen.is_still = app->lesson.is_still || walk->has_jumped;
     if (walk->has_jumped) app->live.screen.figure.change_ms = 0;
     walk->has_jumped = false;
@@ -310,6 +310,8 @@ void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     settle(app);
     /* Playing comes first, so that the work ahead gets only the rest of the turn. */
     if (walk->wanted == 0 && wall_ms > 0 && is_playing(app)) play(app, wall_ms);
+    walk->is_held_up = is_playing(app) && !app->ui.is_served && app->time >= walk->read.time &&
+                       walkthrough_has_work(app);
     walkthrough_work(app, wall);
     if (!walkthrough_is_shown(app)) return;
     settle(app);

@@ -29,6 +29,7 @@ typedef struct Walkthrough {
     SimTime pending_at;
     uint32_t replayed; /* of the user's earlier commands */
     SimTime run_until; /* at least, so that the effects of a change are seen */
+    bool is_held_up;   /* playback has caught up with the work ahead */
 } Walkthrough;
 
 /* Opens it at the moment of the model, unless the run is a lesson or free play. */

@@ -52,7 +52,7 @@ static void draw_named(const Bands *self, const Member *member, Rect rect)
                   stroke_solid(diagram->colors.danger_text, 3));
     }
     diagram_node(diagram, look, rect_center(rect), rect.h);
-    if (member->is_refusing && look.badge != BADGE_REFUSING)
+    if (member->is_refusing && look.badge != BADGE_REFUSING && self->detail != DETAIL_GROUPED)
         symbol_badge(diagram, BADGE_REFUSING, (Point){rect.x + 3, rect_bottom(rect) - 4},
                      rect.h / 5);
     if (member->shows_flag && !self->is_overview && rect.h >= BAND_NODE_LEAST)
@@ -136,8 +136,8 @@ static FigureText names_text(const Block *block, uint32_t most)
                                  : text;
 }
 
-/* "9 FAIL, 1 PFAIL", without a number if it applies to all; "". */
-static FigureText flags_text(const Block *block)
+/* "9 FAIL, 1 PFAIL", without a number if it applies to `all` nodes; "". */
+static FigureText flags_text(const Block *block, uint32_t all)
 {
     uint32_t flagged = 0, failed = 0;
     for (uint32_t i = 0; i < block->count; i++) {
@@ -148,17 +148,18 @@ static FigureText flags_text(const Block *block)
     if (flagged == 0) return (FigureText){""};
     if (failed > 0 && failed < flagged)
         return bands_text("%u FAIL, %u PFAIL", failed, flagged - failed);
-    return flagged == block->count ? bands_text("%s", word) : bands_text("%u %s", flagged, word);
+    return flagged == all ? bands_text("%s", word) : bands_text("%u %s", flagged, word);
 }
 
 /* What is wrong with the nodes of a block, in a long and a short form. False: nothing. */
 static bool find_harm(const Bands *self, const Block *block, FigureText texts[2])
 {
-    uint32_t down = 0, frozen = 0, refusing = 0, cut = 0, orphans = 0;
+    uint32_t down = 0, flagged_down = 0, frozen = 0, refusing = 0, cut = 0, orphans = 0;
     for (uint32_t i = 0; i < block->count; i++) {
         const Member *member = block->items[i],
                      *primary = self->shards.items[member->shard].members;
         down += member->is_silent && member->look.is_down;
+        flagged_down += member->look.is_down && member->shows_flag;
         frozen += member->look.is_frozen;
         refusing += member->is_refusing;
         if (member->look.role == NODE_WITHOUT_SLOTS) continue;
@@ -167,11 +168,14 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
     }
     uint32_t count = down > 0 ? down : frozen > 0 ? frozen : refusing;
     const char *word = down > 0 ? "down" : frozen > 0 ? "frozen" : "refusing";
-    texts[0] = texts[1] = flags_text(block);
+    texts[0] = texts[1] = flags_text(block, block->count);
     if (count > 0) {
         texts[0] =
             count == block->count ? bands_text("%s", word) : bands_text("%u %s", count, word);
-        if (texts[1].chars[0]) texts[0] = bands_text("%s, %s", texts[0].chars, texts[1].chars);
+        if (texts[1].chars[0])
+            texts[0] = bands_text(
+                "%s, %s", texts[0].chars,
+                flags_text(block, down > 0 && down == flagged_down ? down : block->count).chars);
     }
     if (texts[0].chars[0]) return true;
     word = cut == block->count ? "cut off" : "down";

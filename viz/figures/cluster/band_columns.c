@@ -13,8 +13,8 @@
 #define EXTRA_MAX          190.0F /* that all rows of a band get beyond their need, unless they are zones */
 #define MIXED_AFFECTED_MAX 24U    /* more are easier to read as groups */
 #define FULL_COLUMN        280.0F /* has room for notes */
-#define NOTED_COLUMNS      6U     /* so many leave room for short notes */
-#define NOTED_SHARDS       3U     /* among more, so many can get NOTE_WIDTH */
+#define NOTED_COLUMNS      6U     /* fewer leave room for short notes */
+#define NOTED_SHARDS       3U     /* otherwise, so many can get NOTE_WIDTH */
 #define NOTE_WIDTH         140.0F
 #define ROW_NODES_MAX      8U /* of one shard, on average */
 
@@ -74,12 +74,19 @@ static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t 
     return true;
 }
 
+static bool has_news(const BandShard *shard)
+{
+    if (shard->phase == SHARD_RESTARTED || shard->slots == 0) return false;
+    for (uint32_t i = 0; i < shard->count; i++) {
+        if (shard->members[i].is_demoted || shard->members[i].is_silent) return true;
+    }
+    return shard->phase <= SHARD_FAILED_OVER;
+}
+
 /* The room for notes to the right of a column. */
 static float note_room(const Bands *self, const Attempt *attempt, uint32_t column)
 {
-    return attempt->has_notes && self->columns[column].shard->phase <= SHARD_FAILED_OVER
-               ? NOTE_WIDTH
-               : 0;
+    return attempt->has_notes && has_news(self->columns[column].shard) ? NOTE_WIDTH : 0;
 }
 
 /* Columns are equal if they can be. Otherwise they are packed, and share what is left. */
@@ -185,10 +192,12 @@ static bool try_size(Bands *self, float size, bool has_gaps, bool has_notes)
 static bool try_sizes(Bands *self, bool has_gaps)
 {
     static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};
+    uint32_t noted = 0;
+    for (uint32_t i = 0; i < self->column_count; i++) noted += has_news(self->columns[i].shard);
     bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
-                       self->column_count > NOTED_COLUMNS &&
+                       self->column_count >= NOTED_COLUMNS &&
                        (self->rows != ROWS_ZONES || self->column_count <= 2 * NOTED_COLUMNS) &&
-                       self->affected_shards > 0 && self->affected_shards <= NOTED_SHARDS;
+                       noted > 0 && noted <= NOTED_SHARDS;
     for (uint32_t turn = wants_notes ? 0 : 1; turn < 2; turn++) {
         for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
             if (try_size(self, sizes[k], has_gaps, turn == 0)) return true;

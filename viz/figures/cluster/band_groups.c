@@ -9,6 +9,7 @@
 #define GROUP_GAP   8.0F
 #define BLOCK_LEAST 46.0F /* a caption and some marks */
 #define TITLED_BODY 230.0F
+#define SMALL_SIDE  0.7F /* the least weight of a band, which leaves room for names */
 #define TITLE_LINE  28.0F
 
 /* What distinguishes groups. Each step ignores more. */
@@ -22,6 +23,8 @@ static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping group
     if (grouping == BY_AFFECTED) return is_calm && !is_spare;
     if (grouping == BY_KIND) return is_calm + is_spare;
     if (grouping == BY_STATE) return (is_calm + is_spare) * SERVICE_STATE_COUNT + state;
+    /* A client learns the new owners one by one. Only the bar shows that, so that the group stays whole. */
+    if (shard->phase == SHARD_FAILED_OVER) state = 0;
     uint32_t key = (shard->phase * SERVICE_STATE_COUNT + state) * BANDS_MAX +
                    (is_spare ? 0U : shard->members->band);
     bool has_zone = grouping == BY_ZONE && self->zone_count > 0 && !is_spare &&
@@ -124,7 +127,7 @@ static bool try_rows(Bands *self, bool is_spacious)
         memset(band->rows, 0, sizeof(band->rows));
         if (band->side_count != 1) continue;
         float share = (float)self->sides.items[i].nodes / (float)self->members.count;
-        band->weight = has_zones ? (float)count_zones(self, i) : sqrtf(share);
+        band->weight = has_zones ? (float)count_zones(self, i) : fmaxf(sqrtf(share), SMALL_SIDE);
         band->body_need = 12 + (BLOCK_LEAST + 6) * (has_zones ? band->weight : 1.25F);
         if (is_spacious) band->body_need = fmaxf(band->body_need, spacious_height(self, i));
     }
@@ -170,10 +173,11 @@ bool bands_fit_groups(Bands *self, Crowding most)
 /* "slots 0-233", "136 or 137 slots each" */
 static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, TextAlign align)
 {
-    uint32_t least = SLOT_COUNT, most = 0;
+    uint32_t least = SLOT_COUNT, most = 0, stale = 0;
     const BandShard *first = column->shard;
     for (const BandShard *shard = first; shard < self->shards.items + self->shards.count; shard++) {
         if (shard->column != first->column) continue;
+        stale += shard->stale_entry != HOST_NONE;
         if (shard->slots < least) least = shard->slots;
         if (shard->slots > most) most = shard->slots;
     }
@@ -187,8 +191,8 @@ static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, 
     TextStyle style = {TEXT_SIZE_DENSE, .align = align, .color = self->diagram->colors.text2};
     Point at = align == ALIGN_LEFT ? (Point){rect.x, rect.y + 9}
                                    : (Point){rect_right(rect), rect_center(rect).y};
-    if (first->stale_entry != HOST_NONE && self->main_client) {
-        text = bands_text("%s has an old map", self->main_client);
+    if (stale > 0 && self->main_client) {
+        text = bands_text("%s asks %u old owner%s", self->main_client, stale, plural_s(stale));
         style.color = self->diagram->colors.danger_text;
     }
     if (most > 0)
@@ -305,7 +309,8 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
         object->zoom = bands_zoom_of(self, column->shard);
         object->bounds = lane;
         symbol_funnel(diagram, band->ranges[index], lane, color_alpha(hue, 0.16F));
-        if (column->phases == 1U << SHARD_STRANDED && !self->is_narrow && band == self->bands)
+        ShardPhase framed = self->rows == ROWS_ZONES ? SHARD_STRANDED : SHARD_LEADERLESS;
+        if (index == 0 && column->phases < 2U << framed && !self->is_narrow && band == self->bands)
             draw_rect(&diagram->list, lane, 6, COLOR_NONE,
                       stroke_solid(diagram->colors.danger_text, 2));
     }

@@ -1,6 +1,8 @@
 /* band_key.c -- what the shapes and badges mean; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include <string.h>
+
 void bands_draw_flag(Diagram *diagram, uint16_t flag, Point center)
 {
     const Theme *colors = &diagram->colors;
@@ -32,6 +34,20 @@ static bool add_entry(Diagram *diagram, Rect *line, const char *text, Point *sym
     diagram_text(diagram, (Point){line->x + 23, symbol->y}, style, text);
     rect_take_left(line, width + 20);
     return true;
+}
+
+static FigureText restart_text(const Bands *self)
+{
+    FigureText version = {""};
+    for (const Member *member = self->members.items;
+         member < self->members.items + self->members.count; member++) {
+        if (!member->is_rolled) continue;
+        FigureText own = bands_version(self, member);
+        if (!own.chars[0] || (version.chars[0] && strcmp(own.chars, version.chars) != 0))
+            return bands_text("restarted");
+        version = own;
+    }
+    return bands_text("restarted with %s", version.chars);
 }
 
 void bands_draw_key(const Bands *self)
@@ -85,12 +101,12 @@ void bands_draw_key(const Bands *self)
                   &at))
         draw_rect(&diagram->list, (Rect){at.x - 6, at.y - 6, 12, 12}, 2, COLOR_NONE,
                   stroke_solid(diagram->colors.text3, 2));
-    if (diagram->palette.by_position &&
+    if (diagram->palette.by_position && self->sides.items[0].rolled == 0 &&
         bitset_count(diagram->palette.affected, BITSET_WORDS_HOSTS) > 0 &&
         add_entry(diagram, &line, "affected shard", &at))
         draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2,
                   diagram->colors.shard[HUE_AFFECTED], STROKE_NONE);
-    if (self->sides.items[0].rolled > 0 && add_entry(diagram, &line, "restarted", &at))
+    if (self->sides.items[0].rolled > 0 && add_entry(diagram, &line, restart_text(self).chars, &at))
         symbol_success(diagram, at, 8);
     for (Badge badge = BADGE_DOWN; badge <= BADGE_PROMOTED; badge++) {
         if (badges & 1U << badge && add_entry(diagram, &line, meanings[badge], &at))

@@ -199,7 +199,7 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
     if (member->is_demoted && (!follows_successor || self->detail == DETAIL_FULL))
         add(remarks, (Remark){bands_text("now replicates %s",
                                          name_of(self, figure_host_of(model, facts->primary))),
-                              .is_minor = true});
+                              .is_minor = primary->predecessor != HOST_NONE});
     if (member->predecessor != HOST_NONE && !self->input->beats)
         add(remarks, (Remark){bands_text("with epoch %s", count_text(facts->epoch).chars),
                               .is_minor = true});

@@ -202,6 +202,26 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     diagram_text(diagram, rect_center(flow->label), style, text.chars);
 }
 
+/* Each arrow of a group ends amid the members that it concerns, unless arrows would then meet. */
+static void aim_at_members(const Reshard *self, uint32_t end, Flows *flows)
+{
+    const ReshardRow *group = end == 0 ? &self->sources : &self->targets,
+                     *other = end == 0 ? &self->targets : &self->sources;
+    float sums[RESHARD_COLUMNS_MAX] = {0}, last = 0;
+    if (!group->is_grouped || other->count < 2) return;
+    for (const PairProgress *pair = self->progress.pairs.items;
+         pair < self->progress.pairs.items + self->progress.pairs.count; pair++)
+        sums[other->column_of[end == 0 ? pair->to : pair->from]] +=
+            group->x_of[end == 0 ? pair->from : pair->to] * (float)slots_of(pair);
+    for (uint32_t i = 0; i < other->count; i++) {
+        sums[i] /= fmaxf((float)slots_of(&other->columns[i].sum), 1);
+        if (sums[i] < last + WIDTH_MAX + 2 * HEAD_BARB) return;
+        last = sums[i];
+    }
+    for (Flow *flow = flows->items; flow < flows->items + flows->count; flow++)
+        flow->x[end] = sums[flow->columns[1 - end]];
+}
+
 void reshard_draw_arrows(const Reshard *self, Rect room)
 {
     Flows flows = {.room = {room.x, room.y, room.w, room.h - 3}};
@@ -209,6 +229,7 @@ void reshard_draw_arrows(const Reshard *self, Rect room)
     set_widths(self, &flows);
     place_ends(&self->sources, 0, &flows);
     place_ends(&self->targets, 1, &flows);
+    for (uint32_t end = 0; end < 2; end++) aim_at_members(self, end, &flows);
     for (uint32_t i = 0; i < flows.count; i++) draw_arrow(self, &flows.items[i], flows.room);
     for (uint32_t i = 0; i < 2 * flows.count; i++) { /* active arrows choose their places first */
         Flow *flow = &flows.items[i % flows.count];

@@ -13,7 +13,7 @@
 #define NOTE_WIDTH   190.0F /* beside a source */
 #define GROUP_HEIGHT 90.0F
 #define GROUP_MIN    540.0F
-#define GROUP_MOUTH  200.0F /* arrows meet at the title of a group, not above single members */
+#define GROUP_MOUTH  200.0F /* for arrows that do not lead to certain members */
 #define TITLE_HEIGHT 26.0F
 
 static float widest_node(const Reshard *self, const ReshardRow *row, float size)
@@ -121,7 +121,7 @@ static void draw_member(const Reshard *self, HostId host, Rect rect)
 static void draw_group(const Reshard *self, ReshardRow *row)
 {
     Rect room = rect_inset(row->columns[0].rect, 5, 2), title = rect_take_top(&room, TITLE_HEIGHT);
-    uint32_t count = row->host_count, size = CHIP_MAX, drawn = 0;
+    uint32_t count = row->host_count, size = CHIP_MAX;
     Point cell;
     for (;; size -= size > MARK_MAX ? 5 : 1) {
         float side = (float)size, gap = fmaxf(side / 5, 3);
@@ -138,11 +138,14 @@ static void draw_group(const Reshard *self, ReshardRow *row)
     room.y += (room.h - cell.y * (float)lines) / 2;
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < count; i++) bitset_add(members, row->hosts[i]);
-    for (uint32_t host = bitset_next(members, HOSTS_MAX, 0); host < HOSTS_MAX;
-         host = bitset_next(members, HOSTS_MAX, host + 1)) {
-        uint32_t line = drawn / across;
-        Rect rect = {roundf(room.x + cell.x * (float)(drawn++ % across)),
-                     roundf(room.y + cell.y * (float)line), cell.x, cell.y};
+    /* With several arrows, members stand in the order of their slots, where their arrows can reach them. */
+    bool by_slot = self->sources.count + self->targets.count > 2;
+    for (uint32_t i = 0, host = 0; i < count; i++) {
+        host = by_slot ? row->hosts[i] : bitset_next(members, HOSTS_MAX, i > 0 ? host + 1 : 0);
+        uint32_t line = by_slot ? i % lines : i / across, place = by_slot ? i / lines : i % across;
+        Rect rect = {roundf(room.x + cell.x * (float)place), roundf(room.y + cell.y * (float)line),
+                     cell.x, cell.y};
+        row->x_of[host] = rect_center(rect).x;
         draw_member(self, (HostId)host, rect_take_top(&rect, (float)size));
         if (lines == 1 && self->has_plan) /* between two lines, a meter could belong to either */
             reshard_meter(

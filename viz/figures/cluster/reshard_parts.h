@@ -31,6 +31,7 @@ typedef struct ReshardRow {
     uint32_t host_count;
     PairProgress sums[HOSTS_MAX]; /* these two are by host */
     uint8_t column_of[HOSTS_MAX];
+    float x_of[HOSTS_MAX]; /* in a group; 0: not drawn */
     ReshardColumn columns[RESHARD_COLUMNS_MAX];
     uint32_t count;
     bool is_grouped;

@@ -41,7 +41,7 @@ static void describe_extent(ResultCard *card, const Metrics *metrics, bool is_op
     double percent = 100.0 * (double)extent.affected / (double)extent.sent;
     if (extent.is_partial) card->title = is_open ? "Partial outage, not ended" : "Partial outage";
     PRINT(card->aside[0], "for %s%.0f%%", percent < 1 ? "< " : "", fmax(percent, 1));
-    PRINT(card->aside[1], "of the traffic");
+    PRINT(card->aside[1], "of traffic, on average");
 }
 
 /* What clients have noticed without an outage. */
