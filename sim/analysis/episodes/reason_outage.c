@@ -223,20 +223,27 @@ static bool gets_only_clusterdown(const Availability *availability)
     return true;
 }
 
+/* The first line has the cause from the diagnosis, which may already name the setting. */
+static bool of_cause(const ClientEffect *self)
+{
+    const Explanation *cause = &self->episodes->explanations.items[self->opener->number];
+    Sentence sentence = SENTENCE_NO_RECOVERY;
+    if (!cause->needs_repair) return lacks_coverage(self) && of_majority(self);
+    if (hosts_count(&self->majority) == 0 && all_nodes_run(self->state) &&
+        self->state->rules.count > 0)
+        sentence = SENTENCE_UNTIL_HEALED;
+    else if (lacks_coverage(self) &&
+             !strstr(text_chars(&cause->text), "cluster-require-full-coverage"))
+        sentence = SENTENCE_NO_COVERAGE;
+    return reason_say(self, sentence, (Clause){0});
+}
+
 bool reason_of_outage(const ClientEffect *self)
 {
     if (unserved_slots(&self->worst) == 0) return false;
     Clause quorum = reason_quorum(self);
     if (of_open_slot(self)) return true;
-    if (self->opener->verb == VERB_CAUSE &&
-        !self->episodes->explanations.items[self->opener->number].needs_repair)
-        return lacks_coverage(self) && of_majority(self);
-    if (self->opener->verb == VERB_CAUSE && hosts_count(&self->majority) == 0 &&
-        all_nodes_run(self->state) && self->state->rules.count > 0)
-        return reason_say(self, SENTENCE_UNTIL_HEALED, quorum);
-    if (self->opener->verb == VERB_CAUSE)
-        return reason_say(self, lacks_coverage(self) ? SENTENCE_NO_COVERAGE : SENTENCE_NO_RECOVERY,
-                          quorum);
+    if (self->opener->verb == VERB_CAUSE) return of_cause(self);
     if (has_stale_map(self))
         return reason_say(
             self, gets_only_clusterdown(&self->worst) ? SENTENCE_STALE_REFUSED : SENTENCE_STALE_MAP,

@@ -189,7 +189,7 @@ static bool say_suspicions(const ClientEffect *self)
     clause.who = hosts_one(subject);
     clause.text = counted.chars;
     self->out->reason_has_count = true;
-    return reason_say(self, SENTENCE_NEEDS_QUORUM, clause);
+    return reason_say(self, count > 0 ? SENTENCE_NEEDS_QUORUM : SENTENCE_NO_REPORTS, clause);
 }
 
 static bool of_detection(const ClientEffect *self)

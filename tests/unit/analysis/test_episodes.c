@@ -162,9 +162,10 @@ static const struct {
      "wins the election|Voters do not check how much data"},
     {"", "cut(c.n2, c.n3)", "is suspected by 1 of the 3 primaries so far"},
     {"",
-     "isolate { c.n1, shop } c:client { rate = 20 } drop_message { to = c.n5, kind = 'AUTH_ACK', "
-     "count = 2 } wait '15s'",
+     "c:client { rate = 20 } isolate { c.n1, shop } drop_message { from = c.n2, to = c.n5, kind = "
+     "'AUTH_ACK' } wait '15s'",
      "tries again|n1 still owns slots and is marked FAIL|n5 wins"},
+    {"", "cut(c.n1, c.n5)", "None of the 3 primaries suspects n1"},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},
