@@ -14,13 +14,14 @@
 --   has_sources  its entries are not actors, but the sources of evidence.lua
 local tables = require "base.tables"
 
-local MEASURES = { "throughput", "errors", "redirects", "latency" }
+local MEASURES = { "throughput", "errors", "redirects", "latency", "percentiles" }
 
 ---@param cells table<string, string[]>
 ---@return string?
 local function chart_problem(cells)
   local show, series = cells.show or {}, cells.series or cells.stack or {}
   local measures = #tables.filter(show, function(name) return tables.index_of(MEASURES, name) end)
+  if #show > 1 and tables.index_of(show, "percentiles") then return "percentiles fill the chart; list nothing else in show" end
   if cells.stack and (#cells.stack ~= 2 or cells.series or measures == #show) then
     return "stack names the two parts of each bar; give two names, list results of report in show, and omit series"
   end

@@ -129,6 +129,20 @@ static void a_goal_has_the_scale_of_the_durations(void)
     bench_close(&bench);
 }
 
+static void a_slow_node_shows_in_the_tail_but_not_in_the_median(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true } local web = c:client { rate = 200 }\n"
+                       "link(web, c, { latency = '5ms' }) link(web, c.n1, { latency = '50ms' })\n"
+                       "wait '2s' figure { 'chart', web, show = 'percentiles' }\n"
+                       "beat 'x' beat 'y' wait '2s'");
+
+    CU_ASSERT(!still_has_text(still_of_beat(&bench, 1), "50th"));
+    const Diagram *still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "median: 10 ms") && still_has_text(still, "p99: 110 ms"));
+    bench_close(&bench);
+}
+
 void test_figure_chart_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_chart", NULL, NULL);
@@ -137,6 +151,7 @@ void test_figure_chart_suite(void)
     CU_ADD_TEST(suite, measures_follow_the_workload);
     CU_ADD_TEST(suite, a_named_report_marks_its_moment);
     CU_ADD_TEST(suite, a_stacked_bar_adds_its_parts);
+    CU_ADD_TEST(suite, a_slow_node_shows_in_the_tail_but_not_in_the_median);
     CU_ADD_TEST(suite, bars_keep_their_units);
     CU_ADD_TEST(suite, a_goal_has_the_scale_of_the_durations);
 }

@@ -1,9 +1,10 @@
 /* chart.h -- the inside of the chart figure.
  *
- *   figure.c    which of the two kinds it is; the results of `report` as bars
- *   bars.c      bars (bars.h)
- *   measures.c  measures over time
- *   grid.c      what both draw */
+ *   figure.c       which kind it is; the results of `report` as bars
+ *   bars.c         bars (bars.h)
+ *   measures.c     measures over time
+ *   percentiles.c  the distribution of the latency
+ *   grid.c         what all draw */
 #ifndef CHART_CHART_H
 #define CHART_CHART_H
 
@@ -16,5 +17,6 @@ void chart_draw_harm(Diagram *diagram, Rect rect); /* hatched; a part of the pre
 
 bool chart_is_measure(TraceText name);
 void chart_draw_measures(Diagram *diagram, const FigureInput *input);
+void chart_draw_percentiles(Diagram *diagram, const FigureInput *input);
 
 #endif

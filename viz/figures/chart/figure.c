@@ -139,6 +139,10 @@ static void read_bars(Bars *bars, const FigureInput *input)
 void chart_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     TraceText first;
+    if (figure_lists(input, "show", "percentiles")) {
+        chart_draw_percentiles(diagram, input);
+        return;
+    }
     if (!figure_option(input, "show", 0, &first) || chart_is_measure(first)) {
         chart_draw_measures(diagram, input);
         return;
