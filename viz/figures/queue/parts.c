@@ -80,10 +80,10 @@ float queue_draw_clients(const Queue *self, float y)
     return rect_right(screen) + 16;
 }
 
-static void draw_request(Diagram *diagram, Point center, float width, float height, Color fill)
+static void draw_request(Diagram *diagram, Point center, float width, float height)
 {
     draw_rect(&diagram->list, (Rect){center.x - width / 2, center.y - height / 2, width, height},
-              height / 2, fill, stroke_solid(diagram->colors.text, 2.2f));
+              height / 2, COLOR_NONE, stroke_solid(diagram->colors.text, 2.2f));
 }
 
 void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueHead head)
@@ -108,7 +108,7 @@ void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueH
         float behind = ((float)rank + 0.5f) * along, beside = 7 + ((float)row + 0.5f) * across;
         Point center = is_upright ? (Point){rect.x + beside, corner.y - behind}
                                   : (Point){corner.x - behind, rect.y + beside};
-        draw_request(diagram, center, width, fminf(height * 0.7f, 1.2f * width), COLOR_NONE);
+        draw_request(diagram, center, width, fminf(height * 0.7f, 1.2f * width));
     }
 }
 
@@ -146,8 +146,10 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node->throughput > 0 ? colors->text : colors->text3);
-    if (node->throughput > 0) /* one request; filled, unlike a pill that stands for several */
-        draw_request(diagram, center, size * 0.6f, size * 0.26f, colors->text);
+    if (node->throughput > 0) /* lit; a pill would stand for several requests */
+        draw_rect(&diagram->list,
+                  (Rect){center.x - size / 4, center.y - size / 4, size / 2, size / 2}, 2,
+                  colors->text, STROKE_NONE);
     if (rect.w < CORE_LABELLED) return;
     FigureText text = busy_text(self, node);
     TextStyle style = queue_centered(is_large ? 26 : TEXT_SIZE_SMALL, WEIGHT_BOLD,
@@ -207,7 +209,7 @@ void queue_draw_pill_size(const Queue *self, Point at, TextAlign align)
     if (align == ALIGN_CENTER) at.x += 22;
     diagram_label(self->diagram, at, style, "%s", text);
     at.x -= width * (align == ALIGN_CENTER ? 0.5f : 1) + 26;
-    draw_request(self->diagram, at, 36, 15, COLOR_NONE);
+    draw_request(self->diagram, at, 36, 15);
 }
 
 /* The header states the utilisation. A meter and the throughput follow as far as they fit. */
