@@ -4,7 +4,7 @@ local SMALL = 1000000 / 17.55 -- requests a second of a small machine (docs/refe
 -- The highest throughput of each group of clients, over 50 ms.
 local peaks, last = {}, {}
 every("50ms", function()
-  for _, name in ipairs { "users1", "users2", "fans1", "fans2", "users4" } do
+  for _, name in ipairs { "users1", "users2", "fans1", "fans2", "users4", "users8" } do
     local exists, clients = pcall(find, name)
     if exists then
       peaks[name] = math.max(peaks[name] or 0, (clients.acked - (last[name] or clients.acked)) * 20)
@@ -23,8 +23,9 @@ end
 
 local function machine_of(name) return find(name):machine() end
 
-claim("and four **cores**", function() return machine_of("a1").cores == 4 and is_near(peaks.users1, SMALL) end)
-claim("which uses one core.", function() return is_near(peaks.users1, machine_of("a1").core_speed * SMALL) end)
+claim("has four **cores**", function() return machine_of("a1").cores == 4 and is_near(peaks.users1, SMALL) end)
+claim("and so on one core.", function() return is_near(peaks.users1, machine_of("a1").core_speed * SMALL) end)
+claim("handle twice the writes.", function() return is_near(peaks.users8, 2 * peaks.users2) end)
 claim("is a **hot key**.", function() return is_near(peaks.users2, 4 * SMALL) and is_near(peaks.users4, 4 * peaks.users1) end)
 claim("Only *%s* stores it,", function(owner) return owner == find("s1"):owner(slot_of "stock:tea") end)
 claim("gets only 20%%", function() -- and the beat before: "the faster core wins"
