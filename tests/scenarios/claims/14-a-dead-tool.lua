@@ -6,14 +6,14 @@ local function keys_on(name) return find(name):call("CLUSTER", "COUNTKEYSINSLOT"
 local function is_marked(name) return find(name):nodes():find("%[" .. SLOT .. "%-[<>]%-") ~= nil end
 
 claim("so *%s* has joined", function(added) return added == find "n4" and added:slots() == 0 end)
-claim("It starts with *%s*.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
-claim("That costs only a detour.", function() return find "billing":owner(0) == find "n1" and find "n4":slots() == 4096 end)
-claim("no error and only %s redirects", function(count)
+claim("slots that *%s* will give it.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
+claim("or start the other %s.", function(count) return count == 1364 - SLOT and find "n1":slots() == 4096 + count + 1 end)
+claim("it got %s redirects and no error", function(count)
   local on_n4 = ""
   for _, key in ipairs { "cart:mia", "stock:mug", "user:zoe", "cart:zoe", "stock:tea", "user:mia" } do
     if the_cluster:owner(slot_of(key)) == find "n4" then on_n4 = on_n4 .. key .. " " end
   end
-  return count == #redirects and find "billing".moved == 1
+  return count == #redirects and find "n4":slots() == 4096
     and #moved == 4096 and find "shop".errors == 0 and on_n4 == "cart:mia stock:tea "
 end)
 claim("is now an **open slot**.", function() return is_marked "n1" and is_marked "n4" end)
