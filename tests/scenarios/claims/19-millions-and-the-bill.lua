@@ -27,15 +27,16 @@ local function owner_of(key) return find("n1"):owner(slot_of(key)) end
 claim("Each node gets %s and could execute %s: a **utilisation** of %s.", function(each, most, share)
   return is_near(each, 40000) and is_near(most, CAPACITY) and is_near(most, peaks.crowd3 / 3) and share == "70%"
 end)
-claim("Queues form even below", function() return find("steady99").p99 > find("steady60").p99 * 2 end)
+claim("The busier a node,", function() return find("steady99").p99 > find("steady60").p99 * 2 end)
 claim("we limit the load to", function() return find("steady90").p99 < duration "0.5ms" and find("steady95").p99 > duration "0.5ms" end)
 claim("must therefore stay below %s%% / 1.5 = %s%%.", function(peak, usual) return peak == 1.5 * usual end)
 claim("moves a quarter of the slots to it.", function() return find("n4"):slots() == 4096 and find("n1"):slots() == 4096 end)
 claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
   return mean == "79%" and owner == owner_of "likes:1" and peaks.even > 175000 and find("even").p99 < duration "2ms"
 end)
-claim("the tail reveals it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
-claim("names chosen to hash to different nodes.", function()
+claim("The p99 shows it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
+claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 144000 / 3 < 0.9 * CAPACITY end)
+claim("four keys, on four nodes.", function()
   local owns = {}
   for i = 1, 4 do owns[owner_of("likes:" .. i).name] = true end
   return owns.n1 and owns.n2 and owns.n3 and owns.n4
