@@ -79,7 +79,7 @@ step "Stream, pause, switch"
 
 beat "Each write follows in a stream, so a busy slot's copy is always behind. If *n4* took over now, it would answer `tea`, not `mug`."
 
-beat "So *n1* pauses writes, and the stream runs empty. Reads go on, but all writes wait: even that of `stock:mug`, in another slot."
+beat "So *n1* pauses writes, and the stream runs empty. Valkey pauses whole nodes, not slots, so `stock:mug` waits too."
   reach(n1, "pauses")
   local cart, stock
   spawn(function() stock = to_n1:call "DECR stock:mug" end)
@@ -94,7 +94,7 @@ local function show_handover()
 end
 
 show_handover()
-beat "The stream ends with \"paused\". Once *n4* confirms that, its copy is exact. So *n1* sends a **grant**: the permission to take the slot."
+beat "*n4* has caught up, but can't know whether *n1* is still paused. So it asks, and *n1* sends a **grant**: permission to take the slot."
   reach(n1, "grants")
   while now() < steps[n1].grants + latency * 0.9 do wait(latency / 20) end -- the grant has almost arrived
 
@@ -162,9 +162,9 @@ local function freezes(span) return function() fault = function() freeze(span) e
 
 challenge { "lose", "Mia writes `mug` just as *n4* fails. Pick a moment and a fault that lose her write.", limit = 2, solution = "ce",
   label = "Pick a moment and a fault",
-  moves = { { "At the snapshot", at "copies" }, { "At the start of the pause", at "pauses" }, { "At the grant", at "grants" },
-            { "n4 freezes for 3 s", freezes "3s" }, { "n4 freezes for 12 s", freezes "12s" },
-            { "n4 crashes", function() fault = function() n4:kill() end end } },
+  moves = { { "When: the snapshot begins", at "copies" }, { "When: the pause begins", at "pauses" }, { "When: the grant is sent", at "grants" },
+            { "Fault: n4 freezes for 3 s", freezes "3s" }, { "Fault: n4 freezes for 12 s", freezes "12s" },
+            { "Fault: n4 crashes", function() fault = function() n4:kill() end end } },
   forecast = { "Who will own the slot?", choices = { "n1", "n4", "Neither" } },
   hint = "Which node must acknowledge the write, and which must own the slot in the end?",
   judge = function()
@@ -201,7 +201,17 @@ end
 local began = backstage(approach_grant)
 figure { "sequence", shop, n1, n4, keys = "cart:mia", show = "handover", since = began }
 
-beat "Here is the dangerous case. *n4* freezes with the grant on its way. After ten seconds, *n1* resumes and acknowledges `mug`."
+beat "*n4* freezes for 3 s, with the grant on its way. Its claim still arrives within the pause, so *n1* redirects the waiting write."
+  reach(n1, "grants")
+  spawn(function() freeze "3s" end)
+  expect(shop:set("cart:mia", "mug") == "OK" and c:owner(SLOT) == n4, "the write reaches n4")
+  wait "1s"
+
+backstage(rewind)
+began = backstage(approach_grant)
+figure { "sequence", shop, n1, n4, keys = "cart:mia", show = "handover", since = began }
+
+beat "Again, but now *n4* stays frozen. No claim arrives, so after ten seconds *n1* resumes and acknowledges `mug`."
   reach(n1, "grants")
   n4:freeze()
   expect(shop:set("cart:mia", "mug") == "OK", "n1 acknowledges the write")
@@ -213,24 +223,4 @@ beat "The pause has expired, but the grant has not. *n4* wakes and claims the sl
   wait(began + duration "22s" - now())
 takeaway { "The pause has a limit.", "A claim that arrives after it erases acknowledged writes.", n1, n4 }
 
-local function capture(labels)
-  figure { "sequence", n1, n4, keys = "cart:mia", show = { "grant", "rows" }, since = began, span = "22s" }
-  return branch(labels)
-end
-
-local late = capture { "Claim after the pause", harm = "The mug is lost" }
-local timely = backstage(function()
-  expect(shop:get "cart:mia" == "tea", "the write is lost")
-  rewind()
-  began = approach_grant()
-  reach(n1, "grants")
-  spawn(function() freeze "9s" end)
-  expect(shop:set("cart:mia", "mug") == "OK" and n4:call "GET cart:mia" == "mug", "the write reaches n4")
-  wait(began + duration "22s" - now())
-  return capture { "Claim within the pause", result = "The shop repeats its write at n4" }
-end)
-figure { "branches", timely, late }
-
-beat "Only a claim within the pause is safe: the write is still waiting, so *n1* redirects it. After the pause, *n1* has acknowledged it."
-
-beat "Even a grant that expires could lead to a claim that arrives late. To be safe, *n1* must wait for ever, or let a quorum decide."
+backstage(function() expect(shop:get "cart:mia" == "tea", "the write is lost") end)

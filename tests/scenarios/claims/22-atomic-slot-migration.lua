@@ -10,7 +10,7 @@ end
 claim("it would answer `tea`", function()
   return steps[#steps].step == "follows" and steps[#steps].keys == 4 and find "n1":call "GET cart:mia" == "mug"
 end)
-claim("its copy is exact", function() return steps[#steps].step == "pauses" and steps[#steps].node == find "n4" end)
+claim("has caught up", function() return steps[#steps].step == "pauses" and steps[#steps].node == find "n4" end)
 claim("claims the slot with the highest epoch", function() return steps[#steps].step == "grants" and the_cluster:owner(1191) == find "n1" end)
 claim("now gets MOVED", function() return find "n4":call "GET cart:mia" == "mug" end)
 claim("pauses only for the handover", function()
