@@ -48,7 +48,7 @@ claim("The shop buys four more", function() -- the beat before: "promote n4"
   end
   return find "n4" == promoted and find("n4"):role() == "primary" and keys_of "n2" + keys_of "n3" + keys_of "n4" == 6
 end)
-claim("*n3* stops too", function() return find("n3"):state() == "fail" end)
+claim("*n3* refuses its own keys too", function() return find("n3"):state() == "fail" end)
 
 answer("What is the throughput with 400 clients?", function() return math.abs(peaks.x400.rate / peaks.x50.rate - 1) < 0.03 and "The same" end)
 answer("What does it get?", function()
