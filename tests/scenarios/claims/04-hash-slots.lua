@@ -7,8 +7,9 @@ claim("gives slots 0 to %s to *%s*.", function(last, node)
   return the_cluster:owner(0) == node and the_cluster:owner(last) == node and the_cluster:owner(last + 1) ~= node
     and node:call("GET", "cart:mia") == "tea"
 end)
-claim("So similar names scatter.", function() return math.abs(keyslot "cart:mia" - keyslot "user:mia") > 5461 end)
-claim("Thousands of orders spread almost evenly", function()
+claim("land far apart.", function() return keyslot "order:1" - keyslot "order:3" > 4000 and keyslot "order:3" - keyslot "order:2" > 4000 end)
+claim("hers are in `%s` and `%s`.", function(cart, user) return cart == keyslot "cart:mia" and user == keyslot "user:mia" end)
+claim("thousands of orders spread almost evenly", function()
   local sizes = {}
   wait_until(function() return find "shop".acked == 10000 end, "5s")
   for i, node in ipairs(the_cluster.nodes) do sizes[i] = node:call "DBSIZE" end
