@@ -9,7 +9,7 @@ claim("together, and *%s* owns both slots.", function(owner)
   return owner == owner_of "user:zoe" and owner == owner_of "cart:zoe" and slot_of "user:zoe" ~= slot_of "cart:zoe"
 end)
 claim("Resharding could move either slot,", function() return owner_of "cart:zoe" == owner_of "user:zoe" end) -- as it is today
-claim("so both are in slot %s.", function(slot) return slot == slot_of "{zoe}:user" and slot == slot_of "{zoe}:cart" end)
+claim("are both in slot %s.", function(slot) return slot == slot_of "{zoe}:user" and slot == slot_of "{zoe}:cart" end)
 claim("The owner, *%s*, writes both keys", function(owner) return owner == owner_of "zoe" end)
 claim("Slots are checked before anything runs,", function() return value_of "{zoe}:cart" == "tea" end) -- the one before has run
 claim("The rule for naming keys", function() -- neither of the two refused transactions has written anything
