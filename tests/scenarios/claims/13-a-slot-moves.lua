@@ -22,7 +22,7 @@ claim("Let's give it slot %s, which holds Mia's cart and three orders.", functio
   return slot == slot_of "cart:mia" and find "n1":call("CLUSTER", "COUNTKEYSINSLOT", slot) == 4
 end)
 claim("The slot is now split between two nodes.", function() return keys_on "n1" == 2 and keys_on "n4" == 2 end)
-claim("*%s* redirects. Otherwise %* which is still on *%s*.", function(asked, owner)
+claim("asks *%s* by mistake, without %* this order is on *%s*.", function(asked, owner)
   local redirect = "MOVED " .. address(owner.name)
   return asked == find "n4" and select(2, asked:call "GET cart:mia") == redirect and select(2, asked:call "GET order:69553") == redirect
 end)
