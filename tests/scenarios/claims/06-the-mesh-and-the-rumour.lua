@@ -9,18 +9,18 @@ local function count_of(knows)
   return count
 end
 
-claim("to chain %s nodes", function(count) return count == #the_cluster and the_cluster:links() == 0 end)
-claim("We start %s MEETs", function(count) return count == #the_cluster - 1 end)
+claim("which chain %s nodes", function(count) return count == #the_cluster and the_cluster:links() == 0 end)
+claim("We start with %s MEETs", function(count) return count == #the_cluster - 1 end)
 claim("of that **mesh**", function() return the_cluster:links() == #the_cluster * (#the_cluster - 1) and #commands == #the_cluster - 1 end)
-claim("no such links yet: *%s* meets only", function(new) return count_of(function(each) return each:sees(new) end) == 0 end)
+claim("The newcomer *%s* meets only", function(new) return count_of(function(each) return each:sees(new) end) == 0 end)
 claim("every node that has heard of *%s* passes it on.", function(new)
   local count = count_of(function(each) return each:sees(new) end)
   return count >= 1 and count <= 2 and find "n1":status() ~= "running"
 end)
-claim("takes the free slot %s. We pause", function(slot) return the_cluster[2]:info().cluster_slots_assigned == slot end)
+claim("takes the free slot %s. After", function(slot) return the_cluster[2]:info().cluster_slots_assigned == slot end)
 claim("a newcomer meets one of %s nodes.", function(count) return count == #the_cluster end)
 claim("The more nodes know", function() return count_of(function(each) return each:sees(find "new") end) == 0 end)
-claim("ten times the nodes need about 100 times", function() return count_of(function(each) return each:sees(find "new") end) == #the_cluster end)
+claim("twice the nodes need about four times", function() return count_of(function(each) return each:sees(find "new") end) == #the_cluster end)
 
 answer("How many pairs of nodes", function() return tostring(the_cluster:links() // 2) end)
 answer("From whom will the others learn of this slot?", function() -- the tries of `hide` show that no other node passes it on
