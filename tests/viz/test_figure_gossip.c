@@ -252,29 +252,23 @@ static void an_operation_is_one_line_above_the_lists(void)
 static void a_closed_port_leaves_one_connection(void)
 {
     static Bench bench;
-    bench_open(
-        &bench,
-        "local c = cluster { primaries = 3, node_timeout = '2s', formed = true }\n"
-        "figure { 'gossip', show = { 'mesh', 'pings' } } beat 'Pings.' wait '3s'\n"
-        "figure { 'gossip', c.n1, c.n2, show = 'connections' } beat 'Open.' wait '5s'\n"
-        "beat 'Closed.' firewall(c.n2, { port = 'bus' }) wait '5s'\n"
-        "figure { 'gossip', show = 'mesh' } beat 'Mesh.'\n"
-        "figure { 'gossip', show = { 'mesh', 'pings' }, subject = c.n3 } beat 'One.' wait '5s'\n");
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 1), "PING"));
+    bench_open(&bench,
+               "local c = cluster { primaries = 3, node_timeout = '2s', formed = true }\n"
+               "wait '3s'\n"
+               "figure { 'gossip', c.n1, c.n2, show = 'connections' } beat 'Open.' wait '5s'\n"
+               "beat 'Closed.' firewall(c.n2, { port = 'bus' }) wait '5s'\n"
+               "figure { 'gossip', show = 'mesh' } beat 'Mesh.'\n");
 
-    const Diagram *still = still_of_beat(&bench, 2);
+    const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT(still_count(still, OBJECT_PILL) == 4 && still_count(still, OBJECT_PARTITION) == 0);
 
-    still = still_of_beat(&bench, 3);
+    still = still_of_beat(&bench, 2);
     CU_ASSERT(still_count(still, OBJECT_PILL) == 2 && still_count(still, OBJECT_PARTITION) == 1);
     CU_ASSERT(still_has_text(still, "opened by n2") &&
               still_has_text(still, "n1's connection is blocked"));
 
-    still = still_of_beat(&bench, 4);
+    still = still_of_beat(&bench, 3);
     CU_ASSERT(pair_state(still, "n2 n1") == PAIR_SINGLE && pair_state(still, "n1 n2") == PAIR_NONE);
-
-    still = still_of_beat(&bench, 5);
-    CU_ASSERT(pair_state(still, "n3 n1") == PAIR_PINGED && pair_state(still, "n1 n3") == PAIR_NONE);
     bench_close(&bench);
 }
 
@@ -357,27 +351,25 @@ static void the_not_claiming_bit_is_drawn_at_its_node(void)
     bench_close(&bench);
 }
 
-static void the_ages_mark_each_ping(void)
+static void a_mesh_without_connections_has_no_count(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/06-the-mesh-and-the-rumour.lua");
     CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "0 connected"));
-    const Diagram *still = still_of_beat(&bench, 4);
-    const Model *model = &bench.app.model;
-    uint32_t pings[N7] = {0};
-    for (uint64_t seq = 1; seq <= model->state.seq; seq++) {
-        TraceRecord record;
-        trace_get(model->trace, seq, &record);
-        if (record.type == TRACE_HEARTBEAT && record.time + 10 * SIM_SEC > model->time &&
-            record.u.HEARTBEAT.from == N1 && record.u.HEARTBEAT.kind == MSG_PING)
-            pings[record.host]++;
-    }
-    for (HostId host = N2; host < (HostId)N7; host++) {
-        const DiagramObject *row = diagram_find(still, OBJECT_SHAPE, host, "age");
-        CU_ASSERT(row && row->state == pings[host]);
-    }
-    still = still_of_beat(&bench, 12);
-    CU_ASSERT(still_has_text(still, "told") && !diagram_find(still, OBJECT_SHAPE, N3, "knows"));
+    bench_close(&bench);
+}
+
+static void a_tombstone_stops_gossip_below_its_list(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 4, formed = true }\n"
+                       "figure { 'gossip', c.n1, c.n2, c.n4, subject = c.n4,\n"
+                       "  show = { 'lists', 'timers', 'ignored' } }\n"
+                       "beat 'Forgotten.' c.n1:forget(c.n4) beat 'Ignored.' wait '20s'\n"
+                       "beat 'Back.' wait '60s'\n");
+    for (uint32_t beat = 1; beat <= 3; beat++)
+        CU_ASSERT_EQUAL(still_has_text(still_of_beat(&bench, beat), "n2's gossip: ignored"),
+                        beat == 2);
     bench_close(&bench);
 }
 
@@ -407,6 +399,11 @@ static void messages_name_their_news(void)
     open_file(&bench, "scenarios/lessons/05-birth-of-a-cluster.lua");
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 7), "n3's ID, address"));
     bench_close(&bench);
+    open_file(&bench, "scenarios/lessons/15-add-and-remove-nodes.lua");
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 11), "n6's gossip: ignored"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 12), "n8's tombstone"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 15), "from n6"));
+    bench_close(&bench);
 }
 
 void test_figure_gossip_suite(void)
@@ -426,7 +423,8 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, a_tombstone_misses_the_disk_of_a_dead_node);
     CU_ADD_TEST(suite, the_curve_rises_with_the_nodes_that_know);
     CU_ADD_TEST(suite, the_not_claiming_bit_is_drawn_at_its_node);
-    CU_ADD_TEST(suite, the_ages_mark_each_ping);
+    CU_ADD_TEST(suite, a_mesh_without_connections_has_no_count);
+    CU_ADD_TEST(suite, a_tombstone_stops_gossip_below_its_list);
     CU_ADD_TEST(suite, each_side_has_a_list_and_a_history);
     CU_ADD_TEST(suite, messages_name_their_news);
 }

@@ -2,7 +2,6 @@
 #include "viz/figures/gossip/figure.h"
 
 #include "sim/trace/record.h"
-#include "viz/figures/gossip/ages.h"
 #include "viz/figures/gossip/connections.h"
 #include "viz/figures/gossip/heartbeat.h"
 #include "viz/figures/gossip/lists.h"
@@ -43,7 +42,6 @@ static void draw_fact(Diagram *diagram, const FigureInput *input)
 
 void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
 {
-    if (figure_lists(input, "show", "ages") && ages_draw(diagram, input)) return;
     if (figure_lists(input, "show", "mesh")) mesh_draw(diagram, input);
     else if (figure_lists(input, "show", "lists")) lists_draw(diagram, input);
     else if (figure_lists(input, "show", "owners")) owners_draw(diagram, input);

@@ -48,11 +48,13 @@ static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float w
     size_t size = sizeof(note.chars);
     if (entry->state == ENTRY_FORGOTTEN) {
         bool has_room = width > 210 && !figure_lists(self->input, "show", "ids");
-        if (entry->left > 0)
+        if (entry->ignored && figure_is_narrow(self->input))
+            snprintf(note.chars, size, "ignores gossip");
+        else if (entry->left > 0)
             snprintf(note.chars, size, "%s%u s", has_room ? "tombstone " : "",
                      (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
     } else if (lists_shows_disk(self, self->hosts[list])) {
-        note.is_harm = self->hosts[row] == self->subject;
+        note.is_harm = self->hosts[row] == self->subject && row != list;
         if (note.is_harm) snprintf(note.chars, size, "on disk");
     } else if (lists_shows_stored_addresses(self)) {
         note.is_harm = fact_is_outdated(self->state, &belief, self->hosts[row]);
@@ -147,6 +149,28 @@ static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect
 
 /* --- lists --- */
 
+/* The arrow passes below the list, and ends at its edge. It begins at the next list if that is the sender's. */
+static void draw_ignored_gossip(const Lists *self, uint32_t list, const Entry *entry, Rect table)
+{
+    Diagram *diagram = self->diagram;
+    float bottom = rect_bottom(table), y = bottom + 42, from = rect_right(table) + 48,
+          to = table.x + 24;
+    if (figure_is_narrow(self->input) || self->count > ARROWS_MAX || list + 1 == self->count)
+        return;
+    Point path[] = {{from, bottom + 2}, {from, y}, {to, y}, {to, bottom + 8}};
+    uint32_t first = self->hosts[list + 1] == entry->gossiper ? 0 : 1;
+    FigureText text;
+    snprintf(text.chars, sizeof(text.chars), "%.20s's gossip: ignored",
+             self->state->hosts.items[entry->gossiper].name);
+    diagram_arrow(diagram, entry->ignored, path + first, 4 - first, (ArrowStyle){0});
+    draw_line(&diagram->list, (Point){to - 18, bottom + 4}, (Point){to + 18, bottom + 4},
+              stroke_round(diagram->colors.text, 5));
+    diagram_pill(diagram,
+                 (PillLook){entry->ignored, PILL_REQUEST, text.chars, .align = ALIGN_CENTER,
+                            .size = TEXT_SIZE_SMALL},
+                 (Point){(from + to) / 2, y});
+}
+
 /* In a narrow list, the subject's row is twice as high, for its note. */
 static void draw_table(const Lists *self, uint32_t list, Rect table)
 {
@@ -170,7 +194,9 @@ static void draw_table(const Lists *self, uint32_t list, Rect table)
     Rect rest = rect_inset(table, table.w < 80 ? 2 : PADDING, PADDING);
     for (uint32_t row = 0; row < self->count; row++) {
         Rect rect = rect_inset(rect_take_top(&rest, row == tall ? 2 * pitch : pitch), 0, 2);
-        if (self->entries[list][row].state != ENTRY_ABSENT) draw_entry(self, list, row, rect);
+        const Entry *entry = &self->entries[list][row];
+        if (entry->state != ENTRY_ABSENT) draw_entry(self, list, row, rect);
+        if (entry->ignored) draw_ignored_gossip(self, list, entry, table);
     }
     if (footer > 0)
         coverage_draw(diagram, self->input, self->hosts[list],

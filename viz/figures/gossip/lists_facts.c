@@ -84,6 +84,21 @@ static void find_removals(Lists *self)
     }
 }
 
+static void find_ignored_gossip(Lists *self)
+{
+    NodeId subject = self->state->hosts.items[self->subject].node;
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_HEARTBEAT, self->input->messages);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        Entry *entry = entry_of(self, record.host, subject);
+        if (!entry || entry->left == 0 || record.seq < entry->seq ||
+            !fact_gossip_names(self->input->model, &record, self->subject))
+            continue;
+        entry->ignored = record.seq;
+        entry->gossiper = record.u.HEARTBEAT.from;
+    }
+}
+
 bool lists_shows_disk(const Lists *self, HostId host)
 {
     return figure_lists(self->input, "show", "disks") &&
@@ -127,6 +142,8 @@ void lists_find_entries(Lists *self)
     if (figure_lists(self->input, "show", "slots")) find_changes(self, TRACE_PEER_SLOTS, "slots");
     else if (lists_shows_stored_addresses(self)) find_changes(self, TRACE_PEER_ADDR, "address");
     find_removals(self);
+    if (self->subject != HOST_NONE && figure_lists(self->input, "show", "ignored"))
+        find_ignored_gossip(self);
     for (uint32_t list = 0; list < self->count; list++) {
         if (lists_shows_disk(self, self->hosts[list])) find_stored(self, self->hosts[list]);
     }

@@ -12,6 +12,8 @@ typedef struct Entry {
     uint64_t seq; /* the record of that change */
     const char *part; /* what has changed */
     SimSpan left;     /* ENTRY_FORGOTTEN: until its node accepts gossip about it again; may be 0 */
+    uint64_t ignored; /* ENTRY_FORGOTTEN: a HEARTBEAT record with such gossip; 0: none */
+    HostId gossiper;  /* its sender */
 } Entry;
 
 typedef struct Lists {

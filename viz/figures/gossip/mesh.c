@@ -53,8 +53,8 @@ static void place_nodes(Mesh *self)
     float width = fminf(self->rect.w / 2 - self->size / 2 - NOTE_WIDTH, 1.35f * height);
     width = fmaxf(width, fminf(0.8f * height, self->rect.w / 2 - self->size));
     if (figure_is_narrow(self->input)) {
-        bool has_notes = self->subject != HOST_NONE || !hides_flags(self) || shows_timers(self) ||
-                         figure_lists(self->input, "show", "epochs");
+        bool has_notes =
+            !hides_flags(self) || shows_timers(self) || figure_lists(self->input, "show", "epochs");
         float margin = has_notes ? NOTE_WRAPPED - FIGURE_BLEED : 8;
         width = fminf(0.9f * height, self->rect.w / 2 - self->size / 2 - margin);
     }
@@ -76,7 +76,6 @@ static PairState state_of(const Mesh *self, uint32_t a, uint32_t b)
     if (self->meets[a][b] || self->meets[b][a]) return PAIR_MET;
     uint32_t count = mesh_connections(self, self->hosts[a], self->hosts[b]);
     if (count < 2) return count == 0 ? PAIR_NONE : PAIR_SINGLE;
-    if (self->pings[a][b] || self->pings[b][a]) return PAIR_PINGED;
     return self->is_new[a][b] ? PAIR_NEW : PAIR_CONNECTED;
 }
 
@@ -87,7 +86,7 @@ static ArrowStyle style_of(const Diagram *diagram, PairState state)
     style.color = color_readable(state == PAIR_CUT ? colors->danger_text : colors->text3,
                                  diagram->background, CONTRAST_SHAPE);
     if (state == PAIR_NEW) style = (ArrowStyle){colors->text, .width = 5, .has_no_head = true};
-    if (state == PAIR_SINGLE || state == PAIR_PINGED)
+    if (state == PAIR_SINGLE)
         style = (ArrowStyle){colors->text, .width = 4, .is_dashed = state == PAIR_SINGLE};
     if (state == PAIR_MET) style = (ArrowStyle){colors->text2, .width = 3};
     return style;
@@ -159,7 +158,6 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 static bool leads(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 {
     if (state == PAIR_SINGLE) return mesh_has_opened(self, self->hosts[a], self->hosts[b]);
-    if (state == PAIR_PINGED) return self->pings[a][b] > 0;
     return state == PAIR_MET ? self->meets[a][b] : a < b;
 }
 
@@ -196,8 +194,6 @@ static Notes notes_of(const Mesh *self, uint32_t place)
     uint32_t suspects = 0;
     if (!state_runs_node(process)) return notes;
     for (uint32_t i = 0; i < self->count; i++) {
-        uint32_t pings = self->hosts[i] == self->subject ? self->pings[i][place] : 0;
-        if (pings > 0) ADD_NOTE(notes, "%u PING%s", pings, pings == 1 ? "" : "s");
         suspects += self->suspects[place][i];
         if (self->suspects[place][i]) suspect = self->hosts[i];
     }
@@ -270,11 +266,8 @@ static void draw_flag(const Mesh *self, uint32_t place)
 static const struct {
     PairState state;
     const char *text;
-} legends[] = {{PAIR_NEW, "new"},
-               {PAIR_PINGED, "PING"},
-               {PAIR_SINGLE, "one way"},
-               {PAIR_MET, "MEET"},
-               {PAIR_CUT, "cut link"}};
+} legends[] = {
+    {PAIR_NEW, "new"}, {PAIR_SINGLE, "one way"}, {PAIR_MET, "MEET"}, {PAIR_CUT, "cut link"}};
 
 static void draw_legend(Diagram *diagram, Point at, PairState state, const char *text)
 {
@@ -347,13 +340,11 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
     Rect counts =
         is_portrait ? rect_take_top(&self.rect, 96) : rect_take_left(&self.rect, COUNTS_WIDTH);
     if (is_portrait) rect_take_bottom(&self.rect, 2 * LINE_HEIGHT + 8); /* for the summary */
-    self.subject = figure_node_option(input, "subject");
     mesh_choose_nodes(&self);
     if (self.count == 0) return;
     place_nodes(&self);
     mesh_find_new_pairs(&self);
     mesh_find_meetings(&self);
-    if (figure_lists(input, "show", "pings")) mesh_find_pings(&self);
     if (!hides_flags(&self) || shows_timers(&self)) mesh_find_suspicions(&self);
 
     draw_pairs(&self, PAIR_CONNECTED);

@@ -11,8 +11,7 @@ typedef enum PairState {
     PAIR_NEW,
     PAIR_CUT,
     PAIR_MET,
-    PAIR_SINGLE,
-    PAIR_PINGED
+    PAIR_SINGLE
 } PairState;
 
 void mesh_draw(Diagram *diagram, const FigureInput *input);

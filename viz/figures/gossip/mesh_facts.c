@@ -73,19 +73,6 @@ void mesh_find_new_pairs(Mesh *self)
     }
 }
 
-void mesh_find_pings(Mesh *self)
-{
-    TraceRecord record;
-    Records records = figure_records(self->input, TRACE_HEARTBEAT, self->input->scene.seq);
-    while (records_take_last(&records, &record) &&
-           (self->subject != HOST_NONE || record.time + SIM_SEC > self->model->time)) {
-        if (self->subject != HOST_NONE && record.u.HEARTBEAT.from != self->subject) continue;
-        uint32_t a = place_of(self, record.u.HEARTBEAT.from), b = place_of(self, record.host);
-        if (a < self->count && b < self->count && record.u.HEARTBEAT.kind == MSG_PING)
-            self->pings[a][b]++;
-    }
-}
-
 /* A MEET is the operator's command to its node, which then starts a handshake with an address. */
 void mesh_find_meetings(Mesh *self)
 {

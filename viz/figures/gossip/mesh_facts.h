@@ -18,9 +18,6 @@ typedef struct Mesh {
     bool is_new[MESH_PLACES_MAX][MESH_PLACES_MAX], suspects[MESH_PLACES_MAX][MESH_PLACES_MAX];
     bool meets[MESH_PLACES_MAX]
               [MESH_PLACES_MAX]; /* the operator has told the first to meet the second */
-    HostId subject;              /* HOST_NONE: there is none */
-    /* Those of the last second, or those of the subject since the figure began. */
-    uint32_t pings[MESH_PLACES_MAX][MESH_PLACES_MAX];
 } Mesh;
 
 const HostState *mesh_process_of(const Mesh *self, HostId host);
@@ -29,7 +26,6 @@ bool mesh_is_cut(const Mesh *self, HostId a, HostId b);
 /* Each node of a pair opens one. A cut link has none, even before its nodes notice. */
 uint32_t mesh_connections(const Mesh *self, HostId a, HostId b);
 bool mesh_has_opened(const Mesh *self, HostId from, HostId to);
-void mesh_find_pings(Mesh *self);
 void mesh_find_new_pairs(Mesh *self);
 void mesh_find_meetings(Mesh *self);
 void mesh_find_suspicions(Mesh *self);

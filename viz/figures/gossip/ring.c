@@ -291,12 +291,6 @@ typedef struct Note {
     char value[32];
 } Note;
 
-/* Without flags, notes tell observing from hearing, which one badge and one count would confuse. */
-static bool is_about_silence(const Ring *ring)
-{
-    return ring->fact->kind == FACT_SUSPICION && figure_lists(ring->input, "hide", "flags");
-}
-
 static Note note_of(const Ring *ring, HostId host)
 {
     const Fact *fact = ring->fact;
@@ -317,10 +311,6 @@ static Note note_of(const Ring *ring, HostId host)
     } else if (knowledge->since.seq && fact->was_forgotten) {
         note = (Note){"from", "disk"};
         other = knowledge->from;
-    } else if (knowledge->is_origin && figure_lists(ring->input, "hide", "flags")) {
-        note = (Note){"gets no", "reply"};
-    } else if (knowledge->knows && is_about_silence(ring)) {
-        note = (Note){"is only", "told"};
     } else if (knowledge->is_origin) {
         note.word = "suspects";
         other = fact->subject;
@@ -401,8 +391,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
     Point corner = {outward.x < 0 ? bounds.x + inset : rect_right(bounds) - inset,
                     outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - inset
                                                        : bounds.y + inset};
-    if (is_counted && ignores == 0 && !is_about_silence(ring))
-        draw_badge(diagram, host, knows, corner);
+    if (is_counted && ignores == 0) draw_badge(diagram, host, knows, corner);
     diagram_focus(diagram, true);
     Note note = note_of(ring, host);
     if (note.word && (matters || ring->places <= LARGE_MAX))
@@ -440,7 +429,7 @@ static void draw_count(Diagram *diagram, const Ring *ring)
         listeners += is_listener(ring, host);
         knowing += is_listener(ring, host) && fact->hosts.items[host].knows;
     }
-    if (listeners == 0 || is_about_silence(ring)) return;
+    if (listeners == 0) return;
     const char *name = ring->input->model->state.hosts.items[fact->subject].name;
     char text[OBJECT_TEXT_SIZE];
     if (fact->kind == FACT_NODE) snprintf(text, sizeof(text), "know of %s", name);
