@@ -30,10 +30,10 @@ claim("*%s* and *%s* still own slots, so they count too.", function(a, b)
   local observer = find "n3"
   return a ~= b and is_down(a) and is_down(b) and observer:sees(a).slots > 0 and observer:sees(b).slots > 0 and voter_count() == 3
 end)
-claim("This time only *%s* crashes, so the voters *%s* and *%s* are left.", function(crashed, a, b)
+claim("and only *%s* crashes. Two of three voters are a quorum: watch *%s* and *%s* elect", function(crashed, a, b)
   return is_down(crashed) and #the_cluster:running() == 5 and a ~= b and is_voter(a) and is_voter(b)
 end)
-claim("Watch *%s* and *%s* elect *%s* in place of *n1*.", function(a, b, winner)
+claim("watch *%s* and *%s* elect *%s*.", function(a, b, winner)
   wait_until(function() return wins[1] end, "60s")
   return have_elected(a, b, winner)
 end)
@@ -47,7 +47,7 @@ claim("With a few slots, *%s* is a voter.", function(node)
   wait_until(function() return voter_count() == 4 end, "10s")
   return is_voter(node) and node:slots() < 1000 and voter_count() == 4
 end)
-claim("This new cluster has five voters, so f is 2.", function() return states[#states].size == 5 end)
+claim("It takes five voters", function() return states[#states].size == 5 end)
 
 answer("Which slots are served a little later?", function() return the_cluster:states() == 0 and "None" end)
 answer("Who can vote for its replica", function() return is_serving() and have_elected(find "n3", find "n4", find "n5") and "n3 and n4" end)
