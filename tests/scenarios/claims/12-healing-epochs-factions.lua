@@ -60,7 +60,7 @@ claim("With this **fencing**, only one side accepts orders.", function()
   return all_of("n2 n3 n4", function(node) return node:status() == "dead" end) and all_of("n1 n5 n6", is_primary)
     and last(orders_of(find "n4")).time <= began
 end)
-claim("lacks the %s orders that were never copied. Waiting loses none here", function(lost)
+claim("lacks the %s orders that were never copied.", function(lost)
   for _, write in ipairs(find("web2"):ledger().writes) do
     if write.acked > cuts[#cuts - 1].time and write.acked < last(cuts).time then return false end
   end
@@ -69,8 +69,8 @@ end)
 claim("load their old slots from disk, and are a quorum again.", function()
   return wait_until(function() return all_of("n1 n4", function(node) return node:state() == "ok" and node:owner(SLOT) == node end) end, "60s")
 end)
-claim("if it has saved the %s missing orders", function(lost) return lost == #orders_of(find "n4") end)
-claim("the southern nodes claim nothing.", function() return all_of("n2 n3 n4", function(node) return node:slots() == 0 end) end)
+claim("If the link healed, *%s* would win.", function(node) return node == find "n4" and node:slots() > 0 and node:epoch() > find "n1":epoch() end)
+claim("the southern nodes claim nothing,", function() return all_of("n2 n3 n4", function(node) return node:slots() == 0 end) end)
 claim("the shop must move north", function()
   return all_of("n2 n3 n4", is_primary) and last(cuts).time > last(heals).time and #orders_of(find "n4") == 0
 end)
