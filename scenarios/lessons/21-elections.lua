@@ -84,13 +84,17 @@ backstage(function()
   n6:call "CLUSTER FAILOVER TAKEOVER"
   n7:call "CLUSTER FAILOVER TAKEOVER"
 end)
-figure { "cluster", n6, n7, keys = "cart:mia", hide = { "slots", "epochs", "operator", "writes" } }
+local shop = client { name = "shop" }
+local to_n6, to_n7 = backstage(function() return shop:connect(n6), shop:connect(n7) end)
+figure { "sequence", n6, shop, n7, keys = "cart:mia", hide = "lag" }
 beat "Suppose that each simply took over. Then both accept writes, and Mia has two different carts. So only one may be promoted."
-  expect(n6:call "SET cart:mia cup" == "OK" and n7:call "SET cart:mia pot" == "OK", "both accept a write")
+  expect(to_n6:call "SET cart:mia cup" == "OK", "n6 accepts a write")
+  wait "2ms"
+  expect(to_n7:call "SET cart:mia pot" == "OK", "n7 accepts a write")
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
-  wait "5s"
+  wait "6s"
   start_again()
   crash()
   stage_tie()
@@ -102,7 +106,7 @@ beat "Instead, each is a **candidate**, and needs three of the five primaries, t
   wait "150ms"
   local began = now()
 
-beat "We have made both ask at the same moment. Their requests arrive in different orders, so *n6* and *n7* get two votes each."
+beat "A brief freeze makes both ask at once. Their requests arrive in different orders, so *n6* and *n7* get two votes each."
   wait "180ms"
 
 predict { "*n6* has slightly more data than *n7*. Now its request reaches *n4*. What does *n4* do?", name = "second request",
@@ -121,7 +125,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat "Had one won, its rival could win the next epoch before hearing of it. So after a vote, a voter pauses for two node timeouts."
+beat "A winner would need time to announce itself. So for two node timeouts, a voter gives no further vote for this shard."
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."
@@ -172,7 +176,7 @@ beat "This is **leader election**. Quorums give **safety**: never two winners pe
 ------------------------------------------------------------------------------------------------------------------------
 backstage(start_again)
 step "Your turn"
-figure { "cluster", c }
+figure { "gossip", c, show = "mesh", hide = "flags" }
 
 -- Moves are a second apart, which is longer than the replicas wait. So the judge cuts all links at once.
 local moves, chosen = {}, {}
