@@ -33,8 +33,10 @@ static void a_lane_shows_an_earlier_crash_until_the_restart(void)
 
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT(still_has_text(still, "crashed") && !still_has_text(still, "restarted"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "running"));
     still = still_of_beat(&bench, 2);
     CU_ASSERT(still_has_text(still, "crashed") && still_has_text(still, "restarted"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "running"));
     bench_close(&bench);
 }
 
@@ -309,6 +311,14 @@ static void an_unknown_lane_hides_its_replies(void)
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_PILL, HOST_NONE, "?"));
     CU_ASSERT_FALSE(still_has_text(still, "stale"));
+    float request = 0, reply = 0; /* the heights of the last two messages */
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (object->kind != OBJECT_ARROW || object->bounds.h < object->bounds.w) continue;
+        request = reply;
+        reply = object->bounds.h;
+    }
+    CU_ASSERT(reply > 0 && request > 0.9f * reply);
     bench_close(&bench);
 }
 

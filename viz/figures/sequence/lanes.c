@@ -65,12 +65,17 @@ static Rect band_rect(const Track *track, float left, float right)
     return (Rect){left, track->y - track->breadth / 2, fmaxf(right - left - 4, 2), track->breadth};
 }
 
+static bool is_empty_after_restart(const Track *track, const ValueChange *value)
+{
+    return !value->exists && value->change != KEY_CRASHED && value != track->values.items &&
+           value[-1].change == KEY_CRASHED;
+}
+
 /* Why a key is gone; empty if it is not, or if a request may cross the word. */
 static const char *absence_of(const Sequence *self, const Track *track, const ValueChange *value)
 {
     if (value->change == KEY_CRASHED) return "crashed";
-    if (!value->exists && value != track->values.items && value[-1].change == KEY_CRASHED)
-        return "restarted";
+    if (is_empty_after_restart(track, value)) return "restarted";
     if (value->exists || value == track->values.items || !value[-1].exists) return "";
     uint32_t lane = (uint32_t)(track - self->tracks);
     for (const Call *call = self->calls; call < self->calls + self->call_count; call++) {
@@ -100,6 +105,11 @@ static void draw_value(const Sequence *self, const Track *track, const ValueChan
     object->id = hash_bytes(object->id, first->value.chars, first->value.size);
     if (!is_newest || (last + 1 < after && last[1].at.order <= 2 * self->input->model->state.seq))
         object->kind = OBJECT_SHAPE; /* the node no longer has this value */
+    if (is_empty_after_restart(track, last)) {
+        Color edge = diagram_stroke(diagram, model_shard_of(self->input->model, track->host));
+        diagram_object(diagram, OBJECT_SHAPE, track->host, "running");
+        draw_rect(&diagram->list, sequence_rect(self, rect), 4, COLOR_NONE, stroke_solid(edge, 3));
+    }
     if (absence[0] && self->has_columns)
         sequence_label_column(self, rect, (TextStyle){.color = diagram->colors.text2}, absence);
     if (!last->exists) return;

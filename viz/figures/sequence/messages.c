@@ -301,7 +301,13 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
     if (sequence_cut(self, call->client, call->node, call->sent))
         request.arrived = call->is_stuck ? INSTANT_NEVER : call->arrived;
     if (call->is_held) draw_waiting(self, call, path);
-    sequence_draw_flight(self, request, path.sent, path.arrived, style);
+    if (self->tracks[call->node].is_unknown && call->exchange.has_reply &&
+        sequence_has_passed(self, call->ended)) { /* the reply proves that the request arrived */
+        draw_arrow(self, call->sent.order * TRACKS_MAX + call->node,
+                   (Point[]){path.sent, path.arrived}, 2, style);
+    } else {
+        sequence_draw_flight(self, request, path.sent, path.arrived, style);
+    }
     if (!call->exchange.has_reply && !call->is_stuck && !self->tracks[call->node].is_unknown &&
         sequence_has_passed(self, call->arrived) &&
         sequence_cut(self, call->node, call->client, call->arrived)) {
