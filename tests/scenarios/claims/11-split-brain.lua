@@ -23,11 +23,7 @@ local function owner() return the_cluster:owner(slot_of "stock:mug") end
 claim("Each sale lowers `stock:mug` on *%s*, and *%s* copies the change.", function(primary, replica)
   return primary == owner() and replica:primary() == primary
 end)
-claim("None of these writes reaches *%s*.", function(replica)
-  wait "250ms"
-  return replica == find "n4" and #sales_of(owner()) > 2 and replica:offset() < owner():offset()
-end)
-claim("*%s* is on the **minority side**.", function(primary)
+claim("*%s* keeps selling on the **minority side**.", function(primary)
   return primary == owner() and primary:state() == "ok" and #heals == 0
 end)
 claim("stops after %s s in all", function(time)
@@ -51,14 +47,15 @@ claim("*n1* sold until %s s, and clients found the promoted *n4* at %s s.", func
   local old = sales_of(find "n1")
   return is_at(old[#old], last) and is_at(sales_of(find "n4")[1], first)
 end)
-claim("This time *n1* has more writes, and the latest one.", function()
+claim("both primaries sell the same mugs at once", function()
   local old, new = sales_of(find "n1"), sales_of(find "n4")
-  return #old == 2 and #new == 1 and new[1].time < old[#old].time and stock_left(new[1]) == stock_left(old[1])
+  return new[1].time < old[#old].time and stock_left(new[1]) == stock_left(old[1])
 end)
-claim("so %s sales got through. And the promoted *%s* has no replica", function(count, promoted)
+claim("apply to the promoted *%s*. It has no replica", function(promoted)
   local refusals = since_cut(replies, function(e) return e.to == promoted and e.reply:find "NOREPLICAS" end)
-  return count == #sales_of(find "n1") and count < 30 and promoted == wins[#wins].node and #refusals > 0 and #sales_of(promoted) == 0
+  return promoted == wins[#wins].node and #refusals > 0 and #sales_of(promoted) == 0
 end)
+claim("And %s are still lost", function(count) return count == #sales_of(find "n1") and count < 30 end)
 
 answer("What does *n1* reply?", function() return #sales_of(find "n1") == 1 and "Success" end)
 answer("What happens to these sales?", function()
