@@ -48,21 +48,37 @@ start_again()
 step "One copy"
 figure { "sequence", mia, n1, zoe, keys = CART }
 
-beat "On its own, *n1* is **linearizable**: once a write has been acknowledged or read, no later read returns an older value."
+beat "On its own, *n1* is **linearizable**: once a write has been acknowledged, no later read returns an older value."
   read(n1)
   write_mug(n1)
   expect(read(n1) == "mug", "Zoe reads Mia's write")
 
+backstage(function()
+  start_again()
+  link(n1, mia, { latency = "40ms", one_way = true })
+end)
+figure { "sequence", mia, n1, zoe, keys = CART }
+beat "While Mia still waits for her `OK`, Zoe may get either value. But once anyone has read mug, tea must never return."
+  wait "20ms"
+  spawn(write_mug, n1)
+  wait "15ms"
+  expect(read(n1) == "tea", "Zoe reads before the write arrives")
+  wait "45ms"
+  expect(read(n1) == "mug", "Zoe reads the write before its OK")
+  wait "30ms"
+
 ------------------------------------------------------------------------------------------------------------------------
 backstage(start_again)
 step "A partition"
-figure { "sequence", mia, n1, n4, zoe, keys = CART, show = { "rows", "promotion", "timeout" }, hide = "lag" }
+figure { "cluster", mia, zoe, c, keys = CART, hide = { "slots", "flags", "writes" } }
 
-beat "Does that hold in a partition? We replay the write with Mia and *n1* cut off. *n1* notices nothing yet, and replies `OK`."
+beat "Does that hold in a partition? We replay the write with Mia on the minority side. *n1* notices nothing yet, and replies `OK`."
+  local cut_at = now()
   isolate { n1, mia }
   write_mug(n1)
   wait "1ms"
 
+figure { "sequence", mia, n1, n4, zoe, keys = CART, since = cut_at, show = { "rows", "promotion", "timeout" }, hide = "lag" }
 beat "The other side elects *n4*, and Zoe reads from it. She gets tea, long after mug was acknowledged: that is not linearizable."
   await_successor()
   wait_until(function() return n1:state() == "fail" end, timeout)
@@ -81,22 +97,37 @@ predict { "Mia is still cut off, and asks *n1* for her cart. What does she get?"
   wait "1ms"
   mia_reads()
 
+local function show_sides() figure { "sequence", mia, n1, n4, zoe, keys = CART, show = "rows", hide = "lag", clock = false } end
 local answering, refusing = backstage(function()
-  figure { "sequence", mia, n1, n4, zoe, keys = CART, show = "rows", hide = "lag" }
-  read(n4)
-  local first = branch { "Answer, like n4", harm = "Not linearizable: tea is stale" }
-  wait "1ms"
-  figure { "sequence", mia, n1, n4, zoe, keys = CART, show = "rows", hide = "lag" }
-  mia_reads()
-  return first, branch { "Refuse, like n1", harm = "Not available: up, but no service" }
+  start_again()
+  isolate { n1, mia }
+  n4:call "CLUSTER FAILOVER TAKEOVER"   -- so that both requests fit one short axis
+  wait "100ms"
+  show_sides()
+  write_mug(n1)
+  expect(read(n4) == "tea", "Zoe reads the older value")
+  local first = branch { "Both sides serve", harm = "Not consistent: tea is stale" }
+  start_again()
+  isolate { n1, mia }
+  await_successor()
+  wait_until(function() return n1:state() == "fail" end, timeout)
+  show_sides()
+  expect(not mia:connect(n1):call("SET", CART, "mug") and read(n4) == "tea", "n1 refuses the write")
+  return first, branch { "One side refuses", harm = "Not available, but tea is right" }
 end)
 figure { "branches", answering, refusing }
-beat "A node can't know what the other side has written. It has only two choices: answer, and risk an old value, or refuse."
-takeaway { "Neither side of CAP.", "In a partition, it can both lose writes and refuse requests.", n1, mia }
+beat "The **CAP theorem**: in a Partition, no system is both Consistent (linearizable) and Available (every running node serves)."
 
-figure { "evidence", { "Consistent: linearizable", text = "No: n4 gave Zoe tea, after mug was acknowledged." },
-  { "Available: every running node serves requests", text = "No: n1 gave Mia CLUSTERDOWN." } }
-beat "That is the **CAP theorem**: no system can be both Consistent and Available in a Partition. Redis Cluster guarantees neither."
+backstage(start_again)
+figure { "sequence", mia, n1, n4, keys = CART, show = { "writes", "promotion" }, hide = "lag" }
+beat "Redis Cluster is neither. First *n1* acknowledges writes that *n4* will never have. Then it misses its quorum, and refuses them."
+  isolate { n1, mia }
+  local writer = mia:connect(n1)
+  for _ = 1, 48 do
+    writer:call("SET", CART, "mug")
+    wait "250ms"
+  end
+takeaway { "Neither side of CAP.", "In a partition, it can both lose writes and refuse requests.", n1, mia }
 
 ------------------------------------------------------------------------------------------------------------------------
 local n7 = backstage(function()
@@ -168,18 +199,6 @@ figure { "sequence", mia, n7, n4, keys = CART, hide = "lag" }
 beat "Raft pays with a round trip for every write, like this `WAIT`. Redis chooses speed: even with *n4* far away, `OK` comes at once."
   expect(write_mug(n7, 1) == 1, "n4 confirms the write")
 takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n7 }
-
-------------------------------------------------------------------------------------------------------------------------
-backstage(function()
-  heal()
-  wait "1s"
-end)
-step "What remains"
-figure { "evidence", { "A plain write", text = "The primary has it. Later reads there see it." },
-  { "A write with WAIT", text = "The counted replicas have it too, in memory." },
-  { "A read from a replica", text = "It can be stale, even without a fault." },
-  { "A failover", text = "It keeps only what the winner has copied." } }
-beat "What remains? A primary is linearizable until it crashes or is replaced. Keep what you can't lose somewhere else too."
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()

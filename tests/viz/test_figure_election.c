@@ -263,22 +263,24 @@ static void copies_and_voters_lie_apart(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/24-guarantees.lua");
-    const DiagramObject *cart = diagram_find(still_of_beat(&bench, 10), OBJECT_KEY, N4, NULL);
+    const DiagramObject *cart = diagram_find(still_of_beat(&bench, 11), OBJECT_KEY, N4, NULL);
     CU_ASSERT_STRING_EQUAL(cart ? cart->value : "", "mug");
-    const Diagram *still = still_of_beat(&bench, 11);
+    const Diagram *still = still_of_beat(&bench, 12);
     expect_within(still, "solid frame", "14");
     expect_within(still, "overlap", "");
     CU_ASSERT(still_has_text(still, "Voted for n7: 2 of 3"));
     const DiagramObject *copy = diagram_find(still, OBJECT_KEY, N4, NULL);
     CU_ASSERT(copy && copy->state == KEY_LOST);
     still = still_of_beat(&bench, 13);
-    copy = diagram_find(still, OBJECT_SHAPE, N1, "cart:mia");
+    copy = diagram_find(still, OBJECT_SHAPE, N1, "mug");
     CU_ASSERT(copy && copy->state == KEY_SHOWN && still_has_text(still, "on disk"));
     CU_ASSERT(still_has_text(still, "not simulated") &&
               diagram_find(still, OBJECT_SHAPE, HOST_NONE, "overlap"));
-    still = still_of_beat(&bench, 12);
     CU_ASSERT(still_has_text(still, "frozen") && !still_has_text(still, "votes no"));
-    CU_ASSERT(still_has_text(still_of_beat(&bench, 13), "votes no"));
+    CU_ASSERT(!still_has_text(still, "Vote for me?"));
+    still = still_of_beat(&bench, 14);
+    CU_ASSERT(still_has_text(still, "votes no") && still_has_text(still, "Vote for me?"));
+    CU_ASSERT(still_has_text(still, "Raft, not simulated"));
     bench_close(&bench);
 }
 

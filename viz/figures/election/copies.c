@@ -101,6 +101,35 @@ static void draw_frames(const Copies *self)
     }
 }
 
+/* In Raft, the first node without the write asks the last one with it, once that can reply. */
+static bool is_rejecting(const Copies *self)
+{
+    if (!self->is_raft || self->stored == self->members) return false;
+    NodeLook voter = figure_node_look(self->input->model, self->hosts[self->stored - 1]);
+    return !voter.is_down && !voter.is_frozen;
+}
+
+static void draw_message(const Copies *self, float from, float to, float rise, const char *text)
+{
+    float base = self->row.y - 6, top = base - rise;
+    Point path[] = {{from, base}, {from, top}, {to, top}, {to, base}};
+    diagram_arrow(self->diagram, 0, path, 4,
+                  (ArrowStyle){.color = self->diagram->colors.text, .width = 3});
+    float size = figure_is_narrow(self->input) ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL;
+    diagram_label(self->diagram, (Point){(from + to) / 2, top - 20},
+                  (TextStyle){size, WEIGHT_BOLD, .align = ALIGN_CENTER}, "%s", text);
+}
+
+static void draw_rejection(const Copies *self)
+{
+    float voter = self->row.x + ((float)self->stored - 0.5f) * self->pitch;
+    float candidate = voter + self->pitch;
+    draw_message(self, candidate + 14, voter - 14, 100, "Vote for me?");
+    draw_message(self, voter + 14, candidate - 14, 40, "No");
+    diagram_flag(self->diagram, HOST_NONE, FLAG_NOTICE, "Raft, not simulated",
+                 (Point){self->row.x + self->row.w / 2, rect_bottom(self->row) + 44}, ALIGN_CENTER);
+}
+
 static const char *role_of(const Copies *self, uint32_t index, NodeLook look)
 {
     if (look.is_down) return "crashed";
@@ -154,7 +183,8 @@ bool copies_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
     self.row = rect_inset(area, (area.w - self.pitch * (float)self.count) / 2,
                           (area.h - self.size - 46 - KEY_HEIGHT) / 2);
     self.row.y += 16;
-    draw_frames(&self);
+    if (is_rejecting(&self)) draw_rejection(&self);
+    else draw_frames(&self);
     for (uint32_t i = 0; i < self.count; i++) draw_column(&self, i);
     return true;
 }
