@@ -54,7 +54,7 @@ figure { "branches", branch { "The request is stuck", note = "stock " .. stock()
 beat "Was the mug sold? The shop can't know. A stuck request and a stuck reply look the same to it."
 
 show_time(began, n1)
-predict { "The shop has given up on its stuck request. The link returns. What does *n1* do?", name = "late",
+predict { "The shop gave up, but aborted nothing. The link returns. What does *n1* do?", name = "late",
   choices = { "Never gets it", "Rejects it", "Runs it once", "Runs it twice" }, answer = 3,
   why = { "The shop has stopped waiting, but its machine still holds the request, and resends it.",
           "A request carries no deadline. The timeout exists only in the shop.",
@@ -99,7 +99,7 @@ local sent_once = backstage(function()
   return first
 end)
 figure { "branches", sent_once, branch { "Retry until a reply comes", harm = "A sale may count twice" } }
-beat "Without retries, a sale counts **at most once**. With them, it counts **at least once**. The shop needs both."
+beat "Without retries, a request is executed **at most once**. With them, it is executed **at least once**. The shop needs both."
 
 restock()
 show_time()
@@ -137,8 +137,8 @@ beat "Again, but that reply is lost. The retry finds the receipt, so the shop sk
   lose_reply "SET {mugs}:17 1 NX"
   expect(not shop:call "SET {mugs}:17 1 NX" and stock() == 500, "the receipt exists without its sale")
 
-figure { "evidence", { n1, "KEYS[1] is mugs, and KEYS[2] is {mugs}:17", text = SELL } }
-beat "So a **script** does both in one request, with nothing in between. The tag `{mugs}` puts the receipt into the slot of the stock."
+figure { "evidence", { n1, "-- KEYS[1] = mugs, KEYS[2] = {mugs}:17", text = SELL } }
+beat "MULTI has no `if`, so a **script** does both, with nothing in between. The tag `{mugs}` puts both keys into one slot."
 
 restock()
 show_receipt()
