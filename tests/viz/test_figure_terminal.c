@@ -250,11 +250,29 @@ static void lanes_replace_the_cluster_while_slots_move(void)
     CU_ASSERT(moved > 0 && moved < 200);
     CU_ASSERT(has_label(still, HOST_NONE, text));
     CU_ASSERT(still_has_text(still, ", 0 errors, 0 lost"));
-    CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 3);
-    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "keys"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 6);
+    CU_ASSERT(still_has_text(still, "slots that will leave"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "moving keys"));
     CU_ASSERT(still_count(still, OBJECT_ARROW) > 3); /* from the client to each node */
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_NODE), 6);
     CU_ASSERT(has_label(still, 2, "5,661 slots"));
+    play_close(&play);
+}
+
+static void a_large_slot_shows_its_keys_and_redirects(void)
+{
+    Play play;
+    play_open(
+        &play, CLUSTER
+        "for i = 1, 99 do c:set('{06S}' .. i, 'x') end "
+        "c:client { rate = 50, keys = '{06S}{1..99}' } link(c.n1, c.n3, { latency = '50ms' }) "
+        "terminal('redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 200 --cluster-yes '"
+        " .. '--cluster-from ' .. c.n1:id() .. ' --cluster-to ' .. c.n3:id(), { background = true "
+        "}) "
+        "wait '800ms' mark()");
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "keys on n1") && still_has_text(still, " ASK, 0 MOVED"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "moving keys"));
     play_close(&play);
 }
 
@@ -380,7 +398,7 @@ static void the_keys_of_a_goal_are_split_stranded_or_stale(void)
     CU_ASSERT(key_style(still, 0, "b") == UINT32_MAX && has_pin(still, "slot 3300"));
     CU_ASSERT_EQUAL(key_style(next(&play), 1, "b"), KEY_AT_RISK);
     CU_ASSERT_FALSE(describes(&play, "is stale"));
-    CU_ASSERT(has_label(next(&play), HOST_NONE, "link down") && describes(&play, "is stale"));
+    CU_ASSERT(has_label(next(&play), HOST_NONE, "bus link only") && describes(&play, "is stale"));
     play.live.figure.revealed_since = play.model.state.seq;
     CU_ASSERT(still_count(draw(&play, FIGURE_TERMINAL), OBJECT_KEY) == 0 &&
               !has_pin(still, "slot 3300"));
@@ -400,12 +418,27 @@ static void votes_are_counted_against_the_quorum(void)
                                "r:call 'CLUSTER FAILOVER TAKEOVER' wait '8s' mark()" LAST_GOAL);
     const Diagram *still = next(&play);
     CU_ASSERT(still_has_text(still, "1 of 3 primaries, 2 needed"));
+    CU_ASSERT(still_has_text(still, "refused"));
     CU_ASSERT(has_label(still, 0, "CLUSTERDOWN") && has_label(still, 0, "nofailover"));
     CU_ASSERT(still_has_text(next(&play), "1 vote, 2 needed"));
     CU_ASSERT_FALSE(has_label(still, HOST_NONE, "elected"));
     CU_ASSERT(still_has_text(next(&play), "2 votes, 2 needed") &&
               still_has_text(still, "without a vote"));
     CU_ASSERT(has_label(still, play.model.holder_host[SLOT_COUNT - 1], "elected"));
+    play_close(&play);
+}
+
+static void a_concealed_cluster_counts_suspects_and_marks_no_cause(void)
+{
+    Play play;
+    play_open(&play, CLUSTER
+              "c.n4:call 'CONFIG SET cluster-replica-no-failover yes' c.n2:kill() c.n3:kill() wait "
+              "'6s' " GOAL("shows = 'votes'") "mark() cli '-p 7003 cluster nodes'" LAST_GOAL);
+    play.live.figure.revealed_since = play.marks.seqs[0];
+    next(&play);
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "In reach:") && still_has_text(still, "1 of 3 primaries"));
+    CU_ASSERT_FALSE(still_has_text(still, "nofailover"));
     play_close(&play);
 }
 
@@ -421,6 +454,7 @@ static void the_tool_makes_every_member_forget_a_node(void)
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_VOTER), 1 + 4);
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_VOTER, 0, NULL));
     CU_ASSERT(still_has_text(next(&play), "listed by no member"));
+    CU_ASSERT(still_has_text(still, "ban: "));
     CU_ASSERT(has_label(still, 3, "forgotten") && still_has_text(still, "copies"));
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_LINK, 3, NULL));
     CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 5);
@@ -445,6 +479,7 @@ static void a_goal_keeps_earlier_keys_and_its_workload(void)
     CU_ASSERT(still_has_text(next(&play), "silent for 1 s"));
     CU_ASSERT(still_has_text(next(&play), "replaced") && !still_has_text(still, "not yet"));
     CU_ASSERT_FALSE(has_pill(still, "MOVED n1"));
+    CU_ASSERT(still_has_text(draw(&play, FIGURE_TERMINAL_ROW), "2 votes, 2 needed"));
     play_close(&play);
 }
 
@@ -546,12 +581,14 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, a_node_shows_how_far_it_has_joined);
     CU_ADD_TEST(suite, any_cluster_shows_the_addressed_and_the_pointed_node);
     CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
+    CU_ADD_TEST(suite, a_large_slot_shows_its_keys_and_redirects);
     CU_ADD_TEST(suite, the_errors_of_clients_are_those_of_the_whole_run);
     CU_ADD_TEST(suite, a_concealed_cluster_shows_only_what_was_printed);
     CU_ADD_TEST(suite, a_revealed_role_replaces_the_slots_of_the_old_one);
     CU_ADD_TEST(suite, all_keys_of_a_command_have_pins_and_copies);
     CU_ADD_TEST(suite, the_keys_of_a_goal_are_split_stranded_or_stale);
     CU_ADD_TEST(suite, votes_are_counted_against_the_quorum);
+    CU_ADD_TEST(suite, a_concealed_cluster_counts_suspects_and_marks_no_cause);
     CU_ADD_TEST(suite, the_tool_makes_every_member_forget_a_node);
     CU_ADD_TEST(suite, a_goal_keeps_earlier_keys_and_its_workload);
     CU_ADD_TEST(suite, a_goal_about_all_members_ends_with_their_links);

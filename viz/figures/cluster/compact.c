@@ -66,6 +66,18 @@ static void draw_footer(const Compact *self)
                                               : "Empty nodes that do not know each other");
 }
 
+/* Under CLUSTERDOWN, the slots of a running owner are not served either. */
+static void draw_bar(Cluster *cluster, const Side *side)
+{
+    const FigureInput *input = cluster->input;
+    FigureInput with_refusals = *input;
+    with_refusals.rows = trace_text("show\trefusals\n");
+    if (!input->terminal->revealed && cluster->model->states_new == 0)
+        cluster->input = &with_refusals;
+    cluster_draw_bar(cluster, side);
+    cluster->input = input;
+}
+
 static void draw_columns(const Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -76,7 +88,7 @@ static void draw_columns(const Compact *self)
         diagram_focus(cluster->diagram, true);
         if (side > cluster->sides && side->island != side[-1].island)
             diagram_partition(cluster->diagram, rect_inset(gap, 5, 0));
-        if (side->bar.h > 0) cluster_draw_bar(cluster, side);
+        if (side->bar.h > 0) draw_bar(self->cluster, side);
     }
     if (self->bar_title.w > 0) draw_caption(cluster->diagram, self->bar_title, "slots");
     cluster_draw_cuts(cluster);

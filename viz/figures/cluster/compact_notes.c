@@ -139,6 +139,16 @@ static bool is_new_replica(const Cluster *cluster, HostId host)
     return change.seq > sync.seq || cluster_process(cluster, host)->since > sync.time;
 }
 
+/* Whether the cluster bus still connects a replica to its primary. */
+static bool has_bus_link(const Cluster *cluster, HostId host)
+{
+    const TraceState *state = &cluster->model->state;
+    NodeId primary = state_own_entry(state, host)->primary;
+    if (primary == NODE_NONE) return false;
+    const Belief *belief = state_belief(state, host, primary);
+    return belief->up && !(belief->flags & (FLAG_FAIL | FLAG_PFAIL));
+}
+
 static Note note_of(const Compact *self, NodeLook look)
 {
     const Cluster *cluster = self->cluster;
@@ -165,6 +175,8 @@ static Note note_of(const Compact *self, NodeLook look)
     if (link == REPL_CONNECTING && is_new_replica(cluster, look.host))
         return (Note){TONE_PLAIN, {{"connecting"}, {"linking"}}};
     if (link == REPL_SYNC) return (Note){TONE_PLAIN, {{"syncing"}, {"sync"}}};
+    if (has_bus_link(cluster, look.host))
+        return (Note){TONE_HARM, {{"bus link only"}, {"link down"}, {"no link"}}};
     return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
 }
 
@@ -176,8 +188,7 @@ void compact_add_note(NodeLabels *labels, Note note)
 
 static bool never_fails_over(const Cluster *cluster, NodeLook look)
 {
-    const RevealedNode *revealed = compact_revealed(cluster, look.host);
-    if (revealed) return revealed->flags & FLAG_NOFAILOVER;
+    if (compact_revealed(cluster, look.host)) return false; /* the learner is to find that flag */
     return state_runs_node(cluster_process(cluster, look.host)) &&
            state_own_entry(&cluster->model->state, look.host)->flags & FLAG_NOFAILOVER;
 }

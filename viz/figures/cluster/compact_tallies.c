@@ -6,6 +6,8 @@
 
 #include <math.h>
 
+#define BAN_SPAN ((SimSpan)60 * SIM_SEC) /* of CLUSTER FORGET */
+
 static void add_note(Compact *self, HostId host, Note note)
 {
     const NodeBox *node = cluster_node(self->cluster, host);
@@ -19,6 +21,27 @@ static void add_tally(Compact *self, NodeTally tally)
 
 /* --- members --- */
 
+/* The clock of the last primary that has forgotten the node during this goal. */
+static void find_ban(const Cluster *cluster, NodeTally *tally)
+{
+    Records removals =
+        figure_records(cluster->input, TRACE_PEER_REMOVED, cluster->input->terminal->subject.begun);
+    TraceRecord record;
+    while (records_take_last(&removals, &record)) {
+        if (figure_host_of(cluster->model, record.u.PEER_REMOVED.peer) != tally->subject ||
+            !figure_is_voter(cluster->model, record.host))
+            continue;
+        SimSpan age = cluster->model->time - record.time;
+        if (age >= BAN_SPAN) {
+            tally->after = bands_text("(60 s ban is over)");
+            return;
+        }
+        tally->elapsed = 1 - (float)age / (float)BAN_SPAN;
+        tally->after = bands_text("ban: %.0f s", (double)(BAN_SPAN - age) / SIM_SEC);
+        return;
+    }
+}
+
 static void find_listers(Compact *self, HostId host)
 {
     const Cluster *cluster = self->cluster;
@@ -29,7 +52,10 @@ static void find_listers(Compact *self, HostId host)
         if (bitset_has(listers, i) && cluster_node(cluster, (HostId)i))
             tally.hosts[tally.count++] = (HostId)i;
     }
-    if (tally.count == 0) tally.before = bands_text("is listed by no member");
+    if (tally.count == 0) {
+        tally.before = bands_text("is listed by no member");
+        find_ban(cluster, &tally);
+    }
     add_tally(self, tally);
 }
 
@@ -150,7 +176,8 @@ static bool find_election(Compact *self, Records starts, bool has_notes)
     return true;
 }
 
-/* While a primary is missing. A concealed cluster must have shown all owners, and more than a suspicion. */
+/* While a primary is missing. A concealed cluster must have shown all owners. A suspicion counts only once the task
+ * names nodes; before that, the tally would give the diagnosis away. */
 static void find_voters(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -160,11 +187,14 @@ static void find_voters(Compact *self)
          node++) {
         const RevealedNode *revealed = compact_revealed(cluster, node->look.host);
         if (node->row > 0 || !figure_is_voter(cluster->model, node->look.host)) continue;
-        if (revealed && revealed->flags & FLAG_PFAIL && !node->look.is_down) return;
+        if (revealed && revealed->flags & FLAG_PFAIL && !node->look.is_down) {
+            if (cluster->input->terminal->subject.node_count == 0) return;
+            tally.before = bands_text("In reach:");
+        }
         voters++;
         slots += cluster_facts(cluster, node->look.host)->slot_count;
         if (!node->look.is_down && !node->look.is_frozen &&
-            !(revealed && revealed->flags & FLAG_FAIL))
+            !(revealed && revealed->flags & (FLAG_FAIL | FLAG_PFAIL)))
             tally.hosts[tally.count++] = node->look.host;
     }
     tally.needed = sides_quorum(voters);

@@ -90,10 +90,12 @@ void compact_draw_tallies(const Compact *self)
     if (room.h <= 0) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "tallies");
     draw_rect(&diagram->list, rect_inset(room, -2, -1), 6, diagram->colors.panel, STROKE_NONE);
-    /* If only one of two fits, a node that is still listed matters more. */
-    bool skips_first = self->cluster->input->terminal->subject.shows_members &&
-                       self->tally_count > 1 && room.h <= COMPACT_TALLY &&
-                       self->tallies[0].count == 0;
+    /* If only one of two fits, a node that is still listed matters more, and so do the votes that end a timeline. */
+    const NodeTally *first = &self->tallies[0];
+    bool skips_first = self->tally_count > 1 && room.h <= COMPACT_TALLY &&
+                       (first->failure ? self->tallies[1].subject != HOST_NONE
+                                       : self->cluster->input->terminal->subject.shows_members &&
+                                             first->count == 0);
     for (uint32_t i = skips_first; i < self->tally_count && room.h > 0; i++)
         draw_tally(self->cluster, &self->tallies[i], rect_take_top(&room, COMPACT_TALLY));
 }

@@ -88,23 +88,35 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
     }
 }
 
+/* Among the first redirects of the run; 0 if they are too many to read in a frame. */
+static uint32_t count_asks(const RunIndex *index, uint64_t redirects)
+{
+    uint32_t asks = 0;
+    for (uint32_t i = 0; redirects <= RECENT_EVENTS && i < redirects; i++)
+        asks += index->redirects.items[i].ask;
+    return asks;
+}
+
 /* Requests that wait matter more than redirects, and take their place. */
 static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
 {
     const TraceState *state = &input->model->state;
     Outcomes got = outcomes_since(input, (Moment){0});
     uint64_t waiting = 0;
-    char lost[48] = "";
+    char lost[48] = "", asked[24] = "";
     for (uint32_t i = 0; i < state->hosts.count; i++)
         waiting += state->hosts.items[i].observed.waiting;
     if (model_has_observations(input->model))
         snprintf(lost, sizeof(lost), ", %s lost", count_text(got.lost).chars);
+    uint32_t asks = waiting > 0 ? 0 : count_asks(input->index, got.redirects);
+    if (asks > 0) snprintf(asked, sizeof(asked), "%u ASK, ", asks);
     bool is_harm = waiting + got.errors + got.lost > 0;
     TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w,
                        .color = is_harm ? diagram->colors.danger_text : diagram->colors.text2};
-    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s %s, %s error%s%s",
-                  count_text(waiting > 0 ? waiting : got.redirects).chars,
+    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s%s %s, %s error%s%s",
+                  asked, count_text(waiting > 0 ? waiting : got.redirects - asks).chars,
                   waiting > 0          ? "waiting"
+                  : asks > 0           ? "MOVED"
                   : got.redirects == 1 ? "redirect"
                                        : "redirects",
                   count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);

@@ -1,8 +1,6 @@
 /* compact_lanes.c -- the lanes beside the terminal, while an operation moves slots; see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
-#include "sim/base/hash.h"
-#include "sim/trace/record.h"
 #include "viz/figures/input/outcomes.h"
 #include "viz/figures/input/terminal.h"
 #include "viz/ui/rect.h"
@@ -10,16 +8,33 @@
 #include <math.h>
 #include <stdio.h>
 
-#define HIGH_AREA    400.0F
-#define PITCH_LEAST  44.0F
-#define PITCH_MOST   92.0F
-#define PITCH_PORT   60.0F /* with less, the address stands beside its node */
-#define PORT_WIDTH   50.0F
-#define TRUNK_WIDTH  20.0F /* for the arrows of the clients */
-#define DOTS_MAX     2000U /* more keys would hide the ranges */
-#define FLIGHT_SLOTS 400U  /* a key is drawn on the arrow while so many further slots move */
-#define FLIGHTS_MAX  8U
-#define OUTLINES     128U /* of a more fragmented plan, only the ranges show the progress */
+#define HIGH_AREA     400.0F
+#define PITCH_LEAST   44.0F
+#define PITCH_MOST    92.0F
+#define PITCH_PORT    60.0F /* with less, the address stands beside its node */
+#define PORT_WIDTH    50.0F
+#define TRUNK_WIDTH   20.0F /* for the arrows of the clients */
+#define REPLICA_WIDTH 58.0F
+#define LEGEND_HEIGHT 26.0F
+#define LARGE_SLOT    20U /* keys; a smaller slot moves within a frame */
+#define FLIGHTS       4U
+#define FLIGHT_SPAN   ((SimSpan)400 * SIM_MS) /* in which a dot reaches the place of the next */
+#define OUTLINES      128U /* of a more fragmented plan, only the ranges show the progress */
+
+/* The keys of a slot that is half moved. */
+typedef struct Split {
+    uint32_t left, arrived;
+} Split;
+
+static uint32_t open_keys(const Model *model, HostId host, uint16_t slot)
+{
+    if (host >= model->state.hosts.count) return 0;
+    const HostState *process = &model->state.hosts.items[host];
+    for (uint32_t i = 0; i < process->open_slots.count; i++) {
+        if (process->open_slots.items[i].slot == slot) return process->open_slots.items[i].keys;
+    }
+    return 0;
+}
 
 static float node_size(const LaneLayout *layout)
 {
@@ -37,7 +52,9 @@ static void lay_out(LaneLayout *layout, const Diagram *diagram, Rect room)
     uint64_t wanted[BITSET_WORDS_HOSTS] = {0};
     layout->bar = rect_take_top(&room, layout->area.h >= HIGH_AREA ? 32 : 26);
     layout->caption_y = rect_center(rect_take_bottom(&room, 22)).y;
-    rect_take_top(&room, layout->area.h >= HIGH_AREA ? 18 : 8);
+    if (layout->area.h >= HIGH_AREA) rect_take_bottom(&room, LEGEND_HEIGHT);
+    layout->bar.w -= REPLICA_WIDTH;
+    rect_take_top(&room, 8);
     slots_choose_owners(&layout->owners, input, wanted, (uint32_t)fmaxf(room.h / PITCH_LEAST, 2));
     layout->count = layout->owners.count + (layout->owners.others > 0);
     layout->pitch = floorf(fminf(room.h / fmaxf((float)layout->count, 1), PITCH_MOST));
@@ -75,40 +92,59 @@ static void draw_dot(Diagram *diagram, Point at, float radius)
               stroke_solid(diagram->colors.stage, 1));
 }
 
-/* A dot at the slot of each key that a client has written. */
-static void draw_keys(Diagram *diagram, const LaneLayout *layout)
+static void draw_flights(Diagram *diagram, SimTime now, Point from, Point to)
 {
-    const FigureInput *input = layout->input;
-    uint32_t count = array_until(&input->index->keys, input->model->state.seq);
-    if (count == 0 || count > DOTS_MAX) return;
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "keys");
-    for (uint32_t i = 0; i < count; i++) {
-        uint16_t slot = input->index->keys.items[i].slot;
-        HostId owner = input->model->holder_host[slot];
-        if (owner == HOST_NONE) continue;
-        Rect strip = rect_inset(lane_strip(layout, owner), 0, 3);
-        draw_dot(diagram,
-                 (Point){range_slot_x(strip, slot),
-                         strip.y + strip.h * (float)(hash_u64(HASH_START, slot) % 101) / 100},
-                 2.2F);
-    }
+    float phase = (float)(now % FLIGHT_SPAN) / FLIGHT_SPAN;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "moving keys");
+    for (uint32_t i = 0; i < FLIGHTS; i++)
+        draw_dot(diagram, point_between(from, to, ((float)i + phase) / FLIGHTS), 6);
 }
 
-/* A slot moves within a frame, so its keys follow along the arrow afterwards. */
-static void draw_flights(Diagram *diagram, const FigureInput *input, PlannedRange range, Point from,
-                         Point to)
+static Rect legend_row(const LaneLayout *layout)
 {
-    Records moves = figure_records(input, TRACE_OPERATION_MOVED, input->model->operation.seq);
-    TraceRecord record;
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "moving keys");
-    for (uint32_t age = 0, free = 0; age < FLIGHT_SLOTS && records_take_last(&moves, &record);
-         age++) {
-        const TraceOPERATION_MOVED *move = &record.u.OPERATION_MOVED;
-        if (age < free || move->keys == 0 || move->from != range.from || move->to != range.to)
-            continue;
-        draw_dot(diagram, point_between(from, to, (float)age / FLIGHT_SLOTS), 6);
-        free = age + FLIGHT_SLOTS / FLIGHTS_MAX;
-    }
+    return (Rect){layout->area.x, layout->caption_y - 10 - LEGEND_HEIGHT, layout->area.w, 20};
+}
+
+static void append_label(Diagram *diagram, Rect *row, const char *text)
+{
+    TextStyle style = {.size = TEXT_SIZE_DENSE};
+    diagram_label(diagram, (Point){row->x + 6, rect_center(*row).y}, style, "%s", text);
+    rect_take_left(row, diagram_text_width(diagram, style, text) + 24);
+}
+
+static void draw_legend(Diagram *diagram, const LaneLayout *layout, PlannedRange range)
+{
+    const Model *model = layout->input->model;
+    uint16_t shard = slots_shard(model, range.to);
+    Rect row = legend_row(layout), swatch = rect_take_left(&row, 28);
+    diagram_object(diagram, OBJECT_SHAPE, range.from, "legend");
+    draw_rect(&diagram->list, swatch, 0, diagram_fill(diagram, slots_shard(model, range.from)),
+              STROKE_NONE);
+    symbol_stripes(diagram, swatch, shard);
+    append_label(diagram, &row, "slots that will leave");
+    diagram_object(diagram, OBJECT_SHAPE, range.to, "legend");
+    draw_rect(&diagram->list, rect_take_left(&row, 28), 0, COLOR_NONE,
+              stroke_dashed(diagram_stroke(diagram, shard), 2, 5, 4));
+    append_label(diagram, &row, "where they go");
+}
+
+/* In place of the legend: the slot as a bar, in the colours of the nodes that have its keys. */
+static void draw_split(Diagram *diagram, const LaneLayout *layout, PlannedRange range,
+                       uint16_t slot, Split split)
+{
+    const Model *model = layout->input->model;
+    Rect row = legend_row(layout), bar = rect_take_left(&row, 110);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "split");
+    draw_rect(&diagram->list, bar, 0, diagram_fill(diagram, slots_shard(model, range.to)),
+              STROKE_NONE);
+    bar.w *= (float)split.left / (float)(split.left + split.arrived);
+    draw_rect(&diagram->list, bar, 0, diagram_fill(diagram, slots_shard(model, range.from)),
+              STROKE_NONE);
+    diagram_label(diagram, (Point){row.x + 8, rect_center(row).y},
+                  (TextStyle){TEXT_SIZE_DENSE + 1, WEIGHT_BOLD, .width = row.w - 8},
+                  "slot %u: %u keys on %s, %u on %s", slot, split.left,
+                  model->state.hosts.items[range.from].name, split.arrived,
+                  model->state.hosts.items[range.to].name);
 }
 
 /* The number stays in the half of the lane that has the arrow. */
@@ -118,8 +154,16 @@ static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange r
     Rect from = range_rect(lane_strip(layout, range.from), slot, slot);
     Rect to = range_rect(lane_strip(layout, range.to), slot, slot);
     moves_draw_arrow(diagram, from, to, (ArrowStyle){.background = diagram->background});
-    if (layout->input->model->operation.atomic.is_there) return;
-    draw_flights(diagram, layout->input, range, rect_center(from), rect_center(to));
+    const Model *model = layout->input->model;
+    Split split = {open_keys(model, range.from, slot), open_keys(model, range.to, slot)};
+    bool is_large =
+        split.arrived > 0 && split.left + split.arrived >= LARGE_SLOT && range.from != HOST_NONE;
+    if (layout->area.h >= HIGH_AREA) {
+        if (is_large) draw_split(diagram, layout, range, slot, split);
+        else draw_legend(diagram, layout, range);
+    }
+    if (model->operation.atomic.is_there) return;
+    if (is_large) draw_flights(diagram, model->time, rect_center(from), rect_center(to));
     bool is_left = slot % (SLOT_COUNT / 2) > SLOT_COUNT / 4;
     TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT,
                        .color = diagram->colors.ink, .on = diagram->colors.text};
@@ -175,6 +219,32 @@ static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane
     figure_draw_plate(diagram, host, at, style, count);
 }
 
+/* The first replica of each owner stands at the end of its lane. */
+static void draw_replicas(Diagram *diagram, const LaneLayout *layout)
+{
+    const Model *model = layout->input->model;
+    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
+    float x = rect_right(layout->bar) + REPLICA_WIDTH / 2 + 3;
+    for (uint32_t i = 0; i < model->hosts.count; i++) {
+        const HostState *process = &model->state.hosts.items[i];
+        if (!state_runs_node(process)) continue;
+        HostId primary = figure_host_of(model, state_own_entry(&model->state, (HostId)i)->primary);
+        NodeLook look = figure_node_look(model, (HostId)i);
+        if (primary == HOST_NONE || bitset_has(owners, primary) ||
+            lane_of(layout, primary) >= layout->owners.count ||
+            lane_of(layout, (HostId)i) < layout->owners.count ||
+            diagram_node_width(diagram, look, 32) > REPLICA_WIDTH - 8)
+            continue;
+        bitset_add(owners, primary);
+        diagram_node(diagram, look, (Point){x, rect_center(lane_strip(layout, primary)).y}, 32);
+    }
+    if (bitset_count(owners, BITSET_WORDS_HOSTS) > 0)
+        diagram_label(
+            diagram, (Point){x, rect_center(layout->bar).y},
+            (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = diagram->colors.text2},
+            "replica");
+}
+
 static void draw_request(Diagram *diagram, const LaneLayout *layout, uint32_t lane, float top,
                          ArrowStyle style)
 {
@@ -197,17 +267,23 @@ static void draw_requests(Diagram *diagram, const LaneLayout *layout, float top)
         draw_request(diagram, layout, lane_of(layout, last), top, (ArrowStyle){.width = 2});
 }
 
-static void draw_progress(Diagram *diagram, const LaneLayout *layout)
+/* The keys include those that have arrived of the slot `next`. */
+static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
 {
     const OperationModel *operation = &layout->input->model->operation;
-
-    if (operation->keys > 0) {
+    uint32_t keys = operation->keys;
+    for (uint32_t i = 0; next < SLOT_COUNT && i < layout->owners.count; i++) {
+        HostId host = layout->owners.hosts[i];
+        if (host != layout->input->model->holder_host[next])
+            keys += open_keys(layout->input->model, host, (uint16_t)next);
+    }
+    if (keys > 0) {
         diagram_label(diagram, (Point){layout->area.x + 18, layout->caption_y},
                       (TextStyle){18, .weight = WEIGHT_BOLD}, "%s key%s moved",
-                      count_text(operation->keys).chars, operation->keys == 1 ? "" : "s");
+                      count_text(keys).chars, keys == 1 ? "" : "s");
         draw_dot(diagram, (Point){layout->area.x + 6, layout->caption_y}, 6);
     }
-    diagram_label(diagram, (Point){rect_right(layout->bar), layout->caption_y},
+    diagram_label(diagram, (Point){rect_right(layout->area), layout->caption_y},
                   (TextStyle){18, WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s of %s slots moved",
                   count_text(operation->moved).chars, count_text(operation->planned).chars);
 }
@@ -235,16 +311,19 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
     Rect map = rect_take_top(&room, is_high && screen.w > 0 ? 26 : 0);
     lay_out(&layout, diagram, room);
     rect_take_left(&map, 10);
+    map.w -= REPLICA_WIDTH;
     if (map.h > 0) outcomes_draw_map(diagram, input, map, layout.bar.x - map.x);
     draw_requests(diagram, &layout, rect_bottom(screen) + 6);
-    diagram_label(diagram, (Point){layout.label_x, rect_center(layout.bar).y},
-                  (TextStyle){18, .align = ALIGN_CENTER, .color = diagram->colors.text2}, "all");
+    diagram_label(
+        diagram, (Point){layout.label_x, rect_center(layout.bar).y},
+        (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = diagram->colors.text2},
+        "owner");
     slots_draw_owner_bar(diagram, input, &layout.owners, layout.bar);
     draw_ranges(diagram, &layout);
-    draw_keys(diagram, &layout);
+    draw_replicas(diagram, &layout);
     uint32_t next = draw_plan(diagram, &layout);
     for (uint32_t lane = 0; lane < layout.count; lane++)
         draw_owner(diagram, &layout, lane, next >= SLOT_COUNT / 2);
-    draw_progress(diagram, &layout);
+    draw_progress(diagram, &layout, next);
     figure_draw_pointed(diagram, input);
 }
