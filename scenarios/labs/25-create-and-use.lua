@@ -86,7 +86,7 @@ local function obstacle(last)
   local verdict, line = missing_part()
   if verdict then return verdict, line end
   local slot, port = last.error:match "^MOVED (%d+) .*:(%d+)$"
-  if slot then return lab.progress("%s does not own slot %s, and did nothing. Repeat the command on port %s, or use `redis-cli -c`.", last.node, slot, port) end
+  if slot then return lab.progress("%s does not own slot %s, and did nothing. Repeat the command on port %s.", last.node, slot, port) end
 end
 
 local function wrong_value(last, key, value)
@@ -120,7 +120,7 @@ goal {
   "Store Mia's cart: set the key `cart:mia` to `tea`.",
   keys = { "cart:mia" },
   hints = { "A client connects to one node, and sends it ordinary Redis commands.", "Connect with `redis-cli -p 7000`, then use `SET key value`." },
-  solution = "redis-cli -c -p 7000 set cart:mia tea",
+  solution = function() return cli(c:owner(MIA) or n1, "set cart:mia tea") end,
   check = function(typed)
     if lab.value "cart:mia" == "tea" then return true end
     return wrong_value(typed.last, "cart:mia", "tea")
@@ -128,30 +128,36 @@ goal {
   why = function() return ("`cart:mia` hashes to slot %d, which %s owns. That primary stores the key, and copies it to its replica."):format(MIA, c:owner(MIA)) end,
 }
 
-local function was_redirected(typed)
-  for _, request in ipairs(typed.requests) do
-    if request.error:find("^MOVED " .. ZOE) then return true end
+-- Whether a line has ended with MOVED, which `-c` prevents, and whether a later one has set the key.
+local function redirect_steps(typed)
+  local has_seen = false
+  for _, line in ipairs(typed.lines) do
+    if has_seen and line.command:find "SET" and line.words[2] == "cart:zoe" and line.reply then return true, true end
+    has_seen = has_seen or line.error:find("^MOVED " .. ZOE)
   end
+  return has_seen, false
 end
 
 local entry = c:owner(ZOE) == n1 and n2 or n1
 goal {
-  ("Ask %s, on port %d, to set `cart:zoe` to `mug`. Follow its reply until the key is stored."):format(entry, entry.port),
+  ("Ask %s, on port %d, to store `mug` under `cart:zoe`. Leave out the `-c` option, and follow the reply yourself."):format(entry, entry.port),
   keys = { "cart:zoe" },
   hints = { "A node never forwards a command. `MOVED` names the key's slot, and the address of its owner.",
-    "Repeat the `SET` on the port that `MOVED` names. Or start `redis-cli` with `-c`, which follows redirects for you." },
+    "Leave redis-cli with `exit`, connect to the port that `MOVED` names, and repeat the `SET`." },
   solution = function() return cli(c:owner(ZOE) == entry and nodes[3] or entry, "set cart:zoe mug") end,
   check = function(typed)
-    if lab.value "cart:zoe" ~= "mug" then
+    local has_seen, has_followed = redirect_steps(typed)
+    local is_stored = lab.value "cart:zoe" == "mug"
+    if is_stored and has_followed then return true end
+    if has_seen or not is_stored then
       local verdict, line = wrong_value(typed.last, "cart:zoe", "mug")
-      return verdict, line or was_redirected(typed) and c:owner(ZOE) and cli(c:owner(ZOE), "set cart:zoe mug")
+      return verdict, line or has_seen and c:owner(ZOE) and cli(c:owner(ZOE), "set cart:zoe mug")
     end
-    if was_redirected(typed) then return true end
     if stopped_node() then return ask_to_start(stopped_node()) end
-    return lab.miss("The key is stored, but this goal has seen no redirect. Send the command to port %d.", entry.port)
+    return lab.miss("The key is stored, but you followed no redirect yourself. From the shell, send it to port %d without `-c`.", entry.port)
   end,
   why = function()
-    return ("Slot %d belongs to %s, so other nodes reply `MOVED`. The client repeats the command there; a library also remembers the owner."):format(ZOE, c:owner(ZOE))
+    return ("Slot %d belongs to %s, so other nodes reply `MOVED`. From now on, let `redis-cli -c` follow it for you, as a client library does."):format(ZOE, c:owner(ZOE))
   end,
 }
 
@@ -181,6 +187,9 @@ goal {
   end,
   why = function()
     if not tag or #tag > 12 then return ("Both keys are in slot %d, and stay together when it moves. A common hash tag guarantees that."):format(shared_slot) end
+    if not tag:lower():find "zoe" then
+      return ("Only the tag `%s` is hashed, so both are in slot %d. If all customers had this tag, one node would hold them all: prefer `{zoe}`."):format(tag, shared_slot)
+    end
     return ("Only the tag `%s` is hashed, so both keys are in slot %d, and move together. The braces are part of their names."):format(tag, shared_slot)
   end,
 }
@@ -223,7 +232,8 @@ local function after_failover(typed, owner)
   if first_node(function(node) return node:status() == "running" and node:owner(MIA) == victim end) then
     return lab.waiting("0s", "%s is a primary now, and announces its slots to the other nodes.", owner)
   end
-  return lab.progress("%s has replaced %s%s. Now ask a running node for the cart.", owner, victim, was_ordered(typed) and "" or " by a majority vote"), line
+  if was_ordered(typed) then return lab.progress("%s has replaced %s. Now ask a running node for the cart.", owner, victim), line end
+  return lab.progress("%s has replaced %s, whose unserved slots caused `CLUSTERDOWN` on all nodes. Now get the cart.", owner, victim), line
 end
 
 goal {
@@ -248,11 +258,11 @@ goal {
       return lab.miss("No failover is possible: %s. To start over, run `%s` in the shell.",
         replica and "one primary of three is no majority" or "the replica is down too", line), line
     end
-    return lab.waiting("0s", "%s might only be slow, so the others wait 5 s. Until they vote, no node serves the cart.", victim)
+    return lab.waiting("0s", "After 5 s of silence, a node suspects %s. If two of three primaries do, it is flagged FAIL.", victim)
   end,
-  why = function(typed)
-    return ("%s %s serves its copy of the cart. A write that %s had acknowledged but not copied would be lost.")
-      :format(was_ordered(typed) and "Now" or "Timeout, majority, election: now", c:owner(MIA), victim)
+  why = function()
+    return ("%s serves its copy of the cart. But a primary replies without waiting for its replica, so a write just before the crash could be lost.")
+      :format(c:owner(MIA))
   end,
 }
 

@@ -84,7 +84,7 @@ end
 local function report_refusal(state, is_redirected)
   state.process.warn(addresses.refusal(state.options.program, state.host, state.port))
   if is_redirected and state.node then
-    return state.process.note("%s is not running, but the nodes redirect to it until a failover; wait, then ask a running node again.", state.node)
+    return state.process.note("%s is not running, but the nodes redirect to it until they flag it FAIL; wait, then ask a running node again.", state.node)
   end
   state.process.note(addresses.advice(state.host, state.port, state.is_interactive))
 end

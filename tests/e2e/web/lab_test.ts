@@ -33,6 +33,8 @@ async function checkKeyboard(tab: Tab): Promise<void> {
   await tab.picture("lab-keyboard");
   await tap(page, "Hint");
   await shows(page, ".lab:has(textarea:focus) .hint", "Hint 1");
+  for (const part of [".content > p", ".lab > nav button:last-child"])
+    assert.ok((await page.locator(part).first().boundingBox())!.y >= 2, `${part} stays in view`);
   await tap(page, "Run the command");
   await page.setViewportSize(VIEWPORT);
 }
@@ -61,6 +63,11 @@ async function playOnPhone(setup: Setup): Promise<void> {
 
   await nextGoal(page, "Follow MOVED");
   await enter(page, "set cart:zoe mug", "Redirected to slot");
+  await shows(page, ".content .warning", "no redirect yourself");
+  await enter(page, "exit");
+  await enter(page, "redis-cli -p 7000 set cart:zoe mug", "MOVED");
+  await enter(page, "redis-cli -p 7001");
+  await enter(page, "set cart:zoe mug");
   await nextGoal(page, "Two keys");
   await tab.picture("lab-moved");
   await tap(page, "Ctrl+C");
