@@ -8,6 +8,7 @@ local n7 = node { ip = "127.0.0.1", port = 7006, node_timeout = "5s" }
 local n8 = node { ip = "127.0.0.1", port = 7007, node_timeout = "5s" }
 local shop = c:client { name = "shop", rate = 15, keys = "order:{1..300}", mix = { set = 1, get = 1 } }
 local DATA = { ["cart:mia"] = "tea", ["stock:mug"] = "500", ["user:zoe"] = "Zoe", ["cart:zoe"] = "mug", ["stock:tea"] = "80", ["user:mia"] = "Mia" }
+local TAG, TAGGED_KEYS = "{deals}", 200 -- one large, busy slot, among the first that its owner gives away
 local TOLERANCE = 150 -- slots; rebalance ignores differences below 2%
 
 local all = cluster { nodes = { n1, n2, n3, c.n4, c.n5, c.n6, n7, n8 } }
@@ -22,6 +23,17 @@ local function those(nodes, condition)
     if condition(node) then found[#found + 1] = node end
   end
   return found
+end
+
+-- `fix` can delete the keys that are still on the source, if the target has more. Returns a line that moves some of them.
+local function migrate_rest()
+  local source, rest = all:owner(slot_of(TAG)), {}
+  local id = source and source:nodes():match("%[" .. slot_of(TAG) .. "%->%-(%x+)")
+  local target = those(all:running(), function(node) return node:id() == id end)[1]
+  if not target then return end
+  for i = 1, TAGGED_KEYS do rest[#rest + 1] = lab.value(TAG .. i, source) and TAG .. i end
+  if #rest == 0 or #rest > TAGGED_KEYS / 2 then return end
+  return cli(source, "migrate 127.0.0.1 %d \"\" 0 5000 replace keys %s", target.port, table.concat(rest, " ", 1, math.min(#rest, 10)))
 end
 
 local function rule(typed)
@@ -41,6 +53,8 @@ local function rule(typed)
     if slot and node:primary() and not node:primary():nodes():find "%[%d" then -- Valkey replicates the marks
       return lab.miss("The replica %s still marks slot %s as open. Clear that at its primary.", node, slot), cli(node:primary(), "cluster setslot %s stable", slot)
     end
+    local line = slot and migrate_rest()
+    if line then return lab.miss("Slot %s is still open, and `--cluster fix` could lose its remaining keys. `MIGRATE` them first, or restart the goal.", slot), line end
     if slot then return lab.miss("Slot %s is still open, so the tool moves no others. `--cluster fix` closes it.", slot), tool "fix 127.0.0.1:7000" end
   end
   for key in pairs(DATA) do
@@ -75,6 +89,10 @@ local function has_met(node) return node:info().cluster_known_nodes > 1 end
 
 local function not_added(node, last)
   if node:slots() > 0 then return lab.failed("%s has claimed slots that already have an owner. A new node must join empty.", node) end
+  local option = last.output:match "Unrecognized option[^']*'([%w-]+)'"
+  if option and #option < 40 then
+    return lab.miss("The tool does not know `%s`, or its value is missing. `redis-cli --cluster help` lists the options.", option)
+  end
   if last.tool == "add-node" and not last.output:find("Adding node 127.0.0.1:" .. node.port, 1, true) then
     return lab.miss("%s has not joined. `add-node` takes the new address first, `127.0.0.1:%d`, and then that of a member.", node, node.port)
   end
@@ -119,8 +137,26 @@ goal {
 }
 members[#members + 1] = n8
 
+-- A slow link stands for gigabytes of data: the large slot takes seconds to move. Random letters do not compress.
+local letters = {}
+for i = 1, 4000 do letters[i] = string.char(math.random(97, 122)) end
+local page = table.concat(letters)
+for i = 1, TAGGED_KEYS do
+  shop:set(TAG .. i, page)
+  if i % 20 == 0 then DATA[TAG .. i] = page end
+end
+local slow_link = link(owners, n7, { bandwidth = "160KB", one_way = true })
+local is_busy = true
+spawn(function()
+  while is_busy do
+    shop:get(TAG .. math.random(TAGGED_KEYS))
+    wait "100ms"
+  end
+end)
+
 goal {
-  "Give n7 a quarter of the slots, about 4,096. The shop stays open, and none of its requests may fail.",
+  ("Give n7 a quarter of the slots, about 4,096. Watch the redirects when slot %d moves: it has %d busy keys, tagged `%s`.")
+    :format(slot_of(TAG), TAGGED_KEYS, TAG),
   hints = { "Slots move with their keys while the cluster serves them. `--cluster reshard` asks what to move, and `--cluster rebalance` computes it.",
     "Run `redis-cli --cluster reshard 127.0.0.1:7000`. Answer `4096`, the ID of n7, `all` and `yes`." },
   solution = tool "rebalance 127.0.0.1:7000 --cluster-use-empty-masters",
@@ -133,8 +169,16 @@ goal {
     if typed.last.output:find "No rebalancing" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
     if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
   end,
-  why = "No request failed. While a slot is half moved, `ASK` redirects a request whose key has left; afterwards, `MOVED` corrects the shop's map.",
+  why = function()
+    if shop.asked == 0 then
+      return ("No request failed, and %d `MOVED` corrected the shop's map. There was no `ASK`, because no request met a half-moved slot."):format(shop.moved)
+    end
+    return ("No request failed. The shop followed %d `ASK` for keys that had left a half-moved slot, and %d `MOVED` for slots with a new owner.")
+      :format(shop.asked, shop.moved)
+  end,
 }
+is_busy = false
+slow_link:heal()
 
 owners = { n1, n3, n7 }
 local old_replica = those(all:replicas_of(n2), function(node) return node ~= n8 end)[1]
@@ -161,8 +205,7 @@ goal {
   end,
   why = function()
     if not n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
-    return ("n2 becomes a replica of %s, which took its last slot%s. Both old nodes are now spare, but still members.")
-      :format(n2:primary(), old_replica:primary() == n2:primary() and ", and so does its replica" or "")
+    return ("%s took the last slot of n2. To n2, that looks like a failover, so it becomes a replica of the new owner. It is still a member."):format(n2:primary())
   end,
 }
 
@@ -194,7 +237,7 @@ end
 
 local last_listed = now()
 goal {
-  ("Remove n2 and its former replica %s from the cluster. Two minutes later, no member may list them."):format(old_replica),
+  ("Remove n2 and its former replica %s from the cluster. A member bans a forgotten node for only 60 s; both must stay out after that."):format(old_replica),
   shows = "members",
   hints = { "Each node has its own list of members. All must forget a node within 60 s, or gossip brings it back.",
     "Use `redis-cli --cluster del-node 127.0.0.1:7000 ID`, once for each of the two nodes." },
@@ -203,19 +246,16 @@ goal {
     local verdict, line = removal(old_replica)
     local n2_verdict, n2_line = removal(n2)
     if not line and not n2_line then
-      return now() - last_listed >= "2min" or lab.waiting("2min", "No member lists them now. Two minutes pass, to see whether gossip brings them back.")
+      return now() - last_listed >= "75s" or lab.waiting("75s", "No member lists them now. Does gossip bring them back when the ban ends?")
     end
     last_listed = now()
     if verdict then return verdict, line end
     if n2_verdict then return n2_verdict, n2_line end
     return not (line and n2_line) and lab.progress("One is gone. Now remove %s.", line and old_replica or n2), line or n2_line
   end,
-  why = function()
-    return ("`CLUSTER FORGET` bans a node for only 60 s, but no member was left to gossip about these two. All %d requests of the shop succeeded.")
-      :format(shop.acked + shop.answered)
-  end,
+  why = "The ban is over, and both stay out: every member forgot them in time, so none gossips about them. No request of the shop has failed.",
 }
 
 takeaway { "Join, replicate, move.", "A new primary starts empty. Give it a replica, then slots.", n7, n8 }
-takeaway { "Slots move under load.", "Clients follow redirects, so resharding needs no downtime.", shop, n7 }
+takeaway { "Slots move under load.", "But a large key blocks its node, and MGET can get TRYAGAIN.", shop, n7 }
 takeaway { "Empty it, then remove it.", "del-node makes every member forget the node. Stopping it does not.", n2, old_replica }
