@@ -247,9 +247,9 @@ do -- A replica that cannot log in to its primary.
         end,
         why = ("Found: %s has no replication link to %s. `CLUSTER NODES` shows only the cluster bus, a separate connection."):format(replica, primary) },
     },
-    ("Make %s replicate %s again; this cluster uses no passwords. `%d/redis.log` has the error, and `CONFIG GET *auth*` the setting behind it."):format(replica, primary, replica.port),
-    hints = { "The replica sends the password in its setting `masterauth`, but its primary has none. A `CONFIG SET` is not in redis.conf.",
-      ("On port %d, make `masterauth` an empty string with `CONFIG SET`."):format(replica.port) },
+    ("Find out why the link is down, and make %s replicate %s again."):format(replica, primary),
+    hints = { ("A replica logs each attempt to connect. Read the end of `%d/redis.log`, and look up the setting behind it with `CONFIG GET`."):format(replica.port),
+      ("%s sends the password in `masterauth`, but %s has none. On port %d, make it an empty string with `CONFIG SET`."):format(replica, primary, replica.port) },
     solution = cli(replica, "config set masterauth \"\""),
     check = function(typed)
       if replica:role() == "primary" then return lab.failed("%s is no longer a replica. Promoting a stale copy discards the writes that it has missed.", replica) end
@@ -317,7 +317,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
   goal {
     concealed = true, shows = "votes", keys = SHARD_KEYS,
     evidence = {
-      { "Clients get `CLUSTERDOWN`. A primary has crashed with no data on its disk, but no failover follows. Select the line that shows why.",
+      { "A primary has crashed. By default, all nodes reply `CLUSTERDOWN` until every slot is served. Select the line that shows why no failover follows.",
         hints = { "Find the failed primary, then look at the flags of its replica.", ("Ask a running node: `%s`."):format(cli(witness, "cluster nodes")) },
         solution = cli(witness, "cluster nodes | grep :%d", replica.port),
         check = function(line, command)
@@ -327,7 +327,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
         end,
         why = ("Found: `nofailover` means that %s has `cluster-replica-no-failover yes`, so it starts no election."):format(replica) },
     },
-    ("Restore service without losing a key: %s has the only copy. Then restart %s, and make sure that the next failover is automatic."):format(replica, primary),
+    ("%s has no data on its disk. Get all six nodes working, with no `nofailover` flag, and without losing a key."):format(primary),
     hints = { ("The order matters. If %s returns while it is still the primary, %s copies its empty data."):format(primary, replica),
       ("Send `CLUSTER FAILOVER FORCE` to port %d, and correct its setting with `CONFIG SET`. Then use `redis-server`."):format(replica.port) },
     solution = cli(replica, "cluster failover force"),
@@ -336,7 +336,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
       if primary:slots() > 0 then return serving() end
       if replica:primary() ~= primary then return lab.failed("%s is no longer a replica of %s, so it cannot replace it.", replica, primary) end
       if not replica:nodes():find "myself,slave,nofailover" or typed.last.node == replica and failover_option(typed.last) == "force" then
-        return lab.waiting("0s", "%s is asking the primaries for their votes.", replica)
+        return lab.waiting("0s", "%s asks for votes. With the validity factor 0, its copy is never too old for that.", replica)
       end
       if typed.last.reply == "OK" and typed.last.text:find "no%-failover" and typed.last.node ~= replica then
         return lab.miss("`CONFIG SET` changes only the node that gets it. Send it to %s, on port %d.", replica, replica.port)
@@ -345,7 +345,8 @@ do -- A crash, with a replica that is configured not to replace its primary.
     end,
     why = function(typed)
       if takeover_line(typed) then return "Every key is safe, but `TAKEOVER` was a needless risk. Two of three primaries could vote, so `FORCE` would have worked." end
-      return ("Two of three primaries elected %s. Because that came first, %s returned as a replica and copied the keys, instead of erasing them."):format(replica, primary)
+      return ("%s was elected first, so %s returned as its replica. Otherwise %s would return as an empty primary, and %s would copy that and lose its keys.")
+        :format(replica, primary, primary, replica)
     end,
   }
 end
@@ -364,16 +365,18 @@ do -- Two of the three primaries crash at once.
     return line.output == "" and (line.text:find "%f[%a]ps%f[%A]" or line.text:find "pgrep") and line.text:find(node.port, 1, true)
   end
 
-  local confirmed = {}
+  local confirmed, taker = {}, replica_a
   local function confirm(line, command)
-    if lists_processes(command) then return true end
+    if lists_processes(command) then
+      return lab.progress("The list lacks both, but this line says nothing about them. What happens if you connect to ports %d and %d?", a.port, b.port)
+    end
     for _, node in ipairs { a, b } do
       if is_refusal(line, node) then
         confirmed[node] = true
         return confirmed[a] and confirmed[b] or lab.progress("The machine itself refused port %d, and it has no firewall; a timeout would prove nothing. Now prove the same for %s.", node.port, node == a and b or a)
       end
     end
-    return lab.miss("A silent node may still run. Connect to ports %d and %d, or select any line of the whole list of `ps`.", a.port, b.port)
+    return lab.miss("A silent node may still run. Connect to ports %d and %d.", a.port, b.port)
   end
 
   local function has_checked_first(typed)
@@ -397,10 +400,10 @@ do -- Two of the three primaries crash at once.
           return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
         end,
         why = ("Found: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
-      { ("A replica can take over without votes, but that is safe only if %s and %s are dead, not just cut off. Select a line that proves it."):format(a, b),
+      { ("A replica can take over without votes, but that is safe only if %s and %s are dead, not just cut off. Select a proof for each."):format(a, b),
         hints = { "`fail?` means only that a node is silent. Behind a partition, it could still accept writes.",
-          ("List the running servers with `ps`, or send `PING` to ports %d and %d."):format(a.port, b.port) },
-        solution = "ps",
+          ("Send `PING` to ports %d and %d. A machine refuses the connection if no process listens there."):format(a.port, b.port) },
+        solution = function() return cli(confirmed[a] and b or a, "ping") end,
         check = confirm,
         why = "Found: their own machine reports that neither runs. Mere silence, such as a timeout, would not prove that." },
     },
@@ -410,16 +413,18 @@ do -- Two of the three primaries crash at once.
     solution = cli(replica_a, "cluster failover takeover"),
     check = function(typed)
       if not has_checked_first(typed) then
-        return lab.failed "`TAKEOVER` before checking that the primary is down: had it only been cut off, both would accept writes, and one side's would be lost."
+        return lab.failed("It worked by luck: you took over before checking. If %s and %s still ran and reached each other, they would accept writes that are later lost.", a, b)
       end
+      if takeover_line(typed) then taker = typed.lines[takeover_line(typed)].node end
       if #c:primaries() >= 3 then return serving() end
       if #c:primaries() == 2 then return lab.waiting("0s", "Two of three primaries run now. That is a majority, which can elect the other replica.") end
       local verdict = refused_failover(typed.last, replica_a)
       return verdict or failover_option(typed.last) == "force" and lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness)
     end,
-    why = "One `TAKEOVER` restored the majority. It skips the vote: had the old primaries only been cut off, a slot would have two owners, and writes could be lost.",
+    why = ("`TAKEOVER` skipped the vote, and restored the majority. %s and %s have no replicas until you restart %s and %s, which is safe now.")
+      :format(replica_a, replica_b, a, b),
   }
   takeaway { "Ask more than one node.", "Open slots and broken links show only on the nodes involved.", witness, replica_a, replica_b }
   takeaway { "Promote, then restart.", "A primary that returns empty erases the data of its replica.", a, replica_a }
-  takeaway { "FORCE before TAKEOVER.", "TAKEOVER skips the vote. First confirm that the primary is down.", b, replica_b }
+  takeaway { "FORCE before TAKEOVER.", "TAKEOVER skips the vote. First confirm that the primary is down.", taker == replica_a and a or b, taker }
 end
