@@ -108,14 +108,15 @@ static uint32_t count_zones(const Bands *self, uint32_t side)
     return count;
 }
 
-/* The height of a body whose fullest zone has its marks at BAND_MARK_PITCH, with the funnels and captions. */
+/* The height of a body whose fullest row has its marks at BAND_MARK_PITCH, with the funnels and captions. */
 static float spacious_height(const Bands *self, uint32_t side)
 {
     float width = self->right - self->left - 3 * GROUP_GAP * (float)self->column_count, nodes = 0;
-    for (uint32_t i = 0; i < self->zone_count; i++)
+    float rows = fmaxf((float)count_zones(self, side), 1);
+    for (uint32_t i = 0; i < BAND_ROWS_MAX; i++)
         nodes = fmaxf(nodes, (float)self->sides.items[side].in_zone[i]);
     float lines = ceilf(nodes / fmaxf(floorf(width / BAND_MARK_PITCH), 1));
-    return lines > 2 ? 30 + (26 + lines * BAND_MARK_PITCH) * (float)count_zones(self, side) : 0;
+    return lines > 2 ? 30 + (26 + lines * BAND_MARK_PITCH) * rows : 0;
 }
 
 static bool try_rows(Bands *self, bool is_spacious)
@@ -152,13 +153,12 @@ bool bands_fit_groups(Bands *self, Crowding most)
 {
     self->detail = DETAIL_GROUPED;
     bands_find_groups(self);
-    self->rows = ROWS_ZONES;
-    for (self->crowding = CROWDING_NONE; self->zone_count > 0 && self->crowding < CROWDING_MOST;
-         self->crowding++) {
+    RowKind first = self->zone_count > 0 ? ROWS_ZONES : ROWS_ROLES;
+    self->rows = first;
+    for (self->crowding = CROWDING_NONE; self->crowding < CROWDING_MOST; self->crowding++) {
         if (try_rows(self, true)) return true;
     }
-    for (RowKind rows = self->zone_count > 0 ? ROWS_ZONES : ROWS_ROLES; rows <= ROWS_ROLES;
-         rows++) {
+    for (RowKind rows = first; rows <= ROWS_ROLES; rows++) {
         for (Crowding crowding = CROWDING_NONE; crowding <= most; crowding++) {
             self->rows = rows;
             self->crowding = crowding;
