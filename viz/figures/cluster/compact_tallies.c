@@ -6,8 +6,6 @@
 
 #include <math.h>
 
-#define BAN_SPAN ((SimSpan)60 * SIM_SEC) /* of CLUSTER FORGET */
-
 static void add_note(Compact *self, HostId host, Note note)
 {
     const NodeBox *node = cluster_node(self->cluster, host);
@@ -32,12 +30,12 @@ static void find_ban(const Cluster *cluster, NodeTally *tally)
             !figure_is_voter(cluster->model, record.host))
             continue;
         SimSpan age = cluster->model->time - record.time;
-        if (age >= BAN_SPAN) {
+        if (age >= FORGET_SPAN) {
             tally->after = bands_text("(60 s ban is over)");
             return;
         }
-        tally->elapsed = 1 - (float)age / (float)BAN_SPAN;
-        tally->after = bands_text("ban: %.0f s", (double)(BAN_SPAN - age) / SIM_SEC);
+        tally->elapsed = 1 - (float)age / (float)FORGET_SPAN;
+        tally->after = bands_text("ban: %.0f s", (double)(FORGET_SPAN - age) / SIM_SEC);
         return;
     }
 }

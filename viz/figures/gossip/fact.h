@@ -5,9 +5,6 @@
 
 #include "viz/figures/input/input.h"
 
-/* Simplified: the default of cluster-blacklist-ttl, which the trace does not record (protocol.md §4.6). */
-#define FORGET_SPAN ((SimSpan)60 * SIM_SEC)
-
 typedef enum FactKind {
     FACT_NODE,     /* the subject exists */
     FACT_SLOTS,    /* it owns the slots that it claims */

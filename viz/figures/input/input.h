@@ -5,6 +5,9 @@
 #include "viz/figures/diagram/vocabulary.h"
 #include "viz/scene/beats.h"
 
+/* Simplified: the default of cluster-blacklist-ttl, which the trace does not record (protocol.md §4.6). */
+#define FORGET_SPAN ((SimSpan)60 * SIM_SEC)
+
 /* The room of a figure in a lesson; beside a card or a column of text; and on an upright phone or
  * tablet. Backgrounds may extend FIGURE_BLEED further at each side. */
 #define FIGURE_AREA     ((Rect){40, 64, 1200, 484})

@@ -26,14 +26,13 @@ typedef struct Split {
     uint32_t left, arrived;
 } Split;
 
-static uint32_t open_keys(const Model *model, HostId host, uint16_t slot)
+static Split split_of(const Model *model, uint32_t slot)
 {
-    if (host >= model->state.hosts.count) return 0;
-    const HostState *process = &model->state.hosts.items[host];
-    for (uint32_t i = 0; i < process->open_slots.count; i++) {
-        if (process->open_slots.items[i].slot == slot) return process->open_slots.items[i].keys;
+    for (uint32_t i = 0; i < model->open_slots.count; i++) {
+        const OpenSlotModel *open = &model->open_slots.items[i];
+        if (open->slot == slot) return (Split){open->source_keys, open->target_keys};
     }
-    return 0;
+    return (Split){0};
 }
 
 static float node_size(const LaneLayout *layout)
@@ -155,7 +154,7 @@ static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange r
     Rect to = range_rect(lane_strip(layout, range.to), slot, slot);
     moves_draw_arrow(diagram, from, to, (ArrowStyle){.background = diagram->background});
     const Model *model = layout->input->model;
-    Split split = {open_keys(model, range.from, slot), open_keys(model, range.to, slot)};
+    Split split = split_of(model, slot);
     bool is_large =
         split.arrived > 0 && split.left + split.arrived >= LARGE_SLOT && range.from != HOST_NONE;
     if (layout->area.h >= HIGH_AREA) {
@@ -271,12 +270,7 @@ static void draw_requests(Diagram *diagram, const LaneLayout *layout, float top)
 static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
 {
     const OperationModel *operation = &layout->input->model->operation;
-    uint32_t keys = operation->keys;
-    for (uint32_t i = 0; next < SLOT_COUNT && i < layout->owners.count; i++) {
-        HostId host = layout->owners.hosts[i];
-        if (host != layout->input->model->holder_host[next])
-            keys += open_keys(layout->input->model, host, (uint16_t)next);
-    }
+    uint32_t keys = operation->keys + split_of(layout->input->model, next).arrived;
     if (keys > 0) {
         diagram_label(diagram, (Point){layout->area.x + 18, layout->caption_y},
                       (TextStyle){18, .weight = WEIGHT_BOLD}, "%s key%s moved",
