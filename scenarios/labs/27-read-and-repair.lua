@@ -413,7 +413,7 @@ do -- Two of the three primaries crash at once.
     solution = cli(replica_a, "cluster failover takeover"),
     check = function(typed)
       if not has_checked_first(typed) then
-        return lab.failed("It worked by luck: you took over before checking. If %s and %s still ran and reached each other, they would accept writes that are later lost.", a, b)
+        return lab.failed("That was unsafe: you took over before checking. If %s and %s still ran and reached each other, they would accept writes that are later lost.", a, b)
       end
       if takeover_line(typed) then taker = typed.lines[takeover_line(typed)].node end
       if #c:primaries() >= 3 then return serving() end

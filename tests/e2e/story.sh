@@ -24,7 +24,7 @@ grep -vE '^ *[0-9]+\.[0-9] s  |^ {9}[^ ]|^New owner' "$work/out" >"$work/rest"
 while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says more than the episodes and a run: $line"; done <"$work/rest"
 echo 'local c = cluster { replicas = 1, formed = true } wait "2s" c.n5:failover() wait "2s" c.n1:failover() wait "2s"' >"$work/back.lua"
 wants 0 run "$work/back.lua" --story
-prints "none: every slot is back with its first owner, after 2 failovers" "$work/out"
+prints "none: every slot is back with its first owner, after 2 handovers" "$work/out"
 echo 'local c = cluster { replicas = 1, formed = true } c:client {} wait "1s" cut(c.n1, c.n5) wait "3s" c.n1:kill() wait "2s"' >"$work/counts.lua"
 wants 0 run "$work/counts.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"

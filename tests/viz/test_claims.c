@@ -288,6 +288,7 @@ static void what_lessons_show_is_true(void)
         "tests/viz/scenarios/slot-migration.lua",
         "tests/viz/scenarios/interrupted-migration.lua",
         "tests/viz/scenarios/no-voter-left.lua",
+        "tests/viz/scenarios/no-slots.lua",
         "tests/scenarios/scripts/good/reshard.lua",
         "tests/scenarios/scripts/good/restart_and_scale.lua",
         "tests/scenarios/scripts/narrated/firewall.lua",

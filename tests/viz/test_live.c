@@ -218,7 +218,7 @@ static void crash_n4_in(Bench *bench, const char *lesson, uint32_t beat)
 static void the_card_warns_of_a_restart_that_empties_a_shard(void)
 {
     Bench bench;
-    crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 8);
+    crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 7);
 
     CU_ASSERT(says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
     CU_ASSERT(says(&bench, "n1 takes over, so any writes that it lacks are lost."));

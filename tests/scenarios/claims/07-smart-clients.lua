@@ -24,7 +24,7 @@ claim("It is better to learn everything at once.", function() -- the previous be
 end)
 claim("At night a new primary,", function() return #reads > 0 and #redirects == 0 end)
 claim("so this wrong entry costs one redirect.", function() return wrong_slots() == 4096 and the_cluster:converged() end)
-claim("the shop has reloaded its whole map,", function() return wrong_slots() == 0 and #redirects == 1 and reply(0):find "tea" end)
+claim("the shop has reloaded its whole map.", function() return wrong_slots() == 0 and #redirects == 1 and reply(0):find "tea" end)
 claim("map still says *%s*, and", function(old) return find "shop":owner(0) == old and the_cluster:owner(0) == find "n5" end)
 claim("Reloading costs one redirect in all.", function() return find "web3".moved == 1 end)
 claim("corrects only the slot named:", function() return find "web2":owner(0) ~= the_cluster:owner(0) end)
