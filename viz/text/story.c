@@ -170,7 +170,7 @@ static void print_owners(Printer *printer, RunResult result)
     else text_append(&text, "none: every slot is back with its first owner");
     if (result.failovers > 0) {
         text_append(&text, ", after ");
-        append_counted(&text, result.failovers, result.are_planned ? "handover" : "failover");
+        result_append_failovers(&result, &text);
     }
     if (result.migrated_slots > 0) {
         if (result.failovers > 0 || result.migrated_slots != result.new_owner_slots) {

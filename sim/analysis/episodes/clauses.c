@@ -60,6 +60,8 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         }
         planned += progress.status == MIGRATION_FINISHED ? progress.moved : progress.planned;
         moved += progress.moved;
+        if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)
+            clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
         if (verb == VERB_MIGRATED)
             clause->t += clock_since(migration->end.time, migration->begin.time);
@@ -176,6 +178,19 @@ static bool all_have_other(const Episodes *self, Verb verb, IndexRange events)
     return true;
 }
 
+static void describe_loss(const Episodes *self, IndexRange events, Clause *clause)
+{
+    clause->n = clause->m;
+    for (uint32_t i = 0; i < events.first; i++)
+        if (self->events.items[i].verb == VERB_DISCARD)
+            clause->total += self->events.items[i].number;
+    if (clause->total > 0) clause->total += clause->n;
+    if (!all_have_other(self, VERB_DISCARD, events)) return;
+    clause->full = template_text(SENTENCE_DISCARD_SYNC);
+    clause->brief = template_text(SENTENCE_DISCARD_BRIEF);
+    clause->noun = template_text(SENTENCE_FORMER);
+}
+
 /* Was one of the hosts down or frozen at this record? */
 static bool has_stopped_host(const Episodes *self, const HostBits *hosts, uint64_t seq)
 {
@@ -270,12 +285,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         break;
     case VERB_ERROR: describe_error(self, last, clause); break;
     case VERB_SERVED: describe_recovery(self, events, last, clause); break;
-    case VERB_DISCARD:
-        clause->n = clause->m;
-        if (!all_have_other(self, verb, events)) break;
-        clause->full = template_text(SENTENCE_DISCARD_SYNC);
-        clause->noun = template_text(SENTENCE_FORMER);
-        break;
+    case VERB_DISCARD: describe_loss(self, events, clause); break;
     case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;
     case VERB_SUSPECT:
     case VERB_MUTUAL: describe_suspicion(self, events, last, clause); break;

@@ -18,6 +18,8 @@ typedef struct ClientEffect {
     HostBits clients, harmed,
         served; /* with a workload; those that get `worst`; those that get everything */
     Availability worst;
+    HostBits stale,
+        asked; /* those of `harmed` that a current slot map would serve; the nodes that they ask */
     HostBits risky;       /* primaries that acknowledge writes at risk now */
     HostBits outdated;    /* former primaries whose datasets have such writes */
     HostBits holders;     /* the hosts that still have those datasets */
@@ -26,7 +28,7 @@ typedef struct ClientEffect {
     uint64_t waiting, at_risk, on_outdated;
     bool is_replaced; /* all of `risky` */
     uint64_t harm;    /* the rank of `worst` */
-    bool reads_replicas;
+    bool reads_replicas, is_end;
 } ClientEffect;
 
 static inline uint32_t unserved_slots(const Availability *availability)
@@ -34,6 +36,8 @@ static inline uint32_t unserved_slots(const Availability *availability)
     return availability->slots[SERVICE_WAITING] + availability->slots[SERVICE_REFUSED];
 }
 
+const RunEvent *effect_event(const ClientEffect *self,
+                             Verb verb); /* the first of the group; or NULL */
 HostId effect_observer(const ClientEffect *self, HostId client);
 HostBits effect_hosts(const Availability *availability, ServiceState state);
 

@@ -18,6 +18,13 @@ static uint64_t harm_of(const Availability *availability)
            (slots[SERVICE_AT_RISK] + slots[SERVICE_DEGRADED]) << 16 | slots[SERVICE_PAUSED];
 }
 
+const RunEvent *effect_event(const ClientEffect *self, Verb verb)
+{
+    for (const RunEvent *event = self->opener; event <= self->last; event++)
+        if (event->verb == verb) return event;
+    return NULL;
+}
+
 /* The node whose table a client would ask for: one that it reaches, on the majority side if possible. */
 HostId effect_observer(const ClientEffect *self, HostId client)
 {
@@ -55,6 +62,29 @@ static bool notices(const ClientEffect *self, HostId client)
     return self->state->hosts.items[client].observed.waiting > 0;
 }
 
+static bool is_served_elsewhere(const TraceState *state, HostId client, const ServiceRange *range)
+{
+    SlotResult found = service_of_slot(state, (SlotRequest){client, range->first, ACCESS_WRITE});
+    return found.result == RESULT_SERVED && found.host != range->entry;
+}
+
+/* One unserved range of each node stands for the others. */
+static void survey_map(ClientEffect *self, HostId client, const Availability *availability)
+{
+    HostBits asked = {{0}};
+    for (uint32_t i = 0; i < availability->ranges.count; i++) {
+        const ServiceRange *range = &availability->ranges.items[i];
+        if (range->state < SERVICE_WAITING) continue;
+        if (range->entry == HOST_NONE || range->entry != range->host ||
+            (!bitset_has(asked.words, range->entry) &&
+             !is_served_elsewhere(self->state, client, range)))
+            return;
+        bitset_add(asked.words, range->entry);
+    }
+    if (hosts_count(&asked) > 0) bitset_add(self->stale.words, client);
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) self->asked.words[i] |= asked.words[i];
+}
+
 static void survey_client(ClientEffect *self, HostId client, Availability *scratch)
 {
     uint64_t replica_read = self->episodes->hosts.items[client].replica_read;
@@ -71,7 +101,8 @@ static void survey_client(ClientEffect *self, HostId client, Availability *scrat
     uint64_t harm =
         harm_of(scratch) | (unserved_slots(scratch) > 0 && notices(self, client) ? NOTICED : 0);
     if (harm < self->harm) return;
-    if (harm > self->harm) self->harmed = (HostBits){{0}};
+    if (harm > self->harm) self->harmed = self->stale = self->asked = (HostBits){{0}};
+    survey_map(self, client, scratch);
     self->harm = harm;
     bitset_add(self->harmed.words, client);
     Availability previous = self->worst;
@@ -176,6 +207,38 @@ static void say_unserved(const ClientEffect *self)
     say(self, sentence, clause);
 }
 
+/* Names the owners that do not serve because of an earlier fault, which the first line does not mention. */
+static void say_earlier_fault(const ClientEffect *self)
+{
+    static const Sentence sentences[] = {SENTENCE_STILL_DOWN, SENTENCE_STILL_FROZEN,
+                                         SENTENCE_STILL_CUT};
+    HostBits owners[ARRAY_LENGTH(sentences)] = {{{0}}};
+    EpisodeKind kind = groups_kind(self->episodes, self->group);
+    if (hosts_count(&self->stale) > 0 || kind == EPISODE_OUTAGE || self->is_end) return;
+    bool names_cuts =
+        kind != EPISODE_FAULT && kind != EPISODE_DETECTION && hosts_count(&self->majority) > 0;
+    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
+        const ServiceRange *range = &self->worst.ranges.items[i];
+        if (range->state < SERVICE_WAITING || range->host == HOST_NONE) continue;
+        ProcessStatus status = self->state->hosts.items[range->host].status;
+        if (status == PROCESS_DEAD) bitset_add(owners[0].words, range->host);
+        else if (status == PROCESS_IS_FROZEN) bitset_add(owners[1].words, range->host);
+        else if (names_cuts && range->result == RESULT_UNREACHABLE &&
+                 !bitset_has(self->majority.words, range->host))
+            bitset_add(owners[2].words, range->host);
+    }
+    for (size_t i = 0; i < ARRAY_LENGTH(sentences); i++) {
+        for (const RunEvent *event = self->opener; event <= self->last; event++) {
+            if (event->host != HOST_NONE) bitset_remove(owners[i].words, event->host);
+            if (event->other != HOST_NONE) bitset_remove(owners[i].words, event->other);
+        }
+        if (hosts_count(&owners[i]) == 0 || hosts_count(&owners[i]) > 2) continue;
+        say(self, sentences[i], (Clause){.who = owners[i]});
+        text_append(&self->out->effect, ".");
+        return;
+    }
+}
+
 static bool has_just_failed(const ClientEffect *self)
 {
     Sample failure = samples_at(&self->episodes->failures, self->state->seq);
@@ -200,7 +263,7 @@ static bool say_harm(const ClientEffect *self)
     if (self->at_risk > 0) say_at_risk(self);
     else if (is_unserved && hosts_count(&self->served) > 0)
         say(self, SENTENCE_OTHERS_SERVED, (Clause){.who = self->served, .names_max = 2});
-    else if (is_unserved) return true;
+    else if (is_unserved) say_earlier_fault(self);
     else if (self->emptied)
         say(self, SENTENCE_SERVES_EMPTY, (Clause){.who = self->emptied_hosts, .names_max = 3});
     else if (self->worst.slots[SERVICE_DEGRADED] > 0)
@@ -266,6 +329,7 @@ bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time
                          .time = time,
                          .out = out,
                          .is_replaced = true,
+                         .is_end = is_end,
                          .group = groups_find(episodes, (Moment){state->seq, time})};
     bool is_served = false;
     /* Until a cluster has formed, its refusals are no harm. */

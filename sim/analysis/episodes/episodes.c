@@ -42,6 +42,7 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->failures);
     array_deinit(NULL, &self->redirects);
     array_deinit(NULL, &self->resumptions);
+    array_deinit(NULL, &self->steps);
     array_deinit(NULL, &self->latencies);
     mem_free(NULL, self, sizeof(*self));
 }
@@ -270,9 +271,8 @@ RunResult episodes_result(Episodes *self)
     RunResult result = {.impact = impact_so_far(self),
                         .knows_owners = trace_header(self->trace)->level > 0,
                         .failovers = self->facts->failovers.promotions.count};
-    result.are_planned = true;
     for (uint32_t i = 0; i < result.failovers; i++)
-        result.are_planned &= self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
+        result.handovers += self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
     MigrationProgress progress = {0};
     size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
     HostId *owners = mem_alloc(NULL, size);
@@ -290,4 +290,13 @@ RunResult episodes_result(Episodes *self)
     }
     migration_progress_deinit(&progress);
     return result;
+}
+
+void result_append_failovers(const RunResult *result, Text *out)
+{
+    uint32_t unplanned = result->failovers - result->handovers;
+    if (unplanned > 0) text_append(out, "%u failover%s", unplanned, unplanned == 1 ? "" : "s");
+    if (result->handovers > 0)
+        text_append(out, "%s%u handover%s", unplanned > 0 ? ", " : "", result->handovers,
+                    result->handovers == 1 ? "" : "s");
 }

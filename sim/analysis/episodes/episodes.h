@@ -53,8 +53,8 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
-    bool are_planned;  /* all failovers are handovers */
-    bool knows_owners; /* a trace of level 0 records no failover and no owner */
+    uint32_t handovers; /* among the failovers */
+    bool knows_owners;  /* a trace of level 0 records no failover and no owner */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)
@@ -90,6 +90,7 @@ void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);
+void result_append_failovers(const RunResult *result, Text *out); /* "1 failover, 12 handovers" */
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 

@@ -85,6 +85,14 @@ void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
     text_deinit(&clause.buffer);
 }
 
+/* In place of the last full stop. */
+static void append_count(const Episodes *self, Sentence sentence, uint64_t count, Text *out)
+{
+    if (count == 0) return;
+    text_cut(out, out->size - 1);
+    template_fill(self, template_text(sentence), &(Clause){.n = count}, out);
+}
+
 /* Sentences with the same subject are joined. */
 static void append_verbs(const Episodes *self, const VerbList *list, IndexRange events, Moment at,
                          uint32_t names_max, Text *out)
@@ -105,11 +113,8 @@ static void append_verbs(const Episodes *self, const VerbList *list, IndexRange 
         bool can_continue =
             (has_subject || list->items[i] == VERB_SUSPECT) && clause.more_links == 0;
         previous = can_continue ? clause.who : (HostBits){{0}};
-        if (clause.times > 0) {
-            text_cut(out, out->size - 1);
-            template_fill(self, template_text(SENTENCE_REPEATED), &(Clause){.n = clause.times},
-                          out);
-        }
+        append_count(self, SENTENCE_REPEATED, clause.times, out);
+        append_count(self, SENTENCE_IN_ALL, clause.total, out);
         if (clause.more_links > 0)
             template_say(self, SENTENCE_CUT_MORE, &(Clause){.n = clause.more_links}, out);
         text_deinit(&clause.buffer);

@@ -143,6 +143,8 @@ static void take_steps(Episodes *self, const TraceRecord *record)
 /* The creation of the cluster belongs to the start, unless something has happened before it. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
+    if (record->type == TRACE_OPERATION_STEP || record->type == TRACE_OPERATION_ENDED)
+        array_push(NULL, &self->steps, ((Sample){record->seq, record->time, HOST_NONE}));
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
         take_purpose(self, record);

@@ -166,9 +166,22 @@ static bool is_news(CauseKind kind)
 }
 _Static_assert(CAUSE_OPEN_SLOT < 64, "a set of causes is one word");
 
+/* Is it the last explanation, with no repair or recovery since? */
+static bool repeats(const Episodes *self, const Text *text)
+{
+    for (const RunEvent *event = self->events.items + self->events.count - 1;
+         event > self->events.items; event--) {
+        if (event->verb == VERB_SERVED || template_verb(event->verb)->kind == EPISODE_HEALING)
+            break;
+        if (event->verb == VERB_CAUSE)
+            return strcmp(text_chars(&self->explanations.items[event->number].text),
+                          text_chars(text)) == 0;
+    }
+    return false;
+}
+
 void client_events_explain(Episodes *self)
 {
-
     if (self->formed == 0 || !has_outage(self) || self->now.seq > DIAGNOSIS_RECORDS_MAX ||
         self->explained_records > DIAGNOSES_RECORDS_MAX)
         return;
@@ -178,7 +191,7 @@ void client_events_explain(Episodes *self)
     for (uint32_t i = 0; i < diagnosis.causes.count; i++) {
         const Cause *cause = &diagnosis.causes.items[i];
         if (!cause->is_decisive || !is_news(cause->kind)) continue;
-        if (bitset_has(&self->explained_causes, cause->kind)) break;
+        if (bitset_has(&self->explained_causes, cause->kind) || repeats(self, &cause->text)) break;
         Explanation explanation = {.needs_repair =
                                        cause->lasts && diagnosis.outlook == OUTLOOK_STAYS};
         text_append(&explanation.text, "%s", text_chars(&cause->text));

@@ -178,6 +178,7 @@ struct Episodes {
 
     uint64_t operation; /* the running one that has a purpose; 0 */
     Purpose purpose;    /* until a group has taken it */
+    Samples steps;      /* the times of OPERATION_STEP and OPERATION_ENDED */
 
     ClientParts client_parts;
     uint64_t failed;
@@ -256,6 +257,7 @@ typedef struct Clause {
     Text buffer;      /* may hold `text` */
     char name[32];    /* and this `state` */
     uint32_t times;   /* the events, if a host has several */
+    uint64_t total;   /* {n} with that of earlier episodes; 0: there is none */
 
     bool is_paired, names_zones;
     uint32_t more_links; /* network faults that the sentence leaves out */

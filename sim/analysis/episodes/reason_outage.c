@@ -6,29 +6,6 @@
 #include "sim/analysis/facts/sides.h"
 #include "sim/cluster/clusterstate.h"
 
-static HostId first_harmed(const ClientEffect *self)
-{
-    uint32_t host = bitset_next(self->harmed.words, HOSTS_MAX, 0);
-    return host < HOSTS_MAX ? (HostId)host : HOST_NONE;
-}
-
-/* Would the first and the last unserved range be served with a current slot map? */
-static bool has_stale_map(const ClientEffect *self)
-{
-    uint16_t first = SLOT_COUNT, last = 0;
-    for (uint32_t i = 0; i < self->worst.ranges.count; i++) {
-        if (self->worst.ranges.items[i].state < SERVICE_WAITING) continue;
-        last = self->worst.ranges.items[i].first;
-        if (first == SLOT_COUNT) first = last;
-    }
-    HostId client = first_harmed(self);
-    return client != HOST_NONE &&
-           service_of_slot(self->state, (SlotRequest){client, first, ACCESS_WRITE}).result ==
-               RESULT_SERVED &&
-           service_of_slot(self->state, (SlotRequest){client, last, ACCESS_WRITE}).result ==
-               RESULT_SERVED;
-}
-
 /* Is a primary silent for the observer of the majority, which does not suspect it yet? */
 static bool awaits_timeout(const ClientEffect *self)
 {
@@ -39,10 +16,10 @@ static bool awaits_timeout(const ClientEffect *self)
         if (range->state < SERVICE_WAITING || range->host == HOST_NONE) continue;
         const HostState *host = &self->state->hosts.items[range->host];
         if (host->node == NODE_NONE ||
-            (state_runs_node(host) && state_reachable(self->state, range->host, observer)) ||
-            state_belief(self->state, observer, host->node)->flags & (FLAG_PFAIL | FLAG_FAIL))
+            (state_runs_node(host) && state_reachable(self->state, range->host, observer)))
             return false;
-        awaits = true;
+        awaits |=
+            !(state_belief(self->state, observer, host->node)->flags & (FLAG_PFAIL | FLAG_FAIL));
     }
     return awaits;
 }
@@ -178,9 +155,9 @@ bool reason_of_stranded(const ClientEffect *self)
     uint8_t roles[HOSTS_MAX];
     HostBits copied = {{0}};
     Clause clause = {0};
-    if (groups_kind(self->episodes, self->group) != EPISODE_FAULT || observer == HOST_NONE ||
-        hosts_count(&self->majority) == 0)
-        return false;
+    bool stops_nodes = effect_event(self, VERB_CRASH) || effect_event(self, VERB_POWER) ||
+                       effect_event(self, VERB_SHUTDOWN) || effect_event(self, VERB_ABORT);
+    if (!stops_nodes || observer == HOST_NONE || hosts_count(&self->majority) == 0) return false;
     roles_at(self->episodes, state->seq, roles);
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         HostId primary = state_host_of(state, state_own_entry(state, (HostId)i)->primary);
@@ -244,10 +221,10 @@ bool reason_of_outage(const ClientEffect *self)
     Clause quorum = reason_quorum(self);
     if (of_open_slot(self)) return true;
     if (self->opener->verb == VERB_CAUSE) return of_cause(self);
-    if (has_stale_map(self))
+    if (hosts_count(&self->stale) > 0)
         return reason_say(
             self, gets_only_clusterdown(&self->worst) ? SENTENCE_STALE_REFUSED : SENTENCE_STALE_MAP,
-            (Clause){.who = self->harmed});
+            (Clause){.who = self->stale, .other = self->asked});
     if (serves_partially(self)) return reason_say(self, SENTENCE_PARTIAL, quorum);
     if (hosts_count(&self->majority) == 0)
         return quorum.m > 1 && reason_say(self, SENTENCE_NO_QUORUM, quorum);

@@ -5,7 +5,9 @@
 
 #include "sim/analysis/facts/sides.h"
 #include "sim/base/count.h"
+#include "sim/base/emphasis.h"
 #include "sim/config/rule.h"
+#include "sim/trace/steps.h"
 
 #define LATE_RECOVERY (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
 
@@ -58,13 +60,6 @@ Clause reason_quorum(const ClientEffect *self)
         .n = sides_quorum(host->size), .m = host->size, .t = host->node_timeout_ms * SIM_MS};
 }
 
-static const RunEvent *find_event(const ClientEffect *self, Verb verb)
-{
-    for (const RunEvent *event = self->opener; event <= self->last; event++)
-        if (event->verb == verb) return event;
-    return NULL;
-}
-
 /* The group begins with the start or the end of a fault. */
 static const Fault *fault_of(const ClientEffect *self)
 {
@@ -84,7 +79,7 @@ static bool of_empty_restart(const ClientEffect *self)
     for (const RunEvent *event = self->opener; event <= self->last; event++)
         if (event->verb == VERB_EMPTY && service_claim(self->state, event->host) != SLOTS_EMPTY)
             bitset_add(owners.who.words, event->host);
-    if (find_event(self, VERB_ERASE)) return reason_say(self, SENTENCE_COPIES_EMPTY, (Clause){0});
+    if (effect_event(self, VERB_ERASE)) return reason_say(self, SENTENCE_COPIES_EMPTY, (Clause){0});
     if (hosts_count(&owners.who) > 0 && reason_say(self, SENTENCE_KEEPS_SLOTS, owners)) return true;
     return self->emptied && reason_say(self, SENTENCE_LAST_COPY,
                                        (Clause){.who = hosts_one(self->emptied->replica),
@@ -112,13 +107,13 @@ static bool say_overwritten(const ClientEffect *self, HostId writer)
 
 static bool of_loss(const ClientEffect *self)
 {
-    const RunEvent *discard = find_event(self, VERB_DISCARD);
+    const RunEvent *discard = effect_event(self, VERB_DISCARD);
     /* A late reply can add to the loss of the previous episode, which has given the reason. */
-    if (discard && find_event(self, VERB_SERVED) &&
+    if (discard && effect_event(self, VERB_SERVED) &&
         groups_kind(self->episodes, self->group - 1) == EPISODE_LOSS)
         return false;
     if (discard && discard->other == HOST_NONE &&
-        (find_event(self, VERB_CRASH) || find_event(self, VERB_POWER)))
+        (effect_event(self, VERB_CRASH) || effect_event(self, VERB_POWER)))
         return reason_say(self, SENTENCE_ONLY_MEMORY, (Clause){0});
     if (discard && discard == self->opener && discard->other == HOST_NONE &&
         say_overwritten(self, discard->host))
@@ -196,16 +191,19 @@ static bool of_detection(const ClientEffect *self)
 {
     if (hosts_count(&self->majority) == 0) return false;
     if (self->opener->verb == VERB_COVERAGE)
-        return reason_say(self, SENTENCE_FULL_COVERAGE, (Clause){0});
-    if (find_event(self, VERB_MINORITY))
+        return reason_say(self,
+                          unserved_slots(&self->worst) < SLOT_COUNT ? SENTENCE_FAIL_SPREADS
+                                                                    : SENTENCE_FULL_COVERAGE,
+                          (Clause){0});
+    if (effect_event(self, VERB_MINORITY))
         return reason_say(self, SENTENCE_STOPS_ITSELF, (Clause){0});
     return self->last->verb == VERB_SUSPECT && say_suspicions(self);
 }
 
 static bool of_takeover(const ClientEffect *self)
 {
-    const RunEvent *takeover = find_event(self, VERB_TAKEOVER),
-                   *election = find_event(self, VERB_PROMOTE);
+    const RunEvent *takeover = effect_event(self, VERB_TAKEOVER),
+                   *election = effect_event(self, VERB_PROMOTE);
     return takeover && takeover->number == 0 && election && election > takeover &&
            reason_say(self, SENTENCE_QUORUM_RESTORED, reason_quorum(self));
 }
@@ -214,19 +212,23 @@ static bool of_takeover(const ClientEffect *self)
 static bool of_pooled_suspicions(const ClientEffect *self)
 {
     const Failovers *failovers = &self->episodes->facts->failovers;
-    if (self->opener->verb != VERB_PROMOTE) return false;
+    bool elects = self->opener->verb == VERB_PROMOTE;
+    HostId marked = elects ? self->opener->other : self->opener->host;
+    if ((!elects && self->opener->verb != VERB_COVERAGE) || marked == HOST_NONE) return false;
+    bool is_behind = elects && bitset_has(self->outdated.words, marked) &&
+                     groups_opener(self->episodes, self->group - 1)->verb == VERB_COVERAGE;
     const RunEvent *heal = self->opener - 1;
     while (heal > self->episodes->events.items && heal->verb != VERB_HEAL &&
            heal->verb != VERB_PROMOTE)
         heal--;
-    const HostState *old = &self->state->hosts.items[self->opener->other];
+    const HostState *old = &self->state->hosts.items[marked];
     for (uint32_t i = 0; i < failovers->failures.count && heal->verb == VERB_HEAL; i++) {
         const NodeFailure *failure = &failovers->failures.items[i];
-        if (failure->host == self->opener->other && state_runs_node(old) &&
-            old->since < failure->suspect && failure->suspect < heal->at.time &&
-            failure->failed >= heal->at.time && failure->failed < self->opener->at.time &&
-            self->state->rules.count == 0)
-            return reason_say(self, SENTENCE_POOLED, (Clause){0});
+        if (failure->host == marked && state_runs_node(old) && old->since < failure->suspect &&
+            failure->suspect < heal->at.time && failure->failed >= heal->at.time &&
+            failure->failed <= self->opener->at.time && self->state->rules.count == 0)
+            return reason_say(self, is_behind ? SENTENCE_WINNER_BEHIND : SENTENCE_POOLED,
+                              (Clause){.who = self->outdated});
     }
     return false;
 }
@@ -295,7 +297,9 @@ static bool of_harmless_fault(const ClientEffect *self)
 /* The time before the winner scheduled an election is no part of that election. */
 static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 {
-    Sentence sentence = SENTENCE_PHASES;
+    Sentence sentence = failure->replaced - failure->down > self->opener->number
+                            ? SENTENCE_PHASES_LONGER
+                            : SENTENCE_PHASES;
     SimTime until = failure->replaced;
     for (uint32_t i = 0; i < self->episodes->candidacies.count; i++) {
         const Candidacy *candidacy = &self->episodes->candidacies.items[i];
@@ -345,7 +349,7 @@ static bool of_recovery(const ClientEffect *self)
 /* A client is served again long after the last repair or failover, and later than the nodes were ready. */
 static bool of_late_recovery(const ClientEffect *self)
 {
-    const RunEvent *served = find_event(self, VERB_SERVED);
+    const RunEvent *served = effect_event(self, VERB_SERVED);
     if (served &&
         served->at.time < samples_at(&self->episodes->resumptions, served->at.seq).value + SIM_SEC)
         return false;
@@ -366,7 +370,7 @@ static bool of_short_fault(const ClientEffect *self)
         failovers_last(&self->episodes->facts->failovers, self->state->seq, HOST_NONE);
     return (self->opener->verb == VERB_HEAL || self->opener->verb == VERB_THAW) &&
            !self->out->is_harmful && (!last || last->seq < fault_of(self)->seq) &&
-           !find_event(self, VERB_DEMOTE) && reason_say(self, SENTENCE_NO_FAILOVER, (Clause){0});
+           !effect_event(self, VERB_DEMOTE) && reason_say(self, SENTENCE_NO_FAILOVER, (Clause){0});
 }
 
 static bool of_migration(const ClientEffect *self)
@@ -381,7 +385,7 @@ static bool of_migration(const ClientEffect *self)
 
 static bool of_operation(const ClientEffect *self)
 {
-    const RunEvent *fix = find_event(self, VERB_FIX);
+    const RunEvent *fix = effect_event(self, VERB_FIX);
     Purpose purpose = self->episodes->groups.items[self->group].purpose;
     if (purpose.text && purpose.known_from <= self->state->seq) {
         Clause clause = {.seq = self->state->seq};
@@ -390,8 +394,27 @@ static bool of_operation(const ClientEffect *self)
         return true;
     }
     if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
-    return self->last->verb == VERB_ROLL && find_event(self, VERB_SWAP) &&
+    return self->last->verb == VERB_ROLL && effect_event(self, VERB_SWAP) &&
            reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});
+}
+
+/* A fault holds up a rolling restart. */
+static bool of_waiting_operation(const ClientEffect *self)
+{
+    Sample step = samples_at(&self->episodes->steps, self->state->seq);
+    TraceRecord record;
+    if (self->opener->verb != VERB_ROLL || !self->out->is_harmful || step.seq == 0 ||
+        self->time < step.value + SIM_SEC)
+        return false;
+    trace_get(self->episodes->trace, step.seq, &record);
+    if (record.type != TRACE_OPERATION_STEP) return false;
+    TraceText condition = steps_read_wait(record.u.OPERATION_STEP.waits).condition;
+    if (condition.size == 0 || condition.size > LINE_LENGTH / 2) return false;
+    Text text = {0};
+    emphasis_escape((Slice){condition.chars, condition.size}, &text);
+    reason_say(self, SENTENCE_OPERATION_WAITS, (Clause){.text = text_chars(&text)});
+    text_deinit(&text);
+    return true;
 }
 
 static bool of_verb(const ClientEffect *self)
@@ -404,7 +427,7 @@ static bool of_verb(const ClientEffect *self)
 #include "sim/analysis/episodes/sentences.def"
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        if (!find_event(self, rows[i].verb) || !verb_reason_applies(self, rows[i].verb)) continue;
+        if (!effect_event(self, rows[i].verb) || !verb_reason_applies(self, rows[i].verb)) continue;
         Clause quorum = reason_quorum(self);
         template_sentence(self->episodes, rows[i].text, &quorum, &self->out->reason);
         return true;
@@ -419,12 +442,13 @@ void reason_text(const ClientEffect *self)
                                                             reason_of_stranded,
                                                             of_loss,
                                                             of_survival,
-                                                            of_detection,
                                                             of_takeover,
                                                             of_pooled_suspicions,
+                                                            of_detection,
                                                             of_stale_winner,
                                                             of_recovery,
                                                             of_risk,
+                                                            of_waiting_operation,
                                                             reason_of_outage,
                                                             of_outdated_copy,
                                                             of_harmless_fault,

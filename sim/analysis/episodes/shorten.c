@@ -86,12 +86,15 @@ static bool merge_cheapest(Episodes *self)
 /* Of a rolling restart, the first shard stays as an example. */
 static void merge_restarts(Episodes *self)
 {
+    bool has_example = false;
     for (uint32_t first = 1; first < self->parts.count; first++) {
         uint32_t end = first;
         while (end < self->parts.count &&
                groups_opener(self, self->parts.items[end].first)->verb == VERB_ROLL)
             end++;
-        if (end > first + RESTARTS_MAX) merge(self, first + 1, end);
+        if (has_example && end > first + 1) merge(self, first, end);
+        else if (end > first + RESTARTS_MAX) merge(self, first + 1, end);
+        has_example |= end > first + RESTARTS_MAX;
     }
 }
 

@@ -151,6 +151,7 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
 {
     const HostState *hosts = state->hosts.items;
     HostBits counted = {{0}};
+    Clause first = {0};
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         if (bitset_has(counted.words, i) || !hosts[i].zone[0] ||
             service_claim(state, (HostId)i) == SLOTS_EMPTY)
@@ -170,9 +171,16 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
         if (!has_other_zone || clause.n > clause.m ||
             clause.m - clause.n >= sides_quorum(hosts[i].size))
             continue;
-        template_say(self, SENTENCE_CRITICAL_ZONE, &clause, out);
-        return;
+        if (first.n == 0) {
+            first = clause;
+        } else if (first.n == clause.n) {
+            for (uint32_t k = 0; k < BITSET_WORDS_HOSTS; k++)
+                first.who.words[k] |= clause.who.words[k];
+            template_say(self, SENTENCE_CRITICAL_ZONES, &first, out);
+            return;
+        }
     }
+    if (first.n > 0) template_say(self, SENTENCE_CRITICAL_ZONE, &first, out);
 }
 
 void state_text_end(Episodes *self, const TraceState *state, Caption *out)

@@ -166,6 +166,19 @@ static const struct {
      "'AUTH_ACK' } wait '15s'",
      "tries again|n1 still owns slots and is marked FAIL|n5 wins"},
     {"", "cut(c.n1, c.n5)", "None of the 3 primaries suspects n1"},
+    {"primaries = 5, cluster_require_full_coverage = false",
+     "c.n1:kill() c.n7:kill() wait '9s' isolate(c.n3)",
+     "It needs a repair|n3 is cut off|n1 is still down.\nNodes suspect a failure only "
+     "when|replaces n3|n1 is still down."},
+    {"",
+     "local op = c:rolling_restart { pause = '1s', background = true } wait '2.1s' c.n3:kill() "
+     "wait '2s' op:kill()",
+     "n3 is still down.\nBefore its next step, the operation waits until a replica has taken over "
+     "from n3."},
+    {"primaries = 6, replicas = 2, zones = { 'a', 'b', 'c' }",
+     "for _, n in ipairs(c:zone 'a') do n:kill() end", "Zones b and c each have 3 of the 6 voters"},
+    {"", "for _, n in ipairs { c.n1, c.n2 } do isolate { n, shop } wait '6s' heal() wait '12s' end",
+     "n1 copies its new primary|n2 copies its new primary|in all)."},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},
@@ -255,6 +268,17 @@ static void check_reason(const char *prelude, const char *actions, const char *r
         CU_FAIL("the reason does not follow the rules");
     }
     text_deinit(&story);
+}
+
+static void a_slot_map_is_old_only_after_a_change_of_owner(void)
+{
+    Text story = story_of(
+        "", "primaries = 4, zones = { 'a', 'b' }",
+        "shop:stop() c:client { zone = 'a' } c:client { zone = 'b' } wait '1s' cut('a', 'b')");
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&story), "Requests for 50% of the slots hang"));
+    CU_ASSERT_PTR_NULL(strstr(text_chars(&story), "old slot map"));
+    text_deinit(&story);
+    check_reason("", "c.n1:power_off()", "has an old slot map, and asks n1,", true);
 }
 
 static void reasons_omit_disabled_rules(void)
@@ -393,5 +417,6 @@ void test_episodes_suite(void)
     CU_pSuite suite = CU_add_suite("episodes", NULL, NULL);
     CU_add_test(suite, "sentences", sentences_name_causes_before_effects);
     CU_add_test(suite, "disabled rules", reasons_omit_disabled_rules);
+    CU_ADD_TEST(suite, a_slot_map_is_old_only_after_a_change_of_owner);
     CU_add_test(suite, "random runs", captions_of_random_runs_are_true);
 }

@@ -140,13 +140,16 @@ static ResultCard owner_card(const RunResult *result)
     CountText migrated = count_text(result->migrated_slots);
     if (result->new_owner_slots > 0)
         PRINT(card.value, "%s", count_text(result->new_owner_slots).chars);
-    if (result->failovers > 0)
-        PRINT(card.detail, "after %u %s%s; %s migrated", result->failovers,
-              result->are_planned ? "handover" : "failover", result->failovers == 1 ? "" : "s",
-              result->migrated_slots > 0 ? migrated.chars : "none");
+    Text failovers = {0};
+    result_append_failovers(result, &failovers);
+    if (result->failovers > 0 && result->migrated_slots == 0)
+        PRINT(card.detail, "after %s", text_chars(&failovers));
+    else if (result->failovers > 0)
+        PRINT(card.detail, "%s; %s migrated", text_chars(&failovers), migrated.chars);
     else if (result->migrated_slots > 0)
         PRINT(card.detail, "%s migrated in %s s", migrated.chars,
               impact_seconds(result->migration_time).chars);
+    text_deinit(&failovers);
     return card;
 }
 
