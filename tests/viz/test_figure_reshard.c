@@ -135,6 +135,20 @@ static void a_target_keeps_its_planned_total(void)
     play_close(&play);
 }
 
+static void each_member_of_a_group_gets_its_own_arrow(void)
+{
+    Play play;
+    uint64_t targets[BITSET_WORDS_HOSTS] = {0};
+    play_open(&play, script_run_whole(CLUSTER(12) "c:scale { primaries = 10 }", 1));
+    draw(&play, FIGURE_CLUSTER, play.slides.middle, FIGURE_AREA, THEME_DARK);
+    for (uint32_t i = 0; i < play.still.objects.count; i++) {
+        const DiagramObject *object = &play.still.objects.items[i];
+        if (object->kind == OBJECT_ARROW) bitset_add(targets, object->host);
+    }
+    CU_ASSERT_EQUAL(bitset_count(targets, BITSET_WORDS_HOSTS), 10);
+    play_close(&play);
+}
+
 static uint32_t recorded_moves(const Play *play, uint64_t until)
 {
     return records_between(&play->index.records, TRACE_OPERATION_MOVED, play->slides.plan.seq,
@@ -383,4 +397,5 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, a_scale_in_has_its_final_hues_and_no_crossing_arrows);
     CU_ADD_TEST(suite, crowded_bars_name_the_subjects_and_no_bystander);
     CU_ADD_TEST(suite, an_unfinished_plan_stays_after_a_repair);
+    CU_ADD_TEST(suite, each_member_of_a_group_gets_its_own_arrow);
 }

@@ -24,6 +24,7 @@ typedef struct Flows {
     Flow items[FLOWS_MAX];
     uint32_t count;
     Rect room;
+    bool by_pair; /* the members of a group have their own arrows */
 } Flows;
 
 static uint32_t slots_of(const PairProgress *sum)
@@ -49,6 +50,22 @@ static void find_flows(const Reshard *self, Flows *flows)
     }
 }
 
+/* In the same order, with an arrow for each pair of nodes. */
+static void find_pairs(const Reshard *self, Flows *flows)
+{
+    const PairProgress *pairs = self->progress.pairs.items;
+    for (uint32_t i = 0; i < self->sources.host_count * self->targets.host_count; i++) {
+        HostId from = self->sources.hosts[i / self->targets.host_count],
+               to = self->targets.hosts[i % self->targets.host_count];
+        for (const PairProgress *pair = pairs; pair < pairs + self->progress.pairs.count; pair++) {
+            if (pair->from == from && pair->to == to && (slots_of(pair) > 0 || pair->is_active))
+                flows->items[flows->count++] =
+                    (Flow){.sum = *pair,
+                           .columns = {self->sources.column_of[from], self->targets.column_of[to]}};
+        }
+    }
+}
+
 static void set_widths(const Reshard *self, Flows *flows)
 {
     float unit = WIDTH_MAX;
@@ -57,30 +74,43 @@ static void set_widths(const Reshard *self, Flows *flows)
         const ReshardColumn *source = &self->sources.columns[flow->columns[0]],
                             *target = &self->targets.columns[flow->columns[1]];
         if (slots_of(&flow->sum) == 0) continue;
-        unit = fminf(unit, WIDTH_MAX / (float)slots_of(&flow->sum));
-        unit = fminf(unit, source->width / (float)slots_of(&source->sum));
-        unit = fminf(unit, target->width / 2 / (float)slots_of(&target->sum));
+        unit =
+            fminf(unit, (flows->by_pair ? WIDTH_MAX / 2 : WIDTH_MAX) / (float)slots_of(&flow->sum));
+        if (!flows->by_pair || !self->sources.is_grouped)
+            unit = fminf(unit, source->width / (float)slots_of(&source->sum));
+        if (!flows->by_pair || !self->targets.is_grouped)
+            unit = fminf(unit, target->width / 2 / (float)slots_of(&target->sum));
     }
     for (uint32_t i = 0; i < flows->count; i++)
         flows->items[i].width = fmaxf(unit * (float)slots_of(&flows->items[i].sum), WIDTH_MIN);
 }
 
+static bool ends_at(const Flow *flow, uint32_t end, uint32_t column, HostId member)
+{
+    if (member == HOST_NONE) return flow->columns[end] == column;
+    return member == (end == 0 ? flow->sum.from : flow->sum.to);
+}
+
 /* Places one end of all arrows, side by side in each column. */
 static void place_ends(const ReshardRow *row, uint32_t end, Flows *flows)
 {
-    for (uint32_t index = 0; index < row->count; index++) {
-        const ReshardColumn *column = &row->columns[index];
+    bool by_member = flows->by_pair && row->is_grouped;
+    for (uint32_t index = 0; index < (by_member ? row->host_count : row->count); index++) {
+        HostId host = by_member ? row->hosts[index] : HOST_NONE;
+        ReshardColumn column = by_member
+                                   ? (ReshardColumn){.x = row->x_of[host], .width = row->pitch - 16}
+                                   : row->columns[index];
         float total = 0, count = 0;
         for (uint32_t i = 0; i < flows->count; i++) {
-            if (flows->items[i].columns[end] != index) continue;
+            if (!ends_at(&flows->items[i], end, index, host)) continue;
             total += flows->items[i].width;
             count++;
         }
-        float gap = fminf((column->width - total) / fmaxf(count, 1), 36);
-        float x = column->x - (total + gap * (count - 1)) / 2;
+        float gap = fminf((column.width - total) / fmaxf(count, 1), 36);
+        float x = column.x - (total + gap * (count - 1)) / 2;
         for (uint32_t i = 0; i < flows->count; i++) {
             Flow *flow = &flows->items[i];
-            if (flow->columns[end] != index) continue;
+            if (!ends_at(flow, end, index, host)) continue;
             flow->x[end] = x + flow->width / 2;
             x += flow->width + gap;
         }
@@ -161,9 +191,10 @@ static bool place_label(const Reshard *self, const Flows *flows, Flow *flow, flo
     static const float places[] = {0.27F, 0.16F, 0.4F, 0.5F, 0.62F, 0.75F, 0.86F};
     Rect room = flows->room;
     float height = 23;
+    bool spreads =
+        flows->by_pair ? self->targets.is_grouped : self->sources.count < self->targets.count;
     for (size_t k = 0; k < ARRAY_LENGTH(places); k++) {
-        Point at = on_shaft(flow, room,
-                            self->sources.count < self->targets.count ? 1 - places[k] : places[k]);
+        Point at = on_shaft(flow, room, spreads ? 1 - places[k] : places[k]);
         if (flows->count == 1 && !figure_is_portrait(self->input)) /* beside it, to show its fill */
             at = (Point){fmaxf(flow->x[0], flow->x[1]) + (flow->width + width) / 2 + 12,
                          rect_center(room).y};
@@ -184,10 +215,15 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
     const PairProgress *sum = &flow->sum;
-    if (slots_of(sum) == 0 || flows->room.h < LABELLED_MIN) return;
+    if (slots_of(sum) == 0 || flows->room.h < LABELLED_MIN ||
+        (flows->by_pair && flows->count > RESHARD_COLUMNS_MAX && !is_active(flow)))
+        return;
     FigureText text = flows->room.w >= UNIT_ROOM * (float)flows->count
                           ? reshard_count(slots_of(sum), "slot")
                           : reshard_format("%s", count_text(slots_of(sum)).chars);
+    if (sum->moved > 0 && sum->moved == sum->planned &&
+        flows->room.w >= UNIT_ROOM * (float)flows->count)
+        text = reshard_format("%s moved", count_text(sum->moved).chars);
     if (sum->moved > 0 && sum->moved < sum->planned)
         text = reshard_format("%s of %s", count_text(sum->moved).chars, text.chars);
     TextStyle style = {18, WEIGHT_BOLD, .align = ALIGN_CENTER,
@@ -225,11 +261,14 @@ static void aim_at_members(const Reshard *self, uint32_t end, Flows *flows)
 void reshard_draw_arrows(const Reshard *self, Rect room)
 {
     Flows flows = {.room = {room.x, room.y, room.w, room.h - 3}};
-    find_flows(self, &flows);
+    flows.by_pair = self->sources.pitch + self->targets.pitch > 0 &&
+                    self->progress.pairs.count <= RESHARD_PAIRS_MAX;
+    if (flows.by_pair) find_pairs(self, &flows);
+    else find_flows(self, &flows);
     set_widths(self, &flows);
     place_ends(&self->sources, 0, &flows);
     place_ends(&self->targets, 1, &flows);
-    for (uint32_t end = 0; end < 2; end++) aim_at_members(self, end, &flows);
+    for (uint32_t end = 0; end < 2 && !flows.by_pair; end++) aim_at_members(self, end, &flows);
     for (uint32_t i = 0; i < flows.count; i++) draw_arrow(self, &flows.items[i], flows.room);
     for (uint32_t i = 0; i < 2 * flows.count; i++) { /* active arrows choose their places first */
         Flow *flow = &flows.items[i % flows.count];

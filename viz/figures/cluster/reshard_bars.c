@@ -316,7 +316,7 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
     bool has_callouts =
         !bar.names_subjects && diagram->palette.by_position; /* or hues tell them apart */
     bar.names_subjects = !has_callouts;
-    Rect axis = rect_take_top(room, has_callouts ? 26 : is_portrait ? 4 : 22);
+    Rect axis = rect_take_top(room, has_callouts ? 26.0F : is_portrait ? 4.0F : 22.0F);
     rect_take_left(&axis, gutter);
     if (!(has_callouts && draw_callouts(self, axis)) && !is_portrait) draw_axis(diagram, axis);
     for (; bar.which < (self->has_plan ? BAR_COUNT : BAR_PLAN); bar.which++) {

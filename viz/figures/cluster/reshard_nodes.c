@@ -120,7 +120,10 @@ static void draw_member(const Reshard *self, HostId host, Rect rect)
 /* Members are as large as they can be. If not even marks fit, the title counts them. */
 static void draw_group(const Reshard *self, ReshardRow *row)
 {
-    Rect room = rect_inset(row->columns[0].rect, 5, 2), title = rect_take_top(&room, TITLE_HEIGHT);
+    Rect room = rect_inset(row->columns[0].rect, 5, 2);
+    /* Arrows do not cross the title. */
+    Rect title = row == &self->sources ? rect_take_top(&room, TITLE_HEIGHT)
+                                       : rect_take_bottom(&room, TITLE_HEIGHT);
     uint32_t count = row->host_count, size = CHIP_MAX;
     Point cell;
     for (;; size -= size > MARK_MAX ? 5 : 1) {
@@ -130,6 +133,11 @@ static void draw_group(const Reshard *self, ReshardRow *row)
     }
     uint32_t lines = (count - 1) / (uint32_t)(room.w / cell.x) + 1,
              across = (count - 1) / lines + 1;
+    /* With several arrows, members keep the order of their row, so that their arrows can reach them. */
+    bool is_aimed = self->sources.count + self->targets.count > 2;
+    if (is_aimed && lines == 1 && size >= CHIP_MIN)
+        cell.x = row->pitch =
+            fmaxf(cell.x, fminf(floorf((room.w - 2 * CARD_INSET) / (float)count), 2 * cell.x));
     room = rect_inset(room, (room.w - cell.x * (float)across) / 2, 0);
     draw_panel(self, &row->columns[0], fmaxf(room.w + 2 * CARD_INSET, GROUP_MIN), false);
     row->columns[0].width = fminf(row->columns[0].width, GROUP_MOUTH);
@@ -138,11 +146,10 @@ static void draw_group(const Reshard *self, ReshardRow *row)
     room.y += (room.h - cell.y * (float)lines) / 2;
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < count; i++) bitset_add(members, row->hosts[i]);
-    /* With several arrows, members stand in the order of their slots, where their arrows can reach them. */
-    bool by_slot = self->sources.count + self->targets.count > 2;
     for (uint32_t i = 0, host = 0; i < count; i++) {
-        host = by_slot ? row->hosts[i] : bitset_next(members, HOSTS_MAX, i > 0 ? host + 1 : 0);
-        uint32_t line = by_slot ? i % lines : i / across, place = by_slot ? i / lines : i % across;
+        host = is_aimed ? row->hosts[i] : bitset_next(members, HOSTS_MAX, i > 0 ? host + 1 : 0);
+        uint32_t line = is_aimed ? i % lines : i / across,
+                 place = is_aimed ? i / lines : i % across;
         Rect rect = {roundf(room.x + cell.x * (float)place), roundf(room.y + cell.y * (float)line),
                      cell.x, cell.y};
         row->x_of[host] = rect_center(rect).x;

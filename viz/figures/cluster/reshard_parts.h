@@ -13,6 +13,7 @@
 #include "viz/ui/rect.h"
 
 #define RESHARD_COLUMNS_MAX 12U
+#define RESHARD_PAIRS_MAX   30U /* that get an arrow each, although one end is in a group */
 #define RESHARD_NODE_SIZE   50.0F
 
 typedef enum ReshardBar { BAR_BEFORE, BAR_NOW, BAR_PLAN, BAR_COUNT } ReshardBar;
@@ -35,6 +36,7 @@ typedef struct ReshardRow {
     ReshardColumn columns[RESHARD_COLUMNS_MAX];
     uint32_t count;
     bool is_grouped;
+    float pitch; /* of a group whose named members stand in one line; else 0 */
 } ReshardRow;
 
 typedef struct Reshard {

@@ -166,7 +166,10 @@ static void reverse_row(ReshardRow *row)
 void reshard_order(Reshard *self)
 {
     ReshardRow *sources = &self->sources, *targets = &self->targets;
-    if (sources->count == 1 || targets->count == 1) {
+    bool has_pairs = sources->host_count > 1 && targets->host_count > 1 &&
+                     sources->count + targets->count > 2 &&
+                     self->progress.pairs.count <= RESHARD_PAIRS_MAX;
+    if (!has_pairs && (sources->count == 1 || targets->count == 1)) {
         sort_row(self, sources, BAR_BEFORE);
         sort_row(self, targets, BAR_PLAN);
     } else if (sources->hosts[0] > sources->hosts[sources->host_count - 1]) {
