@@ -157,6 +157,10 @@ static void the_header_counts_restarted_and_removed_nodes(void)
     CU_ASSERT(still_has_text(open_at(&bench, SIX "c:rolling_restart()", 60 * SIM_SEC),
                              "6 nodes, 6 restarted"));
     bench_close(&bench);
+    const char *stalls = SIX
+        "c:rolling_restart { pause = '1s', background = true } wait '2.1s' c.n3:kill() wait '1s'";
+    CU_ASSERT(still_has_text(open_at(&bench, stalls, 4 * SIM_SEC), "6 nodes, 1 down, 3 restarted"));
+    bench_close(&bench);
     const char *shrinks = CLUSTER("primaries = 4") "c:scale { primaries = 3 }";
     CU_ASSERT(still_has_text(open_at(&bench, shrinks, 60 * SIM_SEC), "3 nodes; 1 removed"));
     bench_close(&bench);

@@ -52,7 +52,8 @@ static void draw_named(const Bands *self, const Member *member, Rect rect)
                   stroke_solid(diagram->colors.danger_text, 3));
     }
     diagram_node(diagram, look, rect_center(rect), rect.h);
-    if (member->is_refusing && look.badge != BADGE_REFUSING && self->detail != DETAIL_GROUPED)
+    if (member->is_refusing && look.badge != BADGE_REFUSING && self->detail != DETAIL_GROUPED &&
+        rect.h > 50)
         symbol_badge(diagram, BADGE_REFUSING, (Point){rect.x + 3, rect_bottom(rect) - 4},
                      rect.h / 5);
     if (member->shows_flag && !self->is_overview && rect.h >= BAND_NODE_LEAST)

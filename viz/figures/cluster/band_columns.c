@@ -15,6 +15,7 @@
 #define FULL_COLUMN        280.0F /* has room for notes */
 #define NOTED_COLUMNS      6U     /* fewer leave room for short notes */
 #define NOTED_SHARDS       3U     /* otherwise, so many can get NOTE_WIDTH */
+#define NOTED_IN_ZONES     9U     /* more columns would shift away from their slots */
 #define NOTE_WIDTH         140.0F
 #define ROW_NODES_MAX      8U /* of one shard, on average */
 
@@ -35,6 +36,10 @@ static bool needs_name(const Bands *self, const BandShard *shard, const NodePlac
     if (self->detail != DETAIL_MIXED) return true;
     if (self->affected == 0) return place->column == 0 || place->column + 1U == self->column_count;
     if (place->is_gap) return place->member == shard->members;
+    bool lacks_replica =
+        shard->count == 2 && (shard->members[1].is_silent || shard->members[1].side > 0);
+    if (lacks_replica && place->member == shard->members && self->affected <= 2 * BAND_FEW)
+        return true;
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
 
@@ -196,7 +201,7 @@ static bool try_sizes(Bands *self, bool has_gaps)
     for (uint32_t i = 0; i < self->column_count; i++) noted += has_news(self->columns[i].shard);
     bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
                        self->column_count >= NOTED_COLUMNS &&
-                       (self->rows != ROWS_ZONES || self->column_count <= 2 * NOTED_COLUMNS) &&
+                       (self->rows != ROWS_ZONES || self->column_count <= NOTED_IN_ZONES) &&
                        noted > 0 && noted <= NOTED_SHARDS;
     for (uint32_t turn = wants_notes ? 0 : 1; turn < 2; turn++) {
         for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {

@@ -68,6 +68,7 @@ void bands_draw_key(const Bands *self)
                  BAND_KEY_HEIGHT};
     uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
     bool has_counts = self->band_count == 1; /* only while they add up to the running nodes */
+    bool has_gaps = false;
     Point at;
     if (self->key.h > 0) line = self->key;
     else if (!has_room(self, line)) return;
@@ -77,6 +78,7 @@ void bands_draw_key(const Bands *self)
             badges |= 1U << place->member->look.badge;
         if (place->is_named && place->member->is_refusing) badges |= 1U << BADGE_REFUSING;
         if (place->is_named && place->member->shows_flag) flags |= place->member->flag;
+        has_gaps |= place->is_gap;
         roles[place->member->look.role] += !place->member->is_replaced;
         has_counts &= !place->member->look.is_down && !place->member->is_replaced;
     }
@@ -116,4 +118,7 @@ void bands_draw_key(const Bands *self)
         bands_draw_flag(diagram, FLAG_PFAIL, at);
     if (flags & FLAG_FAIL && add_entry(diagram, &line, "marked FAIL", &at))
         bands_draw_flag(diagram, FLAG_FAIL, at);
+    if (has_gaps && add_entry(diagram, &line, "on another side", &at))
+        draw_disc(&diagram->list, at, 6.5F, COLOR_NONE,
+                  stroke_dashed(diagram->colors.text3, 1.5F, 3, 3));
 }

@@ -77,7 +77,7 @@ static int by_order(const void *a, const void *b)
 /* Nodes without slots and without replicas share columns: one node of each zone, or else two. */
 static void pack_single_nodes(Bands *self)
 {
-    uint16_t sizes[HOSTS_MAX] = {0}, singles[HOSTS_MAX];
+    uint16_t sizes[HOSTS_MAX] = {0}, singles[HOSTS_MAX] = {0};
     uint32_t count = 0, in_zone[BAND_ROWS_MAX] = {0};
     Member *members = self->members.items;
     for (uint32_t i = 0; i < self->members.count; i++) {
@@ -149,11 +149,15 @@ static void read_faults(Bands *self)
 {
     const RunFacts *facts = self->input->index->facts;
     uint64_t seq = self->model->state.seq;
+    const ProcedureModel *procedure = &self->model->procedure;
     uint32_t count = facts && !self->model->is_belief ? array_until(&facts->faults.all, seq) : 0;
     for (uint32_t i = 0; i < count; i++) {
         const Fault *fault = &facts->faults.all.items[i];
         Member *member = bands_member(self, fault->host);
         if (!member || fault->kind == FAULT_MESSAGE) continue;
+        /* A step ends only when the cluster is healthy, which can be long after its restart. */
+        member->is_rolled |=
+            fault->planned == PLANNED_RESTART && procedure->seq > 0 && fault->seq > procedure->seq;
         if (fault_is_active(fault, seq)) {
             if (!member->fault || member->fault->kind != FAULT_EXIT) member->fault = fault;
         } else if (fault->to >= self->input->begin.time) {
@@ -163,10 +167,10 @@ static void read_faults(Bands *self)
     }
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        const ProcedureModel *procedure = &self->model->procedure;
         member->is_rolled =
             (procedure->ended == 0 || procedure->ended >= self->input->begin.time) &&
-            bitset_has(procedure->restarted, member->look.host) && !member->look.is_down;
+            (member->is_rolled || bitset_has(procedure->restarted, member->look.host)) &&
+            !member->look.is_down;
         member->is_removed =
             facts && member->fault && member->look.is_down &&
             (member->fault->planned == PLANNED_REMOVAL ||

@@ -252,6 +252,18 @@ static bool is_free(const Bands *self, const NodePlace *place, Rect rect)
     return !bands_is_taken(self, rect);
 }
 
+/* A note below a node must not seem to belong to its neighbours too. */
+static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect)
+{
+    Rect above = {rect.x + 16, place->rect.y, fmaxf(rect.w - 32, 1), place->rect.h};
+    for (const NodePlace *other = self->places.items;
+         other < self->places.items + self->places.count; other++) {
+        if (other->column != place->column && other->is_named && rect_meets(other->rect, above))
+            return true;
+    }
+    return false;
+}
+
 /* Right of the node, below it or left of it. Beside it, a note keeps further away from any other node. */
 static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
 {
@@ -269,6 +281,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     }
     for (*align = ALIGN_LEFT; *align <= ALIGN_RIGHT; ++*align) {
         *rect = rooms[*align];
+        if (*align == ALIGN_CENTER && is_below_others(self, place, *rect)) continue;
         if (is_free(self, place, *rect)) return true;
     }
     return false;
