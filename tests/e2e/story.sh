@@ -120,4 +120,4 @@ LUA
 wants 0 run "$work/late.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
 prints "acknowledged writes. Every slot has a working primary, but some requests are waiting" "$work/joined"
-holds "the late write has no sentence" grep -qE "1 acknowledged write is lost \([0-9]+ in all\). till is served again" "$work/joined"
+grep -qE "1 acknowledged write is lost \([0-9]+ in all\). till is served again" "$work/joined" || fail "the late write has no sentence"

@@ -87,6 +87,11 @@ static void each_command_or_series_is_one_migration(void)
          "reshard 9/9 finished;move_slot 1/1 finished;"},
         {CLUSTER(3) "c:move_slot(16383, c.n2, { dies_after = 9 }) wait '1s' c:fix()",
          "move_slot 0/1 stopped;fix 1/0 finished;"},
+        {CLUSTER(3) "local slot = slot_of 'a' for i = 1, 15 do c.n3:call('SET', '{a}' .. i, i) end "
+                    "c.n1:setslot(slot, 'importing', c.n3) c.n3:setslot(slot, 'migrating', c.n1) "
+                    "c.n3:migrate(c.n1, table.unpack(c.n3:call('CLUSTER', 'GETKEYSINSLOT', slot, "
+                    "99))) c:fix()",
+         "migration 0/0 stopped;fix 1/0 finished;"},
         {SETSLOT "move(1) wait '1s' move(2) wait '3s' move(3) open(4)",
          "migration 2/0 finished;migration 1/0 running;"},
         {SETSLOT

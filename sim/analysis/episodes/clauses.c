@@ -60,6 +60,10 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         }
         planned += progress.status == MIGRATION_FINISHED ? progress.moved : progress.planned;
         moved += progress.moved;
+        if (verb == VERB_MIGRATED && strcmp(migration->name, "fix") == 0)
+            use(clause, SENTENCE_FIX_ASSIGNS);
+        if (verb == VERB_MIGRATE && strcmp(migration->name, "rebalance") == 0)
+            clause->full = template_text(SENTENCE_MIGRATE_BALANCE);
         if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)
             clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
@@ -99,6 +103,7 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
         return;
     }
     HostBits replaced = {{0}}; /* by a later failover */
+    uint32_t group = 0;        /* of the last one */
     for (const RunEvent *event = last;
          event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
         if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
@@ -108,6 +113,8 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
             hosts_count(&clause->other) == 0)
             return;
         if (kind != EPISODE_FAILOVER) continue;
+        if (group > 0 && groups_find(self, event->at) != group) return;
+        group = groups_find(self, event->at);
         bitset_add(replaced.words, event->other);
         if (bitset_has(replaced.words, event->host)) continue;
         bitset_add(clause->other.words, event->host);
@@ -189,6 +196,23 @@ static void describe_loss(const Episodes *self, IndexRange events, Clause *claus
     clause->full = template_text(SENTENCE_DISCARD_SYNC);
     clause->brief = template_text(SENTENCE_DISCARD_BRIEF);
     clause->noun = template_text(SENTENCE_FORMER);
+}
+
+/* In the past tense, once all the nodes serve again. */
+static void describe_refusal(const Episodes *self, const RunEvent *last, Moment at, Clause *clause)
+{
+    HostBits refusing = clause->who;
+    const Samples *resumptions = &self->resumptions;
+    for (uint32_t i = array_until(resumptions, clause->seq);
+         i < resumptions->count && resumptions->items[i].seq <= at.seq; i++) {
+        const Sample *resumed = &resumptions->items[i];
+        if (resumed->host == last->host && resumed->seq < last->at.seq) continue;
+        bitset_remove(refusing.words, resumed->host);
+        if (hosts_count(&refusing) > 0) continue;
+        clause->t = resumed->value;
+        use(clause, SENTENCE_DOWN_UNTIL);
+        return;
+    }
 }
 
 /* Was one of the hosts down or frozen at this record? */
@@ -301,6 +325,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
             use(clause, SENTENCE_FOLLOW_EACH);
         if (verb == VERB_MINORITY && all_have_other(self, verb, events))
             clause->full = template_text(SENTENCE_MINORITY_LATE);
+        if (verb == VERB_DOWN || verb == VERB_MINORITY) describe_refusal(self, last, at, clause);
         if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))
             clause->times = (uint32_t)clause->n;
         break;

@@ -44,9 +44,15 @@ HostBits effect_hosts(const Availability *availability, ServiceState state);
 /* Those that return bool return whether they have given a reason. */
 void reason_text(const ClientEffect *self);
 bool reason_say(const ClientEffect *self, Sentence sentence, Clause clause);
+/* Only if `source` marks the slot as MIGRATING. */
+bool reason_say_open(const ClientEffect *self, Sentence sentence, HostId source, uint16_t slot);
 Clause reason_quorum(const ClientEffect *self); /* {n} of {m} primaries, and the node timeout */
 bool reason_of_stranded(const ClientEffect *self);
 bool reason_of_outage(const ClientEffect *self);
 bool reason_of_slowness(const ClientEffect *self);
+bool reason_of_migration(const ClientEffect *self);
+bool reason_of_interruption(const ClientEffect *self);
+bool reason_of_operation(const ClientEffect *self);
+bool reason_of_waiting_operation(const ClientEffect *self);
 
 #endif

@@ -14,6 +14,19 @@ typedef struct VerbList {
     uint32_t count;
 } VerbList;
 
+/* A FAIL matters if it concerns an owner of slots, or all suspected nodes. */
+static bool marks_matter(const Episodes *self, IndexRange events)
+{
+    uint32_t suspected = 0, marked = 0;
+    for (const RunEvent *event = self->events.items + events.first;
+         event < self->events.items + events.end; event++) {
+        if (event->verb == VERB_MARK && event->number > 0) return true;
+        suspected += event->verb == VERB_SUSPECT;
+        marked += event->verb == VERB_MARK;
+    }
+    return marked >= suspected;
+}
+
 static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
     /* The first verb of a row says all that the second one does. */
@@ -35,6 +48,7 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
     }
     for (size_t i = 0; i < ARRAY_LENGTH(implied); i++)
         if (verbs & VERB_BIT(implied[i][0])) verbs &= ~VERB_BIT(implied[i][1]);
+    if (!marks_matter(self, events)) verbs &= ~VERB_BIT(VERB_MARK);
     if (handovers > 1 && self->events.items[events.first].verb == VERB_ROLL)
         verbs &= ~VERB_BIT(VERB_HANDOVER);
     for (uint32_t i = events.first; i < events.end; i++) {

@@ -91,7 +91,8 @@ static void follow_migrations(Episodes *self)
     }
     for (; self->migration_count < migrations->list.count; self->migration_count++) {
         array_push(NULL, &self->migrating, self->migration_count);
-        groups_add(self, VERB_MIGRATE, HOST_NONE, HOST_NONE, self->migration_count);
+        if (strcmp(migrations->list.items[self->migration_count].name, "fix") != 0)
+            groups_add(self, VERB_MIGRATE, HOST_NONE, HOST_NONE, self->migration_count);
     }
 }
 

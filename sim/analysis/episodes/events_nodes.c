@@ -127,7 +127,8 @@ static void take_mark(Episodes *self, NodeId node)
     self->hosts.items[host].is_marked = true;
     if (verbs & VERB_BIT(VERB_COVERAGE) && self->hosts.items[host].role == HOST_OWNER)
         add(self, VERB_COVERAGE, host);
-    else if (verbs & VERB_BIT(VERB_SUSPECT)) add(self, VERB_MARK, host);
+    else if (verbs & VERB_BIT(VERB_SUSPECT))
+        groups_add(self, VERB_MARK, host, HOST_NONE, self->hosts.items[host].role == HOST_OWNER);
 }
 
 static void take_clearing(Episodes *self, NodeId node)
@@ -175,6 +176,10 @@ static void take_state(Episodes *self, const TraceRecord *record)
     if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)
         verb = VERB_MINORITY;
     if (track->heard_at > 0 && record->time < track->heard_at + STATE_DELAY) verb = VERB_COVERAGE;
+    /* `fix` deletes a slot from a node just before it names the new owner. */
+    const RunEvent *opener = groups_opener(self, self->groups.count - 1);
+    if (verb == VERB_DOWN && opener->verb == VERB_FIX && record->time < opener->at.time + SIM_SEC)
+        return;
     bool is_new = !(self->outage_verbs & VERB_BIT(verb));
     if (verb == VERB_COVERAGE) {
         if (is_new && !add_marked_owners(self)) return;

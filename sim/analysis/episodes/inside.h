@@ -17,6 +17,7 @@
  *   effect_text.c    the second line
  *   reason_text.c    the third line
  *   reason_outage.c  the same while slots are not served
+ *   reason_admin.c   the same for operations
  *   state_text.c     the state of the cluster at the start and the end, and remaining faults */
 #ifndef ANALYSIS_EPISODES_INSIDE_H
 #define ANALYSIS_EPISODES_INSIDE_H

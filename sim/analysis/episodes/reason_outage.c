@@ -15,9 +15,9 @@ static bool awaits_timeout(const ClientEffect *self)
         const ServiceRange *range = &self->worst.ranges.items[i];
         if (range->state < SERVICE_WAITING || range->host == HOST_NONE) continue;
         const HostState *host = &self->state->hosts.items[range->host];
-        if (host->node == NODE_NONE ||
-            (state_runs_node(host) && state_reachable(self->state, range->host, observer)))
-            return false;
+        bool answers = state_runs_node(host) && state_reachable(self->state, range->host, observer);
+        if (answers && range->result == RESULT_UNREACHABLE) continue;
+        if (answers || host->node == NODE_NONE) return false;
         awaits |=
             !(state_belief(self->state, observer, host->node)->flags & (FLAG_PFAIL | FLAG_FAIL));
     }
@@ -115,23 +115,29 @@ static bool of_majority(const ClientEffect *self)
     return false;
 }
 
+bool reason_say_open(const ClientEffect *self, Sentence sentence, HostId source, uint16_t slot)
+{
+    const OpenSlotStates *open = &self->state->hosts.items[source].open_slots;
+    for (uint32_t k = 0; k < open->count; k++) {
+        if (open->items[k].slot != slot || open->items[k].importing) continue;
+        char number[8];
+        snprintf(number, sizeof(number), "%d", slot);
+        return reason_say(
+            self, sentence,
+            (Clause){.who = hosts_one(source),
+                     .other = hosts_one(state_host_of(self->state, open->items[k].peer)),
+                     .text = number});
+    }
+    return false;
+}
+
 /* The only unserved slot is one whose source redirects. */
 static bool of_open_slot(const ClientEffect *self)
 {
     for (uint32_t i = 0; i < self->worst.ranges.count && unserved_slots(&self->worst) == 1; i++) {
         const ServiceRange *range = &self->worst.ranges.items[i];
         if (range->state < SERVICE_WAITING || range->entry == HOST_NONE) continue;
-        const OpenSlotStates *open = &self->state->hosts.items[range->entry].open_slots;
-        for (uint32_t k = 0; k < open->count; k++) {
-            if (open->items[k].slot != range->first || open->items[k].importing) continue;
-            char slot[8];
-            snprintf(slot, sizeof(slot), "%d", range->first);
-            return reason_say(
-                self, SENTENCE_OPEN_SLOT,
-                (Clause){.who = hosts_one(range->entry),
-                         .other = hosts_one(state_host_of(self->state, open->items[k].peer)),
-                         .text = slot});
-        }
+        return reason_say_open(self, SENTENCE_OPEN_SLOT, range->entry, range->first);
     }
     return false;
 }

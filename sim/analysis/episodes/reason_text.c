@@ -1,13 +1,11 @@
 /* reason_text.c -- the third line of a caption: the rule of the protocol that explains the other two.
  *
- * The first function of `reasons` that applies gives the line. reason_outage.c has those of unserved slots. */
+ * The first function of `reasons` that applies gives the line. */
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/analysis/facts/sides.h"
 #include "sim/base/count.h"
-#include "sim/base/emphasis.h"
 #include "sim/config/rule.h"
-#include "sim/trace/steps.h"
 
 #define LATE_RECOVERY (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
 
@@ -301,6 +299,7 @@ static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
                             ? SENTENCE_PHASES_LONGER
                             : SENTENCE_PHASES;
     SimTime until = failure->replaced;
+    if (until < failure->failed + STATE_DELAY) sentence = SENTENCE_PHASES_PROMPT;
     for (uint32_t i = 0; i < self->episodes->candidacies.count; i++) {
         const Candidacy *candidacy = &self->episodes->candidacies.items[i];
         if (candidacy->host != failure->successor || candidacy->time < failure->failed) continue;
@@ -321,7 +320,8 @@ static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 static bool of_recovery(const ClientEffect *self)
 {
     const Failovers *failovers = &self->episodes->facts->failovers;
-    if (self->opener->verb != VERB_SERVED) return false;
+    if (self->opener->verb != VERB_SERVED || (hosts_count(&self->risky) > 0 && self->is_replaced))
+        return false;
     SimTime end = self->opener->at.time, begin = clock_since(end, self->opener->number);
     SimTime repaired = 0;
     for (const RunEvent *event = self->opener;
@@ -334,16 +334,19 @@ static bool of_recovery(const ClientEffect *self)
             return end < repaired + 2 * LATE_RECOVERY &&
                    reason_say(self, SENTENCE_REJOINING, (Clause){0});
     }
-    const NodeFailure *last = NULL;
-    for (uint32_t i = 0; i < failovers->failures.count; i++) {
+    const Promotion *last = failovers_last(failovers, self->opener->at.seq, HOST_NONE);
+    if (!last || last->time <= begin ||
+        groups_kind(self->episodes, self->group - 1) != EPISODE_FAILOVER)
+        return false;
+    if (groups_opener(self->episodes, self->group - 1)->verb != VERB_PROMOTE)
+        return reason_say(self, SENTENCE_BY_OPERATOR, (Clause){0});
+    for (uint32_t i = 0; i < failovers->failures.count && last->kind == FAILOVER_AUTOMATIC; i++) {
         const NodeFailure *failure = &failovers->failures.items[i];
         if (failure->failed > failure->down && failure->replaced > failure->failed &&
-            failure->replaced > begin && failure->replaced < end &&
-            (!last || failure->replaced > last->replaced))
-            last = failure;
+            failure->replaced == last->time)
+            return say_phases(self, failure);
     }
-    return last && groups_kind(self->episodes, self->group - 1) == EPISODE_FAILOVER &&
-           say_phases(self, last);
+    return false;
 }
 
 /* A client is served again long after the last repair or failover, and later than the nodes were ready. */
@@ -373,50 +376,6 @@ static bool of_short_fault(const ClientEffect *self)
            !effect_event(self, VERB_DEMOTE) && reason_say(self, SENTENCE_NO_FAILOVER, (Clause){0});
 }
 
-static bool of_migration(const ClientEffect *self)
-{
-    if (self->opener->verb != VERB_MIGRATE) return false;
-    const SlotMigration *migration =
-        &self->episodes->facts->migrations.list.items[self->opener->number];
-    bool is_atomic = array_until(&migration->atomic, self->state->seq) > 0;
-    if (!is_atomic && array_until(&migration->moves, self->state->seq) == 0) return false;
-    return reason_say(self, is_atomic ? SENTENCE_BY_SNAPSHOT : SENTENCE_KEY_BY_KEY, (Clause){0});
-}
-
-static bool of_operation(const ClientEffect *self)
-{
-    const RunEvent *fix = effect_event(self, VERB_FIX);
-    Purpose purpose = self->episodes->groups.items[self->group].purpose;
-    if (purpose.text && purpose.known_from <= self->state->seq) {
-        Clause clause = {.seq = self->state->seq};
-        if (purpose.removed != HOST_NONE) clause.who = hosts_one(purpose.removed);
-        template_sentence(self->episodes, purpose.text, &clause, &self->out->reason);
-        return true;
-    }
-    if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
-    return self->last->verb == VERB_ROLL && effect_event(self, VERB_SWAP) &&
-           reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});
-}
-
-/* A fault holds up a rolling restart. */
-static bool of_waiting_operation(const ClientEffect *self)
-{
-    Sample step = samples_at(&self->episodes->steps, self->state->seq);
-    TraceRecord record;
-    if (self->opener->verb != VERB_ROLL || !self->out->is_harmful || step.seq == 0 ||
-        self->time < step.value + SIM_SEC)
-        return false;
-    trace_get(self->episodes->trace, step.seq, &record);
-    if (record.type != TRACE_OPERATION_STEP) return false;
-    TraceText condition = steps_read_wait(record.u.OPERATION_STEP.waits).condition;
-    if (condition.size == 0 || condition.size > LINE_LENGTH / 2) return false;
-    Text text = {0};
-    emphasis_escape((Slice){condition.chars, condition.size}, &text);
-    reason_say(self, SENTENCE_OPERATION_WAITS, (Clause){.text = text_chars(&text)});
-    text_deinit(&text);
-    return true;
-}
-
 static bool of_verb(const ClientEffect *self)
 {
     static const struct {
@@ -435,6 +394,11 @@ static bool of_verb(const ClientEffect *self)
     return false;
 }
 
+static bool of_force(const ClientEffect *self)
+{
+    return self->opener->verb == VERB_FORCE && of_verb(self);
+}
+
 void reason_text(const ClientEffect *self)
 {
     static bool (*const reasons[])(const ClientEffect *) = {of_start,
@@ -448,13 +412,15 @@ void reason_text(const ClientEffect *self)
                                                             of_stale_winner,
                                                             of_recovery,
                                                             of_risk,
-                                                            of_waiting_operation,
+                                                            reason_of_waiting_operation,
+                                                            reason_of_interruption,
+                                                            of_force,
                                                             reason_of_outage,
                                                             of_outdated_copy,
                                                             of_harmless_fault,
                                                             of_short_fault,
-                                                            of_operation,
-                                                            of_migration,
+                                                            reason_of_operation,
+                                                            reason_of_migration,
                                                             of_verb,
                                                             reason_of_slowness,
                                                             of_late_recovery};

@@ -86,13 +86,21 @@ static bool append_open_slot(const Episodes *self, const TraceState *state, Text
     return false;
 }
 
+static bool has_present_host(const TraceState *state, const uint8_t *roles, const uint64_t *hosts)
+{
+    for (uint32_t i = bitset_next(hosts, HOSTS_MAX, 0); i < HOSTS_MAX;
+         i = bitset_next(hosts, HOSTS_MAX, i + 1))
+        if (i >= state->hosts.count || roles[i] != HOST_ABSENT) return true;
+    return false;
+}
+
 bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
 {
     static const Sentence sentences[FAULT_NETWORK] = {
         [FAULT_EXIT] = SENTENCE_STILL_DOWN,      [FAULT_FREEZE] = SENTENCE_STILL_FROZEN,
         [FAULT_SLOW] = SENTENCE_STILL_SLOW,      [FAULT_DISK_FULL] = SENTENCE_STILL_FULL,
         [FAULT_DISK_SLOW] = SENTENCE_STILL_DISK, [FAULT_CLOCK] = SENTENCE_STILL_CLOCK};
-    Clause clause = {.seq = state->seq, .names_zones = true, .n = state->rules.count};
+    Clause clause = {.seq = state->seq, .names_zones = true};
     uint8_t roles[HOSTS_MAX];
     roles_at(self, state->seq, roles);
     for (uint32_t i = 0; i < state->hosts.count; i++)
@@ -108,6 +116,9 @@ bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
         }
         if (append_if_any(self, sentences[kind], &clause, out)) return true;
     }
+    for (uint32_t i = 0; i < state->rules.count; i++)
+        clause.n += has_present_host(state, roles, state->rules.items[i].from) &&
+                    has_present_host(state, roles, state->rules.items[i].to);
     if (clause.n == 0) return append_open_slot(self, state, out);
     template_fill(self, template_text(SENTENCE_STILL_LINK), &clause, out);
     return true;

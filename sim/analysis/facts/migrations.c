@@ -131,16 +131,6 @@ static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord
     if (migration->moves.count == migration->planned) end(migration, true, record);
 }
 
-static void take_ended(Migrations *migrations, const TraceRecord *record)
-{
-    const RunningOperation *operation =
-        find_operation(migrations, record->u.OPERATION_ENDED.operation);
-    if (!operation) return;
-    SlotMigration *migration = migrations_of_operation(migrations, operation->seq);
-    if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
-    array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
-}
-
 /* --- open slots --- */
 
 static bool is_series(const SlotMigration *migration)
@@ -226,6 +216,9 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     if (earlier) close_transfer(migrations, earlier, record);
     bool is_restored = record->time > 0 && outline->hosts.items[record->host].since == record->time;
     if (!migration && is_restored) return; /* from nodes.conf */
+    /* `fix` marks a node as importing only to move its stray keys to the owner. */
+    const RunningOperation *fix = running_fix(migrations);
+    if (!migration && fix && strcmp(fix->name, "fix") == 0) return;
     if (!migration) migration = need_unplanned(migrations, record);
     if (!migrations->open) migrations->open = mem_alloc(NULL, SLOT_COUNT * sizeof(TransferIndex));
     migrations->open[mark->slot] = (TransferIndex){
@@ -272,6 +265,44 @@ static void take_closed(Migrations *migrations, const TraceState *outline,
         take_assigned(migrations, transfer, record);
     if (!has_mark(outline, transfer->from, slot) && !has_mark(outline, transfer->to, slot))
         close_transfer(migrations, transfer, record);
+}
+
+static bool has_moved(const SlotMigration *migration, const SlotTransfer *transfer)
+{
+    for (uint32_t i = migration ? migration->moves.count : 0;
+         i-- > 0 && migration->moves.items[i].seq > transfer->opened.seq;)
+        if (migration->moves.items[i].slot == transfer->slot) return true;
+    return false;
+}
+
+/* `fix` can close a slot first, and then give it to the target with ADDSLOTS. */
+static void take_fixed(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
+{
+    uint64_t fix = record->u.OPERATION_ENDED.operation;
+    for (uint32_t i = array_until(&migrations->list, fix); i-- > 0;) {
+        for (uint32_t k = 0; k < migrations->list.items[i].transfers.count; k++) {
+            SlotTransfer transfer = migrations->list.items[i].transfers.items[k];
+            if (transfer.closed.seq < fix || !claims(outline, transfer.to, transfer.slot) ||
+                has_moved(&migrations->list.items[i], &transfer) ||
+                has_moved(migrations_of_operation(migrations, fix), &transfer))
+                continue;
+            SlotMigration *migration = need_unplanned(migrations, record);
+            MovedSlot move = {record->seq,   record->time, transfer.slot,
+                              transfer.from, transfer.to,  transfer.keys};
+            array_push(NULL, &migration->moves, move);
+        }
+    }
+}
+
+static void take_ended(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
+{
+    const RunningOperation *operation =
+        find_operation(migrations, record->u.OPERATION_ENDED.operation);
+    if (!operation) return;
+    if (operation == running_fix(migrations)) take_fixed(migrations, outline, record);
+    SlotMigration *migration = migrations_of_operation(migrations, operation->seq);
+    if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
+    array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
 }
 
 static void take_keys(Migrations *migrations, const TraceRecord *record)
@@ -352,7 +383,7 @@ void migrations_take(Migrations *migrations, const TraceState *outline, const Tr
     case TRACE_OPERATION_STEPS: take_steps(migrations, record); break;
     case TRACE_OPERATION_PLAN: take_plan(migrations, hosts, record); break;
     case TRACE_OPERATION_MOVED: take_moved(migrations, hosts, record); break;
-    case TRACE_OPERATION_ENDED: take_ended(migrations, record); break;
+    case TRACE_OPERATION_ENDED: take_ended(migrations, outline, record); break;
     default: break;
     }
     if (record->host >= hosts) return;

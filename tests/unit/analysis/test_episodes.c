@@ -179,6 +179,26 @@ static const struct {
      "for _, n in ipairs(c:zone 'a') do n:kill() end", "Zones b and c each have 3 of the 6 voters"},
     {"", "for _, n in ipairs { c.n1, c.n2 } do isolate { n, shop } wait '6s' heal() wait '12s' end",
      "n1 copies its new primary|n2 copies its new primary|in all)."},
+    {"primaries = 4, keys = 20000",
+     "c:reshard { slots = 1000, from = c.n1, to = c.n4, dies_after = 3003 } wait '2s' c:fix() wait "
+     "'2s' c:rebalance()",
+     "stays open: for keys that it lacks, n1 replies ASK n4|--cluster fix`. n4 gets 1 open slot of "
+     "n1. Every request is served.|reshard.\nTo rebalance, n4 gives"},
+    {"cluster_require_full_coverage = false, primaries = 5",
+     "firewall(c.n1, { port = 'client' }) wait '2s' c.n3:kill() wait '8s' c.n7:failover { force = "
+     "true }",
+     "replaces n3|FORCE needs no reply|s: n7 has taken over|only after the operator had ordered a "
+     "failover"},
+    {"zones = { 'a', 'b' }",
+     "shop:stop() c:client { zone = 'b' } wait '1s' cut('a', 'b') wait '6s' for _, n in ipairs { "
+     "c.n4, c.n5 } do n:failover { takeover = true } end wait '6s' heal()",
+     "s: n4 and n5 have taken over|Split-brain: n2|replied CLUSTERDOWN until"},
+    {"profile = 'valkey-9.1', keys = 20000",
+     "c:reshard { slots = 1500, from = c.n1, to = c.n2, atomic = true, background = true } wait "
+     "'8ms' c.n2:kill()",
+     "An atomic migration leaves no slot open|without the usual delay"},
+    {"", "cut(c.n1, c.n5) c.n1:kill() wait '8s' c:replace(c.n1)",
+     "forget n1|every primary has a replica"},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},

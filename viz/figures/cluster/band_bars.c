@@ -41,8 +41,10 @@ static Segments find_segments(const Bands *self, const Vantage *vantage)
                         .column = shard != INDEX_NONE ? self->shards.items[shard].column
                                   : self->is_zoomed   ? INDEX_NONE
                                                       : (uint16_t)self->column_count};
-        if (!vantage) next.range.host = self->holder[slot];
-
+        /* An open slot stays in the range of its owner, although a request can end at the target. */
+        if (!vantage || (range->state == SERVICE_SERVED && range->first == range->last &&
+                         self->holder[slot] != HOST_NONE))
+            next.range.host = self->holder[slot];
         next.range.first = (uint16_t)slot;
         next.range.last = (uint16_t)(end - 1);
         Segment *last = segments.count > 0 ? &segments.items[segments.count - 1] : NULL;

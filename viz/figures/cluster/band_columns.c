@@ -36,10 +36,8 @@ static bool needs_name(const Bands *self, const BandShard *shard, const NodePlac
     if (self->detail != DETAIL_MIXED) return true;
     if (self->affected == 0) return place->column == 0 || place->column + 1U == self->column_count;
     if (place->is_gap) return place->member == shard->members;
-    bool lacks_replica =
-        shard->count == 2 && (shard->members[1].is_silent || shard->members[1].side > 0);
-    if (lacks_replica && place->member == shard->members && self->affected <= 2 * BAND_FEW)
-        return true;
+    if (shard->count == 2 && self->affected <= 2 * BAND_FEW)
+        return shard->members[0].is_affected || shard->members[1].is_affected;
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
 
@@ -202,7 +200,7 @@ static bool try_sizes(Bands *self, bool has_gaps)
     bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
                        self->column_count >= NOTED_COLUMNS &&
                        (self->rows != ROWS_ZONES || self->column_count <= NOTED_IN_ZONES) &&
-                       noted > 0 && noted <= NOTED_SHARDS;
+                       noted > 0 && noted <= (self->detail == DETAIL_MIXED ? 1 : NOTED_SHARDS);
     for (uint32_t turn = wants_notes ? 0 : 1; turn < 2; turn++) {
         for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
             if (try_size(self, sizes[k], has_gaps, turn == 0)) return true;

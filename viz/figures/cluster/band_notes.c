@@ -201,8 +201,8 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
                                          name_of(self, figure_host_of(model, facts->primary))),
                               .is_minor = primary->predecessor != HOST_NONE});
     if (member->predecessor != HOST_NONE && !self->input->beats)
-        add(remarks, (Remark){bands_text("with epoch %s", count_text(facts->epoch).chars),
-                              .is_minor = true});
+        add(remarks,
+            (Remark){bands_text("has epoch %s", count_text(facts->epoch).chars), .is_minor = true});
     if (process->repl == REPL_SYNC)
         add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
 }

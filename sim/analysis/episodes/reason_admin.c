@@ -1,0 +1,72 @@
+/* reason_admin.c -- the reasons of migrations and other operations (effect.h). */
+#include "sim/analysis/episodes/effect.h"
+
+#include "sim/base/emphasis.h"
+#include "sim/trace/steps.h"
+
+bool reason_of_migration(const ClientEffect *self)
+{
+    if (self->opener->verb != VERB_MIGRATE) return false;
+    const SlotMigration *migration =
+        &self->episodes->facts->migrations.list.items[self->opener->number];
+    bool is_atomic = array_until(&migration->atomic, self->state->seq) > 0;
+    if (!is_atomic && array_until(&migration->moves, self->state->seq) == 0) return false;
+    Clause drained = {.noun = template_text(SENTENCE_FORMER)};
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        const PlannedRange *range = &migration->plan.items[i];
+        if (state_host_of(self->state, state_own_entry(self->state, range->from)->primary) ==
+            range->to)
+            bitset_add(drained.who.words, range->from);
+    }
+    if (hosts_count(&drained.who) > 0) return reason_say(self, SENTENCE_DRAINED, drained);
+    return reason_say(self, is_atomic ? SENTENCE_BY_SNAPSHOT : SENTENCE_KEY_BY_KEY, (Clause){0});
+}
+
+bool reason_of_interruption(const ClientEffect *self)
+{
+    const RunEvent *stop = effect_event(self, VERB_INTERRUPT);
+    if (!stop) return false;
+    const SlotMigration *migration = &self->episodes->facts->migrations.list.items[stop->number];
+    if (array_until(&migration->atomic, self->state->seq) > 0)
+        return reason_say(self, SENTENCE_NONE_LEFT_OPEN, (Clause){0});
+    uint32_t count = array_until(&migration->transfers, self->state->seq);
+    if (count == 0 || self->out->is_harmful) return false;
+    const SlotTransfer *last = &migration->transfers.items[count - 1];
+    return reason_say_open(self, SENTENCE_LEFT_OPEN, last->from, last->slot);
+}
+
+bool reason_of_operation(const ClientEffect *self)
+{
+    const RunEvent *fix = effect_event(self, VERB_FIX);
+    Purpose purpose = self->episodes->groups.items[self->group].purpose;
+    if (purpose.text && purpose.known_from <= self->state->seq) {
+        Clause clause = {.seq = self->state->seq};
+        if (purpose.removed != HOST_NONE) clause.who = hosts_one(purpose.removed);
+        template_sentence(self->episodes, purpose.text, &clause, &self->out->reason);
+        return true;
+    }
+    if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
+    return self->last->verb == VERB_ROLL && effect_event(self, VERB_SWAP) &&
+           reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});
+}
+
+/* A fault holds up a rolling restart. */
+bool reason_of_waiting_operation(const ClientEffect *self)
+{
+    Sample step = samples_at(&self->episodes->steps, self->state->seq);
+    TraceRecord record;
+    if (self->opener->verb != VERB_ROLL || !self->out->is_harmful || step.seq == 0 ||
+        self->time < step.value + SIM_SEC)
+        return false;
+    trace_get(self->episodes->trace, step.seq, &record);
+    if (record.type != TRACE_OPERATION_STEP) return false;
+    TraceText condition = steps_read_wait(record.u.OPERATION_STEP.waits).condition;
+    self->out->reason_has_count = condition.size == 0 || condition.size > LINE_LENGTH / 2;
+    if (self->out->reason_has_count)
+        return reason_say(self, SENTENCE_OPERATION_STALLS, (Clause){.t = self->time - step.value});
+    Text text = {0};
+    emphasis_escape((Slice){condition.chars, condition.size}, &text);
+    reason_say(self, SENTENCE_OPERATION_WAITS, (Clause){.text = text_chars(&text)});
+    text_deinit(&text);
+    return true;
+}
