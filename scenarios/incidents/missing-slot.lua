@@ -79,7 +79,7 @@ predict { "Five nodes list the slot for *n5*. When does *n5* take it back?", nam
   choices = { "At the next heartbeat", "After the node timeout", "Never" }, answer = 3,
   why = { "A heartbeat claims slots for its sender. It can't assign any to its receiver.",
           "That timeout detects silent nodes, and *n5* answers every PING.",
-          "Owners announce their slots, and the others only listen. Nobody claims this slot any more." } }
+          "Nodes correct an outdated claim, but not a missing one. And no node claims this slot." } }
   wait(timeout * 3)
   expect(not n5:owner(SLOT), "the gap stays")
 
@@ -101,33 +101,31 @@ beat "Let's repeat it, with *n2* as the primary of *n5*. Two nodes have two conn
   wait(timeout * 2)
 
 figure { "cluster", n1, n2, n5, keys = { "cart:mia", "cart:zoe" }, hide = { "slots", "operator", "epochs" } }
-beat("We move slot %d, with `cart:mia`, from *n1* to *n2*. Just then, one heartbeat from *n2* to *n5* is delayed by 100 ms.", SLOT)
+beat("We move slot %d, with `cart:mia`, from *n1* to *n2*. From now on, the heartbeats of *n2* claim it.", SLOT)
   migrate_during_delay()
 
 figure { "sequence", n2, n5, slot = SLOT, show = "claims", since = delayed_at - "1us", clock = false }
-beat "The next one claims the new slot, and overtakes it on the other connection. To *n5*, it looks as if *n2* has dropped the slot again."
+beat "But an older heartbeat, without the slot, is delayed on the other connection. It arrives last, as if *n2* had given the slot away."
 takeaway { "Old news can arrive last.", "TCP keeps the order only within one connection.", n2, n5 }
 
-local function show_owners() figure { "gossip", n1, n2, n5, show = { "owners", "unclaimed" }, slot = SLOT } end
+local function show_owners() figure { "gossip", n2, n5, n1, show = { "owners", "unclaimed" }, slot = SLOT } end
 show_owners()
-beat "*n5* still lists *n2* as the owner. But in its memory, it marks the slot as **unclaimed**: it will accept any claim for it."
-beat "The mark helps after a migration: the new owner's claim must win on *n5*, even if the old owner has the higher epoch."
+beat "So *n5* expects a new owner, whose epoch may be lower. It marks the slot as **unclaimed**: it will accept any claim for it."
 
-figure { "sequence", n2, n5, slot = SLOT, show = "claims" }
-beat "Later heartbeats claim the slot again. But they match the list that *n5* has stored, so it skips them, and corrects nothing."
-  wait(timeout)
-  expect(c:converged(), "all nodes agree")
-
-backstage(function() wait "1min" end)
+backstage(function() wait(timeout + "1min") end)
+expect(c:converged(), "all nodes agree")
 show_owners()
-beat "Later *n2* crashes, and *n5* takes over its slots with a higher epoch. Here is the defect: Redis 7.0.15 doesn't clear the mark."
+beat "Here is the defect: Redis 7.0 doesn't clear that mark. It even stays when *n2* crashes, and *n5* becomes the owner itself."
   local old_epoch = n2:epoch()
   crash_n2()
 
 backstage(function() wait "10s" end)
 show_owners()
-beat("*n2* restarts, and claims its old slots with epoch %d. That should lose against %d, yet *n5* hands over the slot it had marked.",
-  old_epoch, n5:epoch())
+predict { ("*n2* restarts, and claims all its old slots with epoch %d. Which does *n5* give up?"):format(old_epoch), name = "claim",
+  choices = { "None of them", "One of them", "All of them" }, answer = 2,
+  why = { "That would be right, as *n5* has the higher epoch. But for a marked slot, it accepts any claim.",
+          "Its higher epoch protects all the slots except the marked one.",
+          "*n5* has the higher epoch. That protects all the slots except the marked one." } }
   restart_n2()
 
 beat "But *n2* becomes a replica, and replicas own no slots. Now *n5* knows no owner, while the others still list *n5*."
@@ -142,12 +140,11 @@ local cause = c:explain { repairs = false }.causes[1]
 expect(cause.id == "uncovered-slots" and cause.defect == "lost-slot", "the diagnosis is the defect lost-slot")
 
 show_owners()
-beat "The heartbeats of *n5* no longer claim the slot, so now *n1* and *n2* mark it as unclaimed."
-beat "A restart clears a node's marks. A restarted primary also claims unassigned slots in which it has keys."
+beat "*n5* no longer claims the slot, so now *n1* and *n2* mark it too. Marks are kept only in memory."
 
 local COUNT = "CLUSTER COUNTKEYSINSLOT " .. SLOT
-figure { "evidence", { n5, COUNT }, { n2, COUNT }, { n5, "INFO persistence", only = "^aof_enabled" } }
-beat "With the slot, *n5* dropped Mia's cart from memory, without logging a DEL. Then *n2* made a full copy of *n5*."
+figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, hide = { "slots", "epochs", "operator" } }
+beat "With the slot, *n5* dropped Mia's cart from memory, and *n2* copied that. But *n5* wrote no DEL to its append-only file."
   expect(n5:call(COUNT) == 0 and n2:call(COUNT) == 0, "no node has the cart in memory")
 
 local function judge()
@@ -164,7 +161,7 @@ local function judge()
   if not serves then return "The gap is still there. The other nodes list an owner, so none of them claims the slot." end
   if not has_cart then return "The errors end, but the slot is empty. Its owner has not loaded a copy that still has the cart." end
   if c:states() < 6 then return "The cart was back, until the next failover. The replica had marked the slot while nobody claimed it." end
-  return "The append-only file of *n5* still had the cart, and the replica has lost its mark.", true
+  return "The append-only file of *n5* still had the cart, and the node that took over in our test had no mark.", true
 end
 
 challenge { "repair", "End the errors and get Mia's cart back. It must also survive the next failover.",
@@ -176,19 +173,20 @@ challenge { "repair", "End the errors and get Mia's cart back. It must also surv
             { "Fail over to *n2*", function() n2:call "CLUSTER FAILOVER" end } } }
 
 ------------------------------------------------------------------------------------------------------------------------
-step "The repair"
-figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, hide = { "slots", "epochs" } }
-beat "The append-only file of *n5* still has `cart:mia`. We restart *n5*, quickly enough that *n2* doesn't take over."
+backstage(function()
   restart_n5()
   await_sync(n2)
+end)
+step "The repair"
+figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, disk = n5 }
+beat "We restart *n5*, quickly enough that *n2* doesn't take over. It loads the cart from its file, and *n2* copies it."
 
 local _, cart = figure { "evidence", { n5, log = true, only = "unassigned slot", last = 1 }, { shop, "GET cart:mia" } }
-beat "*n5* finds the key, and claims its slot. The errors end, and the cart is back."
+beat "At its start, a primary claims any `unassigned` slot in which it has keys. So the gap closes, and the errors end."
   expect(cart:find "tea" and c:converged() and c:states() == 6, "the slot and the cart are back")
 takeaway { "A slot is not its keys.", "After you close a gap, check that the data is there too.", n5 }
 
 show_owners()
-beat "*n1* and *n2* still have their marks. *n2* can replace *n5*, so the next failover could lose the slot again."
-beat "We restart *n2*, and its mark is gone. The lasting repair is an upgrade to Redis 7.2.4 or later."
+beat "*n2* may be promoted one day, so we restart it too, which clears its mark. The lasting repair is an upgrade to Redis 7.2.4 or later."
   n2:restart()
   await_sync(n2)
