@@ -179,6 +179,7 @@ static void later_stages_of_a_fault_have_their_words(void)
          "5 nodes; 1 removed"},
         {CLUSTER("primaries = 12") "c.n1:kill()", "all refuse"},
         {SIX "isolate { c.n1, shop }", "only here"},
+        {SIX "isolate(c.n5) wait '5s' c.n5:failover { takeover = true }", "claims the slots of n1"},
         {CLUSTER("primaries = 3, replicas = 2") SHOP "isolate { c.n1, c.n5, shop }",
          "writes at risk"},
         {CLUSTER("primaries = 70") "c.n1:kill()", "with no node left"},

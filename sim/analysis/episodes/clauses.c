@@ -28,7 +28,7 @@ static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange event
     const RunEvent *last = &self->events.items[events.first];
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
-        if (event->verb != verb) continue;
+        if (event->verb != verb && (verb != VERB_RESTART || event->verb != VERB_RELOAD)) continue;
         if (clause->n == 0) clause->seq = event->at.seq - 1;
         if (clause->n < NAMES_MAX) insert_pair(clause, event);
         if (event->host != HOST_NONE) bitset_add(clause->who.words, event->host);
@@ -287,7 +287,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
     clause->brief = row->brief ? row->brief : row->full;
     clause->names_zones = row->kind == EPISODE_FAULT ||
                           (row->kind == EPISODE_HEALING && verb != VERB_DEMOTE) ||
-                          verb == VERB_SUSPECT;
+                          verb == VERB_SUSPECT || verb == VERB_MARK;
     switch ((unsigned)verb) {
     case VERB_CUT:
     case VERB_ONE_WAY:

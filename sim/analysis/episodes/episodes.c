@@ -43,6 +43,7 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->redirects);
     array_deinit(NULL, &self->resumptions);
     array_deinit(NULL, &self->steps);
+    array_deinit(NULL, &self->thaws);
     array_deinit(NULL, &self->latencies);
     mem_free(NULL, self, sizeof(*self));
 }
@@ -109,6 +110,10 @@ static Moment end_of(const Episodes *self, IndexRange groups)
     if (groups.end == self->groups.count) return self->now;
     Moment next = groups_opener(self, groups.end)->at,
            last = groups_opener(self, groups.end - 1)->at;
+    /* A fault of that instant would be in no episode. */
+    for (const RunEvent *event = groups_opener(self, groups.end) - 1;
+         event->at.time == next.time && next.time > last.time; event--)
+        if (template_verb(event->verb)->kind == EPISODE_FAULT) last = event->at;
     if (next.time > last.time)
         return (Moment){self->groups.items[groups.end].instant, next.time - 1};
     return next.seq > last.seq ? (Moment){next.seq - 1, next.time} : last;
@@ -273,6 +278,8 @@ RunResult episodes_result(Episodes *self)
                         .failovers = self->facts->failovers.promotions.count};
     for (uint32_t i = 0; i < result.failovers; i++)
         result.handovers += self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        result.emptied_slots += self->hosts.items[i].emptied_slots;
     MigrationProgress progress = {0};
     size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
     HostId *owners = mem_alloc(NULL, size);

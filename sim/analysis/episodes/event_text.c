@@ -30,11 +30,11 @@ static bool marks_matter(const Episodes *self, IndexRange events)
 static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
     /* The first verb of a row says all that the second one does. */
-    static const Verb implied[][2] = {{VERB_JOIN, VERB_NEW},         {VERB_MEET, VERB_NEW},
-                                      {VERB_LEAVE, VERB_FORGET},     {VERB_HEAL, VERB_RELINK},
-                                      {VERB_HANDOVER, VERB_SWAP},    {VERB_COVERAGE, VERB_MARK},
-                                      {VERB_SHUTDOWN, VERB_PAUSE},   {VERB_MUTUAL, VERB_SUSPECT},
-                                      {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX}};
+    static const Verb implied[][2] = {
+        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
+        {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
+        {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MUTUAL, VERB_SUSPECT}, {VERB_MIGRATE, VERB_MIGRATED},
+        {VERB_ERROR, VERB_FIX},      {VERB_RESTART, VERB_RELOAD}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
     uint32_t handovers = 0;

@@ -191,6 +191,8 @@ void client_events_explain(Episodes *self)
     for (uint32_t i = 0; i < diagnosis.causes.count; i++) {
         const Cause *cause = &diagnosis.causes.items[i];
         if (!cause->is_decisive || !is_news(cause->kind)) continue;
+        if (cause->kind == CAUSE_OPEN_SLOT && diagnosis.causes.items[0].kind != CAUSE_OPEN_SLOT)
+            break;
         if (bitset_has(&self->explained_causes, cause->kind) || repeats(self, &cause->text)) break;
         Explanation explanation = {.needs_repair =
                                        cause->lasts && diagnosis.outlook == OUTLOOK_STAYS};

@@ -76,6 +76,11 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
+    if (verb == VERB_THAW)
+        array_push(
+            NULL, &self->thaws,
+            ((Sample){record->seq, self->facts->outline.hosts.items[fault->host].observed.at_risk,
+                      fault->host}));
     groups_add(self, verb, fault->host, HOST_NONE, index - 1);
 }
 

@@ -103,8 +103,10 @@ typedef struct HostTrack {
     HostRole role;
     Membership membership;
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
-    bool is_ok, syncs; /* its cluster_state; it loads or has the data of its primary */
-    bool has_saved;    /* while it is down: its disk has data */
+    bool is_ok, syncs;      /* its cluster_state; it loads or has the data of its primary */
+    bool has_saved;         /* while it is down: its disk has data */
+    bool is_emptied;        /* it has restarted without data after its replacement */
+    uint32_t emptied_slots; /* that it kept even so */
     HostId shard, primary;
     SlotsId first_claim, claim;
     uint64_t epoch;
@@ -186,6 +188,7 @@ struct Episodes {
     Samples failures;    /* their times and clients, a few each second */
     Samples redirects;   /* running totals, in the groups of migrations */
     Samples resumptions; /* the times at which an owner's cluster_state became ok */
+    Samples thaws;       /* the writes at risk of a node when it resumed */
     Samples latencies;   /* the highest of a group so far */
 };
 

@@ -77,6 +77,22 @@ static bool say_failed_owners(const ClientEffect *self, HostId observer, const H
                       (Clause){.who = *failed});
 }
 
+/* The observer has accepted a winner's claim, and still lists slots for the old primary. */
+static bool of_partial_claim(const ClientEffect *self, HostId observer, const HostBits *failed)
+{
+    const TraceState *state = self->state;
+    const RunEvent *won = effect_event(self, VERB_PROMOTE);
+    if (!won || !bitset_has(failed->words, won->other)) return false;
+    NodeId winner = state->hosts.items[won->host].node, old = state->hosts.items[won->other].node;
+    if (winner >= state->nodes.count || old >= state->nodes.count ||
+        !sides_is_voter(state_belief(state, observer, winner)))
+        return false;
+    Clause clause = {.who = hosts_one(won->host),
+                     .other = hosts_one(won->other),
+                     .n = bitpool_members(state->slots, state_belief(state, observer, old)->slots)};
+    return reason_say(self, SENTENCE_NOT_CLAIMED, clause);
+}
+
 /* Why a node that reaches the majority replies CLUSTERDOWN. */
 static bool of_refusal(const ClientEffect *self, HostId host)
 {
@@ -84,7 +100,9 @@ static bool of_refusal(const ClientEffect *self, HostId host)
     Clause clause = {.who = hosts_one(host)};
     if (has_just_started(self, host) && reason_say(self, SENTENCE_JUST_STARTED, clause))
         return true;
-    if (table.has_failed_owner) return say_failed_owners(self, host, &table.failed);
+    if (table.has_failed_owner)
+        return of_partial_claim(self, host, &table.failed) ||
+               say_failed_owners(self, host, &table.failed);
     if (!table.has_quorum) return reason_say(self, SENTENCE_NOT_REJOINED, clause);
     return table.is_complete && service_claim(self->state, host) != SLOTS_EMPTY &&
            reason_say(self, SENTENCE_REJOINING, clause);

@@ -182,6 +182,7 @@ static bool say_suspicions(const ClientEffect *self)
     clause.who = hosts_one(subject);
     clause.text = counted.chars;
     self->out->reason_has_count = true;
+    if (count >= clause.n) return reason_say(self, SENTENCE_AWAITS_GOSSIP, clause);
     return reason_say(self, count > 0 ? SENTENCE_NEEDS_QUORUM : SENTENCE_NO_REPORTS, clause);
 }
 
@@ -202,7 +203,8 @@ static bool of_takeover(const ClientEffect *self)
 {
     const RunEvent *takeover = effect_event(self, VERB_TAKEOVER),
                    *election = effect_event(self, VERB_PROMOTE);
-    return takeover && takeover->number == 0 && election && election > takeover &&
+    if (takeover && !election) return reason_of_outage(self);
+    return takeover && takeover->number == 0 && election > takeover &&
            reason_say(self, SENTENCE_QUORUM_RESTORED, reason_quorum(self));
 }
 
@@ -251,6 +253,17 @@ static bool of_risk(const ClientEffect *self)
     return hosts_count(&self->risky) > 0 &&
            reason_say(self, self->is_replaced ? SENTENCE_SPLIT_BRAIN : SENTENCE_ASYNCHRONOUS,
                       (Clause){.who = self->risky});
+}
+
+static bool of_thaw(const ClientEffect *self)
+{
+    Sample thaw = samples_at(&self->episodes->thaws, self->state->seq);
+    if (!effect_event(self, VERB_THAW) || !bitset_has(self->outdated.words, thaw.host))
+        return false;
+    uint64_t at_risk = self->state->hosts.items[thaw.host].observed.at_risk;
+    return at_risk > thaw.value && effect_event(self, VERB_DEMOTE) &&
+           reason_say(self, SENTENCE_WOKE_AS_OWNER,
+                      (Clause){.who = hosts_one(thaw.host), .n = at_risk - thaw.value});
 }
 
 static bool of_outdated_copy(const ClientEffect *self)
@@ -415,6 +428,7 @@ void reason_text(const ClientEffect *self)
                                                             reason_of_waiting_operation,
                                                             reason_of_interruption,
                                                             of_force,
+                                                            of_thaw,
                                                             reason_of_outage,
                                                             of_outdated_copy,
                                                             of_harmless_fault,

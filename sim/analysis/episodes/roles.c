@@ -18,6 +18,20 @@ void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX])
         roles[self->roles.items[i].host] = (uint8_t)self->roles.items[i].value;
 }
 
+/* A replica claims only the slots that it knew of, so a replaced primary can keep the others. */
+static bool is_uncontested(const Episodes *self, SlotsId claim)
+{
+    const BitPool *pool = self->facts->outline.slots;
+    for (uint32_t i = 0; i < self->hosts.count && claim != SLOTS_EMPTY; i++) {
+        if (self->hosts.items[i].role != HOST_OWNER) continue;
+        const uint64_t *own = bitpool_words(pool, claim),
+                       *other = bitpool_words(pool, self->hosts.items[i].claim);
+        for (uint32_t k = 0; k < BITSET_WORDS(SLOT_COUNT); k++)
+            if (own[k] & other[k]) return false;
+    }
+    return claim != SLOTS_EMPTY;
+}
+
 static void read_own_entry(Episodes *self, HostId host, NodeId peer)
 {
     const TraceState *outline = &self->facts->outline;
@@ -29,10 +43,14 @@ static void read_own_entry(Episodes *self, HostId host, NodeId peer)
     track->primary = state_host_of(outline, own->primary);
     if (!track->has_served) track->first_claim = track->claim;
     if (track->primary != HOST_NONE) {
+        track->is_emptied = false;
         track->shard = self->hosts.items[track->primary].shard;
         roles_set(self, host, HOST_REPLICA);
     } else if (track->role != HOST_REPLACED) {
         roles_set(self, host, track->claim != SLOTS_EMPTY ? HOST_OWNER : HOST_EMPTY);
+    } else if (is_uncontested(self, track->claim)) {
+        roles_set(self, host, HOST_OWNER);
+        if (track->is_emptied) track->emptied_slots = bitpool_members(outline->slots, track->claim);
     }
 }
 
@@ -52,6 +70,8 @@ void roles_take(Episodes *self, const TraceRecord *record)
     case TRACE_PROCESS_EXITED: track->has_served |= track->membership.has_joined; break;
     case TRACE_PROCESS_STARTED:
         track->has_run = true;
+        track->is_emptied = track->role == HOST_REPLACED && !track->has_saved &&
+                            trace_has_observations(self->trace);
         if (record->u.PROCESS_STARTED.fresh) roles_set(self, host, HOST_EMPTY);
         break;
     case TRACE_PEER_ADDED: read_own_entry(self, host, record->u.PEER_ADDED.peer); break;
@@ -74,11 +94,16 @@ void episodes_owners(const Episodes *self, HostId *before, HostId *after)
             before[slot] = after[slot] = (HostId)host;
     }
     for (uint32_t host = 0; host < self->hosts.count; host++) {
-        if (hosts[host].role != HOST_OWNER || hosts[host].claim == hosts[host].first_claim)
+        bool is_replaced = hosts[host].role == HOST_REPLACED;
+        if ((hosts[host].role != HOST_OWNER && !is_replaced) ||
+            hosts[host].claim == hosts[host].first_claim)
             continue;
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
             slot = bitset_next(bitpool_words(pool, hosts[host].claim), SLOT_COUNT, slot);
             if (slot == SLOT_COUNT || bitpool_has(pool, hosts[host].first_claim, slot)) continue;
+            if (is_replaced && before[slot] != HOST_NONE &&
+                bitpool_has(pool, hosts[before[slot]].claim, slot))
+                continue;
             if (after[slot] == before[slot] || hosts[after[slot]].epoch < hosts[host].epoch)
                 after[slot] = (HostId)host;
         }

@@ -134,6 +134,11 @@ static bool append_aftermath(const Episodes *self, Text *out)
     for (uint32_t i = 0; i < restarts->count; i++)
         if (!restarts->items[i].is_recovered) bitset_add(clause.who.words, restarts->items[i].host);
     if (append_if_any(self, SENTENCE_EMPTIED, &clause, out)) return true;
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        clause.m += self->hosts.items[i].emptied_slots;
+        if (self->hosts.items[i].emptied_slots > 0) bitset_add(clause.who.words, i);
+    }
+    if (append_if_any(self, SENTENCE_KEPT_EMPTY, &clause, out)) return true;
     if (!last || last->status != MIGRATION_STOPPED || last->moves.count >= last->planned)
         return false;
     clause.n = last->moves.count;
@@ -142,8 +147,9 @@ static bool append_aftermath(const Episodes *self, Text *out)
     return true;
 }
 
-static void append_cost(const Episodes *self, const ClientImpact *impact, Caption *out)
+static void append_cost(const Episodes *self, const RunResult *result, Caption *out)
 {
+    const ClientImpact *impact = &result->impact;
     Clause clause = {.t = impact->outage, .n = impact->failed}, lost = {.n = impact->discarded};
     Sentence requests = impact->has_requests ? SENTENCE_COST_NONE : SENTENCE_COST_IDLE;
     if (impact->failed > 0) requests = SENTENCE_COST_FAILED;
@@ -153,7 +159,7 @@ static void append_cost(const Episodes *self, const ClientImpact *impact, Captio
     if (trace_header(self->trace)->level > 0) template_say(self, requests, &clause, &out->effect);
     if (!impact->knows_writes) template_say(self, SENTENCE_COST_UNKNOWN, &lost, &out->effect);
     else if (lost.n > 0) template_say(self, SENTENCE_COST_WRITES, &lost, &out->effect);
-    else if (impact->has_requests && impact->at_risk == 0)
+    else if (impact->has_requests && impact->at_risk == 0 && result->emptied_slots == 0)
         template_say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
 }
 
@@ -198,7 +204,7 @@ void state_text_end(Episodes *self, const TraceState *state, Caption *out)
 {
     Caption now = {0};
     Text rest = {0};
-    ClientImpact impact = episodes_result(self).impact;
+    RunResult result = episodes_result(self);
     if (state->expect_failed > 0)
         template_say(self, SENTENCE_END_FAILED, &(Clause){.n = state->expect_failed}, &out->event);
     if (effect_text(self, state, self->now.time, true, &now)) {
@@ -219,7 +225,7 @@ void state_text_end(Episodes *self, const TraceState *state, Caption *out)
     } else {
         state_text_start(self, state, &out->event);
     }
-    append_cost(self, &impact, out);
+    append_cost(self, &result, out);
     caption_deinit(&now);
     text_deinit(&rest);
 }

@@ -104,6 +104,10 @@ static void find_shards(Bands *self, const Holdings *holdings)
         uint32_t position = holdings->of[leader].total > 0 ? holdings->of[leader].first
                                                            : SLOT_COUNT + (uint32_t)leader;
         member->is_replaced = leader != member->look.host && member->look.role != NODE_REPLICATES;
+        member->is_rival = member->is_replaced && !member->look.is_down &&
+                           member->look.role == NODE_OWNS_SLOTS &&
+                           self->model->hosts.items[member->look.host].epoch >
+                               self->model->hosts.items[leader].epoch;
         member->order = position << RANK_BITS | (leader == member->look.host ? 0U
                                                  : member->is_replaced       ? 1U
                                                                              : 2U);

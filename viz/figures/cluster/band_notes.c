@@ -185,7 +185,10 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
         add(remarks, (Remark){bands_text("has %u of %u votes needed", model->election.votes,
                                          model->election.needed),
                               .brief = {"candidate"}});
-    if (member->is_replaced)
+    if (member->is_rival)
+        add(remarks,
+            (Remark){bands_text("claims the slots of %s", primary->look.name), .is_minor = true});
+    else if (member->is_replaced)
         add(remarks, (Remark){bands_text("replaced by %s",
                                          self->shards.items[member->shard].members->look.name),
                               {"replaced"},

@@ -27,7 +27,8 @@ static void count_member(const Bands *self, BandSide *side, const Member *member
     side->down += member->look.is_down && member->is_silent && !member->is_removed;
     if (!state_runs_node(bands_process(self, member))) return;
     side->owners += bands_is_voter(self, member);
-    side->replaced += member->look.role == NODE_OWNS_SLOTS && member->is_replaced;
+    side->replaced +=
+        member->look.role == NODE_OWNS_SLOTS && member->is_replaced && !member->is_rival;
     if (observes_better(self, member->look.host, side->observer))
         side->observer = member->look.host;
 }

@@ -57,6 +57,7 @@ typedef struct Member {
     bool is_rolled;     /* a rolling operation has restarted it */
     bool is_silent;     /* down or frozen, and not by plan */
     float least_width;  /* with its name; 0: not measured yet */
+    bool is_rival;      /* is_replaced only as it does not serve yet: it has the higher epoch */
 } Member;
 
 /* From worst to best. */

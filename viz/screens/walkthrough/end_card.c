@@ -87,12 +87,19 @@ static ResultCard outage_card(const ClientImpact *impact, const MotionSource *so
     return card;
 }
 
-static ResultCard loss_card(const ClientImpact *impact)
+static ResultCard loss_card(const RunResult *result)
 {
+    const ClientImpact *impact = &result->impact;
     ResultCard card = {
         "Lost writes",         "unknown",      {""}, "this trace does not record them",
         impact->discarded > 0, end_draw_losses};
     if (!impact->knows_writes) return card;
+    if (result->emptied_slots > 0 && !card.is_harm) {
+        card = (ResultCard){.title = "Lost data", .value = "unknown", .is_harm = true};
+        PRINT(card.detail, "%s slot%s restarted empty", count_text(result->emptied_slots).chars,
+              result->emptied_slots == 1 ? "" : "s");
+        return card;
+    }
     PRINT(card.value, "%s",
           card.is_harm          ? count_text(impact->discarded).chars
           : impact->at_risk > 0 ? "none yet"
@@ -157,7 +164,7 @@ static void read_cards(const WalkScreen *screen, ResultCard cards[CARD_COUNT])
 {
     RunResult result = episodes_result(screen->episodes);
     cards[0] = outage_card(&result.impact, &screen->lesson->source);
-    cards[1] = loss_card(&result.impact);
+    cards[1] = loss_card(&result);
     add_lost_keys(&cards[1], &result.impact, &screen->lesson->source);
     cards[2] = owner_card(&result);
 }
