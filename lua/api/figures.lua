@@ -61,16 +61,27 @@ local function sequence_problem(cells)
   if tables.index_of(cells.show or {}, "claims") and not cells.slot then return "\"claims\" follows one slot; add the option slot" end
 end
 
+---@param cells table<string, string[]>
+---@param nodes integer[]
+---@param hosts integer[]
+---@return string?
+local function slots_problem(cells, nodes, hosts)
+  if cells.labels and not tables.index_of(cells.show or {}, "maps") then return "labels needs show = \"maps\"; remove it" end
+  if tables.index_of(cells.show or {}, "routes") and (#nodes ~= 2 or #hosts ~= 3 or hosts[1] == nodes[1]) then
+    return "\"routes\" has three actors; list a client, the node that it asks, and the owner"
+  end
+end
+
 return {
   { "cluster",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", disk = "node" },
     parts = { "codes", "epochs", "firewalls", "flags", "history", "operator", "quorum", "refusals", "roles", "slots",
               "values", "versions", "voters", "writes", "zones" } },
 
-  { "slots",
+  { "slots", problem = slots_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },
-                filled = "integer" },
-    parts = { "lanes", "nodes", "client", "bits", "bitmap", "steps", "crc16", "owners", "remainders", "pattern", "table", "maps" } },
+                filled = "integer", labels = "texts" },
+    parts = { "lanes", "nodes", "client", "bits", "bitmap", "steps", "crc16", "owners", "remainders", "pattern", "table", "maps", "routes" } },
 
   { "migration", nodes = 2, watch = "slot",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },

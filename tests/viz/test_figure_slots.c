@@ -4,6 +4,46 @@
 
 #include <CUnit/CUnit.h>
 
+static void maps_take_labels_and_a_slot(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "local a = c:client { rate = 0 } a:get 'x'\n"
+                       "figure { 'slots', c, a, show = 'maps', labels = 'lazy', slot = 77 }\n"
+                       "beat 'a'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "lazy") && still_has_text(still, "slot 77"));
+    bench_close(&bench);
+}
+
+static void routes_need_a_client_and_two_nodes(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c, a = cluster { primaries = 3, formed = true }, client {}\n"
+                       "assert(not pcall(figure, { 'slots', c, show = 'routes' }))\n"
+                       "figure { 'slots', a, c.n2, c.n1, show = 'routes' } beat 'a'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "If nodes forwarded") && still_has_text(still, "MOVED"));
+    bench_close(&bench);
+}
+
+static void a_range_of_keys_can_hide_its_misses(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 4, formed = true }\n"
+                       "for _, upto in ipairs { 'owner', 'key' } do\n"
+                       "  figure { 'slots', c, keys = 'k{1..99}', show = 'remainders',\n"
+                       "    filled = 3, upto = upto } beat 'a' end\n"
+                       "figure { 'slots', c, keys = 'k{1..99}' } beat 'b'");
+
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 1), "not found"));
+    CU_ASSERT(!still_has_text(still_of_beat(&bench, 2), "not found"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 3), "a bar is 128 slots"));
+    bench_close(&bench);
+}
+
 void test_figure_slots_suite(void);
 
 static const DiagramObject *range_of(const Diagram *still, uint16_t first, RangeState state)
@@ -207,5 +247,8 @@ void test_figure_slots_suite(void)
     CU_ADD_TEST(suite, a_large_cluster_keeps_both_ends_of_a_move);
     CU_ADD_TEST(suite, a_crashed_node_without_slots_keeps_its_lane_while_it_is_named);
     CU_ADD_TEST(suite, a_new_divisor_leaves_a_key_on_the_wrong_server);
+    CU_ADD_TEST(suite, maps_take_labels_and_a_slot);
+    CU_ADD_TEST(suite, routes_need_a_client_and_two_nodes);
+    CU_ADD_TEST(suite, a_range_of_keys_can_hide_its_misses);
     CU_ADD_TEST(suite, a_single_slot_of_a_map_is_named);
 }

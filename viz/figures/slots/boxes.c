@@ -31,8 +31,8 @@ static Tally tally_of(const Boxes *boxes, float progress)
         uint32_t server = hashes.items[i] % boxes->filled;
         if (++all[server] > tally.most) tally.most = all[server];
         tally.stored[server] += i < until || boxes->filled < boxes->names.count;
-        tally.missed[server] += boxes->rule == BOX_MISSES && i < until &&
-                                hashes.items[i] % boxes->names.count != server;
+        tally.missed[server] += boxes->rule == BOX_MISSES && !boxes->hides_remainders &&
+                                i < until && hashes.items[i] % boxes->names.count != server;
     }
     array_deinit(NULL, &hashes);
     return tally;
@@ -80,8 +80,10 @@ static void draw_contents(Diagram *diagram, const Boxes *boxes, const Tally *tal
     Rect lines = rect_take_bottom(&inside, boxes->filled < boxes->names.count ? 2 * LINE : LINE);
     rect_take_bottom(&inside, 8);
     draw_squares(diagram, inside, tally, server);
-    diagram_label(diagram, (Point){lines.x, lines.y + LINE / 2}, style, "%s keys",
-                  count_text(tally->stored[server]).chars);
+    bool has_unit = diagram_text_width(diagram, (TextStyle){style.size, .weight = style.weight},
+                                       "0,000 keys") <= inside.w;
+    diagram_label(diagram, (Point){lines.x, lines.y + LINE / 2}, style, "%s%s",
+                  count_text(tally->stored[server]).chars, has_unit ? " keys" : "");
     style.color = diagram->colors.danger_text;
     if (tally->missed[server] > 0)
         diagram_label(diagram, (Point){lines.x, lines.y + LINE * 1.5f}, style, "%s not found",

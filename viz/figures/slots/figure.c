@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/slots/lanes.h"
 #include "viz/figures/slots/lookup.h"
+#include "viz/figures/slots/routes.h"
 
 static bool has_lanes(const FigureInput *input)
 {
@@ -27,6 +28,7 @@ void slots_figure_draw(Diagram *diagram, const FigureInput *input)
     else if (figure_lists(input, "show", "remainders"))
         slots_draw_remainders(diagram, input, area, slots_beat_progress(input));
     else if (figure_lists(input, "show", "maps")) slots_draw_maps(diagram, input, area);
+    else if (figure_lists(input, "show", "routes")) slots_draw_routes(diagram, input, area);
     else if (has_lanes(input)) slots_draw_lanes(diagram, input, area);
     else slots_draw_lookup(diagram, input, area, slots_beat_progress(input));
 }

@@ -80,17 +80,30 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
     diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
 }
 
-/* Names the entries of a single slot, which are too thin to see, if they are few. No label begins before `left`. */
-static void draw_pins(Diagram *diagram, const ClientMap *map, Rect bar, float left)
+/* The option `slot`, or else the entries of a single slot, which are too thin to see, if they are few. */
+static uint32_t find_pins(const FigureInput *input, HostId client, uint16_t slots[SINGLES_MAX])
 {
-    uint16_t slots[SINGLES_MAX];
-    uint32_t count = 0;
+    const ClientMap *map = &input->model->state.hosts.items[client].client_map;
+    uint32_t count = 0, chosen;
+    if (figure_number(input, "slot", SLOT_COUNT - 1, &chosen)) {
+        slots[0] = (uint16_t)chosen;
+        return 1;
+    }
     for (uint32_t i = 0; i < map->count; i++) {
         uint32_t end = i + 1 < map->count ? map->items[i + 1].first : SLOT_COUNT;
         if (end - map->items[i].first != 1 || map->items[i].host == HOST_NONE) continue;
-        if (count == SINGLES_MAX) return;
+        if (count == SINGLES_MAX) return 0;
         slots[count++] = map->items[i].first;
     }
+    return count;
+}
+
+/* No label begins before `left`. */
+static void draw_pins(Diagram *diagram, const FigureInput *input, HostId client, Rect bar,
+                      float left)
+{
+    uint16_t slots[SINGLES_MAX];
+    uint32_t count = find_pins(input, client, slots);
     for (uint32_t i = 0; i < count; i++) {
         char text[24];
         snprintf(text, sizeof(text), "slot %u", slots[i]);
@@ -120,8 +133,7 @@ static void draw_rows(Diagram *diagram, const FigureInput *input, Rect area, Map
         float laptop = is_stacked ? diagram_client_width(diagram, look_of(&maps[i])) + 32 : 0;
         draw_row(diagram, input, &maps[i], row);
         if (maps[i].host != HOST_NONE && pitch >= PITCH_MAX && row.y + above - area.y >= 48)
-            draw_pins(diagram, &input->model->state.hosts.items[maps[i].host].client_map, row,
-                      row.x + laptop);
+            draw_pins(diagram, input, maps[i].host, row, row.x + laptop);
         array_deinit(NULL, &maps[i].supplied);
     }
     Rect bar = {area.x + left, y + pitch * (float)count, area.w - left, BAR_HEIGHT};
@@ -153,5 +165,8 @@ void slots_draw_maps(Diagram *diagram, const FigureInput *input, Rect area)
             maps[count++] =
                 (MapRow){host, .name = figure_text(trace_text(state->hosts.items[host].name))};
     }
+    TraceText label;
+    for (uint32_t i = 0; i < count && figure_option(input, "labels", i, &label); i++)
+        maps[i].note = figure_text(label);
     draw_rows(diagram, input, area, maps, count);
 }

@@ -104,6 +104,6 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     diagram_label(diagram,
                   lookup->is_portrait ? (Point){card.x, rect_bottom(card) + 28}
                                       : (Point){rect_right(card) + 24, rect_center(card).y + 2},
-                  (TextStyle){.color = diagram->colors.text2}, "%s keys, by slot",
-                  count_text(range.count).chars);
+                  (TextStyle){.color = diagram->colors.text2}, "%s keys; a bar is %u slots",
+                  count_text(range.count).chars, SLOT_COUNT / PILES);
 }

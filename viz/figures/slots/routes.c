@@ -1,0 +1,107 @@
+/* routes.c -- see routes.h. */
+#include "viz/figures/slots/routes.h"
+
+#include "viz/ui/rect.h"
+
+#define READS       3U
+#define HOPS_MAX    4U
+#define LINE_HEIGHT 32.0F
+#define ACTOR_SIZE  44.0F
+#define ACTOR_WIDTH 128.0F
+
+typedef enum Party { CLIENT, ASKED, OWNER, PARTY_COUNT } Party;
+
+typedef struct Route {
+    uint32_t hops;
+    Party stops[HOPS_MAX + 1];
+    const char *reply; /* written above the end of the first hop; may be NULL */
+} Route;
+
+typedef struct Design {
+    const char *title;
+    uint32_t lanes[PARTY_COUNT]; /* the party that talks to both others is in the middle */
+    const Route *first, *later;
+} Design;
+
+static const Route forwarded = {4, {CLIENT, ASKED, OWNER, ASKED, CLIENT}, NULL};
+static const Route redirected = {4, {CLIENT, ASKED, CLIENT, OWNER, CLIENT}, "MOVED"};
+static const Route direct = {2, {CLIENT, OWNER, CLIENT}, NULL};
+
+static float lane_y(const Design *design, Rect rect, Party party)
+{
+    return rect.y + rect.h * ((float)design->lanes[party] + 0.6F) / (float)PARTY_COUNT;
+}
+
+static void draw_route(Diagram *diagram, const Design *design, const Route *route, Rect rect)
+{
+    float step = rect.w / (HOPS_MAX + 1),
+          left = rect_center(rect).x - step * (float)route->hops / 2;
+    for (uint32_t hop = 0; hop < route->hops; hop++) {
+        float x = left + step * (float)hop;
+        Point ends[] = {{x + 3, lane_y(design, rect, route->stops[hop])},
+                        {x + step - 3, lane_y(design, rect, route->stops[hop + 1])}};
+        diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){0});
+    }
+    if (route->reply)
+        diagram_label(diagram, (Point){left + step, lane_y(design, rect, route->stops[1]) - 20},
+                      (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_CENTER}, "%s",
+                      route->reply);
+}
+
+static void draw_lane(Diagram *diagram, const FigureInput *input, HostId host, Rect row)
+{
+    Rect place = rect_take_left(&row, ACTOR_WIDTH);
+    Point center = rect_center(place);
+    DiagramObject *actor =
+        figure_is_client(input, host)
+            ? diagram_client(diagram, figure_client_look(input->model, host),
+                             rect_inset(place, 16, 0))
+            : diagram_node(diagram, figure_node_look(input->model, host), center, ACTOR_SIZE);
+    actor->id += (uint64_t)(center.x + center.y); /* each host is drawn twice */
+    diagram_object(diagram, OBJECT_SHAPE, host, "lane")->id += (uint64_t)(center.x + center.y);
+    draw_line(&diagram->list, (Point){row.x, center.y}, (Point){rect_right(row), center.y},
+              stroke_solid(diagram->colors.line2, 1.5F));
+}
+
+static void draw_design(Diagram *diagram, const FigureInput *input, const Design *design,
+                        const HostId hosts[PARTY_COUNT], Rect area)
+{
+    TextStyle bold = {24, WEIGHT_BOLD, .align = ALIGN_CENTER};
+    TextStyle plain = {TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = diagram->colors.text2};
+    diagram_label(diagram, rect_center(rect_take_top(&area, LINE_HEIGHT)), bold, "%s",
+                  design->title);
+    Rect counts = rect_take_bottom(&area, LINE_HEIGHT),
+         names = rect_take_bottom(&area, LINE_HEIGHT);
+    for (Party party = CLIENT; party < PARTY_COUNT; party++)
+        draw_lane(diagram, input, hosts[party],
+                  (Rect){area.x, lane_y(design, area, party) - ACTOR_SIZE / 2, area.w, ACTOR_SIZE});
+    diagram_label(diagram, rect_center(rect_take_left(&counts, ACTOR_WIDTH)), plain, "messages");
+    rect_take_left(&area, ACTOR_WIDTH);
+    for (uint32_t i = 0; i < READS; i++) {
+        const Route *route = i == 0 ? design->first : design->later;
+        Rect column = rect_column(area, i, READS, 0);
+        float x = rect_center(column).x;
+        draw_route(diagram, design, route, column);
+        diagram_label(diagram, (Point){x, rect_center(names).y}, plain, "read %u", i + 1);
+        diagram_label(diagram, (Point){x, rect_center(counts).y}, bold, "%u", route->hops);
+    }
+}
+
+void slots_draw_routes(Diagram *diagram, const FigureInput *input, Rect area)
+{
+    static const Design forwarding = {"If nodes forwarded", {0, 1, 2}, &forwarded, &forwarded};
+    static const Design redirecting = {"Redis redirects", {1, 0, 2}, &redirected, &direct};
+    HostId hosts[PARTY_COUNT];
+    if (figure_actors(input, hosts, PARTY_COUNT) < PARTY_COUNT ||
+        !figure_is_client(input, hosts[CLIENT]))
+        return;
+    Rect first = rect_column(area, 0, 2, area.w / 20),
+         second = rect_column(area, 1, 2, area.w / 20);
+    if (figure_is_portrait(input)) {
+        float height = (area.h - LINE_HEIGHT) / 2;
+        first = rect_take_top(&area, height);
+        second = rect_take_bottom(&area, height);
+    }
+    draw_design(diagram, input, &forwarding, hosts, first);
+    draw_design(diagram, input, &redirecting, hosts, second);
+}
