@@ -24,10 +24,10 @@ claim("It is better to learn everything at once.", function() -- the previous be
 end)
 claim("At night a new primary,", function() return #reads > 0 and #redirects == 0 end)
 claim("so this wrong entry costs one redirect.", function() return wrong_slots() == 4096 and the_cluster:converged() end)
-claim("the shop has reloaded its whole map.", function() return wrong_slots() == 0 and #redirects == 1 and reply(0):find "tea" end)
+claim("Now the shop's map is right.", function() return wrong_slots() == 0 and #redirects == 1 and reply(1):find "tea" end)
 claim("map still says *%s*, and", function(old) return find "shop":owner(0) == old and the_cluster:owner(0) == find "n5" end)
 claim("Reloading costs one redirect in all.", function() return find "web3".moved == 1 end)
-claim("corrects only the slot named:", function() return find "web2":owner(0) ~= the_cluster:owner(0) end)
+claim("fixes only that slot.", function() return find "web2":owner(0) ~= the_cluster:owner(0) end)
 
 answer("for 300 random keys?", function() return about(600 - 300 * find "n2":slots() / 16384) end)
 answer("how many redirects?", function() return math.abs(find "web2".moved - 250) < 40 and "About 250" end)
