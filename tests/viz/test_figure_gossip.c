@@ -359,6 +359,16 @@ static void a_mesh_without_connections_has_no_count(void)
     bench_close(&bench);
 }
 
+static void a_suspicion_without_flags_reads_silent(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/06-the-mesh-and-the-rumour.lua");
+    const Diagram *still = still_of_beat(&bench, 11);
+    CU_ASSERT(still_has_text(still, "silent"));
+    CU_ASSERT(!still_has_text(still, "FAIL") && !still_has_text(still, "suspect"));
+    bench_close(&bench);
+}
+
 static void a_tombstone_stops_gossip_below_its_list(void)
 {
     static Bench bench;
@@ -424,6 +434,7 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, the_curve_rises_with_the_nodes_that_know);
     CU_ADD_TEST(suite, the_not_claiming_bit_is_drawn_at_its_node);
     CU_ADD_TEST(suite, a_mesh_without_connections_has_no_count);
+    CU_ADD_TEST(suite, a_suspicion_without_flags_reads_silent);
     CU_ADD_TEST(suite, a_tombstone_stops_gossip_below_its_list);
     CU_ADD_TEST(suite, each_side_has_a_list_and_a_history);
     CU_ADD_TEST(suite, messages_name_their_news);

@@ -267,6 +267,8 @@ static void draw_gossip(Diagram *diagram, const Measures *measures, const Figure
                     measures->entry};
         bool is_subject = entries[i].host == fact->subject;
         bool is_ignored = is_subject && fact_is_ignored(fact, model, record);
+        if (entries[i].flags & (FLAG_FAIL | FLAG_PFAIL) && figure_lists(input, "hide", "flags"))
+            entries[i].verdict = "silent";
         if (is_ignored) entries[i].verdict = "ignored";
         bool is_marked = is_ignored || (is_subject && fact->is_news && fact->kind != FACT_SLOTS);
         draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);

@@ -312,7 +312,7 @@ static Note note_of(const Ring *ring, HostId host)
         note = (Note){"from", "disk"};
         other = knowledge->from;
     } else if (knowledge->is_origin) {
-        note.word = "suspects";
+        note.word = figure_lists(ring->input, "hide", "flags") ? "misses" : "suspects";
         other = fact->subject;
     } else if (knowledge->since.seq && knowledge->since.time == fact->begin) {
         note.word = "first";
@@ -434,6 +434,8 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     char text[OBJECT_TEXT_SIZE];
     if (fact->kind == FACT_NODE) snprintf(text, sizeof(text), "know of %s", name);
     else if (fact->kind == FACT_SLOTS) snprintf(text, sizeof(text), "know %s's slots", name);
+    else if (figure_lists(ring->input, "hide", "flags"))
+        snprintf(text, sizeof(text), "know that %s is silent", name);
     else snprintf(text, sizeof(text), "know that %s is suspected", name);
     TextStyle style = {ring->is_small ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, .align = ALIGN_CENTER,
                        .color = diagram->colors.text2, .width = ring->is_small ? 124 : 170};
