@@ -35,7 +35,7 @@ claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
   return mean == "79%" and owner == owner_of "likes:1" and peaks.even > 175000 and find("even").p99 < duration "2ms"
 end)
 claim("The p99 shows it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
-claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 144000 / 3 < 0.9 * CAPACITY end)
+claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 150000 / 3 < 0.9 * CAPACITY end)
 claim("four keys, on four nodes.", function()
   local owns = {}
   for i = 1, 4 do owns[owner_of("likes:" .. i).name] = true end
