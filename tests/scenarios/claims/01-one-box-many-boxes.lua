@@ -28,7 +28,7 @@ end
 local function keys_of(name) return find(name):call "DBSIZE" end
 
 claim("With 50 clients it never rests", function() return math.abs(peaks.x5.rate * SERVICE_TIME - 0.5) < 0.08 end) -- and with 5, half the time
-claim("At %s a second, its reply takes %s:", function(rate, long) -- Little's law
+claim("Its reply takes 400 / %s of a second, or %s:", function(rate, long) -- Little's law
   return is_near(rate, "", peaks.x50.rate, 1500) and peaks.x50.rate * SERVICE_TIME > 0.98 and is_near(long, " ms", 400000 / peaks.x400.rate, 0.6)
 end)
 claim("But three machines give us three things", function() -- the beat before has measured "the throughput triples"
