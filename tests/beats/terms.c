@@ -19,11 +19,11 @@ static const char *const terms[COURSE_NUMBER_MAX + 1][20] = {
     /* 03-sharding */
     [3] = {"sharding", "shard", "hash", "slot", "owner", "resharding"},
     /* 04-hash-slots */
-    [4] = {"CRC16", "slot map", "hash tag"},
+    [4] = {"CRC16", "slot map", "hash tag", "CROSSSLOT"},
     /* 07-smart-clients */
     [7] = {"redirect", "MOVED", "CLUSTER SLOTS"},
     /* 20-hash-tags-and-limits */
-    [20] = {"CROSSSLOT", "transaction", "key schema"},
+    [20] = {"transaction", "key schema"},
     /* 05-birth-of-a-cluster */
     [5] = {"redis.conf", "redis-cli", "node ID", "MEET", "slot coverage", "CLUSTERDOWN"},
     /* 06-the-mesh-and-the-rumour */
