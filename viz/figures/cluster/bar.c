@@ -26,17 +26,23 @@ static bool claim(Labels *labels, Rect rect)
     return true;
 }
 
-static bool is_refused(const Cluster *self, SlotRun run)
+/* Why a living owner does not serve its range; NULL if it does, or if that is not drawn. A refusal could answer an open question. */
+static const char *denial_of(const Cluster *self, SlotRun run)
 {
-    if (run.state != RANGE_OWNED || run.owner == HOST_NONE || self->input->is_question)
-        return false;
-    return figure_lists(self->input, "show", "refusals") &&
-           observed_rejects(cluster_process(self, run.owner), ACCESS_READ);
+    const FigureInput *input = self->input;
+    if (run.state != RANGE_OWNED || run.owner == HOST_NONE) return NULL;
+    bool is_wanted = figure_lists(input, "show", "refusals");
+    if (!is_wanted && (!input->beats || input->terminal || cluster_hides(self, "refusals")))
+        return NULL;
+    const HostState *owner = cluster_process(self, run.owner);
+    if (owner->status == PROCESS_IS_FROZEN) return "no reply";
+    return (is_wanted || !input->is_question) && observed_rejects(owner, ACCESS_READ) ? "refused"
+                                                                                      : NULL;
 }
 
 static bool is_in_focus(const Cluster *self, SlotRun run)
 {
-    if (run.state == RANGE_NOT_SERVED || run.is_contested || is_refused(self, run)) return true;
+    if (run.state == RANGE_NOT_SERVED || run.is_contested || denial_of(self, run)) return true;
     return cluster_node(self, run.owner) && cluster_in_focus(self, run.owner);
 }
 
@@ -152,9 +158,10 @@ static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool 
         run.owner, run.first, run.last,         model_shard_of(self->model, run.owner),
         run.state, label,     .is_prose = false};
     full_label(self, run, label);
-    if (is_refused(self, run)) {
+    const char *denial = denial_of(self, run);
+    if (denial) {
         look.state = RANGE_NOT_SERVED;
-        look.label = "refused";
+        look.label = denial;
         look.is_prose = true;
         if (!place_label(self, side, &look, rect)) look.label = "";
     } else if (run.state != RANGE_OWNED || !has_numbers || !place_label(self, side, &look, rect)) {

@@ -88,7 +88,7 @@ static void draw_branch(const History *self, HostId host, float y)
     }
     diagram_node(diagram, figure_node_look(cluster->model, host), head, HEAD_SIZE);
     float outward = copysignf(HEAD_SIZE / 2 + 20, y - self->fork.y);
-    if (cluster_facts(cluster, host)->is_primary)
+    if (cluster_facts(cluster, host)->is_primary && !cluster_hides(cluster, "epochs"))
         diagram_label(diagram, (Point){head.x, y + outward},
                       (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "epoch %" PRIu64,
                       cluster_facts(cluster, host)->epoch);

@@ -28,7 +28,7 @@ static void draw_mark(Diagram *diagram, const Voters *meter, VoterState state, P
 }
 
 static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const char *name,
-                       Rect box)
+                       bool has_mark, Rect box)
 {
     const Theme *colors = &diagram->colors;
     DiagramObject *object = diagram_object(diagram, OBJECT_VOTER, voter.host, meter->name);
@@ -51,14 +51,23 @@ static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const
                                 : voter.state == VOTER_SILENT ? colors->text3
                                                               : colors->text2,
                        .on = fill};
-    float mark = voter.state == VOTER_PENDING ? 0 : box.w > 96 ? MARK_WIDTH + 8 : MARK_WIDTH;
+    float mark = !has_mark ? 0 : box.w > 96 ? MARK_WIDTH + 8 : MARK_WIDTH;
     style.width = box.w - mark - 6;
     bool has_name = name[0] && meter->boxes.count <= NAMED_MAX && style.width >= 24;
     float width = has_name ? diagram_text_width(diagram, style, name) : 0;
     Point center = rect_center(box);
     float left = has_name ? center.x - (mark + width) / 2 : center.x - MARK_WIDTH / 2 + 1;
     if (has_name) diagram_text(diagram, (Point){left + mark, center.y}, style, name);
-    draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
+    if (has_mark)
+        draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
+}
+
+/* Among failure reports, a cross on a living node would seem to confirm the suspicion. */
+static bool is_marked(const Model *model, const Voters *meter, Voter voter)
+{
+    if (voter.state != VOTER_SILENT) return voter.state != VOTER_PENDING;
+    return !meter->counts_reports || voter.host == HOST_NONE ||
+           figure_node_look(model, voter.host).is_down;
 }
 
 void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row)
@@ -72,7 +81,8 @@ void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter
         Rect box = {row.x + (float)i * step + (i >= quorum ? QUORUM_GAP : 0), row.y, step - gap,
                     row.h};
         draw_voter(diagram, meter, voter,
-                   voter.host == HOST_NONE ? "" : model->state.hosts.items[voter.host].name, box);
+                   voter.host == HOST_NONE ? "" : model->state.hosts.items[voter.host].name,
+                   is_marked(model, meter, voter), box);
     }
     float x = row.x + (float)quorum * step + (QUORUM_GAP - gap) / 2;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, meter->name);

@@ -225,12 +225,15 @@ static bool draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
     return true;
 }
 
-static const char *cause_of(const Failover *failover)
+static const char *cause_of(const Model *model, const Failover *failover)
 {
     const Fault *fault = failover->fault;
     if (fault && fault->kind == FAULT_EXIT) return "crashes";
     if (fault && fault->kind == FAULT_FREEZE) return "freezes";
-    return fault && fault_is_cut(fault) ? "is cut off" : "falls silent";
+    if (!fault || !fault_is_cut(fault)) return "falls silent";
+    bool is_partial = fault_is_active(fault, model->state.seq) && model->islands.count <= 1 &&
+                      !failover->failed.seq;
+    return is_partial ? "loses a link" : "is cut off";
 }
 
 /* The times above the bar. The last one has priority, then the others from the right. */
@@ -241,7 +244,8 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
         .size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text2};
     style.width = axis->x - input->area.x;
     diagram_label(diagram, (Point){axis->x - 4, y}, style, "%s %s",
-                  input->model->state.hosts.items[failover->subject].name, cause_of(failover));
+                  input->model->state.hosts.items[failover->subject].name,
+                  cause_of(input->model, failover));
     SpanText total = span_text(axis->end - axis->begin, true);
     TextStyle bold = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
     float half = diagram_text_width(diagram, bold, total.chars) / 2;

@@ -164,7 +164,7 @@ static void count_present_reports(Voters *meter, const FigureInput *input, const
 
 Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
 {
-    Voters meter = {.name = "suspects"};
+    Voters meter = {.name = "suspects", .counts_reports = true};
     const char *subject = name_of(input, failover->subject);
     const char *observer = name_of(input, failover->observer);
     SET_TEXT(meter.question, "Who suspects %s?", subject);

@@ -22,6 +22,7 @@ typedef struct Voters {
     ARRAY_OF(Voter) boxes;
     uint32_t size; /* primaries with slots */
     uint32_t counted;
+    bool counts_reports;
     bool counts_votes;
     bool is_harm; /* the answer is bad news */
 } Voters;
