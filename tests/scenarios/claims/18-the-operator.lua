@@ -10,20 +10,25 @@ end)
 claim("it copies the keys from its primary.", function()
   return starts[#starts].node == find "n4" and copies[#copies].full and keys_on(find "n4") == 2
 end)
+claim("restarts it before any failover.", function()
+  local before = #copies
+  wait_until(function() return #copies > before end, "30s")
+  return #wins == 0 and keys_on(find "n4") == 0
+end)
 claim("and *%s* is promoted with no keys.", function(node)
   wait_until(function() return find "n4":role() == "primary" end, "10s")
   wait "1ms"
   return wins[#wins].node == node and keys_on(node) == 0
 end)
-claim("After the election, the same restart is harmless:", function()
+claim("restart *n1* after the election.", function()
   return starts[#starts].time >= wins[#wins].time and keys_on(find "n1") == 2 and keys_on(find "n4") == 2
 end)
-claim("*%s* crashes again, and *%s* doesn't reply either.", function(crashed, stalled)
+claim("We rewind: *%s* crashes, and *%s* is silent too.", function(crashed, stalled)
   wait "400ms"
   return replies[#replies].to == crashed and replies[#replies].reply == "connection refused" and stalled:status() == "frozen"
 end)
 claim("This replica holds the last copy", function() return wins[#wins].node == find "n4" and keys_on(find "n4") == 2 end)
-claim("*%s* replies to us, and still names itself.", function(old)
+claim("*%s* replies to us, and still claims that role.", function(old)
   return old:owner(0) == old and find("n2"):owner(0) == find "n4" and find("n3"):owner(0) == find "n4"
 end)
 
