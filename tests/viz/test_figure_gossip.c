@@ -387,15 +387,17 @@ static void each_side_has_a_list_and_a_history(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/12-healing-epochs-factions.lua");
-    const Diagram *still = still_of_beat(&bench, 6);
+    const Diagram *still = still_of_beat(&bench, 7);
     for (HostId host = 0; host < (HostId)N7; host++)
         CU_ASSERT_EQUAL(diagram_find(still, OBJECT_SHAPE, host, "list") != NULL, host <= N2);
-    still = still_of_beat(&bench, 10);
-    CU_ASSERT(still_has_text(still, "n1 takes over") && !still_has_text(still, "lost"));
     still = still_of_beat(&bench, 11);
+    CU_ASSERT(still_has_text(still, "n1 takes over") && !still_has_text(still, "lost"));
+    still = still_of_beat(&bench, 12);
     const DiagramObject *loser = diagram_find(still, OBJECT_SHAPE, N4, "history");
     CU_ASSERT(loser && loser->state && still_has_text(still, " lost"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, N1, "65 writes"));
+    CU_ASSERT(still_has_text(still, "epoch"));
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 14), "epoch"));
     bench_close(&bench);
 }
 
