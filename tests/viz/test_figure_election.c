@@ -17,7 +17,7 @@ static void a_voter_that_refuses_requests_does_not_seem_to_refuse_its_vote(void)
     static Bench bench;
     bench_open(&bench, "local c = cluster { replicas = 1, formed = true, node_timeout = '1s' }\n"
                        "wait '8s'\n"
-                       "figure { 'election', c, show = 'refusals' }\n"
+                       "figure { 'election', c }\n"
                        "beat 'Silence.' c.n1:kill() wait '100ms'\n"
                        "beat 'Down.' wait_until(function() return c:states() == 0 end, '9s')\n"
                        "beat 'Elected.' wait_until(function() return c:owner(0) end, '9s')\n");
@@ -187,6 +187,18 @@ static void votes_that_never_arrive_are_told(void)
     open_file(&bench, "scenarios/incidents/closed-bus-port.lua");
     const Diagram *still = still_at(&bench, FIGURE_ELECTION, 200 * SIM_SEC);
     CU_ASSERT_TRUE(still_has_text(still, "Votes sent: 2. Received in time: 0."));
+    bench_close(&bench);
+}
+
+static void a_living_suspect_is_drawn_as_it_is(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/09-anatomy-of-a-failover.lua");
+    uint32_t crossed = diagram_find(still_of_beat(&bench, 6), OBJECT_VOTER, N1, "suspects")->count;
+    const Diagram *still = still_of_beat(&bench, 12);
+    CU_ASSERT(diagram_find(still, OBJECT_VOTER, N1, "suspects")->count < crossed);
+    CU_ASSERT(still_has_text(still, "loses a link") && !still_has_text(still, "no reply"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 13), "no reply"));
     bench_close(&bench);
 }
 
@@ -370,6 +382,7 @@ void test_figure_election_suite(void)
     CU_pSuite suite = CU_add_suite("figure_election", NULL, NULL);
     CU_ADD_TEST(suite, parts_appear_as_the_lesson_introduces_them);
     CU_ADD_TEST(suite, a_portrait_area_has_room_for_both_votes);
+    CU_ADD_TEST(suite, a_living_suspect_is_drawn_as_it_is);
     CU_ADD_TEST(suite, each_kind_of_failure_is_explained);
     CU_ADD_TEST(suite, a_split_vote_shows_the_refusal);
     CU_ADD_TEST(suite, counts_cover_the_whole_cluster);

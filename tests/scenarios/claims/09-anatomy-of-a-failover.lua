@@ -12,10 +12,10 @@ claim("also holds Mia's cart, and *%s* keeps a copy.", function(replica)
     and slot_of "order:16858" == slot_of "cart:mia"
 end)
 claim("The others notice only that a PING gets no reply.", function() return #crashes == 1 and #suspicions == 0 end)
-claim("The first to time out **suspects** *%s*,", function(node)
+claim("The first primary to time out **suspects** *%s*,", function(node)
   return soon(function() return suspicions[1] end) and suspicions[1].peer == node and suspicions[1].silence >= setting("T", "5s")
 end)
-claim("The fault could be in *%s*'s own link", function(node)
+claim("*%s* alone could be wrong.", function(node)
   for _, suspicion in ipairs(suspicions) do
     if suspicion.node:role() == "primary" then return suspicion.node == node and #failures == 0 end
   end
@@ -29,6 +29,10 @@ claim("Only now may *%s* take over.", function(node)
 end)
 claim("The failover took %s seconds, and detection %s of them.", function(total, detection)
   return is_rounded(total, wins[1].time - crashes[1].time) and is_rounded(detection, failures[1].time - crashes[1].time)
+end)
+claim("So detection takes one to two timeouts.", function()
+  local timeouts = (failures[1].time - crashes[1].time):seconds() / duration(setting("T", "5s")):seconds()
+  return timeouts >= 1 and timeouts <= 2
 end)
 
 answer("and not after", function()
