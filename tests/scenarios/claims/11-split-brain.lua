@@ -47,7 +47,7 @@ claim("*n1* sold until %s s, and clients found the promoted *n4* at %s s.", func
   local old = sales_of(find "n1")
   return is_at(old[#old], last) and is_at(sales_of(find "n4")[1], first)
 end)
-claim("both primaries sell the same mugs at once", function()
+claim("Both sell at once", function()
   local old, new = sales_of(find "n1"), sales_of(find "n4")
   return new[1].time < old[#old].time and stock_left(new[1]) == stock_left(old[1])
 end)
@@ -58,7 +58,7 @@ end)
 claim("But %s are still lost", function(count) return count == #sales_of(find "n1") and count < 30 end)
 
 answer("What does *n1* reply?", function() return #sales_of(find "n1") == 1 and "Success" end)
-answer("What happens to these sales?", function()
+answer("What happens to *n1*'s sales?", function()
   local any, primary = function() return true end, find "n1"
   return #since_cut(failures, any) == 0 and #since_cut(wins, any) == 0 and #sales_of(primary) > 0 and primary:offset() == find("n4"):offset()
     and "They reach n4"
