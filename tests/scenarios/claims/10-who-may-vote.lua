@@ -25,7 +25,7 @@ end)
 claim("*%s* suspects *n1*, but FAIL takes reports from two primaries.", function(node)
   return not is_down(node) and node:sees(find "n1").pfail and #failures == 0 and #requests == 0
 end)
-claim("of four running nodes, just *n3*.", function() return #the_cluster:running() == 4 and #the_cluster:primaries() == 1 end)
+claim("Only primaries with slots vote,", function() return #the_cluster:running() == 4 and #the_cluster:primaries() == 1 end)
 claim("*%s* and *%s* still own slots, so they count too.", function(a, b)
   local observer = find "n3"
   return a ~= b and is_down(a) and is_down(b) and observer:sees(a).slots > 0 and observer:sees(b).slots > 0 and voter_count() == 3
@@ -49,5 +49,5 @@ claim("With a few slots, *%s* is a voter.", function(node)
 end)
 claim("It takes five voters", function() return states[#states].size == 5 end)
 
-answer("Which slots are served a little later?", function() return the_cluster:states() == 0 and "None" end)
+answer("Which slots are served", function() return the_cluster:states() == 0 and "None" end)
 answer("Who can vote for its replica", function() return is_serving() and have_elected(find "n3", find "n4", find "n5") and "n3 and n4" end)
