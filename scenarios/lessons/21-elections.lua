@@ -106,7 +106,7 @@ beat "Instead, each is a **candidate**, and needs three of the five primaries, t
   wait "150ms"
   local began = now()
 
-beat "A brief freeze makes both ask at once. Their requests arrive in different orders, so *n6* and *n7* get two votes each."
+beat "We stage the worst case: both ask at once. The requests arrive in different orders, so *n6* and *n7* get two votes each."
   wait "180ms"
 
 predict { "*n6* has slightly more data than *n7*. Now its request reaches *n4*. What does *n4* do?", name = "second request",
@@ -125,7 +125,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat "A winner would need time to announce itself. So for two node timeouts, a voter gives no further vote for this shard."
+beat "A voter can't tell if one has won. So it pauses for two node timeouts, or a rival could win the next epoch too."
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."
@@ -135,7 +135,7 @@ beat "The candidates wait twice as long, so that every voter is free again. The 
   expect(wait_until(function() return delays[n6] and delays[n7] end, "1s"), "both schedule another election")
 
 figure { "election", c, subject = n1, show = { "candidates", "epochs", "delays" }, keys = "cart:mia" }
-beat "A partly random wait before asking makes ties rare. Heartbeats show *n7* that *n6* has more data, so *n7* adds a second."
+beat "Ties are rare, as every election starts with a partly random wait. Heartbeats show *n7* that it has less data: it adds a second."
 takeaway { "Timing finds a winner.", "Replicas wait for different times, so the best copy usually asks first.", n6, n7 }
 
 show_candidates "epochs"
@@ -171,12 +171,12 @@ beat("*n1* is answered with the claim of *n6*. Epoch %d is higher than its own %
 takeaway { "The higher epoch wins.", "An old primary that returns becomes a replica of its successor.", n6, n1 }
 
 figure { "branches", split, decided }
-beat "This is **leader election**. Quorums give **safety**: never two winners per epoch. **Liveness**, that one does win, depends on timing."
+beat "In **leader election**, quorums give **safety**: no two winners per shard and epoch. **Liveness**, that one wins, rests on timing."
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(start_again)
 step "Your turn"
-figure { "gossip", c, show = "mesh", hide = "flags" }
+show_candidates()
 
 -- Moves are a second apart, which is longer than the replicas wait. So the judge cuts all links at once.
 local moves, chosen = {}, {}
