@@ -26,7 +26,8 @@ static bool claim(Labels *labels, Rect rect)
     return true;
 }
 
-/* Why a living owner does not serve its range; NULL if it does, or if that is not drawn. A refusal could answer an open question. */
+/* Why a living owner does not serve its range; NULL if it does, or if that is not drawn.
+ * A refusal could answer an open question. */
 static const char *denial_of(const Cluster *self, SlotRun run)
 {
     const FigureInput *input = self->input;
