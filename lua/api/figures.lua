@@ -90,8 +90,8 @@ return {
   { "sequence", actors = { 2, 5 }, problem = sequence_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time", span = "span", unknown = "node", upto = "integer",
                 slot = "slot" },
-    parts = { "acks", "claims", "election", "failover", "grant", "handover", "keys", "lag", "map", "migration", "offsets", "pair", "pauses", "pings",
-              "promotion", "queue", "restarts", "rows", "stale", "timeout", "unknown", "writes" } },
+    parts = { "acks", "cap", "claims", "election", "failover", "grant", "handover", "instants", "keys", "lag", "lost", "map", "migration", "offsets",
+              "pair", "pauses", "pings", "promotion", "queue", "restarts", "rows", "stale", "timeout", "unknown", "writes" } },
 
   { "gossip", watch = "heartbeats", problem = gossip_problem,
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },

@@ -89,7 +89,7 @@ static void a_handover_has_the_messages_of_the_pause(void)
                        "figure { 'sequence', c.n1, c.n2, show = 'handover' }\n"
                        "beat 'It moves.' c:move_slot(0, c.n2, { atomic = true })");
     const Diagram *still = still_of_beat(&bench, 1);
-    CU_ASSERT_TRUE(still_has_text(still, "caught up") && still_has_text(still, "grant"));
+    CU_ASSERT_TRUE(still_has_text(still, "take over?") && still_has_text(still, "grant"));
     CU_ASSERT_FALSE(still_has_text(still, "snapshot"));
     bench_close(&bench);
 }
@@ -264,6 +264,7 @@ static void the_stream_holds_a_change_until_the_target_has_it(void)
     still = still_of_beat(&bench, 2);
     CU_ASSERT_TRUE(still_has_text(still, "exact copy") && !still_has_text(still, "tea"));
     CU_ASSERT_TRUE(still_has_text(still, "waiting") && still_has_text(still, "SET stock:mug 1"));
+    CU_ASSERT_TRUE(still_has_text(still, "(slot 4675)"));
     CU_ASSERT_EQUAL(count_keys(still, HOST_NONE, KEY_SHOWN), 0);
 
     still = still_of_beat(&bench, 3);

@@ -401,6 +401,73 @@ static void exists_is_stale_only_if_the_replica_lacks_the_key(void)
     bench_close(&bench);
 }
 
+static void a_slow_reply_leaves_at_the_instant_of_the_write(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "link(n1, shop, { latency = '40ms', one_way = true })\n"
+                    "figure { 'sequence', shop, n1, keys = 'cart:mia', show = 'instants' }\n"
+                    "beat 'a' a:call 'SET cart:mia jam'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *dot = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "instant");
+    const DiagramObject *reply = diagram_find(still, OBJECT_PILL, HOST_NONE, "OK");
+    CU_ASSERT(dot && reply && dot->bounds.x + 200 < reply->bounds.x);
+    bench_close(&bench);
+}
+
+static void a_partition_costs_consistency_only_with_a_promotion(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "figure { 'sequence', shop, n1, n4, keys = 'cart:mia',\n"
+                            "  show = { 'writes', 'promotion', 'cap' } } isolate { n1, shop }\n"
+                            "for _, count in ipairs { 5, 40 } do beat 'a'\n"
+                            "for _ = 1, count do a:call 'SET cart:mia jam' wait '100ms' end end");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_FALSE(still_has_text(still, "not consistent") || still_has_text(still, "refuses"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "not consistent") && still_has_text(still, "not available"));
+    CU_ASSERT(still_has_text(still, "refuses writes") && still_has_text(still, "tea"));
+    bench_close(&bench);
+}
+
+static void a_dropped_write_is_lost_and_a_shutdown_is_no_crash(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "figure { 'sequence', n1, c.n2, keys = 'cart:mia', show = 'lost' }\n"
+                            "beat 'a' a:call 'SET cart:mia jam'\n"
+                            "beat 'b' c.n2:setslot(1191, 'importing', n1)\n"
+                            "c.n2:setslot(1191, 'node', c.n2) wait '1s'\n"
+                            "figure { 'sequence', n1, n4 } beat 'c' n4:terminate() wait '1s'");
+
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "lost"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "lost"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 3), "stopped"));
+    bench_close(&bench);
+}
+
+static void a_pause_ends_where_the_claim_deletes_the_key(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               "profile 'valkey-9.1'\n" SHOP "link(n1, c.n2, { latency = '40ms' })\n"
+               "figure { 'sequence', n1, c.n2, keys = 'cart:mia', show = { 'grant', 'lost' } }\n"
+               "beat 'a' c:move_slot(1191, c.n2, { atomic = true })");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *pause = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "paused");
+    CU_ASSERT_PTR_NOT_NULL_FATAL(pause);
+    bool meets = false;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *arrow = &still->objects.items[i];
+        float gap = rect_right(arrow->bounds) - rect_right(pause->bounds);
+        meets = meets || (arrow->kind == OBJECT_ARROW && gap > -20 && gap < 20);
+    }
+    CU_ASSERT(meets && !still_has_text(still, "lost"));
+    bench_close(&bench);
+}
+
 void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
@@ -421,6 +488,10 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, a_heartbeat_has_the_claim_of_the_moment_it_was_sent);
     CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
     CU_ADD_TEST(suite, a_narrow_area_keeps_the_messages_in_order_downwards);
+    CU_ADD_TEST(suite, a_slow_reply_leaves_at_the_instant_of_the_write);
+    CU_ADD_TEST(suite, a_partition_costs_consistency_only_with_a_promotion);
+    CU_ADD_TEST(suite, a_dropped_write_is_lost_and_a_shutdown_is_no_crash);
+    CU_ADD_TEST(suite, a_pause_ends_where_the_claim_deletes_the_key);
     CU_ADD_TEST(suite, a_crashed_node_claims_no_slot);
     CU_ADD_TEST(suite, exists_is_stale_only_if_the_replica_lacks_the_key);
     CU_ADD_TEST(suite, ticks_follow_requests_that_labels_push_off_a_fixed_scale);

@@ -150,6 +150,17 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
                   "%s", note);
 }
 
+/* A pause also holds the writes of other slots. Such a request names its slot, if there is room. */
+static void name_other_slot(const MigrationScene *scene, Exchange *exchange, float room)
+{
+    int slot = request_key_slot(exchange->key);
+    if (exchange->key.size == 0 || slot == scene->migration.slot) return;
+    char text[sizeof(exchange->request)];
+    snprintf(text, sizeof(text), "%.40s (slot %d)", exchange->request, slot);
+    if (diagram_pill_width(scene->diagram, (PillLook){.text = text}) <= room)
+        memcpy(exchange->request, text, sizeof(text));
+}
+
 /* Up to two requests; the second takes the place of a reply. */
 static void draw_waiting(const MigrationScene *scene, Rect screen)
 {
@@ -165,6 +176,7 @@ static void draw_waiting(const MigrationScene *scene, Rect screen)
                 place.request_pill.x = layout->pills_end - place.pill_width / 2;
         }
         place.request[2].y = end;
+        name_other_slot(scene, &shown, place.pill_width);
         migration_draw_exchange(scene->diagram, &shown, &place, 0);
     }
 }

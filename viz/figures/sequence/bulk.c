@@ -178,6 +178,53 @@ void sequence_draw_bulk(const Sequence *self)
     }
 }
 
+/* --- what a partition costs --- */
+
+static void draw_refusal(const Sequence *self, const Track *track, float left, float right)
+{
+    Diagram *diagram = self->diagram;
+    Rect rect = {left, track->y - track->breadth / 2, right - left, track->breadth};
+    TextStyle style = {.weight = WEIGHT_SEMIBOLD,
+                       .align = ALIGN_CENTER,
+                       .color = diagram->colors.danger_text,
+                       .on = diagram->background};
+    const char *text = "refuses writes";
+    diagram_object(diagram, OBJECT_SHAPE, track->host, "refusal");
+    draw_rect(&diagram->list, sequence_rect(self, rect), 2, style.on,
+              stroke_solid(style.color, 2.5f));
+    if (self->has_columns) sequence_label_column(self, rect, style, "refuses");
+    else if (diagram_text_width(diagram, style, text) + 16 <= rect.w)
+        diagram_text(diagram, rect_center(rect), style, text);
+}
+
+/* From the first to the last command of the first actor that has ended so at this node. */
+static bool find_ends(const Sequence *self, const Track *track, ClientEnd end, float *left,
+                      float *right)
+{
+    Dot dots[COLUMNS_MAX] = {0};
+    bool is_found = false;
+    find_commands(self, self->tracks[0].host, dots);
+    for (uint32_t i = 0; i < COLUMNS_MAX; i++) {
+        if (!dots[i].has_ended || dots[i].end != end || dots[i].node != track->host) continue;
+        if (!is_found) *left = column_x(self, i) - DOT_RADIUS;
+        *right = column_x(self, i) + DOT_RADIUS;
+        is_found = true;
+    }
+    return is_found;
+}
+
+void sequence_draw_cap(const Sequence *self)
+{
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        const Transfer *lost = sequence_lost_copy(self, i, self->now);
+        float left, right;
+        if (lost && find_ends(self, &self->tracks[lost->from], CLIENT_OK, &left, &right))
+            sequence_draw_period(self, left, right, FLAG_HARM, "not consistent");
+        if (find_ends(self, &self->tracks[i], CLIENT_ERROR, &left, &right))
+            sequence_draw_period(self, left, right, FLAG_HARM, "not available");
+    }
+}
+
 /* --- periods of writes --- */
 
 typedef struct Period {
@@ -208,6 +255,10 @@ void sequence_draw_writes(const Sequence *self, const Track *track)
                        .color = diagram_ink(diagram, shard),
                        .on = diagram_fill(diagram, shard)};
     Period period;
+    float from, to;
+    if (figure_lists(self->input, "show", "cap") &&
+        find_ends(self, track, CLIENT_ERROR, &from, &to))
+        draw_refusal(self, track, from, to);
     for (uint32_t next = 0; take_period(self, track, &next, &period);) {
         float left = sequence_x(self, period.first), right = sequence_x(self, period.last);
         Rect rect = {left, track->y - track->breadth / 2, fmaxf(right - left, 4), track->breadth};

@@ -105,7 +105,8 @@ static void add_role(Sequence *self, const TraceRecord *record)
     uint32_t index = sequence_track(self, record->host);
     if (index == TRACK_NONE) return;
     RoleChange role = {instant_of(record->seq, record->time), record->type == TRACE_PROCESS_EXITED,
-                       false, HOST_NONE};
+                       false, HOST_NONE, false};
+    role.is_shut_down = role.is_down && record->u.PROCESS_EXITED.reason == EXIT_SHUTDOWN;
     if (record->type == TRACE_SELF_REPL) {
         NodeId primary = record->u.SELF_REPL.primary;
         role.is_replica = record->u.SELF_REPL.link != REPL_NONE;
@@ -274,6 +275,8 @@ static void place_flights(const Sequence *self, Call *call)
         return;
     }
     call->replied = (Instant){call->ended.time - flight + (flight > 0), call->ended.order - 1};
+    SimSpan back = added_latency(self, call->node, call->client, exchange->sent);
+    if (back > flight && back + flight < took) call->replied.time = call->ended.time - back;
     if (sequence_cut(self, call->client, call->node, call->sent))
         call->arrived = (Instant){call->replied.time, call->replied.order - 1};
     bool may_write = trace_text_equal(exchange->key, node->key) ||

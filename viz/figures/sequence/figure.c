@@ -179,7 +179,9 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
         sequence_draw_lag(&self);
     if (figure_lists(input, "show", "queue")) sequence_draw_queue(&self);
     if (figure_lists(input, "show", "election")) sequence_draw_election(&self);
+    if (figure_lists(input, "show", "cap")) sequence_draw_cap(&self);
     sequence_draw_axis(&self);
+    sequence_draw_lane_lines(&self);
     if (self.detail == DETAIL_BULK) sequence_draw_bulk(&self);
     sequence_draw_lanes(&self);
     if (self.detail != DETAIL_BULK) sequence_draw_messages(&self);

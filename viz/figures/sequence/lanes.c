@@ -71,10 +71,17 @@ static bool is_empty_after_restart(const Track *track, const ValueChange *value)
            value[-1].change == KEY_CRASHED;
 }
 
+static const char *down_word(RoleChange role)
+{
+    return role.is_shut_down ? "stopped" : "crashed";
+}
+
 /* Why a key is gone; empty if it is not, or if a request may cross the word. */
 static const char *absence_of(const Sequence *self, const Track *track, const ValueChange *value)
 {
-    if (value->change == KEY_CRASHED) return "crashed";
+    SimTime time = value == track->values.items ? self->start.time : value->at.time;
+    if (value->change == KEY_CRASHED)
+        return down_word(sequence_role_at(track, (Instant){time, UINT64_MAX}));
     if (is_empty_after_restart(track, value)) return "restarted";
     if (value->exists || value == track->values.items || !value[-1].exists) return "";
     uint32_t lane = (uint32_t)(track - self->tracks);
@@ -100,6 +107,12 @@ static void draw_value(const Sequence *self, const Track *track, const ValueChan
                     .state = !last->exists ? KEY_ABSENT
                              : is_new      ? KEY_HIGHLIGHTED
                                            : KEY_SHOWN};
+    FigureText lost;
+    if (!self->has_columns && sequence_loses_write(self, track, last)) {
+        lost = figure_text(last[-1].value);
+        look.label = lost.chars;
+        look.state = KEY_LOST;
+    }
     DiagramObject *object = diagram_key(diagram, look, sequence_rect(self, rect));
     snprintf(object->value, sizeof(object->value), "%s", value.chars);
     object->id = hash_bytes(object->id, first->value.chars, first->value.size);
@@ -193,7 +206,7 @@ static void draw_values(const Sequence *self, const Track *track)
 static void draw_role(const Sequence *self, const Track *track, RoleChange role, Rect rect)
 {
     Diagram *diagram = self->diagram;
-    const char *word = role.is_down ? "crashed" : role.is_replica ? "replica" : "primary";
+    const char *word = role.is_down ? down_word(role) : role.is_replica ? "replica" : "primary";
     NodeLook look = figure_node_look(self->input->model, track->host);
     look.role = role.is_replica ? NODE_REPLICATES : NODE_OWNS_SLOTS;
     look.is_down = role.is_down;
@@ -392,24 +405,38 @@ static void draw_partitions(const Sequence *self)
     }
 }
 
-void sequence_draw_lanes(const Sequence *self)
+/* With "cap", a node that gets no write shows the value that it is left with. */
+static bool shows_writes(const Sequence *self, const Track *track)
+{
+    return figure_lists(self->input, "show", "writes") &&
+           (track->values.count > 1 || !figure_lists(self->input, "show", "cap"));
+}
+
+void sequence_draw_lane_lines(const Sequence *self)
 {
     Diagram *diagram = self->diagram;
-    draw_partitions(self);
     for (uint32_t i = 0; i < self->track_count; i++) {
         const Track *track = &self->tracks[i];
         diagram_object(diagram, OBJECT_SHAPE, track->host, "lane");
-        bool has_bands = !track->is_client && !figure_lists(self->input, "show", "writes");
+        bool has_bands = !track->is_client && !shows_writes(self, track);
         sequence_draw_line(
             self, (Point){has_bands ? lane_end(self) - 4 : self->plot.x, track->y},
             (Point){rect_right(self->plot), track->y},
             stroke_solid(track->is_client ? diagram->colors.line2 : diagram->colors.line, 2));
+    }
+}
+
+void sequence_draw_lanes(const Sequence *self)
+{
+    draw_partitions(self);
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        const Track *track = &self->tracks[i];
         if (self->has_columns) sequence_draw_head(self, track);
         else if (!track->is_second) draw_actor(self, track);
         if (track->has_map) sequence_draw_map(self, track);
         if (track->is_client) continue;
         if (track->is_unknown) draw_unknown(self, track);
-        else if (figure_lists(self->input, "show", "writes")) sequence_draw_writes(self, track);
+        else if (shows_writes(self, track)) sequence_draw_writes(self, track);
         else draw_bands(self, track);
     }
     for (uint32_t i = 0; i < self->track_count; i++) sequence_draw_marks(self, i);

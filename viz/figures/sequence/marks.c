@@ -177,6 +177,20 @@ const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant
     return NULL;
 }
 
+bool sequence_loses_write(const Sequence *self, const Track *track, const ValueChange *value)
+{
+    if (!figure_lists(self->input, "show", "lost") ||
+        (value->change != KEY_DROPPED && value->change != KEY_MIGRATED) ||
+        value[-1].change != KEY_STORED)
+        return false;
+    for (const Track *other = self->tracks; other < self->tracks + self->track_count; other++) {
+        for (uint32_t i = 0; other != track && i < other->values.count; i++) {
+            if (trace_text_equal(other->values.items[i].value, value[-1].value)) return false;
+        }
+    }
+    return true;
+}
+
 bool sequence_marks_below(const Sequence *self, uint32_t track)
 {
     return !self->has_columns && self->track_count > 3 && track > 0 &&
@@ -205,6 +219,12 @@ void sequence_draw_marks(const Sequence *self, uint32_t track)
     const Theme *colors = &self->diagram->colors;
     if (self->tracks[track].is_client || self->tracks[track].is_unknown) return;
     if (self->detail != DETAIL_BULK) draw_offsets(self, track);
+    for (uint32_t i = 1; i < self->tracks[track].values.count; i++) {
+        const ValueChange *value = &self->tracks[track].values.items[i];
+        if (sequence_has_passed(self, value->at) &&
+            sequence_loses_write(self, &self->tracks[track], value))
+            draw_mark(self, track, value->at, colors->danger_text, "lost");
+    }
     Instant at = sequence_timeout(self, track);
     if (sequence_has_passed(self, at)) draw_mark(self, track, at, colors->text, "node timeout");
     at = sequence_promotion(self, track);

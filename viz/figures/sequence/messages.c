@@ -323,6 +323,22 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
                (Point[]){path.replied, path.ended}, 2, style);
 }
 
+/* A dot where the node executes the request. */
+static void draw_instant(const Sequence *self, const Call *call)
+{
+    Diagram *diagram = self->diagram;
+    if (!call->exchange.has_reply || self->tracks[call->node].is_unknown ||
+        !sequence_has_passed(self, call->replied))
+        return;
+    Point at = path_of(self, call).replied;
+    at.x -= 4;
+    diagram_object(diagram, OBJECT_SHAPE, self->tracks[call->node].host, "instant");
+    draw_disc(
+        &diagram->list, sequence_point(self, at), 9,
+        diagram_fill(diagram, model_shard_of(self->input->model, self->tracks[call->node].host)),
+        stroke_solid(diagram->colors.text, 2.5f));
+}
+
 /* The word stands on the side of the reply that no copy crosses. */
 static void draw_stale(const Sequence *self, const Call *call, CallPath path)
 {
@@ -434,5 +450,6 @@ void sequence_draw_messages(const Sequence *self)
     }
     for (uint32_t i = 0; i < self->call_count; i++) {
         if (sequence_has_passed(self, self->calls[i].sent)) draw_call_labels(self, &self->calls[i]);
+        if (figure_lists(self->input, "show", "instants")) draw_instant(self, &self->calls[i]);
     }
 }

@@ -124,6 +124,16 @@ static void add_column_call(Sequence *self, const Call *call)
         add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
 }
 
+/* Whether the value changes just before a pause ends. The room for its label then lies after both. */
+static bool ends_with_change(const Track *track, const Pause *pause)
+{
+    for (uint32_t i = 1; i < track->values.count; i++) {
+        Instant at = track->values.items[i].at;
+        if (instant_is_before(at, pause->to) && pause->to.time - at.time < SIM_MS) return true;
+    }
+    return false;
+}
+
 static void add_track(Sequence *self, uint32_t index)
 {
     const Track *track = &self->tracks[index];
@@ -155,7 +165,10 @@ static void add_track(Sequence *self, uint32_t index)
                            .row = 2 * index,
                            .right = self->has_columns ? COLUMN_TEXT : PAUSE_WIDTH,
                            .pending = 1});
-        add(self, (Anchor){.at = pause->to, .row = 2 * index, .pending = -1, .has_tick = true});
+        add(self, (Anchor){.at = pause->to,
+                           .row = ends_with_change(track, pause) ? TRACK_NONE : 2 * index,
+                           .pending = -1,
+                           .has_tick = true});
     }
     for (uint32_t i = 0; i < track->roles.count && track->key.size == 0; i++) {
         Anchor anchor = plain(track->roles.items[i].at, 0, 0);

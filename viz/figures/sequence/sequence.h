@@ -65,6 +65,7 @@ typedef struct RoleChange {
     Instant at;
     bool is_down, is_replica;
     HostId primary;
+    bool is_shut_down; /* it is down, but has not crashed */
 } RoleChange;
 
 typedef enum PauseKind {
@@ -218,6 +219,7 @@ float sequence_span_x(const Sequence *self, SimSpan elapsed); /* on a fixed scal
 
 /* --- lanes.c --- */
 
+void sequence_draw_lane_lines(const Sequence *self);
 void sequence_draw_lanes(const Sequence *self);
 void sequence_draw_line(const Sequence *self, Point from, Point to, Stroke stroke);
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value);
@@ -247,6 +249,8 @@ void sequence_draw_map(const Sequence *self, const Track *track); /* for the fir
 Instant sequence_promotion(const Sequence *self, uint32_t track); /* INSTANT_NEVER: none is shown */
 /* The last copy that a replica, promoted by this instant, has never received; or NULL. */
 const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant instant);
+/* Whether this change drops a write that no other lane has. */
+bool sequence_loses_write(const Sequence *self, const Track *track, const ValueChange *value);
 /* When a primary first suspects another node. INSTANT_NEVER: that is not shown. */
 Instant sequence_timeout(const Sequence *self, uint32_t track);
 /* A node's replication offset after record `seq`. False: it is not shown, or not recorded. */
@@ -297,6 +301,7 @@ void sequence_draw_messages(const Sequence *self);
 bool sequence_has_workload(const Sequence *self);
 void sequence_draw_bulk(const Sequence *self);
 void sequence_draw_handover(const Sequence *self); /* behind the lanes */
+void sequence_draw_cap(const Sequence *self);      /* behind the lanes */
 void sequence_draw_writes(const Sequence *self, const Track *track);
 
 /* --- traffic.c --- */

@@ -95,7 +95,7 @@ static void read_migration(Reader *reader)
     } messages[] = {{false, ATOMIC_COPIES, ATOMIC_FOLLOWS, "snapshot", "migration"},
                     {true, ATOMIC_FOLLOWS, ATOMIC_PAUSES, "pause", "migration"},
                     {false, ATOMIC_PAUSES, ATOMIC_PAUSES, "paused", "handover"},
-                    {true, ATOMIC_PAUSES, ATOMIC_GRANTS, "caught up", "handover"},
+                    {true, ATOMIC_PAUSES, ATOMIC_GRANTS, "take over?", "handover"},
                     {false, ATOMIC_GRANTS, ATOMIC_GRANTS, "grant", NULL},
                     {true, ATOMIC_DONE, ATOMIC_DONE, "claim", NULL}};
     Sequence *self = reader->self;

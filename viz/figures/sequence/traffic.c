@@ -356,6 +356,7 @@ void sequence_draw_traffic(Sequence *self, const SequenceTraffic *traffic)
     set_anchors(&window);
     draw_times(&window);
     draw_cursor(&window);
+    sequence_draw_lane_lines(self);
     sequence_draw_lanes(self);
     for (uint32_t pass = 0; pass < 2; pass++) {
         for (uint32_t i = window.first; i < window.end; i++) {
