@@ -46,21 +46,23 @@ start_again()
 
 ------------------------------------------------------------------------------------------------------------------------
 step "One copy"
-figure { "sequence", mia, n1, zoe, keys = CART }
+figure { "sequence", mia, n1, zoe, keys = CART, show = "instants" }
 
-beat "On its own, *n1* is **linearizable**: once a write has been acknowledged, no later read returns an older value."
+beat "On its own, *n1* is **linearizable**: each request takes effect at one instant (a dot), between its start and its reply."
   read(n1)
   write_mug(n1)
   expect(read(n1) == "mug", "Zoe reads Mia's write")
 
+local distant = mia:connect(n1)
 backstage(function()
   start_again()
-  link(n1, mia, { latency = "40ms", one_way = true })
+  distant:call "PING"
+  link(n1, mia, { latency = "40ms" })
 end)
-figure { "sequence", mia, n1, zoe, keys = CART }
-beat "While Mia still waits for her `OK`, Zoe may get either value. But once anyone has read mug, tea must never return."
+figure { "sequence", mia, n1, zoe, keys = CART, show = "instants" }
+beat "While a slow write is under way, Zoe may get either value. But after its `OK`, or any read of mug, tea must never return."
   wait "20ms"
-  spawn(write_mug, n1)
+  spawn(function() distant:call("SET", CART, "mug") end)
   wait "15ms"
   expect(read(n1) == "tea", "Zoe reads before the write arrives")
   wait "45ms"
@@ -70,9 +72,9 @@ beat "While Mia still waits for her `OK`, Zoe may get either value. But once any
 ------------------------------------------------------------------------------------------------------------------------
 backstage(start_again)
 step "A partition"
-figure { "cluster", mia, zoe, c, keys = CART, hide = { "slots", "flags", "writes" } }
+figure { "cluster", c, keys = CART, hide = { "slots", "flags", "writes" } }
 
-beat "Does that hold in a partition? We replay the write with Mia on the minority side. *n1* notices nothing yet, and replies `OK`."
+beat "We replay the write in a partition. *n1* notices nothing yet, and accepts mug. Its replica *n4*, on the majority side, still has tea."
   local cut_at = now()
   isolate { n1, mia }
   write_mug(n1)
@@ -119,7 +121,7 @@ figure { "branches", answering, refusing }
 beat "The **CAP theorem**: in a Partition, no system is both Consistent (linearizable) and Available (every running node serves)."
 
 backstage(start_again)
-figure { "sequence", mia, n1, n4, keys = CART, show = { "writes", "promotion" }, hide = "lag" }
+figure { "sequence", mia, n1, n4, keys = CART, show = { "writes", "promotion", "cap" }, hide = "lag" }
 beat "Redis Cluster is neither. First *n1* acknowledges writes that *n4* will never have. Then it misses its quorum, and refuses them."
   isolate { n1, mia }
   local writer = mia:connect(n1)
@@ -139,14 +141,14 @@ local n7 = backstage(function()
   return c.n7
 end)
 step "Two majorities"
-figure { "sequence", mia, n1, n4, n7, keys = CART, hide = "lag" }
+figure { "sequence", mia, n1, n4, n7, keys = CART, hide = "lag", title = "Only the link n1–n7 has failed" }
 
 beat "Can WAIT save the mug? We start again, with a second replica. The write misses *n7*, but `WAIT 1` confirms two of three copies."
   local to_n1 = mia:connect(n1)
   to_n1:call("SET", CART, "mug")
   expect(to_n1:call "WAIT 1 500" == 1, "one replica confirms the write")
 
-beat "After `WAIT 2`, either replica could take over safely. But one failed link makes it time out, so we settle for two of three."
+beat "If `WAIT` returned 2, either replica could take over safely. But one failed link makes it time out, so we settle for two of three."
   expect(to_n1:call "WAIT 2 500" == 1, "the second replica does not confirm")
 
 figure { "election", c, subject = n1, keys = CART, show = { "candidates", "delays" }, hide = "epochs" }
@@ -192,18 +194,21 @@ beat "So every winner needs the vote of *n4*. It wakes up, and rejects a candida
 backstage(function()
   wait_until(function() return n4:primary() == n7 and n4:replication() == "connected" end, "60s")
   expect(read(n7) == "tea", "the confirmed write is lost")
-  link(n7, n4, { latency = "40ms" })
+  start_again()
+  n7:kill()
+  link(n1, n4, { latency = "40ms" })
   wait "1s"
 end)
-figure { "sequence", mia, n7, n4, keys = CART, hide = "lag" }
+figure { "sequence", mia, n1, n4, keys = CART, hide = "lag", title = "Back in Redis, with n1 as primary" }
 beat "Raft pays with a round trip for every write, like this `WAIT`. Redis chooses speed: even with *n4* far away, `OK` comes at once."
-  expect(write_mug(n7, 1) == 1, "n4 confirms the write")
-takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n7 }
+  expect(write_mug(n1, 1) == 1, "n4 confirms the write")
+takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n1 }
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
-  start_again()
-  n7:kill()
+  heal()
+  n1:call("SET", CART, "tea")
+  wait "1s"
 end)
 step "Your turn"
 figure { "cluster", mia, zoe, n1, n4, keys = CART, hide = { "slots", "flags" } }
