@@ -58,7 +58,7 @@ backstage(function()
 end)
 show_stream { "rules", "plan" }
 
-beat "**Atomic migration** copies the slot, then switches its owner. We follow **Valkey**, a fork of Redis; Redis has its own since 8.4."
+beat "**Atomic migration** copies the slot, then switches its owner. Redis added it in 8.4. We follow **Valkey**, a fork of Redis."
   migrate()
   reach(n4, "connects")
 
@@ -79,7 +79,7 @@ step "Stream, pause, switch"
 
 beat "Each write follows in a stream, so a busy slot's copy is always behind. If *n4* took over now, it would answer `tea`, not `mug`."
 
-beat "So *n1* pauses writes, and the stream runs empty. Valkey pauses whole nodes, not slots, so `stock:mug` waits too."
+beat "So *n1* pauses writes, and the stream runs empty. The pause covers the whole node: `stock:mug`, in another slot, waits too."
   reach(n1, "pauses")
   local cart, stock
   spawn(function() stock = to_n1:call "DECR stock:mug" end)
@@ -94,7 +94,10 @@ local function show_handover()
 end
 
 show_handover()
-beat "*n4* has caught up, but can't know whether *n1* is still paused. So it asks, and *n1* sends a **grant**: permission to take the slot."
+beat "The message `paused` follows the last change in the stream. When it arrives, *n4* knows that it has caught up."
+  wait(latency * 0.6)
+
+beat "But *n1* resumes writes after ten seconds at most, so *n4* asks first. Still paused, *n1* sends a **grant**: permission to take over."
   reach(n1, "grants")
   while now() < steps[n1].grants + latency * 0.9 do wait(latency / 20) end -- the grant has almost arrived
 
@@ -148,8 +151,11 @@ step "Your turn"
 backstage(function()
   n4:kill()
   rewind()
+  migrate()
+  reach(n1, "done")
+  wait(latency)
 end)
-show_stream { "steps", "rules", "epochs" }
+figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].copies - duration "1ms", show = "migration", title = "Without a fault" }
 
 local moment, fault
 local function at(name) return function() moment = name end end
@@ -170,18 +176,19 @@ challenge { "lose", "Mia writes `mug` just as *n4* fails. Pick a moment and a fa
   judge = function()
     if not (moment and fault) then return "Pick one moment and one fault.", false, { forecast = "n1" } end
     backstage(function()
+      rewind()
       migrate()
       reach(n1, moment)
     end)
-    figure { "sequence", shop, n1, n4, keys = "cart:mia" }
+    figure { "sequence", shop, n1, n4, keys = "cart:mia", show = "lost" }
     spawn(fault)
     local is_acknowledged = shop:set("cart:mia", "mug") == "OK"
     wait_until(function() return n4:status() ~= "frozen" end, "20s")
     wait(latency * 10 + duration "1s")
     local outcome = { forecast = c:owner(SLOT).name }
     if not is_acknowledged then return "The write was not acknowledged, so the shop knows that it may be missing.", false, outcome end
-    if shop:get "cart:mia" ~= "mug" then
-      return "*n1* gave up and acknowledged `mug`. Then *n4* woke, used its grant, and won with `tea`: the pause expires, but the grant doesn't.", true, outcome
+    if backstage(function() return shop:get "cart:mia" end) ~= "mug" then
+      return "*n1* gave up and acknowledged `mug`. Then *n4* woke, used its grant, and won with `tea`: its claim came after the pause.", true, outcome
     end
     if c:owner(SLOT) == n4 then return "*n1* had not given up when *n4* took the slot, so the write reached *n4*.", false, outcome end
     local reason = n4:status() == "running" and "*n1* gave up before it sent a grant" or "The crash erased the copy and ended the migration"
@@ -189,8 +196,9 @@ challenge { "lose", "Mia writes `mug` just as *n4* fails. Pick a moment and a fa
   end }
 
 ------------------------------------------------------------------------------------------------------------------------
-step "A grant that arrives late"
+step "A claim that arrives late"
 local function approach_grant()
+  rewind()
   migrate()
   reach(n1, "pauses")
   reach(n4, "pauses")
@@ -198,29 +206,46 @@ local function approach_grant()
   return now()
 end
 
-local began = backstage(approach_grant)
-figure { "sequence", shop, n1, n4, keys = "cart:mia", show = "handover", since = began }
+local function show_claim(span)
+  figure { "sequence", shop, n1, n4, keys = "cart:mia", show = { "grant", "lost" }, since = backstage(approach_grant), span = span }
+end
 
+show_claim "5s"
 beat "*n4* freezes for 3 s, with the grant on its way. Its claim still arrives within the pause, so *n1* redirects the waiting write."
   reach(n1, "grants")
-  spawn(function() freeze "3s" end)
-  expect(shop:set("cart:mia", "mug") == "OK" and c:owner(SLOT) == n4, "the write reaches n4")
+  spawn(freeze, "3s")
+  expect(select(2, to_n1:call "SET cart:mia mug"):find "^MOVED", "the write is redirected")
   wait "1s"
 
-backstage(rewind)
-began = backstage(approach_grant)
-figure { "sequence", shop, n1, n4, keys = "cart:mia", show = "handover", since = began }
-
-beat "Again, but now *n4* stays frozen. No claim arrives, so after ten seconds *n1* resumes and acknowledges `mug`."
+show_claim "16s"
+beat "Again, but now *n4* freezes for 12 s. No claim arrives, so after ten seconds *n1* resumes and acknowledges `mug`."
   reach(n1, "grants")
-  n4:freeze()
+  spawn(freeze, "12s")
   expect(shop:set("cart:mia", "mug") == "OK", "n1 acknowledges the write")
   wait "1s"
 
-beat "The pause has expired, but the grant has not. *n4* wakes and claims the slot with `tea`, so *n1* deletes the acknowledged `mug`."
-  wait "5s"
-  n4:thaw()
-  wait(began + duration "22s" - now())
+beat "*n4* wakes, reads the grant, and claims the slot with `tea`. Its higher epoch wins, so *n1* deletes the acknowledged `mug`."
+  wait "3s"
 takeaway { "The pause has a limit.", "A claim that arrives after it erases acknowledged writes.", n1, n4 }
 
-backstage(function() expect(shop:get "cart:mia" == "tea", "the write is lost") end)
+local function silence(cause)
+  figure { "sequence", n1, n4, slot = SLOT, show = { "grant", "rows" }, since = approach_grant(), clock = false }
+  reach(n1, "grants")
+  cause()
+  wait(latency * 3)
+end
+
+local stuck, crashed = backstage(function()
+  expect(shop:get "cart:mia" == "tea", "the write is lost")
+  local partition
+  silence(function() partition = one_way(n4, { n1, c.n2, c.n3 }) end)
+  expect(n1:owner(SLOT) == n1 and n4:owner(SLOT) == n4, "the claim is stuck")
+  local first = branch { "The claim is stuck", harm = "If n1 resumes, it loses writes" }
+  partition:heal()
+  silence(function() n4:power_off() end)
+  return first, branch { "n4 has lost power", harm = "If n1 waits, it waits for ever" }
+end)
+figure { "branches", stuck, crashed }
+beat "No deadline cures this, as even a prompt claim can get stuck. In these two replays, *n1* sees the same thing: silence."
+
+beat "A safe design needs consensus: a quorum accepts either the claim or its cancellation, never both. Valkey has no such vote."
