@@ -25,7 +25,7 @@ claim("For a big sale", function() return lists_with "n7" == 0 end)
 claim("A new primary is idle", function() return lists_with "n7" == 6 and find "n7":slots() == 0 and find "n8":primary() == find "n7" end)
 claim("After the sale, *%s* can go.", function(node) return node:slots() == 4096 and the_cluster:owner(slot_of "cart:mia") == node end)
 claim("The quorum grows", function() return find "n1":info().cluster_size == 4 end)
-claim("the last slot goes, to *%s*.", function(node)
+claim("The last slot goes to *%s*.", function(node)
   return node == the_cluster:owner(12287) and find "n7":primary() == node and find "n8":primary() == node
 end)
 claim("*%s* really crashes", function(node)
