@@ -24,7 +24,7 @@ claim("Only then does *%s* ask for votes.", function(node)
   wait_until(function() return node:role() == "primary" end, "5s")
   return node == elections[#elections].node and now() - elections[#elections].time < duration "500ms"
 end)
-claim("we've delayed the copy of Mia's latest write", function()
+claim("we've delayed its copy of mug", function()
   wait "40ms"
   return find "n4":offset() < find "n1":offset()
 end)
@@ -52,7 +52,7 @@ answer("long before it has its copy?", function()
   for _, e in ipairs(conditions) do
     if e.node == find "n2" and e.time > restart then changes[#changes + 1] = e.time end
   end
-  return #changes == 2 and about(changes[2] - changes[1]) == "5 seconds" and elections[#elections].time < restart and "n2 pauses in vain"
+  return #changes == 2 and about(changes[2] - changes[1]) == "5 seconds" and elections[#elections].time < restart and "It times out"
 end)
 answer("What becomes of it?", function()
   for _, e in ipairs(replies) do
