@@ -54,7 +54,7 @@ figure { "branches", branch { "The request is stuck", note = "stock " .. stock()
 beat "Was the mug sold? The shop can't know. A stuck request and a stuck reply look the same to it."
 
 show_time(began, n1)
-predict { "The shop gave up, but aborted nothing. The link returns. What does *n1* do?", name = "late",
+predict { "The shop has given up on `DECR`. Then the link returns. What does *n1* do?", name = "late",
   choices = { "Never gets it", "Rejects it", "Runs it once", "Runs it twice" }, answer = 3,
   why = { "The shop has stopped waiting, but its machine still holds the request, and resends it.",
           "A request carries no deadline. The timeout exists only in the shop.",
@@ -146,7 +146,7 @@ beat "From 500 again, with a lost reply. The retry finds receipt 17 and changes 
   lose_reply("EVAL", SELL, 2, "mugs", "{mugs}:17")
   shop:call("EVAL", SELL, 2, "mugs", "{mugs}:17")
   expect(stock() == 499, "the sale counts once")
-takeaway { "Retry, and recognise repeats.", "While its receipt lasts, no sale counts twice. Like any write, both can be lost.", "EVAL", n1 }
+takeaway { "Retry, and recognise repeats.", "While its receipt lasts, no sale counts twice. A failover can still lose the sale.", "EVAL", n1 }
 
 show_receipt()
 beat "Receipts take memory, so `EX 20` deletes ours after 20 s. A later retry counts again: keep them longer than any retry takes."
@@ -157,6 +157,7 @@ beat "Receipts take memory, so `EX 20` deletes ours after 20 s. A later retry co
 restock()
 step "Your turn"
 figure { "cluster", shop, c, keys = "mugs", hide = { "epochs", "flags", "roles" } }
+beat "Now design the receipts yourself. `mugs` is back at 500 on *n1*, one of three primaries."
 
 -- One attempt at a sale. `send` returns whether the reply came, and that reply.
 local METHODS = {
@@ -222,3 +223,17 @@ challenge { "design", "Mia buys two mugs, one by one. Any one reply may be lost;
     local flaw = FLAWS[scope] or FLAWS[method]
     return ("The stock can end at %d. %s"):format(left, flaw), false, result
   end }
+
+restock()
+backstage(function()
+  c:scale { replicas = 1 }
+  wait "10s"
+  cut(n1, c.n4)
+end)
+step "The limit of a receipt"
+figure { "sequence", n1, c.n4, keys = "mugs", show = "promotion", hide = "lag", clock = false }
+beat "A receipt prevents repeats, not losses. *n1* counts a sale, but crashes before its replica *n4* has it. The stock is 500 again."
+  shop:call("EVAL", SELL, 2, "mugs", "{mugs}:17")
+  n1:power_off()
+  wait_until(function() return c.n4:role() == "primary" and c.n4:state() == "ok" end, "60s")
+  expect(c.n4:call "GET mugs" == "500", "the sale is lost")
