@@ -99,6 +99,10 @@ static void taps_alone_create_a_cluster(void)
     CU_ASSERT_PTR_NOT_NULL(strstr(term_rows(f), "cluster_state:ok\n"));
     CU_ASSERT_PTR_NOT_NULL(strstr(term_rows(f), "cluster_known_nodes:6\ncluster_size:3\n"));
     term_expect(terminal_status(f->terminal).short_prompt, "7001> ");
+    Text line = {0};
+    term_enter(f, "shutdown");
+    tap(f, "exit", &line);
+    text_deinit(&line);
     term_close(f);
 }
 

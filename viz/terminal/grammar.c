@@ -245,6 +245,11 @@ NextWords terminal_next_words(const TerminalModel *terminal, Slice line)
     }
     if (words.count > 0 && scan_is_one_of(items[0], "redis-cli valkey-cli"))
         return next_in_cli(terminal->model, words_from(words, 1));
+    if (words.count == 0 && strstr(terminal->reader.prompt, "not connected")) {
+        NextWords next = next_in_command(words);
+        next.usual = "exit,get,set,cluster";
+        return next;
+    }
     if (is_filter) return next_of(find_row(filter_rows, words));
     const GrammarRow *row = find_row(shell_rows, words);
     return context == TERMINAL_IN_SHELL && row->pattern ? next_of(row) : next_in_command(words);

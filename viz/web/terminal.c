@@ -109,6 +109,7 @@ EXPORT const char *page_terminal(void)
     cJSON_AddNumberToObject(json, "inputMax", APP_TERMINAL_TEXT_MAX);
     cJSON_AddBoolToObject(json, "isPointing", pointed != TERMINAL_NO_ROW);
     cJSON_AddBoolToObject(json, "isRunning", status.is_running);
+    cJSON_AddBoolToObject(json, "isFromServer", status.hops->count > 0);
     cJSON_AddBoolToObject(json, "isInShell", status.context == TERMINAL_IN_SHELL);
     cJSON_AddBoolToObject(json, "isQuestion", status.context == TERMINAL_IN_QUESTION);
     cJSON_AddBoolToObject(json, "showsFull", app_terminal_options(app)->shows_full);

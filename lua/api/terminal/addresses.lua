@@ -4,7 +4,7 @@ local errors, tables = require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
 local format = string.format
 
-local addresses = { LOOPBACK = "127.0.0.1", DEFAULT_PORT = 6379 }
+local addresses = { LOOPBACK = "127.0.0.1", DEFAULT_PORT = 6379, FIRST_PID = 1001 }
 
 ---@return Node[]
 function addresses.nodes()
@@ -50,6 +50,11 @@ end
 ---@return string
 function addresses.folder(node) return node.ip == addresses.LOOPBACK and tostring(node.port) or node.name end
 
+---Every simulated server has the process ID 1. The terminal shows them on one machine, with this ID in ps, INFO and the log.
+---@param node Node
+---@return integer
+function addresses.pid(node) return addresses.FIRST_PID + registry.node_hosts[node] end
+
 ---How commands refer to a node, by default to the first one that runs.
 ---@param node Node?
 ---@return { name: string, address: string, folder: string, options: string }
@@ -78,8 +83,9 @@ end
 ---@param host string
 ---@param port integer
 ---@param is_at_prompt boolean? of redis-cli
+---@param follows boolean? whether it has the option -c
 ---@return string
-function addresses.advice(host, port, is_at_prompt)
+function addresses.advice(host, port, is_at_prompt, follows)
   local node, other = addresses.find(host, port), tables.find(addresses.nodes(), addresses.listens)
   local ip, digits = host:match "^([^:]+):(%d+)$"
   if ip then return format("Give the host and the port separately: -h %s -p %s", errors.shortened(ip, 60), errors.shortened(digits, 10)) end
@@ -87,7 +93,7 @@ function addresses.advice(host, port, is_at_prompt)
   local same_port = tables.find(addresses.in_folder(tostring(port)), addresses.listens)
   local example = addresses.example(not node and (named(host) or same_port) or nil)
   return format("%s; %s is at %s (%s).", node and node.name .. " is not running" or "No node has this address", example.name, example.address,
-    (is_at_prompt and "exit, then redis-cli " or "") .. example.options)
+    (is_at_prompt and "exit, then redis-cli " or "") .. (follows and "-c " or "") .. example.options)
 end
 
 return addresses

@@ -86,7 +86,7 @@ local function report_refusal(state, is_redirected)
   if is_redirected and state.node then
     return state.process.note("%s is not running, but the nodes redirect to it until they flag it FAIL; wait, then ask a running node again.", state.node)
   end
-  state.process.note(addresses.advice(state.host, state.port, state.is_interactive))
+  state.process.note(addresses.advice(state.host, state.port, state.is_interactive, state.options.follows))
 end
 
 -- Sends a command that the user has not typed, and prints only its error.
@@ -173,7 +173,7 @@ local function print_reply(state, request, reply)
   local process, section = state.process, reply.value ~= "QUEUED" and SECTIONS[request.name]
   if section and not reply.error then process.section(section, registry.node_hosts[state.node])
   else process.section(reply.error and "error" or "plain") end
-  process.write(reply.text)
+  process.write(request.name == "INFO" and reply.text:gsub("\nprocess_id:1%f[%D]", "\nprocess_id:" .. addresses.pid(state.node)) or reply.text)
   if reply.is_cut and not process.is_closed() then process.note("Only the first %d MiB of the reply were read.", #reply.text >> 20) end
 end
 

@@ -71,10 +71,15 @@ local function complete_conf(node, text)
   return (lines:find "\n%s*port%s" and "" or "port " .. node.port .. "\n") .. (lines:find "\n%s*cluster%-enabled%s" and "" or "cluster-enabled yes\n") .. text
 end
 
+local function read_log(host, from)
+  local text, position = core.log(host, from)
+  return text:gsub("%f[^\n\0]1:", addresses.pid(registry.by_host[host]) .. ":"), position
+end
+
 local function follow(process, host, position)
   while not process.is_closed() do
     local text
-    text, position = core.log(host, position)
+    text, position = read_log(host, position)
     process.write(text)
     if not process.is_closed() then process.sleep(FOLLOW_INTERVAL) end
   end
@@ -84,7 +89,7 @@ local function write_file(process, filter, node, name)
   local host = registry.node_hosts[node]
   transcript.remember("files", { node = node, name = name }, 0)
   if name ~= "redis.log" then return process.write(name == "nodes.conf" and node:conf() or complete_conf(node, core.redis_conf(host))) end
-  local text, position = core.log(host, 0)
+  local text, position = read_log(host, 0)
   process.section("log", host)
   process.write(text)
   if filter.follows then

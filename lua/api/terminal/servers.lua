@@ -8,7 +8,6 @@ local limits, options = require "terminal.limits", require "terminal.options"
 local refuse, shown, format = require("terminal.process").refuse, errors.shown, string.format
 
 local servers = {}
-local FIRST_PID = 1001 -- as outside a container: a server itself reports process ID 1
 local PORT_MAX = 55535 -- the bus port is 10000 higher
 local START_POLL, START_POLLS = 5 * duration.MILLISECOND, 200
 local SIGNALS = { KILL = "kill", ["9"] = "kill", TERM = "terminate", ["15"] = "terminate", INT = "terminate", ["2"] = "terminate",
@@ -119,7 +118,6 @@ end
 
 local function running() return tables.filter(addresses.nodes(), addresses.listens) end
 
-local function pid_of(node) return FIRST_PID + registry.node_hosts[node] end
 
 local function title_of(node) return format("%s-server %s:%d [cluster]", node:version():match "^%a+", node.ip, node.port) end
 
@@ -156,7 +154,7 @@ end
 ---@param process table
 function servers.ps(process)
   local lines = tables.map(running(), function(node)
-    return format("%5d %-4s %s\n", pid_of(node), node:status() == "frozen" and "Tsl" or "Ssl", title_of(node))
+    return format("%5d %-4s %s\n", addresses.pid(node), node:status() == "frozen" and "Tsl" or "Ssl", title_of(node))
   end)
   process.section "processes"
   process.write("  PID STAT COMMAND\n" .. table.concat(lines))
@@ -169,7 +167,7 @@ function servers.pgrep(process, arguments)
   local found = matching(process, select(2, read_signal(arguments, "^[afl]+$")))
   local has_titles = tables.find(arguments, function(word) return word:find "^%-f?[al]" end)
   if has_titles then process.section "processes" end
-  process.write(table.concat(tables.map(found, function(node) return pid_of(node) .. (has_titles and " " .. title_of(node) or "") .. "\n" end)))
+  process.write(table.concat(tables.map(found, function(node) return addresses.pid(node) .. (has_titles and " " .. title_of(node) or "") .. "\n" end)))
   return #found > 0 and 0 or 1
 end
 
@@ -191,7 +189,7 @@ function servers.kill(process, arguments)
   local advice = format("kill takes a process ID from ps; pkill -f %s selects a server by its address.", addresses.example().address)
   if #operands == 0 then refuse("%s", advice) end
   for _, pid in ipairs(operands) do
-    local node = registry.by_host[(tonumber(pid) or 0) - FIRST_PID]
+    local node = registry.by_host[(tonumber(pid) or 0) - addresses.FIRST_PID]
     if not registry.is_node(node) or not addresses.listens(node) then
       process.warn(format("kill: (%s) - No such process\n", pid))
       process.note(advice)

@@ -105,6 +105,16 @@ async function giveEvidence(setup: Setup): Promise<void> {
   await press(page, "This line proves it");
   await shows(page, ".content", `has the highest, ${Math.max(...epochs)}`);
   await tab.checkAccessibility("a lab");
+  for (const line of ["redis-cli -p 7000 info", "redis-cli --cluster help"]) {
+    await enter(page, line);
+    await page.waitForFunction(
+      (input) => {
+        const log = input!.closest(".terminal-log")!;
+        return Math.abs(input!.getBoundingClientRect().top - log.getBoundingClientRect().top) < 2;
+      },
+      await row(page, line).elementHandle(),
+    );
+  }
   await tab.close();
 }
 

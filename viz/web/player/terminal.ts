@@ -66,7 +66,10 @@ export class Terminal {
     this.explain(facts);
     this.prompt.show(facts, version);
     this.log.show(facts, version);
-    if (this.awaitsReply && !facts.isRunning && facts.pending === "") this.announceReply(facts);
+    if (this.awaitsReply && !facts.isRunning && facts.pending === "") {
+      this.log.showReply(facts);
+      this.announceReply(facts);
+    }
     // An embedded page and the editor keep their focus.
     const mayFocus = window.parent === window || document.hasFocus();
     if (facts.wantsFocus && mayFocus && !document.activeElement?.closest(".own-keys")) this.prompt.offerFocus();

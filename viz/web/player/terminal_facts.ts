@@ -30,6 +30,7 @@ export interface TerminalFacts {
   inputMax: number;
   isPointing: boolean; // the module ends that, for example when it takes a row as evidence
   isRunning: boolean;
+  isFromServer: boolean; // the last output, and not from a tool or a file
   isInShell: boolean;
   isQuestion: boolean;
   showsFull: boolean;

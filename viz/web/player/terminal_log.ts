@@ -34,6 +34,7 @@ export class TerminalLog {
   private count = 0;
   private version = "";
   private follows = true;
+  private start = NO_ROW; // following does not scroll this row out of view
   private scrolledTo = 0; // by this class, not by the user
   private selected = NO_ROW;
   private hovered = NO_ROW;
@@ -63,6 +64,7 @@ export class TerminalLog {
     if (version !== this.version) {
       const selected = this.rowAt(this.selected)?.textContent;
       this.version = version;
+      if (rowCount !== this.count) this.start = NO_ROW;
       this.count = rowCount;
       this.load(this.follows ? rowCount : this.first);
       if (this.rowAt(this.selected)?.textContent !== selected) this.point(NO_ROW, NO_ROW);
@@ -76,8 +78,17 @@ export class TerminalLog {
   follow(): void {
     this.root.classList.remove("read-back");
     this.follows = true;
+    this.start = NO_ROW;
     this.version = "";
     this.point(NO_ROW, NO_ROW);
+  }
+
+  /** A server's reply and a help text are read from their beginning. A tool or a log ends with its result. */
+  showReply({ isFromServer }: TerminalFacts): void {
+    const input = this.first + this.rows.length - this.reply.length - 1;
+    if (!this.follows || !(isFromServer || /\bhelp\s*$/.test(this.rowAt(input)?.textContent ?? ""))) return;
+    this.start = input;
+    this.scrollToEnd();
   }
 
   /** The rows since the last input. */
@@ -128,12 +139,18 @@ export class TerminalLog {
 
   private scrollToEnd(): void {
     this.root.scrollTop = this.root.scrollHeight;
+    const start = this.rowAt(this.start)?.getBoundingClientRect();
+    if (start) this.root.scrollTop += Math.min(0, start.top - this.root.getBoundingClientRect().top);
     this.scrolledTo = this.root.scrollTop;
   }
 
   private noteScroll(): void {
     if (this.version === "") return; // an earlier scroll must not cancel follow() before the next frame
     const { scrollTop, scrollHeight, clientHeight } = this.root;
+    if (this.start !== NO_ROW && scrollTop > this.scrolledTo) {
+      this.start = NO_ROW;
+      this.follows = false;
+    }
     if (scrollHeight - scrollTop - clientHeight < END_PX) this.follows = this.first + this.rows.length === this.count;
     else if (scrollTop < this.scrolledTo) this.follows = false;
     if (!this.follows && this.selected === NO_ROW) this.root.classList.add("read-back");

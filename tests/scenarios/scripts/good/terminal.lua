@@ -25,6 +25,9 @@ for _, row in ipairs {
   { "1 | head -n x", "number" }, { "1 | grep a b", "quotes" },
 } do advises("redis-cli -h n1 set bar " .. row[1], row[2], 2) end
 expect(c.n1:call "EXISTS bar" == 0, "a refused line sends nothing")
+prints("head -2 n2/redis.log | grep -c ^1002:", "2\n")
+prints("redis-cli -h n2 info server | grep -c process_id:1002", "1\n")
+advises("redis-cli -c -h n1 -p 9 ping", "(-c -h 10.0.0.1)", 1)
 advises("vim", "help", 127)
 advises("redis-cl", "did you mean redis-cli", 127)
 advises("get bar", "redis-cli -c -h 10.0.0.1", 127)
