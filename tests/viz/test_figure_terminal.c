@@ -269,10 +269,41 @@ static void a_large_slot_shows_its_keys_and_redirects(void)
         "terminal('redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 200 --cluster-yes '"
         " .. '--cluster-from ' .. c.n1:id() .. ' --cluster-to ' .. c.n3:id(), { background = true "
         "}) "
-        "wait '800ms' mark()");
+        "wait '800ms' mark() wait '700ms' mark()");
     const Diagram *still = next(&play);
     CU_ASSERT(still_has_text(still, "keys on n1") && still_has_text(still, " ASK, 0 MOVED"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "moving keys"));
+    CU_ASSERT(still_has_text(still, "ASK 0 n3") && still_has_text(still, "ASKING"));
+    CU_ASSERT(still_has_text(next(&play), "ASKING") && !still_has_text(still, "keys on n1"));
+    play_close(&play);
+}
+
+static void the_plan_of_create_is_drawn_until_it_is_answered(void)
+{
+    Play play;
+    play_open(&play,
+              HELPERS "cluster { primaries = 6, " LOCAL " } wait '1s' "
+                      "local create = '--cluster create 127.0.0.1:{7000..7005}' "
+                      "cli(create) terminal 'no' mark() cli(create .. ' --cluster-replicas 1')");
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "6 primaries, 0 replicas") &&
+              still_count(still, OBJECT_RANGE) == 6);
+    CU_ASSERT_FALSE(still_has_text(next(&play), "The plan"));
+    CU_ASSERT(still_has_text(next(&play), "10922") && still_count(still, OBJECT_LINK) == 3);
+    play_close(&play);
+}
+
+static void a_node_of_unknown_role_stands_in_neither_row(void)
+{
+    Play play;
+    play_open(&play, CLUSTER "mark() cli('-p ' .. c:replicas_of(c.n1)[1].port .. ' role')");
+    play.live.figure.revealed_since = play.marks.seqs[0];
+    next(&play);
+    const Diagram *still = next(&play);
+    float top = rect_bottom(diagram_find(still, OBJECT_NODE, 0, NULL)->bounds);
+    for (HostId host = 1; host < 6; host++)
+        CU_ASSERT(rect_center(diagram_find(still, OBJECT_NODE, host, NULL)->bounds).y > top);
+    CU_ASSERT(has_label(still, 1, "role?") && !has_label(still, 0, "role?"));
     play_close(&play);
 }
 
@@ -418,7 +449,7 @@ static void votes_are_counted_against_the_quorum(void)
                                "r:call 'CLUSTER FAILOVER TAKEOVER' wait '8s' mark()" LAST_GOAL);
     const Diagram *still = next(&play);
     CU_ASSERT(still_has_text(still, "1 of 3 primaries, 2 needed"));
-    CU_ASSERT(still_has_text(still, "refused"));
+    CU_ASSERT(still_has_text(still, "errors") && !still_has_text(still, "refused"));
     CU_ASSERT(has_label(still, 0, "CLUSTERDOWN") && has_label(still, 0, "nofailover"));
     CU_ASSERT(still_has_text(next(&play), "1 vote, 2 needed"));
     CU_ASSERT_FALSE(has_label(still, HOST_NONE, "elected"));
@@ -471,6 +502,8 @@ static void a_goal_keeps_earlier_keys_and_its_workload(void)
                                                             "wait '6s' mark()" LAST_GOAL);
     const Diagram *still = next(&play);
     CU_ASSERT(key_style(still, 2, "a") == KEY_SHOWN && !has_pin(still, "slot 15495"));
+    CU_ASSERT(diagram_find(still, OBJECT_RANGE, 0, NULL)->bounds.y >
+              diagram_find(still, OBJECT_NODE, 0, NULL)->bounds.y);
     const DiagramObject *client = diagram_find(still, OBJECT_CLIENT, 6, NULL);
     float top = client ? client->bounds.y : 0;
     CU_ASSERT(has_pill(next(&play), "PONG") && still_has_text(still, "its map"));
@@ -479,6 +512,7 @@ static void a_goal_keeps_earlier_keys_and_its_workload(void)
     CU_ASSERT(still_has_text(next(&play), "silent for 1 s"));
     CU_ASSERT(still_has_text(next(&play), "replaced") && !still_has_text(still, "not yet"));
     CU_ASSERT_FALSE(has_pill(still, "MOVED n1"));
+    CU_ASSERT_EQUAL(key_style(draw(&play, FIGURE_TERMINAL_PHONE), 2, "a"), UINT32_MAX);
     CU_ASSERT(still_has_text(draw(&play, FIGURE_TERMINAL_ROW), "2 votes, 2 needed"));
     play_close(&play);
 }
@@ -582,6 +616,8 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, any_cluster_shows_the_addressed_and_the_pointed_node);
     CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
     CU_ADD_TEST(suite, a_large_slot_shows_its_keys_and_redirects);
+    CU_ADD_TEST(suite, the_plan_of_create_is_drawn_until_it_is_answered);
+    CU_ADD_TEST(suite, a_node_of_unknown_role_stands_in_neither_row);
     CU_ADD_TEST(suite, the_errors_of_clients_are_those_of_the_whole_run);
     CU_ADD_TEST(suite, a_concealed_cluster_shows_only_what_was_printed);
     CU_ADD_TEST(suite, a_revealed_role_replaces_the_slots_of_the_old_one);

@@ -37,8 +37,9 @@ static const char *denial_of(const Cluster *self, SlotRun run)
         return NULL;
     const HostState *owner = cluster_process(self, run.owner);
     if (owner->status == PROCESS_IS_FROZEN) return "no reply";
-    return (is_wanted || !input->is_question) && observed_rejects(owner, ACCESS_READ) ? "refused"
-                                                                                      : NULL;
+    if ((!is_wanted && input->is_question) || !observed_rejects(owner, ACCESS_READ)) return NULL;
+    /* Beside the terminal, "refused" means that no process listens. */
+    return input->terminal ? "errors" : "refused";
 }
 
 static bool is_in_focus(const Cluster *self, SlotRun run)

@@ -81,6 +81,7 @@ static void draw_bar(Cluster *cluster, const Side *side)
 static void draw_columns(const Compact *self)
 {
     const Cluster *cluster = self->cluster;
+    if (compact_draw_plan(self)) return;
     if (!compact_draw_mesh(self)) draw_command(self);
     for (const Side *side = cluster->sides; side < cluster->sides + cluster->side_count; side++) {
         Rect gap = {side->rect.x - COMPACT_SIDE_GAP, side->rect.y, COMPACT_SIDE_GAP,

@@ -7,6 +7,7 @@
  *   compact_notes.c  the states of nodes, in words
  *   compact_keys.c   the keys of each node, and the pins at their slots
  *   compact_paths.c  the way from a key to its slot, owner and copy, in one line
+ *   compact_plan.c   the cluster that --cluster create proposes
  *   compact_mesh.c   the links of the cluster bus
  *   compact_tallies.c who has voted for a node, and who lists it; compact_tally_rows.c draws that
  *   compact_nodes.c  nodes with their labels and links
@@ -21,6 +22,7 @@
 #define COMPACT_LINE     19.0F /* of an address or a note */
 #define COMPACT_CARD     24.0F
 #define COMPACT_TALLY    33.0F
+#define COMPACT_HIGH     400.0F /* of the whole area */
 #define COMPACT_SIDE_GAP 28.0F
 
 /* Heights for the command. */
@@ -99,6 +101,12 @@ static inline const RevealedNode *compact_revealed(const Cluster *cluster, HostI
     return revealed ? &revealed->nodes[host] : NULL;
 }
 
+/* A failover in a low area, as on a phone, needs the room of redis-cli and of earlier keys. */
+static inline bool compact_is_crowded(const Cluster *cluster)
+{
+    return cluster->area.h < COMPACT_HIGH && cluster->input->terminal->subject.shows_votes;
+}
+
 static inline bool compact_is_down(const Cluster *cluster, HostId host)
 {
     return cluster_process(cluster, host)->status == PROCESS_DEAD;
@@ -120,6 +128,8 @@ bool compact_is_outside(const Cluster *cluster, HostId host);
 /* Adds the other members that list it, also by the ID that it had before a reset. */
 void compact_find_listers(const Cluster *cluster, HostId host,
                           uint64_t listers[BITSET_WORDS_HOSTS]);
+/* Whether no output has shown its role, or a replica of it. It then belongs to neither row. */
+bool compact_hides_role(const Cluster *cluster, const NodeBox *node);
 void compact_find_notes(Compact *self, uint32_t index); /* after its keys */
 void compact_add_note(NodeLabels *labels, Note note);
 
@@ -136,6 +146,11 @@ void compact_draw_pins(const Compact *self); /* after the arrows, which they avo
 
 void compact_draw_only_path(const Cluster *cluster, Rect row); /* if exactly one key has a pin */
 bool compact_draw_paths(const Cluster *cluster); /* with the command; false if that has no keys */
+
+/* --- compact_plan.c --- */
+
+/* In place of the empty nodes, while the tool waits for "yes"; false at other times. */
+bool compact_draw_plan(const Compact *self);
 
 /* --- compact_mesh.c --- */
 

@@ -82,7 +82,7 @@ static void regroup(Compact *self)
         is_loose[i] = is_outside || (node->look.role == NODE_WITHOUT_SLOTS &&
                                      old.columns[node->column].count == 1);
         self->is_unformed = self->is_unformed && is_outside;
-        has_pairs = has_pairs || node->row > 0;
+        has_pairs = has_pairs || (node->row > 0 && !old.input->terminal->revealed);
     }
     cluster->node_count = cluster->column_count = 0;
     for (uint32_t side = 0; side < old.side_count; side++) {
@@ -197,8 +197,10 @@ static bool place_rows(Compact *self)
         side->rect = (Rect){side->rect.x, bar.y, side->rect.w, rows.bottom - bar.y};
         side->rows = rows;
     }
-    for (uint32_t i = 0; i < cluster->node_count; i++)
-        cluster->nodes[i].rect.y = rows.y[cluster->nodes[i].row];
+    for (NodeBox *node = cluster->nodes; node < cluster->nodes + cluster->node_count; node++) {
+        bool is_between = cluster->row_count > 1 && compact_hides_role(cluster, node);
+        node->rect.y = is_between ? floorf((rows.y[0] + rows.y[1]) / 2) : rows.y[node->row];
+    }
     return true;
 }
 
@@ -236,7 +238,9 @@ static bool addresses_replica(const Cluster *cluster, uint32_t column)
 static bool suits_command(const Compact *self)
 {
     uint32_t hops = self->cluster->input->terminal->command.count;
-    if (self->style.command < COMMAND_LANES || hops == 0 || self->shows_workload) return true;
+    if (self->style.command < COMMAND_LANES || self->shows_workload) return true;
+    if (compact_is_crowded(self->cluster) && self->tally_count > 0) return false;
+    if (hops == 0) return true;
     if (self->style.is_flat && hops > 1 && self->tally_count > 0) return false; /* too crowded */
     if (self->style.is_flat && addresses_replica(self->cluster, UINT32_MAX)) return false;
     return hops == 1 || self->style.command > COMMAND_LANES;
@@ -256,13 +260,27 @@ static bool are_owners_below_their_slots(const Cluster *cluster)
     return bar.has_funnels && !bar.is_texture;
 }
 
-/* An arrow from behind the range of another node would seem to assign it, so the bar then stands below the nodes. */
+static bool has_cut(const Cluster *cluster)
+{
+    for (uint32_t i = 0; cluster->model->state.rules.count > 0 && i < cluster->node_count; i++) {
+        for (uint32_t k = 0; k < i; k++) {
+            if (!model_reachable(cluster->model, cluster->nodes[k].look.host,
+                                 cluster->nodes[i].look.host))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* An arrow from behind the range of another node would seem to assign it, so the bar then stands below the nodes.
+ * With a workload it always does, so that it stays in place while nodes come and go. */
 static void choose_bar_place(Compact *self)
 {
     Cluster *cluster = self->cluster;
     Side *side = &cluster->sides[0];
-    if (side->bar.h <= 0 || cluster->side_count > 1 || cluster->model->state.rules.count > 0 ||
-        cluster->input->terminal->revealed || are_owners_below_their_slots(cluster))
+    if (side->bar.h <= 0 || cluster->side_count > 1 || has_cut(cluster) ||
+        cluster->input->terminal->revealed ||
+        (!self->shows_workload && are_owners_below_their_slots(cluster)))
         return;
     float rise = side->bar.h + self->style.pins + floorf(self->style.funnel / 2);
     for (uint32_t i = 0; i < cluster->node_count; i++) cluster->nodes[i].rect.y -= rise;

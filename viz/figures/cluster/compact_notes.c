@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/bands.h"
+#include "viz/figures/input/outcomes.h"
 
 #define RECENT_RECORDS 256U
 
@@ -72,6 +73,13 @@ bool compact_is_outside(const Cluster *cluster, HostId host)
            (!compact_is_down(cluster, host) || cluster->model->shards.count == 0);
 }
 
+bool compact_hides_role(const Cluster *cluster, const NodeBox *node)
+{
+    const RevealedNode *revealed = compact_revealed(cluster, node->look.host);
+    return revealed && !(revealed->flags & (FLAG_PRIMARY | FLAG_REPLICA)) &&
+           cluster->columns[node->column].count == 1;
+}
+
 /* --- notes --- */
 
 static Note flag_note(uint16_t flags)
@@ -124,7 +132,7 @@ static Note owner_note(const Cluster *cluster, HostId host)
     if (write != RESULT_SERVED) return (Note){TONE_HARM, {{"refuses writes"}, {"no writes"}}};
     const FigureSubject *subject = &cluster->input->terminal->subject;
     if (cluster->model->migration.nodes.count == 0 || subject->shows_votes ||
-        subject->shows_members || subject->names_keys)
+        subject->shows_members || (subject->names_keys && !outcomes_exist(cluster->input)))
         return (Note){0};
     return (Note){TONE_PLAIN,
                   {bands_text("%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s"),
@@ -224,6 +232,8 @@ void compact_find_notes(Compact *self, uint32_t index)
         look.role == NODE_REPLICATES && (state.tone == TONE_PLAIN || state.tone == TONE_HARM);
     compact_add_note(labels, is_cause ? manual : state);
     compact_add_note(labels, is_cause ? state : manual);
+    if (compact_hides_role(cluster, &cluster->nodes[index]))
+        compact_add_note(labels, (Note){TONE_PLAIN, {{"role?"}}});
     HostId primary = cluster_primary_of(cluster, look.host);
     if (primary != HOST_NONE && !look.is_down && cluster_link_is_up(cluster, look.host) &&
         is_forgotten(cluster, look.host))

@@ -176,15 +176,21 @@ void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, flo
     }
 }
 
+static bool is_current(const FigureInput *input, const Redirect *redirect)
+{
+    const Model *model = input->model;
+    return redirect->seq >= model->operation.seq &&
+           redirect->seq >= input->terminal->subject.begun && redirect->by < model->hosts.count &&
+           redirect->to < model->hosts.count;
+}
+
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row)
 {
     const Model *model = input->model;
     uint32_t count = array_until(&input->index->redirects, model->state.seq);
     if (count == 0) return;
     const Redirect *last = &input->index->redirects.items[count - 1];
-    if (last->seq < model->operation.seq || last->seq < input->terminal->subject.begun ||
-        last->by >= model->hosts.count || last->to >= model->hosts.count)
-        return;
+    if (!is_current(input, last)) return;
     char text[OBJECT_TEXT_SIZE], lead[OBJECT_TEXT_SIZE];
     snprintf(lead, sizeof(lead), "%s redirected:", model->state.hosts.items[last->by].name);
     snprintf(text, sizeof(text), "%s %u %s", last->ask ? "ASK" : "MOVED", last->slot,
@@ -199,4 +205,57 @@ void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row
     diagram_label(diagram, (Point){row.x, y}, style, "%s", lead);
     diagram_pill(diagram, pill, (Point){row.x + width, y})->kind =
         OBJECT_LABEL; /* it needs no transition */
+}
+
+const Redirect *outcomes_last_ask(const FigureInput *input)
+{
+    for (uint32_t i = array_until(&input->index->redirects, input->model->state.seq); i-- > 0;) {
+        const Redirect *redirect = &input->index->redirects.items[i];
+        if (!is_current(input, redirect)) break;
+        if (redirect->ask && redirect->client < input->model->hosts.count) return redirect;
+    }
+    return NULL;
+}
+
+/* The client, an arrow with the request, and the node. Returns the rest of the row. */
+static Rect draw_hop(Diagram *diagram, const Model *model, const Redirect *ask, uint32_t number,
+                     Rect row)
+{
+    const float node_size = 28;
+    NodeLook look = figure_node_look(model, number == 1 ? ask->by : ask->to);
+    float y = rect_center(row).y;
+    Rect name = rect_take_left(&row, 48), way = rect_take_left(&row, 212),
+         place = rect_take_left(&row, diagram_node_width(diagram, look, node_size) + 10);
+    Point ends[] = {{way.x, y}, {rect_right(way), y}};
+    TextStyle style = {TEXT_SIZE_DENSE, .weight = WEIGHT_BOLD};
+    const char *client = model->state.hosts.items[ask->client].name;
+    diagram_label(diagram, (Point){name.x, y}, style, "%s",
+                  diagram_text_width(diagram, style, client) < name.w ? client : "app");
+    diagram_arrow(diagram, 0, ends, ARRAY_LENGTH(ends), (ArrowStyle){.width = 2})->kind =
+        OBJECT_SHAPE;
+    diagram_pill(diagram,
+                 (PillLook){.text = number == 1 ? "request" : "ASKING + retry",
+                            .number = number,
+                            .size = TEXT_SIZE_DENSE,
+                            .height = 26},
+                 (Point){way.x + 10, y})
+        ->kind = OBJECT_LABEL;
+    DiagramObject *node = diagram_node(diagram, look, rect_center(place), node_size);
+    node->kind = OBJECT_SHAPE;
+    node->id += 1;
+    return row;
+}
+
+void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room)
+{
+    const Model *model = input->model;
+    const Redirect *ask = outcomes_last_ask(input);
+    char text[OBJECT_TEXT_SIZE];
+    snprintf(text, sizeof(text), "ASK %u %s", ask->slot, model->state.hosts.items[ask->to].name);
+    PillLook pill = {.kind = PILL_ASK, .text = text, .size = TEXT_SIZE_DENSE, .height = 24};
+    diagram_focus(diagram, true);
+    Rect rest = draw_hop(diagram, model, ask, 1, rect_take_top(&room, room.h / 2));
+    if (diagram_pill_width(diagram, pill) > rest.w) pill.text = "ASK";
+    diagram_pill(diagram, pill, (Point){rest.x, rect_center(rest).y})->kind = OBJECT_LABEL;
+    draw_hop(diagram, model, ask, 2, room);
 }

@@ -4,7 +4,8 @@
 
 #include "viz/figures/input/input.h"
 
-#define OUTCOMES_HEIGHT 46.0F /* a lower row has no marks */
+#define OUTCOMES_HEIGHT     46.0F /* a lower row has no marks */
+#define OUTCOMES_ASK_HEIGHT 62.0F
 
 typedef struct Outcomes {
     uint64_t redirects, errors; /* the trace does not count the redirects of real clients */
@@ -22,5 +23,8 @@ HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WOR
 void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title);
 /* The last redirect since the last operation began, unless that was before the goal of a lab. */
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
+/* The last ASK of the same period, or NULL; and its two hops, one in each row. */
+const Redirect *outcomes_last_ask(const FigureInput *input);
+void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room);
 
 #endif

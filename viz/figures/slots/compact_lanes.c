@@ -298,9 +298,12 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
     if (outcomes_exist(input)) {
         screen =
             outcomes_draw(diagram, input, rect_take_top(&room, is_high ? OUTCOMES_HEIGHT : 30));
-        Rect row = rect_take_top(&room, is_high ? 36 : 6);
-        rect_take_left(&row, screen.w + 24);
-        if (is_high) outcomes_draw_redirect(diagram, input, row);
+        Rect row = rect_take_top(&room, is_high ? OUTCOMES_ASK_HEIGHT + 4 : 6);
+        bool has_ask = is_high && outcomes_last_ask(input);
+        rect_take_left(&row, has_ask ? 10 : screen.w + 24);
+        rect_take_top(&row, 4);
+        if (has_ask) outcomes_draw_ask(diagram, input, row);
+        else if (is_high) outcomes_draw_redirect(diagram, input, row);
     }
     Rect map = rect_take_top(&room, is_high && screen.w > 0 ? 26 : 0);
     lay_out(&layout, diagram, room);

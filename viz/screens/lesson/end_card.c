@@ -1,6 +1,7 @@
 /* end_card.c -- after the last beat: the takeaways, the learner's work, and where to go next. */
 #include "viz/screens/lesson/parts.h"
 
+#include "sim/base/scan.h"
 #include "sim/trace/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/transform.h"
@@ -46,7 +47,7 @@ static const DiagramObject *find_named(const Diagram *still, const char *name)
     return found;
 }
 
-/* Draws the object of a row into `parts`, anywhere. A word that the still lacks becomes a key. */
+/* Draws the object of a row into `parts`, anywhere. A word that the still lacks becomes a redirect or a key. */
 static void add_part(Diagram *parts, const Diagram *still, const Model *model,
                      const PictureRow *row)
 {
@@ -66,6 +67,10 @@ static void add_part(Diagram *parts, const Diagram *still, const Model *model,
     } else if (is_actor) {
         ClientLook look = figure_client_look(model, host);
         diagram_client(parts, look, (Rect){0, 0, diagram_client_width(parts, look), CLIENT_HEIGHT});
+    } else if (scan_starts(slice_of(word.chars), "MOVED ")) {
+        diagram_pill(parts, (PillLook){.kind = PILL_REPLY, .text = word.chars}, (Point){0, 0});
+    } else if (scan_starts(slice_of(word.chars), "ASK ")) {
+        diagram_pill(parts, (PillLook){.kind = PILL_ASK, .text = word.chars}, (Point){0, 0});
     } else {
         KeyLook look = {.host = HOST_NONE, .name = word.chars};
         diagram_key(parts, look, (Rect){0, 0, diagram_key_width(parts, look), KEY_HEIGHT});

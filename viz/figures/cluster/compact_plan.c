@@ -1,0 +1,139 @@
+/* compact_plan.c -- the cluster that --cluster create proposes, read from its output; see compact.h. */
+#include "viz/figures/cluster/compact.h"
+
+#include "sim/base/scan.h"
+#include "sim/trace/record.h"
+#include "viz/terminal/event.h"
+
+#include <math.h>
+#include <string.h>
+
+#define PLAN_CELL   56.0F  /* the least width for a node with its port */
+#define PLAN_HEIGHT 330.0F /* at most */
+
+typedef struct PlannedNode {
+    HostId host, primary; /* HOST_NONE: it becomes a primary, with these slots */
+    uint16_t first, last;
+} PlannedNode;
+
+typedef struct CreationPlan {
+    PlannedNode nodes[CLUSTER_NODES_MAX];
+    uint32_t count;
+} CreationPlan;
+
+/* The host whose node ID the line has. */
+static HostId host_in(const TraceState *state, Slice line)
+{
+    for (uint32_t i = 0; i < state->nodes.count; i++) {
+        char id[NODE_ID_SIZE + 1] = {0};
+        memcpy(id, state->nodes.items[i].id, NODE_ID_SIZE);
+        if (scan_has(line, id)) return state_host_of(state, (NodeId)i);
+    }
+    return HOST_NONE;
+}
+
+static uint16_t slot_after(Slice line, const char *mark)
+{
+    uint32_t slot = 0;
+    for (uint32_t at = scan_until(line, 0, mark) + 1; scan_at(line, at, SCAN_DIGITS); at++)
+        slot = slot * 10 + (uint32_t)(line.chars[at] - '0');
+    return (uint16_t)(slot % SLOT_COUNT);
+}
+
+static void read_line(CreationPlan *plan, const Cluster *cluster, Slice line)
+{
+    HostId host = host_in(&cluster->model->state, line);
+    if ((scan_starts(line, "M: ") || scan_starts(line, "S: ")) && cluster_node(cluster, host) &&
+        plan->count < CLUSTER_NODES_MAX)
+        plan->nodes[plan->count++] = (PlannedNode){host, .primary = HOST_NONE};
+    if (plan->count == 0) return;
+    PlannedNode *node = &plan->nodes[plan->count - 1];
+    if (scan_starts(line, "   replicates ")) node->primary = host;
+    if (!scan_starts(line, "   slots:[")) return;
+    node->first = slot_after(line, "[");
+    node->last = slot_after(line, "-");
+}
+
+static CreationPlan read_plan(const Cluster *cluster)
+{
+    CreationPlan plan = {0};
+    Records records =
+        figure_records(cluster->input, TRACE_TERMINAL, cluster->input->terminal->command.tool_seq);
+    TraceRecord record;
+    while (records_take_first(&records, &record)) {
+        TerminalEvent event = terminal_event(&record);
+        for (uint32_t at = 0; slice_is(event.kind, "output") && at < event.text.size;) {
+            uint32_t end = scan_until(event.text, at, "\n");
+            read_line(&plan, cluster, (Slice){event.text.chars + at, end - at});
+            at = end + 1;
+        }
+    }
+    return plan;
+}
+
+static uint32_t count_followers(const CreationPlan *plan, HostId primary)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < plan->count; i++) count += plan->nodes[i].primary == primary;
+    return count;
+}
+
+static void draw_member(const Cluster *cluster, const PlannedNode *node, Point center, float size)
+{
+    Diagram *diagram = cluster->diagram;
+    NodeLook look = figure_node_look(cluster->model, node->host);
+    look.shard = SHARD_NONE;
+    if (node->primary != HOST_NONE) look.role = NODE_REPLICATES;
+    uint32_t outline = diagram_node(diagram, look, center, size)->first;
+    diagram->list.items.items[outline].stroke.dash = (Dash){7, 5, 0};
+    figure_draw_address(diagram, cluster->input, node->host,
+                        (Point){center.x, center.y + (size + COMPACT_LINE) / 2 + 2},
+                        (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .width = PLAN_CELL});
+}
+
+static void draw_shard(const Cluster *cluster, const CreationPlan *plan, const PlannedNode *primary,
+                       Rect room)
+{
+    Rect column = range_rect(room, primary->first, primary->last);
+    diagram_range(cluster->diagram,
+                  (RangeLook){primary->host, primary->first, primary->last, SHARD_NONE,
+                              .state = RANGE_PLANNED, .align = ALIGN_CENTER},
+                  rect_take_top(&column, 28));
+    float size = fminf(cluster->node_size, fmaxf(floorf(column.h / 5), 28));
+    Point top = {rect_center(column).x, column.y + column.h / 16 + size / 2};
+    draw_member(cluster, primary, top, size);
+    for (uint32_t i = 0, placed = 0; i < plan->count; i++) {
+        const PlannedNode *node = &plan->nodes[i];
+        if (node->primary != primary->host) continue;
+        Rect cell = rect_column(column, placed++, count_followers(plan, primary->host), 0);
+        Point at = {rect_center(cell).x, rect_bottom(cell) - COMPACT_LINE - size / 2 - 2};
+        diagram_link(cluster->diagram, node->host, SHARD_NONE,
+                     (Point){top.x, top.y + size / 2 + COMPACT_LINE + 3},
+                     (Point){at.x, at.y - size / 2 - 1}, false);
+        draw_member(cluster, node, at, size);
+    }
+}
+
+bool compact_draw_plan(const Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    const TerminalHops *command = &cluster->input->terminal->command;
+    if (!self->is_unformed || !command->tool_is_running || command->is_running ||
+        strcmp(command->tool, "create") != 0)
+        return false;
+    CreationPlan plan = read_plan(cluster);
+    uint32_t primaries = count_followers(&plan, HOST_NONE), replicas = plan.count - primaries;
+    if (primaries == 0 ||
+        (float)(primaries > replicas ? primaries : replicas) * PLAN_CELL > cluster->area.w)
+        return false;
+    Rect room = rect_inset(cluster->area, 0, fmaxf(cluster->area.h - PLAN_HEIGHT, 0) / 2);
+    diagram_focus(cluster->diagram, true);
+    diagram_label(cluster->diagram, rect_center(rect_take_top(&room, room.h / 7)),
+                  (TextStyle){18, WEIGHT_BOLD, .align = ALIGN_CENTER},
+                  "The plan: %u %s, %u replica%s", primaries,
+                  primaries == 1 ? "primary" : "primaries", replicas, replicas == 1 ? "" : "s");
+    for (uint32_t i = 0; i < plan.count; i++) {
+        if (plan.nodes[i].primary == HOST_NONE) draw_shard(cluster, &plan, &plan.nodes[i], room);
+    }
+    return true;
+}
