@@ -24,7 +24,7 @@ end
 ---@param index integer
 local function begin_task(self, index)
   local task = self.tasks[index]
-  self.index, self.task, self.shown, self.verdict, self.entered = index, task, {}, verdicts.of(), nil
+  self.index, self.task, self.shown, self.verdict, self.entered, self.partial_proof = index, task, {}, verdicts.of(), nil, nil
   show(self, "task", "text\t" .. task.text .. (task.is_evidence and "\nevidence\ttrue" or "") .. (task.is_concealed and "\nconcealed\ttrue" or ""))
 end
 
@@ -59,7 +59,7 @@ end
 
 ---@param self table
 local function show_feedback(self)
-  local verdict = self.answer or self.verdict
+  local verdict = self.answer or not self.verdict.text and self.partial_proof or self.verdict
   local flags = (verdict.kind == "miss" and "" or "\ngood\ttrue") .. (verdict.ends_task and "\nprevious\ttrue" or "")
   show(self, "feedback", verdict.text and "text\t" .. verdict.text .. flags or "")
 end
@@ -76,8 +76,9 @@ end
 ---@param line string
 ---@return table verdict
 local function judge_evidence(self, line)
+  local printed = line:match "%f[%d]1(:[MSC] %d.*)" or line -- in stored work, a log line may have the process ID 1
   for i = #self.input.lines, self.earlier_lines + 1, -1 do
-    if self.input.lines[i].output:find(line, 1, true) then
+    if self.input.lines[i].output:find(printed, 1, true) then
       local result = self.task.check(line, self.input.lines[i]) or verdicts.miss "This line does not show it. Try another line, or another command."
       return verdicts.of(type(result) == "string" or result) -- the result of line:match
     end
@@ -92,6 +93,7 @@ local function take_evidence(self)
   self.selected = nil
   if not self.task.is_evidence then return end
   self.answer = judge_evidence(self, line)
+  if self.answer.kind == "progress" then self.partial_proof = self.answer end
   if self.answer.kind ~= "met" then return end
   self.answer = verdicts.progress(hints.resolve(self.task.why, self.input) or "Correct.")
   self.answer.ends_task = true
@@ -137,7 +139,8 @@ end
 ---@return boolean is_met
 ---@return string text the explanation, or the reason of the failure
 function attempt.run(self)
-  self.input, self.earlier_lines = typed.new(), #session.history - self.skipped
+  if self.tasks[1].is_concealed then self.skipped = #session.history end -- those lines preceded the fault
+  self.input, self.earlier_lines = typed.ahead(self.skipped), #session.history - self.skipped
   if self.tasks[1].is_concealed and session.history[1] then transcript.note("--- " .. self.name .. ": the output above is out of date ---") end
   begin_task(self, 1)
   show_state(self)

@@ -40,6 +40,17 @@ function typed.update(self, skipped)
   return #self.lines > before
 end
 
+---Lines that were typed before the goal began can meet it, but none of them is `last`, so they get no feedback.
+---@param skipped integer
+---@return LabTyped
+function typed.ahead(skipped)
+  local self = typed.new()
+  local none = self.last
+  typed.update(self, skipped)
+  self.last = none
+  return self
+end
+
 ---How many of the first `lines` were the last ones typed.
 ---@param self LabTyped
 ---@param lines string[]

@@ -24,7 +24,7 @@ static void read_lab(Learner *learner, const TraceLAB *lab)
 {
     static const char *const phases[] = {"prepare", "goal", "met", "failed", "end"};
     bool is_task = is(lab->kind, "task"),
-         is_feedback = is(lab->kind, "feedback") || is(lab->kind, "failed");
+         is_feedback = is(lab->kind, "feedback") || is(lab->kind, "failed") || is(lab->kind, "met");
     PictureRow row;
     for (uint32_t i = 0; i < ARRAY_LENGTH(phases); i++) {
         if (is(lab->kind, phases[i])) learner->phase = (LearnerPhase)i;
@@ -146,6 +146,8 @@ bool learner_step(Learner *learner, const char *step)
     if (is(verb, "solve")) return act(learner, LAB_SOLVE) && continue_when_met(learner);
     if (is(verb, "met")) return continue_when_met(learner);
     if (is(verb, "feedback")) return reads(learner, LEARNER_WORKING, rest);
+    if (is(verb, "silent")) return learner->feedback.size == 0;
+    if (is(verb, "why")) return reads(learner, LEARNER_MET, rest);
     if (is(verb, "failed")) return reads(learner, LEARNER_FAILED, rest);
     if (is(verb, "idle"))
         return pass(learner, strtoul(rest, NULL, 10) * SIM_SEC) &&

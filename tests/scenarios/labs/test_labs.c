@@ -1,10 +1,13 @@
 /* test_labs.c -- plays the labs of the course, with solutions and mistakes, from the files NAME.txt beside this one.
  *
  *   == TITLE        begins a play; one that begins with =+ runs only with THOROUGH or LABS_SEEDS
+ *   =7 TITLE        begins a play only for Redis 7.0
  *   $ LINE          types it; <EXPRESSION> is replaced by its value in Lua
  *   select TEXT     offers the first line of the last output that has this text as evidence
  *   lua CODE        runs it
  *   feedback TEXT   the goal stays open, with this in its feedback
+ *   silent          there is no feedback
+ *   why TEXT        the goal is met, with this in its explanation
  *   failed TEXT     the goal fails, with this in its reason
  *   idle SECONDS    the goal is still open after this time
  *   met             the goal is met, and the learner continues
@@ -20,6 +23,7 @@
 
 #include <glob.h>
 #include <stdio.h>
+#include <string.h>
 
 void test_labs_suite(void);
 
@@ -44,6 +48,7 @@ static void play_all(const char *lab, uint64_t seed, const char *profile)
     for (int line = 1; fgets(step, sizeof(step), plays); line++) {
         step[strcspn(step, "\n")] = '\0';
         if (step[0] == '=') is_playing = step[1] == '=' || seed_count() > 0;
+        if (strncmp(step, "=7", 2) == 0) is_playing = strcmp(profile, "redis-7.0") == 0;
         if (!is_playing || step[0] == '\0') continue;
         if (step[0] == '=') {
             learner_close(&learner);
