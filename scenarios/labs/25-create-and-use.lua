@@ -85,8 +85,8 @@ end
 local function obstacle(last)
   local verdict, line = missing_part()
   if verdict then return verdict, line end
-  local slot, port = last.error:match "^MOVED (%d+) .*:(%d+)$"
-  if slot then return lab.progress("%s does not own slot %s, and did nothing. Repeat the command on port %s.", last.node, slot, port) end
+  local slot = last.error:match "^MOVED (%d+)"
+  if slot then return lab.progress("%s does not own slot %s, and did nothing. Read its reply: where must the command go?", last.node, slot) end
 end
 
 local function wrong_value(last, key, value)
@@ -101,7 +101,7 @@ goal {
   "Six empty nodes run on 127.0.0.1, ports 7000 to 7005. Make them a cluster of three primaries, each with one replica.",
   shows = "members",
   hints = { "The nodes must meet, divide the 16,384 slots, and pair up. `redis-cli --cluster` does all three; try `redis-cli --cluster help`.",
-    "Use `redis-cli --cluster create` with all six addresses, such as `127.0.0.1:7000`, and `--cluster-replicas 1`. Then answer `yes`." },
+    "Use `redis-cli --cluster create`, six addresses such as `127.0.0.1:7000`, and `--cluster-replicas 1`. Then answer `yes`." },
   solution = CREATE .. "\nyes",
   check = function(typed)
     if stopped_node() or first_node(function(node) return node:slots() > 0 or node:info().cluster_known_nodes > 1 end) then
@@ -226,14 +226,14 @@ local function after_failover(typed, owner)
   if not lab.value "cart:mia" then return lab.failed("%s has taken over, but it does not have `cart:mia`.", owner) end
   local line = cli(owner, "get cart:mia")
   if #typed.requests > early_requests and typed.last.node == victim then
-    return lab.miss("%s is down, so it cannot even redirect you. Connect to a running node, such as port %d.", victim, owner.port), line
+    return lab.miss("%s is down, so it cannot even redirect you. Connect to any running node with `redis-cli -c`.", victim), line
   end
-  if typed.last.error:find "^MOVED" then return lab.progress("The slot has a new owner. Ask it on port %d, or use `redis-cli -c`.", owner.port), line end
+  if typed.last.error:find "^MOVED" then return lab.progress "`MOVED` names the new owner. Ask that node, or use `redis-cli -c`.", line end
   if first_node(function(node) return node:status() == "running" and node:owner(MIA) == victim end) then
     return lab.waiting("0s", "%s is a primary now, and announces its slots to the other nodes.", owner)
   end
   if was_ordered(typed) then return lab.progress("%s has replaced %s. Now ask a running node for the cart.", owner, victim), line end
-  return lab.progress("%s has replaced %s, whose unserved slots caused `CLUSTERDOWN` on all nodes. Now get the cart.", owner, victim), line
+  return lab.progress("%s has replaced %s by winning an election. Now get the cart.", owner, victim), line
 end
 
 goal {
@@ -266,6 +266,9 @@ goal {
   end,
 }
 
-takeaway { "Clients follow MOVED.", "A node never forwards a command. It names the owner.", "cart:zoe", c:owner(ZOE) }
-takeaway { "One command, one slot.", "Give keys the same hash tag if you use them together.", "user:{zoe}", "cart:{zoe}" }
-takeaway { "Keep several addresses.", "After a crash, only a running node can name the new owner.", victim, c:owner(MIA) }
+local zoe_owner = c:owner(ZOE) or n2
+takeaway { "Clients follow MOVED.", "A node never forwards a command. It names the owner.",
+  zoe_owner == n2 and nodes[3] or n2, "MOVED " .. zoe_owner.name, zoe_owner }
+takeaway { "One command, one slot.", "Give keys the same hash tag if you use them together.", "user:{zoe}", "cart:{zoe}", c:owner(slot_of "{zoe}") }
+takeaway { "Keep several addresses.", "After a crash, only a running node can name the new owner.",
+  victim, first_node(function(node) return node:status() == "running" and node ~= c:owner(MIA) end) or victim, ("MOVED %s"):format(c:owner(MIA) or victim) }
