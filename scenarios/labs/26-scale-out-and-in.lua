@@ -64,8 +64,11 @@ local function rule(typed)
     if node:slots() == 0 then return lab.failed("%s has lost all its slots, but it must remain a primary.", node) end
   end
   local wrong_id = typed.last.tool and typed.last.output:match "No such %a+ %a+ (%S+)"
+    or typed.last.output:match "specified node %((.-)%) is not known"
   if wrong_id and #wrong_id ~= 40 then
-    return lab.miss "Redis knows no names such as `n7`. Give the node's whole ID, 40 characters: click the node, or copy it from `CLUSTER NODES`."
+    local mistake = wrong_id:find "^n%d$" and ("Redis knows no names such as `%s`"):format(wrong_id)
+      or (wrong_id:find ":%d+$" or wrong_id:find "^700%d$") and "That is an address, not a node ID" or "That is not a whole node ID"
+    return lab.miss("%s. Run the command again with the ID, 40 characters: click the node, or copy it from `CLUSTER NODES`.", mistake)
   end
 end
 
@@ -133,7 +136,7 @@ goal {
     if n7:slots() > 0 then return lab.miss "n7 already owns slots, and has the only copy of their keys. Add its replica now." end
     return not_added(n8, typed.last)
   end,
-  why = "n8 now copies every key that n7 receives. That is why the replica comes before the slots: from the first slot on, n8 can replace n7 after a crash.",
+  why = "The replica comes before the slots, so that n8 copies keys as they reach n7. It copies asynchronously: a crash of n7 can still lose the newest ones.",
 }
 members[#members + 1] = n8
 
@@ -157,6 +160,7 @@ end)
 goal {
   ("Give n7 a quarter of the slots, about 4,096. Watch the redirects when slot %d moves: it has %d busy keys, tagged `%s`.")
     :format(slot_of(TAG), TAGGED_KEYS, TAG),
+  keys = { TAG .. 1 },
   hints = { "Slots move with their keys while the cluster serves them. `--cluster reshard` asks what to move, and `--cluster rebalance` computes it.",
     "Run `redis-cli --cluster reshard 127.0.0.1:7000`. Answer `4096`, the ID of n7, `all` and `yes`." },
   solution = tool "rebalance 127.0.0.1:7000 --cluster-use-empty-masters",
@@ -167,14 +171,13 @@ goal {
     if slots > 4096 then return lab.miss("n7 owns %d slots, %d too many. `--cluster rebalance` evens out the shares.", slots, slots - 4096) end
     if slots > 0 then return lab.progress("n7 owns %d of its 4,096 slots. Move %d more.", slots, 4096 - slots) end
     if typed.last.output:find "No rebalancing" then return lab.miss "`rebalance` ignores a primary without slots, unless you add `--cluster-use-empty-masters`." end
-    if typed.last.tool == "reshard" then return lab.miss "n7 has received nothing. Give its ID as the receiving node, and confirm with the whole word `yes`." end
+    if typed.last.tool == "reshard" then return lab.miss "The tool has ended, and n7 has received nothing. Run it again, with the ID of n7 as the receiver, and the whole word `yes`." end
   end,
   why = function()
     if shop.asked == 0 then
       return ("No request failed, and %d `MOVED` corrected the shop's map. There was no `ASK`, because no request met a half-moved slot."):format(shop.moved)
     end
-    return ("No request failed. The shop followed %d `ASK` for keys that had left a half-moved slot, and %d `MOVED` for slots with a new owner.")
-      :format(shop.asked, shop.moved)
+    return "No request failed. If a key had left its half-moved slot, the source replied `ASK`, and the shop retried at n7. Only `MOVED` changed its map."
   end,
 }
 is_busy = false
@@ -205,6 +208,10 @@ goal {
   end,
   why = function()
     if not n2:primary() then return "n2 owns no slots, so it can leave without an outage. Until then, it is still a member." end
+    if old_replica:primary() == n2:primary() then
+      return ("%s took the last slot of n2. To n2 and its replica %s, that looks like a failover, so both now follow %s. They are still members.")
+        :format(n2:primary(), old_replica, n2:primary())
+    end
     return ("%s took the last slot of n2. To n2, that looks like a failover, so it becomes a replica of the new owner. It is still a member."):format(n2:primary())
   end,
 }
@@ -213,6 +220,8 @@ members = those(members, function(node) return node ~= n2 and node ~= old_replic
 needed = members
 
 local ids = { [n2] = n2:id(), [old_replica] = old_replica:id() } -- CLUSTER RESET HARD changes an ID
+
+local forgetters = {} -- by node: a member that has forgotten it while others have not
 
 local function removal(node)
   local id = n1:nodes():find(ids[node], 1, true) and ids[node] or n1:sees(node) and node:id() or ids[node]
@@ -228,11 +237,14 @@ local function removal(node)
       listing[1], node), forget
   end
   if #listing < #members then
+    forgetters[node] = those(members, function(member) return not member:sees(node) end)[1]
     return lab.miss("%s still lists %s, and gossip brings it back after 60 s. Until then `del-node` fails; use `--cluster call ADDRESS cluster forget ID`.",
       listing[1], node),
       cli(node, "cluster reset\n") .. forget
   end
-  return nil, tool("del-node 127.0.0.1:7000 %s", node:id())
+  local verdict = forgetters[node] and lab.miss("%s is back: %s banned it for 60 s, then learned it again by gossip. `del-node` makes all forget it at once.",
+    node, forgetters[node])
+  return verdict, tool("del-node 127.0.0.1:7000 %s", node:id())
 end
 
 local last_listed = now()
@@ -257,5 +269,5 @@ goal {
 }
 
 takeaway { "Join, replicate, move.", "A new primary starts empty. Give it a replica, then slots.", n7, n8 }
-takeaway { "Slots move under load.", "But a large key blocks its node, and MGET can get TRYAGAIN.", shop, n7 }
+takeaway { "Slots move under load.", "Clients follow ASK during a move, and MOVED after it.", "ASK n7", "MOVED n7" }
 takeaway { "Empty it, then remove it.", "del-node makes every member forget the node. Stopping it does not.", n2, old_replica }
