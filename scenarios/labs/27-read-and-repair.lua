@@ -32,7 +32,7 @@ local function rule()
   for _, key in ipairs(KEYS) do
     if not first_node(function(node) return lab.value(key, node) end) then
       local restarted = first_node(function(node) return crashed[node] and node:slots() > 0 end)
-      if restarted then return lab.failed("%s came back as a primary without data, and its replica copied that: `%s` is lost. Promote the replica first.", restarted, key) end
+      if restarted then return lab.failed("%s came back as a primary without data, and its replica copied that: every key of the shard is lost. Promote first.", restarted) end
       return lost(key)
     end
   end
@@ -325,7 +325,8 @@ do -- A crash, with a replica that is configured not to replace its primary.
           if line:find "nofailover" then return true end
           return subject(line) == primary and lab.miss("That is the crashed primary, %s. Why does its replica not take over? Read the replica's flags.", primary)
         end,
-        why = ("Found: `nofailover` means that %s has `cluster-replica-no-failover yes`, so it starts no election."):format(replica) },
+        why = ("Found: %s has `cluster-replica-no-failover yes`, so it starts no election. Take your time: with validity factor 0, its copy never gets too old for one.")
+          :format(replica) },
     },
     ("%s has no data on its disk. Get all six nodes working, with no `nofailover` flag, and without losing a key."):format(primary),
     hints = { ("The order matters. If %s returns while it is still the primary, %s copies its empty data."):format(primary, replica),
@@ -336,7 +337,7 @@ do -- A crash, with a replica that is configured not to replace its primary.
       if primary:slots() > 0 then return serving() end
       if replica:primary() ~= primary then return lab.failed("%s is no longer a replica of %s, so it cannot replace it.", replica, primary) end
       if not replica:nodes():find "myself,slave,nofailover" or typed.last.node == replica and failover_option(typed.last) == "force" then
-        return lab.waiting("0s", "%s asks for votes. With the validity factor 0, its copy is never too old for that.", replica)
+        return lab.waiting("0s", "%s asks for votes.", replica)
       end
       if typed.last.reply == "OK" and typed.last.text:find "no%-failover" and typed.last.node ~= replica then
         return lab.miss("`CONFIG SET` changes only the node that gets it. Send it to %s, on port %d.", replica, replica.port)
@@ -367,16 +368,14 @@ do -- Two of the three primaries crash at once.
 
   local confirmed, taker = {}, replica_a
   local function confirm(line, command)
-    if lists_processes(command) then
-      return lab.progress("The list lacks both, but this line says nothing about them. What happens if you connect to ports %d and %d?", a.port, b.port)
-    end
+    if lists_processes(command) then return true end
     for _, node in ipairs { a, b } do
       if is_refusal(line, node) then
         confirmed[node] = true
-        return confirmed[a] and confirmed[b] or lab.progress("The machine itself refused port %d, and it has no firewall; a timeout would prove nothing. Now prove the same for %s.", node.port, node == a and b or a)
+        return confirmed[a] and confirmed[b] or lab.progress("1 of 2 proved: %s is dead, because its machine, which has no firewall, refused the connection. Now prove the same for %s.", node, node == a and b or a)
       end
     end
-    return lab.miss("A silent node may still run. Connect to ports %d and %d.", a.port, b.port)
+    return lab.miss("A silent node may still run. Connect to ports %d and %d, or list all processes with `ps`.", a.port, b.port)
   end
 
   local function has_checked_first(typed)
