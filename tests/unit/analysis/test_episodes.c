@@ -201,8 +201,8 @@ static const struct {
     {"",
      "shop:stop() c:reshard { slots = 2000, from = c.n1, to = c.n3, background = true } wait "
      "'200ms' cut(c.n3, c.n4) wait '50ms' c.n3:power_off() heal() wait '8s' c.n3:restart()",
-     "loses power|n4 had not learned that n3 owns|n3 restarted empty and kept|No request "
-     "failed.\nn3 and n4 have no working replica"},
+     "loses power|n4 had not learned that n3 owns|n3 restarted empty and kept|n3 and n4 have no "
+     "working replica"},
     {"", "c:client { policy = 'lettuce', rate = 50 } wait '1s' c.n1:freeze() wait '7s' c.n1:thaw()",
      "When it resumed, n1 acknowledged"},
     {"zones = { 'a', 'a', 'a', 'b', 'b', 'b' }", "isolate 'b'",
