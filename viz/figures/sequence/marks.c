@@ -179,7 +179,7 @@ const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant
 
 bool sequence_loses_write(const Sequence *self, const Track *track, const ValueChange *value)
 {
-    if (!figure_lists(self->input, "show", "lost") ||
+    if (!figure_lists(self->input, "show", "lost") || value == track->values.items ||
         (value->change != KEY_DROPPED && value->change != KEY_MIGRATED) ||
         value[-1].change != KEY_STORED)
         return false;
