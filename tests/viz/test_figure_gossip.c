@@ -332,13 +332,8 @@ static void the_not_claiming_bit_is_drawn_at_its_node(void)
         uint32_t beat;
         bool is_marked[N7];
     } rows[] = {
-        {8, {[N5] = true}},
-        {9, {[N5] = true}},
-        {11, {[N5] = true}},
-        {12, {false}},
-        {14, {[N1] = true, [N2] = true}},
-        {20, {[N1] = true, [N2] = true}},
-        {21, {[N1] = true}},
+        {8, {[N5] = true}},  {9, {[N5] = true}}, {11, {false}}, {12, {[N1] = true, [N2] = true}},
+        {17, {[N1] = true}},
     };
     static Bench bench;
     open_file(&bench, "scenarios/incidents/missing-slot.lua");
@@ -347,6 +342,8 @@ static void the_not_claiming_bit_is_drawn_at_its_node(void)
         for (HostId host = 0; host < (HostId)N7; host++)
             CU_ASSERT_EQUAL(diagram_find(still, OBJECT_FLAG, host, "unclaimed") != NULL,
                             rows[i].is_marked[host]);
+        CU_ASSERT_EQUAL(diagram_find(still, OBJECT_FLAG, N5, "no owner") != NULL,
+                        rows[i].beat == 11 || rows[i].beat == 12);
     }
     bench_close(&bench);
 }

@@ -458,6 +458,7 @@ static void a_pause_ends_where_the_claim_deletes_the_key(void)
     const Diagram *still = still_of_beat(&bench, 1);
     const DiagramObject *pause = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "paused");
     CU_ASSERT_PTR_NOT_NULL_FATAL(pause);
+    if (!pause) return;
     bool meets = false;
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *arrow = &still->objects.items[i];

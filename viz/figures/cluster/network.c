@@ -28,7 +28,9 @@ static void quorum_text(const Cluster *self, const Side *side, TextStyle style,
                         char text[OBJECT_TEXT_SIZE])
 {
     const Island *island = &self->model->islands.items[side->island];
-    const char *word = island->has_majority ? "Majority" : "Minority";
+    const char *word = island->has_majority                 ? "Majority"
+                       : 2 * island->voters == island->size ? "Half"
+                                                            : "Minority";
     for (int form = 0; form < 3; form++) {
         if (form == 2) snprintf(text, OBJECT_TEXT_SIZE, "%s", word);
         else

@@ -94,6 +94,7 @@ static void find_ignored_gossip(Lists *self)
         if (!entry || entry->left == 0 || record.seq < entry->seq ||
             !fact_gossip_names(self->input->model, &record, self->subject))
             continue;
+        if (entry->ignored && figure_has_actor(self->input, entry->gossiper)) continue;
         entry->ignored = record.seq;
         entry->gossiper = record.u.HEARTBEAT.from;
     }

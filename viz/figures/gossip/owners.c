@@ -148,10 +148,15 @@ static void draw_unclaimed(Diagram *diagram, const FigureInput *input, const Lin
                            uint32_t slot)
 {
     for (uint32_t i = 0; i < lineup->count; i++) {
-        if (!is_unclaimed(input, lineup->hosts[i], slot)) continue;
+        const TraceState *state = &input->model->state;
+        HostId host = lineup->hosts[i];
+        bool has_gap = state_runs_node(&state->hosts.items[host]) &&
+                       believed_owner(state, host, slot) == NODE_NONE;
+        if (!has_gap && !is_unclaimed(input, host, slot)) continue;
         Point at = rect_center(lineup_cell(lineup, i));
         at.y += lineup->node_size / 2 + MARK_OFFSET;
-        diagram_flag(diagram, lineup->hosts[i], FLAG_NOTICE, "unclaimed", at, ALIGN_CENTER);
+        diagram_flag(diagram, host, has_gap ? FLAG_HARM : FLAG_NOTICE,
+                     has_gap ? "no owner" : "unclaimed", at, ALIGN_CENTER);
     }
 }
 

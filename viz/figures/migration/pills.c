@@ -43,6 +43,8 @@ void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const E
                      .color = kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE});
     Exchange shown = *exchange;
     if (number) exchange_delimit_reply(&shown);
+    /* The messages between the nodes come before the reply to MIGRATE. */
+    if (request_is_word(request_word(exchange->command, 0), "migrate")) number = 0;
     draw_pill(diagram, (PillLook){reply, kind, shown.reply, .number = number ? number + 1 : 0},
               place, place->reply_pill, false);
 }
