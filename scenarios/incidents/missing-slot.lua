@@ -110,12 +110,12 @@ takeaway { "Old news can arrive last.", "TCP keeps the order only within one con
 
 local function show_owners() figure { "gossip", n2, n5, n1, show = { "owners", "unclaimed" }, slot = SLOT } end
 show_owners()
-beat "So *n5* expects a new owner, whose epoch may be lower. It marks the slot as **unclaimed**: it will accept any claim for it."
+beat "So *n5* expects to hear from a new owner. It marks the slot as **unclaimed**: another node may take it, with any epoch."
 
 backstage(function() wait(timeout + "1min") end)
 expect(c:converged(), "all nodes agree")
 show_owners()
-beat "Here is the defect: Redis 7.0 doesn't clear that mark. It even stays when *n2* crashes, and *n5* becomes the owner itself."
+beat "*n5* skips later heartbeats, as they match its list. Here is the defect: the mark even stays when *n5* replaces a crashed *n2*."
   local old_epoch = n2:epoch()
   crash_n2()
 
@@ -144,7 +144,7 @@ beat "*n5* no longer claims the slot, so now *n1* and *n2* mark it too. Marks ar
 
 local COUNT = "CLUSTER COUNTKEYSINSLOT " .. SLOT
 figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, hide = { "slots", "epochs", "operator" } }
-beat "With the slot, *n5* dropped Mia's cart from memory, and *n2* copied that. But *n5* wrote no DEL to its append-only file."
+beat "With the slot, *n5* dropped Mia's cart from memory, before its full copy to *n2*. But its append-only file has no DEL."
   expect(n5:call(COUNT) == 0 and n2:call(COUNT) == 0, "no node has the cart in memory")
 
 local function judge()
@@ -164,7 +164,7 @@ local function judge()
   return "The append-only file of *n5* still had the cart, and the node that took over in our test had no mark.", true
 end
 
-challenge { "repair", "End the errors and get Mia's cart back. It must also survive the next failover.",
+challenge { "repair", "A starting primary claims the free slots of its keys. Get Mia's cart back, so that it survives a failover.",
   limit = 2, solution = "dc", hint = "Which copy has never seen the deletion? And which marked node can take over?", judge = judge,
   moves = { { "On *n5*, `ADDSLOTS`", function() n5:call("CLUSTER", "ADDSLOTS", SLOT) end },
             { "Run `--cluster fix`", function() c:fix() end },
@@ -182,7 +182,7 @@ figure { "cluster", n5, n2, keys = { "cart:mia", "cart:zoe" }, disk = n5 }
 beat "We restart *n5*, quickly enough that *n2* doesn't take over. It loads the cart from its file, and *n2* copies it."
 
 local _, cart = figure { "evidence", { n5, log = true, only = "unassigned slot", last = 1 }, { shop, "GET cart:mia" } }
-beat "At its start, a primary claims any `unassigned` slot in which it has keys. So the gap closes, and the errors end."
+beat "*n5* finds a key in an `unassigned` slot, and claims that slot. The gap closes, and the errors end."
   expect(cart:find "tea" and c:converged() and c:states() == 6, "the slot and the cart are back")
 takeaway { "A slot is not its keys.", "After you close a gap, check that the data is there too.", n5 }
 

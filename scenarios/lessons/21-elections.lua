@@ -125,7 +125,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat "A voter can't tell if one has won. So it pauses for two node timeouts, or a rival could win the next epoch too."
+beat "A winner would need time to announce itself. So a voter pauses for two node timeouts, or a rival could win the next epoch too."
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."

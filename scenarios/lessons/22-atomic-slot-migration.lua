@@ -58,7 +58,7 @@ backstage(function()
 end)
 show_stream { "rules", "plan" }
 
-beat "**Atomic migration** copies the slot, then switches its owner. Redis added it in 8.4. We follow **Valkey**, a fork of Redis."
+beat "**Atomic migration** copies the slot, then switches its owner. We follow **Valkey**, a fork of Redis. Redis 8.4 has a similar method."
   migrate()
   reach(n4, "connects")
 
@@ -206,24 +206,28 @@ local function approach_grant()
   return now()
 end
 
-local function show_claim(span)
-  figure { "sequence", shop, n1, n4, keys = "cart:mia", show = { "grant", "lost" }, since = backstage(approach_grant), span = span }
+local function show_claim(span, since)
+  since = since or backstage(approach_grant)
+  figure { "sequence", shop, n1, n4, keys = "cart:mia", show = { "grant", "lost" }, since = since, span = span }
+  return since
 end
 
 show_claim "5s"
-beat "*n4* freezes for 3 s, with the grant on its way. Its claim still arrives within the pause, so *n1* redirects the waiting write."
+beat "*n4* freezes for 3 s, with the grant on its way. Its claim still arrives within the pause, so the waiting write is redirected to *n4*."
   reach(n1, "grants")
   spawn(freeze, "3s")
   expect(select(2, to_n1:call "SET cart:mia mug"):find "^MOVED", "the write is redirected")
+  expect(shop:connect(n4):call "SET cart:mia mug" == "OK", "n4 executes it")
   wait "1s"
 
-show_claim "16s"
+local late_start = show_claim "11500ms"
 beat "Again, but now *n4* freezes for 12 s. No claim arrives, so after ten seconds *n1* resumes and acknowledges `mug`."
   reach(n1, "grants")
   spawn(freeze, "12s")
   expect(shop:set("cart:mia", "mug") == "OK", "n1 acknowledges the write")
   wait "1s"
 
+show_claim("14500ms", late_start)
 beat "*n4* wakes, reads the grant, and claims the slot with `tea`. Its higher epoch wins, so *n1* deletes the acknowledged `mug`."
   wait "3s"
 takeaway { "The pause has a limit.", "A claim that arrives after it erases acknowledged writes.", n1, n4 }
@@ -246,6 +250,5 @@ local stuck, crashed = backstage(function()
   return first, branch { "n4 has lost power", harm = "If n1 waits, it waits for ever" }
 end)
 figure { "branches", stuck, crashed }
-beat "No deadline cures this, as even a prompt claim can get stuck. In these two replays, *n1* sees the same thing: silence."
+beat "No deadline cures this: in both replays, *n1* sees only silence. To be safe without waiting for ever, a quorum would have to decide."
 
-beat "A safe design needs consensus: a quorum accepts either the claim or its cancellation, never both. Valkey has no such vote."

@@ -54,7 +54,7 @@ figure { "branches", branch { "The request is stuck", note = "stock " .. stock()
 beat "Was the mug sold? The shop can't know. A stuck request and a stuck reply look the same to it."
 
 show_time(began, n1)
-predict { "The shop has given up on `DECR`. Then the link returns. What does *n1* do?", name = "late",
+predict { "The shop gave up; its connection is intact. The link returns. What does *n1* do?", name = "late",
   choices = { "Never gets it", "Rejects it", "Runs it once", "Runs it twice" }, answer = 3,
   why = { "The shop has stopped waiting, but its machine still holds the request, and resends it.",
           "A request carries no deadline. The timeout exists only in the shop.",

@@ -22,6 +22,9 @@ for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; d
 for script in partition growth branches timings; do passes "$root/tests/beats/$script.lua"; done
 for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nodes; done
 
+# One call of reveal postpones all other answers of a scenario to its end.
+holds "a lesson answers a question after its beat" test -z "$(grep -l "Back to the question" "$root"/tests/scenarios/golden/*.txt)"
+
 # The checks themselves can fail.
 cat >flawed.lua <<'END'
 local c = cluster { primaries = 3, formed = true }

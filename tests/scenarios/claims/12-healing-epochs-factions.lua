@@ -32,7 +32,7 @@ claim("are a quorum, and replace *n1* with *%s*.", function(winner)
   wait_until(function() return wins[1] end, "60s")
   return winner == wins[1].node and failures[1].time <= requests[1].time
 end)
-claim("but each election raises the epoch", function()
+claim("but an election takes an epoch above", function()
   local epoch = wins[1].epoch
   return epoch == find("n4"):epoch() and all_of("n1 n5 n6", function(node) return node:current_epoch() < epoch and node:owner(SLOT) == find "n1" end)
 end)

@@ -28,7 +28,7 @@ claim("we've delayed its copy of mug", function()
   wait "40ms"
   return find "n4":offset() < find "n1":offset()
 end)
-claim("We wait until *n4* has loaded its own", function()
+claim("*n4* is empty, so *n1* has the only copy", function()
   wait_until(function() return find "n4":replication() == "connected" end, "30s")
   wait "1ms"
   return last_of(copies, "n4").full and last_of(copies, "n4").time > last_of(started, "n4").time and find "n4":replication() == "connected"
