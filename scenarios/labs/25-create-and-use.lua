@@ -181,7 +181,7 @@ goal {
       if #last.words ~= 5 then return lab.miss "These keys are in different slots. Use two keys, each followed by one value." end
       local a, b = slot_of(last.words[2]), slot_of(last.words[4])
       return lab.miss("They are in slots %d and %d, %s. Give both keys the same hash tag, in braces.",
-        a, b, c:owner(a) == c:owner(b) and "which could later move apart" or "on different nodes")
+        a, b, c:owner(a) == c:owner(b) and "now on one node, but they could move apart" or "on different nodes")
     end
     if last.command == "MSET" or last.command == "SET" then return lab.miss "Store two different keys in one command: `MSET key value key value`." end
   end,

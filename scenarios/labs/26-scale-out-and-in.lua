@@ -177,7 +177,7 @@ goal {
     if shop.asked == 0 then
       return ("No request failed, and %d `MOVED` corrected the shop's map. There was no `ASK`, because no request met a half-moved slot."):format(shop.moved)
     end
-    return "No request failed. If a key had left its half-moved slot, the source replied `ASK`, and the shop retried at n7. Only `MOVED` changed its map."
+    return "No request failed. For a key that had moved, `ASK` sent the shop to n7 just once: the rest of that slot was still on the source."
   end,
 }
 is_busy = false
@@ -249,7 +249,7 @@ end
 
 local last_listed = now()
 goal {
-  ("Remove n2 and its former replica %s from the cluster. A member bans a forgotten node for only 60 s; both must stay out after that."):format(old_replica),
+  ("Remove n2 and its former replica %s from the cluster. Every member must forget them, and they must still be gone a minute later."):format(old_replica),
   shows = "members",
   hints = { "Each node has its own list of members. All must forget a node within 60 s, or gossip brings it back.",
     "Use `redis-cli --cluster del-node 127.0.0.1:7000 ID`, once for each of the two nodes." },
@@ -258,7 +258,7 @@ goal {
     local verdict, line = removal(old_replica)
     local n2_verdict, n2_line = removal(n2)
     if not line and not n2_line then
-      return now() - last_listed >= "75s" or lab.waiting("75s", "No member lists them now. Does gossip bring them back when the ban ends?")
+      return now() - last_listed >= "75s" or lab.waiting("75s", "No member lists them now. A forgotten node is banned for 60 s; does gossip bring them back then?")
     end
     last_listed = now()
     if verdict then return verdict, line end

@@ -116,7 +116,7 @@ end
 local function dead_end(reason)
   if not has_learner() then fail("goal %s fails with the lab's own solution: %s", shown(names[number]), reason) end
   local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- further proofs may be conditions of the repair
-  core.note("lab", 0, "failed", "text\t" .. reason .. " Use Restart goal" .. (has_diagnosed and "; you need not select lines again." or "."))
+  core.note("lab", 0, "failed", "text\t" .. reason .. " Use Restart goal" .. (has_diagnosed and ", then go straight to the repair." or "."))
   while true do core.sleep(3600 * duration.SECOND) end
 end
 

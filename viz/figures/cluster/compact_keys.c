@@ -70,7 +70,8 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     bool is_new = terminal->command.input_seq > 0 && state.seq > terminal->command.input_seq &&
                   state.change != KEY_INITIAL;
     if (key->is_pinned && terminal->subject.pin_count == 1) card->value = figure_text(state.value);
-    if (is_new) card->source = state.from;
+    /* A key that only faded in would appear after its copy. */
+    if (is_new) card->source = cluster_node(cluster, state.from) ? state.from : look.host;
     card->style = is_stranded(cluster, look, key->slot)    ? KEY_AT_RISK
                   : is_stale(cluster, key, state)          ? KEY_STALE
                   : is_new && look.role != NODE_REPLICATES ? KEY_HIGHLIGHTED
