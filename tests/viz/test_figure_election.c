@@ -198,6 +198,7 @@ static void a_living_suspect_is_drawn_as_it_is(void)
     const Diagram *still = still_of_beat(&bench, 12);
     CU_ASSERT(diagram_find(still, OBJECT_VOTER, N1, "suspects")->count < crossed);
     CU_ASSERT(still_has_text(still, "loses a link") && !still_has_text(still, "no reply"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_PILL, HOST_NONE, "PING"));
     CU_ASSERT(still_has_text(still_of_beat(&bench, 13), "no reply"));
     bench_close(&bench);
 }

@@ -233,6 +233,8 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
         if (failover->is_inside)
             arrow = (Arrow){ARROW_UNANSWERED, failover->observer, (HostId)i, 0, 0};
         if (!figure_is_voter(model, (HostId)i)) continue;
+        /* A single cut link has its own symbol, which an arrow would seem to pass. */
+        if (model->islands.count <= 1 && !model_reachable(model, arrow.from, arrow.to)) continue;
         if (!failover_flag(model, arrow.from, arrow.to)) {
             const HostModel *facts = &model->hosts.items[arrow.from];
             if (!waits_for_reply(facts) || figure_lists(input, "hide", "timers")) continue;

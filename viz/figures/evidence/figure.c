@@ -254,12 +254,16 @@ static void draw_line_of(const Evidence *self, const Line *line, Rect rect)
     TextStyle style = self->style;
     style.weight = line->is_heading ? WEIGHT_BOLD : WEIGHT_MEDIUM;
     style.color = line->is_heading || line->is_named ? diagram->colors.text : diagram->colors.text2;
-    if (strncmp(name.chars, error, strlen(error)) == 0) style.color = diagram->colors.danger_text;
+    bool is_error = strncmp(name.chars, error, strlen(error)) == 0;
+    if (is_error) style.color = diagram->colors.danger_text;
     Point at = {rect.x + indent_of(self, line), rect_center(rect).y};
-    if (has_chip(self, line))
-        draw_actor(self, line->host,
-                   (Point){at.x - PADDING - actor_width(self, line->host, CHIP_SIZE) / 2, at.y},
-                   CHIP_SIZE);
+    float half = actor_width(self, line->host, CHIP_SIZE) / 2, chip_x = at.x - PADDING - half;
+    /* In front of a redirect, the node that it names would seem to be its sender. */
+    if (is_error && row_count(self, line) == 1) {
+        at.x = rect.x + indent_of(self, &(Line){.host = HOST_NONE});
+        chip_x = at.x + width_of(self, line->text.chars, line->text.size) + PADDING + half;
+    }
+    if (has_chip(self, line)) draw_actor(self, line->host, (Point){chip_x, at.y}, CHIP_SIZE);
     at.y -= ((float)row_count(self, line) - 1) * row_height(self) / 2;
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, name.chars);
     for (uint32_t begin = 0, end = 0; begin < line->text.size; begin = end) {
