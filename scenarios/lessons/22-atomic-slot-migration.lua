@@ -97,7 +97,7 @@ show_handover()
 beat "The message `paused` follows the last change in the stream. When it arrives, *n4* knows that it has caught up."
   wait(latency * 0.6)
 
-beat "But *n1* resumes writes after ten seconds at most, so *n4* asks first. Still paused, *n1* sends a **grant**: permission to take over."
+beat "But that news may be old: a pause ends after ten seconds. So *n4* asks, and *n1* sends a **grant**: permission to take over."
   reach(n1, "grants")
   while now() < steps[n1].grants + latency * 0.9 do wait(latency / 20) end -- the grant has almost arrived
 
@@ -250,5 +250,5 @@ local stuck, crashed = backstage(function()
   return first, branch { "n4 has lost power", harm = "If n1 waits, it waits for ever" }
 end)
 figure { "branches", stuck, crashed }
-beat "No deadline cures this: in both replays, *n1* sees only silence. To be safe without waiting for ever, a quorum would have to decide."
+beat "No deadline is safe: a stuck claim and a dead target look alike to *n1*. It could wait for ever, or let a quorum decide."
 

@@ -232,7 +232,7 @@ backstage(function()
 end)
 step "The limit of a receipt"
 figure { "sequence", n1, c.n4, keys = "mugs", show = "promotion", hide = "lag", clock = false }
-beat "A receipt prevents repeats, not losses. *n1* counts a sale, but crashes before its replica *n4* has it. The stock is 500 again."
+beat "A receipt prevents repeats, not losses. *n1* confirms a sale, but crashes before its replica *n4* has it. The stock is 500 again."
   shop:call("EVAL", SELL, 2, "mugs", "{mugs}:17")
   n1:power_off()
   wait_until(function() return c.n4:role() == "primary" and c.n4:state() == "ok" end, "60s")

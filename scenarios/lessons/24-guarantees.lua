@@ -188,7 +188,7 @@ figure { "branches", apart, branch { "Raft", result = "Waits for n4, and keeps t
 beat "**Raft**, a **consensus** protocol, confirms a write only once a majority has it. The same nodes vote, so the majorities overlap."
 
 show_raft()
-beat "With *n1* down, a winner needs the vote of *n4*, which rejects a candidate that is behind it. So only a node with the mug can win."
+beat "With *n1* down, a winner needs the vote of *n4*. Once awake, it rejects any candidate that lacks the mug."
   n4:thaw()
 
 backstage(function()

@@ -66,7 +66,7 @@ claim("lacks the %s orders that were never copied.", function(lost)
   end
   return lost == #orders_of(find "n4")
 end)
-claim("load their old slots from `nodes.conf`, and are a quorum again.", function()
+claim("loads its old slots from the file `nodes.conf`, and is a quorum again.", function()
   return wait_until(function() return all_of("n1 n4", function(node) return node:state() == "ok" and node:owner(SLOT) == node end) end, "60s")
 end)
 claim("The southern nodes start with no slots,", function()

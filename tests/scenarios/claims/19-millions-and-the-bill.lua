@@ -36,7 +36,7 @@ claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
 end)
 claim("The p99 shows it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
 claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 150000 / 3 < 0.9 * CAPACITY end)
-claim("four keys, on four nodes.", function()
+claim("four keys, chosen to lie on four nodes.", function()
   local owns = {}
   for i = 1, 4 do owns[owner_of("likes:" .. i).name] = true end
   return owns.n1 and owns.n2 and owns.n3 and owns.n4
