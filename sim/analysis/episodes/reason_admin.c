@@ -45,6 +45,9 @@ bool reason_of_operation(const ClientEffect *self)
         template_sentence(self->episodes, purpose.text, &clause, &self->out->reason);
         return true;
     }
+    const RunEvent *leave = effect_event(self, VERB_LEAVE);
+    if (leave && self->last->verb == VERB_JOIN && self->last->host == leave->host)
+        return reason_say(self, SENTENCE_REJOINS, (Clause){.who = hosts_one(leave->host)});
     if (fix && fix->number == 0) return reason_say(self, SENTENCE_NONE_OPEN, (Clause){0});
     return self->last->verb == VERB_ROLL && effect_event(self, VERB_SWAP) &&
            reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});

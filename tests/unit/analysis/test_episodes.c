@@ -207,6 +207,7 @@ static const struct {
      "When it resumed, n1 acknowledged"},
     {"zones = { 'a', 'a', 'a', 'b', 'b', 'b' }", "isolate 'b'",
      "zone b is suspected, then is marked FAIL"},
+    {"", "c:drain(c.n1)", "n1 forgot the other nodes, and has met them again"},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},

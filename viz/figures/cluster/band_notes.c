@@ -344,7 +344,7 @@ static Remarks wrapped(Remark remark)
     return lines;
 }
 
-/* A note without room at its node names it, and stands beside its row. Harm may also stand below its column. */
+/* A note without room at its node names it, and stands beside its row. Harm to a running node may also stand below its column. */
 static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
 {
     NodePlace foot = *place, row = *place;
@@ -358,7 +358,7 @@ static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
     first->text = bands_text("%s: %s", place->member->look.name, first->text.chars);
     Remarks lines = wrapped(*first);
     if (try_note(self, &row, &remarks, 1, 1) || try_note(self, &row, &lines, lines.count, 2) ||
-        !first->is_harm)
+        !first->is_harm || place->member->look.is_down)
         return;
     if (!try_note(self, &foot, &remarks, remarks.count, 2)) try_note(self, &foot, &remarks, 1, 1);
 }
