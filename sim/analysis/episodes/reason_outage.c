@@ -87,9 +87,15 @@ static bool of_partial_claim(const ClientEffect *self, HostId observer, const Ho
     if (winner >= state->nodes.count || old >= state->nodes.count ||
         !sides_is_voter(state_belief(state, observer, winner)))
         return false;
+    SlotsId left = state_belief(state, observer, old)->slots;
+    uint32_t slot = bitset_next(bitpool_words(state->slots, left), SLOT_COUNT, 0);
+    for (uint32_t i = 0; i < state->hosts.count;
+         i++) /* the observer may be the one that is behind */
+        if (i != won->other && bitpool_has(state->slots, service_claim(state, (HostId)i), slot))
+            return false;
     Clause clause = {.who = hosts_one(won->host),
                      .other = hosts_one(won->other),
-                     .n = bitpool_members(state->slots, state_belief(state, observer, old)->slots)};
+                     .n = bitpool_members(state->slots, left)};
     return reason_say(self, SENTENCE_NOT_CLAIMED, clause);
 }
 

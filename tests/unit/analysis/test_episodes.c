@@ -310,6 +310,14 @@ static void a_slot_map_is_old_only_after_a_change_of_owner(void)
     check_reason("", "c.n1:power_off()", "has an old slot map, and asks n1,", true);
 }
 
+/* The winner claims the slot; only its importer ignores that. */
+static void a_blocked_import_is_no_partial_failover(void)
+{
+    const char *actions = "c.n2:setslot(1, 'importing', c.n1) c.n1:kill()";
+    check_reason("", actions, "n1 still owns slots and is marked FAIL", true);
+    check_reason("", actions, "had not learned", false);
+}
+
 static void reasons_omit_disabled_rules(void)
 {
     static const struct {
@@ -446,6 +454,7 @@ void test_episodes_suite(void)
     CU_pSuite suite = CU_add_suite("episodes", NULL, NULL);
     CU_add_test(suite, "sentences", sentences_name_causes_before_effects);
     CU_add_test(suite, "disabled rules", reasons_omit_disabled_rules);
+    CU_ADD_TEST(suite, a_blocked_import_is_no_partial_failover);
     CU_ADD_TEST(suite, a_slot_map_is_old_only_after_a_change_of_owner);
     CU_add_test(suite, "random runs", captions_of_random_runs_are_true);
 }
