@@ -344,7 +344,8 @@ static Remarks wrapped(Remark remark)
     return lines;
 }
 
-/* A note without room at its node names it, and stands beside its row. Harm to a running node may also stand below its column. */
+/* A note without room at its node names it, and stands beside its row.
+ * Harm to a running node may also stand below its column. */
 static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
 {
     NodePlace foot = *place, row = *place;
