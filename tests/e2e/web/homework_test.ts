@@ -113,7 +113,8 @@ async function doLab(tab: Tab, { errs, reloads }: Student): Promise<void> {
     await row(page, "set cart:mia tea").waitFor();
     await shows(page, ".goals [aria-current]", "Follow MOVED");
   }
-  await enter(page, "redis-cli -c -p 7000 set cart:zoe mug");
+  await enter(page, "redis-cli -p 7000 set cart:zoe mug", "MOVED");
+  await enter(page, "redis-cli -p 7001 set cart:zoe mug");
   await nextGoal(page, "Two keys");
   await enter(page, "redis-cli -c -p 7000 mset user:{zoe} Zoe cart:{zoe} mug");
   await nextGoal(page, "Survive a crash");
