@@ -36,7 +36,7 @@ static bool needs_name(const Bands *self, const BandShard *shard, const NodePlac
     if (self->detail != DETAIL_MIXED) return true;
     if (self->affected == 0) return place->column == 0 || place->column + 1U == self->column_count;
     if (place->is_gap) return place->member == shard->members;
-    if (shard->count == 2 && self->affected <= 2 * BAND_FEW)
+    if (shard->count == 2 && self->affected <= BAND_FEW)
         return shard->members[0].is_affected || shard->members[1].is_affected;
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
