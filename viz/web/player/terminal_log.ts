@@ -153,7 +153,8 @@ export class TerminalLog {
     }
     if (scrollHeight - scrollTop - clientHeight < END_PX) this.follows = this.first + this.rows.length === this.count;
     else if (scrollTop < this.scrolledTo) this.follows = false;
-    if (!this.follows && this.selected === NO_ROW) this.root.classList.add("read-back");
+    // Reading on through a long reply must not change the layout under the finger.
+    if (!this.follows && this.selected === NO_ROW && scrollTop < this.scrolledTo) this.root.classList.add("read-back");
     this.scrolledTo = scrollTop;
   }
 
