@@ -82,7 +82,7 @@ static void survey_map(ClientEffect *self, HostId client, const Availability *av
         bitset_add(asked.words, range->entry);
     }
     if (hosts_count(&asked) > 0) bitset_add(self->stale.words, client);
-    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) self->asked.words[i] |= asked.words[i];
+    hosts_add_all(&self->asked, asked.words);
 }
 
 static void survey_client(ClientEffect *self, HostId client, Availability *scratch)
@@ -126,7 +126,7 @@ static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *role
     }
     if (role != HOST_REPLACED && role != HOST_REPLICA) return;
     bitset_add(self->outdated.words, holders.primary);
-    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) self->holders.words[i] |= holders.hosts[i];
+    hosts_add_all(&self->holders, holders.hosts);
     self->on_outdated += at_risk;
 }
 

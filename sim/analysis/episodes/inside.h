@@ -202,6 +202,11 @@ static inline bool hosts_equal(const HostBits *a, const HostBits *b)
     return memcmp(a, b, sizeof(*a)) == 0;
 }
 
+static inline void hosts_add_all(HostBits *hosts, const uint64_t *others)
+{
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) hosts->words[i] |= others[i];
+}
+
 static inline HostBits hosts_one(HostId host)
 {
     HostBits hosts = {{0}};

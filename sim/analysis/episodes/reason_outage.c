@@ -89,8 +89,8 @@ static bool of_partial_claim(const ClientEffect *self, HostId observer, const Ho
         return false;
     SlotsId left = state_belief(state, observer, old)->slots;
     uint32_t slot = bitset_next(bitpool_words(state->slots, left), SLOT_COUNT, 0);
-    for (uint32_t i = 0; i < state->hosts.count;
-         i++) /* the observer may be the one that is behind */
+    /* The observer may be the one that is behind. */
+    for (uint32_t i = 0; i < state->hosts.count; i++)
         if (i != won->other && bitpool_has(state->slots, service_claim(state, (HostId)i), slot))
             return false;
     Clause clause = {.who = hosts_one(won->host),

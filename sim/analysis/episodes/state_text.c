@@ -191,8 +191,7 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
         if (first.n == 0) {
             first = clause;
         } else if (first.n == clause.n) {
-            for (uint32_t k = 0; k < BITSET_WORDS_HOSTS; k++)
-                first.who.words[k] |= clause.who.words[k];
+            hosts_add_all(&first.who, clause.who.words);
             template_say(self, SENTENCE_CRITICAL_ZONES, &first, out);
             return;
         }

@@ -258,8 +258,7 @@ void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room)
     if (diagram_pill_width(diagram, pill) > rest.w) pill.text = "ASK";
     diagram_pill(diagram, pill, (Point){rest.x, rect_center(rest).y})->kind = OBJECT_LABEL;
     rest = draw_hop(diagram, model, ask, 2, room);
-    OpenSlotModel open;
-    if (!model_slot_is_open(model, ask->slot, ask->by, &open))
+    if (!model_slot_is_open(model, ask->slot, ask->by, NULL))
         diagram_label(diagram, (Point){rest.x + 4, rect_center(rest).y},
                       (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2, .width = rest.w},
                       "(earlier)");

@@ -28,11 +28,9 @@ typedef struct Split {
 
 static Split split_of(const Model *model, uint32_t slot)
 {
-    for (uint32_t i = 0; i < model->open_slots.count; i++) {
-        const OpenSlotModel *open = &model->open_slots.items[i];
-        if (open->slot == slot) return (Split){open->source_keys, open->target_keys};
-    }
-    return (Split){0};
+    OpenSlotModel open = {0};
+    model_slot_is_open(model, (uint16_t)slot, HOST_NONE, &open);
+    return (Split){open.source_keys, open.target_keys};
 }
 
 static float node_size(const LaneLayout *layout)
