@@ -210,8 +210,11 @@ static void draw_target(const Reshard *self, ReshardColumn *column, bool is_stac
         reshard_meter(diagram, (Rect){room.x, y - 4, room.w, 9}, sum->moved, sum->planned,
                       diagram_stroke(diagram, self->shards[column->host]));
     style = (TextStyle){17, .color = diagram->colors.text2, .width = style.width};
-    draw_fitted(diagram, (Point){room.x, y + step}, style,
-                reshard_count(self->shares[BAR_NOW][column->host], "slot"), " now");
+    FigureText slots = reshard_count(self->shares[BAR_NOW][column->host], "slot");
+    FigureText both = reshard_format("%s, +%s", slots.chars, reshard_count(sum->keys, "key").chars);
+    Point at = {room.x, y + step};
+    if (sum->keys == 0 || !reshard_label(diagram, at, style, both.chars))
+        draw_fitted(diagram, at, style, slots, " now");
 }
 
 /* --- rows --- */
