@@ -255,6 +255,39 @@ static void served_slots_do_not_hide_waiting_requests(void)
     bench_close(&bench);
 }
 
+static Rect node_rect(const Diagram *still, const char *name)
+{
+    return diagram_find(still, OBJECT_NODE, HOST_NONE, name)->bounds;
+}
+
+static void notes_leave_each_primary_below_its_slots(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench, CLUSTER("primaries = 6, replicas = 1") SHOP "c.n1:kill() c.n2:kill()", SIM_SEC);
+    for (HostId host = 0; host < 6; host++) {
+        Rect range = diagram_find(still, OBJECT_RANGE, host, "slots")->bounds;
+        Rect node = node_rect(still, bench.app.model.state.hosts.items[host].name);
+        CU_ASSERT(node.x >= range.x && rect_right(node) <= rect_right(range));
+    }
+    bench_close(&bench);
+}
+
+static void a_handover_has_an_arrow_past_another_zone(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(&bench,
+                                   CLUSTER("primaries = 6, replicas = 2, zones = { 'a', 'b', 'c' }")
+                                       SHOP "c.n3:freeze() c.n12:failover()",
+                                   SIM_SEC);
+    const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(arrow);
+    CU_ASSERT(arrow->bounds.y < rect_bottom(node_rect(still, "n12")) &&
+              rect_bottom(arrow->bounds) > node_rect(still, "n3").y);
+    CU_ASSERT(rect_right(arrow->bounds) < rect_center(node_rect(still, "n13")).x);
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -264,6 +297,8 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_large_lesson_shows_the_losses_of_all_its_shards);
     CU_ADD_TEST(suite, the_header_counts_restarted_and_removed_nodes);
     CU_ADD_TEST(suite, a_single_version_is_not_shown);
+    CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
+    CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);

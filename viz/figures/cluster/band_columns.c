@@ -92,10 +92,24 @@ static float note_room(const Bands *self, const Attempt *attempt, uint32_t colum
     return attempt->has_notes && has_news(self->columns[column].shard) ? NOTE_WIDTH : 0;
 }
 
+/* How far a packed column moves to the right, so that all stay as near to equal places as their order allows. */
+static float offset_near_slots(const Bands *self, const float *packed, uint32_t column, float spare)
+{
+    float count = (float)self->column_count, kept = spare / 4, most = 0, least = spare - kept;
+    float pitch = (self->right - self->left - kept) / count;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        float wanted = fminf(fmaxf(((float)i + 0.5F) * pitch - packed[i], 0), spare - kept);
+        if (i <= column) most = fmaxf(most, wanted);
+        if (i >= column) least = fminf(least, wanted);
+    }
+    return (most + least) / 2 + ((float)column + 0.5F) * kept / count;
+}
+
 /* Columns are equal if they can be. Otherwise they are packed, and share what is left. */
 static bool place_columns(Bands *self, const Attempt *attempt)
 {
     float edges[LANES] = {0}, x = 0, end = 0, widest = 0, count = (float)self->column_count;
+    float packed[BAND_COLUMNS_MAX] = {0};
     for (uint32_t i = 0; i < self->column_count; i++) {
         const float *cells = attempt->cells[i];
         x += i > 0 ? attempt->mark + NODE_GAP : 0;
@@ -107,7 +121,7 @@ static bool place_columns(Bands *self, const Attempt *attempt)
             end = fmaxf(end, fmaxf(x, edges[lane]));
             widest = fmaxf(widest, cells[lane]);
         }
-        self->columns[i].x = x;
+        packed[i] = x;
         if (note_room(self, attempt, i) <= 0) continue;
         end += note_room(self, attempt, i);
         widest = INFINITY;
@@ -120,8 +134,9 @@ static bool place_columns(Bands *self, const Attempt *attempt)
     for (uint32_t i = 0; i < self->column_count; i++) {
         BandColumn *column = &self->columns[i];
         float middle = (float)i + 0.5F;
-        column->x = self->left + (widest <= equal ? middle * equal - shift
-                                                  : column->x + middle * (room - end) / count);
+        float offset = attempt->has_notes ? offset_near_slots(self, packed, i, room - end)
+                                          : middle * (room - end) / count;
+        column->x = self->left + (widest <= equal ? middle * equal - shift : packed[i] + offset);
         column->width = equal;
     }
     return end <= room;

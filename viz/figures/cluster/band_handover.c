@@ -1,7 +1,11 @@
-/* band_handover.c -- the steps of a manual failover; see bands.h. */
+/* band_handover.c -- the steps and the arrow of a manual failover; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
+
+#include <math.h>
+
+#define ARROW_ROOM 32.0F /* the least length of a straight arrow, and the width of a bent one */
 
 void bands_find_handover(Bands *self)
 {
@@ -58,4 +62,43 @@ void bands_draw_handover(const Bands *self)
         diagram_text(diagram, (Point){at.x + 20, at.y}, style,
                      bands_text("%s %s", actor->look.name, is_now ? pending[i] : verbs[i]).chars);
     }
+}
+
+bool bands_is_in_handover(const Bands *self, const NodePlace *place)
+{
+    return self->handover.done < BAND_STEPS && !place->is_gap &&
+           (place->member == self->handover.from || place->member == self->handover.to);
+}
+
+static bool is_clear(const Bands *self, Rect rect)
+{
+    for (uint32_t i = 0; i < self->places.count; i++)
+        if (rect_meets(self->places.items[i].rect, rect)) return false;
+    return rect.x >= self->left - 8;
+}
+
+/* From the old primary to the new one. If they are close, or a node stands between them, it bends around their left. */
+void bands_draw_handover_arrow(Bands *self)
+{
+    const NodePlace *ends[2] = {0};
+    for (const NodePlace *place = self->places.items;
+         place < self->places.items + self->places.count; place++)
+        if (bands_is_in_handover(self, place)) ends[place->member == self->handover.to] = place;
+    if (!ends[0] || !ends[1] || ends[0]->band != ends[1]->band || ends[0]->row == ends[1]->row)
+        return;
+    Rect source = ends[0]->rect, target = ends[1]->rect;
+    Point from = rect_center(source), to = rect_center(target);
+    float sign = to.y > from.y ? 1.0F : -1.0F, x = fminf(source.x, target.x) - ARROW_ROOM;
+    Point straight[] = {{from.x, from.y + sign * (source.h / 2 + 3)},
+                        {to.x, to.y - sign * (target.h / 2 + 3)}};
+    Point bent[] = {{source.x - 3, from.y}, {x, from.y}, {x, to.y}, {target.x - 3, to.y}};
+    Rect between = {fminf(from.x, to.x) - 8, fminf(straight[0].y, straight[1].y),
+                    fabsf(to.x - from.x) + 16, fabsf(straight[1].y - straight[0].y)};
+    Rect beside = {x - 4, fminf(from.y, to.y), fmaxf(source.x, target.x) - x, fabsf(to.y - from.y)};
+    bool is_open = between.h >= 6 && is_clear(self, between);
+    bool bends = (!is_open || between.h < ARROW_ROOM) && is_clear(self, beside);
+    if (!bends && !is_open) return;
+    array_push(NULL, &self->taken, bends ? beside : between);
+    diagram_arrow(self->diagram, 0, bends ? bent : straight, bends ? 4 : 2,
+                  (ArrowStyle){.width = bends ? 4 : 5});
 }

@@ -55,21 +55,18 @@ static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lowe
     Point from = {rect_center(upper->rect).x, rect_bottom(upper->rect) + 3},
           to = {rect_center(lower->rect).x, lower->rect.y - 3};
     from.x += fminf(fmaxf((to.x - from.x) / 3, -upper->rect.w / 3), upper->rect.w / 3);
-    bool hands_over = upper->member == self->handover.from && lower->member == self->handover.to &&
-                      self->handover.done < BAND_STEPS;
-    if (replica->is_gap || to.y - from.y < 6 || (look.role != NODE_REPLICATES && !hands_over))
+    if (replica->is_gap || to.y - from.y < 6 || look.role != NODE_REPLICATES ||
+        (bands_is_in_handover(self, upper) && bands_is_in_handover(self, lower)))
         return;
     bool is_broken = !is_replicating(self, replica->member);
     if (self->rows == ROWS_ZONES && look.is_down) return;
-    if (self->rows == ROWS_ZONES && leader && !is_broken && !hands_over &&
+    if (self->rows == ROWS_ZONES && leader && !is_broken &&
         (replica == upper || self->detail != DETAIL_FULL))
         return;
     array_push(NULL, &self->taken,
                (Rect){fminf(from.x, to.x) - 8, from.y, fabsf(to.x - from.x) + 16, to.y - from.y});
-    if (hands_over) {
-        diagram_arrow(diagram, 0, (Point[]){from, to}, 2, (ArrowStyle){.width = 5});
-    } else if (is_broken ||
-               (self->rows == ROWS_ROLES && lower->is_named && to.y - from.y >= ARROW_LEAST)) {
+    if (is_broken ||
+        (self->rows == ROWS_ROLES && lower->is_named && to.y - from.y >= ARROW_LEAST)) {
         diagram_link(diagram, look.host, look.shard, from, to, is_broken);
     } else {
         diagram_object(diagram, OBJECT_LINK, look.host, "");
@@ -160,4 +157,5 @@ void bands_draw_columns(Bands *self)
         array_push(NULL, &self->taken,
                    (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});
     }
+    bands_draw_handover_arrow(self);
 }

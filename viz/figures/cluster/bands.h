@@ -12,7 +12,7 @@
  *   band_bars.c     the slot bars
  *   band_nodes.c    the nodes, funnels and links of columns
  *   band_notes.c    the notes beside nodes
- *   band_handover.c the steps of a manual failover
+ *   band_handover.c the steps and the arrow of a manual failover
  *   band_faults.c   faults that make no side: the list below the bands
  *   band_links.c    the arrows of faulty links
  *   band_key.c      what the shapes and badges mean
@@ -327,6 +327,8 @@ void bands_draw_notes(Bands *self);
 
 void bands_find_handover(Bands *self);
 void bands_draw_handover(const Bands *self);
+bool bands_is_in_handover(const Bands *self, const NodePlace *place); /* until it is complete */
+void bands_draw_handover_arrow(Bands *self);
 
 /* --- band_links.c --- */
 
