@@ -288,6 +288,20 @@ static void a_handover_has_an_arrow_past_another_zone(void)
     bench_close(&bench);
 }
 
+static void a_minority_stays_below_after_a_takeover(void)
+{
+    Bench bench;
+    const Diagram *still =
+        open_at(&bench,
+                SIX "isolate { c.n3, c.n5, c.n6 } wait '6s' "
+                    "c.n5:failover { takeover = true } c.n6:failover { takeover = true } wait '9s'",
+                15 * SIM_SEC);
+    CU_ASSERT(still_has_text(still, "replaced n1") &&
+              still_has_text(still, "a majority by its own table"));
+    CU_ASSERT(node_rect(still, "n1").y < node_rect(still, "n5").y);
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -299,6 +313,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_single_version_is_not_shown);
     CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
+    CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);

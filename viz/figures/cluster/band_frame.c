@@ -114,7 +114,8 @@ bool bands_place(Bands *self)
     self->key =
         rect_inset(rect_take_bottom(&room, has_key ? BAND_KEY_HEIGHT : 0), margin_of(self), 0);
     spare -= self->key.h;
-    for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
+    for (uint32_t i = 0; i < self->band_count; i++) {
+        Band *band = &self->bands[self->is_inverted ? 1 - i : i];
         float head = place_head(self, band, room.y);
         float body = band->body_need +
                      spare * (spare < 0 ? band->body_need / needs : band->weight / weights);
@@ -149,7 +150,8 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
         titles[2] = bands_text("%u more sides", band->side_count);
     } else {
         bool is_first = band == self->bands,
-             is_cut_off = !is_first && bands_voters(self, self->sides.items).has_quorum;
+             is_cut_off = !is_first && !self->has_two_majorities &&
+                          bands_voters(self, self->sides.items).has_quorum;
         FigureText state = bands_text("%s", is_cut_off ? ", cut off" : "");
         if (down > 0) state = bands_text("%s, %s down", state.chars, count_text(down).chars);
         const BandSide *side = &self->sides.items[band->first_side];
@@ -288,15 +290,18 @@ static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts
     diagram_label(self->diagram, rect_center(gap), style, "%s", text);
 }
 
-static void draw_partition(const Bands *self, const Band *below)
+/* Between a band and the previous one. */
+static void draw_partition(const Bands *self, const Band *band)
 {
+    const Band *above = self->is_inverted ? band : band - 1,
+               *below = self->is_inverted ? band - 1 : band;
     const TraceState *state = &self->model->state;
-    float top = rect_bottom(below[-1].rect);
+    float top = rect_bottom(above->rect);
     Rect bricks = {below->rect.x, top + 2, below->rect.w, below->rect.y - top - 4};
-    if (below->side_count == 1) {
-        const BandSide *side = &self->sides.items[below->first_side];
-        bool down = state_reachable(state, side[-1].first, side->first),
-             up = state_reachable(state, side->first, side[-1].first);
+    if (band->side_count == 1) {
+        HostId upper = self->sides.items[above->first_side].first,
+               lower = self->sides.items[below->first_side].first;
+        bool down = state_reachable(state, upper, lower), up = state_reachable(state, lower, upper);
         if (down != up) {
             draw_opening(self, &bricks,
                          (FigureText[]){bands_text("one-way cut: packets pass only %s",
@@ -308,7 +313,7 @@ static void draw_partition(const Bands *self, const Band *below)
                           (Point[]){{at.x + 6, at.y - reach}, {at.x + 6, at.y + reach}}, 2,
                           (ArrowStyle){.width = 4});
         }
-        if (self->crossing != HOST_NONE && below->first_side == 1)
+        if (self->crossing != HOST_NONE && band->first_side == 1)
             draw_opening(self, &bricks,
                          (FigureText[]){bands_text("%s reaches both sides",
                                                    state->hosts.items[self->crossing].name),

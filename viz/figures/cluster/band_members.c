@@ -219,6 +219,9 @@ static void read_promotions(Bands *self, const Failovers *failovers)
             promotion->time >= self->input->begin.time || old->is_replaced || old->is_demoted;
         bool is_completed =
             promotion->kind == FAILOVER_MANUAL && member->is_rolled && old->is_rolled;
+        self->is_inverted |= self->has_two_majorities && self->band_count == 2 &&
+                             promotion->kind == FAILOVER_TAKEOVER && member->side == 0 &&
+                             old->side == 1 && old->is_replaced;
         member->is_affected |= matters && is_completed;
         member->predecessor = matters && !is_completed ? promotion->replaced : HOST_NONE;
     }
@@ -393,6 +396,8 @@ void bands_find_affected(Bands *self)
 {
     self->has_no_majority = self->sides.count > 1 && !self->model->is_belief &&
                             !bands_voters(self, self->sides.items).has_quorum;
+    self->has_two_majorities = self->sides.count > 1 && !self->has_no_majority &&
+                               bands_voters(self, self->sides.items + 1).has_quorum;
     self->shows_versions = model_is_mixed(self->model) ||
                            (self->model->versions.count > 1 && self->sides.items[0].rolled > 0);
     read_changes(self);

@@ -82,6 +82,8 @@ float bands_draw_voters(const Bands *self, const BandSide *side, Rect room)
         voters.has_quorum = voters.present >= sides_quorum(voters.all);
     }
     find_texts(side, voters, texts);
+    if (self->has_two_majorities && voters.has_quorum)
+        texts[0] = bands_text("a majority by its own table");
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER};
     const char *text = bands_fitting(self, style, room.w - 18, texts, ARRAY_LENGTH(texts));

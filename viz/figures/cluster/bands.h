@@ -160,6 +160,8 @@ typedef struct Bands {
     uint32_t affected;        /* nodes */
     uint32_t affected_shards; /* by their primaries */
     bool has_no_majority;     /* in a partition */
+    bool has_two_majorities;  /* each by its own table, after a TAKEOVER */
+    bool is_inverted; /* the first side was the minority until then, so its band stays below */
     bool shows_versions;
 
     Detail detail;
