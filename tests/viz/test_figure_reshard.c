@@ -320,6 +320,20 @@ static void the_middle_slide_gives_shares_and_explains_its_colours(void)
     }
 }
 
+static void a_target_shows_the_keys_that_it_has_received(void)
+{
+    Play play;
+    play_open(
+        &play,
+        script_run_whole(
+            "local c = cluster { formed = true } wait '1s' "
+            "c.n1:call 'MSET {06S}a 1 {06S}b 2' c:reshard { slots = 9, from = c.n1, to = c.n2 }",
+            1));
+    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT(still_has_text(&play.still, "5,471 slots, +2 keys"));
+    play_close(&play);
+}
+
 static float node_x(const Play *play, HostId host)
 {
     const DiagramObject *node = diagram_find(&play->still, OBJECT_NODE, host, NULL);
@@ -398,6 +412,7 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
+    CU_ADD_TEST(suite, a_target_shows_the_keys_that_it_has_received);
     CU_ADD_TEST(suite, the_middle_slide_gives_shares_and_explains_its_colours);
     CU_ADD_TEST(suite, a_scale_in_has_its_final_hues_and_no_crossing_arrows);
     CU_ADD_TEST(suite, crowded_bars_name_the_subjects_and_no_bystander);
