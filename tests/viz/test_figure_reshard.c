@@ -122,22 +122,28 @@ static void each_command_or_series_is_one_migration(void)
     }
 }
 
-/* `scale` plans again after each step, and then takes a few slots from other sources. */
-static void a_target_keeps_its_planned_total(void)
+static void check_planned_totals(const char *script, uint32_t shards)
 {
     Play play;
     MigrationProgress progress = {0};
-    play_open(&play, script_run_whole(CLUSTER(5) "c:scale { primaries = 7 }", 1));
+    play_open(&play, script_run_whole(script, 1));
     for (uint32_t i = 0; i < play.migration->moves.count; i += 50) {
         const MovedSlot *move = &play.migration->moves.items[i];
         uint32_t planned = 0;
         migration_progress(play.migration, (Moment){move->seq, move->time}, &progress);
         for (uint32_t k = 0; k < progress.pairs.count; k++)
             if (progress.pairs.items[k].to == move->to) planned += progress.pairs.items[k].planned;
-        CU_ASSERT_EQUAL(planned, SLOT_COUNT / 7);
+        CU_ASSERT_EQUAL(planned, SLOT_COUNT / shards);
     }
     migration_progress_deinit(&progress);
     play_close(&play);
+}
+
+/* `scale` plans again after each step, and then takes a few slots from other sources. */
+static void a_target_keeps_its_planned_total(void)
+{
+    check_planned_totals(CLUSTER(5) "c:scale { primaries = 7 }", 7);
+    check_planned_totals(CLUSTER(18) "c:scale { primaries = 24 }", 24);
 }
 
 static void each_member_of_a_group_gets_its_own_arrow(void)

@@ -44,7 +44,7 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* A slot that went to another target than planned counts for its real pair. */
+/* A slot counts for its real pair. Each target keeps its planned total as long as it can. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* plus 1 */
@@ -63,7 +63,9 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         pair->keys += move->keys;
         progress->keys += move->keys;
         if (planned_pair[move->slot] == 0) continue;
-        progress->pairs.items[planned_pair[move->slot] - 1].planned--;
+        PairProgress *planned = &progress->pairs.items[planned_pair[move->slot] - 1];
+        if (planned->to != move->to) continue;
+        planned->planned--;
         planned_pair[move->slot] = 0;
         pair->planned++;
     }
