@@ -28,6 +28,7 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
         look.badge == BADGE_SUSPECTED || member->lacks_quorum ||
         (member->shows_flag && member->flag == FLAG_FAIL))
         fill = color = colors->danger_text;
+    else if (member->is_refusing) color = colors->danger_text;
     if (look.role == NODE_OWNS_SLOTS)
         draw_rect(&diagram->list, rect_inset(rect, 0.5F, 0.5F), rect.w > 10 ? 2 : 0, fill,
                   stroke_solid(color, 1));

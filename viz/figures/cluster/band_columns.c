@@ -83,7 +83,7 @@ static bool has_news(const BandShard *shard)
     for (uint32_t i = 0; i < shard->count; i++) {
         if (shard->members[i].is_demoted || shard->members[i].is_silent) return true;
     }
-    return shard->phase <= SHARD_FAILED_OVER;
+    return shard->phase <= SHARD_FAILED_OVER && shard->members->side == 0;
 }
 
 /* The room for notes to the right of a column. */

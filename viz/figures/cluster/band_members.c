@@ -242,10 +242,13 @@ static void read_changes(Bands *self)
     }
     read_promotions(self, &facts->failovers);
     SimTime since = input->beats ? input->scene.time : input->begin.time;
-    for (uint32_t i = array_until(&facts->discards, self->model->state.seq);
-         i-- > 0 && facts->discards.items[i].time >= since;) {
+    for (uint32_t i = array_until(&facts->discards, self->model->state.seq); i-- > 0;) {
         Member *member = bands_member(self, facts->discards.items[i].host);
-        if (member) member->lost += facts->discards.items[i].count;
+        SimTime time = facts->discards.items[i].time;
+        /* What a crash has cost stays beside the node while it is down. */
+        if (member && (time >= since ||
+                       (member->look.is_down && member->fault && time >= member->fault->from)))
+            member->lost += facts->discards.items[i].count;
     }
 }
 

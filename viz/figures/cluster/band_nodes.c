@@ -60,9 +60,7 @@ static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lowe
         return;
     bool is_broken = !is_replicating(self, replica->member);
     if (self->rows == ROWS_ZONES && look.is_down) return;
-    if (self->rows == ROWS_ZONES && leader && !is_broken &&
-        (replica == upper || self->detail != DETAIL_FULL))
-        return;
+    if (self->rows == ROWS_ZONES && leader && !is_broken && self->detail != DETAIL_FULL) return;
     array_push(NULL, &self->taken,
                (Rect){fminf(from.x, to.x) - 8, from.y, fabsf(to.x - from.x) + 16, to.y - from.y});
     if (is_broken ||

@@ -415,7 +415,8 @@ static NoteRank rank_of(const Bands *self, const NodePlace *place)
 void bands_draw_notes(Bands *self)
 {
     if (self->is_overview || self->input->is_question) return;
-    if (self->detail == DETAIL_FULL && !self->model->is_belief) find_votes(self);
+    if (self->detail == DETAIL_FULL && !self->model->is_belief && self->sides.items[0].rolled == 0)
+        find_votes(self);
     uint32_t counts[NOTE_RANKS] = {0}, shown = 0;
     for (uint32_t i = 0; i < self->places.count; i++)
         counts[rank_of(self, &self->places.items[i])]++;
