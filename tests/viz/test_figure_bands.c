@@ -302,6 +302,20 @@ static void a_minority_stays_below_after_a_takeover(void)
     bench_close(&bench);
 }
 
+static void an_interrupted_migration_points_to_its_target(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(&bench,
+                                   MANY "c:reshard { slots = 900, from = c.n6, to = c.n2, "
+                                        "background = true } wait '300ms' c.n2:kill() wait '1s'",
+                                   SIM_SEC);
+    const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
+    Rect range = diagram_find(still, OBJECT_RANGE, 1, "slots")->bounds;
+    CU_ASSERT(arrow && arrow->bounds.x > range.x && arrow->bounds.x < rect_right(range));
+    CU_ASSERT(still_has_text(still, "target"));
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -314,6 +328,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
+    CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);

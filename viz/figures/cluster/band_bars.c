@@ -398,6 +398,18 @@ static void find_funnel_tops(const Bands *self, Band *band, const Segments *segm
     }
 }
 
+static void draw_strip(const Bands *self, Band *band)
+{
+    bool is_gathered = bands_is_gathered(self);
+    band->strip.w = band->bar.w;
+    Rect taken =
+        reshard_strip_draw(self->diagram, self->input, band->strip, is_gathered ? 0 : band->bar.h);
+    if (!self->target || is_gathered || self->is_zoomed) return;
+    Rect range = band->ranges[self->shards.items[self->target->shard].column];
+    if (range.w > 0)
+        reshard_strip_draw_arrow(self->diagram, self->input, taken, rect_center(range).x);
+}
+
 void bands_draw_bars(const Bands *self, Band *band)
 {
     if (band->bar.h <= 0) return;
@@ -413,9 +425,7 @@ void bands_draw_bars(const Bands *self, Band *band)
                                                      : "by owner");
     draw_bar(self, &segments, band->bar, !band_has_client(band));
     if (band->axis.h > 0) draw_axis(self, band, &segments);
-    band->strip.w = band->bar.w;
-    if (band->strip.h > 0)
-        reshard_strip_draw(self->diagram, self->input, band->strip, is_gathered ? 0 : band->bar.h);
     find_funnel_tops(self, band, &segments);
+    if (band->strip.h > 0) draw_strip(self, band);
     array_deinit(NULL, &segments);
 }

@@ -108,6 +108,10 @@ void bands_draw_key(const Bands *self)
         add_entry(diagram, &line, "affected shard", &at))
         draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2,
                   diagram->colors.shard[HUE_AFFECTED], STROKE_NONE);
+    if (self->target && diagram->palette.target_count > 0 &&
+        add_entry(diagram, &line, "target", &at))
+        draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2,
+                  diagram_fill(diagram, self->target->look.shard), STROKE_NONE);
     if (self->sides.items[0].rolled > 0 && add_entry(diagram, &line, restart_text(self).chars, &at))
         symbol_success(diagram, at, 8);
     for (Badge badge = BADGE_DOWN; badge <= BADGE_PROMOTED; badge++) {

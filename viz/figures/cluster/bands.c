@@ -154,6 +154,18 @@ static void fit_all(Bands *self)
     }
 }
 
+/* The target keeps the hue that it has in the layout of a migration. */
+static void read_strip(Bands *self)
+{
+    ShardPalette *palette = &self->diagram->palette;
+    const Member *target = bands_member(self, reshard_strip_target(self->input));
+    self->strip_height = reshard_strip_height(self->input);
+    if (!target || target->look.role != NODE_OWNS_SLOTS || target->is_replaced) return;
+    self->target = target;
+    palette->targets[0] = target->look.shard;
+    palette->target_count = palette->by_position;
+}
+
 static void survey(Bands *self)
 {
     const Trace *trace = self->model->trace;
@@ -165,8 +177,7 @@ static void survey(Bands *self)
     bands_find_handover(self);
     bands_find_affected(self);
     bands_list_faults(self);
-    if (self->is_shown_cluster && !self->is_overview && !self->model->is_belief)
-        self->strip_height = reshard_strip_height(self->input);
+    if (self->is_shown_cluster && !self->is_overview && !self->model->is_belief) read_strip(self);
 }
 
 static void draw_cluster(Bands *self)
@@ -179,6 +190,7 @@ static void draw_cluster(Bands *self)
         fit_all(self);
     if (self->detail == DETAIL_GROUPED && self->name.chars[0] == '\0')
         diagram->palette.by_position = true;
+    if (self->detail == DETAIL_GROUPED) diagram->palette.target_count = 0;
     bands_draw_frames(self);
     const BandShard *worst = self->shards.items;
     for (uint32_t i = 0; i < self->shards.count; i++) {

@@ -157,6 +157,7 @@ typedef struct Bands {
     HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
     const char *main_client; /* the one whose states the shards have; NULL */
     Handover handover;
+    const Member *target;     /* of the migration above the bar, while it is a primary; NULL */
     uint32_t affected;        /* nodes */
     uint32_t affected_shards; /* by their primaries */
     bool has_no_majority;     /* in a partition */

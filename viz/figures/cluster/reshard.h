@@ -15,7 +15,12 @@ int reshard_slot_at(const Diagram *still, Point at);
 
 /* The room that a running or interrupted migration needs above a slot bar; 0 if there is none. */
 float reshard_strip_height(const FigureInput *input);
-/* `room` is as wide as the bar, and directly above it. `bar_height` is 0 unless the bar is in slot order. */
-void reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height);
+/* The node that receives all slots of that migration's plan; HOST_NONE. */
+HostId reshard_strip_target(const FigureInput *input);
+/* `room` is as wide as the bar, and directly above it. `bar_height` is 0 unless the bar is in slot order.
+ * Returns the part of the strip that is taken. */
+Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height);
+/* From that part to the target's range at `x`, if there is room. It is dashed once the migration has stopped. */
+void reshard_strip_draw_arrow(Diagram *diagram, const FigureInput *input, Rect taken, float x);
 
 #endif

@@ -31,6 +31,15 @@ float reshard_strip_height(const FigureInput *input)
     return find_shown(input) ? LINE_HEIGHT + STRIP_HEIGHT + 4 : 0;
 }
 
+HostId reshard_strip_target(const FigureInput *input)
+{
+    const SlotMigration *migration = find_shown(input);
+    if (!migration || migration->plan.count == 0) return HOST_NONE;
+    for (uint32_t i = 1; i < migration->plan.count; i++)
+        if (migration->plan.items[i].to != migration->plan.items[0].to) return HOST_NONE;
+    return migration->plan.items[0].to;
+}
+
 static FigureText name_of(const Model *model, uint32_t count, HostId first)
 {
     if (count > 1) return reshard_count(count, "node");
@@ -114,31 +123,33 @@ static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotM
     return right;
 }
 
-/* What the open slot means for clients if its target is down. */
-static void draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, Rect room)
+/* What the open slot means for clients if its target is down. Returns whether it is drawn. */
+static bool draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, Rect room)
 {
     const HostState *hosts = model->state.hosts.items;
     OpenSlotModel open;
-    if (!model_slot_is_open(model, slot, HOST_NONE, &open) || !open.migrating) return;
-    if (open.target == HOST_NONE || hosts[open.target].status != PROCESS_DEAD) return;
-    if (observed_admission(&hosts[open.source], ACCESS_WRITE) != RESULT_SERVED) return;
+    if (!model_slot_is_open(model, slot, HOST_NONE, &open) || !open.migrating) return false;
+    if (open.target == HOST_NONE || hosts[open.target].status != PROCESS_DEAD) return false;
+    if (observed_admission(&hosts[open.source], ACCESS_WRITE) != RESULT_SERVED) return false;
     char text[2 * OBJECT_TEXT_SIZE];
     snprintf(text, sizeof(text), "For keys that it lacks, %s redirects (ASK) to %s, which is down.",
              hosts[open.source].name, hosts[open.target].name);
-    reshard_label(diagram, (Point){room.x, rect_center(room).y},
-                  (TextStyle){18, .color = diagram->colors.danger_text, .width = room.w}, text);
+    return reshard_label(diagram, (Point){room.x, rect_center(room).y},
+                         (TextStyle){18, .color = diagram->colors.danger_text, .width = room.w},
+                         text);
 }
 
-/* The label stands at `x`, or at the end of the sentence's line if the strip has no room there. */
-static void draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
-                           float x)
+/* The label stands at `x`, or at the end of the sentence's line if the strip has no room there.
+ * Returns the right edge of what is drawn. */
+static float draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
+                            float x)
 {
     FigureText text = reshard_format("slot %u is open", slot);
     TextStyle style = {18, WEIGHT_BOLD, .align = ALIGN_CENTER, .color = diagram->colors.ink,
                        .on = diagram->colors.text};
     Rect plate = {x, row.y, diagram_text_width(diagram, style, text.chars) + 16, row.h};
     if (rect_right(plate) > rect_right(row)) {
-        if (figure_is_narrow(input)) return;
+        if (figure_is_narrow(input)) return x;
         plate.x = rect_right(row) - plate.w;
         plate.y -= LINE_HEIGHT;
     }
@@ -146,15 +157,16 @@ static void draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t 
     draw_rect(&diagram->list, plate, 4, style.on, STROKE_NONE);
     diagram_text(diagram, rect_center(plate), style, text.chars);
     rect_take_left(&row, rect_right(plate) + 10 - row.x);
-    draw_dead_end(diagram, input->model, (uint16_t)slot, row);
+    return draw_dead_end(diagram, input->model, (uint16_t)slot, row) ? rect_right(row)
+                                                                     : rect_right(plate);
 }
 
-void reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height)
+Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height)
 {
     const Model *model = input->model;
     const SlotMigration *migration = find_shown(input);
     MigrationProgress progress = {0};
-    if (!migration) return;
+    if (!migration) return room;
     migration_progress(migration, (Moment){model->state.seq, model->time}, &progress);
     Rect line = rect_take_top(&room, LINE_HEIGHT),
          row = rect_inset(rect_take_top(&room, STRIP_HEIGHT), 0, 1);
@@ -177,7 +189,28 @@ void reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, f
             draw_rect(&diagram->list, cursor, 1, diagram->colors.text, STROKE_NONE);
             right = fmaxf(right, cursor.x);
         }
-        draw_open_slot(diagram, input, slot, row, right + 8);
+        right = draw_open_slot(diagram, input, slot, row, right + 8);
     }
     migration_progress_deinit(&progress);
+    float left = right;
+    for (uint32_t i = 0; i < migration->plan.count; i++)
+        left = fminf(left, range_slot_x(row, migration->plan.items[i].first));
+    return (Rect){left, row.y, right - left, row.h};
+}
+
+void reshard_strip_draw_arrow(Diagram *diagram, const FigureInput *input, Rect taken, float x)
+{
+    const Model *model = input->model;
+    const SlotMigration *migration = find_shown(input);
+    HostId target = reshard_strip_target(input);
+    if (!migration || target == HOST_NONE || (x > taken.x - 30 && x < rect_right(taken) + 30))
+        return;
+    Point path[] = {{x < taken.x ? taken.x - 4 : rect_right(taken) + 4, taken.y + 6},
+                    {x, taken.y + 6},
+                    {x, rect_bottom(taken) + 4}};
+    ArrowStyle style = {diagram_stroke(diagram, figure_node_look(model, target).shard),
+                        .is_dashed =
+                            migration_status(migration, (Moment){model->state.seq, model->time}) ==
+                            MIGRATION_STOPPED};
+    diagram_arrow(diagram, 0, path, ARRAY_LENGTH(path), style);
 }
