@@ -121,3 +121,18 @@ wants 0 run "$work/late.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
 prints "acknowledged writes. Every slot has a working primary, but some requests are waiting" "$work/joined"
 grep -qE "1 acknowledged write is lost \([0-9]+ in all\). till is served again" "$work/joined" || fail "the late write has no sentence"
+
+group "explain and the story agree about a partial failover"
+cat >"$work/partial.lua" <<'LUA'
+local c = cluster { replicas = 1, node_timeout = "2s", keys = 20000 }
+wait "1s"
+c:reshard { slots = 200, from = c.n1, to = c.n3, background = true }
+wait "150ms" cut(c.n3, c.n4) wait "1s" c.n3:power_off() heal()
+wait "8s" c.n3:restart() wait "8s"
+LUA
+wants 0 run "$work/partial.lua" --story
+prints "n3 restarted empty and kept" "$work/out"
+wants 1 explain "$work/partial.lua"
+prints "is not healthy" "$work/out"
+prints "Cause: stranded-keys (n3, n4)" "$work/out"
+wants 0 explain "$work/partial.lua" --at 500ms

@@ -1,6 +1,7 @@
 /* explanation.c -- see explanation.h. */
 #include "viz/text/explanation.h"
 
+#include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/export/json.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/clusters.h"
@@ -68,6 +69,7 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
         ExplainedCluster *cluster = &explanation->clusters.items[i];
         diagnose(explanation, sim, trace, cluster);
         /* After the repairs, since their trials do not see these causes. */
+        episodes_add_causes(&cluster->diagnosis, trace, state->seq, cluster->hosts);
         for (uint32_t k = 0; k < explanation->defects.count; k++) {
             const DefectEvent *event = &explanation->defects.items[k];
             if (bitset_has(cluster->hosts, event->host))

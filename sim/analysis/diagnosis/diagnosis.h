@@ -120,6 +120,9 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
 void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_t seq,
                                const uint64_t *hosts);
 
+/* Completes a diagnosis for a lasting cause that was added to it, and that fails no request. */
+void summarize_lasting_cause(Diagnosis *out);
+
 bool diagnosis_is_healthy(const Diagnosis *diagnosis);
 /* Whether a cause will remain without intervention; otherwise no repair is offered. */
 bool diagnosis_wants_repair(const Diagnosis *diagnosis);

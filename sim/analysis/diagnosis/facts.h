@@ -72,6 +72,9 @@ PeerTimes facts_peer_times(const Facts *facts, HostId observer, NodeId node);
 /* observed_result, with the condition that the details imply if none was recorded. */
 RequestResult facts_result(const Facts *facts, HostId host, Access access);
 
+/* facts_config.c: the configuration of one host of `state` at an earlier time. */
+NodeConfig facts_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time);
+
 /* --- for the files that gather facts --- */
 
 /* facts_observed.c: a recorded condition replaces what was inferred; the failing clients up to record `seq`. */

@@ -207,3 +207,17 @@ void facts_read_config(Facts *facts, const Trace *trace, SimTime until)
     text_deinit(&reader.scratch);
     mem_free(NULL, reader.hosts, count * sizeof(HostSettings));
 }
+
+NodeConfig facts_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time)
+{
+    uint32_t count = state->hosts.count;
+    Facts facts = {.now = time,
+                   .state = *state,
+                   .details = mem_alloc(NULL, count * sizeof(HostDetails)),
+                   .history = mem_alloc(NULL, count * sizeof(HostHistory))};
+    facts_read_config(&facts, trace, time);
+    NodeConfig config = facts.details[host].config;
+    mem_free(NULL, facts.details, count * sizeof(HostDetails));
+    mem_free(NULL, facts.history, count * sizeof(HostHistory));
+    return config;
+}

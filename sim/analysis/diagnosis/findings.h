@@ -56,8 +56,6 @@ void find_silent_nodes(Findings *findings, const uint64_t *needed);
 /* False unless the input omits nodes that can own these slots. */
 bool find_unreached_owners(Findings *findings, const uint64_t *slots);
 void find_failed_persistence(Findings *findings, NodeId node);
-/* Completes a summary for a lasting cause that was added after it, and that fails no request. */
-void summarize_lasting_cause(Diagnosis *out);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void find_list_causes(Findings *findings);
 void find_unexplained_disagreement(Findings *findings); /* after all other causes */

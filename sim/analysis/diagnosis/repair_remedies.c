@@ -337,7 +337,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_REPLICA_DISCONNECTED: reconnect(planner, subject); break;
     case CAUSE_WRONG_OWNER: remedies_unassign_replicas(planner, subject); break;
     case CAUSE_FORGOTTEN: remedies_forget(planner, subject); break;
-    /* These pass by themselves, or need another server. */
+    /* These pass by themselves, or need another server or an inspection. */
     case CAUSE_ELECTION:
     case CAUSE_STILL_MARKED:
     case CAUSE_REJOIN_DELAY:
@@ -347,6 +347,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_CONVERGING:
     case CAUSE_NO_CLUSTER_MODE:
     case CAUSE_INCOMPATIBLE_REPLICA:
+    case CAUSE_STRANDED_KEYS:
     case CAUSE_UNKNOWN:
     /* These are of node lists only (repair_lists.c). */
     case CAUSE_SEPARATE_CLUSTERS:

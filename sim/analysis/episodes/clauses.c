@@ -64,6 +64,10 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
             use(clause, SENTENCE_FIX_ASSIGNS);
         if (verb == VERB_MIGRATE && strcmp(migration->name, "rebalance") == 0)
             clause->full = template_text(SENTENCE_MIGRATE_BALANCE);
+        if (verb == VERB_MIGRATE && progress.is_atomic)
+            clause->full =
+                template_text(event->drains ? SENTENCE_DRAIN_ATOMIC : SENTENCE_MIGRATE_ATOMIC);
+        else if (event->drains) clause->full = template_text(SENTENCE_DRAIN);
         if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)
             clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
@@ -73,8 +77,6 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
     clause->n = verb == VERB_MIGRATE ? planned : moved;
     clause->m = verb == VERB_MIGRATE ? count : verb == VERB_MIGRATED ? keys : planned;
     if (verb == VERB_INTERRUPT && planned == 0) use(clause, SENTENCE_INTERRUPT_UNPLANNED);
-    if (verb == VERB_MIGRATE && progress.is_atomic)
-        clause->full = template_text(SENTENCE_MIGRATE_ATOMIC);
     if (verb == VERB_MIGRATE && count > 1) use(clause, SENTENCE_MIGRATE_SEVERAL);
     if (verb == VERB_MIGRATE && planned == 0) {
         use(clause, SENTENCE_MIGRATE_UNPLANNED);
@@ -155,8 +157,8 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
     while (why.size > 0 && (*why.chars == '*' || *why.chars == ' '))
         why = (TraceText){why.chars + 1, why.size - 1};
     /* A long error ends after the reply that it quotes. */
-    for (uint32_t quotes = 0;
-         quotes < 2 && size < why.size && why.chars[size] != '\n' && why.chars[size] != stop;
+    for (uint32_t quotes = 0; quotes < 2 && size < why.size && why.chars[size] != '\n' &&
+                              (quotes == 1 || why.chars[size] != stop);
          size++)
         quotes += why.size > LINE_LENGTH && why.chars[size] == '"';
     if (size > 0 && why.chars[size - 1] == '.') size--;
@@ -231,6 +233,13 @@ static void describe_suspicion(const Episodes *self, IndexRange events, const Ru
                                Clause *clause)
 {
     clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
+    /* One fault spreads its suspicions over half a node timeout. */
+    if (last->verb == VERB_SUSPECT &&
+        last->at.time > self->events.items[events.first].at.time + clause->t / 2) {
+        clause->t = last->at.time;
+        use(clause, SENTENCE_SUSPECT_LATER);
+        return;
+    }
     if (!all_have_other(self, last->verb, events)) return;
     Sentence sentence = SENTENCE_SUSPECT_LINK;
     if (clause->n == 2 && hosts_equal(&clause->who, &clause->other)) {
@@ -278,6 +287,18 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
     use(clause, is_rest ? SENTENCE_ROLL_REST_VERSION : SENTENCE_ROLL_VERSION);
 }
 
+/* Until a promotion, it is only a request. */
+static void describe_handover(const Episodes *self, IndexRange events, const RunEvent *last,
+                              Moment at, Clause *clause)
+{
+    const Promotion *done =
+        failovers_last(&self->facts->failovers, at.seq, clause->n == 1 ? last->host : HOST_NONE);
+    if (!done || done->seq <= clause->seq) use(clause, SENTENCE_HANDOVER_ASKED);
+    else if (self->events.items[events.first].verb == VERB_ROLL)
+        clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
+    if (clause->n > hosts_count(&clause->who)) clause->times = (uint32_t)clause->n;
+}
+
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
 {
     const VerbRow *row = template_verb(verb);
@@ -313,11 +334,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
     case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;
     case VERB_SUSPECT:
     case VERB_MUTUAL: describe_suspicion(self, events, last, clause); break;
-    case VERB_HANDOVER:
-        if (self->events.items[events.first].verb == VERB_ROLL)
-            clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
-        if (clause->n > hosts_count(&clause->who)) clause->times = (uint32_t)clause->n;
-        break;
+    case VERB_HANDOVER: describe_handover(self, events, last, at, clause); break;
     case VERB_FORGET: break;
     default:
         if (verb == VERB_ROLL) describe_restarts(self, events, at, clause);

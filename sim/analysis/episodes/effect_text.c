@@ -274,7 +274,8 @@ static bool say_harm(const ClientEffect *self)
     else if (self->worst.slots[SERVICE_AT_RISK] > 0)
         say(self, SENTENCE_RISKY_SLOTS,
             (Clause){.n = availability_percent(&self->worst, SERVICE_AT_RISK)});
-    else if (has_just_failed(self)) say(self, SENTENCE_FAILING, (Clause){0});
+    else if (has_just_failed(self))
+        say(self, paused > 0 ? SENTENCE_HELD_FAILING : SENTENCE_FAILING, (Clause){.m = paused});
     else if (self->waiting > 0)
         say(self, paused > 0 ? SENTENCE_HELD : SENTENCE_WAITING, (Clause){.m = paused});
     else return false;

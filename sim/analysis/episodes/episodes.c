@@ -1,6 +1,7 @@
 /* episodes.c -- reads the trace, and builds the list; see episodes.h and inside.h. */
 #include "sim/analysis/episodes/inside.h"
 
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/metrics/metrics_peers.h"
 
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
@@ -279,7 +280,8 @@ RunResult episodes_result(Episodes *self)
     for (uint32_t i = 0; i < result.failovers; i++)
         result.handovers += self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
     for (uint32_t i = 0; i < self->hosts.count; i++)
-        result.emptied_slots += self->hosts.items[i].emptied_slots;
+        result.emptied_slots +=
+            bitpool_members(self->facts->outline.slots, self->hosts.items[i].emptied_slots);
     MigrationProgress progress = {0};
     size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
     HostId *owners = mem_alloc(NULL, size);
@@ -297,6 +299,34 @@ RunResult episodes_result(Episodes *self)
     }
     migration_progress_deinit(&progress);
     return result;
+}
+
+static void add_stranded_keys(const Episodes *self, HostId host, Diagnosis *out)
+{
+    const TraceState *outline = &self->facts->outline;
+    const HostTrack *track = &self->hosts.items[host];
+    uint32_t count = 0;
+    for (uint32_t slot = 0; slot < SLOT_COUNT && track->emptied_slots != SLOTS_EMPTY; slot++)
+        count += bitpool_has(outline->slots, track->emptied_slots, slot) &&
+                 !bitpool_has(outline->slots, self->hosts.items[track->replacement].claim, slot);
+    if (count == 0) return;
+    Cause cause = {.kind = CAUSE_STRANDED_KEYS, .lasts = true};
+    Clause clause = {.who = hosts_one(host), .other = hosts_one(track->replacement), .n = count};
+    array_push(NULL, &cause.hosts, host);
+    array_push(NULL, &cause.hosts, track->replacement);
+    template_say(self, SENTENCE_STRANDED_KEYS, &clause, &cause.text);
+    array_push(NULL, &out->causes, cause);
+    summarize_lasting_cause(out);
+}
+
+void episodes_add_causes(Diagnosis *out, const Trace *trace, uint64_t seq, const uint64_t *hosts)
+{
+    Episodes *self = episodes_create(trace);
+    self->explained_records = UINT64_MAX; /* no outage needs its diagnosis */
+    episodes_update(self, (Moment){seq, out->time}, false);
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        if (!hosts || bitset_has(hosts, i)) add_stranded_keys(self, (HostId)i, out);
+    episodes_destroy(self);
 }
 
 void result_append_failovers(const RunResult *result, Text *out)

@@ -95,4 +95,10 @@ void result_append_failovers(const RunResult *result, Text *out); /* "1 failover
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 
+/* Adds to a diagnosis what only the history up to record `seq` shows: the keys that a partial
+ * failover has stranded (protocol.md §9.8). `hosts` is as for diagnose_trace. */
+struct Diagnosis;
+void episodes_add_causes(struct Diagnosis *out, const Trace *trace, uint64_t seq,
+                         const uint64_t *hosts);
+
 #endif

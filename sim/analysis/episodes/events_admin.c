@@ -78,6 +78,19 @@ static void take_membership(Episodes *self, const TraceRecord *record)
 
 /* --- operations --- */
 
+static bool drains_sources(const Episodes *self, const SlotMigration *migration)
+{
+    HostBits sources = {{0}};
+    uint32_t owned = 0;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        HostId from = migration->plan.items[i].from;
+        if (!bitset_has(sources.words, from))
+            owned += bitpool_members(self->facts->outline.slots, self->hosts.items[from].claim);
+        bitset_add(sources.words, from);
+    }
+    return owned == migration->planned;
+}
+
 static void follow_migrations(Episodes *self)
 {
     const Migrations *migrations = &self->facts->migrations;
@@ -91,8 +104,11 @@ static void follow_migrations(Episodes *self)
     }
     for (; self->migration_count < migrations->list.count; self->migration_count++) {
         array_push(NULL, &self->migrating, self->migration_count);
-        if (strcmp(migrations->list.items[self->migration_count].name, "fix") != 0)
+        const SlotMigration *migration = &migrations->list.items[self->migration_count];
+        if (strcmp(migration->name, "fix") == 0) continue;
+        RunEvent *event =
             groups_add(self, VERB_MIGRATE, HOST_NONE, HOST_NONE, self->migration_count);
+        event->drains = drains_sources(self, migration);
     }
 }
 

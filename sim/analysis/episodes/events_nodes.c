@@ -1,6 +1,7 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
 #include "sim/analysis/episodes/inside.h"
 
+#include "sim/analysis/diagnosis/facts.h"
 #include "sim/analysis/facts/sides.h"
 
 #define CONDITION_DELAY (10 * SIM_MS) /* a shorter condition is no event */
@@ -93,6 +94,15 @@ static const HostBits *majority_of(Episodes *self)
     return &self->majority;
 }
 
+/* The pings of a former minority can still time out just after the network has healed. */
+static bool was_on_smaller_side(const Fault *cause, const TraceRecord *suspicion)
+{
+    if (!cause || !cause->rule || fault_is_active(cause, suspicion->seq)) return false;
+    uint32_t from = bitset_count(cause->rule->from, BITSET_WORDS_HOSTS),
+             to = bitset_count(cause->rule->to, BITSET_WORDS_HOSTS);
+    return bitset_has(cause->rule->from, suspicion->host) ? from < to : to < from;
+}
+
 /* A minority suspects all other nodes, which is not worth a sentence unless there is no majority. */
 static void take_suspicion(Episodes *self, const TraceRecord *record)
 {
@@ -105,11 +115,12 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
         outline->hosts.items[host].node != node)
         return;
     Verb verb = VERB_SUSPECT;
-    if (!bitset_has(majority_of(self)->words, record->host) &&
-        state_runs_node(&outline->hosts.items[host])) {
+    if (!bitset_has(majority_of(self)->words, record->host)) {
         if (hosts_count(&self->majority) > 0) return;
-        verb = VERB_MUTUAL;
+        if (state_runs_node(&outline->hosts.items[host])) verb = VERB_MUTUAL;
     }
+    const Fault *cause = faults_behind(&self->facts->faults, record);
+    if (bitset_has(self->majority.words, host) && was_on_smaller_side(cause, record)) return;
     self->hosts.items[host].is_suspected = true;
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
     if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(verb))) return;
@@ -117,7 +128,6 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     bool is_partial = bitset_has(self->majority.words, host) &&
                       !state_reachable_both_ways(outline, record->host, host);
     const HostState *process = &outline->hosts.items[host];
-    const Fault *cause = faults_behind(&self->facts->faults, record);
     bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
                          cause->from < process->since;
     groups_add(self, verb, host, is_partial || was_cut_first ? record->host : HOST_NONE,
@@ -229,7 +239,9 @@ static void read_condition(Episodes *self, HostId host)
         track->conditions |= rows[i].flags;
         if (!(before & rows[i].flags)) add(self, rows[i].verb, host);
     }
-    if (before && !track->conditions && serves) add(self, VERB_RESUME, host);
+    if (before && !track->conditions && serves &&
+        observed_result(process, ACCESS_WRITE) == RESULT_SERVED)
+        add(self, VERB_RESUME, host);
 }
 
 void node_events_read_conditions(Episodes *self)
@@ -295,6 +307,8 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
 {
     HostId old = promotion->replaced;
     if (old == HOST_NONE) return;
+    if (self->hosts.items[old].emptied_slots == SLOTS_EMPTY)
+        self->hosts.items[old].replacement = promotion->host;
     if (promotion->kind == FAILOVER_MANUAL && groups_last(self)->verbs & VERB_BIT(VERB_HANDOVER)) {
         if (groups_last(self)->handover.seq == 0) groups_last(self)->handover = self->now;
     } else {
@@ -319,6 +333,24 @@ static void take_role(Episodes *self, const TraceRecord *record)
     track->handover_at = SIM_TIME_NEVER;
 }
 
+/* The last exit of the writer was a power loss, and it has kept its disk and its slots since. */
+static bool awaited_fsync(const Episodes *self, HostId writer)
+{
+    if (self->hosts.items[writer].role != HOST_OWNER) return false;
+    for (const RunEvent *event = self->events.items + self->events.count - 1;
+         event > self->events.items; event--) {
+        EpisodeKind kind = template_verb(event->verb)->kind;
+        if (event->host != writer || event->verb == VERB_RELOAD || kind == EPISODE_LOSS ||
+            kind == EPISODE_DETECTION || kind == EPISODE_OUTAGE)
+            continue;
+        if (event->verb != VERB_POWER) break;
+        NodeConfig config = facts_config_at(self->trace, &self->facts->outline, writer,
+                                            clock_since(event->at.time, 1));
+        return config.appendonly && config.appendfsync == FSYNC_EVERYSEC;
+    }
+    return false;
+}
+
 /* A replica that runs loses its own writes by a full synchronization; `other` is then its primary. */
 static void take_discard(Episodes *self, const TraceRecord *record)
 {
@@ -327,8 +359,10 @@ static void take_discard(Episodes *self, const TraceRecord *record)
         track->role == HOST_REPLICA && track->syncs &&
         holders_source(&self->facts->sources, record->host, self->instant) == record->host &&
         state_runs_node(&self->facts->outline.hosts.items[record->host]);
-    groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
-               record->u.WRITES_DISCARDED.count);
+    RunEvent *event =
+        groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
+                   record->u.WRITES_DISCARDED.count);
+    event->awaited_fsync = awaited_fsync(self, record->host);
 }
 
 static void take_sync(Episodes *self, const TraceRecord *record)

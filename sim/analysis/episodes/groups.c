@@ -95,9 +95,10 @@ static void plan_explanation(Episodes *self, Verb verb)
     if (is_progress || *timer == SIM_TIME_NEVER || due > *timer) *timer = due;
 }
 
-void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number)
+RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number)
 {
-    RunEvent event = {self->now, verb, host, other, number};
+    RunEvent event = {
+        .at = self->now, .verb = verb, .host = host, .other = other, .number = number};
     if (self->groups.count == 0 || !joins_last_group(self, &event)) {
         EventGroup group = {
             .first = self->events.count, .instant = self->instant, .failed = self->failed};
@@ -111,6 +112,7 @@ void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t n
     groups_last(self)->verbs |= VERB_BIT(verb);
     array_push(NULL, &self->events, event);
     plan_explanation(self, verb);
+    return &self->events.items[self->events.count - 1];
 }
 
 uint32_t groups_find(const Episodes *self, Moment moment)

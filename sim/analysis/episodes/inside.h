@@ -56,7 +56,9 @@ typedef struct RunEvent {
     Moment at;
     Verb verb;
     HostId host, other;
-    uint64_t number; /* a count, a duration, or the index of a fault, migration or explanation */
+    uint64_t number;    /* a count, a duration, or the index of a fault, migration or explanation */
+    bool drains;        /* MIGRATE: its sources give away all their slots */
+    bool awaited_fsync; /* DISCARD: the power failed before the fsync of `everysec` */
 } RunEvent;
 
 typedef struct Purpose {
@@ -103,10 +105,11 @@ typedef struct HostTrack {
     HostRole role;
     Membership membership;
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
-    bool is_ok, syncs;      /* its cluster_state; it loads or has the data of its primary */
-    bool has_saved;         /* while it is down: its disk has data */
-    bool is_emptied;        /* it has restarted without data after its replacement */
-    uint32_t emptied_slots; /* that it kept even so */
+    bool is_ok, syncs;     /* its cluster_state; it loads or has the data of its primary */
+    bool has_saved;        /* while it is down: its disk has data */
+    bool is_emptied;       /* it has restarted without data after its replacement */
+    SlotsId emptied_slots; /* that it kept even so */
+    HostId replacement;    /* the replica that took over the other slots */
     HostId shard, primary;
     SlotsId first_claim, claim;
     uint64_t epoch;
@@ -244,7 +247,7 @@ void client_events_take(Episodes *self, const TraceRecord *record);
 void client_events_explain(Episodes *self); /* adds the cause of an outage that lasts */
 
 /* groups.c */
-void groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number);
+RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number);
 EpisodeKind groups_kind(const Episodes *self, uint32_t group);
 IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until);
 uint32_t groups_find(const Episodes *self, Moment moment);

@@ -66,12 +66,19 @@ static bool has_just_started(const ClientEffect *self, HostId host)
 /* protocol.md §5.5 */
 static bool say_failed_owners(const ClientEffect *self, HostId observer, const HostBits *failed)
 {
-    bool are_back = true;
-    for (uint32_t i = 0; i < self->state->hosts.count; i++)
-        if (bitset_has(failed->words, i))
-            are_back &= bitset_has(self->majority.words, i) &&
-                        service_claim(self->state, (HostId)i) != SLOTS_EMPTY &&
-                        state_reachable_both_ways(self->state, observer, (HostId)i);
+    bool are_back = true, are_owners = true;
+    uint8_t roles[HOSTS_MAX];
+    roles_at(self->episodes, self->state->seq, roles);
+    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
+        if (!bitset_has(failed->words, i)) continue;
+        are_owners &= roles[i] == HOST_OWNER;
+        are_back &= bitset_has(self->majority.words, i) &&
+                    service_claim(self->state, (HostId)i) != SLOTS_EMPTY &&
+                    state_reachable_both_ways(self->state, observer, (HostId)i);
+    }
+    if (!are_owners)
+        return reason_say(self, SENTENCE_STILL_LISTED,
+                          (Clause){.who = *failed, .other = hosts_one(observer)});
     return hosts_count(failed) > 0 &&
            reason_say(self, are_back ? SENTENCE_STILL_MARKED : SENTENCE_UNREPLACED,
                       (Clause){.who = *failed});
@@ -184,7 +191,9 @@ bool reason_of_stranded(const ClientEffect *self)
     HostId observer = effect_observer(self, HOST_NONE);
     uint8_t roles[HOSTS_MAX];
     HostBits copied = {{0}};
-    Clause clause = {0};
+    SlotsId slots = SLOTS_EMPTY;
+    char range[32] = "";
+    Clause clause = {.text = range};
     bool stops_nodes = effect_event(self, VERB_CRASH) || effect_event(self, VERB_POWER) ||
                        effect_event(self, VERB_SHUTDOWN) || effect_event(self, VERB_ABORT);
     if (!stops_nodes || observer == HOST_NONE || hosts_count(&self->majority) == 0) return false;
@@ -199,8 +208,14 @@ bool reason_of_stranded(const ClientEffect *self)
             host->node >= state->nodes.count)
             continue;
         bitset_add(clause.who.words, i);
-        clause.n += bitpool_members(state->slots, state_belief(state, observer, host->node)->slots);
+        slots = state_belief(state, observer, host->node)->slots;
+        clause.n += bitpool_members(state->slots, slots);
     }
+    const uint64_t *words = bitpool_words(state->slots, slots);
+    uint32_t first = bitset_next(words, SLOT_COUNT, 0),
+             end = bitset_next_clear(words, SLOT_COUNT, first);
+    if (clause.n > 1 && end - first == clause.n)
+        snprintf(range, sizeof(range), " (%u-%u)", first, end - 1);
     return clause.n > 0 && reason_say(self, SENTENCE_STRANDED, clause);
 }
 

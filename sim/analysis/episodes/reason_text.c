@@ -103,6 +103,13 @@ static bool say_overwritten(const ClientEffect *self, HostId writer)
     return hosts_count(&clause.who) > 0 && reason_say(self, SENTENCE_OVERWRITTEN, clause);
 }
 
+static bool of_fsync(const ClientEffect *self)
+{
+    for (const RunEvent *event = self->opener; event <= self->last; event++)
+        if (event->verb == VERB_DISCARD && !event->awaited_fsync) return false;
+    return effect_event(self, VERB_DISCARD) && reason_say(self, SENTENCE_EVERYSEC, (Clause){0});
+}
+
 static bool of_loss(const ClientEffect *self)
 {
     const RunEvent *discard = effect_event(self, VERB_DISCARD);
@@ -194,7 +201,8 @@ static bool of_detection(const ClientEffect *self)
                           unserved_slots(&self->worst) < SLOT_COUNT ? SENTENCE_FAIL_SPREADS
                                                                     : SENTENCE_FULL_COVERAGE,
                           (Clause){0});
-    if (effect_event(self, VERB_MINORITY))
+    const RunEvent *minority = effect_event(self, VERB_MINORITY);
+    if (minority && minority->other == HOST_NONE)
         return reason_say(self, SENTENCE_STOPS_ITSELF, (Clause){0});
     return self->last->verb == VERB_SUSPECT && say_suspicions(self);
 }
@@ -237,6 +245,9 @@ static bool of_pooled_suspicions(const ClientEffect *self)
 static bool of_stale_winner(const ClientEffect *self)
 {
     if (self->opener->verb != VERB_PROMOTE) return false;
+    /* A cluster that stays down needs its reason more. */
+    for (uint32_t i = 0; i < self->worst.ranges.count; i++)
+        if (self->worst.ranges.items[i].result == RESULT_CLUSTERDOWN) return false;
     Clause clause = {.who = hosts_one(self->opener->host)};
     for (const RunEvent *event = self->opener - 1; event > self->episodes->events.items; event--) {
         if (event->host == self->opener->host && event->verb != VERB_SUSPECT) return false;
@@ -298,7 +309,7 @@ static bool of_harmless_fault(const ClientEffect *self)
     self->out->reason_has_count = unreplicated.n > 0;
     if (unreplicated.n > 0) return reason_say(self, SENTENCE_NO_WAIT, unreplicated);
     if (self->opener->verb == VERB_FIREWALL)
-        return fault_of(self)->rule->port == PORT_BUS &&
+        return fault_of(self)->rule->port == PORT_BUS && self->state->rules.count == 1 &&
                reason_say(self, SENTENCE_OWN_LINKS, minority);
     return self->opener->verb != VERB_INTERRUPT && self->opener->verb != VERB_ERROR &&
            self->opener->verb != VERB_DEGRADE && self->opener->verb != VERB_SLOW &&
@@ -416,6 +427,7 @@ void reason_text(const ClientEffect *self)
 {
     static bool (*const reasons[])(const ClientEffect *) = {of_start,
                                                             of_empty_restart,
+                                                            of_fsync,
                                                             reason_of_stranded,
                                                             of_loss,
                                                             of_survival,

@@ -50,7 +50,7 @@ static void read_own_entry(Episodes *self, HostId host, NodeId peer)
         roles_set(self, host, track->claim != SLOTS_EMPTY ? HOST_OWNER : HOST_EMPTY);
     } else if (is_uncontested(self, track->claim)) {
         roles_set(self, host, HOST_OWNER);
-        if (track->is_emptied) track->emptied_slots = bitpool_members(outline->slots, track->claim);
+        if (track->is_emptied) track->emptied_slots = track->claim;
     }
 }
 

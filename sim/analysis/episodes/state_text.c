@@ -73,6 +73,11 @@ static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits
 
 static bool append_open_slot(const Episodes *self, const TraceState *state, Text *out)
 {
+    const SlotMigration *last = migrations_last(&self->facts->migrations, state->seq);
+    if (last && last->planned > 0 && (last->end.seq == 0 || last->end.seq > state->seq)) {
+        text_append(out, "%s", template_text(SENTENCE_STILL_MOVING));
+        return true;
+    }
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const OpenSlotStates *open = &state->hosts.items[i].open_slots;
         if (open->count == 0) continue;
@@ -135,10 +140,12 @@ static bool append_aftermath(const Episodes *self, Text *out)
         if (!restarts->items[i].is_recovered) bitset_add(clause.who.words, restarts->items[i].host);
     if (append_if_any(self, SENTENCE_EMPTIED, &clause, out)) return true;
     for (uint32_t i = 0; i < self->hosts.count; i++) {
-        clause.m += self->hosts.items[i].emptied_slots;
-        if (self->hosts.items[i].emptied_slots > 0) bitset_add(clause.who.words, i);
+        clause.m += bitpool_members(self->facts->outline.slots, self->hosts.items[i].emptied_slots);
+        if (self->hosts.items[i].emptied_slots != SLOTS_EMPTY) bitset_add(clause.who.words, i);
     }
     if (append_if_any(self, SENTENCE_KEPT_EMPTY, &clause, out)) return true;
+    while (last && strcmp(last->name, "fix") == 0)
+        last = migrations_last(&self->facts->migrations, last->begin.seq - 1);
     if (!last || last->status != MIGRATION_STOPPED || last->moves.count >= last->planned)
         return false;
     clause.n = last->moves.count;
@@ -199,6 +206,27 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
     if (first.n > 0) template_say(self, SENTENCE_CRITICAL_ZONE, &first, out);
 }
 
+/* The last operation, if it has succeeded and an episode describes it. */
+static void say_completion(const Episodes *self, Text *out)
+{
+    TraceRecord record;
+    Sample end = samples_at(&self->steps, self->now.seq);
+    if (end.seq == 0 || template_length(out) > LINE_LENGTH) return;
+    trace_get(self->trace, end.seq, &record);
+    if (record.type != TRACE_OPERATION_ENDED || !record.u.OPERATION_ENDED.done) return;
+    uint64_t begun = record.u.OPERATION_ENDED.operation;
+    const RunEvent *last = groups_opener(self, groups_find(self, (Moment){end.seq, end.value}));
+    if (begun == 0 || last->at.seq <= begun) return;
+    trace_get(self->trace, begun, &record);
+    if (record.type != TRACE_OPERATION_BEGUN) return;
+    Text name = {0};
+    text_append_bytes(&name, record.u.OPERATION_BEGUN.name.chars,
+                      record.u.OPERATION_BEGUN.name.size);
+    template_say(self, SENTENCE_COMPLETED, &(Clause){.text = text_chars(&name), .t = end.value},
+                 out);
+    text_deinit(&name);
+}
+
 void state_text_end(Episodes *self, const TraceState *state, Caption *out)
 {
     Caption now = {0};
@@ -215,6 +243,7 @@ void state_text_end(Episodes *self, const TraceState *state, Caption *out)
         say_critical_zone(self, state, &out->reason);
         if (out->reason.size == 0 && has_fault && state_text_exposed(self, state, &rest))
             template_sentence(self, "{text}.", &(Clause){.text = text_chars(&rest)}, &out->reason);
+        say_completion(self, &out->reason);
     } else if (now.effect.size > 0) {
         text_append(&out->reason, "%s", text_chars(&now.reason));
         template_sentence(self, "{text}", &(Clause){.text = text_chars(&now.effect)}, &out->event);

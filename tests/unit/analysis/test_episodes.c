@@ -139,7 +139,8 @@ static const struct {
      "valkey-9.1. Every request is served."},
     {"profile = 'valkey-9.1'", "c:rolling_restart()", "one at a time, as planned"},
     {"", "c.n1:kill() c.n5:kill()",
-     "n1 has no running replica, so no failover can restore its 5,461 slots|that stops the whole "
+     "n1 has no running replica, so no failover can restore its 5,461 slots (0-5460).|that stops "
+     "the whole "
      "cluster"},
     {"cluster_require_full_coverage = false", "c.n1:kill() c.n5:kill()",
      "does not recover from this by itself"},
@@ -181,8 +182,8 @@ static const struct {
     {"primaries = 4, keys = 20000",
      "c:reshard { slots = 1000, from = c.n1, to = c.n4, dies_after = 3003 } wait '2s' c:fix() wait "
      "'2s' c:rebalance()",
-     "stays open: for keys that it lacks, n1 replies ASK n4|--cluster fix`. n4 gets 1 open slot of "
-     "n1. Every request is served.|reshard.\nTo rebalance, n4 gives"},
+     "stays open: for keys that it lacks, n1 replies ASK n4|--cluster fix`. n4 gets 1 open slot. "
+     "Every request is served.|reshard.\nTo rebalance, n4 gives"},
     {"cluster_require_full_coverage = false, primaries = 5",
      "firewall(c.n1, { port = 'client' }) wait '2s' c.n3:kill() wait '8s' c.n7:failover { force = "
      "true }",
@@ -206,8 +207,33 @@ static const struct {
     {"", "c:client { policy = 'lettuce', rate = 50 } wait '1s' c.n1:freeze() wait '7s' c.n1:thaw()",
      "When it resumed, n1 acknowledged"},
     {"zones = { 'a', 'a', 'a', 'b', 'b', 'b' }", "isolate 'b'",
-     "zone b is suspected, then is marked FAIL"},
+     "Zone b is suspected, then is marked FAIL"},
     {"", "c:drain(c.n1)", "n1 forgot the other nodes, and has met them again"},
+    {"node_timeout = '5s'", "c.n5:kill() wait '4.9s' c.n2:kill() wait '5s'",
+     "n2 crashes|By 1|n2 and n5 are suspected"},
+    {"", "c.n1:power_off()", "After a ping has waited 2."},
+    {"node_timeout = '5s'", "c.n1:freeze() wait '1.5s' c.n5:failover()",
+     "n5 asks n1 to hand over its 5,461 slots.|n5 has not taken over"},
+    {"keys = 5000",
+     "c:reshard { slots = 2000, from = c.n1, to = c.n2, background = true } wait '300ms' "
+     "c.n2:freeze() wait '1.5s' c.n2:thaw()",
+     "n2 resumes|but the migration has not finished|n2 has received 2,000 slots"},
+    {"keys = 20000",
+     "c:reshard { slots = 1000, from = c.n1, to = c.n3, dies_after = 3003 } wait '2s' c:fix()",
+     "gets 1 open slot.|All slots are served, but the migration stopped after"},
+    {"node_timeout = '5s'", "c.n5:freeze() wait '3s' c.n1:terminate() wait '5s'",
+     "are paused, and some requests have just failed"},
+    {"primaries = 4", "c:scale { primaries = 3 }",
+     "n4 is being drained: it gives its 4,096 slots to n1, n2 and n3.|`scale` completed at"},
+    {"", "c:rolling_restart()", "`rolling_restart` completed at"},
+    {"appendonly = true", "wait '700ms' c.n1:power_off() wait '1.2s' c.n1:restart()",
+     "that n1 acknowledged are lost|`appendfsync everysec`"},
+    {"appendonly = true", "wait '700ms' c.n1:power_off() c.n5:power_off()",
+     "writes are lost|`appendfsync everysec`"},
+    {"keys = 20000, node_timeout = '5s'",
+     "c:reshard { slots = 2000, from = c.n1, to = c.n3, background = true } wait '200ms' cut(c.n3, "
+     "c.n4) wait '50ms' c.n3:power_off() heal() wait '3s'",
+     "write is lost|n4 had not learned that n3 owns"},
     {"", "c:fix()", "No slot was open"},
     {"", "c.n1:call('CLUSTER SETSLOT 7 MIGRATING ' .. c.n2:call 'CLUSTER MYID') c:fix()",
      "--cluster fix`|Slot 7 is still open"},
@@ -314,8 +340,40 @@ static void a_slot_map_is_old_only_after_a_change_of_owner(void)
 static void a_blocked_import_is_no_partial_failover(void)
 {
     const char *actions = "c.n2:setslot(1, 'importing', c.n1) c.n1:kill()";
-    check_reason("", actions, "n1 still owns slots and is marked FAIL", true);
+    check_reason("", actions, "n2 still lists slots for n1, which is marked FAIL", true);
     check_reason("", actions, "had not learned", false);
+}
+
+static void overlapping_faults_get_no_false_sentence(void)
+{
+    static const char blocked[] = "c:reshard { slots = 2000, from = c.n1, to = c.n3, background = "
+                                  "true } wait '200ms' c.n3:power_off() wait '12s' c.n3:restart()";
+    static const struct {
+        const char *options, *actions, *present, *absent;
+    } cases[] = {
+        {"keys = 20000, node_timeout = '5s'", blocked, "The migration stops", "with error."},
+        {"keys = 20000, node_timeout = '5s'", blocked, "Too few primaries", "The majority may"},
+        {"primaries = 5, node_timeout = '5s'", "isolate(c.n2) wait '4s' c.n1:kill()",
+         "n2 is suspected (PFAIL)", "n1 and n2 are suspected"},
+        {"node_timeout = '5s'",
+         "wait '1s' for _ = 1, 4 do isolate(c.n1) wait '6s' heal() wait '3s' end",
+         "The network heals", "suspects n2"},
+        {"appendonly = true, appendfsync = 'no'", "c.n1:power_off() c.n5:power_off()",
+         "writes are lost", "everysec"},
+        {"", "c:reshard { slots = 100, from = c.n1, to = c.n2, dies_after = 100 }",
+         "The migration stops", "completed"},
+        {"", "firewall(c.n1, { port = 'bus' }) firewall(c.n2, { port = 'bus' })", "A firewall",
+         "still works"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
+        Text story = story_of("", cases[i].options, cases[i].actions);
+        if (!has_parts(text_chars(&story), cases[i].present) ||
+            strstr(text_chars(&story), cases[i].absent)) {
+            printf("\n%s\n%s", cases[i].actions, text_chars(&story));
+            CU_FAIL("the story is wrong");
+        }
+        text_deinit(&story);
+    }
 }
 
 static void reasons_omit_disabled_rules(void)
@@ -454,6 +512,7 @@ void test_episodes_suite(void)
     CU_pSuite suite = CU_add_suite("episodes", NULL, NULL);
     CU_add_test(suite, "sentences", sentences_name_causes_before_effects);
     CU_add_test(suite, "disabled rules", reasons_omit_disabled_rules);
+    CU_ADD_TEST(suite, overlapping_faults_get_no_false_sentence);
     CU_ADD_TEST(suite, a_blocked_import_is_no_partial_failover);
     CU_ADD_TEST(suite, a_slot_map_is_old_only_after_a_change_of_owner);
     CU_add_test(suite, "random runs", captions_of_random_runs_are_true);
