@@ -97,7 +97,7 @@ function admin.try(state, member, line)
   local reply, err = admin.ask(state, member, line)
   if reply ~= nil then return reply end
   admin.print_error(state, member, err or "nothing")
-  error({ failure = format("%s replied \"%s\" to %s", member.node.name, err or "nothing", errors.shortened(line, 60)) }, 0)
+  error({ failure = resp.describe_error(member.node.name, err, errors.shortened(line, 60)) }, 0)
 end
 
 ---Reads a line of CLUSTER NODES into `member`.

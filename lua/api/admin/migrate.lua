@@ -85,7 +85,7 @@ local function move_keys(state, from, to, slot, database, how)
       admin.print_error(state, from, err)
       if state.console and not how.quiet then put(state, "\n") end
       if state.move_error then operation.abort(state, state.move_error, err) end
-      operation.stop(format("%s replied \"%s\" to MIGRATE%s", from.node.name, err, state.login and "" or credentials.migrate_advice(to.node)))
+      operation.stop(resp.describe_error(from.node.name, err, "MIGRATE") .. (state.login and "" or credentials.migrate_advice(to.node)))
     end
     keys = keys + #names
     if not how.quiet then put(state, ("."):rep(#names)) end
@@ -99,7 +99,7 @@ local function assign_at_source(state, from, line)
   local reply, err = ask(state, from, line)
   if reply or err:find("Please use SETSLOT only with masters", 1, true) or err:find("^UNBLOCKED") or err:find("^NOREPLICAS") then return end
   admin.print_error(state, from, err)
-  operation.stop(format("%s replied \"%s\" to CLUSTER SETSLOT", from.node.name, err))
+  operation.stop(resp.describe_error(from.node.name, err, "CLUSTER SETSLOT"))
 end
 
 ---`how`: quiet (no output), cold (move only the keys), pipeline, replace, fix.

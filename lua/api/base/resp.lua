@@ -8,6 +8,18 @@ resp.TIMEOUT = 60 * duration.SECOND -- redis-cli has no timeout
 
 resp.failures = { refused = "connection refused", lost = "connection closed", late = "no answer within 60 s" }
 
+---Describes an error reply, or the lack of a reply.
+---@param name string of the node
+---@param err string?
+---@param command string
+---@return string
+function resp.describe_error(name, err, command)
+  for _, failure in pairs(resp.failures) do
+    if err == failure then return format("%s did not reply to %s (%s)", name, command, err) end
+  end
+  return format("%s replied \"%s\" to %s", name, err or "nothing", command)
+end
+
 -- The metatable of array replies, which print as in redis-cli: '1) "a"'. A nil element is false.
 resp.Reply = { __name = "reply" }
 
