@@ -212,7 +212,8 @@ static void describe_refusal(const Episodes *self, const RunEvent *last, Moment 
         bitset_remove(refusing.words, resumed->host);
         if (hosts_count(&refusing) > 0) continue;
         clause->t = resumed->value;
-        use(clause, SENTENCE_DOWN_UNTIL);
+        bool is_brief = clause->n == 1 && resumed->value - last->at.time < 100 * SIM_MS;
+        use(clause, is_brief ? SENTENCE_DOWN_BRIEFLY : SENTENCE_DOWN_UNTIL);
         return;
     }
 }

@@ -73,6 +73,7 @@ static bool say_failed_owners(const ClientEffect *self, HostId observer, const H
         if (!bitset_has(failed->words, i)) continue;
         are_owners &= roles[i] == HOST_OWNER;
         are_back &= bitset_has(self->majority.words, i) &&
+                    observed_result(&self->state->hosts.items[i], ACCESS_READ) != RESULT_NO_REPLY &&
                     service_claim(self->state, (HostId)i) != SLOTS_EMPTY &&
                     state_reachable_both_ways(self->state, observer, (HostId)i);
     }

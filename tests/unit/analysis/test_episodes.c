@@ -346,6 +346,9 @@ static void a_blocked_import_is_no_partial_failover(void)
 
 static void overlapping_faults_get_no_false_sentence(void)
 {
+    check_reason(
+        "", "c.n5:kill() spawn(function() c.n1:call 'DEBUG SLEEP 50' end) wait '12s' c.n6:kill()",
+        "n1 is reachable", false);
     static const char blocked[] = "c:reshard { slots = 2000, from = c.n1, to = c.n3, background = "
                                   "true } wait '200ms' c.n3:power_off() wait '12s' c.n3:restart()";
     static const struct {
