@@ -340,6 +340,15 @@ static void a_target_shows_the_keys_that_it_has_received(void)
     play_close(&play);
 }
 
+static void a_drained_source_is_planned_to_keep_nothing(void)
+{
+    Play play;
+    play_open(&play, script_run_whole(CLUSTER(24) "c:scale { primaries = 18 }", 1));
+    draw(&play, FIGURE_CLUSTER, play.slides.middle, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT(still_has_text(&play.still, "683 → 0 slots"));
+    play_close(&play);
+}
+
 static float node_x(const Play *play, HostId host)
 {
     const DiagramObject *node = diagram_find(&play->still, OBJECT_NODE, host, NULL);
@@ -417,6 +426,7 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, a_slot_is_followed_through_its_true_steps);
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
+    CU_ADD_TEST(suite, a_drained_source_is_planned_to_keep_nothing);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
     CU_ADD_TEST(suite, a_target_shows_the_keys_that_it_has_received);
     CU_ADD_TEST(suite, the_middle_slide_gives_shares_and_explains_its_colours);

@@ -9,6 +9,7 @@ void discards_take(Discards *discards, const TraceState *outline, const TraceRec
     Discard discard = {.seq = record->seq,
                        .time = record->time,
                        .host = record->host,
+                       .holder = record->host,
                        .at_risk = discards_at_risk(discards, SIM_TIME_NEVER)};
     if (record->type == TRACE_WRITES_DISCARDED) discard.count = record->u.WRITES_DISCARDED.count;
     else

@@ -13,6 +13,7 @@ typedef struct Discard {
     uint64_t count;   /* writes that are discarded now; may be 0 */
     uint64_t at_risk; /* of all hosts, from now on */
     HostId host;      /* it has acknowledged them */
+    HostId holder;    /* that host, or its successor if they were lost when that one went down */
 } Discard;
 
 typedef ARRAY_OF(Discard) Discards;

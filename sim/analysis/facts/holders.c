@@ -63,6 +63,15 @@ static bool may_take_over(const RunFacts *facts, const TraceState *state, HostId
            successor_of(&facts->failovers, primary, state->seq) == HOST_NONE;
 }
 
+/* A replica that is reset deletes its keys, and becomes a primary without slots. */
+static bool was_reset(const TraceState *state, HostId host)
+{
+    const HostState *process = &state->hosts.items[host];
+    return state_in_cluster(process) && state_runs_node(process) &&
+           state_own_entry(state, host)->primary == NODE_NONE &&
+           state_own_entry(state, host)->slots == SLOTS_EMPTY;
+}
+
 static void add_holder(WriteHolders *holders, HostId host)
 {
     bitset_add(holders->hosts, host);
@@ -78,7 +87,7 @@ static void add_copies(WriteHolders *holders, const RunFacts *facts, const Trace
         if (entry->host >= state->hosts.count || bitset_has(seen, entry->host)) continue;
         bitset_add(seen, entry->host);
         if (entry->source == holders->primary && !entry->is_lost &&
-            !may_take_over(facts, state, entry->host))
+            !was_reset(state, entry->host) && !may_take_over(facts, state, entry->host))
             add_holder(holders, entry->host);
     }
     if (!bitset_has(seen, holders->primary) && !may_take_over(facts, state, holders->primary))

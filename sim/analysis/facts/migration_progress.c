@@ -44,7 +44,7 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* A slot counts for its real pair. Each target keeps its planned total as long as it can. */
+/* A slot counts for its real pair. Each source keeps its planned total, or each target once a source has exceeded it. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* plus 1 */
@@ -56,6 +56,9 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         for (uint32_t slot = range->first; slot <= range->last; slot++)
             planned_pair[slot] = (uint16_t)(cursor + 1);
     }
+    bool has_unplanned = false;
+    for (uint32_t i = 0; i < progress->moved; i++)
+        has_unplanned |= planned_pair[migration->moves.items[i].slot] == 0;
     for (uint32_t i = 0; i < progress->moved; i++) {
         const MovedSlot *move = &migration->moves.items[i];
         PairProgress *pair = need_pair(progress, &cursor, move->from, move->to);
@@ -64,7 +67,7 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         progress->keys += move->keys;
         if (planned_pair[move->slot] == 0) continue;
         PairProgress *planned = &progress->pairs.items[planned_pair[move->slot] - 1];
-        if (planned->to != move->to) continue;
+        if (has_unplanned && planned->to != move->to) continue;
         planned->planned--;
         planned_pair[move->slot] = 0;
         pair->planned++;

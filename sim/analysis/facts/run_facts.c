@@ -21,8 +21,19 @@ void run_facts_deinit(RunFacts *facts)
     array_deinit(NULL, &facts->empty_restarts);
 }
 
+static void locate_last_discard(RunFacts *facts)
+{
+    const TraceState *outline = &facts->outline;
+    Discard *discard = &facts->discards.items[facts->discards.count - 1];
+    HostId primary = holders_find(facts, outline, discard->host).primary;
+    if (state_runs_node(&outline->hosts.items[discard->host]) &&
+        outline->hosts.items[primary].status == PROCESS_DEAD)
+        discard->holder = primary;
+}
+
 void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *record)
 {
+    uint32_t discards = facts->discards.count;
     discards_take(&facts->discards, &facts->outline, record);
     bool has_changed = state_apply_outline(&facts->outline, record);
     faults_read(&facts->faults, record);
@@ -30,5 +41,7 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
     failovers_take(&facts->failovers, trace, &facts->outline, &facts->faults, record);
     outages_take(&facts->outages, &facts->outline, record, has_changed);
     holders_take(&facts->sources, &facts->outline, record);
+    if (facts->discards.count > discards && facts->discards.items[discards].count > 0)
+        locate_last_discard(facts);
     migrations_take(&facts->migrations, &facts->outline, record);
 }

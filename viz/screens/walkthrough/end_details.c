@@ -109,6 +109,14 @@ static uint64_t keys_lost_by(const MotionSource *source, HostId host)
     return keys;
 }
 
+static uint64_t writes_lost_by(const Discards *discards, HostId host)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < discards->count; i++)
+        if (discards->items[i].holder == host) count += discards->items[i].count;
+    return count;
+}
+
 /* The node that has lost most, and the others: in keys if a dataset was lost, or else in writes. */
 void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 {
@@ -121,9 +129,8 @@ void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
     HostId hosts[2] = {0};
     uint32_t nodes = 0;
     for (uint32_t host = 0; host < source->model->hosts.count; host++) {
-        uint64_t lost = are_keys
-                            ? keys_lost_by(source, (HostId)host)
-                            : discards_within(discards, (HostId)host, (Stretch){0, SIM_TIME_NEVER});
+        uint64_t lost =
+            are_keys ? keys_lost_by(source, (HostId)host) : writes_lost_by(discards, (HostId)host);
         if (lost == 0) continue;
         nodes++;
         hosts[1] = lost > losses[0] ? hosts[0] : (HostId)host;
