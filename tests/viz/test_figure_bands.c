@@ -316,6 +316,19 @@ static void an_interrupted_migration_points_to_its_target(void)
     bench_close(&bench);
 }
 
+static void writes_are_lost_where_their_last_copy_was(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        CLUSTER("primaries = 3, replicas = 1") "c:client {}:set('b', 1) wait '1s' c:drain(c.n1) "
+                                               "wait '1s' c.n5:power_off() wait '9s'",
+        9 * SIM_SEC);
+    CU_ASSERT(still_has_text(still, "1 write lost") && still_has_text(still, "no slots"));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_FLAG, 0, "note"));
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -329,6 +342,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
+    CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);

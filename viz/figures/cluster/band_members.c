@@ -61,6 +61,9 @@ static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host
 {
     const HostModel *facts = &self->model->hosts.items[host];
     HostId primary = figure_host_of(self->model, facts->primary);
+    if (primary == HOST_NONE && facts->slots == SLOTS_EMPTY &&
+        state_runs_node(&self->model->state.hosts.items[host]))
+        return host;
     if (primary == HOST_NONE) primary = host;
     if (holdings->of[primary].total > 0 || facts->shard >= HOSTS_MAX) return primary;
     return holdings->of_shard[facts->shard] == HOST_NONE ? primary
@@ -223,6 +226,7 @@ static void read_promotions(Bands *self, const Failovers *failovers)
                              promotion->kind == FAILOVER_TAKEOVER && member->side == 0 &&
                              old->side == 1 && old->is_replaced;
         member->is_affected |= matters && is_completed;
+        member->skipped_election = promotion->kind == FAILOVER_TAKEOVER;
         member->predecessor = matters && !is_completed ? promotion->replaced : HOST_NONE;
     }
 }
@@ -243,7 +247,7 @@ static void read_changes(Bands *self)
     read_promotions(self, &facts->failovers);
     SimTime since = input->beats ? input->scene.time : input->begin.time;
     for (uint32_t i = array_until(&facts->discards, self->model->state.seq); i-- > 0;) {
-        Member *member = bands_member(self, facts->discards.items[i].host);
+        Member *member = bands_member(self, facts->discards.items[i].holder);
         SimTime time = facts->discards.items[i].time;
         /* What a crash has cost stays beside the node while it is down. */
         if (member && (time >= since ||

@@ -223,6 +223,8 @@ static Remarks remarks_of(const Bands *self, const Member *member)
     if (member->predecessor != HOST_NONE)
         add(&remarks,
             (Remark){.text = bands_text("replaced %s", name_of(self, member->predecessor))});
+    if (member->predecessor != HOST_NONE && member->skipped_election)
+        add(&remarks, (Remark){{"without a vote"}, .brief = {"no vote"}});
     const BandShard *shard = &self->shards.items[member->shard];
     if (member == shard->members && shard->stale_entry != HOST_NONE && self->main_client)
         add(&remarks,

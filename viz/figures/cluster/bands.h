@@ -53,11 +53,12 @@ typedef struct Member {
     bool is_singled_out; /* by a fault of its links */
     bool is_removed;     /* down, and no member of the cluster any more */
     bool shows_flag;
-    bool shares_writes; /* another node may have those of `at_risk` too */
-    bool is_rolled;     /* a rolling operation has restarted it */
-    bool is_silent;     /* down or frozen, and not by plan */
-    float least_width;  /* with its name; 0: not measured yet */
-    bool is_rival;      /* is_replaced only as it does not serve yet: it has the higher epoch */
+    bool skipped_election; /* it replaced its predecessor by TAKEOVER */
+    bool shares_writes;    /* another node may have those of `at_risk` too */
+    bool is_rolled;        /* a rolling operation has restarted it */
+    bool is_silent;        /* down or frozen, and not by plan */
+    float least_width;     /* with its name; 0: not measured yet */
+    bool is_rival;         /* is_replaced only as it does not serve yet: it has the higher epoch */
 } Member;
 
 /* From worst to best. */
