@@ -336,6 +336,10 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
     case VERB_SUSPECT:
     case VERB_MUTUAL: describe_suspicion(self, events, last, clause); break;
     case VERB_HANDOVER: describe_handover(self, events, last, at, clause); break;
+    case VERB_HEAL:
+        if (last + 1 < self->events.items + events.end && event_is_superseded(self, last))
+            use(clause, SENTENCE_HEAL_SUPERSEDED);
+        break;
     case VERB_FORGET: break;
     default:
         if (verb == VERB_ROLL) describe_restarts(self, events, at, clause);

@@ -75,7 +75,11 @@ static bool drop_lightest(VerbList *list, uint32_t limit)
 
 Verb event_text_verb(const Episodes *self, IndexRange groups)
 {
-    VerbList list = verbs_of(self, groups_events(self, groups, self->now));
+    IndexRange events = groups_events(self, groups, self->now);
+    if (events.first + 1 < events.end &&
+        event_is_superseded(self, &self->events.items[events.first]))
+        events.first++;
+    VerbList list = verbs_of(self, events);
     while (groups.end > groups.first + 1 && list.count > 1) drop_lightest(&list, UINT32_MAX);
     return list.items[0];
 }

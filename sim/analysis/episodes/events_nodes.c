@@ -186,11 +186,15 @@ static void take_state(Episodes *self, const TraceRecord *record)
     track->is_ok = record->u.SELF_STATE.state == STATE_OK;
     if (track->is_ok && !was_ok && track->role == HOST_OWNER)
         array_push(NULL, &self->resumptions, ((Sample){record->seq, record->time, record->host}));
-    if (track->is_ok || !was_ok || track->role != HOST_OWNER) return;
+    if (track->is_ok || !was_ok) return;
     Verb verb = VERB_DOWN;
     if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)
         verb = VERB_MINORITY;
     if (track->heard_at > 0 && record->time < track->heard_at + STATE_DELAY) verb = VERB_COVERAGE;
+    /* A replaced primary that stops itself ends a split-brain. */
+    bool ends_split = track->role == HOST_REPLACED && verb == VERB_MINORITY &&
+                      self->facts->outline.hosts.items[record->host].observed.at_risk > 0;
+    if (track->role != HOST_OWNER && !ends_split) return;
     /* `fix` deletes a slot from a node just before it names the new owner. */
     const RunEvent *opener = groups_opener(self, self->groups.count - 1);
     if (verb == VERB_DOWN && opener->verb == VERB_FIX && record->time < opener->at.time + SIM_SEC)

@@ -10,6 +10,14 @@ EpisodeKind groups_kind(const Episodes *self, uint32_t group)
     return template_verb(groups_opener(self, group)->verb)->kind;
 }
 
+bool event_is_superseded(const Episodes *self, const RunEvent *event)
+{
+    uint64_t faults = VERB_BIT(VERB_CUT) | VERB_BIT(VERB_ONE_WAY) | VERB_BIT(VERB_DEGRADE) |
+                      VERB_BIT(VERB_FIREWALL);
+    return event->verb == VERB_HEAL && event + 1 < self->events.items + self->events.count &&
+           event[1].at.time == event->at.time && faults & VERB_BIT(event[1].verb);
+}
+
 static SimSpan node_timeout(const Episodes *self)
 {
     const TraceState *outline = &self->facts->outline;

@@ -248,6 +248,8 @@ void client_events_explain(Episodes *self); /* adds the cause of an outage that 
 
 /* groups.c */
 RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number);
+/* Whether the network heals only to get another fault at the same time. */
+bool event_is_superseded(const Episodes *self, const RunEvent *event);
 EpisodeKind groups_kind(const Episodes *self, uint32_t group);
 IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until);
 uint32_t groups_find(const Episodes *self, Moment moment);

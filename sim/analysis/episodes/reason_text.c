@@ -190,6 +190,8 @@ static bool say_suspicions(const ClientEffect *self)
     clause.text = counted.chars;
     self->out->reason_has_count = true;
     if (count >= clause.n) return reason_say(self, SENTENCE_AWAITS_GOSSIP, clause);
+    if (count > 0 && bitset_has(self->majority.words, subject))
+        return reason_say(self, SENTENCE_LACKS_QUORUM, clause);
     return reason_say(self, count > 0 ? SENTENCE_NEEDS_QUORUM : SENTENCE_NO_REPORTS, clause);
 }
 

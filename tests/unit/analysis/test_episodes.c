@@ -109,7 +109,7 @@ static const struct {
      "isolate(c.n1) wait '15s' heal() wait '9s'",
      "till is served again|A client can recover later than the cluster"},
     {"", "link(shop, c.n2, { latency = '300ms' })",
-     "Requests to n2 are slow: 33% of the slots|the primaries still reaches n2"},
+     "Requests to n2 are slow: 33% of the slots|the voters still reaches n2"},
     {"", "one_way(c.n1, { c.n2, c.n3 })",
      "the cut is one-way. Every request is served.|n1 reaches no majority"},
     {"zones = { 'a', 'b', 'c' }", "c.n1:kill()",
@@ -117,7 +117,7 @@ static const struct {
     {"", "c.n1:kill() c.n2:kill() wait '6s' c.n5:failover { takeover = true }",
      "no node reaches that many|A takeover restored the majority"},
     {"appendonly = true", "c.n1:restart()", "n1 crashes, then restarts from disk.|n1 waits 2 s"},
-    {"", "firewall(c.n1, { port = 'client' })", "client port of n1|the primaries still reaches n1"},
+    {"", "firewall(c.n1, { port = 'client' })", "client port of n1|the voters still reaches n1"},
     {"cluster_require_full_coverage = false", "c.n1:kill()",
      "marked FAIL|`cluster-require-full-coverage no`"},
     {"zones = { 'a', 'b', 'c' }", "isolate { c.n1, shop } isolate(c.n2)", "3 sides|n1, n2 and n3"},
@@ -160,7 +160,7 @@ static const struct {
     {"zones = { 'a', 'b', 'c' }", "isolate 'a' isolate 'b'", "This lasts until the network heals"},
     {"", "cut(c.n1, c.n5) wait '1.5s' c.n1:power_off()",
      "wins the election|Voters do not check how much data"},
-    {"", "cut(c.n2, c.n3)", "is suspected by 1 of the 3 primaries so far"},
+    {"", "cut(c.n2, c.n3)", "is suspected by 1 of the 3 primaries. FAIL would need 2"},
     {"",
      "c:client { rate = 20 } isolate { c.n1, shop } drop_message { from = c.n2, to = c.n5, kind = "
      "'AUTH_ACK' } wait '15s'",
@@ -346,14 +346,15 @@ static void a_blocked_import_is_no_partial_failover(void)
 
 static void overlapping_faults_get_no_false_sentence(void)
 {
-    check_reason(
-        "", "c.n5:kill() spawn(function() c.n1:call 'DEBUG SLEEP 50' end) wait '12s' c.n6:kill()",
-        "n1 is reachable", false);
     static const char blocked[] = "c:reshard { slots = 2000, from = c.n1, to = c.n3, background = "
                                   "true } wait '200ms' c.n3:power_off() wait '12s' c.n3:restart()";
     static const struct {
         const char *options, *actions, *present, *absent;
     } cases[] = {
+        {"", "c.n5:kill() spawn(function() c.n1:call 'DEBUG SLEEP 30' end) wait '12s' c.n6:kill()",
+         "is served.\nn1 still owns slots", "is served.\nn1 is reachable"},
+        {"", "link(c.n1, c.n2, { latency = '9ms' }) wait '2s' heal() cut(c.n1, c.n2)",
+         "The network fault changes", "heals"},
         {"keys = 20000, node_timeout = '5s'", blocked, "The migration stops", "with error."},
         {"keys = 20000, node_timeout = '5s'", blocked, "Too few primaries", "The majority may"},
         {"primaries = 5, node_timeout = '5s'", "isolate(c.n2) wait '4s' c.n1:kill()",
