@@ -506,7 +506,7 @@ static bool run_events(Script *script, SimTime until)
     SimTime target = next_time(script, until, &notices);
     if (script->slice_left > 0) sim_begin_slice(script->sim, script->slice_last_work);
     if (round->awaits_events && round->follows_notice) {
-        sim_continue_keyframe(script->sim);
+        sim_continue_event(script->sim);
     } else {
         round->follows_notice = notices && sim_run_to_notice(script->sim, target);
         if (!notices) sim_run_until(script->sim, target);

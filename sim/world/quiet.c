@@ -3,6 +3,7 @@
 #include "sim/world/quiet.h"
 
 #include "sim/cluster/cron.h"
+#include "sim/world/long_turn.h"
 #include "sim/world/process_inside.h"
 #include "sim/world/refusals.h"
 #include "sim/world/routes.h"
@@ -42,13 +43,10 @@ void quiet_begin(Sim *sim, Host *host)
     host->quiet = true;
 }
 
-void quiet_end_turn(Sim *sim, HostId number, NodeEnv *env)
+static void carry_out_turn(Sim *sim, HostId number)
 {
-    Host *host = world_host(sim, number);
-    if (host->node->before_sleep != 0) node_before_sleep(host->node, env);
-    host->turns_again = process_has_written(sim) && node_is_restless(host->node);
     SimTime done = effects_carry_out(sim, number);
-    host = world_host(sim, number);
+    Host *host = world_host(sim, number);
     host->busy_until = done;
     if (sim->samples_load) watch_load_book(sim, number, done - sim->now);
     if (!host->quiet || host->node->open_slots.count > 0) { /* an effect for the data side */
@@ -60,6 +58,14 @@ void quiet_end_turn(Sim *sim, HostId number, NodeEnv *env)
     if (!host->turn_is_cron) return;
     host->turn_is_cron = false;
     process_post_cron(sim, number, done + CRON_PERIOD);
+}
+
+void quiet_end_turn(Sim *sim, HostId number, NodeEnv *env)
+{
+    Host *host = world_host(sim, number);
+    if (host->node->before_sleep != 0) node_before_sleep(host->node, env);
+    host->turns_again = process_has_written(sim) && node_is_restless(host->node);
+    long_turn_finish(sim, number, carry_out_turn);
 }
 
 /* --- messages --- */

@@ -154,6 +154,7 @@ struct SimImage {
 SimImage *sim_save(const Sim *sim)
 {
     SIM_ASSERT(!sim->keyframe.state);
+    SIM_ASSERT(sim->long_turn.step_count == 0);
     SIM_ASSERT(!sim->forming);
     SimImage *image = mem_alloc(NULL, sizeof(*image));
     image->memory = mem_save(sim->mem);

@@ -5,14 +5,19 @@
 
 #include "sim/world/sim.h"
 
+#define SLICE_EFFECTS 1000U /* a turn with more is carried out in parts */
+
 /* The events and effects so far. One event can have thousands of effects. */
 uint64_t sim_work(const Sim *sim);
 
 /* Within a slice, sim_run_until and sim_run_to_notice may return early, with the clock at the last event: when
- * sim_work reaches `last_work`, or within a keyframe. sim_submit may leave a CMD_FORM incomplete. */
+ * sim_work reaches `last_work`, or within a turn or a keyframe. sim_submit may leave a CMD_FORM incomplete. */
 void sim_begin_slice(Sim *sim, uint64_t last_work);
-bool sim_end_slice(Sim *sim); /* true if they have returned early, or a keyframe is incomplete */
+bool sim_end_slice(Sim *sim); /* true if they have returned early, or either is incomplete */
 
+/* Does a part of what the last event has left incomplete, or outside a slice the rest. */
+void sim_continue_event(Sim *sim);
+bool sim_has_incomplete_turn(const Sim *sim);
 bool sim_has_incomplete_keyframe(const Sim *sim);
 /* Writes a part of it, or outside a slice the rest. True if no keyframe is incomplete afterwards. */
 bool sim_continue_keyframe(Sim *sim);

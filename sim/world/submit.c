@@ -111,7 +111,7 @@ static void finish_command(Sim *sim, const Command *command)
 bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
 {
     SIM_ASSERT(!sim->forming);
-    sim_continue_keyframe(sim);
+    sim_continue_event(sim);
     if (!check_command(sim, command, err)) return false;
 
     light_catch_up(sim);

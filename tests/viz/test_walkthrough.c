@@ -453,6 +453,38 @@ static void forming_is_sliced_without_changing_the_run(void)
     bench_close(&bench); /* the sanitizers look for leaks */
 }
 
+#define MASS_FAILURE                                                                               \
+    "local c = cluster { primaries = 100, replicas = 1, formed = true, node_timeout = '1s' }\n"    \
+    "wait '10ms' for i = 1, 49 do c[i]:kill() end\n"
+
+/* A node announces many failures in one turn. Paused servers end their turns on another path. */
+static void long_turns_are_sliced_without_changing_the_run(void)
+{
+    static const char *const scripts[] = {
+        MASS_FAILURE "wait '3s'",
+        MASS_FAILURE "for i = 50, 200 do c[i]:call('CLIENT', 'PAUSE', 9000, 'WRITE') end\n"
+                     "c:client { rate = 500 } local tests = 0\n"
+                     "wait_until(function() tests = tests + 1 return now() > '3s' end)\n"
+                     "report('tests', tests)"};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        open_run(scripts[i]);
+        walkthrough_complete(app);
+        uint64_t hash = close_with_hash(), suspensions = 0, most = 0;
+        open_run(scripts[i]);
+        const Sim *sim = script_sim(app->source.script);
+        while (app->source.status == SCRIPT_RUNNING) {
+            uint64_t before = sim_work(sim);
+            source_run_slice(&app->source, 60 * SIM_SEC);
+            if (sim_work(sim) - before > most) most = sim_work(sim) - before;
+            if (sim_has_incomplete_turn(sim) && ++suspensions == 2)
+                source_run_script(&app->source, 0); /* completes it without a slice */
+        }
+        CU_ASSERT(suspensions >= 3 && app->source.status == SCRIPT_FINISHED);
+        CU_ASSERT(most < SLICE_EFFECTS * 3 / 2);
+        CU_ASSERT_EQUAL(close_with_hash(), hash);
+    }
+}
+
 /* The second cluster forms in a callback, where a task cannot be suspended. */
 static void later_clusters_are_formed_without_changing_the_run(void)
 {
@@ -545,6 +577,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, keyframes_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_slice_ends_after_many_events);
     CU_ADD_TEST(suite, forming_is_sliced_without_changing_the_run);
+    CU_ADD_TEST(suite, long_turns_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, later_clusters_are_formed_without_changing_the_run);
     CU_ADD_TEST(suite, a_change_waits_until_the_cluster_is_formed);
     CU_ADD_TEST(suite, a_turn_works_for_its_spare_time);

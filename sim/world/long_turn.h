@@ -1,0 +1,38 @@
+/* long_turn.h -- spreads the effects of one turn over several slices (slices.h). A node that finds 330 of 2,000 nodes
+ * failed sends half a million messages in one turn.
+ *
+ * Nothing else happens while a turn is suspended. So whatever follows the end of a turn within its event must be called
+ * through long_turn_then. */
+#ifndef WORLD_LONG_TURN_H
+#define WORLD_LONG_TURN_H
+
+#include "sim/world/slices.h"
+#include "sim/world/world.h"
+
+/* Calls `step` now, or when the suspended turn and its earlier steps are done. */
+static inline void long_turn_then(Sim *sim, HostId host, TurnStep *step)
+{
+    LongTurn *turn = &sim->long_turn;
+    if (turn->step_count == 0) {
+        step(sim, host);
+        return;
+    }
+    SIM_ASSERT(host == turn->host);
+    SIM_ASSERT(turn->step_count < ARRAY_LENGTH(turn->steps));
+    turn->steps[turn->step_count++] = step;
+}
+
+/* Calls `finish`, which begins with effects_carry_out, or suspends the turn before it. */
+static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
+{
+    SIM_ASSERT(sim->long_turn.step_count == 0);
+    if (sim->slice.is_in_event && sim->effects.items.count > SLICE_EFFECTS &&
+        !world_host(sim, host)->disk_trouble)
+        sim->long_turn = (LongTurn){.host = host, .steps = {finish}, .step_count = 1};
+    else finish(sim, host);
+}
+
+/* effects.c: carries out SLICE_EFFECTS effects of the suspended turn, or the last ones and its steps. */
+void long_turn_continue(Sim *sim);
+
+#endif
