@@ -27,6 +27,7 @@ void state_drop_hosts(TraceState *state, uint32_t kept)
         array_deinit(state->mem, &state->hosts.items[i].client_map);
     }
     if (kept < state->hosts.count) state->hosts.count = kept;
+    state->is_spare_blank = false;
 }
 
 static size_t beliefs_size(const TraceState *state)
@@ -90,6 +91,8 @@ static void reshape(TraceState *state, uint32_t host_stride, uint32_t node_strid
     state->host_stride = host_stride;
     state->node_stride = node_stride;
     state->beliefs = mem_alloc(state->mem, beliefs_size(state));
+    state->is_spare_blank = true;
+    _Static_assert(BELIEF_BLANK == 0, "new memory is blank");
     if (old.nodes.count > 0) {
         for (uint32_t i = 0; i < old.hosts.count; i++) {
             memcpy(row_of(state, i), row_of(&old, i), old.nodes.count * sizeof(BeliefCell));
@@ -119,7 +122,7 @@ HostState *state_need_host(TraceState *state, HostId host)
     if (host >= state->hosts.count) {
         state_cover(state, (uint32_t)host + 1, state->nodes.count);
         while (state->hosts.count <= host) {
-            if (state->nodes.count > 0) {
+            if (state->nodes.count > 0 && !state->is_spare_blank) {
                 blank_cells(row_of(state, state->hosts.count), state->nodes.count);
             }
             HostState row = {.node = NODE_NONE, .repl_primary = NODE_NONE, .slow_permille = 1000};
@@ -134,8 +137,10 @@ NodeState *state_need_node(TraceState *state, NodeId node)
     SIM_ASSERT(node < NODES_MAX);
     if (node >= state->nodes.count) {
         uint32_t added = (uint32_t)node + 1 - state->nodes.count;
-        state_cover(state, state->hosts.count, (uint32_t)node + 1);
-        for (uint32_t i = 0; i < state->hosts.count; i++) {
+        /* Most hosts get a node, so the matrix of a formed cluster is allocated only once. */
+        state_cover(state, state->hosts.count,
+                    node < state->hosts.count ? state->hosts.count : node + 1U);
+        for (uint32_t i = 0; !state->is_spare_blank && i < state->hosts.count; i++) {
             blank_cells(row_of(state, i) + state->nodes.count, added);
         }
         while (state->nodes.count <= node) {
