@@ -41,17 +41,26 @@ static void note_opinion(RowSummary *row, NodeId node, const Belief *belief)
     put(row->suspected, node, belief->known && !failed && (belief->flags & FLAG_PFAIL));
 }
 
-static void sum_up(const TraceState *state, HostId host, RowSummary *row)
+/* Most processes believe nearly the same. So this begins with the sums of a `similar` one, unless that is HOST_NONE,
+ * and visits only the cells that differ. */
+static void sum_up(const TraceState *state, RowSummary *rows, HostId host, HostId similar)
 {
-    *row = (RowSummary){0};
-    const HostState *process = &state->hosts.items[host];
-    if (!model_is_live(process)) return;
-    for (uint32_t node = 0; node < state->nodes.count; node++) {
+    RowSummary *row = &rows[host];
+    const Belief blank = belief_blank();
+    const BeliefCell *cells = state_belief_cells(state, host);
+    const BeliefCell *others = similar == HOST_NONE ? NULL : state_belief_cells(state, similar);
+    NodeId self = state->hosts.items[host].node;
+    NodeId other = others ? state->hosts.items[similar].node : NODE_NONE;
+    *row = others ? rows[similar] : (RowSummary){0};
+    for (uint32_t node = 0, count = state->nodes.count; node < count; node++) {
+        if (others && cells[node] == others[node] && node != other) continue;
         const Belief *belief = state_belief(state, host, (NodeId)node);
-        if (!belief->known) continue;
+        if (others)
+            count_claim(row, (NodeId)node, state_belief(state, similar, (NodeId)node), false);
         count_claim(row, (NodeId)node, belief, true);
-        if (node != process->node) note_opinion(row, (NodeId)node, belief);
+        note_opinion(row, (NodeId)node, belief);
     }
+    if (self < state->nodes.count) note_opinion(row, self, &blank);
 }
 
 void model_touch_belief(Model *model, HostId host, NodeId node, const Belief *before)
@@ -77,9 +86,13 @@ void model_derive_rows(Model *model)
     while (cache->rows.count < model->state.hosts.count) {
         array_push(NULL, &cache->rows, (RowSummary){.stale = true});
     }
+    HostId previous = HOST_NONE;
     for (uint32_t i = 0; i < model->state.hosts.count; i++) {
-        RowSummary *row = &cache->rows.items[i];
-        if (row->stale) sum_up(&model->state, (HostId)i, row);
+        if (!cache->rows.items[i].stale) continue;
+        cache->rows.items[i] = (RowSummary){0};
+        if (!model_is_live(&model->state.hosts.items[i]) || model->state.nodes.count == 0) continue;
+        sum_up(&model->state, cache->rows.items, (HostId)i, previous);
+        previous = (HostId)i;
     }
 }
 
