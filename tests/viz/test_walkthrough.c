@@ -443,7 +443,10 @@ static void forming_is_sliced_without_changing_the_run(void)
     CU_ASSERT_EQUAL(close_with_hash(), hash);
 
     open_within_forming();
+    uint64_t records = trace_count(app->source.trace);
     walkthrough_toggle_dashboard(app);
+    CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
+    while (walkthrough_is_shown(app)) walkthrough_pass_time(app, 16, NULL);
     CU_ASSERT_EQUAL(app->model.states_ok, 200);
     walkthrough_toggle_dashboard(app);
     work();
@@ -451,6 +454,16 @@ static void forming_is_sliced_without_changing_the_run(void)
 
     open_within_forming();
     bench_close(&bench); /* the sanitizers look for leaks */
+}
+
+static void a_second_v_cancels_the_dashboard(void)
+{
+    open_within_forming();
+    walkthrough_toggle_dashboard(app);
+    walkthrough_toggle_dashboard(app);
+    work();
+    CU_ASSERT(walkthrough_is_shown(app));
+    bench_close(&bench);
 }
 
 #define MASS_FAILURE                                                                               \
@@ -483,6 +496,30 @@ static void long_turns_are_sliced_without_changing_the_run(void)
         CU_ASSERT(most < SLICE_EFFECTS * 3 / 2);
         CU_ASSERT_EQUAL(close_with_hash(), hash);
     }
+}
+
+/* The first step lies before the first keyframe. */
+static void a_far_step_is_reached_over_several_turns(void)
+{
+    open_run("local c = cluster { primaries = 120, replicas = 1, formed = true }\n"
+             "c.n1:kill() wait '10ms' c.n2:kill() wait '1s'");
+    walkthrough_complete(app);
+    app->source.options.reads_lazily = true;
+    uint32_t turns = 0;
+    for (uint32_t step = screen->steps.count; step-- > 0;) {
+        walkthrough_go_to(app, step, false);
+        for (; app->walk.wanted > 0; turns++) {
+            uint64_t before = app->model.state.seq;
+            CU_ASSERT_EQUAL(walkthrough_step(app), step);
+            frame(&bench);
+            walkthrough_pass_time(app, 16, NULL);
+            CU_ASSERT(app->model.state.seq <= before + WALK_SEEK_RECORDS);
+        }
+        CU_ASSERT(screen->step == step && screen->is_slide && !screen->is_loading);
+        CU_ASSERT_EQUAL(app->model.state.seq, screen->steps.items[step].shown.seq);
+    }
+    CU_ASSERT(turns >= 3);
+    bench_close(&bench);
 }
 
 /* The second cluster forms in a callback, where a task cannot be suspended. */
@@ -577,7 +614,9 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, keyframes_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_slice_ends_after_many_events);
     CU_ADD_TEST(suite, forming_is_sliced_without_changing_the_run);
+    CU_ADD_TEST(suite, a_second_v_cancels_the_dashboard);
     CU_ADD_TEST(suite, long_turns_are_sliced_without_changing_the_run);
+    CU_ADD_TEST(suite, a_far_step_is_reached_over_several_turns);
     CU_ADD_TEST(suite, later_clusters_are_formed_without_changing_the_run);
     CU_ADD_TEST(suite, a_change_waits_until_the_cluster_is_formed);
     CU_ADD_TEST(suite, a_turn_works_for_its_spare_time);

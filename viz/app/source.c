@@ -159,6 +159,7 @@ bool source_open(Source *source, const char *path, const SourceOptions *options,
                          options->reads_lazily ? SOURCE_FIRST_RECORDS : UINT64_MAX, err))
         return false;
     source->guard = child_try;
+    source->options.reads_lazily = options->reads_lazily;
     return true;
 }
 

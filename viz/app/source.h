@@ -20,7 +20,7 @@ typedef struct SourceOptions {
     ScriptPause pause;
     ScriptWatchdog *watchdog;
     bool has_learner; /* the goals of a lab wait for the user */
-    /* A walkthrough may open before the start of the run is read or simulated. */
+    /* A walkthrough may open before the start of the run is read or simulated, and seeks over several turns. */
     bool reads_lazily;
 } SourceOptions;
 

@@ -60,14 +60,54 @@ static void jump_to(App *app, uint32_t step, Moment moment)
     move_to(app, moment);
 }
 
+static bool is_seeking(const Walkthrough *walk)
+{
+    return walk->wanted > 0 && walk->is_seeking;
+}
+
+uint32_t walkthrough_step(const App *app)
+{
+    return is_seeking(&app->walk) ? app->walk.wanted - 1 : app->walk.screen.step;
+}
+
+/* The keyframes of a large cluster are millions of records apart, so a window goes a part of the way in each turn.
+ * True if the rest is short. */
+static bool approach(App *app, uint64_t seq)
+{
+    Model *model = &app->model;
+    if (!app->source.options.reads_lazily) return true;
+    uint64_t origin = model_seek_origin(model, seq);
+    if (seq - origin <= WALK_SEEK_RECORDS) return true;
+    model_seek_record(model, origin == model->state.seq ? origin + WALK_SEEK_RECORDS : origin);
+    app->walk.screen.is_loading = model->time == 0;
+    app->walk.screen.followed.count = 0;
+    app->walk.has_jumped = true;
+    settle(app);
+    return false;
+}
+
+static void seek_slide(App *app, uint32_t step)
+{
+    Walkthrough *walk = &app->walk;
+    if (step >= walk->screen.steps.count) step = walk->screen.steps.count - 1;
+    Moment shown = walk->screen.steps.items[step].shown;
+    walk->wanted = step + 1;
+    walk->is_seeking = !approach(app, shown.seq);
+    if (walk->is_seeking) return;
+    walk->screen.is_loading = false;
+    jump_to(app, step, shown);
+    walk->screen.is_slide = true;
+}
+
 void walkthrough_go_to(App *app, uint32_t step, bool is_final)
 {
     Walkthrough *walk = &app->walk;
     uint32_t last = walk->screen.steps.count - 1;
     walk->wanted = step < UINT32_MAX ? step + 1 : step;
     walk->wants_final = is_final;
+    walk->is_seeking = false;
     app->ui.paused = app->dirty = true;
-    if ((is_final || step >= last) && walkthrough_has_work(app)) return;
+    if ((is_final || step >= last || walk->screen.is_loading) && walkthrough_has_work(app)) return;
     if (app->ui.is_served && step > last) {
         walkthrough_seek(app, SIM_TIME_MAX);
         app->ui.paused = false;
@@ -78,9 +118,7 @@ void walkthrough_go_to(App *app, uint32_t step, bool is_final)
         text_append(&app->live.screen.event, "There is no beat %u: this run has %u.", step + 1,
                     last + 1);
     }
-    if (step > last) step = last;
-    jump_to(app, step, walk->screen.steps.items[step].shown);
-    walk->screen.is_slide = true;
+    seek_slide(app, step);
 }
 
 void walkthrough_play_step(App *app, uint32_t step)
@@ -148,6 +186,7 @@ bool walkthrough_open(App *app)
     walk->screen.live = &app->live.screen;
     walk->screen.ui = &app->ui;
     walk->is_open = app->lesson.is_shown = true;
+    walk->wants_dashboard = false;
     app->live.screen.figure.subject = HOST_NONE;
     text_clear(&app->live.screen.event);
     lesson_bind_screen(app);
@@ -158,12 +197,15 @@ bool walkthrough_open(App *app)
     return true;
 }
 
-void walkthrough_toggle_dashboard(App *app)
+/* The dashboard needs a complete instant, and an index of the whole trace. */
+static void open_dashboard_if_ready(App *app)
 {
-    if (!app->lesson.is_shown) {
-        walkthrough_open(app);
-        return;
-    }
+    const Source *source = &app->source;
+    bool has_work = app->walk.screen.is_loading || app->walk.pending.action ||
+                    is_seeking(&app->walk) || source_is_suspended(source) ||
+                    trace_count(source->trace) > app->index.seq + SOURCE_FIRST_RECORDS;
+    if (has_work && source->options.reads_lazily) return;
+    app->walk.wants_dashboard = false;
     while (app->walk.pending.action) walkthrough_work(app, NULL);
     source_run_script(&app->source, 0); /* completes a suspended slice */
     app->lesson.is_shown = app->live.menu.is_open = false;
@@ -172,6 +214,16 @@ void walkthrough_toggle_dashboard(App *app)
     app->ui.paused |= !app->ui.is_served;
     play_settle(app);
     app_message(app, "V returns to the walkthrough.");
+}
+
+void walkthrough_toggle_dashboard(App *app)
+{
+    if (!app->lesson.is_shown) {
+        walkthrough_open(app);
+        return;
+    }
+    app->walk.wants_dashboard = !app->walk.wants_dashboard;
+    if (app->walk.wants_dashboard) open_dashboard_if_ready(app);
 }
 
 /* --- frames --- */
@@ -197,6 +249,8 @@ void walkthrough_frame(App *app)
     screen->problem =
         source->status == SCRIPT_FAILED ? source->failure : source_limit_label(source);
     screen->status = walk->pending.action                     ? "replaying up to your change"
+                     : walk->wants_dashboard                  ? "opening the dashboard"
+                     : is_seeking(walk)                       ? "seeking"
                      : walk->wanted == 0 && !walk->is_held_up ? NULL
                      : source->script                         ? "simulating"
                                                               : "reading the trace";
@@ -284,7 +338,7 @@ static bool is_playing(const App *app)
     if (app->ui.is_served) return app->walk.screen.followed.count > 0;
     return !app->ui.paused && !app->ui.question_open && !app->live.menu.is_open &&
            !lesson->is_blank && !lesson->shows_keys && !app->walk.is_dragging &&
-           !app->walk.screen.is_loading && !app->walk.pending.action;
+           !app->walk.screen.is_loading && !app->walk.pending.action && !app->walk.wants_dashboard;
 }
 
 static bool is_animated(const App *app)
@@ -295,7 +349,8 @@ static bool is_animated(const App *app)
 
 bool walkthrough_is_busy(const App *app)
 {
-    return is_playing(app) || is_animated(app) || app->walk.wanted > 0 || walkthrough_has_work(app);
+    return is_playing(app) || is_animated(app) || app->walk.wanted > 0 ||
+           app->walk.wants_dashboard || walkthrough_has_work(app);
 }
 
 void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
@@ -308,12 +363,14 @@ void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     walk->event_ms = live->event.size > 0 ? walk->event_ms + wall_ms : 0;
     if (walk->event_ms > EVENT_MS) text_clear(&live->event);
     settle(app);
-    /* Playing comes first, so that the work ahead gets only the rest of the turn. */
+    /* Playing and seeking come first, so that the work ahead gets only the rest of the turn. */
     if (walk->wanted == 0 && wall_ms > 0 && is_playing(app)) play(app, wall_ms);
     walk->is_held_up = is_playing(app) && !app->ui.is_served && app->time >= walk->read.time &&
                        walkthrough_has_work(app);
-    walkthrough_work(app, wall);
+    if (is_seeking(walk)) seek_slide(app, walk->wanted - 1);
+    else if (walk->wanted > 0) walkthrough_go_to(app, walk->wanted - 1, walk->wants_final);
+    if (!is_seeking(walk)) walkthrough_work(app, wall);
     if (!walkthrough_is_shown(app)) return;
     settle(app);
-    if (walk->wanted > 0) walkthrough_go_to(app, walk->wanted - 1, walk->wants_final);
+    if (walk->wants_dashboard) open_dashboard_if_ready(app);
 }

@@ -9,6 +9,8 @@
 #include "viz/app/play.h"
 #include "viz/screens/walkthrough/screen.h"
 
+#define WALK_SEEK_RECORDS 50000U /* that a turn folds on the way to a wanted step */
+
 typedef struct Walkthrough {
     WalkScreen screen;
     bool is_open;   /* on the screen, or behind the dashboard or free play */
@@ -16,11 +18,13 @@ typedef struct Walkthrough {
     bool has_ended; /* and that is the end of the run */
     SimSpan slice;  /* of the simulation */
 
-    uint32_t wanted;   /* the step to show as soon as it is known, from 1; 0: none */
-    bool wants_final;  /* its number is that of the final list */
-    uint32_t held_ms;  /* for which this moment has been shown while playing */
-    uint32_t event_ms; /* and the text about the user's action */
-    bool has_jumped;   /* the next frame has no transition */
+    uint32_t wanted;      /* the step to show as soon as it is known, from 1; 0: none */
+    bool wants_final;     /* its number is that of the final list */
+    bool is_seeking;      /* it is known, and the model is on the way */
+    uint32_t held_ms;     /* for which this moment has been shown while playing */
+    uint32_t event_ms;    /* and the text about the user's action */
+    bool has_jumped;      /* the next frame has no transition */
+    bool wants_dashboard; /* it opens when the work that it needs is done */
     bool is_dragging;
     bool has_opened_terminal; /* because the script uses it; that happens once */
     Moment resume;            /* where a click on a slot has left the run */
@@ -35,14 +39,17 @@ typedef struct Walkthrough {
 /* Opens it at the moment of the model, unless the run is a lesson or free play. */
 bool walkthrough_open(App *app);
 bool walkthrough_is_shown(const App *app);
+/* A window may open the dashboard in a later turn; a second call before that cancels it. */
 void walkthrough_toggle_dashboard(App *app);
 void walkthrough_frame(App *app);
 /* The two lines for the card of the dashboard; NULL in a lesson. Valid until the next frame. */
 const char *walkthrough_caption(App *app);
 
-/* Shows the slide of a step, or of the last one if there are fewer, and pauses. A step that is not known yet follows in
- * a later turn. Episodes merge as a run proceeds, so a number from outside `is_final`, and waits for its end. */
+/* Shows the slide of a step, or of the last one if there are fewer, and pauses. A step that is far away or not
+ * known yet follows in a later turn. Episodes merge as a run proceeds, so a number from outside `is_final`, and waits
+ * for its end. */
 void walkthrough_go_to(App *app, uint32_t step, bool is_final);
+uint32_t walkthrough_step(const App *app);           /* the one that is shown, or is being sought */
 void walkthrough_play_step(App *app, uint32_t step); /* from its beginning */
 void walkthrough_seek(App *app, SimTime time);       /* as far as the run is known */
 void walkthrough_follow(App *app, uint16_t slot);

@@ -17,19 +17,20 @@ static void toggle_pause(App *app)
 bool walkthrough_activate(App *app, Hit hit)
 {
     WalkScreen *screen = &app->walk.screen;
+    uint32_t step = walkthrough_step(app);
     if (hit.action == HIT_NONE || (hit.action >= LIVE_SELECT && hit.action <= LIVE_NOTHING))
         return false;
     app->live.menu.is_open = false;
     switch (hit.action) {
-    case LESSON_NEXT: walkthrough_go_to(app, screen->step + 1, false); break;
-    case LESSON_BACK: walkthrough_go_to(app, screen->step - (screen->step > 0), false); break;
+    case LESSON_NEXT: walkthrough_go_to(app, step + 1, false); break;
+    case LESSON_BACK: walkthrough_go_to(app, step - (step > 0), false); break;
     case LESSON_GO_TO: walkthrough_go_to(app, (uint32_t)hit.argument, false); break;
     case LESSON_CHOOSE: play_answer(app, (int)hit.argument); break;
     case LESSON_DASHBOARD: walkthrough_toggle_dashboard(app); break;
     case LESSON_PLAY: walkthrough_command(app, (LiveCommand){.action = LIVE_OPEN}); break;
     case WALK_UNDO: walkthrough_command(app, (LiveCommand){.action = (LiveAction)WALK_UNDO}); break;
     case WALK_TOGGLE_PAUSE: toggle_pause(app); break;
-    case WALK_REPLAY: walkthrough_play_step(app, hit.argument ? screen->step : 0); break;
+    case WALK_REPLAY: walkthrough_play_step(app, hit.argument ? step : 0); break;
     case WALK_ZOOM_IN:
         if (!screen->is_zoomed)
             screen->is_zoomed = cluster_zoom_default(live_still(app), &screen->zoom);

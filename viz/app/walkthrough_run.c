@@ -141,6 +141,7 @@ static bool can_simulate(const App *app)
     if (app->walk.screen.is_loading) return is_starting(source);
     if (app->walk.pending.action)
         return source_end(source) < app->walk.pending_at || source_is_suspended(source);
+    if (app->walk.wants_dashboard) return source_is_suspended(source);
     return !is_simulated(app) && !app->ui.is_served &&
            source_end(source) < app->time + factor * AHEAD_SPAN &&
            trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
@@ -155,7 +156,8 @@ static void simulate_slice(App *app)
     SimSpan longest = SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
     SimTime until =
         source_end(source) + (source->status == SCRIPT_RUNNING ? longest : SLICE_MIN + walk->slice);
-    if (is_starting(source)) until = 0;
+    if (is_starting(source) || (walk->wants_dashboard && !walk->pending.action))
+        until = source_end(source);
     uint64_t before = work_done(source);
     if (walk->pending.action)
         source_follow_slice(source, until < walk->pending_at ? until : walk->pending_at,
@@ -310,7 +312,9 @@ static uint32_t work_ms(const App *app, const Wall *wall)
 {
     const Walkthrough *walk = &app->walk;
     uint32_t least = WORK_MS + app->model.hosts.count / HOSTS_PER_MS;
-    if (walk->wanted > 0 || walk->pending.action || walk->screen.is_loading) return URGENT_WORK_MS;
+    if (walk->wanted > 0 || walk->wants_dashboard || walk->pending.action ||
+        walk->screen.is_loading)
+        return URGENT_WORK_MS;
     return wall->spare_ms > least ? wall->spare_ms : least;
 }
 

@@ -83,16 +83,28 @@ static void touch_all(Model *model)
 
 /* --- moving --- */
 
+/* The record of the last keyframe up to `seq`, or 0. */
+static uint64_t keyframe_before(const Trace *trace, uint64_t seq)
+{
+    uint32_t at;
+    array_search(at, 0, trace_keyframe_count(trace), trace_keyframe_seq(trace, at) <= seq);
+    return at > 0 ? trace_keyframe_seq(trace, at - 1) : 0;
+}
+
 /* Is there a keyframe between here and `seq` that shortens the way? Decoding one and summing up its rows costs time for
  * every belief. */
 static bool keyframe_pays(const Model *model, uint64_t seq)
 {
     const TraceState *state = &model->state;
     if (seq - state->seq <= FOLD_AT_MOST) return false;
-    uint32_t at, cost = state->hosts.count * state->nodes.count / BELIEFS_PER_RECORD;
-    array_search(at, 0, trace_keyframe_count(model->trace),
-                 trace_keyframe_seq(model->trace, at) <= seq);
-    return at > 0 && trace_keyframe_seq(model->trace, at - 1) > state->seq + cost;
+    uint32_t cost = state->hosts.count * state->nodes.count / BELIEFS_PER_RECORD;
+    return keyframe_before(model->trace, seq) > state->seq + cost;
+}
+
+uint64_t model_seek_origin(const Model *model, uint64_t seq)
+{
+    bool restarts = seq < model->state.seq || keyframe_pays(model, seq);
+    return restarts ? keyframe_before(model->trace, seq) : model->state.seq;
 }
 
 static void fold_to(Model *model, uint64_t seq)
@@ -108,7 +120,7 @@ static void fold_to(Model *model, uint64_t seq)
 
 static void move_state(Model *model, uint64_t seq)
 {
-    if (seq < model->state.seq || keyframe_pays(model, seq)) {
+    if (model_seek_origin(model, seq) != model->state.seq) {
         trace_state_at(model->trace, seq, &model->state);
         touch_all(model);
     } else {

@@ -245,6 +245,8 @@ void model_seek(Model *model, SimTime time);
 void model_seek_record(Model *model, uint64_t seq);
 /* The same at a later time, which is not after that of the next record. */
 void model_seek_moment(Model *model, uint64_t seq, SimTime time);
+/* The record from which a seek to `seq` would fold: the present one, that of a keyframe, or 0. */
+uint64_t model_seek_origin(const Model *model, uint64_t seq);
 /* Indexes up to `count` more records, so that a later seek is fast. The moment stays the same. */
 void model_prepare(Model *model, uint32_t count);
 bool model_is_prepared(const Model *model); /* for the whole trace */
