@@ -20,6 +20,23 @@
 #include <string.h>
 
 #define SLICE_PAIRS 4000U /* of members, that one slice handles */
+#define SLICE_KEYS  100U  /* few, because the first key of a node allocates its tables */
+
+/* Who follows whom, so that a key gets to all replicas: chains of indexes, which end with count. */
+typedef struct Followers {
+    uint32_t *first, *next; /* first: by primary; next: by replica */
+    uint32_t count;
+} Followers;
+
+/* How far the keys are added. FormNode.keys counts those that a node still lacks. */
+typedef struct Filling {
+    Followers followers;
+    uint16_t owner[SLOT_COUNT]; /* UINT16_MAX: the slot gets no keys */
+    uint64_t plain_count;       /* of names without a tag to try */
+    uint32_t tried;
+    uint32_t *tags;            /* NULL until one is needed */
+    uint32_t index, slot, lap; /* of the next key with a tag */
+} Filling;
 
 /* A CMD_FORM in progress. Each phase is carried out for all members before the next begins. */
 typedef struct Forming {
@@ -28,6 +45,7 @@ typedef struct Forming {
     LinkId *links;   /* [i * count + k]: the end at i of the connection that i has opened to k */
     uint64_t record; /* CLUSTER_FORMED */
     uint32_t step;   /* the next one: phase * count + member */
+    Filling filling;
 } Forming;
 
 /* --- checks --- */
@@ -213,12 +231,6 @@ static void follow(Sim *sim, const FormNode *node)
 
 /* --- keys --- */
 
-/* Who follows whom, so that a key gets to all replicas: chains of indexes, which end with count. */
-typedef struct Followers {
-    uint32_t *first, *next; /* first: by primary; next: by replica */
-    uint32_t count;
-} Followers;
-
 static Followers list_followers(const FormPlan *plan)
 {
     uint32_t count = plan->nodes.count;
@@ -293,69 +305,83 @@ static uint32_t *list_tags(void)
     return tags;
 }
 
-/* "key:{5}:1", ...: one after the other in each slot of the node. */
-static void fill_rest(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,
-                      const uint32_t *tags, uint32_t missing)
+static void begin_filling(const FormPlan *plan, Filling *filling)
 {
-    const FormNode *node = &plan->nodes.items[index];
-    Text name = {0};
-    uint32_t slot = SLOT_COUNT;
-    for (uint32_t number = 1; missing > 0; missing--) {
-        slot = bitset_next(node->slots, SLOT_COUNT, slot + 1);
-        if (slot >= SLOT_COUNT) {
-            slot = bitset_next(node->slots, SLOT_COUNT, 0);
-            number++;
-        }
-        text_clear(&name);
-        text_append(&name, "key:{%" PRIu32 "}:%" PRIu32, tags[slot], number);
-        add_key(sim, plan, followers, index, &name, number);
+    uint64_t total = 0;
+    filling->followers = list_followers(plan);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) filling->owner[slot] = UINT16_MAX;
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        const FormNode *node = &plan->nodes.items[i];
+        total += node->keys;
+        for (uint32_t slot = 0;
+             node->keys > 0 && (slot = bitset_next(node->slots, SLOT_COUNT, slot)) < SLOT_COUNT;
+             slot++)
+            filling->owner[slot] = (uint16_t)i;
     }
-    text_deinit(&name);
+    filling->plain_count = total + total / 8;
 }
 
-/* "key:1", "key:2", ...: each goes to the owner of its slot, as if clients had written them. What is
- * missing then, where a node has more keys a slot than others, gets names with a tag. */
-static void fill_keys(Sim *sim, const FormPlan *plan)
+/* "key:1", "key:2", ...: each goes to the owner of its slot, as if clients had written them. Tries at most `left`
+ * names; true if none remains. */
+static bool fill_plain(Sim *sim, FormPlan *plan, Filling *filling, uint32_t left)
 {
-    uint32_t count = plan->nodes.count, *tags = NULL;
-    const FormNode *nodes = plan->nodes.items;
-    uint32_t *missing = mem_alloc(NULL, count * sizeof(*missing));
-    uint16_t *owner = mem_alloc(NULL, SLOT_COUNT * sizeof(*owner));
-    uint64_t total = 0;
+    const Followers *followers = &filling->followers;
     Text name = {0};
     NextKey next = {0};
-    Followers followers = list_followers(plan);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) owner[slot] = UINT16_MAX;
-    for (uint32_t i = 0; i < count; i++) {
-        total += missing[i] = nodes[i].keys;
-        for (uint32_t slot = 0; missing[i] > 0 && slot < SLOT_COUNT; slot++) {
-            if (bitset_has(nodes[i].slots, slot)) owner[slot] = (uint16_t)i;
-        }
-    }
-    for (uint32_t number = 1; number <= total + total / 8; number++) {
+    for (; left > 0 && filling->tried < filling->plain_count; left--) {
         text_clear(&name);
-        text_append(&name, "key:%" PRIu32, number);
-        uint16_t i = owner[keyslot_of(text_chars(&name), name.size)];
-        if (i == UINT16_MAX || missing[i] == 0) continue;
-        prefetch_key(sim, plan, &followers, i, &name);
-        if (next.number > 0) add_key(sim, plan, &followers, next.index, &next.name, next.number);
+        text_append(&name, "key:%" PRIu32, ++filling->tried);
+        uint16_t i = filling->owner[keyslot_of(text_chars(&name), name.size)];
+        if (i == UINT16_MAX || plan->nodes.items[i].keys == 0) continue;
+        prefetch_key(sim, plan, followers, i, &name);
+        if (next.number > 0) add_key(sim, plan, followers, next.index, &next.name, next.number);
         Text spare = next.name;
-        next = (NextKey){name, i, number};
+        next = (NextKey){name, i, filling->tried};
         name = spare;
-        missing[i]--;
+        plan->nodes.items[i].keys--;
     }
-    if (next.number > 0) add_key(sim, plan, &followers, next.index, &next.name, next.number);
+    if (next.number > 0) add_key(sim, plan, followers, next.index, &next.name, next.number);
     text_deinit(&next.name);
-    for (uint32_t i = 0; i < count; i++) {
-        if (missing[i] == 0) continue;
-        if (!tags) tags = list_tags();
-        fill_rest(sim, plan, &followers, i, tags, missing[i]);
+    text_deinit(&name);
+    return filling->tried == filling->plain_count;
+}
+
+/* The same for what is missing then, where a node has more keys a slot than others. "key:{5}:2", ...: one after the
+ * other in each slot of the node. */
+static bool fill_tagged(Sim *sim, FormPlan *plan, Filling *filling, uint32_t left)
+{
+    Text name = {0};
+    while (left > 0 && filling->index < plan->nodes.count) {
+        FormNode *node = &plan->nodes.items[filling->index];
+        if (node->keys == 0) {
+            filling->index++;
+            filling->slot = filling->lap = 0;
+            continue;
+        }
+        if (!filling->tags) filling->tags = list_tags();
+        uint32_t slot = bitset_next(node->slots, SLOT_COUNT, filling->slot);
+        if (slot >= SLOT_COUNT) {
+            slot = bitset_next(node->slots, SLOT_COUNT, 0);
+            filling->lap++;
+        }
+        uint32_t number = filling->lap + 2;
+        text_clear(&name);
+        text_append(&name, "key:{%" PRIu32 "}:%" PRIu32, filling->tags[slot], number);
+        add_key(sim, plan, &filling->followers, filling->index, &name, number);
+        filling->slot = slot + 1;
+        node->keys--;
+        left--;
     }
     text_deinit(&name);
-    free_followers(&followers);
-    if (tags) mem_free(NULL, tags, SLOT_COUNT * sizeof(*tags));
-    mem_free(NULL, owner, SLOT_COUNT * sizeof(*owner));
-    mem_free(NULL, missing, count * sizeof(*missing));
+    return filling->index == plan->nodes.count;
+}
+
+/* False if the slice ends first. */
+static bool fill_keys(Sim *sim, Forming *forming)
+{
+    uint32_t most = sim->slice.is_on ? SLICE_KEYS : UINT32_MAX;
+    return fill_plain(sim, &forming->plan, &forming->filling, most) &&
+           fill_tagged(sim, &forming->plan, &forming->filling, most);
 }
 
 /* --- phases --- */
@@ -364,7 +390,6 @@ static void fill_keys(Sim *sim, const FormPlan *plan)
 static void replicate_member(Sim *sim, Forming *forming, uint32_t index)
 {
     const FormNode *node = &forming->plan.nodes.items[index];
-    if (index == 0) fill_keys(sim, &forming->plan);
     if (node->is_replica) follow(sim, node);
 }
 
@@ -381,6 +406,8 @@ void form_release(Sim *sim)
     size_t count = forming->plan.nodes.count;
     mem_free(NULL, forming->links, count * count * sizeof(LinkId));
     mem_free(NULL, forming->members, count * sizeof(FormedMember));
+    mem_free(NULL, forming->filling.tags, SLOT_COUNT * sizeof(uint32_t));
+    free_followers(&forming->filling.followers);
     formplan_deinit(&forming->plan);
     mem_free(NULL, forming, sizeof(*forming));
     sim->forming = NULL;
@@ -396,6 +423,7 @@ void form_continue(Sim *sim)
     uint32_t left = sim->slice.is_on ? SLICE_PAIRS / count + 1 : UINT32_MAX;
     for (; forming->step / count < ARRAY_LENGTH(phases); forming->step++, left--) {
         if (left == 0) return;
+        if (phases[forming->step / count] == replicate_member && !fill_keys(sim, forming)) return;
         phases[forming->step / count](sim, forming, forming->step % count);
     }
     form_release(sim);
@@ -411,6 +439,7 @@ uint32_t command_form(Sim *sim, const Command *command)
     size_t count = forming->plan.nodes.count;
     forming->members = mem_alloc(NULL, count * sizeof(FormedMember));
     forming->links = mem_alloc(NULL, count * count * sizeof(LinkId));
+    begin_filling(&forming->plan, &forming->filling);
     sim->forming = forming;
     form_continue(sim);
     return 0;

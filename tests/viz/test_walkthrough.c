@@ -466,6 +466,23 @@ static void a_second_v_cancels_the_dashboard(void)
     bench_close(&bench);
 }
 
+static void keys_are_added_in_slices(void)
+{
+    static const char script[] = "local c = cluster { primaries = 3, replicas = 1, keys = 30000 }\n"
+                                 "for i = 1, 6 do report('keys ' .. i, c[i]:call('DBSIZE')) end";
+    open_run(script);
+    walkthrough_complete(app);
+    uint64_t hash = close_with_hash();
+    bench_open(&bench, script);
+    uint32_t slices = 0;
+    while (app->source.status == SCRIPT_RUNNING) {
+        source_run_slice(&app->source, SIM_SEC);
+        slices += sim_is_forming(script_sim(app->source.script));
+    }
+    CU_ASSERT(slices >= 300 && app->source.status == SCRIPT_FINISHED);
+    CU_ASSERT_EQUAL(close_with_hash(), hash);
+}
+
 #define MASS_FAILURE                                                                               \
     "local c = cluster { primaries = 100, replicas = 1, formed = true, node_timeout = '1s' }\n"    \
     "wait '10ms' for i = 1, 49 do c[i]:kill() end\n"
@@ -615,6 +632,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, a_slice_ends_after_many_events);
     CU_ADD_TEST(suite, forming_is_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_second_v_cancels_the_dashboard);
+    CU_ADD_TEST(suite, keys_are_added_in_slices);
     CU_ADD_TEST(suite, long_turns_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_far_step_is_reached_over_several_turns);
     CU_ADD_TEST(suite, later_clusters_are_formed_without_changing_the_run);
