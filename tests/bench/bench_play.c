@@ -1,6 +1,6 @@
 /* bench_play.c -- plays a scenario or a trace in the dashboard, from start to end, and times every frame.
  *
- *     build/bench_play [FILE] [--small] [--director] [--walkthrough] [NAME=VALUE ...]
+ *     build/bench_play [FILE] [--small] [--director] [--walkthrough] [--keys] [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
@@ -10,9 +10,12 @@
  * slows time down for rare messages, is off unless --director is given.
  *
  * With --walkthrough it plays that screen instead. Input waits for at most the slowest frame. The window also
- * works ahead instead of waiting for the next frame (Wall.spare_ms), so it needs fewer frames for a simulated run. */
+ * works ahead instead of waiting for the next frame (Wall.spare_ms), so it needs fewer frames for a simulated run.
+ *
+ * With --keys it does not play the walkthrough, but presses the keys that cause the most work. */
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
+#include "viz/app/keys.h"
 #include "viz/sdl/painter.h"
 
 #include <math.h>
@@ -141,11 +144,41 @@ static void play(Player *player)
     figure("peak memory, MiB", (double)usage.ru_maxrss / 1024, 0);
 }
 
+/* --- keys --- */
+
+/* The first frame includes the handling of the key. */
+static void press(Player *player, const char *name, uint32_t key)
+{
+    App *app = &player->app;
+    Wall wall = {.milliseconds = wall_ms, .state = player};
+    double parts[PART_COUNT], start = cpu_ms();
+    wall_start(&wall, app);
+    app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
+    frame(player, &wall, parts);
+    double slowest = cpu_ms() - start;
+    while (walkthrough_is_shown(app) &&
+           (app->walk.wanted > 0 || app->walk.wants_dashboard || app->walk.screen.is_loading))
+        slowest = fmax(slowest, frame(player, &wall, parts));
+    printf("%-16s slowest frame %6.1f ms   shows %4.1f s after %5.0f ms\n", name, slowest,
+           (double)app->time / 1e9, cpu_ms() - start);
+    fflush(stdout);
+}
+
+static void press_keys(Player *player)
+{
+    press(player, "V while loading", 'v');
+    press(player, "V", 'v');
+    press(player, "End", KEY_END);
+    for (uint32_t i = player->app.walk.screen.step; i > 0; i--) press(player, "Left", KEY_LEFT);
+    press(player, "End", KEY_END);
+    press(player, "Home", KEY_HOME);
+}
+
 /* --- the command line --- */
 
 typedef struct Arguments {
     const char *file; /* NULL: mass_failure */
-    bool is_small, has_director, is_walkthrough;
+    bool is_small, has_director, is_walkthrough, presses_keys;
     AppOptions options;
 } Arguments;
 
@@ -160,6 +193,8 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             arguments->has_director = true;
         } else if (strcmp(argv[i], "--walkthrough") == 0) {
             arguments->is_walkthrough = source->reads_lazily = true;
+        } else if (strcmp(argv[i], "--keys") == 0) {
+            arguments->presses_keys = arguments->is_walkthrough = source->reads_lazily = true;
         } else if (value && source->setting_count < SCRIPT_SETTINGS_MAX) {
             *value = '\0';
             source->settings[source->setting_count++] = (ScriptSetting){argv[i], value + 1};
@@ -168,7 +203,7 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
         } else {
             return error_set(err,
                              "%s is not expected; the arguments are [FILE] [--small] [--director] "
-                             "[--walkthrough] [NAME=VALUE ...]",
+                             "[--walkthrough] [--keys] [NAME=VALUE ...]",
                              argv[i]);
         }
     }
@@ -203,7 +238,8 @@ int main(int argc, char **argv)
         fprintf(stderr, "bench_play: %s\n", err.text);
         return 2;
     }
-    play(&player);
+    if (arguments.presses_keys) press_keys(&player);
+    else play(&player);
     app_close(&player.app);
     painter_destroy(player.painter);
     return 0;

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The walkthrough at 300 nodes, and with a second argument at 2,000: its frames and its first picture.
+# The walkthrough at 300 nodes, and with a second argument at 2,000: its frames, its first picture and its keys.
 # Usage: walkthrough.sh BUILD_FOLDER [long]
 set -eu
 work=$(mktemp -d)
@@ -10,5 +10,6 @@ for scenario in tests/scenarios/plain/zone-cut-300.lua ${2:+tests/bench/workload
     for input in "$scenario" "$work/stored.trace"; do
         printf '\n== the walkthrough of %s\n' "${input##*/}"
         "$1/bench_play" "$input" --walkthrough
+        "$1/bench_play" "$input" --keys
     done
 done
