@@ -443,7 +443,10 @@ static void forming_is_sliced_without_changing_the_run(void)
     CU_ASSERT_EQUAL(close_with_hash(), hash);
 
     open_within_forming();
+    uint64_t records = trace_count(app->source.trace);
     walkthrough_toggle_dashboard(app);
+    CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
+    while (walkthrough_is_shown(app)) walkthrough_pass_time(app, 16, NULL);
     CU_ASSERT_EQUAL(app->model.states_ok, 200);
     walkthrough_toggle_dashboard(app);
     work();
@@ -451,6 +454,89 @@ static void forming_is_sliced_without_changing_the_run(void)
 
     open_within_forming();
     bench_close(&bench); /* the sanitizers look for leaks */
+}
+
+static void a_second_v_cancels_the_dashboard(void)
+{
+    open_within_forming();
+    walkthrough_toggle_dashboard(app);
+    walkthrough_toggle_dashboard(app);
+    work();
+    CU_ASSERT(walkthrough_is_shown(app));
+    bench_close(&bench);
+}
+
+static void keys_are_added_in_slices(void)
+{
+    static const char script[] = "local c = cluster { primaries = 3, replicas = 1, keys = 30000 }\n"
+                                 "for i = 1, 6 do report('keys ' .. i, c[i]:call('DBSIZE')) end";
+    open_run(script);
+    walkthrough_complete(app);
+    uint64_t hash = close_with_hash();
+    bench_open(&bench, script);
+    uint32_t slices = 0;
+    while (app->source.status == SCRIPT_RUNNING) {
+        source_run_slice(&app->source, SIM_SEC);
+        slices += sim_is_forming(script_sim(app->source.script));
+    }
+    CU_ASSERT(slices >= 300 && app->source.status == SCRIPT_FINISHED);
+    CU_ASSERT_EQUAL(close_with_hash(), hash);
+}
+
+#define MASS_FAILURE                                                                               \
+    "local c = cluster { primaries = 100, replicas = 1, formed = true, node_timeout = '1s' }\n"    \
+    "wait '10ms' for i = 1, 49 do c[i]:kill() end\n"
+
+/* A node announces many failures in one turn. Paused servers end their turns on another path. */
+static void long_turns_are_sliced_without_changing_the_run(void)
+{
+    static const char *const scripts[] = {
+        MASS_FAILURE "wait '3s'",
+        MASS_FAILURE "for i = 50, 200 do c[i]:call('CLIENT', 'PAUSE', 9000, 'WRITE') end\n"
+                     "c:client { rate = 500 } local tests = 0\n"
+                     "wait_until(function() tests = tests + 1 return now() > '3s' end)\n"
+                     "report('tests', tests)"};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        open_run(scripts[i]);
+        walkthrough_complete(app);
+        uint64_t hash = close_with_hash(), suspensions = 0, most = 0;
+        open_run(scripts[i]);
+        const Sim *sim = script_sim(app->source.script);
+        while (app->source.status == SCRIPT_RUNNING) {
+            uint64_t before = sim_work(sim);
+            source_run_slice(&app->source, 60 * SIM_SEC);
+            if (sim_work(sim) - before > most) most = sim_work(sim) - before;
+            if (sim_has_incomplete_turn(sim) && ++suspensions == 2)
+                source_run_script(&app->source, 0); /* completes it without a slice */
+        }
+        CU_ASSERT(suspensions >= 3 && app->source.status == SCRIPT_FINISHED);
+        CU_ASSERT(most < SLICE_EFFECTS * 3 / 2);
+        CU_ASSERT_EQUAL(close_with_hash(), hash);
+    }
+}
+
+/* The first step lies before the first keyframe. */
+static void a_far_step_is_reached_over_several_turns(void)
+{
+    open_run("local c = cluster { primaries = 120, replicas = 1, formed = true }\n"
+             "c.n1:kill() wait '10ms' c.n2:kill() wait '1s'");
+    walkthrough_complete(app);
+    app->source.options.reads_lazily = true;
+    uint32_t turns = 0;
+    for (uint32_t step = screen->steps.count; step-- > 0;) {
+        walkthrough_go_to(app, step, false);
+        for (; app->walk.wanted > 0; turns++) {
+            uint64_t before = app->model.state.seq;
+            CU_ASSERT_EQUAL(walkthrough_step(app), step);
+            frame(&bench);
+            walkthrough_pass_time(app, 16, NULL);
+            CU_ASSERT(app->model.state.seq <= before + WALK_SEEK_RECORDS);
+        }
+        CU_ASSERT(screen->step == step && screen->is_slide && !screen->is_loading);
+        CU_ASSERT_EQUAL(app->model.state.seq, screen->steps.items[step].shown.seq);
+    }
+    CU_ASSERT(turns >= 3);
+    bench_close(&bench);
 }
 
 /* The second cluster forms in a callback, where a task cannot be suspended. */
@@ -545,6 +631,10 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, keyframes_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_slice_ends_after_many_events);
     CU_ADD_TEST(suite, forming_is_sliced_without_changing_the_run);
+    CU_ADD_TEST(suite, a_second_v_cancels_the_dashboard);
+    CU_ADD_TEST(suite, keys_are_added_in_slices);
+    CU_ADD_TEST(suite, long_turns_are_sliced_without_changing_the_run);
+    CU_ADD_TEST(suite, a_far_step_is_reached_over_several_turns);
     CU_ADD_TEST(suite, later_clusters_are_formed_without_changing_the_run);
     CU_ADD_TEST(suite, a_change_waits_until_the_cluster_is_formed);
     CU_ADD_TEST(suite, a_turn_works_for_its_spare_time);
