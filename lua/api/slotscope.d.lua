@@ -937,8 +937,9 @@ function Cluster:explain(options) end
 ---@return Node[]
 function Cluster:primaries() end
 
+---@param extra nil causes a warning; see replicas_of
 ---@return Node[]
-function Cluster:replicas() end
+function Cluster:replicas(extra) end
 
 ---@return Node[]
 function Cluster:running() end
