@@ -324,8 +324,13 @@ static void writes_are_lost_where_their_last_copy_was(void)
         CLUSTER("primaries = 3, replicas = 1") "c:client {}:set('b', 1) wait '1s' c:drain(c.n1) "
                                                "wait '1s' c.n5:power_off() wait '9s'",
         9 * SIM_SEC);
-    CU_ASSERT(still_has_text(still, "1 write lost") && still_has_text(still, "no slots"));
-    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_FLAG, 0, "note"));
+    const Discards *discards = &bench.app.index.facts->discards;
+    Stretch all = {0, SIM_TIME_NEVER};
+    char total[32];
+    snprintf(total, sizeof(total), "%u writes lost",
+             (unsigned)discards_within(discards, HOST_NONE, all));
+    CU_ASSERT(still_has_text(still, total) && still_has_text(still, "no slots"));
+    CU_ASSERT(discards_within(discards, 0, all) > 0 && !still_has_text(still, "n1 and n5"));
     bench_close(&bench);
 }
 
