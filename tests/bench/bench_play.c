@@ -156,8 +156,8 @@ static void press(Player *player, const char *name, uint32_t key)
     app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
     frame(player, &wall, parts);
     double slowest = cpu_ms() - start;
-    while (walkthrough_is_shown(app) &&
-           (app->walk.wanted > 0 || app->walk.wants_dashboard || app->walk.screen.is_loading))
+    while (walkthrough_is_shown(app) && (app->walk.wanted > 0 || app->walk.target.is_set ||
+                                         app->walk.wants_dashboard || app->walk.screen.is_loading))
         slowest = fmax(slowest, frame(player, &wall, parts));
     printf("%-16s slowest frame %6.1f ms   shows %4.1f s after %5.0f ms\n", name, slowest,
            (double)app->time / 1e9, cpu_ms() - start);
@@ -171,6 +171,8 @@ static void press_keys(Player *player)
     press(player, "End", KEY_END);
     for (uint32_t i = player->app.walk.screen.step; i > 0; i--) press(player, "Left", KEY_LEFT);
     press(player, "End", KEY_END);
+    press(player, "Left", KEY_LEFT);
+    press(player, "Return", KEY_RETURN);
     press(player, "Home", KEY_HOME);
 }
 

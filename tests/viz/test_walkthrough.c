@@ -536,6 +536,14 @@ static void a_far_step_is_reached_over_several_turns(void)
         CU_ASSERT_EQUAL(app->model.state.seq, screen->steps.items[step].shown.seq);
     }
     CU_ASSERT(turns >= 3);
+
+    walkthrough_seek(app, SIM_SEC);
+    walkthrough_play_step(app, 0);
+    for (turns = 0; app->walk.target.is_set; turns++) walkthrough_pass_time(app, 16, NULL);
+    CU_ASSERT(turns > 0 && app->time == 0 && !app->ui.paused && !screen->is_loading);
+    walkthrough_scrub(app, 500 * SIM_MS);
+    while (app->walk.target.is_set) walkthrough_pass_time(app, 16, NULL);
+    CU_ASSERT_EQUAL(app->time, 500 * SIM_MS);
     bench_close(&bench);
 }
 

@@ -57,6 +57,7 @@ static void jump_to(App *app, uint32_t step, Moment moment)
     walk->screen.step = step;
     walk->screen.followed.count = walk->wanted = 0;
     walk->has_jumped = true;
+    walk->target.is_set = false;
     move_to(app, moment);
 }
 
@@ -86,6 +87,19 @@ static bool approach(App *app, uint64_t seq)
     return false;
 }
 
+/* Like jump_to, but a far moment is reached in a later turn. */
+static void seek_moment(App *app, uint32_t step, Moment moment)
+{
+    Walkthrough *walk = &app->walk;
+    if (walk->target.is_set || is_seeking(walk)) walk->screen.is_loading = false;
+    if (walk->screen.is_loading || walk->pending.action || approach(app, moment.seq)) {
+        jump_to(app, step, moment);
+        return;
+    }
+    walk->wanted = 0;
+    walk->target = (SeekTarget){true, step, moment};
+}
+
 static void seek_slide(App *app, uint32_t step)
 {
     Walkthrough *walk = &app->walk;
@@ -105,7 +119,7 @@ void walkthrough_go_to(App *app, uint32_t step, bool is_final)
     uint32_t last = walk->screen.steps.count - 1;
     walk->wanted = step < UINT32_MAX ? step + 1 : step;
     walk->wants_final = is_final;
-    walk->is_seeking = false;
+    walk->is_seeking = walk->target.is_set = false;
     app->ui.paused = app->dirty = true;
     if ((is_final || step >= last || walk->screen.is_loading) && walkthrough_has_work(app)) return;
     if (app->ui.is_served && step > last) {
@@ -131,15 +145,27 @@ void walkthrough_play_step(App *app, uint32_t step)
         uint64_t last = trace_last_at(app->source.trace, begin.time);
         if (step == 0 || last < begin.seq + RECORDS_A_FRAME) begin.seq = last;
     }
-    jump_to(app, step, begin);
-    app->ui.paused = walk_screen_episode(&app->walk.screen)->kind == EPISODE_END;
+    uint32_t count;
+    bool is_end =
+        episodes_list(app->walk.screen.episodes, &count)[played->episode].kind == EPISODE_END;
+    seek_moment(app, step, begin);
+    app->ui.paused = is_end;
+}
+
+static Moment known_moment(const App *app, SimTime time)
+{
+    Moment read = app->walk.read;
+    return time < read.time ? (Moment){trace_last_at(app->source.trace, time), time} : read;
 }
 
 void walkthrough_seek(App *app, SimTime time)
 {
-    Moment read = app->walk.read;
-    jump_to(app, UINT32_MAX,
-            time < read.time ? (Moment){trace_last_at(app->source.trace, time), time} : read);
+    jump_to(app, UINT32_MAX, known_moment(app, time));
+}
+
+void walkthrough_scrub(App *app, SimTime time)
+{
+    seek_moment(app, UINT32_MAX, known_moment(app, time));
 }
 
 void walkthrough_follow(App *app, uint16_t slot)
@@ -202,7 +228,8 @@ static void open_dashboard_if_ready(App *app)
 {
     const Source *source = &app->source;
     bool has_work = app->walk.screen.is_loading || app->walk.pending.action ||
-                    is_seeking(&app->walk) || source_is_suspended(source) ||
+                    is_seeking(&app->walk) || app->walk.target.is_set ||
+                    source_is_suspended(source) ||
                     trace_count(source->trace) > app->index.seq + SOURCE_FIRST_RECORDS;
     if (has_work && source->options.reads_lazily) return;
     app->walk.wants_dashboard = false;
@@ -248,12 +275,12 @@ void walkthrough_frame(App *app)
     screen->can_undo = source->by_hand.count > 0;
     screen->problem =
         source->status == SCRIPT_FAILED ? source->failure : source_limit_label(source);
-    screen->status = walk->pending.action                     ? "replaying up to your change"
-                     : walk->wants_dashboard                  ? "opening the dashboard"
-                     : is_seeking(walk)                       ? "seeking"
-                     : walk->wanted == 0 && !walk->is_held_up ? NULL
-                     : source->script                         ? "simulating"
-                                                              : "reading the trace";
+    screen->status = walk->pending.action                      ? "replaying up to your change"
+                     : walk->wants_dashboard                   ? "opening the dashboard"
+                     : is_seeking(walk) || walk->target.is_set ? "seeking"
+                     : walk->wanted == 0 && !walk->is_held_up  ? NULL
+                     : source->script                          ? "simulating"
+                                                               : "reading the trace";
     app->live.screen.is_still = app->lesson.is_still || walk->has_jumped;
     if (walk->has_jumped) app->live.screen.figure.change_ms = 0;
     walk->has_jumped = false;
@@ -338,7 +365,8 @@ static bool is_playing(const App *app)
     if (app->ui.is_served) return app->walk.screen.followed.count > 0;
     return !app->ui.paused && !app->ui.question_open && !app->live.menu.is_open &&
            !lesson->is_blank && !lesson->shows_keys && !app->walk.is_dragging &&
-           !app->walk.screen.is_loading && !app->walk.pending.action && !app->walk.wants_dashboard;
+           !app->walk.screen.is_loading && !app->walk.pending.action &&
+           !app->walk.wants_dashboard && !app->walk.target.is_set;
 }
 
 static bool is_animated(const App *app)
@@ -350,7 +378,7 @@ static bool is_animated(const App *app)
 bool walkthrough_is_busy(const App *app)
 {
     return is_playing(app) || is_animated(app) || app->walk.wanted > 0 ||
-           app->walk.wants_dashboard || walkthrough_has_work(app);
+           app->walk.wants_dashboard || app->walk.target.is_set || walkthrough_has_work(app);
 }
 
 void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
@@ -369,7 +397,8 @@ void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
                        walkthrough_has_work(app);
     if (is_seeking(walk)) seek_slide(app, walk->wanted - 1);
     else if (walk->wanted > 0) walkthrough_go_to(app, walk->wanted - 1, walk->wants_final);
-    if (!is_seeking(walk)) walkthrough_work(app, wall);
+    else if (walk->target.is_set) seek_moment(app, walk->target.step, walk->target.moment);
+    if (!is_seeking(walk) && !walk->target.is_set) walkthrough_work(app, wall);
     if (!walkthrough_is_shown(app)) return;
     settle(app);
     if (walk->wants_dashboard) open_dashboard_if_ready(app);

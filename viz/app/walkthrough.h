@@ -11,6 +11,13 @@
 
 #define WALK_SEEK_RECORDS 50000U /* that a turn folds on the way to a wanted step */
 
+/* Where a drag or a replay leads, while the model is on the way. */
+typedef struct SeekTarget {
+    bool is_set;
+    uint32_t step;
+    Moment moment;
+} SeekTarget;
+
 typedef struct Walkthrough {
     WalkScreen screen;
     bool is_open;   /* on the screen, or behind the dashboard or free play */
@@ -25,6 +32,7 @@ typedef struct Walkthrough {
     uint32_t event_ms;    /* and the text about the user's action */
     bool has_jumped;      /* the next frame has no transition */
     bool wants_dashboard; /* it opens when the work that it needs is done */
+    SeekTarget target;
     bool is_dragging;
     bool has_opened_terminal; /* because the script uses it; that happens once */
     Moment resume;            /* where a click on a slot has left the run */
@@ -52,6 +60,7 @@ void walkthrough_go_to(App *app, uint32_t step, bool is_final);
 uint32_t walkthrough_step(const App *app);           /* the one that is shown, or is being sought */
 void walkthrough_play_step(App *app, uint32_t step); /* from its beginning */
 void walkthrough_seek(App *app, SimTime time);       /* as far as the run is known */
+void walkthrough_scrub(App *app, SimTime time);      /* the same, over several turns if it is far */
 void walkthrough_follow(App *app, uint16_t slot);
 void walkthrough_stop_following(App *app);
 /* `wall` limits the work ahead; with NULL it is one slice. */

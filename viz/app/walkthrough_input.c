@@ -102,7 +102,7 @@ static bool use_mouse(App *app, const Input *input)
                             (input->kind == INPUT_MOUSE_MOVE && input->buttons & BUTTON_LEFT);
         app->live.menu.is_open = false;
         app->ui.paused = true;
-        walkthrough_seek(
+        walkthrough_scrub(
             app,
             time_bar_time_at(&walk->screen, before_transform(walk->screen.to_window, input->at).x));
         return true;
