@@ -334,6 +334,21 @@ static void writes_are_lost_where_their_last_copy_was(void)
     bench_close(&bench);
 }
 
+static void a_cut_between_two_of_three_zones_lies_between_their_rows(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        CLUSTER("primaries = 9, zones = { 'paris', 'rome', 'oslo' }") "c:client { zone = 'oslo' } "
+                                                                      "cut('oslo', 'rome')",
+        SIM_SEC);
+    const DiagramObject *cut = diagram_find(still, OBJECT_PARTITION, HOST_NONE, NULL);
+    CU_ASSERT(cut && cut->bounds.y > node_rect(still, "n2").y &&
+              cut->bounds.y < node_rect(still, "n3").y);
+    CU_ASSERT(still_has_text(still, "in oslo"));
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -348,6 +363,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
+    CU_ADD_TEST(suite, a_cut_between_two_of_three_zones_lies_between_their_rows);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);

@@ -169,7 +169,8 @@ static void draw_plate(const Bands *self, const Segment *segment, TextStyle styl
     const Member *member = bands_member(self, segment->range.host);
     Rect rect = segment->rect;
     if (!member || self->detail == DETAIL_GROUPED ||
-        (member->look.host != self->holder[segment->range.first] && member->side == 0))
+        (member->look.host != self->holder[segment->range.first] &&
+         (member->side == 0 || !rect_meets(self->bands[member->band].rect, rect))))
         return;
     style.size = TEXT_SIZE_DENSE;
     float spare = rect.w - diagram_text_width(self->diagram, style, member->look.name);

@@ -145,10 +145,12 @@ static bool place_columns(Bands *self, const Attempt *attempt)
 static bool place_rows(Bands *self, const Attempt *attempt)
 {
     bool has_zones = self->rows == ROWS_ZONES;
+    uint32_t below_cut = bands_zone_below_cut(self);
+    float cut = below_cut > 0 ? BAND_ZONE_CUT : 0;
     float gap = attempt->size > 50 ? (has_zones ? 16.0F : 22.0F) : 10.0F;
     for (uint32_t i = 0; i < self->band_count; i++) {
         Band *band = &self->bands[i];
-        band->body_need = FUNNEL_LEAST + 4;
+        band->body_need = FUNNEL_LEAST + 4 + cut;
         band->weight = 0.5F;
         for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
             float height = attempt->heights[i * BAND_ROWS_MAX + row];
@@ -167,6 +169,7 @@ static bool place_rows(Bands *self, const Attempt *attempt)
                          has_zones ? INFINITY : EXTRA_MAX / fmaxf(band->weight - 0.5F, 1)));
         float y = band->body.y + FUNNEL_LEAST + (has_zones ? floorf(extra / 2) : 0);
         for (Rect *row = band->rows; row < band->rows + BAND_ROWS_MAX; row++) {
+            if (row == band->rows + below_cut) y += cut;
             *row = (Rect){band->body.x, y, band->body.w, row->h > 0 ? row->h + extra : 0};
             y += row->h;
         }

@@ -142,8 +142,43 @@ static void draw_in_bands(Bands *self, const FaultEntry *entry, uint32_t *count)
     }
 }
 
+uint32_t bands_zone_below_cut(const Bands *self)
+{
+    const FaultEntry *entry = self->faults.items;
+    if (self->rows != ROWS_ZONES || self->zone_count != 3 || self->band_count > 1 ||
+        self->is_narrow || self->detail == DETAIL_GROUPED || self->faults.count == 0 ||
+        !entry->rule || (self->faults.count > 1 && entry[1].rule) || !rule_cuts(entry->rule) ||
+        entry->rule->oneway || entry->rule->port != PORT_ANY)
+        return 0;
+    const Member *from = bands_whole_zone(self, entry->ends[0]),
+                 *to = bands_whole_zone(self, entry->ends[1]);
+    if (!from || !to || (from->zone != 1) == (to->zone != 1)) return 0;
+    return from->zone > to->zone ? from->zone : to->zone;
+}
+
+/* The outer zones still reach each other, so an arrow passes the end of the bricks. */
+static void draw_zone_cut(const Bands *self, uint32_t below)
+{
+    Diagram *diagram = self->diagram;
+    const Band *band = self->bands;
+    float x = self->right + 30, middle = band->rows[below].y - BAND_ZONE_CUT / 2;
+    diagram_partition(diagram, (Rect){band->header.x, middle - BAND_ZONE_CUT / 2,
+                                      self->right - band->header.x, BAND_ZONE_CUT});
+    for (uint32_t zone = 0; zone < 3; zone += 2) {
+        float y = rect_center(band->rows[zone]).y;
+        diagram_arrow(diagram, 0, (Point[]){{x, middle}, {x, y}, {self->right + 2, y}}, 3,
+                      (ArrowStyle){.width = 2.5F});
+    }
+    symbol_success(diagram, (Point){x, middle}, 11);
+}
+
 void bands_draw_faulty_links(Bands *self)
 {
+    uint32_t below = bands_zone_below_cut(self);
+    if (below > 0) {
+        draw_zone_cut(self, below);
+        return;
+    }
     for (uint32_t i = 0, arrows = 0; i < self->faults.count && arrows < ARROWS_MAX; i++) {
         if (self->faults.items[i].rule) draw_in_bands(self, &self->faults.items[i], &arrows);
     }

@@ -336,6 +336,10 @@ void bands_draw_handover_arrow(Bands *self);
 
 /* --- band_links.c --- */
 
+#define BAND_ZONE_CUT 16.0F /* its height */
+
+/* The lower of two neighbouring rows of zones, if the only faulty link is a cut between them; else 0. */
+uint32_t bands_zone_below_cut(const Bands *self);
 void bands_draw_faulty_link(const Bands *self, const NetRuleState *rule, Point from, Point to);
 void bands_draw_faulty_links(Bands *self); /* between their nodes or zones */
 

@@ -221,6 +221,16 @@ float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *va
     const char *words = !model_has_observations(input->model) ? "slots, at best:"
                         : vantage->client_count > 0           ? "slots:"
                                                               : "A client here would get:";
+    const TraceState *state = &input->model->state;
+    HostId client = vantage->clients[0].host;
+    char located[OBJECT_TEXT_SIZE];
+    /* Without sides, nothing else shows which end of a faulty link has the client. */
+    if (vantage->client_count == 1 && client < state->hosts.count &&
+        state->hosts.items[client].zone[0] && state->rules.count > 0 &&
+        input->model->islands.count <= 1) {
+        snprintf(located, sizeof(located), "in %.32s, %s", state->hosts.items[client].zone, words);
+        words = located;
+    }
     Point end = {rect_right(row), rect_center(row).y};
     for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
         Pen pen = {diagram, end, false};
