@@ -39,7 +39,7 @@ claim("Six machines handle no more writes than three", function()
   return peaks.x400.rate < 3.1 * peaks.x50.rate and #the_cluster:replicas() == 3
 end)
 claim("After %s, the others notice", function(time)
-  return find("n2"):state() == "fail" and is_near(time, " seconds?", (now() - exits[2].time):seconds(), 1)
+  return find("n2"):state() == "fail" and is_near(time, " seconds?", (now() - exits[#exits].time):seconds(), 1)
 end)
 claim("The shop buys four more", function() -- the beat before: "promote n4"
   local promoted
@@ -48,7 +48,7 @@ claim("The shop buys four more", function() -- the beat before: "promote n4"
   end
   return find "n4" == promoted and find("n4"):role() == "primary" and keys_of "n2" + keys_of "n3" + keys_of "n4" == 6
 end)
-claim("*n3* refuses its own keys too", function() return find("n3"):state() == "fail" end)
+claim("Until the others notice", function() return find("n3"):state() == "ok" end)
 
 answer("What is the throughput with 400 clients?", function() return math.abs(peaks.x400.rate / peaks.x50.rate - 1) < 0.03 and "The same" end)
 answer("What does it get?", function()
