@@ -237,6 +237,19 @@ static void a_single_slot_of_a_map_is_named(void)
     bench_close(&bench);
 }
 
+static void a_single_pile_is_compared_with_an_even_spread(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true }\n"
+                       "figure { 'slots', c, keys = 'a{1..1280}' } beat 'a'\n"
+                       "figure { 'slots', c, keys = '{a}{1..1280}' } beat 'b'");
+
+    CU_ASSERT(!still_has_text(still_of_beat(&bench, 1), "as high"));
+    const Diagram *still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "128 times as high") && still_has_text(still, "10 each"));
+    bench_close(&bench);
+}
+
 void test_figure_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("slots figure", NULL, NULL);
@@ -250,5 +263,6 @@ void test_figure_slots_suite(void)
     CU_ADD_TEST(suite, maps_take_labels_and_a_slot);
     CU_ADD_TEST(suite, routes_need_a_client_and_two_nodes);
     CU_ADD_TEST(suite, a_range_of_keys_can_hide_its_misses);
+    CU_ADD_TEST(suite, a_single_pile_is_compared_with_an_even_spread);
     CU_ADD_TEST(suite, a_single_slot_of_a_map_is_named);
 }

@@ -11,12 +11,14 @@
 #define DROPS   48u   /* keys that are shown on their way */
 #define FLIGHT  0.12f /* the part of the fall for which each is */
 #define HEADING 64.0f
+#define EVEN    0.4f /* of the field: the height of evenly spread keys, beside a single pile */
 
 typedef struct Rain {
     ARRAY_OF(uint16_t) hashes;
     uint32_t landed;
     uint32_t piles[PILES];
     float pile_unit; /* px for each key */
+    bool is_single;  /* many keys form one pile, which is too high for the field */
     Rect field;
 } Rain;
 
@@ -38,12 +40,15 @@ static void count_keys(Rain *rain, const Model *model, uint32_t keys[HOSTS_MAX])
             keys[model->holder_host[hash % SLOT_COUNT]]++;
     }
     rain->pile_unit = fminf(rain->field.h * 0.7f / (float)highest, 12);
+    rain->is_single = highest == rain->hashes.count && highest >= PILES;
+    if (rain->is_single) rain->pile_unit = rain->field.h * EVEN * PILES / (float)highest;
 }
 
 static Rect pile_rect(const Rain *rain, uint32_t pile)
 {
     Rect rect = rect_column(rain->field, pile, PILES, rain->field.w < 4 * PILES ? 1 : 2);
-    return rect_take_bottom(&rect, fmaxf((float)rain->piles[pile] * rain->pile_unit, 2));
+    return rect_take_bottom(&rect,
+                            fminf(fmaxf((float)rain->piles[pile] * rain->pile_unit, 2), rect.h));
 }
 
 static void draw_piles(Diagram *diagram, const Lookup *lookup, const Rain *rain)
@@ -57,6 +62,40 @@ static void draw_piles(Diagram *diagram, const Lookup *lookup, const Rain *rain)
             draw_rect(&diagram->list, pile_rect(rain, pile), 0,
                       color_mix(diagram_stroke(diagram, shard), diagram->background, 0.25f),
                       STROKE_NONE);
+    }
+}
+
+/* The same keys spread evenly, and a break in the single pile once it exceeds the field. */
+static void draw_comparison(Diagram *diagram, const Rain *rain)
+{
+    uint32_t single = pile_of(rain->hashes.items[0]);
+    float even = rain->field.h * EVEN, top = rect_bottom(rain->field) - even;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "even piles");
+    for (uint32_t pile = 0; pile < PILES; pile++) {
+        Rect rect = pile_rect(rain, pile);
+        if (pile != single)
+            draw_rect(&diagram->list, (Rect){rect.x, top, rect.w, even}, 0, diagram->colors.line,
+                      STROKE_NONE);
+    }
+    Rect pile = pile_rect(rain, single);
+    bool is_left = single < PILES / 2;
+    float middle = rect_center(pile).x, x = middle + (is_left ? 20.0f : -20.0f),
+          y = (pile.y + top) / 2;
+    TextStyle style = {TEXT_SIZE_SMALL, .align = is_left ? ALIGN_LEFT : ALIGN_RIGHT,
+                       .color = diagram->colors.text2};
+    diagram_label(diagram, (Point){x, top - 16}, style, "if scattered: %u each",
+                  rain->hashes.count / PILES);
+    if (pile.h < rain->field.h) return;
+    style.weight = WEIGHT_BOLD;
+    style.color = diagram->colors.text;
+    diagram_label(diagram, (Point){x, pile.y + 12}, style, "%u times as high",
+                  rain->landed * PILES / rain->hashes.count);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "break");
+    for (int side = -1; side <= 1; side++) {
+        float at = y + 5 * (float)side;
+        draw_line(&diagram->list, (Point){middle - 11, at + 4}, (Point){middle + 11, at - 4},
+                  side == 0 ? stroke_solid(diagram->background, 7)
+                            : stroke_solid(diagram->colors.text, 2));
     }
 }
 
@@ -90,7 +129,8 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     rain.landed = lookup->stage < STAGE_SLOT ? 0 : (uint32_t)(fallen * (float)range.count);
     count_keys(&rain, lookup->input->model, keys);
     draw_piles(diagram, lookup, &rain);
-    draw_drops(diagram, &rain);
+    if (rain.is_single && rain.landed > 0) draw_comparison(diagram, &rain);
+    else draw_drops(diagram, &rain);
     array_deinit(NULL, &rain.hashes);
 
     char label[160]; /* without the braces, which look like a hash tag */
