@@ -20,7 +20,7 @@ claim("The shop asks again at", function()
   return reply(0) == ("-MOVED %d %s:6379"):format(slot, the_cluster:owner(slot_of "cart:mia").ip)
 end)
 claim("It is better to learn everything at once.", function() -- the previous beat: a value at once, and one after a redirect
-  return reply(3):find "mug" and reply(2):find "^%-MOVED" and reply(1):find "Mia"
+  return reply(2):find "mug" and reply(1):find "^%-MOVED" and reply(0):find "Mia"
 end)
 claim("At night a new primary,", function() return #reads > 0 and #redirects == 0 end)
 claim("so this wrong entry costs one redirect.", function() return wrong_slots() == 4096 and the_cluster:converged() end)

@@ -14,12 +14,11 @@ typedef enum Party { CLIENT, ASKED, OWNER, PARTY_COUNT } Party;
 typedef struct Route {
     uint32_t hops;
     Party stops[HOPS_MAX + 1];
-    const char *reply; /* written above the end of the first hop; may be NULL */
+    const char *reply; /* written below the end of the first hop; may be NULL */
 } Route;
 
 typedef struct Design {
     const char *title;
-    uint32_t lanes[PARTY_COUNT]; /* the party that talks to both others is in the middle */
     const Route *first, *later;
 } Design;
 
@@ -27,24 +26,27 @@ static const Route forwarded = {4, {CLIENT, ASKED, OWNER, ASKED, CLIENT}, NULL};
 static const Route redirected = {4, {CLIENT, ASKED, CLIENT, OWNER, CLIENT}, "MOVED"};
 static const Route direct = {2, {CLIENT, OWNER, CLIENT}, NULL};
 
-static float lane_y(const Design *design, Rect rect, Party party)
+static float lane_y(Rect rect, Party party)
 {
-    return rect.y + rect.h * ((float)design->lanes[party] + 0.6F) / (float)PARTY_COUNT;
+    return rect.y + rect.h * ((float)party + 0.6F) / (float)PARTY_COUNT;
 }
 
-static void draw_route(Diagram *diagram, const Design *design, const Route *route, Rect rect)
+static void draw_route(Diagram *diagram, const Route *route, Rect rect)
 {
     float step = rect.w / (HOPS_MAX + 1),
           left = rect_center(rect).x - step * (float)route->hops / 2;
     for (uint32_t hop = 0; hop < route->hops; hop++) {
         float x = left + step * (float)hop;
-        Point ends[] = {{x + 3, lane_y(design, rect, route->stops[hop])},
-                        {x + step - 3, lane_y(design, rect, route->stops[hop + 1])}};
+        Point ends[] = {{x + 3, lane_y(rect, route->stops[hop])},
+                        {x + step - 3, lane_y(rect, route->stops[hop + 1])}};
         diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){0});
+        if (route->stops[hop + 1] != CLIENT) /* tells a stop from a lane that is only crossed */
+            draw_disc(&diagram->list, (Point){x + step, ends[1].y}, 6, diagram->colors.text,
+                      STROKE_NONE);
     }
     if (route->reply)
-        diagram_label(diagram, (Point){left + step, lane_y(design, rect, route->stops[1]) - 20},
-                      (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_CENTER}, "%s",
+        diagram_label(diagram, (Point){left + 1.8F * step, lane_y(rect, route->stops[1]) + 20},
+                      (TextStyle){TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s",
                       route->reply);
 }
 
@@ -74,14 +76,14 @@ static void draw_design(Diagram *diagram, const FigureInput *input, const Design
          names = rect_take_bottom(&area, LINE_HEIGHT);
     for (Party party = CLIENT; party < PARTY_COUNT; party++)
         draw_lane(diagram, input, hosts[party],
-                  (Rect){area.x, lane_y(design, area, party) - ACTOR_SIZE / 2, area.w, ACTOR_SIZE});
+                  (Rect){area.x, lane_y(area, party) - ACTOR_SIZE / 2, area.w, ACTOR_SIZE});
     diagram_label(diagram, rect_center(rect_take_left(&counts, ACTOR_WIDTH)), plain, "messages");
     rect_take_left(&area, ACTOR_WIDTH);
     for (uint32_t i = 0; i < READS; i++) {
         const Route *route = i == 0 ? design->first : design->later;
         Rect column = rect_column(area, i, READS, 0);
         float x = rect_center(column).x;
-        draw_route(diagram, design, route, column);
+        draw_route(diagram, route, column);
         diagram_label(diagram, (Point){x, rect_center(names).y}, plain, "read %u", i + 1);
         diagram_label(diagram, (Point){x, rect_center(counts).y}, bold, "%u", route->hops);
     }
@@ -89,8 +91,8 @@ static void draw_design(Diagram *diagram, const FigureInput *input, const Design
 
 void slots_draw_routes(Diagram *diagram, const FigureInput *input, Rect area)
 {
-    static const Design forwarding = {"If nodes forwarded", {0, 1, 2}, &forwarded, &forwarded};
-    static const Design redirecting = {"Redis redirects", {1, 0, 2}, &redirected, &direct};
+    static const Design forwarding = {"If nodes forwarded", &forwarded, &forwarded};
+    static const Design redirecting = {"Redis redirects", &redirected, &direct};
     HostId hosts[PARTY_COUNT];
     if (figure_actors(input, hosts, PARTY_COUNT) < PARTY_COUNT ||
         !figure_is_client(input, hosts[CLIENT]))
