@@ -96,8 +96,8 @@ return {
   { "gossip", watch = "heartbeats", problem = gossip_problem,
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },
                 title = "text" },
-    parts = { "addresses", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "ignored", "lists", "mesh", "news",
-              "owners", "reports", "sides", "slots", "spread", "timers", "truth", "unclaimed", "votes" } },
+    parts = { "addresses", "bitmaps", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "ignored", "lists", "mesh", "news",
+              "owners", "reports", "sides", "slots", "spread", "strangers", "timers", "truth", "unclaimed", "votes" } },
 
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", keys = "keys", span = "span" },

@@ -360,8 +360,9 @@ static void a_suspicion_without_flags_reads_silent(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/06-the-mesh-and-the-rumour.lua");
-    const Diagram *still = still_of_beat(&bench, 11);
-    CU_ASSERT(still_has_text(still, "silent"));
+    const Diagram *still = still_of_beat(&bench, 15);
+    CU_ASSERT(still_has_text(still, "says: silent") && still_has_text(still, "my PING: "));
+    CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_SHAPE, N1, "knows"));
     CU_ASSERT(!still_has_text(still, "FAIL") && !still_has_text(still, "suspect"));
     bench_close(&bench);
 }
@@ -415,6 +416,27 @@ static void messages_name_their_news(void)
     bench_close(&bench);
 }
 
+static void a_ping_leaves_its_sender_a_stranger(void)
+{
+    static Bench bench;
+    open_file(&bench, "scenarios/lessons/05-birth-of-a-cluster.lua");
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 4), "MEET: add me"));
+    const Diagram *still = still_of_beat(&bench, 6);
+    CU_ASSERT(still_has_text(still, "n3 is a stranger") && !still_has_text(still, "not trusted"));
+    still = still_of_beat(&bench, 7);
+    CU_ASSERT(!still_has_text(still, "stranger") && still_has_text(still, "PING: not trusted"));
+    bench_close(&bench);
+}
+
+static void entries_show_the_cost_of_bitmaps(void)
+{
+    static Bench bench;
+    bench_open(&bench, "local c = cluster { primaries = 6, formed = true }\n"
+                       "figure { 'gossip', c, show = 'bitmaps' } beat 'a' wait '3s'");
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 1), "+2,048 bytes"));
+    bench_close(&bench);
+}
+
 void test_figure_gossip_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
@@ -436,5 +458,7 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, a_suspicion_without_flags_reads_silent);
     CU_ADD_TEST(suite, a_tombstone_stops_gossip_below_its_list);
     CU_ADD_TEST(suite, each_side_has_a_list_and_a_history);
+    CU_ADD_TEST(suite, a_ping_leaves_its_sender_a_stranger);
+    CU_ADD_TEST(suite, entries_show_the_cost_of_bitmaps);
     CU_ADD_TEST(suite, messages_name_their_news);
 }

@@ -22,7 +22,7 @@ local function knows(nodes, slots)
 end
 
 claim("it goes by a random **node ID**", function() return each_of(3, knows(1, 0)) and the_cluster[1]:id() ~= the_cluster[2]:id() end)
-claim("Here is the next MEET, up close. %* There *%s* connects to *%s*.", function(first, third)
+claim("a MEET from *%s* asks *%s* to add it.", function(first, third)
   return first == find "n1" and first:sees(find "n2") and find "n2":sees(first) and third:info().cluster_known_nodes == 1
 end)
 claim("so the list of *%s* still has a gap.", function(second) return second == find "n2" and knows(2, 0)(second) and knows(3, 0)(find "n1") end)

@@ -12,7 +12,7 @@ end
 claim("which chain %s nodes", function(count) return count == #the_cluster and the_cluster:links() == 0 end)
 claim("We start with %s MEETs", function(count) return count == #the_cluster - 1 end)
 claim("of that **mesh**", function() return the_cluster:links() == #the_cluster * (#the_cluster - 1) and #commands == #the_cluster - 1 end)
-claim("The newcomer *%s* meets only", function(new) return count_of(function(each) return each:sees(new) end) == 0 end)
+claim("so it needs gossip. *%s* meets only", function(new) return count_of(function(each) return each:sees(new) end) == 0 end)
 claim("every node that has heard of *%s* passes it on.", function(new)
   local count = count_of(function(each) return each:sees(new) end)
   return count >= 1 and count <= 2 and find "n1":status() ~= "running"
@@ -23,6 +23,7 @@ claim("All who know pass it on", function() return count_of(function(each) retur
 claim("twice the nodes need about four times", function() return count_of(function(each) return each:sees(find "new") end) == #the_cluster end)
 
 answer("How many pairs of nodes", function() return tostring(the_cluster:links() // 2) end)
+answer("would 400 nodes take?", function() return ("%.0f s longer"):format(math.log(400 / #the_cluster, 2)) end)
 answer("From whom will the others learn of this slot?", function() -- the tries of `hide` show that no other node passes it on
   local owner = slot_news[#slot_news].peer
   return count_of(function(each) return each:owner(16375) == owner end) == #the_cluster and "From " .. owner.name

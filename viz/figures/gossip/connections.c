@@ -19,6 +19,7 @@ typedef struct Message {
     uint64_t seq; /* 0: there is none */
     const char *word;
     bool names_subject;
+    char meaning[24]; /* follows the word; may be "" */
 } Message;
 
 typedef struct Connection {
@@ -41,6 +42,24 @@ static bool find_pair(const FigureInput *input, HostId pair[2])
            !figure_is_client(input, pair[1]);
 }
 
+/* A node learns the ID of a new peer from its PONG (protocol.md §4.2). */
+static Message message_of(const FigureInput *input, const TraceRecord *record, HostId subject)
+{
+    const TraceHEARTBEAT *heartbeat = &record->u.HEARTBEAT;
+    const TraceState *state = &input->model->state;
+    Message message = {record->seq, msg_word(heartbeat->kind),
+                       fact_gossip_names(input->model, record, subject), ""};
+    if (!figure_lists(input, "show", "ids") || figure_is_portrait(input)) return message;
+    NodeId sender = host_at(input, heartbeat->from)->node;
+    if (heartbeat->kind != MSG_PONG)
+        snprintf(message.meaning, sizeof(message.meaning), ": %s",
+                 heartbeat->kind == MSG_MEET ? "add me" : "are you there?");
+    else if (sender < state->nodes.count)
+        snprintf(message.meaning, sizeof(message.meaning), ": I am %.6s...",
+                 state->nodes.items[sender].id);
+    return message;
+}
+
 /* The first PING or MEET of the beat, and the next PONG. With a subject, one of them must name it. */
 static void find_heartbeats(const FigureInput *input, Connection *self)
 {
@@ -53,9 +72,7 @@ static void find_heartbeats(const FigureInput *input, Connection *self)
             record.u.HEARTBEAT.from != (is_reply ? self->to : self->from) ||
             (is_reply && !self->sent.seq))
             continue;
-        *(is_reply ? &self->reply : &self->sent) =
-            (Message){record.seq, msg_word(record.u.HEARTBEAT.kind),
-                      fact_gossip_names(input->model, &record, subject)};
+        *(is_reply ? &self->reply : &self->sent) = message_of(input, &record, subject);
         if (!is_reply) continue;
         if (subject == HOST_NONE || self->sent.names_subject || self->reply.names_subject) return;
         self->sent = self->reply = (Message){0};
@@ -67,13 +84,13 @@ static void find_votes(const FigureInput *input, Connection *self)
     TraceRecord record;
     Records records = figure_records(input, TRACE_ELECTION_STARTED, input->messages);
     while (records_take_first(&records, &record)) {
-        if (record.host == self->from) self->sent = (Message){record.seq, "vote request", false};
+        if (record.host == self->from) self->sent = (Message){record.seq, .word = "vote request"};
     }
     records = figure_records(input, TRACE_VOTE_GRANTED, input->messages);
     while (records_take_first(&records, &record)) {
         if (record.host == self->from &&
             record.u.VOTE_GRANTED.candidate == host_at(input, self->to)->node)
-            self->sent = (Message){record.seq, "vote", false};
+            self->sent = (Message){record.seq, .word = "vote"};
     }
 }
 
@@ -140,7 +157,7 @@ static void draw_message(Diagram *diagram, const FigureInput *input, Message mes
     if (!message.seq) return;
     char text[32];
     snprintf(text, sizeof(text), "%s%s", message.word,
-             message.names_subject && !figure_is_narrow(input) ? ", which names" : "");
+             message.names_subject && !figure_is_narrow(input) ? ", which names" : message.meaning);
     Point ends[] = {from, to},
           at = {(from.x + to.x) / 2 - (message.names_subject ? CHIP_SIZE / 2 : 0), from.y};
     PillLook pill = {message.seq, kind, text, .align = ALIGN_CENTER,

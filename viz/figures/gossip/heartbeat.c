@@ -244,6 +244,21 @@ static void draw_entry(Diagram *diagram, const Measures *measures, const Model *
     diagram->background = colors->panel;
 }
 
+/* The bitmap that an entry would need to carry its node's slots. */
+static void draw_absent_bitmap(Diagram *diagram, const Measures *measures, const Model *model,
+                               HostId host, Rect row)
+{
+    float y = rect_center(row).y;
+    float x = draw_glyph(diagram, model, host, (Point){row.x + 2, y}, measures->glyph, 1);
+    Rect bar = {x, y - measures->glyph / 2, rect_right(row) - x, measures->glyph};
+    diagram_object(diagram, OBJECT_SHAPE, host, "absent bitmap");
+    draw_rect(&diagram->list, bar, 0, COLOR_NONE, stroke_dashed(diagram->colors.text, 2, 6, 5));
+    diagram_label(diagram, rect_center(bar),
+                  (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .width = bar.w},
+                  "%s+%s bytes",
+                  measures->has_footer ? "" : "with its slots: ", count_text(SLOT_COUNT / 8).chars);
+}
+
 static void draw_gossip(Diagram *diagram, const Measures *measures, const FigureInput *input,
                         const Fact *fact, const TraceRecord *record, Rect rect)
 {
@@ -271,7 +286,9 @@ static void draw_gossip(Diagram *diagram, const Measures *measures, const Figure
             entries[i].verdict = "silent";
         if (is_ignored) entries[i].verdict = "ignored";
         bool is_marked = is_ignored || (is_subject && fact->is_news && fact->kind != FACT_SLOTS);
-        draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);
+        if (figure_lists(input, "show", "bitmaps"))
+            draw_absent_bitmap(diagram, measures, model, entries[i].host, row);
+        else draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);
     }
 }
 

@@ -147,6 +147,17 @@ static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect
                                at.y + 13 + note.height / 2});
 }
 
+static void draw_gap(const Lists *self, uint32_t list, uint32_t row, Rect rect)
+{
+    Diagram *diagram = self->diagram;
+    diagram_object(diagram, OBJECT_SHAPE, self->hosts[list], "gap")->id += row;
+    draw_rect(&diagram->list, rect, 7, COLOR_NONE, stroke_dashed(diagram->colors.text, 2, 6, 5));
+    diagram_label(diagram, rect_center(rect),
+                  (TextStyle){.align = ALIGN_CENTER, .on = diagram->colors.panel, .width = rect.w},
+                  "%s%s", self->state->hosts.items[self->hosts[row]].name,
+                  rect.w > 200 ? " is a stranger" : "?");
+}
+
 /* --- lists --- */
 
 /* The arrow passes below the list, and ends at its edge. It begins at the next list if that is the sender's. */
@@ -196,6 +207,7 @@ static void draw_table(const Lists *self, uint32_t list, Rect table)
         Rect rect = rect_inset(rect_take_top(&rest, row == tall ? 2 * pitch : pitch), 0, 2);
         const Entry *entry = &self->entries[list][row];
         if (entry->state != ENTRY_ABSENT) draw_entry(self, list, row, rect);
+        else if (figure_lists(self->input, "show", "strangers")) draw_gap(self, list, row, rect);
         if (entry->ignored) draw_ignored_gossip(self, list, entry, table);
     }
     if (footer > 0)
@@ -283,7 +295,9 @@ static void draw_news(const Lists *self, const Rect *nodes, uint32_t from, uint3
 {
     const Entry *entries = self->entries[to];
     uint32_t row = row_of_news(self, from, to);
-    if (row == self->count || from == to) return;
+    bool is_stranger = row == self->count;
+    uint64_t seq = is_stranger ? entries[from].untrusted : entries[row].seq;
+    if (seq == 0 || from == to) return;
     bool has_pill = from > to || row_of_news(self, to, from) == self->count;
     float a = rect_center(nodes[from]).x, b = rect_center(nodes[to]).x, y = nodes[to].y,
           sign = from < to ? 1 : -1;
@@ -295,12 +309,13 @@ static void draw_news(const Lists *self, const Rect *nodes, uint32_t from, uint3
         is_direct = false;
         has_pill = true;
     }
-    diagram_arrow(self->diagram, entries[row].seq, is_direct ? direct : above, is_direct ? 2 : 4,
-                  (ArrowStyle){0});
-    FigureText text = news_text(self, from, to, row);
+    diagram_arrow(self->diagram, seq, is_direct ? direct : above, is_direct ? 2 : 4,
+                  (ArrowStyle){.is_dashed = is_stranger});
+    FigureText text = {"PING: not trusted"};
+    if (!is_stranger) text = news_text(self, from, to, row);
     if (has_pill && !figure_is_narrow(self->input))
         diagram_pill(self->diagram,
-                     (PillLook){entries[row].seq, PILL_REQUEST, text.chars, .align = ALIGN_CENTER,
+                     (PillLook){seq, PILL_REQUEST, text.chars, .align = ALIGN_CENTER,
                                 .size = TEXT_SIZE_SMALL},
                      (Point){(a + b) / 2, is_direct ? direct[0].y : above[1].y});
 }

@@ -100,6 +100,21 @@ static void find_ignored_gossip(Lists *self)
     }
 }
 
+static void find_strangers(Lists *self)
+{
+    TraceRecord record;
+    Records records = figure_records(self->input, TRACE_HEARTBEAT, self->input->messages);
+    for (uint32_t i = 0; i < RECORDS_MAX && records_take_last(&records, &record); i++) {
+        HostId from = record.u.HEARTBEAT.from;
+        if (record.u.HEARTBEAT.kind != MSG_PING || from >= self->state->hosts.count) continue;
+        Entry *entry = entry_of(self, record.host, self->state->hosts.items[from].node);
+        if (entry &&
+            (entry->state == ENTRY_ABSENT ||
+             (entry->state == ENTRY_NEW && entry->from != from && record.seq < entry->seq)))
+            entry->untrusted = record.seq;
+    }
+}
+
 bool lists_shows_disk(const Lists *self, HostId host)
 {
     return figure_lists(self->input, "show", "disks") &&
@@ -140,6 +155,7 @@ void lists_find_entries(Lists *self)
         }
     }
     find_changes(self, TRACE_PEER_ADDED, "ID");
+    if (figure_lists(self->input, "show", "strangers")) find_strangers(self);
     if (figure_lists(self->input, "show", "slots")) find_changes(self, TRACE_PEER_SLOTS, "slots");
     else if (lists_shows_stored_addresses(self)) find_changes(self, TRACE_PEER_ADDR, "address");
     find_removals(self);

@@ -23,6 +23,7 @@ typedef struct Ring {
     const Fact *fact;
     Rect rect; /* for the nodes and their notes */
     bool is_small;
+    bool has_opinions; /* what each node observes itself replaces who knows of a suspicion */
     Point center;
     float radius, size; /* of the circle; of a node */
     HostId hosts[PLACES_MAX];
@@ -302,6 +303,9 @@ static Note note_of(const Ring *ring, HostId host)
         note.word = fact->kind == FACT_NODE && !fact->was_forgotten ? "new"
                     : fact->kind == FACT_SLOTS                      ? "owner"
                                                                     : NULL;
+    } else if (ring->has_opinions) {
+        if (is_listener(ring, host))
+            note = knowledge->is_origin ? (Note){"timed", "out"} : (Note){"still", "waits"};
     } else if (knowledge->ignores > 0) {
         note.word = ring->rect.w / 2 - ring->radius - ring->size / 2 > 1.4F * NOTE_WIDTH
                         ? "tombstone"
@@ -312,7 +316,7 @@ static Note note_of(const Ring *ring, HostId host)
         note = (Note){"from", "disk"};
         other = knowledge->from;
     } else if (knowledge->is_origin) {
-        note.word = figure_lists(ring->input, "hide", "flags") ? "misses" : "suspects";
+        note.word = "suspects";
         other = fact->subject;
     } else if (knowledge->since.seq && knowledge->since.time == fact->begin) {
         note.word = "first";
@@ -391,7 +395,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
     Point corner = {outward.x < 0 ? bounds.x + inset : rect_right(bounds) - inset,
                     outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - inset
                                                        : bounds.y + inset};
-    if (is_counted && ignores == 0) draw_badge(diagram, host, knows, corner);
+    if (is_counted && ignores == 0 && !ring->has_opinions) draw_badge(diagram, host, knows, corner);
     diagram_focus(diagram, true);
     Note note = note_of(ring, host);
     if (note.word && (matters || ring->places <= LARGE_MAX))
@@ -434,8 +438,6 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     char text[OBJECT_TEXT_SIZE];
     if (fact->kind == FACT_NODE) snprintf(text, sizeof(text), "know of %s", name);
     else if (fact->kind == FACT_SLOTS) snprintf(text, sizeof(text), "know %s's slots", name);
-    else if (figure_lists(ring->input, "hide", "flags"))
-        snprintf(text, sizeof(text), "know that %s is silent", name);
     else snprintf(text, sizeof(text), "know that %s is suspected", name);
     TextStyle style = {ring->is_small ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, .align = ALIGN_CENTER,
                        .color = diagram->colors.text2, .width = ring->is_small ? 124 : 170};
@@ -446,6 +448,26 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     diagram_label(diagram, at, (TextStyle){size, WEIGHT_BOLD, .align = ALIGN_CENTER}, "%u of %u",
                   knowing, listeners);
     paragraph_label(diagram, (Point){at.x, at.y + size - 2 + 13 * more}, style, text);
+}
+
+/* What the receiver of a report has observed itself, above what it is told. */
+static void draw_opinions(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
+{
+    const TraceState *state = &ring->input->model->state;
+    if (!heartbeat || !ring->fact->is_news || heartbeat->u.HEARTBEAT.from >= state->hosts.count)
+        return;
+    TextStyle style = {ring->is_small ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, WEIGHT_BOLD,
+                       .align = ALIGN_CENTER, .width = ring->radius * 1.2F};
+    Point at = ring->center;
+    float pitch = style.size + 6;
+    diagram_label(diagram, (Point){at.x, at.y - pitch}, style, "%s's view",
+                  state->hosts.items[heartbeat->host].name);
+    style.weight = WEIGHT_MEDIUM;
+    diagram_label(diagram, at, style, "%s: %s", ring->is_small ? "me" : "my PING",
+                  ring->fact->hosts.items[heartbeat->host].is_origin ? "silent" : "waiting");
+    diagram_label(diagram, (Point){at.x, at.y + pitch}, style, "%s%s: silent",
+                  state->hosts.items[heartbeat->u.HEARTBEAT.from].name,
+                  ring->is_small ? "" : " says");
 }
 
 static void place_ring(Ring *ring)
@@ -465,6 +487,7 @@ void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
                const TraceRecord *heartbeat, Rect card, Rect rect)
 {
     Ring ring = {.input = input, .fact = fact, .rect = rect};
+    ring.has_opinions = fact->kind == FACT_SUSPICION && figure_lists(input, "hide", "flags");
     choose_nodes(&ring, heartbeat);
     if (ring.places == 0) return;
     place_ring(&ring);
@@ -479,7 +502,8 @@ void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
     draw_sources(diagram, &ring, heartbeat);
     if (heartbeat && fact_is_ignored(fact, input->model, heartbeat))
         draw_ignored(diagram, &ring, heartbeat);
-    draw_count(diagram, &ring);
+    if (ring.has_opinions) draw_opinions(diagram, &ring, heartbeat);
+    else draw_count(diagram, &ring);
     for (uint32_t place = 0; place < ring.count; place++)
         draw_node(diagram, &ring, place, heartbeat);
     if (ring.others > 0) draw_others(diagram, &ring);
