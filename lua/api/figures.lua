@@ -91,7 +91,7 @@ return {
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time", span = "span", unknown = "node", upto = "integer",
                 slot = "slot" },
     parts = { "acks", "cap", "claims", "election", "failover", "grant", "handover", "instants", "keys", "lag", "lost", "map", "migration", "offsets",
-              "pair", "pauses", "pings", "promotion", "queue", "restarts", "rows", "stale", "timeout", "unknown", "writes" } },
+              "pair", "pauses", "pings", "promotion", "queue", "race", "restarts", "rows", "stale", "thread", "timeout", "timers", "unknown", "writes" } },
 
   { "gossip", watch = "heartbeats", problem = gossip_problem,
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },

@@ -469,6 +469,77 @@ static void a_pause_ends_where_the_claim_deletes_the_key(void)
     bench_close(&bench);
 }
 
+static void a_cut_of_one_link_is_named_and_divides_no_other_lanes(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "figure { 'sequence', n1, shop, n4, keys = 'cart:mia' } beat 'a'\n"
+                            "cut(n1, n4) a:call 'SET cart:mia pot' wait '10ms' b:call 'PING'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "n1\xE2\x80\x93n"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_PARTITION), 1);
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *wall = &still->objects.items[i];
+        CU_ASSERT(wall->kind != OBJECT_PARTITION || wall->bounds.w < 60);
+    }
+    bench_close(&bench);
+}
+
+static void one_thread_makes_one_client_wait_and_two_lose_a_write(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "local app = client { name = 'app' } local d = app:connect(n1)\n"
+                    "figure { 'sequence', shop, n1, app, keys = 'stock:mug', show = 'thread' }\n"
+                    "d:call 'SET stock:mug 5' wait '1ms' n1:slow(200) local t = now() beat 'a'\n"
+                    "spawn(function() a:call 'INCR stock:mug' end)\n"
+                    "d:call 'INCR stock:mug' wait '20ms'\n"
+                    "figure { 'sequence', shop, n1, app, keys = 'stock:mug', show = 'race',\n"
+                    "  since = t } beat 'b'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT_EQUAL(count_named(still, "waits for the thread"), 1);
+    CU_ASSERT(still_has_text(still, "INCR: 6 \xE2\x86\x92 7"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT_EQUAL(count_named(still, "reads 5"), 2);
+    CU_ASSERT(still_has_text(still, "stock:mug 6, not 7"));
+    bench_close(&bench);
+}
+
+static void both_sides_have_timers_and_a_full_copy_strikes_out_a_write(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "figure { 'sequence', n1, n4, keys = 'cart:mia', span = '20s',\n"
+                            "  show = { 'promotion', 'timers', 'lost' } }\n"
+                            "beat 'a' isolate { n1, shop } a:call 'SET cart:mia jam' wait '5s'\n"
+                            "beat 'b' heal() wait '15s'");
+
+    CU_ASSERT_EQUAL(count_named(still_of_beat(&bench, 1), "timer"), 3);
+    for (uint32_t beat = 1; beat <= 2; beat++) {
+        const Diagram *still = still_of_beat(&bench, beat);
+        uint32_t lost = 0;
+        for (uint32_t i = 0; i < still->objects.count; i++) {
+            const DiagramObject *key = &still->objects.items[i];
+            lost += strcmp(key->value, "jam") == 0 && key->state == KEY_LOST;
+        }
+        CU_ASSERT_EQUAL(lost, beat - 1);
+    }
+    bench_close(&bench);
+}
+
+static void the_age_of_the_last_ack_is_shown_at_a_refusal(void)
+{
+    Bench bench;
+    bench_open(&bench, SHOP "n1:call 'CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 1'\n"
+                            "figure { 'sequence', shop, n1, n4, show = 'acks' }\n"
+                            "beat 'a' wait '2s' cut(n1, n4)\n"
+                            "beat 'b' for _ = 1, 30 do wait '100ms' a:call 'SET cart:mia jam' end");
+
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "refusal"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), " s from last ACK to first refusal"));
+    bench_close(&bench);
+}
+
 void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
@@ -494,6 +565,10 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, a_dropped_write_is_lost_and_a_shutdown_is_no_crash);
     CU_ADD_TEST(suite, a_pause_ends_where_the_claim_deletes_the_key);
     CU_ADD_TEST(suite, a_crashed_node_claims_no_slot);
+    CU_ADD_TEST(suite, a_cut_of_one_link_is_named_and_divides_no_other_lanes);
+    CU_ADD_TEST(suite, one_thread_makes_one_client_wait_and_two_lose_a_write);
+    CU_ADD_TEST(suite, both_sides_have_timers_and_a_full_copy_strikes_out_a_write);
+    CU_ADD_TEST(suite, the_age_of_the_last_ack_is_shown_at_a_refusal);
     CU_ADD_TEST(suite, exists_is_stale_only_if_the_replica_lacks_the_key);
     CU_ADD_TEST(suite, ticks_follow_requests_that_labels_push_off_a_fixed_scale);
     CU_ADD_TEST(suite, both_figures_call_a_read_stale_only_after_the_acknowledgement);

@@ -151,6 +151,25 @@ static void release(Sequence *self)
     array_deinit(NULL, &self->anchors);
 }
 
+static void draw_timeline(const Sequence *self)
+{
+    const FigureInput *input = self->input;
+    if (figure_lists(input, "show", "writes")) sequence_draw_handover(self);
+    else if (self->detail != DETAIL_BULK && !figure_lists(input, "hide", "lag"))
+        sequence_draw_lag(self);
+    if (figure_lists(input, "show", "queue")) sequence_draw_queue(self);
+    if (figure_lists(input, "show", "election")) sequence_draw_election(self);
+    if (figure_lists(input, "show", "cap")) sequence_draw_cap(self);
+    if (figure_lists(input, "show", "acks")) sequence_draw_ack_age(self);
+    sequence_draw_axis(self);
+    sequence_draw_lane_lines(self);
+    if (self->detail == DETAIL_BULK) sequence_draw_bulk(self);
+    sequence_draw_lanes(self);
+    if (self->detail != DETAIL_BULK) sequence_draw_messages(self);
+    sequence_draw_signals(self);
+    if (figure_lists(input, "show", "timers")) sequence_draw_timers(self);
+}
+
 void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     const Model *model = input->model;
@@ -174,18 +193,7 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
     uint32_t upto;
     if (figure_number(input, "upto", SIGNALS_MAX, &upto)) sequence_stop_at_signal(&self, upto);
 
-    if (figure_lists(input, "show", "writes")) sequence_draw_handover(&self);
-    else if (self.detail != DETAIL_BULK && !figure_lists(input, "hide", "lag"))
-        sequence_draw_lag(&self);
-    if (figure_lists(input, "show", "queue")) sequence_draw_queue(&self);
-    if (figure_lists(input, "show", "election")) sequence_draw_election(&self);
-    if (figure_lists(input, "show", "cap")) sequence_draw_cap(&self);
-    sequence_draw_axis(&self);
-    sequence_draw_lane_lines(&self);
-    if (self.detail == DETAIL_BULK) sequence_draw_bulk(&self);
-    sequence_draw_lanes(&self);
-    if (self.detail != DETAIL_BULK) sequence_draw_messages(&self);
-    sequence_draw_signals(&self);
+    if (!sequence_draw_thread(&self)) draw_timeline(&self);
     sequence_draw_notes(&self);
     array_deinit(NULL, &notes);
     release(&self);

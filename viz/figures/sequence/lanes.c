@@ -112,6 +112,9 @@ static void draw_value(const Sequence *self, const Track *track, const ValueChan
         lost = figure_text(last[-1].value);
         look.label = lost.chars;
         look.state = KEY_LOST;
+    } else if (sequence_is_overwritten(self, track, last)) {
+        look.label = rect.w > BAND_HEIGHT ? value.chars : "";
+        look.state = KEY_LOST;
     }
     DiagramObject *object = diagram_key(diagram, look, sequence_rect(self, rect));
     snprintf(object->value, sizeof(object->value), "%s", value.chars);
@@ -125,7 +128,7 @@ static void draw_value(const Sequence *self, const Track *track, const ValueChan
     }
     if (absence[0] && self->has_columns)
         sequence_label_column(self, rect, (TextStyle){.color = diagram->colors.text2}, absence);
-    if (!last->exists) return;
+    if (!last->exists || look.state == KEY_LOST) return;
 
     char text[2 * OBJECT_TEXT_SIZE + 8];
     TextStyle bold = value_style, plain = name_style;
@@ -365,8 +368,10 @@ static void draw_bands(const Sequence *self, const Track *track)
 
 /* --- lanes --- */
 
-static void draw_actor(const Sequence *self, const Track *track)
+void sequence_draw_actor(const Sequence *self, const Track *track)
 {
+    if (self->has_columns) sequence_draw_head(self, track);
+    if (self->has_columns || track->is_second) return;
     const Model *model = self->input->model;
     Point center = {(self->input->area.x + self->plot.x) / 2 - 9, track->y};
     if (track + 1 < self->tracks + self->track_count && track[1].is_second)
@@ -431,8 +436,7 @@ void sequence_draw_lanes(const Sequence *self)
     draw_partitions(self);
     for (uint32_t i = 0; i < self->track_count; i++) {
         const Track *track = &self->tracks[i];
-        if (self->has_columns) sequence_draw_head(self, track);
-        else if (!track->is_second) draw_actor(self, track);
+        sequence_draw_actor(self, track);
         if (track->has_map) sequence_draw_map(self, track);
         if (track->is_client) continue;
         if (track->is_unknown) draw_unknown(self, track);

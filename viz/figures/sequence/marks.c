@@ -191,6 +191,21 @@ bool sequence_loses_write(const Sequence *self, const Track *track, const ValueC
     return true;
 }
 
+bool sequence_is_overwritten(const Sequence *self, const Track *track, const ValueChange *value)
+{
+    const ValueChange *newest = &track->values.items[track->values.count - 1];
+    if (!figure_lists(self->input, "show", "lost") || !value->exists || value == newest ||
+        newest->change != KEY_SYNCED || !sequence_has_passed(self, newest->at))
+        return false;
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        const Transfer *lost = sequence_lost_copy(self, i, self->now);
+        if (lost && &self->tracks[lost->from] == track &&
+            trace_text_equal(lost->value, value->value))
+            return true;
+    }
+    return false;
+}
+
 bool sequence_marks_below(const Sequence *self, uint32_t track)
 {
     return !self->has_columns && self->track_count > 3 && track > 0 &&

@@ -44,18 +44,36 @@ static Instant end_of_hold(const Sequence *self, Transfer flight, const Fault *c
     return end;
 }
 
-/* The bricks of a cut that does not divide the lanes. Later messages share those of the first. */
-static void draw_partial_cut(const Sequence *self, Point corner, Instant end)
+/* The bricks of a cut that does not divide all lanes. Later messages share those of the first.
+ * If other lanes lie between its ends, it blocks only the path of the message, and is named. */
+static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, Instant end)
 {
     Diagram *diagram = self->diagram;
-    float right = sequence_has_passed(self, end) ? sequence_x(self, end) : rect_right(self->plot);
+    uint32_t upper = flight.from < flight.to ? flight.from : flight.to;
+    uint32_t lower = flight.from + flight.to - upper;
+    bool is_wall = lower == upper + 1;
+    if (!is_wall && !self->has_columns) left.x += STOP_WIDTH / 3;
+    float until = sequence_has_passed(self, end) ? sequence_x(self, end) : rect_right(self->plot);
+    Point right = {fmaxf(left.x + STOP_WIDTH, is_wall ? until : 0), left.y};
     Rect rect = sequence_rect(
-        self, (Rect){corner.x, corner.y, fmaxf(right - corner.x, STOP_WIDTH), WALL_HEIGHT});
+        self, (Rect){left.x, left.y - WALL_HEIGHT / 2, right.x - left.x, WALL_HEIGHT});
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *other = &diagram->objects.items[i];
         if (other->kind == OBJECT_PARTITION && rect_meets(other->bounds, rect)) return;
     }
     diagram_partition(diagram, rect);
+    if (is_wall) return;
+    char text[OBJECT_TEXT_SIZE];
+    const Model *model = self->input->model;
+    snprintf(text, sizeof(text), "%.16s\xE2\x80\x93%.16s cut",
+             model->state.hosts.items[self->tracks[upper].host].name,
+             model->state.hosts.items[self->tracks[lower].host].name);
+    for (uint32_t i = 0; i < self->notes->count; i++) {
+        if (strcmp(self->notes->items[i].text, text) == 0) return;
+    }
+    TextStyle style = {.color = diagram->colors.text2};
+    if (self->has_columns) sequence_note(self, left, right, style, text);
+    else sequence_label(self, (Point){right.x + 10, right.y}, style, text);
 }
 
 Point sequence_draw_flight(const Sequence *self, Transfer flight, Point from, Point to,
@@ -73,7 +91,8 @@ Point sequence_draw_flight(const Sequence *self, Transfer flight, Point from, Po
         Point stop = {from.x + delay, sequence_stop_y(self, cut, flight.from, flight.to)};
         float side = flight.to > flight.from ? 1 : -1;
         if (sequence_wall_below(self, cut) == TRACK_NONE)
-            draw_partial_cut(self, (Point){from.x + 6, stop.y + (side - 1) * WALL_HEIGHT / 2}, end);
+            draw_partial_cut(self, flight, (Point){from.x + 6, stop.y + side * WALL_HEIGHT / 2},
+                             end);
         stop.y -= 11 * side;
         style.has_no_head = !has_arrived;
         Point path[] = {from, stop, {fmaxf(stop.x, to.x - delay), stop.y}, to};

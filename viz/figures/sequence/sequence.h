@@ -9,6 +9,8 @@
  *   pauses.c    the periods in which a node holds requests
  *   signals.c   the messages of a failover or an atomic migration, and unanswered pings
  *   marks.c     a client's slot map, the moments of a failover, offsets, and a transaction's queue
+ *   timers.c    the timeouts on both sides of a cut, and the age of the last ACK
+ *   thread.c    two writes at once, on one thread or on two
  *   columns.c   the form for narrow areas, in which time runs downwards
  *   notes.c     the labels of arrows and periods
  *   traffic.c   the dashboard's form, with all messages of the cluster bus
@@ -220,6 +222,7 @@ float sequence_span_x(const Sequence *self, SimSpan elapsed); /* on a fixed scal
 /* --- lanes.c --- */
 
 void sequence_draw_lane_lines(const Sequence *self);
+void sequence_draw_actor(const Sequence *self, const Track *track);
 void sequence_draw_lanes(const Sequence *self);
 void sequence_draw_line(const Sequence *self, Point from, Point to, Stroke stroke);
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value);
@@ -251,6 +254,8 @@ Instant sequence_promotion(const Sequence *self, uint32_t track); /* INSTANT_NEV
 const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant instant);
 /* Whether this change drops a write that no other lane has. */
 bool sequence_loses_write(const Sequence *self, const Track *track, const ValueChange *value);
+/* Whether a full copy has replaced this value, which the promoted replica never received. */
+bool sequence_is_overwritten(const Sequence *self, const Track *track, const ValueChange *value);
 /* When a primary first suspects another node. INSTANT_NEVER: that is not shown. */
 Instant sequence_timeout(const Sequence *self, uint32_t track);
 /* A node's replication offset after record `seq`. False: it is not shown, or not recorded. */
@@ -260,6 +265,16 @@ bool sequence_marks_below(const Sequence *self,
 void sequence_draw_marks(const Sequence *self, uint32_t track);
 void sequence_draw_election(const Sequence *self); /* behind the lanes */
 void sequence_draw_queue(const Sequence *self);    /* behind the lanes */
+
+/* --- timers.c --- */
+
+void sequence_draw_timers(const Sequence *self);
+void sequence_draw_ack_age(const Sequence *self); /* behind the lanes */
+
+/* --- thread.c --- */
+
+/* Draws all but the notes. False: it is not asked for, or two clients do not write at once. */
+bool sequence_draw_thread(Sequence *self);
 
 /* --- axis.c --- */
 
