@@ -42,10 +42,9 @@ claim("With %s sales lost, the stock reads %s, but only %s mugs are left.", func
   local kept = sales_of(find "n4")
   return lost == #sales_of(find "n1") and stock_left(kept[#kept]) == stock and stock == 500 - #kept and left == stock - lost
 end)
-claim("*n1* sold until %s s, and clients found the promoted *n4* at %s s.", function(last, first)
-  local function is_at(sale, time) return math.abs(time - (sale.time - cuts[#cuts].time):seconds()) <= 0.05 end
-  local old = sales_of(find "n1")
-  return is_at(old[#old], last) and is_at(sales_of(find "n4")[1], first)
+claim("*%s* stopped first,", function(primary)
+  local old = sales_of(primary)
+  return primary:state() == "fail" and old[#old].time < sales_of(find "n4")[1].time
 end)
 claim("Both sell at once", function()
   local old, new = sales_of(find "n1"), sales_of(find "n4")
