@@ -28,9 +28,11 @@ local function do_both_accept()
   return all_of("n1 n4", function(node) return now() - last(orders_of(node)).time < "1s" end)
 end
 
-claim("are a quorum, and replace *n1* with *%s*.", function(winner)
+claim("*n3* has the highest epoch, %s.", function(epoch) return epoch == find("n3"):epoch() end)
+claim("asks for votes in the next epoch, %s. *n2* and *n3* record that epoch, and elect *%s*.", function(epoch, winner)
   wait_until(function() return wins[1] end, "60s")
-  return winner == wins[1].node and failures[1].time <= requests[1].time
+  return winner == wins[1].node and epoch == wins[1].epoch and failures[1].time <= requests[1].time
+    and all_of("n2 n3", function(node) return node:current_epoch() == epoch end)
 end)
 claim("but an election takes an epoch above", function()
   local epoch = wins[1].epoch
@@ -66,11 +68,13 @@ claim("lacks the %s orders that were never copied.", function(lost)
   end
   return lost == #orders_of(find "n4")
 end)
-claim("loads its old slots from the file `nodes.conf`, and is a quorum again.", function()
+claim("If the south restarts while cut off, *n4* serves its slots again.", function()
   return wait_until(function() return all_of("n1 n4", function(node) return node:state() == "ok" and node:owner(SLOT) == node end) end, "60s")
 end)
-claim("The southern nodes start with no slots,", function()
-  wait "500ms"
+claim("If the link healed now, *%s* would win,", function(node)
+  return wait_until(function() return (node:epoch() or 0) > find("n1"):epoch() end, "1s")
+end)
+claim("has no slots and a new ID,", function()
   return all_of("n2 n3 n4", function(node) return node:slots() == 0 end)
 end)
 claim("the shop must move north", function()
