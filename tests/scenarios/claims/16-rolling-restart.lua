@@ -24,14 +24,12 @@ claim("Only then does *%s* ask for votes.", function(node)
   wait_until(function() return node:role() == "primary" end, "5s")
   return node == elections[#elections].node and now() - elections[#elections].time < duration "500ms"
 end)
-claim("we've delayed its copy of mug", function()
+claim("we delay that copy", function()
   wait "40ms"
   return find "n4":offset() < find "n1":offset()
 end)
-claim("*n4* is empty, so *n1* has the only copy", function()
-  wait_until(function() return find "n4":replication() == "connected" end, "30s")
-  wait "1ms"
-  return last_of(copies, "n4").full and last_of(copies, "n4").time > last_of(started, "n4").time and find "n4":replication() == "connected"
+claim("The copy starts after 5 s", function()
+  return last_of(copies, "n4").full and last_of(copies, "n4").time > last_of(started, "n4").time + "4s" and find "n4":replication() == "connected"
 end)
 claim("Only now does *n1* restart, as a replica", function() return find "n1":conf():find "myself,slave" end)
 claim("but none is lost, and none fails.", function()
