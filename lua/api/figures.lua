@@ -18,7 +18,21 @@ local MEASURES = { "throughput", "errors", "redirects", "latency", "percentiles"
 
 ---@param cells table<string, string[]>
 ---@return string?
+local function curve_problem(cells)
+  if cells.series or cells.stack or cells.limit or cells.goal then return "over draws one curve; remove series, stack, limit and goal" end
+  local last = -1
+  for _, label in ipairs(cells.labels or { "" }) do
+    local number = tonumber(label:match "^([%d.]+)%%?$" or "")
+    if not number or number <= last then return "over places each result at its label; list rising numbers or percentages in labels" end
+    last = number
+  end
+end
+
+---@param cells table<string, string[]>
+---@return string?
 local function chart_problem(cells)
+  local problem = cells.over and curve_problem(cells)
+  if problem then return problem end
   local show, series = cells.show or {}, cells.series or cells.stack or {}
   local measures = #tables.filter(show, function(name) return tables.index_of(MEASURES, name) end)
   if #show > 1 and tables.index_of(show, "percentiles") then return "percentiles fill the chart; list nothing else in show" end
@@ -110,7 +124,7 @@ return {
 
   { "chart", problem = chart_problem, measures = MEASURES,
     options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts",
-                marks = "texts", stack = "texts", max = "integer", limit = "integer", goal = "span" },
+                marks = "texts", stack = "texts", max = "integer", limit = "integer", goal = "span", over = "text" },
     parts = { "events" } },
 
   { "evidence", has_sources = true, options = { title = "text" } },

@@ -143,6 +143,26 @@ static void a_slow_node_shows_in_the_tail_but_not_in_the_median(void)
     bench_close(&bench);
 }
 
+static void a_curve_spaces_its_results_by_their_labels(void)
+{
+    Bench bench;
+    bench_open(&bench, "report('a', '1ms') report('b', '4ms') report('c', '9ms')\n"
+                       "figure { 'chart', show = { 'a', 'b', 'c' }, over = 'load',\n"
+                       "labels = { '60%', '90%', '100%' }, harm = 'b' } beat 'x'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const char *labels[] = {"1 ms at 60%", "4 ms at 90%", "9 ms at 100%"};
+    float x[3] = {0};
+    for (uint32_t i = 0; i < 3; i++) {
+        const DiagramObject *label = diagram_find(still, OBJECT_LABEL, HOST_NONE, labels[i]);
+        CU_ASSERT_PTR_NOT_NULL(label);
+        if (label) x[i] = label->bounds.x + label->bounds.w;
+    }
+    CU_ASSERT_DOUBLE_EQUAL(x[1] - x[0], 3 * (x[2] - x[1]), 4);
+    CU_ASSERT(still_has_text(still, "load"));
+    bench_close(&bench);
+}
+
 void test_figure_chart_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_chart", NULL, NULL);
@@ -152,6 +172,7 @@ void test_figure_chart_suite(void)
     CU_ADD_TEST(suite, a_named_report_marks_its_moment);
     CU_ADD_TEST(suite, a_stacked_bar_adds_its_parts);
     CU_ADD_TEST(suite, a_slow_node_shows_in_the_tail_but_not_in_the_median);
+    CU_ADD_TEST(suite, a_curve_spaces_its_results_by_their_labels);
     CU_ADD_TEST(suite, bars_keep_their_units);
     CU_ADD_TEST(suite, a_goal_has_the_scale_of_the_durations);
 }

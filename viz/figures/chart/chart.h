@@ -2,12 +2,14 @@
  *
  *   figure.c       which kind it is; the results of `report` as bars
  *   bars.c         bars (bars.h)
+ *   curve.c        the same results as a curve
  *   measures.c     measures over time
  *   percentiles.c  the distribution of the latency
  *   grid.c         what all draw */
 #ifndef CHART_CHART_H
 #define CHART_CHART_H
 
+#include "viz/figures/chart/bars.h"
 #include "viz/figures/input/input.h"
 #include "viz/ui/axis.h"
 
@@ -18,5 +20,6 @@ void chart_draw_harm(Diagram *diagram, Rect rect); /* hatched; a part of the pre
 bool chart_is_measure(TraceText name);
 void chart_draw_measures(Diagram *diagram, const FigureInput *input);
 void chart_draw_percentiles(Diagram *diagram, const FigureInput *input);
+void chart_draw_curve(Diagram *diagram, const Bars *bars, const char *x_name, Rect area);
 
 #endif

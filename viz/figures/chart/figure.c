@@ -149,7 +149,11 @@ void chart_figure_draw(Diagram *diagram, const FigureInput *input)
     }
     Bars bars = {0};
     read_bars(&bars, input);
-    bars_draw(diagram, &bars, figure_title(diagram, input, NULL));
+    Rect area = figure_title(diagram, input, NULL);
+    TraceText x_name;
+    if (figure_option(input, "over", 0, &x_name))
+        chart_draw_curve(diagram, &bars, figure_text(x_name).chars, area);
+    else bars_draw(diagram, &bars, area);
 }
 
 Cue chart_figure_cue(const FigureInput *input, const TraceRecord *record)
