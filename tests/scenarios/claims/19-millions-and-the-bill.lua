@@ -28,7 +28,7 @@ claim("Each node gets %s and could execute %s: a **utilisation** of %s.", functi
   return is_near(each, 40000) and is_near(most, CAPACITY) and is_near(most, peaks.crowd3 / 3) and share == "70%"
 end)
 claim("The busier a node,", function() return find("steady99").p99 > find("steady60").p99 * 2 end)
-claim("we limit the load to", function() return find("steady90").p99 < duration "0.5ms" and find("steady95").p99 > duration "0.5ms" end)
+claim("a little more load multiplies the tail", function() return find("steady90").p99 < duration "0.5ms" and find("steady95").p99 > duration "0.5ms" end)
 claim("must therefore stay below %s%% / 1.5 = %s%%.", function(peak, usual) return peak == 1.5 * usual end)
 claim("moves a quarter of the slots to it.", function() return find("n4"):slots() == 4096 and find("n1"):slots() == 4096 end)
 claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
@@ -36,11 +36,7 @@ claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
 end)
 claim("The p99 shows it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
 claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 150000 / 3 < 0.9 * CAPACITY end)
-claim("four keys, chosen to lie on four nodes.", function()
-  local owns = {}
-  for i = 1, 4 do owns[owner_of("likes:" .. i).name] = true end
-  return owns.n1 and owns.n2 and owns.n3 and owns.n4
-end)
+claim("two keys on two nodes.", function() return 60000 > CAPACITY and owner_of "likes:1" ~= owner_of "likes:2" end)
 
 answer("What does the latency do?", function() return find("extra").p99 > duration "10ms" and "It keeps rising" end)
 answer("What does it do now?", function() return find("skewed").p50 < find("even").p50 * 1.25 and "It barely moves" end)
