@@ -97,7 +97,7 @@ show_handover()
 beat "The message `paused` follows the last change in the stream. When it arrives, *n4* knows that it has caught up."
   wait(latency * 0.6)
 
-beat "But that news may be old: a pause ends after ten seconds. So *n4* asks, and *n1* sends a **grant**: permission to take over."
+beat "That news may be old: a pause ends after 10 s. So *n4* asks to take over. *n1* sends a **grant** only if it is still paused."
   reach(n1, "grants")
   while now() < steps[n1].grants + latency * 0.9 do wait(latency / 20) end -- the grant has almost arrived
 
@@ -140,9 +140,9 @@ backstage(function()
   migrate()
   reach(n1, "pauses")
 end)
-figure { "sequence", shop, n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms" }
+figure { "sequence", shop, n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms", show = "handover" }
 
-beat "Again, but *n4* freezes in the pause, so no connection closes. To stay available, *n1* gives up after ten seconds."
+beat "Again, but *n4* freezes: it never asks, and no connection closes. All writes on *n1* wait, so it cancels the move after ten seconds."
   n4:freeze()
   expect(shop:set("cart:mia", "mug") == "OK" and about(now() - steps[n1].pauses) == "10 seconds", "the write waits for ten seconds")
 
@@ -155,7 +155,7 @@ backstage(function()
   reach(n1, "done")
   wait(latency)
 end)
-figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].copies - duration "1ms", show = "migration", title = "Without a fault" }
+figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms", show = "handover", title = "After the snapshot, without a fault" }
 
 local moment, fault
 local function at(name) return function() moment = name end end
@@ -168,7 +168,7 @@ local function freezes(span) return function() fault = function() freeze(span) e
 
 challenge { "lose", "Mia writes `mug` just as *n4* fails. Pick a moment and a fault that lose her write.", limit = 2, solution = "ce",
   label = "Pick a moment and a fault",
-  moves = { { "When: the snapshot begins", at "copies" }, { "When: the pause begins", at "pauses" }, { "When: the grant is sent", at "grants" },
+  moves = { { "When: the snapshot begins", at "copies" }, { "When: n1 sends paused (1)", at "pauses" }, { "When: n1 sends grant (3)", at "grants" },
             { "Fault: n4 freezes for 3 s", freezes "3s" }, { "Fault: n4 freezes for 12 s", freezes "12s" },
             { "Fault: n4 crashes", function() fault = function() n4:kill() end end } },
   forecast = { "Who will own the slot?", choices = { "n1", "n4", "Neither" } },
@@ -250,5 +250,5 @@ local stuck, crashed = backstage(function()
   return first, branch { "n4 has lost power", harm = "If n1 waits, it waits for ever" }
 end)
 figure { "branches", stuck, crashed }
-beat "No deadline is safe: a stuck claim and a dead target look alike to *n1*. It could wait for ever, or let a quorum decide."
+beat "No deadline is safe: a stuck claim and a dead target look alike to *n1*. Valkey chooses to stay available, and risks those writes."
 
