@@ -6,7 +6,7 @@ title "Timeouts and retries"
 local c = cluster { primaries = 3, formed = true }
 local n1 = c.n1
 local shop = c:client { name = "shop", rate = 0, timeout = "1s", attempts = 1 } -- the lesson retries, so that each attempt is drawn
-local SELL = "if redis.call('SET', KEYS[2], 1, 'NX', 'EX', 20) then\n  redis.call('DECR', KEYS[1])\nend\nreturn 'sold'"
+local SELL = "if redis.call('SET', KEYS[2], 1, 'NX', 'EX', 20) then\n  redis.call('DECR', KEYS[1])\nend\nreturn 'OK'"
 
 local function stock() return tonumber((n1:call "GET mugs")) end
 
@@ -68,7 +68,7 @@ takeaway { "A timeout means: unknown.", "The request may have been executed, or 
 restock()
 step "Retries"
 show_time()
-beat "A request may also never arrive, so many clients **retry**. We start again, and freeze *n1*. The first attempt times out."
+beat "We start again, and freeze *n1*. No reply comes, and for all the shop knows, its request is lost. So it will **retry**."
   n1:freeze()
   shop:call "DECR mugs"
 
@@ -99,7 +99,7 @@ local sent_once = backstage(function()
   return first
 end)
 figure { "branches", sent_once, branch { "Retry until a reply comes", harm = "A sale may count twice" } }
-beat "Without retries, a request is executed **at most once**. With them, it is executed **at least once**. The shop needs both."
+beat "Without retries, a request is executed **at most once**. Retried until a reply comes, **at least once**. The shop needs both."
 
 restock()
 show_time()
@@ -231,9 +231,9 @@ backstage(function()
   cut(n1, c.n4)
 end)
 step "The limit of a receipt"
-figure { "sequence", n1, c.n4, keys = "mugs", show = "promotion", hide = "lag", clock = false }
-beat "A receipt prevents repeats, not losses. *n1* confirms a sale, but crashes before its replica *n4* has it. The stock is 500 again."
+figure { "sequence", shop, n1, c.n4, keys = "mugs", show = "promotion", hide = "lag", clock = false }
+beat "A receipt prevents repeats, not losses. *n1* replies `OK`, and crashes. Its replica *n4* has neither the sale nor the receipt."
   shop:call("EVAL", SELL, 2, "mugs", "{mugs}:17")
   n1:power_off()
   wait_until(function() return c.n4:role() == "primary" and c.n4:state() == "ok" end, "60s")
-  expect(c.n4:call "GET mugs" == "500", "the sale is lost")
+  expect(c.n4:call "GET mugs" == "500" and not c.n4:call "GET {mugs}:17", "the sale and its receipt are lost")
