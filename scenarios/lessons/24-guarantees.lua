@@ -72,9 +72,9 @@ beat "While a slow write is under way, Zoe may get either value. But after its `
 ------------------------------------------------------------------------------------------------------------------------
 backstage(start_again)
 step "A partition"
-figure { "cluster", c, keys = CART, hide = { "slots", "flags", "writes" } }
+figure { "cluster", mia, zoe, c, keys = CART, hide = { "slots", "flags", "writes" } }
 
-beat "We replay the write in a partition. *n1* notices nothing yet, and accepts mug. Its replica *n4*, on the majority side, still has tea."
+beat "We replay the write in a partition. *n1* notices nothing yet, and tells Mia `OK`. No copy reaches its replica *n4*, on Zoe's side."
   local cut_at = now()
   isolate { n1, mia }
   write_mug(n1)
