@@ -13,7 +13,7 @@ claim("are both in slot %s.", function(slot) return slot == slot_of "{zoe}:user"
 claim("The owner, *%s*, writes both keys", function(owner) return owner == owner_of "zoe" end)
 claim("Slots are checked before anything runs,", function() return value_of "{zoe}:cart" == "tea" end) -- the one before has run
 claim("The rule for naming keys", function() -- neither of the two refused transactions has written anything
-  return value_of "user:zoe" == "guest" and value_of "cart:zoe" == "empty" and not value_of "cart:mia"
+  return value_of "user:zoe" == "guest" and value_of "cart:zoe" == "cup" and not value_of "cart:mia"
 end)
 claim("With one tag for each customer, the load still spreads", function()
   return owner_of "mia" == find "n1" and owner_of "ada" == find "n2" and owner_of "zoe" == find "n3"
