@@ -106,7 +106,7 @@ beat "Instead, each is a **candidate**, and needs three of the five primaries, t
   wait "150ms"
   local began = now()
 
-beat "We stage the worst case: both ask at once. The requests arrive in different orders, so *n6* and *n7* get two votes each."
+beat "We froze both briefly, so that they ask at once. The requests arrive in different orders, so *n6* and *n7* get two votes each."
   wait "180ms"
 
 predict { "*n6* has slightly more data than *n7*. Now its request reaches *n4*. What does *n4* do?", name = "second request",
@@ -125,7 +125,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat "A winner would need time to announce itself. So a voter pauses for two node timeouts, or a rival could win the next epoch too."
+beat("A rival could win epoch %d before it hears of a winner in %d. So after a vote, a voter ignores this shard for two node timeouts.", asked[n6] + 1, asked[n6])
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."

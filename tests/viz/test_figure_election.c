@@ -248,6 +248,7 @@ static void the_quorums_of_two_candidates_overlap(void)
     expect_meter(still, "ballots", "ccpccp");
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, N3, "refused"));
     CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 7), "may vote again"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 7), "even in epoch 12"));
     still = still_of_beat(&bench, 8);
     const DiagramObject *candidate = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "wait");
     const DiagramObject *voter = diagram_find(still, OBJECT_SHAPE, N3, "wait");
@@ -371,7 +372,7 @@ static void only_a_voter_of_redis_pauses_after_its_vote(void)
                     is_valkey ? "valkey-9.1" : "redis-7.0");
         bench_open(&bench, script.chars);
         const Diagram *still = still_of_beat(&bench, 1);
-        CU_ASSERT_EQUAL(still_has_text(still, "gives no vote"), !is_valkey);
+        CU_ASSERT_EQUAL(still_has_text(still, "no vote"), !is_valkey);
         CU_ASSERT_EQUAL(still_has_text(still, "may vote again"), is_valkey);
         bench_close(&bench);
         text_deinit(&script);

@@ -7,6 +7,7 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 
 #define LANES_MAX   7u
 #define TIMEOUTS    4u /* on the axis */
@@ -99,7 +100,10 @@ static void draw_lane(Diagram *diagram, const FigureInput *input, const Round *s
                       is_voter ? lane->record.u.VOTE_GRANTED.epoch
                                : lane->record.u.ELECTION_STARTED.epoch)
             ->host = host;
-    const char *pause = is_narrow ? "gives no vote" : "gives no vote for this shard";
+    char pause[OBJECT_TEXT_SIZE] = "gives no vote";
+    if (is_voter && !is_narrow)
+        snprintf(pause, sizeof(pause), "no vote for this shard, even in epoch %" PRIu64,
+                 lane->record.u.VOTE_GRANTED.epoch + 1);
     draw_bar(diagram, host, (Rect){from, y - 19, fmaxf(to - from, 4), 38}, is_voter,
              is_voter ? pause : "waits to ask again");
     if (is_voter && x_of(self, input->model->time) - to > 170)
