@@ -44,7 +44,7 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* A slot counts for its real pair. Each source keeps its planned total, or each target once a source has exceeded it. */
+/* A slot counts for its real pair. Each source keeps its planned total; after an unplanned move, each target does. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* plus 1 */
