@@ -14,8 +14,8 @@ typedef struct Entry {
     SimSpan left;     /* ENTRY_FORGOTTEN: until its node accepts gossip about it again; may be 0 */
     uint64_t ignored; /* ENTRY_FORGOTTEN: a HEARTBEAT record with such gossip; 0: none */
     HostId gossiper;  /* its sender */
-    uint64_t
-        untrusted; /* the HEARTBEAT record of a PING from its node while it was absent; 0: none */
+    /* The HEARTBEAT record of a PING from its node while it was absent; 0: none. */
+    uint64_t untrusted;
 } Entry;
 
 typedef struct Lists {

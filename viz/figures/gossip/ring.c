@@ -450,7 +450,7 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     paragraph_label(diagram, (Point){at.x, at.y + size - 2 + 13 * more}, style, text);
 }
 
-/* What the receiver of a report has observed itself, above what it is told. */
+/* What the receiver of a report has observed itself, above the report. */
 static void draw_opinions(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
 {
     const TraceState *state = &ring->input->model->state;

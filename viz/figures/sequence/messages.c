@@ -51,10 +51,10 @@ static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, 
     Diagram *diagram = self->diagram;
     uint32_t upper = flight.from < flight.to ? flight.from : flight.to;
     uint32_t lower = flight.from + flight.to - upper;
-    bool is_wall = lower == upper + 1;
-    if (!is_wall && !self->has_columns) left.x += STOP_WIDTH / 3;
+    bool are_adjacent = lower == upper + 1;
+    if (!are_adjacent && !self->has_columns) left.x += STOP_WIDTH / 3;
     float until = sequence_has_passed(self, end) ? sequence_x(self, end) : rect_right(self->plot);
-    Point right = {fmaxf(left.x + STOP_WIDTH, is_wall ? until : 0), left.y};
+    Point right = {fmaxf(left.x + STOP_WIDTH, are_adjacent ? until : 0), left.y};
     Rect rect = sequence_rect(
         self, (Rect){left.x, left.y - WALL_HEIGHT / 2, right.x - left.x, WALL_HEIGHT});
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
@@ -62,7 +62,7 @@ static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, 
         if (other->kind == OBJECT_PARTITION && rect_meets(other->bounds, rect)) return;
     }
     diagram_partition(diagram, rect);
-    if (is_wall) return;
+    if (are_adjacent) return;
     char text[OBJECT_TEXT_SIZE];
     const Model *model = self->input->model;
     snprintf(text, sizeof(text), "%.16s\xE2\x80\x93%.16s cut",
