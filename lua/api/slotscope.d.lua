@@ -937,9 +937,8 @@ function Cluster:explain(options) end
 ---@return Node[]
 function Cluster:primaries() end
 
----@param extra nil causes a warning; see replicas_of
 ---@return Node[]
-function Cluster:replicas(extra) end
+function Cluster:replicas() end
 
 ---@return Node[]
 function Cluster:running() end

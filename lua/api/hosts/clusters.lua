@@ -205,13 +205,8 @@ local function chosen(self, method, keep) return tables.filter(registry.nodes_of
 function cluster_methods.primaries(self) return core.nodes_that(registry.nodes_of(self, "primaries"), registry.node_hosts, "own slots") end
 
 ---@param self Cluster
----@param extra nil
 ---@return Node[]
-function cluster_methods.replicas(self, extra)
-  local nodes = registry.nodes_of(self, "replicas")
-  if extra ~= nil then core.warn(core.caller(), "replicas ignores its argument", "use replicas_of(node) for those of one primary") end
-  return core.nodes_that(nodes, registry.node_hosts, "replicate")
-end
+function cluster_methods.replicas(self) return core.nodes_that(registry.nodes_of(self, "replicas"), registry.node_hosts, "replicate") end
 
 ---@param self Cluster
 ---@return Node[]

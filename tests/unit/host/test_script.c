@@ -127,8 +127,7 @@ static void failed_operations_are_warnings_with_line_and_reason(void)
         {"test.lua:3: warning: move_slot failed", "slot 0 is already on n1"},
         {"test.lua:4: warning: del_node failed", "is not empty"},
         {"test.lua:5: warning: failover of n1 failed", "ERR You should send CLUSTER FAILOVER"},
-        {"test.lua:8: warning: info failed", "no node is running"},
-        {"test.lua:9: warning: replicas ignores its argument", "replicas_of"}};
+        {"test.lua:8: warning: info failed", "no node is running"}};
     ScriptRun run =
         script_run_text("local c = cluster { formed = true, profile = 'valkey-9.1' }\n"
                         "node {} node { profile = 'redis-7.0' }\n"
@@ -137,8 +136,7 @@ static void failed_operations_are_warnings_with_line_and_reason(void)
                         "c.n1:failover()\n"
                         "c:move_slot(0, c.n2, { dies_after = 1 }) c:check()\n"
                         "for _, each in ipairs(c.nodes) do each:kill() end\n"
-                        "c:info()\n"
-                        "c:replicas(c.n1)\n",
+                        "c:info()\n",
                         1);
     uint32_t count;
     CU_ASSERT_EQUAL_FATAL(run.status, SCRIPT_FINISHED);
