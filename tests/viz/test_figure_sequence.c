@@ -32,11 +32,23 @@ static void a_lane_shows_an_earlier_crash_until_the_restart(void)
                             "beat 'a' wait '1s' beat 'b' wait '10ms' n4:restart() wait '1s'");
 
     const Diagram *still = still_of_beat(&bench, 1);
-    CU_ASSERT(still_has_text(still, "crashed") && !still_has_text(still, "restarted"));
+    CU_ASSERT(still_has_text(still, "crashed") && !still_has_text(still, "empty"));
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "running"));
     still = still_of_beat(&bench, 2);
-    CU_ASSERT(still_has_text(still, "crashed") && still_has_text(still, "restarted"));
+    CU_ASSERT(still_has_text(still, "crashed") && still_has_text(still, "empty"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "running"));
+    bench_close(&bench);
+}
+
+static void a_restart_of_a_live_process_is_no_crash(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "figure { 'sequence', shop, n4, keys = 'cart:mia', show = 'restarts' }\n"
+                    "beat 'a' n4:freeze() n1:kill() wait '1s' n4:restart() wait '1s'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "empty") && !still_has_text(still, "crashed"));
     bench_close(&bench);
 }
 
@@ -544,6 +556,7 @@ void test_figure_sequence_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_sequence", NULL, NULL);
     CU_ADD_TEST(suite, a_lane_shows_an_earlier_crash_until_the_restart);
+    CU_ADD_TEST(suite, a_restart_of_a_live_process_is_no_crash);
     CU_ADD_TEST(suite, only_reads_between_the_ok_and_the_copy_are_stale);
     CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
     CU_ADD_TEST(suite, a_queue_a_promotion_and_a_map_are_marked);

@@ -140,6 +140,15 @@ RoleChange sequence_role_at(const Track *track, Instant instant)
     return (RoleChange){.primary = HOST_NONE};
 }
 
+/* The trace has a restart as a kill and a start, with only the boot between them. */
+Instant sequence_restart_begin(const Track *track, Instant start)
+{
+    const SimSpan boot_max = 20 * SIM_MS;
+    RoleChange before = sequence_role_at(track, (Instant){start.time, start.order - 1});
+    bool is_killed = before.is_down && !before.is_shut_down;
+    return is_killed && start.time - before.at.time <= boot_max ? before.at : start;
+}
+
 /* --- values and copies --- */
 
 static void send_copies(Sequence *self, uint32_t from, ValueChange write)
@@ -173,14 +182,16 @@ static void receive_copy(Sequence *self, Transfer arrival, uint32_t *next)
 /* A restart without the key changes no value, but ends the band of the crash. */
 static void add_empty_restart(Track *track, Instant start, Instant before)
 {
-    const ValueChange *last = &track->values.items[track->values.count - 1];
+    ValueChange *last = &track->values.items[track->values.count - 1];
     if (last->change != KEY_CRASHED) return;
     if (instant_is_before(start, last->at)) start = last->at;
     for (uint32_t i = 0; i < track->roles.count; i++) {
         RoleChange role = track->roles.items[i];
         if (role.is_down || !instant_is_before(start, role.at) || role.at.time >= before.time)
             continue;
-        array_push(NULL, &track->values, ((ValueChange){.at = role.at, .change = KEY_INITIAL}));
+        Instant at = sequence_restart_begin(track, role.at);
+        if (instant_is_before(at, last->at)) last->at = at;
+        array_push(NULL, &track->values, ((ValueChange){.at = at, .change = KEY_INITIAL}));
         return;
     }
 }

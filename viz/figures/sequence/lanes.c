@@ -82,7 +82,7 @@ static const char *absence_of(const Sequence *self, const Track *track, const Va
     SimTime time = value == track->values.items ? self->start.time : value->at.time;
     if (value->change == KEY_CRASHED)
         return down_word(sequence_role_at(track, (Instant){time, UINT64_MAX}));
-    if (is_empty_after_restart(track, value)) return "restarted";
+    if (is_empty_after_restart(track, value)) return "empty";
     if (value->exists || value == track->values.items || !value[-1].exists) return "";
     uint32_t lane = (uint32_t)(track - self->tracks);
     for (const Call *call = self->calls; call < self->calls + self->call_count; call++) {

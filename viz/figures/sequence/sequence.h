@@ -206,6 +206,8 @@ void sequence_read_roles(Sequence *self);
 /* Replaces the values, copies, links and calls with those between `start` and `end`. */
 void sequence_read_events(Sequence *self);
 RoleChange sequence_role_at(const Track *track, Instant instant);
+/* When the restart that ends with `start` killed the old process; `start` if that was down already. */
+Instant sequence_restart_begin(const Track *track, Instant start);
 /* Whether the node believes that it owns the slot, after record `seq` or, if that is later, now. */
 bool sequence_claims_at(const Sequence *self, HostId host, uint32_t slot, uint64_t seq);
 /* The cut that stops a message between two tracks at this instant, or NULL. */

@@ -191,6 +191,8 @@ static void read_restart(const Reader *reader)
     if (reader->record->type != TRACE_PROCESS_STARTED) return;
     Signal *signal = add(reader, reader->track, PILL_REQUEST, "restart");
     if (!signal) return;
+    signal->flight.sent =
+        sequence_restart_begin(&reader->self->tracks[reader->track], signal->flight.sent);
     signal->flight.from = 0;
     signal->flight.arrived = signal->flight.sent;
     signal->flight.sent.order--;
