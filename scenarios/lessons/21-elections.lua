@@ -125,7 +125,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat("A rival could win epoch %d before it hears of a winner in %d. So after a vote, a voter ignores this shard for two node timeouts.", asked[n6] + 1, asked[n6])
+beat("A rival could win epoch %d before it hears of a winner in %d. So a voter gives this shard no second vote for two node timeouts.", asked[n6] + 1, asked[n6])
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."

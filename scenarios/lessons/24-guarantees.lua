@@ -176,7 +176,7 @@ predict { "We replay that with *n4* frozen, so *n7* asks first. What do the vote
   wait "10ms"
 
 figure { "election", c, subject = n1, keys = CART, show = "copies" }
-beat "*n1* and *n4* stored the write, but *n2* and *n3* voted. These majorities share no node. The mug is lost, as *n4* will copy *n7*."
+beat "*n1* and *n4* stored the write, but *n2* and *n3* voted. These majorities share no node. *n4* loses its mug once it copies *n7*."
 takeaway { "WAIT is not consensus.", "It makes a loss rarer, but the voters know nothing of the write.", n4, c.n2, c.n3 }
 local apart = branch { "Redis Cluster", harm = "Goes on, and loses the write" }
 

@@ -360,7 +360,7 @@ static void a_suspicion_without_flags_reads_silent(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/06-the-mesh-and-the-rumour.lua");
-    const Diagram *still = still_of_beat(&bench, 15);
+    const Diagram *still = still_of_beat(&bench, 14);
     CU_ASSERT(still_has_text(still, "says: silent") && still_has_text(still, "my PING: "));
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_SHAPE, N1, "knows"));
     CU_ASSERT(!still_has_text(still, "FAIL") && !still_has_text(still, "suspect"));

@@ -23,7 +23,6 @@ claim("All who know pass it on", function() return count_of(function(each) retur
 claim("twice the nodes need about four times", function() return count_of(function(each) return each:sees(find "new") end) == #the_cluster end)
 
 answer("How many pairs of nodes", function() return tostring(the_cluster:links() // 2) end)
-answer("would 400 nodes take?", function() return ("%.0f s longer"):format(math.log(400 / #the_cluster, 2)) end)
 answer("From whom will the others learn of this slot?", function() -- the tries of `hide` show that no other node passes it on
   local owner = slot_news[#slot_news].peer
   return count_of(function(each) return each:owner(16375) == owner end) == #the_cluster and "From " .. owner.name

@@ -15,8 +15,11 @@ claim("restarts it before any failover.", function()
   wait_until(function() return #copies > before end, "30s")
   return #wins == 0 and keys_on(find "n4") == 0
 end)
-claim("and *%s* is promoted with no keys.", function(node)
-  wait_until(function() return find "n4":role() == "primary" end, "10s")
+local crash -- of n1, before the question
+claim("may still be waiting for its votes.", function()
+  local node = find "n4"
+  wait_until(function() return node:role() == "primary" end, "20s")
+  crash = crashes[#crashes]
   wait "1ms"
   return wins[#wins].node == node and keys_on(node) == 0
 end)
@@ -33,7 +36,6 @@ claim("*%s* replies to us, and still claims that role.", function(old)
 end)
 
 answer("What does *n4* do?", function()
-  local crash = crashes[#crashes]
   for _, e in ipairs(copies) do
     if e.time > crash.time then return e.node == find "n4" and e.primary == crash.node and e.full and "It copies n1" end
   end

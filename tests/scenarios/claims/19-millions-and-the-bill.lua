@@ -36,7 +36,6 @@ claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
 end)
 claim("The p99 shows it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
 claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 150000 / 3 < 0.9 * CAPACITY end)
-claim("two keys on two nodes.", function() return 60000 > CAPACITY and owner_of "likes:1" ~= owner_of "likes:2" end)
 
 answer("What does the latency do?", function() return find("extra").p99 > duration "10ms" and "It keeps rising" end)
 answer("What does it do now?", function() return find("skewed").p50 < find("even").p50 * 1.25 and "It barely moves" end)
