@@ -275,6 +275,21 @@ static bool has_moved(const SlotMigration *migration, const SlotTransfer *transf
     return false;
 }
 
+static void add_transfer(SlotMigration *migration, SlotTransfer transfer, const TraceRecord *record)
+{
+    MovedSlot move = {record->seq,   record->time, transfer.slot,
+                      transfer.from, transfer.to,  transfer.keys};
+    array_push(NULL, &migration->moves, move);
+}
+
+/* The host itself, or the primary that it follows after a failover. */
+static HostId primary_or_self(const TraceState *outline, HostId host)
+{
+    if (outline->hosts.items[host].node == NODE_NONE) return host;
+    HostId primary = state_host_of(outline, state_own_entry(outline, host)->primary);
+    return primary == HOST_NONE ? host : primary;
+}
+
 /* `fix` can close a slot first, and then give it to the target with ADDSLOTS. */
 static void take_fixed(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
 {
@@ -282,16 +297,27 @@ static void take_fixed(Migrations *migrations, const TraceState *outline, const 
     for (uint32_t i = array_until(&migrations->list, fix); i-- > 0;) {
         for (uint32_t k = 0; k < migrations->list.items[i].transfers.count; k++) {
             SlotTransfer transfer = migrations->list.items[i].transfers.items[k];
-            if (transfer.closed.seq < fix || !claims(outline, transfer.to, transfer.slot) ||
+            if (transfer.closed.seq < fix) continue;
+            HostId successor = primary_or_self(outline, transfer.to);
+            if (successor != primary_or_self(outline, transfer.from)) transfer.to = successor;
+            if (!claims(outline, transfer.to, transfer.slot) ||
                 has_moved(&migrations->list.items[i], &transfer) ||
                 has_moved(migrations_of_operation(migrations, fix), &transfer))
                 continue;
-            SlotMigration *migration = need_unplanned(migrations, record);
-            MovedSlot move = {record->seq,   record->time, transfer.slot,
-                              transfer.from, transfer.to,  transfer.keys};
-            array_push(NULL, &migration->moves, move);
+            add_transfer(need_unplanned(migrations, record), transfer, record);
         }
     }
+}
+
+/* An operation can fail after the target has taken a slot, while it informs the other nodes. */
+static void take_last_slot(SlotMigration *migration, const TraceState *outline,
+                           const TraceRecord *record)
+{
+    if (migration->status != MIGRATION_RUNNING || migration->transfers.count == 0) return;
+    SlotTransfer last = migration->transfers.items[migration->transfers.count - 1];
+    if (state_runs_node(&outline->hosts.items[last.to]) && claims(outline, last.to, last.slot) &&
+        !has_moved(migration, &last))
+        add_transfer(migration, last, record);
 }
 
 static void take_ended(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
@@ -301,6 +327,7 @@ static void take_ended(Migrations *migrations, const TraceState *outline, const 
     if (!operation) return;
     if (operation == running_fix(migrations)) take_fixed(migrations, outline, record);
     SlotMigration *migration = migrations_of_operation(migrations, operation->seq);
+    if (migration && !record->u.OPERATION_ENDED.done) take_last_slot(migration, outline, record);
     if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
     array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
 }
