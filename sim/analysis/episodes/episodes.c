@@ -4,6 +4,8 @@
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/metrics/metrics_peers.h"
 
+#define BRIEF_OUTAGE (100 * SIM_MS)
+
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
 {
     Episodes *self = mem_alloc(NULL, sizeof(*self));
@@ -133,7 +135,11 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
     while (events.end > events.first + 1 && self->events.items[events.end - 1].verb == VERB_MARK)
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
-    if (last->verb == VERB_CAUSE || last->verb == VERB_QUESTION) return last->at;
+    if (last->verb == VERB_QUESTION) return last->at;
+    /* What outlasts a failover is shown after the clients have found the new owners. */
+    if (last->verb == VERB_CAUSE && !(self->explanations.items[last->number].needs_repair &&
+                                      groups_kind(self, groups.end - 2) == EPISODE_FAILOVER))
+        return last->at;
     if (groups.end == self->groups.count) return episode->end;
     SimSpan lead = (episode->end.time - last->at.time) / 2;
     bool recovers = groups_kind(self, groups.end) == EPISODE_RECOVERY;
@@ -227,6 +233,16 @@ void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, 
     if (groups_kind(self, group) != EPISODE_QUESTION) effect_text(self, state, time, false, out);
 }
 
+/* A slide would make an outage of milliseconds look as long as any other. */
+static void note_brief_outage(const Episodes *self, uint32_t index, Caption *out)
+{
+    const Episode *episode = &self->list.items[index];
+    SimSpan span = episode->end.time - episode->begin.time;
+    if (episode->kind == EPISODE_OUTAGE && out->is_harmful && span < BRIEF_OUTAGE &&
+        index + 1 < self->list.count && episode[1].kind == EPISODE_FAILOVER)
+        template_say(self, SENTENCE_BRIEF_OUTAGE, &(Clause){.n = span / SIM_MS + 1}, &out->effect);
+}
+
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out)
 {
     const Episode *episode = &self->list.items[index];
@@ -237,6 +253,7 @@ void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state
     }
     IndexRange groups = self->parts.items[index];
     episodes_caption_at(self, state, episode->shown.time, out);
+    note_brief_outage(self, index, out);
     bool is_merged = groups.end > groups.first + 1;
     if (is_merged || self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL)) {
         text_clear(&out->event);

@@ -86,7 +86,7 @@ Moment episodes_begin_at(const Episodes *episodes, Moment moment);
  * record. Fast enough for each frame. */
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out);
 /* The caption of a whole episode; `state` is that of its `shown`. It differs from the caption of that moment only for
- * the end, for a rolling restart, and for episodes that were merged to keep the list short. */
+ * the end, a rolling restart, an outage of milliseconds, and episodes that were merged to keep the list short. */
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out);
 void caption_deinit(Caption *caption);
 

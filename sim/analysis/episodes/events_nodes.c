@@ -301,7 +301,7 @@ static void take_refusal(HostTrack *track, const TraceRecord *record)
 static void take_candidacy(Episodes *self, HostId host)
 {
     HostTrack *track = &self->hosts.items[host];
-    Candidacy candidacy = {self->now.time, host,
+    Candidacy candidacy = {self->now.time, host, track->primary,
                            track->is_too_old ? track->eligible : SENTENCE_LATE_ELECTION};
     array_push(NULL, &self->candidacies, candidacy);
     track->is_too_old = false;

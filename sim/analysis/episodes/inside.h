@@ -130,7 +130,7 @@ typedef struct HostTrack {
 /* A replica schedules an election. */
 typedef struct Candidacy {
     SimTime time;
-    HostId host;
+    HostId host, primary;
     Sentence why_late;
 } Candidacy;
 

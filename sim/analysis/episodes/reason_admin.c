@@ -2,6 +2,7 @@
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/base/emphasis.h"
+#include "sim/base/scan.h"
 #include "sim/trace/steps.h"
 
 bool reason_of_migration(const ClientEffect *self)
@@ -22,10 +23,24 @@ bool reason_of_migration(const ClientEffect *self)
     return reason_say(self, is_atomic ? SENTENCE_BY_SNAPSHOT : SENTENCE_KEY_BY_KEY, (Clause){0});
 }
 
+/* protocol.md §13.5; the tool's reach is a simplification (docs/reference/fidelity.md). */
+static bool say_unconfirmed_setslot(const ClientEffect *self, const RunEvent *stop)
+{
+    TraceRecord record;
+    trace_get(self->episodes->trace, stop->at.seq, &record);
+    if (record.type != TRACE_OPERATION_ENDED) return false;
+    Slice why = {record.u.OPERATION_ENDED.why.chars, record.u.OPERATION_ENDED.why.size};
+    if (!scan_has(why, "NOREPLICAS") || !scan_has(why, "SETSLOT")) return false;
+    reason_say(self, SENTENCE_SETSLOT_WAITS, (Clause){0});
+    if (self->state->rules.count > 0) reason_say(self, SENTENCE_TOOL_REACHES, (Clause){0});
+    return true;
+}
+
 bool reason_of_interruption(const ClientEffect *self)
 {
     const RunEvent *stop = effect_event(self, VERB_INTERRUPT);
     if (!stop) return false;
+    if (say_unconfirmed_setslot(self, stop)) return true;
     const SlotMigration *migration = &self->episodes->facts->migrations.list.items[stop->number];
     if (array_until(&migration->atomic, self->state->seq) > 0)
         return reason_say(self, SENTENCE_NONE_LEFT_OPEN, (Clause){0});

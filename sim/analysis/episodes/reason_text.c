@@ -318,6 +318,31 @@ static bool of_harmless_fault(const ClientEffect *self)
            reason_say(self, SENTENCE_QUORUM_INTACT, minority);
 }
 
+static bool has_candidacy(const Episodes *episodes, HostId host, SimTime from, SimTime until)
+{
+    for (uint32_t i = 0; i < episodes->candidacies.count; i++) {
+        const Candidacy *candidacy = &episodes->candidacies.items[i];
+        if (candidacy->host == host && candidacy->time >= from && candidacy->time <= until)
+            return true;
+    }
+    return false;
+}
+
+/* Another replica of the same primary has scheduled an election since the previous group began (protocol.md §6.4). */
+static bool of_rivals(const ClientEffect *self)
+{
+    const RunEvent *won = self->opener;
+    if (won->verb != VERB_PROMOTE || is_disabled(self, RULE_RANK_DELAY)) return false;
+    SimTime since = groups_opener(self->episodes, self->group - 1)->at.time;
+    for (uint32_t i = 0; i < self->episodes->candidacies.count; i++) {
+        const Candidacy *rival = &self->episodes->candidacies.items[i];
+        if (rival->primary == won->other && rival->host != won->host && rival->time >= since &&
+            rival->time < won->at.time)
+            return reason_say(self, SENTENCE_BY_RANK, reason_quorum(self));
+    }
+    return false;
+}
+
 /* The time before the winner scheduled an election is no part of that election. */
 static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 {
@@ -325,7 +350,10 @@ static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
                             ? SENTENCE_PHASES_LONGER
                             : SENTENCE_PHASES;
     SimTime until = failure->replaced;
-    if (until < failure->failed + STATE_DELAY) sentence = SENTENCE_PHASES_PROMPT;
+    bool has_waited = has_candidacy(self->episodes, failure->successor, 0, failure->down) &&
+                      !has_candidacy(self->episodes, failure->successor, failure->down, until);
+    if (until < failure->failed + STATE_DELAY)
+        sentence = has_waited ? SENTENCE_PHASES_REUSED : SENTENCE_PHASES_PROMPT;
     for (uint32_t i = 0; i < self->episodes->candidacies.count; i++) {
         const Candidacy *candidacy = &self->episodes->candidacies.items[i];
         if (candidacy->host != failure->successor || candidacy->time < failure->failed) continue;
@@ -449,6 +477,7 @@ void reason_text(const ClientEffect *self)
                                                             of_short_fault,
                                                             reason_of_operation,
                                                             reason_of_migration,
+                                                            of_rivals,
                                                             of_verb,
                                                             reason_of_slowness,
                                                             of_late_recovery};

@@ -197,6 +197,18 @@ static const struct {
      "c:reshard { slots = 1500, from = c.n1, to = c.n2, atomic = true, background = true } wait "
      "'8ms' c.n2:kill()",
      "An atomic migration leaves no slot open|without the usual delay"},
+    {"cluster_require_full_coverage = false, primaries = 5",
+     "c:replicas_of(c.n1)[1]:power_off() c.n1:power_off() c.n2:power_off() wait '20s'",
+     "is down too. Requests for 20%"},
+    {"replicas = 2", "c.n1:kill()", "the one with the most data"},
+    {"profile = 'valkey-9.1'",
+     "isolate(c.n3) c:reshard { slots = 9, from = c.n1, to = c.n2 } assert(c:owner(0) == c.n2)",
+     "stops after 1 of 9|Valkey applies SETSLOT only|A failover follows after only"},
+    {"",
+     "c:set('06S', 1) c.n3:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n3) "
+     "c.n1:migrate(c.n3, '06S') wait '1s' "
+     "c.n3:kill() wait '8s' c.n3:restart() wait '8s' c:fix() assert(c:owner(0) == c.n4)",
+     "n4 gets 1 open slot"},
     {"", "cut(c.n1, c.n5) c.n1:kill() wait '8s' c:replace(c.n1)",
      "forget n1|every primary has a replica"},
     {"",
