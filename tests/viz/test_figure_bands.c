@@ -288,6 +288,18 @@ static void a_handover_has_an_arrow_past_another_zone(void)
     bench_close(&bench);
 }
 
+static void only_the_direct_successor_is_named(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 2, formed = true, node_timeout = '1s' } "
+        "c.n1:freeze() wait '9s' c:owner(0):freeze() wait '9s'",
+        18 * SIM_SEC);
+    CU_ASSERT(still_has_text(still, "replaced earlier"));
+    bench_close(&bench);
+}
+
 static void a_minority_stays_below_after_a_takeover(void)
 {
     Bench bench;
@@ -360,6 +372,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_single_version_is_not_shown);
     CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
+    CU_ADD_TEST(suite, only_the_direct_successor_is_named);
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);

@@ -188,9 +188,11 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
     if (member->is_rival)
         add(remarks,
             (Remark){bands_text("claims the slots of %s", primary->look.name), .is_minor = true});
+    else if (member->is_replaced && primary->predecessor != HOST_NONE &&
+             primary->predecessor != member->look.host)
+        add(remarks, (Remark){{"replaced earlier"}, {"replaced"}, .is_minor = true});
     else if (member->is_replaced)
-        add(remarks, (Remark){bands_text("replaced by %s",
-                                         self->shards.items[member->shard].members->look.name),
+        add(remarks, (Remark){bands_text("replaced by %s", primary->look.name),
                               {"replaced"},
                               .is_minor = true});
     if (member->flag)
