@@ -259,17 +259,34 @@ static void lanes_replace_the_cluster_while_slots_move(void)
     play_close(&play);
 }
 
+#define MOVE_LARGE_SLOT                                                                            \
+    "for i = 1, 99 do c:set('{06S}' .. i, 'x') end "                                               \
+    "c:client { rate = 50, keys = '{06S}{1..99}' } link(c.n1, c.n3, { latency = '50ms' }) "        \
+    "terminal('redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 200 --cluster-yes '"     \
+    " .. '--cluster-from ' .. c.n1:id() .. ' --cluster-to ' .. c.n3:id(), { background = true "    \
+    "}) "
+
+static void the_slot_of_a_goal_fills_the_figure_while_it_moves(void)
+{
+    Play play;
+    char text[32];
+    OpenSlotModel open = {0};
+    play_open(&play, CLUSTER GOAL("keys = { '{06S}1' }") MOVE_LARGE_SLOT
+              "wait '800ms' mark() wait '700ms' mark()" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(model_slot_is_open(&play.model, 0, 0, &open));
+    snprintf(text, sizeof(text), "%u keys", open.source_keys);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_NODE), 2);
+    CU_ASSERT(still_has_text(still, text) && still_has_text(still, "its map: 0 on n1"));
+    CU_ASSERT(has_pill(still, "ASK 0 n3"));
+    CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_NODE), 6);
+    play_close(&play);
+}
+
 static void a_large_slot_shows_its_keys_and_redirects(void)
 {
     Play play;
-    play_open(
-        &play, CLUSTER
-        "for i = 1, 99 do c:set('{06S}' .. i, 'x') end "
-        "c:client { rate = 50, keys = '{06S}{1..99}' } link(c.n1, c.n3, { latency = '50ms' }) "
-        "terminal('redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 200 --cluster-yes '"
-        " .. '--cluster-from ' .. c.n1:id() .. ' --cluster-to ' .. c.n3:id(), { background = true "
-        "}) "
-        "wait '800ms' mark() wait '700ms' mark()");
+    play_open(&play, CLUSTER MOVE_LARGE_SLOT "wait '800ms' mark() wait '700ms' mark()");
     const Diagram *still = next(&play);
     CU_ASSERT(still_has_text(still, "keys on n1") && still_has_text(still, " ASK, 0 MOVED"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "moving keys"));
@@ -484,6 +501,7 @@ static void the_tool_makes_every_member_forget_a_node(void)
     CU_ASSERT_EQUAL(still_count(still, OBJECT_VOTER), 1 + 5);
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_VOTER), 1 + 4);
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_VOTER, 0, NULL));
+    CU_ASSERT(still_has_text(still, "bans n4: "));
     CU_ASSERT(still_has_text(next(&play), "listed by no member"));
     CU_ASSERT(still_has_text(still, "ban: "));
     CU_ASSERT(has_label(still, 3, "forgotten") && still_has_text(still, "copies"));
@@ -512,7 +530,7 @@ static void a_goal_keeps_earlier_keys_and_its_workload(void)
     CU_ASSERT(still_has_text(next(&play), "silent for 1 s"));
     CU_ASSERT(still_has_text(next(&play), "replaced") && !still_has_text(still, "not yet"));
     CU_ASSERT_FALSE(has_pill(still, "MOVED n1"));
-    CU_ASSERT_EQUAL(key_style(draw(&play, FIGURE_TERMINAL_PHONE), 2, "a"), UINT32_MAX);
+    CU_ASSERT_EQUAL(key_style(draw(&play, FIGURE_TERMINAL_PHONE), 2, "a"), KEY_SHOWN);
     CU_ASSERT(still_has_text(draw(&play, FIGURE_TERMINAL_ROW), "2 votes, 2 needed"));
     play_close(&play);
 }
@@ -615,6 +633,7 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, a_node_shows_how_far_it_has_joined);
     CU_ADD_TEST(suite, any_cluster_shows_the_addressed_and_the_pointed_node);
     CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
+    CU_ADD_TEST(suite, the_slot_of_a_goal_fills_the_figure_while_it_moves);
     CU_ADD_TEST(suite, a_large_slot_shows_its_keys_and_redirects);
     CU_ADD_TEST(suite, the_plan_of_create_is_drawn_until_it_is_answered);
     CU_ADD_TEST(suite, a_node_of_unknown_role_stands_in_neither_row);

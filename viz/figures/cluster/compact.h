@@ -101,7 +101,7 @@ static inline const RevealedNode *compact_revealed(const Cluster *cluster, HostI
     return revealed ? &revealed->nodes[host] : NULL;
 }
 
-/* A failover in a low area, as on a phone, needs the room of redis-cli and of earlier keys. */
+/* A failover in a low area, as on a phone, needs the room of redis-cli. */
 static inline bool compact_is_crowded(const Cluster *cluster)
 {
     return cluster->area.h < COMPACT_HIGH && cluster->input->terminal->subject.shows_votes;

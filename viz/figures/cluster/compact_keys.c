@@ -88,7 +88,6 @@ void compact_find_keys(const Cluster *cluster, NodeLook look, NodeLabels *labels
         command->count > 0 && terminal->shown < figure_message_count(command) && !look.is_down;
     for (uint32_t i = 0; !terminal->revealed && i < terminal->subject.key_count; i++) {
         KeyCard now = {&terminal->subject.keys[i], .source = HOST_NONE}, before = now;
-        if (now.key->is_earlier && compact_is_crowded(cluster)) continue;
         if (!find_card(cluster, look, cluster->model->state.seq, &now)) continue;
         before.is_hidden =
             is_early && !find_card(cluster, look, command->hops[0].request_seq, &before);

@@ -40,6 +40,28 @@ static void find_ban(const Cluster *cluster, NodeTally *tally)
     }
 }
 
+/* The members that have forgotten the node, while others still list it. */
+static void note_bans(Compact *self, HostId host, const uint64_t *listers)
+{
+    const Cluster *cluster = self->cluster;
+    const char *name = cluster_process(cluster, host)->name;
+    Records removals =
+        figure_records(cluster->input, TRACE_PEER_REMOVED, cluster->input->terminal->subject.begun);
+    TraceRecord record;
+    while (records_take_last(&removals, &record) &&
+           cluster->model->time < record.time + FORGET_SPAN) {
+        if (figure_host_of(cluster->model, record.u.PEER_REMOVED.peer) != host ||
+            bitset_has(listers, record.host) || compact_is_outside(cluster, record.host) ||
+            cluster_process(cluster, record.host)->since > record.time)
+            continue;
+        double left = (double)(record.time + FORGET_SPAN - cluster->model->time) / SIM_SEC;
+        add_note(
+            self, record.host,
+            (Note){TONE_NOTICE,
+                   {bands_text("bans %s: %.0f s", name, left), bands_text("ban: %.0f s", left)}});
+    }
+}
+
 static void find_listers(Compact *self, HostId host)
 {
     const Cluster *cluster = self->cluster;
@@ -53,6 +75,8 @@ static void find_listers(Compact *self, HostId host)
     if (tally.count == 0) {
         tally.before = bands_text("is listed by no member");
         find_ban(cluster, &tally);
+    } else {
+        note_bans(self, host, listers);
     }
     add_tally(self, tally);
 }

@@ -48,7 +48,6 @@ static void lay_out(LaneLayout *layout, const Diagram *diagram, Rect room)
     const FigureInput *input = layout->input;
     uint64_t wanted[BITSET_WORDS_HOSTS] = {0};
     layout->bar = rect_take_top(&room, layout->area.h >= HIGH_AREA ? 32 : 26);
-    layout->caption_y = rect_center(rect_take_bottom(&room, 22)).y;
     if (layout->area.h >= HIGH_AREA) rect_take_bottom(&room, LEGEND_HEIGHT);
     layout->bar.w -= REPLICA_WIDTH;
     rect_take_top(&room, 8);
@@ -292,6 +291,12 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
         shard_pin(&diagram->palette, slots_shard(model, model->migration.source));
     }
     rect_take_top(&room, is_high ? 6 : 0);
+    layout.caption_y = rect_center(rect_take_bottom(&room, 22)).y;
+    if (is_high && model->operation.ended == 0 && slots_draw_compact_slot(diagram, input, room)) {
+        draw_progress(diagram, &layout, outcomes_last_ask(input)->slot);
+        figure_draw_pointed(diagram, input);
+        return;
+    }
     Rect screen = {0};
     if (outcomes_exist(input)) {
         screen =

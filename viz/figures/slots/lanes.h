@@ -59,6 +59,11 @@ void moves_draw_arrow(Diagram *diagram, Rect from, Rect to, ArrowStyle style);
 
 void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input);
 
+/* --- compact_slot.c --- */
+
+/* While the slot of a goal's keys moves and has caused an ASK; false at other times. */
+bool slots_draw_compact_slot(Diagram *diagram, const FigureInput *input, Rect room);
+
 /* --- maps.c --- */
 
 void slots_draw_maps(Diagram *diagram, const FigureInput *input, Rect area);

@@ -1,0 +1,130 @@
+/* compact_slot.c -- one half-moved slot beside the terminal, with the route of an ASK; see lanes.h. */
+#include "viz/figures/slots/lanes.h"
+
+#include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/outcomes.h"
+#include "viz/figures/input/terminal.h"
+#include "viz/ui/rect.h"
+
+#include <stdio.h>
+
+#define SCREEN_WIDTH  230.0F
+#define SCREEN_HEIGHT 72.0F
+#define CARD_HEIGHT   164.0F
+#define CARD_GAP      56.0F
+#define MARKS_ACROSS  10U
+#define MARKS         30U /* for all keys of the slot */
+
+static const char *name_of(const Model *model, HostId host)
+{
+    return model->state.hosts.items[host].name;
+}
+
+static bool is_pinned(const FigureSubject *subject, uint16_t slot)
+{
+    for (uint32_t i = 0; i < subject->key_count; i++) {
+        if (subject->keys[i].is_pinned && subject->keys[i].slot == slot) return true;
+    }
+    return false;
+}
+
+/* The marks of the moved keys come first, and have the same places on both cards. */
+static void draw_node(Diagram *diagram, const Model *model, OpenSlotModel open, bool is_source,
+                      Rect card)
+{
+    NodeLook look = figure_node_look(model, is_source ? open.source : open.target);
+    uint32_t keys = is_source ? open.source_keys : open.target_keys;
+    uint64_t moved = (uint64_t)open.target_keys * MARKS / (open.source_keys + open.target_keys);
+    diagram_card(diagram, look, card, is_source ? "migrating" : "importing", "");
+    TextStyle style = diagram_card_text(diagram, look);
+    Rect room = rect_inset(card, 18, 0);
+    rect_take_top(&room, CARD_HEADER);
+    for (uint32_t first = 0; first < MARKS; first += MARKS_ACROSS) {
+        Rect row = rect_inset(rect_take_top(&room, 22), 0, 3);
+        for (uint32_t i = 0; i < MARKS_ACROSS; i++)
+            symbol_key(diagram, rect_column(row, i, MARKS_ACROSS, 4), 4,
+                       (first + i < moved) != is_source ? style.color : COLOR_NONE,
+                       stroke_solid(style.color, 1));
+    }
+    char count[48];
+    snprintf(count, sizeof(count), "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
+    diagram_text(diagram, (Point){room.x, rect_center(room).y}, style, count);
+}
+
+static void draw_client(Diagram *diagram, const Model *model, const Redirect *ask, Rect screen)
+{
+    HostId mapped = clientmap_host(&model->state.hosts.items[ask->client].client_map, ask->slot);
+    diagram_client(diagram, figure_client_look(model, ask->client), screen);
+    if (mapped == HOST_NONE) return;
+    char entry[OBJECT_TEXT_SIZE];
+    snprintf(entry, sizeof(entry), "its map: %u on %s", ask->slot, name_of(model, mapped));
+    diagram_text(diagram, (Point){rect_center(screen).x, rect_bottom(screen) - 19},
+                 (TextStyle){18, .align = ALIGN_CENTER, .on = diagram->colors.raised,
+                             .width = screen.w - 12},
+                 entry);
+}
+
+static void draw_message(Diagram *diagram, PillLook look, Point at)
+{
+    look.size = TEXT_SIZE_DENSE;
+    look.height = 30;
+    diagram_pill(diagram, look, at);
+}
+
+/* `gap` lies between the client and the cards. */
+static void draw_route(Diagram *diagram, const Model *model, const Redirect *ask, Rect screen,
+                       Rect gap)
+{
+    float left = gap.x + 36, right = rect_right(gap) - 36, middle = screen.x + 56;
+    float top = rect_center(screen).y, bottom = rect_bottom(gap) - 4;
+    const Point request[] = {{screen.x - 4, top}, {left, top}, {left, bottom}},
+                reply[] = {{middle, bottom}, {middle, gap.y + 12}},
+                retry[] = {{rect_right(screen) + 4, top}, {right, top}, {right, bottom}};
+    diagram_arrow(diagram, 0, request, ARRAY_LENGTH(request), (ArrowStyle){0});
+    diagram_arrow(diagram, 0, reply, ARRAY_LENGTH(reply), (ArrowStyle){0});
+    diagram_arrow(diagram, 0, retry, ARRAY_LENGTH(retry), (ArrowStyle){0});
+    char text[OBJECT_TEXT_SIZE];
+    snprintf(text, sizeof(text), "ASK %u %s", ask->slot, name_of(model, ask->to));
+    draw_message(diagram, (PillLook){.text = "request", .number = 1}, (Point){gap.x, gap.y + 30});
+    draw_message(diagram,
+                 (PillLook){.kind = PILL_ASK,
+                            .text = text,
+                            .number = 2,
+                            .align = ALIGN_CENTER,
+                            .width = SCREEN_WIDTH},
+                 (Point){middle, bottom - 26});
+    draw_message(diagram, (PillLook){.text = "ASKING + retry", .number = 3, .align = ALIGN_RIGHT},
+                 (Point){rect_right(gap), gap.y + 34});
+}
+
+bool slots_draw_compact_slot(Diagram *diagram, const FigureInput *input, Rect room)
+{
+    const Model *model = input->model;
+    const Redirect *ask = outcomes_last_ask(input);
+    OpenSlotModel open;
+    if (!ask || !is_pinned(&input->terminal->subject, ask->slot) ||
+        !model_slot_is_open(model, ask->slot, ask->by, &open) || !open.migrating ||
+        !open.importing || open.source != ask->by || open.target != ask->to ||
+        open.target_keys == 0)
+        return false;
+    char reason[3 * OBJECT_TEXT_SIZE];
+    snprintf(reason, sizeof(reason),
+             "%s owns slot %u until the move ends. It replies ASK only for keys that it lacks.",
+             name_of(model, open.source), open.slot);
+    diagram_focus(diagram, true);
+    Rect caption = rect_take_bottom(&room, 72);
+    paragraph_label(diagram, rect_center(caption),
+                    (TextStyle){18, .align = ALIGN_CENTER, .width = caption.w}, reason);
+    Rect cards = rect_take_bottom(&room, CARD_HEIGHT);
+    Rect screen = rect_inset(rect_take_top(&room, SCREEN_HEIGHT), (cards.w - SCREEN_WIDTH) / 2, 0);
+    Rect between = rect_inset(cards, (cards.w - CARD_GAP) / 2 + 6, CARD_HEIGHT / 2);
+    const Point move[] = {{between.x, between.y}, {rect_right(between), between.y}};
+    draw_client(diagram, model, ask, screen);
+    draw_node(diagram, model, open, true, rect_column(cards, 0, 2, CARD_GAP));
+    draw_node(diagram, model, open, false, rect_column(cards, 1, 2, CARD_GAP));
+    diagram_arrow(diagram, 0, move, ARRAY_LENGTH(move), (ArrowStyle){0});
+    diagram_label(diagram, (Point){rect_center(between).x, between.y - 24},
+                  (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER}, "keys");
+    draw_route(diagram, model, ask, screen, room);
+    return true;
+}
