@@ -177,6 +177,22 @@ static void a_line_is_evidence_and_the_end_card_follows(void)
     bench_close(&bench);
 }
 
+static void a_suspicion_slows_the_clock_for_a_limited_time(void)
+{
+    open_goal(0);
+    live_bench_enter(&bench, "pkill -9 -f 7001");
+    for (int i = 0; i < 50 && app->index.facts->failovers.failures.count == 0; i++)
+        live_bench_pass(&bench, 500);
+    SimTime before = app->time;
+
+    live_bench_pass(&bench, 2000);
+
+    CU_ASSERT(app->lab->screen.pace == PACE_SLOW && app->time < before + SIM_SEC);
+    live_bench_pass(&bench, 16000);
+    CU_ASSERT_EQUAL(app->lab->screen.pace, PACE_REAL);
+    bench_close(&bench);
+}
+
 static void sleep_passes_faster_and_an_idle_clock_rests(void)
 {
     open_goal(0);
@@ -251,6 +267,7 @@ void test_lab_player_suite(void)
     CU_ADD_TEST(suite, a_link_leads_to_any_goal);
     CU_ADD_TEST(suite, only_the_terminal_reveals_a_concealed_fault);
     CU_ADD_TEST(suite, a_line_is_evidence_and_the_end_card_follows);
+    CU_ADD_TEST(suite, a_suspicion_slows_the_clock_for_a_limited_time);
     CU_ADD_TEST(suite, sleep_passes_faster_and_an_idle_clock_rests);
     CU_ADD_TEST(suite, an_undo_in_the_dashboard_reopens_the_goal);
     CU_ADD_TEST(suite, an_error_of_the_script_is_shown);

@@ -9,6 +9,8 @@
 #define WORK_A_TURN   4000u /* events, records and slices, so that input is not delayed */
 #define WAIT_DECAY_MS 1500u /* the rest of a wait shrinks to 1/e in this wall time */
 #define SLOT_MS       3u    /* of wall time for each moved slot, at least: 4,096 take 12 s */
+#define SLOW_FACTOR   4U
+#define FAILOVER_SPAN ((SimSpan)4 * SIM_SEC)
 #define SLOT_STEP     ((SimSpan)500 * SIM_US)
 
 static uint64_t work_done(Source *source)
@@ -62,16 +64,37 @@ static LivePace follow_slots(App *app, uint32_t wall_ms, SimTime until)
     return source_end(source) < until ? PACE_SLOW : PACE_REAL;
 }
 
+static bool is_redirecting(const App *app)
+{
+    if (app->index.redirects.count == 0) return false;
+    const Redirect *last = &app->index.redirects.items[app->index.redirects.count - 1];
+    return last->ask && model_slot_is_open(&app->model, last->slot, last->by, NULL);
+}
+
+/* From the first suspicion of a primary until its failover, unless that stalls. */
+static bool is_failing_over(const App *app)
+{
+    const Failovers *facts = &app->index.facts->failovers;
+    if (facts->failures.count == 0) return false;
+    const NodeFailure *last = &facts->failures.items[facts->failures.count - 1];
+    return last->replaced == 0 && !last->is_cleared &&
+           app->model.time < last->suspect + FAILOVER_SPAN && last->host < app->model.hosts.count &&
+           app->model.hosts.items[last->host].slot_count > 0;
+}
+
 LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until)
 {
     TerminalStatus status = terminal_status(app_terminal_model(app));
-    SimTime until = source_end(&app->source) + (SimSpan)wall_ms * SIM_MS;
-    if (status.hops->tool_is_running && moves_slots(&app->model.operation))
-        return follow_slots(app, wall_ms, until);
+    SimTime now = source_end(&app->source);
     if (status.sleeps_until > waits_until) waits_until = status.sleeps_until;
+    bool is_moving = status.hops->tool_is_running && moves_slots(&app->model.operation);
+    bool is_slow = app->live.screen.lab && waits_until <= now &&
+                   (is_moving ? is_redirecting(app) : is_failing_over(app));
+    SimTime until = now + (SimSpan)wall_ms * SIM_MS / (is_slow ? SLOW_FACTOR : 1);
+    if (is_moving && !is_slow) return follow_slots(app, wall_ms, until);
     bool is_fast = waits_until > until;
     if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
     live_run_towards(&app->source, until);
     live_show_present(app);
-    return is_fast ? PACE_FAST : PACE_REAL;
+    return is_fast ? PACE_FAST : is_slow ? PACE_SLOW : PACE_REAL;
 }

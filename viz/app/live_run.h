@@ -9,7 +9,7 @@
 void live_run_towards(Source *source, SimTime until);
 void live_show_present(App *app); /* moves the model to the end of the run */
 /* Lets wall time pass, and shows the present. Time passes faster during a `sleep` of the terminal, and up to
- * `waits_until`, and slower while a typed command moves slots. */
+ * `waits_until`, and slower while a typed command moves slots. A lab also shows failovers and ASK in slow motion. */
 LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until);
 /* Takes back the last action on the live screen. On false, app->ui.message has the reason. */
 bool live_undo(App *app);
