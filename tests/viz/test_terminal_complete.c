@@ -51,6 +51,21 @@ static void tab_completes_by_context(void)
     term_close(f);
 }
 
+static void tab_completes_the_keys_of_a_goal(void)
+{
+    TerminalFixture *f =
+        term_open(FORMED_CLUSTER
+                  "lab { 'One' } goal { 'Set.', hints = { 'A.', 'B.' }, solution = '', why = 'C.', "
+                  "keys = { 'cart:zoe', 'cart two' }, check = function() return true end }");
+    TerminalChoices choices = {0};
+    f->options.goal = records_between(&f->index.records, TRACE_LAB, 0, UINT64_MAX).seqs[1];
+    term_seek(f, f->model.state.seq);
+    terminal_complete(f->terminal, slice_of("redis-cli set c"), &choices);
+    term_expect(choices.common, "cart:zoe ");
+    terminal_choices_deinit(&choices);
+    term_close(f);
+}
+
 static void a_click_inserts_what_the_line_needs(void)
 {
     static const char *const rows[][2] = {{"", "<2> "},
@@ -112,4 +127,5 @@ void test_terminal_complete_suite(void)
     CU_add_test(suite, "tab completes by context", tab_completes_by_context);
     CU_add_test(suite, "a click inserts what the line needs", a_click_inserts_what_the_line_needs);
     CU_add_test(suite, "taps alone create a cluster", taps_alone_create_a_cluster);
+    CU_ADD_TEST(suite, tab_completes_the_keys_of_a_goal);
 }

@@ -44,6 +44,7 @@ TerminalModel *app_terminal_model(App *app)
     AppTerminal *self = app->terminal;
     run_index_update(&app->index, app->source.trace);
     self->options.conceals_roles = app->live.screen.figure.revealed_since != 0;
+    self->options.goal = lab_is_shown(app) && !lab_conceals(app) ? app->lab->screen.state.start : 0;
     terminal_update(self->model, &app->model, &app->index.records, self->options);
     return self->model;
 }

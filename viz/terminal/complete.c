@@ -3,6 +3,8 @@
 
 #include "sim/base/scan.h"
 #include "sim/commands/newer.h"
+#include "sim/trace/picture.h"
+#include "sim/trace/record.h"
 #include "viz/terminal/grammar.h"
 #include "viz/terminal/nodes.h"
 
@@ -115,11 +117,27 @@ static void add_commands(Completion *completion)
     }
 }
 
-/* The keys of the last commands, and for a phone the punctuation that its keyboard hides. */
+static void add_goal_keys(Completion *completion)
+{
+    const TerminalModel *terminal = completion->terminal;
+    TraceRecord goal = {0};
+    PictureRow row;
+    if (terminal->options.goal == 0 || terminal->options.goal > trace_count(terminal->model->trace))
+        return;
+    trace_get(terminal->model->trace, terminal->options.goal, &goal);
+    for (uint32_t i = 0; goal.type == TRACE_LAB && picture_row(goal.u.LAB.rows, i, &row); i++) {
+        if (row.count < 2 || !trace_text_equal(row.cells[0], trace_text("key"))) continue;
+        Slice key = {row.cells[1].chars, row.cells[1].size};
+        if (scan_over(key, 0, SCAN_ALNUM ":{}_-.") == key.size) add_word(completion, key);
+    }
+}
+
+/* The keys of the goal and of the last commands, and for a phone the punctuation that its keyboard hides. */
 static void add_keys(Completion *completion)
 {
     static const char *const marks[] = {":", "{", "}"};
     const RecentKey *keys = completion->terminal->reader.keys;
+    add_goal_keys(completion);
     for (uint32_t i = 0; i < RECENT_KEYS_MAX && keys[i].chars[0] != '\0'; i++)
         add_word(completion, slice_of(keys[i].chars));
     for (size_t i = 0; i < ARRAY_LENGTH(marks) && completion->is_for_keys; i++)

@@ -17,6 +17,7 @@ typedef struct TerminalOptions {
     bool shows_full;     /* IDs and times are not abridged */
     bool shows_script;   /* print, report and expectations are rows too */
     bool conceals_roles; /* badges show only what their line says about a node */
+    uint64_t goal; /* the record that began the goal of a lab, whose keys are completed; 0: none */
 } TerminalOptions;
 
 TerminalModel *terminal_create(void);
