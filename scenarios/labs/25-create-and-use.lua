@@ -125,7 +125,9 @@ goal {
     if lab.value "cart:mia" == "tea" then return true end
     return wrong_value(typed.last, "cart:mia", "tea")
   end,
-  why = function() return ("`cart:mia` hashes to slot %d, which %s owns. That primary stores the key, and copies it to its replica."):format(MIA, c:owner(MIA)) end,
+  why = function()
+    return ("Every node computes `CRC16(cart:mia) mod 16384` = slot %d. Its owner, %s, stores the key, and copies it to its replica."):format(MIA, c:owner(MIA))
+  end,
 }
 
 -- Whether a line has ended with MOVED, which `-c` prevents, and whether a later one has set the key.
@@ -218,6 +220,18 @@ local function was_ordered(typed)
   end
 end
 
+---@param replica Node?
+local function failover_step(replica)
+  local function flags(node, flag) return node:status() == "running" and node:sees(victim) and node:sees(victim)[flag] end
+  if first_node(function(node) return flags(node, "fail") end) then
+    return lab.waiting("0s", "%s is flagged FAIL. To replace it, %s needs the votes of two primaries.", victim, replica or "its replica")
+  end
+  if first_node(function(node) return flags(node, "pfail") end) then
+    return lab.waiting("0s", "One suspicion could mean a bad link, so FAIL needs two of three primaries.")
+  end
+  return lab.waiting("0s", "Each node starts a 5 s timer with its next PING. Without a reply, it suspects %s.", victim)
+end
+
 local function after_failover(typed, owner)
   for i = early_requests + 1, #typed.requests do
     local request = typed.requests[i]
@@ -233,7 +247,7 @@ local function after_failover(typed, owner)
     return lab.waiting("0s", "%s is a primary now, and announces its slots to the other nodes.", owner)
   end
   if was_ordered(typed) then return lab.progress("%s has replaced %s. Now ask a running node for the cart.", owner, victim), line end
-  return lab.progress("%s has replaced %s by winning an election. Now get the cart.", owner, victim), line
+  return lab.progress("%s has replaced %s, with the votes of a majority of the primaries. Now get the cart.", owner, victim), line
 end
 
 goal {
@@ -258,7 +272,7 @@ goal {
       return lab.miss("No failover is possible: %s. To start over, run `%s` in the shell.",
         replica and "one primary of three is no majority" or "the replica is down too", line), line
     end
-    return lab.waiting("0s", "After 5 s of silence, a node suspects %s. If two of three primaries do, it is flagged FAIL.", victim)
+    return failover_step(replica)
   end,
   why = function()
     return ("%s serves its copy of the cart. But a primary replies without waiting for its replica, so a write just before the crash could be lost.")

@@ -45,7 +45,7 @@ local function rule()
   return lab.miss("%s is not running, and this goal needs it. Bring it back with `%s`.", stopped, line), line
 end
 
-lab { "Who took over?", "A stuck reshard", "A stale copy", "No failover", "No majority", rule = rule }
+lab { "Who took over?", "A stuck reshard", "A stale copy", "An outage", "A second outage", rule = rule }
 
 -- True once clients can read every key.
 local function serving()
@@ -366,7 +366,8 @@ do -- Two of the three primaries crash at once.
     return line.output == "" and (line.text:find "%f[%a]ps%f[%A]" or line.text:find "pgrep") and line.text:find(node.port, 1, true)
   end
 
-  local confirmed, taker = {}, replica_a
+  local PROVED = "Their own machine reports that neither runs. A timeout would not prove that."
+  local confirmed, taker, is_diagnosed = {}, replica_a, false
   local function confirm(line, command)
     if lists_processes(command) then return true end
     for _, node in ipairs { a, b } do
@@ -378,13 +379,17 @@ do -- Two of the three primaries crash at once.
     return lab.miss("A silent node may still run. Connect to ports %d and %d, or list all processes with `ps`.", a.port, b.port)
   end
 
-  local function has_checked_first(typed)
-    local last = takeover_line(typed)
-    if not last then return true end
-    for i = 1, last do
-      local line, primary = typed.lines[i], typed.lines[last].node == replica_a and a or b
+  -- Whether one of the first `count` lines shows that the primary has no process.
+  local function shows_crash(typed, count, primary)
+    for i = 1, count do
+      local line = typed.lines[i]
       if lists_processes(line) or finds_no_process(line, primary) or is_refusal(line.output, primary) then return true end
     end
+  end
+
+  local function has_checked_first(typed)
+    local last = takeover_line(typed)
+    return not last or shows_crash(typed, last, typed.lines[last].node == replica_a and a or b)
   end
 
   goal {
@@ -395,16 +400,19 @@ do -- Two of the three primaries crash at once.
           ("Run `%s`, and look for a suspicion that is not confirmed."):format(cli(witness, "cluster nodes")) },
         solution = cli(witness, "cluster nodes | grep fail"),
         check = function(line)
-          if crashed[subject(line)] and line:find "fail" or line:find "slots_pfail:[1-9]" then return true end
+          if crashed[subject(line)] and line:find "fail" or line:find "slots_pfail:[1-9]" then
+            is_diagnosed = true
+            return true
+          end
           return (line:find "refused" or line:find "state:fail") and lab.miss "That is the symptom. Read the flags in `CLUSTER NODES` of a running node."
         end,
         why = ("Found: %s and %s stay at `fail?`. %s alone is no majority, so it can neither confirm that nor elect a replica."):format(a, b, witness) },
-      { ("A replica can take over without votes, but that is safe only if %s and %s are dead, not just cut off. Select a proof for each."):format(a, b),
+      { ("A replica can take over without votes. But if %s and %s are only cut off, they may accept writes that are later lost. Prove that they are dead."):format(a, b),
         hints = { "`fail?` means only that a node is silent. Behind a partition, it could still accept writes.",
           ("Send `PING` to ports %d and %d. A machine refuses the connection if no process listens there."):format(a.port, b.port) },
         solution = function() return cli(confirmed[a] and b or a, "ping") end,
         check = confirm,
-        why = "Found: their own machine reports that neither runs. Mere silence, such as a timeout, would not prove that." },
+        why = PROVED },
     },
     ("Make the cluster serve all slots again, without losing a key. %s and %s have no data on their disks."):format(a, b),
     hints = { "One replica must take its primary's slots without an election. Then two of three primaries run, and can elect the other.",
@@ -418,7 +426,9 @@ do -- Two of the three primaries crash at once.
       if #c:primaries() >= 3 then return serving() end
       if #c:primaries() == 2 then return lab.waiting("0s", "Two of three primaries run now. That is a majority, which can elect the other replica.") end
       local verdict = refused_failover(typed.last, replica_a)
-      return verdict or failover_option(typed.last) == "force" and lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness)
+      if verdict then return verdict end
+      if failover_option(typed.last) == "force" then return lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness) end
+      return is_diagnosed and shows_crash(typed, #typed.lines, a) and shows_crash(typed, #typed.lines, b) and lab.progress(PROVED)
     end,
     why = ("`TAKEOVER` skipped the vote, and restored the majority. %s and %s have no replicas until you restart %s and %s, which is safe now.")
       :format(replica_a, replica_b, a, b),
