@@ -47,6 +47,7 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->resumptions);
     array_deinit(NULL, &self->steps);
     array_deinit(NULL, &self->thaws);
+    array_deinit(NULL, &self->unsynced);
     array_deinit(NULL, &self->latencies);
     mem_free(NULL, self, sizeof(*self));
 }
@@ -84,6 +85,7 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
     while (self->hosts.count < self->facts->outline.hosts.count) {
         HostTrack track = {.shard = (HostId)self->hosts.count,
                            .primary = HOST_NONE,
+                           .data_shard = HOST_NONE,
                            .handover_at = SIM_TIME_NEVER};
         array_push(NULL, &self->hosts, track);
     }
@@ -293,6 +295,7 @@ RunResult episodes_result(Episodes *self)
 {
     RunResult result = {.impact = impact_so_far(self),
                         .knows_owners = trace_header(self->trace)->level > 0,
+                        .emptied_shards = roles_emptied_shards(self),
                         .failovers = self->facts->failovers.promotions.count};
     for (uint32_t i = 0; i < result.failovers; i++)
         result.handovers += self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;

@@ -53,9 +53,10 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
-    uint32_t emptied_slots; /* kept by a replaced primary that restarted without data */
-    uint32_t handovers;     /* among the failovers */
-    bool knows_owners;      /* a trace of level 0 records no failover and no owner */
+    uint32_t emptied_slots;  /* kept by a replaced primary that restarted without data */
+    uint32_t handovers;      /* among the failovers */
+    uint32_t emptied_shards; /* taken over by a replica without their keys */
+    bool knows_owners;       /* a trace of level 0 records no failover and no owner */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)

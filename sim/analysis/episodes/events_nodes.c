@@ -311,6 +311,11 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
 {
     HostId old = promotion->replaced;
     if (old == HOST_NONE) return;
+    if (self->hosts.items[promotion->host].data_shard != self->hosts.items[old].shard) {
+        array_push(NULL, &self->unsynced, ((Sample){promotion->seq, old, promotion->host}));
+        bitset_add(self->emptied_shards.words, self->hosts.items[old].shard);
+        self->hosts.items[promotion->host].lacks_keys = true;
+    }
     if (self->hosts.items[old].emptied_slots == SLOTS_EMPTY)
         self->hosts.items[old].replacement = promotion->host;
     if (promotion->kind == FAILOVER_MANUAL && groups_last(self)->verbs & VERB_BIT(VERB_HANDOVER)) {

@@ -111,6 +111,8 @@ typedef struct HostTrack {
     SlotsId emptied_slots; /* that it kept even so */
     HostId replacement;    /* the replica that took over the other slots */
     HostId shard, primary;
+    HostId data_shard; /* the shard whose keys it has; HOST_NONE */
+    bool lacks_keys;   /* its data descends from that of a replica in `unsynced` */
     SlotsId first_claim, claim;
     uint64_t epoch;
     uint16_t conditions;            /* those that have an event */
@@ -192,7 +194,10 @@ struct Episodes {
     Samples redirects;   /* running totals, in the groups of migrations */
     Samples resumptions; /* the times at which an owner's cluster_state became ok */
     Samples thaws;       /* the writes at risk of a node when it resumed */
-    Samples latencies;   /* the highest of a group so far */
+    Samples
+        unsynced; /* replicas that were promoted without the keys of their shard, and whom they replaced */
+    HostBits emptied_shards; /* the shards of those */
+    Samples latencies;       /* the highest of a group so far */
 };
 
 static inline uint32_t hosts_count(const HostBits *hosts)
@@ -234,6 +239,8 @@ static inline const RunEvent *groups_opener(const Episodes *self, uint32_t group
 }
 
 /* roles.c */
+/* The shards that were taken over without their keys, unless a node with the keys owns them again. */
+uint32_t roles_emptied_shards(const Episodes *self);
 void roles_take(Episodes *self, const TraceRecord *record);
 void roles_set(Episodes *self, HostId host, HostRole role);
 void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX]);

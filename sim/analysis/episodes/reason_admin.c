@@ -50,6 +50,23 @@ bool reason_of_interruption(const ClientEffect *self)
     return reason_say_open(self, SENTENCE_LEFT_OPEN, last->from, last->slot);
 }
 
+/* protocol.md §9.6 */
+bool reason_of_blocked_source(const ClientEffect *self)
+{
+    const TraceState *state = self->state;
+    const RunEvent *block = effect_event(self, VERB_BLOCK);
+    if (!block) return false;
+    const HostState *source = &state->hosts.items[block->host];
+    if (!(source->observed.condition & CONDITION_BLOCKED) || source->open_slots.count != 1)
+        return false;
+    HostId target = state_host_of(state, source->open_slots.items[0].peer);
+    return target != HOST_NONE &&
+           !(state_runs_node(&state->hosts.items[target]) &&
+             state_reachable_both_ways(state, block->host, target)) &&
+           reason_say_open(self, SENTENCE_MIGRATE_WAITS, block->host,
+                           source->open_slots.items[0].slot);
+}
+
 bool reason_of_operation(const ClientEffect *self)
 {
     const RunEvent *fix = effect_event(self, VERB_FIX);

@@ -17,7 +17,7 @@ static bool awaits_timeout(const ClientEffect *self)
         const HostState *host = &self->state->hosts.items[range->host];
         bool answers = state_runs_node(host) && state_reachable(self->state, range->host, observer);
         if (answers && range->result == RESULT_UNREACHABLE) continue;
-        if (answers || host->node == NODE_NONE) return false;
+        if (answers || range->result == RESULT_CLUSTERDOWN || host->node == NODE_NONE) return false;
         awaits |=
             !(state_belief(self->state, observer, host->node)->flags & (FLAG_PFAIL | FLAG_FAIL));
     }

@@ -85,6 +85,15 @@ static bool of_empty_restart(const ClientEffect *self)
                                                 .n = self->emptied->replica_keys});
 }
 
+static bool of_unsynced_winner(const ClientEffect *self)
+{
+    Sample last = samples_at(&self->episodes->unsynced, self->state->seq);
+    return last.seq > 0 && last.seq >= self->opener->at.seq &&
+           reason_say(
+               self, SENTENCE_UNSYNCED,
+               (Clause){.who = hosts_one(last.host), .other = hosts_one((HostId)last.value)});
+}
+
 /* The nodes that had the dataset of `writer` when the group began, and have synchronized since. */
 static bool say_overwritten(const ClientEffect *self, HostId writer)
 {
@@ -138,6 +147,18 @@ static bool reaches_replica(const TraceState *state, HostId primary)
     return false;
 }
 
+static bool of_unsent_writes(const ClientEffect *self)
+{
+    if (self->opener->verb != VERB_CRASH || self->state->rules.count == 0) return false;
+    HostId host = self->opener->host;
+    const HostState *process = &self->state->hosts.items[host];
+    return process->status == PROCESS_DEAD && process->observed.at_risk > 0 &&
+           hosts_count(&self->outdated) == 0 &&
+           !(process->observed.condition & CONDITION_DATA_ON_DISK) &&
+           !reaches_replica(self->state, host) &&
+           reason_say(self, SENTENCE_RETRANSMITS, (Clause){.who = hosts_one(host)});
+}
+
 /* Writes that were at risk at the previous slide, and are neither at risk nor lost now. */
 static bool of_survival(const ClientEffect *self)
 {
@@ -160,7 +181,9 @@ static bool of_survival(const ClientEffect *self)
     }
     if (hosts_count(&stopped) > 0)
         return reason_say(self, SENTENCE_DELIVERED, (Clause){.who = stopped});
-    return hosts_count(&running) > 0 &&
+    if (hosts_count(&running) == 0) return false;
+    /* A cluster that stays down needs its reason more. */
+    return (unserved_slots(&self->worst) == SLOT_COUNT && reason_of_outage(self)) ||
            reason_say(self, SENTENCE_CATCHES_UP, (Clause){.who = running});
 }
 
@@ -370,6 +393,15 @@ static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
                                .text = impact_seconds(until - failure->failed).chars});
 }
 
+/* A blocking command is no fault, so the failure would be dated from an earlier one. */
+static bool was_blocked(const ClientEffect *self, const NodeFailure *failure)
+{
+    for (const RunEvent *event = self->opener;
+         event > self->episodes->events.items && event->at.time > failure->down; event--)
+        if (event->verb == VERB_BLOCK && event->host == failure->host) return true;
+    return false;
+}
+
 /* What the outage of a client has waited for. MINORITY and TAKEOVER count the nodes that reach a majority. */
 static bool of_recovery(const ClientEffect *self)
 {
@@ -398,7 +430,7 @@ static bool of_recovery(const ClientEffect *self)
         const NodeFailure *failure = &failovers->failures.items[i];
         if (failure->failed > failure->down && failure->replaced > failure->failed &&
             failure->replaced == last->time)
-            return say_phases(self, failure);
+            return !was_blocked(self, failure) && say_phases(self, failure);
     }
     return false;
 }
@@ -457,6 +489,7 @@ void reason_text(const ClientEffect *self)
 {
     static bool (*const reasons[])(const ClientEffect *) = {of_start,
                                                             of_empty_restart,
+                                                            of_unsynced_winner,
                                                             of_fsync,
                                                             reason_of_stranded,
                                                             of_loss,
@@ -466,7 +499,9 @@ void reason_text(const ClientEffect *self)
                                                             of_detection,
                                                             of_stale_winner,
                                                             of_recovery,
+                                                            of_unsent_writes,
                                                             of_risk,
+                                                            reason_of_blocked_source,
                                                             reason_of_waiting_operation,
                                                             reason_of_interruption,
                                                             of_force,

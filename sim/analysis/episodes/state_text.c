@@ -144,6 +144,9 @@ static bool append_aftermath(const Episodes *self, Text *out)
         if (self->hosts.items[i].emptied_slots != SLOTS_EMPTY) bitset_add(clause.who.words, i);
     }
     if (append_if_any(self, SENTENCE_KEPT_EMPTY, &clause, out)) return true;
+    for (uint32_t i = 0; i < self->unsynced.count && roles_emptied_shards(self) > 0; i++)
+        bitset_add(clause.who.words, self->unsynced.items[i].host);
+    if (append_if_any(self, SENTENCE_TOOK_EMPTY, &clause, out)) return true;
     while (last && strcmp(last->name, "fix") == 0)
         last = migrations_last(&self->facts->migrations, last->begin.seq - 1);
     if (!last || last->status != MIGRATION_STOPPED || last->moves.count >= last->planned)
@@ -166,7 +169,8 @@ static void append_cost(const Episodes *self, const RunResult *result, Caption *
     if (trace_header(self->trace)->level > 0) template_say(self, requests, &clause, &out->effect);
     if (!impact->knows_writes) template_say(self, SENTENCE_COST_UNKNOWN, &lost, &out->effect);
     else if (lost.n > 0) template_say(self, SENTENCE_COST_WRITES, &lost, &out->effect);
-    else if (impact->has_requests && impact->at_risk == 0 && result->emptied_slots == 0)
+    else if (impact->has_requests && impact->at_risk == 0 && result->emptied_slots == 0 &&
+             result->emptied_shards == 0)
         template_say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
 }
 

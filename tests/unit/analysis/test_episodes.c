@@ -200,6 +200,20 @@ static const struct {
     {"cluster_require_full_coverage = false, primaries = 5",
      "c:replicas_of(c.n1)[1]:power_off() c.n1:power_off() c.n2:power_off() wait '20s'",
      "is down too. Requests for 20%"},
+    {"keys = 300",
+     "cut(c.n4, c.n1) c.n4:call('CLUSTER REPLICATE ' .. c.n1:id()) wait '1s' c.n4:failover { force "
+     "= true } wait '1s' "
+     "assert(c:owner(0) == c.n4) heal()",
+     "n4 had not synchronized with n1|n4 took over without the keys"},
+    {"keys = 20000",
+     "cut(c.n1, c.n2) c:reshard { slots = 9, from = c.n1, to = c.n2, background = true }",
+     "blocks until its target replies. n1 is moving"},
+    {"keys = 300",
+     "cut(c.n5, c.n1) c.n5:restart { delete_data = true } wait '1s' c.n5:failover { force = true } "
+     "wait '3s' "
+     "c.n1:failover { takeover = true } wait '1s' heal() wait '9s' assert(c:owner(0) == c.n1)",
+     "n5 had not synchronized|every primary has a replica"},
+    {"", "cut(c.n1, c.n5) wait '5s' c.n1:kill()", "The kernel of n1 retransmits"},
     {"replicas = 2", "c.n1:kill()", "the one with the most data"},
     {"profile = 'valkey-9.1'",
      "isolate(c.n3) c:reshard { slots = 9, from = c.n1, to = c.n2 } assert(c:owner(0) == c.n2)",

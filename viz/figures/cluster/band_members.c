@@ -294,7 +294,8 @@ static void read_migration(Bands *self)
     bool is_current = model->migration.ended > self->input->begin.time;
     for (uint32_t i = 0; is_current && i < model->migration.nodes.count; i++) {
         Member *member = bands_member(self, model->migration.nodes.items[i].host);
-        if (member) member->is_affected = true;
+        if (member)
+            member->is_affected = self->shards.items[member->shard].members->is_affected = true;
     }
 }
 

@@ -94,6 +94,14 @@ static ResultCard loss_card(const RunResult *result)
         "Lost writes",         "unknown",      {""}, "this trace does not record them",
         impact->discarded > 0, end_draw_losses};
     if (!impact->knows_writes) return card;
+    if (result->emptied_shards > 0) {
+        card.title = "Lost data";
+        PRINT(card.value, "%u shard%s", result->emptied_shards,
+              result->emptied_shards == 1 ? "" : "s");
+        PRINT(card.detail, "taken over without the keys");
+        card.is_harm = true;
+        return card;
+    }
     if (result->emptied_slots > 0 && !card.is_harm) {
         card = (ResultCard){.title = "Lost data", .value = "unknown", .is_harm = true};
         PRINT(card.detail, "%s slot%s restarted empty", count_text(result->emptied_slots).chars,
