@@ -36,8 +36,8 @@ local function chart_problem(cells)
   local show, series = cells.show or {}, cells.series or cells.stack or {}
   local measures = #tables.filter(show, function(name) return tables.index_of(MEASURES, name) end)
   if #show > 1 and tables.index_of(show, "percentiles") then return "percentiles fill the chart; list nothing else in show" end
-  if cells.stack and (#cells.stack ~= 2 or cells.series or measures == #show) then
-    return "stack names the two parts of each bar; give two names, list results of report in show, and omit series"
+  if cells.stack and (#cells.stack < 2 or #cells.stack > 3 or cells.series or measures == #show) then
+    return "stack names the parts of each bar; give two or three names, list results of report in show, and omit series"
   end
   if measures == #show then
     if cells.goal then return "goal describes bars; list results of report in show" end

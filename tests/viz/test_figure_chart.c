@@ -30,11 +30,13 @@ static void bars_show_the_reported_results(void)
 static void a_stacked_bar_adds_its_parts(void)
 {
     Bench bench;
-    bench_open(&bench,
-               "cluster { formed = true }\n"
-               "report('a', '20%') report('b', '15%') report('c', '30%') report('d', '0%')\n"
-               "figure { 'chart', show = { 'a', 'b', 'c', 'd' }, stack = { 'cold', 'hot' },\n"
-               "  harm = 'hot' } beat 'x'");
+    bench_open(
+        &bench,
+        "cluster { formed = true }\n"
+        "report('a', '20%') report('b', '15%') report('c', '30%') report('d', '0%')\n"
+        "figure { 'chart', show = { 'a', 'b', 'c', 'd' }, stack = { 'cold', 'hot' },\n"
+        "  harm = 'hot' } beat 'x'\n"
+        "figure { 'chart', show = { 'a', 'b', 'c' }, stack = { 'x', 'y', 'last' } } beat 'y'");
 
     const Diagram *still = still_of_beat(&bench, 1);
     const DiagramObject *a = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "a");
@@ -42,6 +44,8 @@ static void a_stacked_bar_adds_its_parts(void)
     CU_ASSERT(a && strcmp(a->value, "20% + 15% = 35%") == 0 && a->state);
     CU_ASSERT(c && strcmp(c->value, "30%") == 0 && !c->state);
     CU_ASSERT(still_has_text(still, "cold") && still_has_text(still, "hot"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "65%") && still_has_text(still, "last"));
     bench_close(&bench);
 }
 

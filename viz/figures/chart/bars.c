@@ -94,25 +94,35 @@ static void draw_second_part(Diagram *diagram, Rect rect, bool is_harm)
 
 static void draw_stack(Diagram *diagram, const Bar *bar, Rect rect)
 {
+    float width = rect.w;
+    if (bar->tail > 0) {
+        Rect tail = rect_take_right(&rect, width * (float)(bar->tail / bar->value));
+        draw_rect(&diagram->list, rect_inset(tail, 0, 1), 0, diagram->colors.raised,
+                  stroke_solid(diagram->colors.text2, 2));
+    }
     if (bar->part > 0)
-        draw_second_part(diagram, rect_take_right(&rect, rect.w * (float)(bar->part / bar->value)),
+        draw_second_part(diagram, rect_take_right(&rect, width * (float)(bar->part / bar->value)),
                          bar->is_harm);
     draw_rect(&diagram->list, rect, 0, diagram->colors.text3, STROKE_NONE);
 }
 
-static void draw_legend(Diagram *diagram, const Bars *bars, Rect row)
+static void draw_legend(Diagram *diagram, const Bars *bars, Rect *area)
 {
+    bool is_column = bars->stack[2].chars[0] && area->w < NARROW;
+    Rect row = rect_take_top(area, (is_column ? 3.0f : 1.0f) * LABEL_HEIGHT + BAR_GAP);
     TextStyle style = {.size = TEXT_SIZE_LABEL};
     Rect swatch = {row.x + 2, row.y + 6, 28, 24};
     bool is_harm = false;
     for (uint32_t i = 0; i < bars->row_count; i++) is_harm |= bars->rows[i].bars[0].is_harm;
-    for (uint32_t i = 0; i < 2; i++) {
+    for (uint32_t i = 0; i < BAR_SERIES_MAX && bars->stack[i].chars[0]; i++) {
         const char *name = bars->stack[i].chars;
-        style.width = i == 0 ? row.w / 2 : rect_right(row) - swatch.x - 40;
+        style.width = i == 0 && !is_column ? row.w / 2 : rect_right(row) - swatch.x - 40;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, name);
-        draw_stack(diagram, &(Bar){.value = 1, .part = i, .is_harm = is_harm}, swatch);
+        draw_stack(diagram, &(Bar){.value = 1, .part = i == 1, .tail = i == 2, .is_harm = is_harm},
+                   swatch);
         diagram_text(diagram, (Point){swatch.x + 38, rect_center(swatch).y}, style, name);
-        swatch.x += diagram_text_width(diagram, style, name) + 68;
+        if (is_column) swatch.y += LABEL_HEIGHT;
+        else swatch.x += diagram_text_width(diagram, style, name) + 68;
     }
 }
 
@@ -176,8 +186,7 @@ static void draw_limit(Diagram *diagram, const Axis *axis, const Bars *bars)
 void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
 {
     if (bars->row_count == 0) return;
-    if (bars->stack[0].chars[0])
-        draw_legend(diagram, bars, rect_take_top(&area, LABEL_HEIGHT + BAR_GAP));
+    if (bars->stack[0].chars[0]) draw_legend(diagram, bars, &area);
     if (bars->limit > 0) rect_take_top(&area, LABEL_HEIGHT);
     BarLayout layout = layout_of(diagram, bars, area);
     layout.axis.unit = bars->unit;

@@ -11,6 +11,7 @@ typedef struct Bar {
     double value;    /* not negative */
     FigureText text; /* beside the bar: its value as it is read */
     double part;     /* of `value`: the second part of a stacked bar */
+    double tail;     /* its third part */
     bool is_harm;    /* of a stacked bar: its second part */
 } Bar;
 
@@ -27,11 +28,12 @@ typedef struct Bars {
     uint32_t row_count;
     FigureText series[BAR_SERIES_MAX]; /* names; each follows the texts of its bars */
     uint32_t series_count;             /* 0: one without a name */
-    FigureText stack[2]; /* the names of the parts; empty unless the bars are stacked */
-    double most;         /* the axis reaches at least this value */
-    double limit;        /* a line across the bars; 0: none */
-    FigureText goal;     /* replaces the label of that line */
-    const char *unit;    /* of the axis; may be NULL */
+    FigureText
+        stack[BAR_SERIES_MAX]; /* the names of the parts; empty unless the bars are stacked */
+    double most;               /* the axis reaches at least this value */
+    double limit;              /* a line across the bars; 0: none */
+    FigureText goal;           /* replaces the label of that line */
+    const char *unit;          /* of the axis; may be NULL */
 } Bars;
 
 /* The caller draws the heading. */

@@ -70,16 +70,18 @@ static void use_milliseconds(Bars *bars)
     }
 }
 
-/* One bar for the two results of a row. Its text is their sum, written out if there is room. */
-static Bar stacked_bar(const FigureInput *input, const Bar parts[2], const char *unit)
+/* One bar for the results of a row. Its text is their sum; that of two is written out if there is room. */
+static Bar stacked_bar(const FigureInput *input, const Bar parts[BAR_SERIES_MAX], const char *unit)
 {
-    Bar bar = {
-        .value = parts[0].value + parts[1].value, .text = parts[0].text, .part = parts[1].value};
-    if (bar.part <= 0) return bar;
+    Bar bar = {.value = parts[0].value + parts[1].value + parts[2].value,
+               .text = parts[0].text,
+               .part = parts[1].value,
+               .tail = parts[2].value};
+    if (bar.part + bar.tail <= 0) return bar;
     bar.is_harm = parts[1].is_harm;
     snprintf(bar.text.chars, OBJECT_TEXT_SIZE, "%.9g%s", bar.value, unit ? unit : "");
     FigureText sum = parse_result(bar.text, 0).bar.text;
-    if (figure_is_narrow(input)) bar.text = sum;
+    if (figure_is_narrow(input) || parts[2].text.chars[0]) bar.text = sum;
     else
         snprintf(bar.text.chars, OBJECT_TEXT_SIZE, "%.12s + %.12s = %.12s", parts[0].text.chars,
                  parts[1].text.chars, sum.chars);
