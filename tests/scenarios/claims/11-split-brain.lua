@@ -44,7 +44,8 @@ claim("With %s sales lost, the stock reads %s, but only %s mugs are left.", func
 end)
 claim("*%s* stopped first,", function(primary)
   local old = sales_of(primary)
-  return primary:state() == "fail" and old[#old].time < sales_of(find "n4")[1].time
+  local stop = since_cut(states, function(e) return e.node == primary end)[1]
+  return #old > 0 and old[#old].time <= stop.time + "1ms" and old[#old].time < sales_of(find "n4")[1].time
 end)
 claim("Both sell at once", function()
   local old, new = sales_of(find "n1"), sales_of(find "n4")

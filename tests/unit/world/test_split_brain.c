@@ -57,11 +57,9 @@ static const struct {
     const char *words;
     Truth *is_true;
 } claims[] = {
-    {"keeps selling on the", one_does},
-    {"stops after", at_most_one_does},
-    {"Two nodes now claim one key", some_do},
-    {"both primaries were acknowledging writes", two_did},
-    {"Only their timers kept the two apart", two_never_did},
+    {"keeps selling on the", one_does},       {"stops after", at_most_one_does},
+    {"Two nodes now claim one key", some_do}, {"both primaries were acknowledging writes", two_did},
+    {"stopped first", two_never_did},
 };
 
 /* A process takes a write when it runs, is a primary that owns the slot, and says ok. */

@@ -85,7 +85,9 @@ void sequence_draw_timers(const Sequence *self)
     for (uint32_t i = 0; i < self->track_count; i++) {
         Instant promotion = sequence_promotion(self, i);
         if (sequence_has_passed(self, promotion)) draw_failover(self, i, promotion);
-        else if (!sequence_role_at(&self->tracks[i], self->now).is_replica) draw_stop(self, i);
+        else if (!sequence_role_at(&self->tracks[i], instant_of(self->start.seq, self->start.time))
+                      .is_replica)
+            draw_stop(self, i);
     }
 }
 
