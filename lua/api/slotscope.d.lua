@@ -203,6 +203,7 @@ function takeaway(statement) end
 ---@field max number|DurationLike The top of its scale.
 ---@field at_least? number|DurationLike A goal.
 ---@field at_most? number|DurationLike A goal.
+---@field rival? string Whose value the goal is; labels its line.
 ---@field unit? string Follows a number.
 
 ---@class KnobOptions

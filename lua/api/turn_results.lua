@@ -16,6 +16,7 @@ local MEASURES_MAX, FORECASTS_MAX = core.turn_measures_max, core.turn_forecasts_
 ---@field max number in thousandths of the unit, like the goals
 ---@field at_least number?
 ---@field at_most number?
+---@field rival string?
 
 ---@param measure Measure
 ---@param value any
@@ -27,7 +28,7 @@ local function number_of(measure, value, what)
   return math.floor(value * 1000 + 0.5)
 end
 
-local measure_options = { [1] = "string", [2] = "string", max = "any", at_least = "any", at_most = "any", unit = "string" }
+local measure_options = { [1] = "string", [2] = "string", max = "any", at_least = "any", at_most = "any", unit = "string", rival = "string" }
 
 ---@param options KnobMeasure
 ---@param what string
@@ -38,6 +39,8 @@ local function read_measure(options, what)
   if options.at_least and options.at_most then fail("%s has both at_least and at_most; remove one", what) end
   ---@type table<string, any>
   local measure = { title = options[1], note = options[2] or " ", unit = options.unit == "%" and "%" or " " .. (options.unit or "") }
+  if options.rival and not (options.at_least or options.at_most) then fail("%s: rival names the line of a goal; add at_least or at_most", what) end
+  measure.rival = options.rival
   if type(options.max) ~= "number" then
     local is_short = duration.to_ns(options.max, what .. ": max") < 2 * duration.SECOND
     measure.ns, measure.unit = is_short and duration.SECOND // 1000 or duration.SECOND, is_short and " ms" or " s"

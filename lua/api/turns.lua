@@ -123,8 +123,8 @@ local function add_curve(rows, options, values)
   end
   if values.control ~= "slider" then fail("%s: measures are drawn over a slider; add from and to", rows.what) end
   for _, each in ipairs(measures) do
-    add_row(rows, "measure", each.title, each.note, each.unit, each.max, each.at_least and "at least" or each.at_most and "at most" or " ",
-      each.at_least or each.at_most or 0)
+    local relation = each.rival and each.rival .. ":" or each.at_least and "at least" or each.at_most and "at most" or " "
+    add_row(rows, "measure", each.title, each.note, each.unit, each.max, relation, each.at_least or each.at_most or 0)
   end
   for _, example in ipairs(values.examples) do add_row(rows, "example", values.text(example)) end
   return measures

@@ -67,11 +67,12 @@ static FigureText value_text(const TurnMeasure *measure, double value)
 
 /* --- one measure --- */
 
+/* A relation with a colon names a rival. */
 static FigureText goal_text(const TurnMeasure *measure)
 {
-    FigureText text;
-    snprintf(text.chars, sizeof(text.chars), "goal: %.10s%s%.24s",
-             measure->goal > 0 ? figure_text(measure->relation).chars : "",
+    FigureText text, relation = figure_text(measure->relation);
+    snprintf(text.chars, sizeof(text.chars), "%s%.16s%s%.20s",
+             strchr(relation.chars, ':') ? "" : "goal: ", measure->goal > 0 ? relation.chars : "",
              measure->goal > 0 ? " " : "", value_text(measure, units(measure->goal)).chars);
     return text;
 }
