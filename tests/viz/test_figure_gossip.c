@@ -359,8 +359,12 @@ static void a_mesh_without_connections_has_no_count(void)
 static void a_suspicion_without_flags_reads_silent(void)
 {
     static Bench bench;
-    open_file(&bench, "scenarios/lessons/06-the-mesh-and-the-rumour.lua");
-    const Diagram *still = still_of_beat(&bench, 14);
+    bench_open(&bench,
+               "local c = cluster { primaries = 6, formed = true, node_timeout = '5s' }\n"
+               "figure { 'gossip', c, fact = 'suspicion', subject = c.n6, hide = 'flags' }\n"
+               "local seen on('report_added', function() seen = true end)\n"
+               "beat 'Silence.' c.n6:kill() wait_until(function() return seen end, '30s')\n");
+    const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT(still_has_text(still, "says: silent") && still_has_text(still, "my PING: "));
     CU_ASSERT_PTR_NULL(diagram_find(still, OBJECT_SHAPE, N1, "knows"));
     CU_ASSERT(!still_has_text(still, "FAIL") && !still_has_text(still, "suspect"));
@@ -385,17 +389,18 @@ static void each_side_has_a_list_and_a_history(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/12-healing-epochs-factions.lua");
-    const Diagram *still = still_of_beat(&bench, 7);
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 4), "n3 votes again only from epoch 5"));
+    const Diagram *still = still_of_beat(&bench, 8);
     for (HostId host = 0; host < (HostId)N7; host++)
         CU_ASSERT_EQUAL(diagram_find(still, OBJECT_SHAPE, host, "list") != NULL, host <= N2);
-    still = still_of_beat(&bench, 11);
-    CU_ASSERT(still_has_text(still, "n1 takes over") && !still_has_text(still, "lost"));
     still = still_of_beat(&bench, 12);
+    CU_ASSERT(still_has_text(still, "n1 takes over") && !still_has_text(still, "lost"));
+    still = still_of_beat(&bench, 13);
     const DiagramObject *loser = diagram_find(still, OBJECT_SHAPE, N4, "history");
     CU_ASSERT(loser && loser->state && still_has_text(still, " lost"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, N1, "65 writes"));
     CU_ASSERT(still_has_text(still, "epoch"));
-    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 14), "epoch"));
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 15), "epoch"));
     bench_close(&bench);
 }
 
@@ -407,7 +412,7 @@ static void messages_name_their_news(void)
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 13), "n6, epoch 12"));
     bench_close(&bench);
     open_file(&bench, "scenarios/lessons/05-birth-of-a-cluster.lua");
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 7), "n3's ID, address"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 8), "n3's ID, address"));
     bench_close(&bench);
     open_file(&bench, "scenarios/lessons/15-add-and-remove-nodes.lua");
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 11), "n6's gossip: ignored"));
@@ -424,7 +429,12 @@ static void a_ping_leaves_its_sender_a_stranger(void)
     const Diagram *still = still_of_beat(&bench, 6);
     CU_ASSERT(still_has_text(still, "n3 is a stranger") && !still_has_text(still, "not trusted"));
     still = still_of_beat(&bench, 7);
-    CU_ASSERT(!still_has_text(still, "stranger") && still_has_text(still, "PING: not trusted"));
+    CU_ASSERT(still_has_text(still, "stranger") && still_has_text(still, "PING: not trusted"));
+    bench_close(&bench);
+    bench_open(&bench, "local c = cluster { primaries = 3 }\n"
+                       "figure { 'gossip', c, show = { 'lists', 'ids', 'strangers' } }\n"
+                       "beat 'Met.' c.n1:meet(c.n2) c.n1:meet(c.n3) wait '20s'\n");
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "stranger"));
     bench_close(&bench);
 }
 

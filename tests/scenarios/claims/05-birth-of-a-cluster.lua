@@ -37,7 +37,8 @@ claim("we introduce three more nodes", function() return each_of(6, knows(6, 163
 claim("does all three steps.", function() return each_of(6, knows(6, 16384)) and #the_cluster:replicas() == 3 end)
 
 answer("on the list of *n2*?", function() -- the replies are those of the two MEETs
-  return #replies == 2 and each_of(3, knows(3, 0)) and "A message from n1"
+  local requests = #replies
+  return requests == 2 and wait_until(function() return each_of(3, knows(3, 0)) end, "30s") and "A message from n1"
 end)
 answer("Which accept it?", function() return last_reply():find "^%-CLUSTERDOWN" and the_cluster:states() == 0 and "None of them" end)
 answer("Which nodes accept theirs?", function() return the_cluster:states() == 1 and find "n3":state() == "ok" and "Only n3" end)

@@ -34,7 +34,7 @@ claim("asks for votes in the next epoch, %s. *n2* and *n3* record that epoch, an
   return winner == wins[1].node and epoch == wins[1].epoch and failures[1].time <= requests[1].time
     and all_of("n2 n3", function(node) return node:current_epoch() == epoch end)
 end)
-claim("so each winner needs a higher epoch", function()
+claim("so the next winner needs a higher epoch", function()
   local epoch = wins[1].epoch
   return epoch == find("n4"):epoch() and all_of("n1 n5 n6", function(node) return node:current_epoch() < epoch and node:owner(SLOT) == find "n1" end)
 end)
@@ -68,10 +68,14 @@ claim("lacks the %s orders that were never copied.", function(lost)
   end
   return lost == #orders_of(find "n4")
 end)
-claim("If the south restarts while cut off, *n4* serves its slots again.", function()
+claim("If the south restarts while cut off,", function()
   return wait_until(function() return all_of("n1 n4", function(node) return node:state() == "ok" and node:owner(SLOT) == node end) end, "60s")
 end)
-claim("restarts without slots,", function()
+claim("had saved the %s missing orders to disk", function(count)
+  local old, new, orders = find "n4", find "n1", orders_of(find "n4")
+  return count == #orders and old:epoch() < new:epoch() and lab.value(last(orders).key, old) ~= nil and not lab.value(last(orders).key, new)
+end)
+claim("The emptied nodes return as replicas.", function()
   return all_of("n2 n3 n4", function(node) return node:slots() == 0 end)
 end)
 claim("the shop must move north", function()
@@ -81,6 +85,6 @@ end)
 answer("How many voters does *n1* think it reaches?", function()
   return all_of("n1 n5 n6", is_primary) and "3 of " .. find("n1"):info().cluster_size
 end)
-answer("The south has the newest orders. Whose writes survive?", function()
-  return last(orders_of(find "n4")).time > last(orders_of(find "n1")).time and the_cluster:owner(SLOT) == find "n1" and "The north's"
+answer("The south has more orders. Whose writes survive?", function()
+  return #orders_of(find "n4") > #orders_of(find "n1") and the_cluster:owner(SLOT) == find "n1" and "The north's"
 end)

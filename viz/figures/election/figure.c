@@ -89,7 +89,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
     diagram_focus(diagram, true);
     if ((figure_lists(input, "show", "candidates") && candidates_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "copies") && copies_draw(diagram, input, &failover)) ||
-        (figure_lists(input, "show", "frames") && overlap_draw(diagram, input)) ||
+        (figure_lists(input, "show", "frames") && overlap_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "rounds") && rounds_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "view") && viewpoint_draw(diagram, input, &failover)))
         return;

@@ -12,8 +12,9 @@
 bool candidates_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
 /* copies.c: the nodes that stored the subject's last write, and those that elected its successor. */
 bool copies_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
-/* overlap.c: the voters, with the two quorums that share the fewest of them. */
-bool overlap_draw(Diagram *diagram, const FigureInput *input);
+/* overlap.c: the voters, with the two quorums that share the fewest of them. With "epochs", the first
+ * is the one that elected the subject's successor. */
+bool overlap_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
 /* rounds.c: how long candidates and voters wait after an election without a winner. */
 bool rounds_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
 /* viewpoint.c: what the observer sees of silent nodes, beside their true state. */
