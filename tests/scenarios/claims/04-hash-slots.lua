@@ -8,7 +8,7 @@ claim("gives slots 0 to %s to *%s*.", function(last, node)
     and node:call("GET", "cart:mia") == "tea"
 end)
 claim("land far apart.", function() return keyslot "order:1" - keyslot "order:3" > 4000 and keyslot "order:3" - keyslot "order:2" > 4000 end)
-claim("hers are in `%s` and `%s`.", function(cart, user) return cart == keyslot "cart:mia" and user == keyslot "user:mia" end)
+claim("owns both `%s` and `%s`,", function(mia, zoe) return mia == keyslot "cart:mia" and zoe == keyslot "cart:zoe" end)
 claim("thousands of orders spread almost evenly", function()
   local sizes = {}
   wait_until(function() return find "shop".acked == 10000 end, "5s")

@@ -32,7 +32,7 @@ claim("gives up after a second:", function() -- the previous beat: one round tri
   return last "WAIT".node == find "n1" and last "WAIT".reply == ":1" and about(last "WAIT".took) == "160 ms"
 end)
 claim("Most applications don't wait.", function() return last "WAIT".reply == ":0" and last "SET cart:mia 6".reply == "+OK" end)
-claim("the acknowledged 7 is lost for good.", function()
+claim("has erased the acknowledged 7", function()
   return last "SET cart:mia 7".reply == "+OK" and the_cluster:owner(slot_of "cart:mia") == find "n4"
     and last "GET".reply:find "6"
 end)

@@ -25,7 +25,7 @@ end)
 claim("*%s* suspects *n1*, but FAIL takes reports from two primaries.", function(node)
   return not is_down(node) and node:sees(find "n1").pfail and #failures == 0 and #requests == 0
 end)
-claim("Only primaries with slots vote,", function() return #the_cluster:running() == 4 and #the_cluster:primaries() == 1 end)
+claim("an agreed list of voters: the slot owners.", function() return #the_cluster:running() == 4 and #the_cluster:primaries() == 1 end)
 claim("*%s* and *%s* still own slots, so they count too.", function(a, b)
   local observer = find "n3"
   return a ~= b and is_down(a) and is_down(b) and observer:sees(a).slots > 0 and observer:sees(b).slots > 0 and voter_count() == 3
