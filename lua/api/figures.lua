@@ -19,7 +19,7 @@ local MEASURES = { "throughput", "errors", "redirects", "latency", "percentiles"
 ---@param cells table<string, string[]>
 ---@return string?
 local function curve_problem(cells)
-  if cells.series or cells.stack or cells.limit or cells.goal then return "over draws one curve; remove series, stack, limit and goal" end
+  if cells.series or cells.stack or cells.limit then return "over draws one curve; remove series, stack and limit" end
   local last = -1
   for _, label in ipairs(cells.labels or { "" }) do
     local number = tonumber(label:match "^([%d.]+)%%?$" or "")
@@ -86,10 +86,31 @@ local function slots_problem(cells, nodes, hosts)
   end
 end
 
+---@param cells table<string, string[]>
+---@param nodes integer[]
+---@param hosts integer[]
+---@return string?
+local function cluster_problem(cells, nodes, hosts)
+  if tables.index_of(cells.show or {}, "probes") and (#nodes ~= 4 or #hosts ~= 5 or hosts[1] == nodes[1] or not cells.keys) then
+    return "\"probes\" has five actors and a key; list a client, two nodes of a shard and two voters, and add keys"
+  end
+end
+
+---@param cells table<string, string[]>
+---@param nodes integer[]
+---@param hosts integer[]
+---@return string?
+local function queue_problem(cells, nodes, hosts)
+  if not tables.index_of(cells.show or {}, "arrivals") then
+    return (cells.labels or cells.span) and "labels and span need show = \"arrivals\"; remove them" or nil
+  end
+  if #nodes ~= 2 or #hosts ~= 2 then return "\"arrivals\" compares two nodes; list them as the actors" end
+end
+
 return {
-  { "cluster",
+  { "cluster", problem = cluster_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", disk = "node" },
-    parts = { "codes", "epochs", "firewalls", "flags", "history", "operator", "quorum", "refusals", "roles", "slots",
+    parts = { "codes", "epochs", "firewalls", "flags", "history", "operator", "probes", "quorum", "refusals", "roles", "slots",
               "values", "versions", "voters", "writes", "zones" } },
 
   { "slots", problem = slots_problem,
@@ -118,9 +139,9 @@ return {
     parts = { "timers", "quorum", "votes", "phases", "timeout", "epochs", "candidates", "frames", "delays", "copies", "raft", "view",
               "refusals", "rounds" } },
 
-  { "queue", watch = "load",
-    options = { keys = "keys", show = "parts", hide = "parts", title = "text", limit = "integer", max = "integer" },
-    parts = { "throughput", "latency", "request", "utilisation", "machine", "machines" } },
+  { "queue", watch = "load", problem = queue_problem,
+    options = { keys = "keys", show = "parts", hide = "parts", title = "text", limit = "integer", max = "integer", labels = "texts", span = "span" },
+    parts = { "throughput", "latency", "request", "utilisation", "machine", "machines", "arrivals" } },
 
   { "chart", problem = chart_problem, measures = MEASURES,
     options = { keys = "keys", show = "texts", hide = "parts", title = "text", since = "time", labels = "texts", series = "texts", harm = "texts",

@@ -152,7 +152,7 @@ static void a_curve_spaces_its_results_by_their_labels(void)
     Bench bench;
     bench_open(&bench, "report('a', '1ms') report('b', '4ms') report('c', '9ms')\n"
                        "figure { 'chart', show = { 'a', 'b', 'c' }, over = 'load',\n"
-                       "labels = { '60%', '90%', '100%' }, harm = 'b' } beat 'x'");
+                       "labels = { '60%', '90%', '100%' }, harm = 'b', goal = '2ms' } beat 'x'");
 
     const Diagram *still = still_of_beat(&bench, 1);
     const char *labels[] = {"1 ms at 60%", "4 ms at 90%", "9 ms at 100%"};
@@ -163,7 +163,7 @@ static void a_curve_spaces_its_results_by_their_labels(void)
         if (label) x[i] = label->bounds.x + label->bounds.w;
     }
     CU_ASSERT_DOUBLE_EQUAL(x[1] - x[0], 3 * (x[2] - x[1]), 4);
-    CU_ASSERT(still_has_text(still, "load"));
+    CU_ASSERT(still_has_text(still, "load") && still_has_text(still, "goal: 2 ms"));
     bench_close(&bench);
 }
 

@@ -371,9 +371,29 @@ static void a_named_slot_near_the_edge_is_labelled(void)
     bench_close(&bench);
 }
 
+static void probes_show_whom_each_node_names_as_the_primary(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true, node_timeout = '1s' }\n"
+                       "c:scale { replicas = 1 } local tool = client {} wait '10s'\n"
+                       "cut(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 }) wait '5s'\n"
+                       "figure { 'cluster', tool, c.n1, c.n4, c.n2, c.n3, keys = 'cart:mia',\n"
+                       "  show = { 'probes', 'voters' } }\n"
+                       "beat 'a' tool:connect(c.n1):call 'CLUSTER NODES'\n"
+                       "beat 'b' tool:connect(c.n2):call 'CLUSTER NODES' c.n1:restart() wait '1s'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    CU_ASSERT(still_has_text(still, "n1, epoch") && !still_has_text(still, "restart"));
+    still = still_of_beat(&bench, 2);
+    CU_ASSERT(still_has_text(still, "n4, epoch") && still_has_text(still, "restart"));
+    CU_ASSERT(still_has_text(still, "voted for n4"));
+    bench_close(&bench);
+}
+
 void test_figure_cluster_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_cluster", NULL, NULL);
+    CU_ADD_TEST(suite, probes_show_whom_each_node_names_as_the_primary);
     CU_ADD_TEST(suite, a_request_crosses_the_bar_at_its_slot_and_the_copy_follows);
     CU_ADD_TEST(suite, a_disk_has_the_keys_that_a_restart_loads);
     CU_ADD_TEST(suite, versions_and_a_control_loop_are_drawn_on_request);

@@ -99,6 +99,21 @@ static void each_node_can_have_its_own_machine(void)
     bench_close(&bench);
 }
 
+static void a_queue_lasts_until_an_arrival_need_not_wait(void)
+{
+    Bench bench;
+    bench_open(&bench, "local c = cluster { formed = true, link = { jitter = '0us' } }\n"
+                       "local shop, pool = client {}, {}\n"
+                       "for i = 1, 4 do pool[i] = shop:connect(c.n1) pool[i]:call 'PING' end\n"
+                       "figure { 'queue', c.n1, c.n2, show = 'arrivals' } beat 'a'\n"
+                       "for i = 1, 4 do spawn(pool[i].call, pool[i], 'PING') end wait '300us'\n"
+                       "beat 'b' pool[1]:call 'PING'");
+
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "a queue for"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "a queue for 0.30 ms"));
+    bench_close(&bench);
+}
+
 void test_figure_queue_suite(void)
 {
     CU_pSuite suite = CU_add_suite("test_figure_queue", NULL, NULL);
@@ -107,4 +122,5 @@ void test_figure_queue_suite(void)
     CU_ADD_TEST(suite, two_clusters_stand_side_by_side);
     CU_ADD_TEST(suite, every_node_has_a_column_of_utilisation);
     CU_ADD_TEST(suite, each_node_can_have_its_own_machine);
+    CU_ADD_TEST(suite, a_queue_lasts_until_an_arrival_need_not_wait);
 }

@@ -58,6 +58,12 @@ static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
         if (i + 1 < bars->row_count && row[1].bars[0].is_harm == row->bars[0].is_harm) continue;
         if (at.y < free_from || at.x < rect_center(plot->x.area).x) continue;
         TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
+        if (bars->limit > 0 &&
+            row->bars[0].value <= bars->limit) { /* the goal's line is above it */
+            Point foot = {at.x, rect_bottom(plot->y.area)};
+            draw_line(&diagram->list, at, foot, stroke_dashed(color, 2, 5, 5));
+            at.y = foot.y + 2;
+        }
         diagram_label(diagram, (Point){at.x - 12, at.y - 18}, style, "%s at %s",
                       row->bars[0].text.chars, row->label.chars);
         free_from = at.y + LABEL_HEIGHT;
@@ -82,5 +88,12 @@ void chart_draw_curve(Diagram *diagram, const Bars *bars, const char *x_name, Re
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "axes");
     draw_line(&diagram->list, origin, (Point){area.x, area.y}, stroke);
     draw_line(&diagram->list, origin, (Point){rect_right(area), origin.y}, stroke);
+    if (bars->limit > 0) {
+        float y = axis_position(&plot.y, bars->limit);
+        draw_line(&diagram->list, (Point){area.x, y}, (Point){rect_right(area), y},
+                  stroke_dashed(diagram->colors.text, 2, 5, 5));
+        diagram_label(diagram, (Point){area.x + 16, y - 18}, (TextStyle){.weight = WEIGHT_BOLD},
+                      "goal: %s", bars->goal.chars);
+    }
     draw_points(diagram, bars, &plot);
 }

@@ -51,8 +51,10 @@ static void draw_column(Diagram *diagram, const Axis *axis, uint32_t rank, SimSp
     draw_line(&diagram->list, (Point){x, area.y - 30}, (Point){x, top},
               stroke_dashed(colors->text, 2, 5, 5));
     TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT};
-    diagram_label(diagram, (Point){x - 10, area.y - 28}, style, "%s: %s", name,
-                  rounded_span_text(latency).chars);
+    Point at = {x - 10, area.y - 28};
+    if (latency < SIM_MS) /* one digit would contradict the grid lines */
+        diagram_label(diagram, at, style, "%s: %.2f ms", name, (double)latency / (double)SIM_MS);
+    else diagram_label(diagram, at, style, "%s: %s", name, rounded_span_text(latency).chars);
     style.align = ALIGN_CENTER;
     diagram_label(diagram, (Point){x, rect_bottom(area) + 24}, style, "%uth", rank);
 }

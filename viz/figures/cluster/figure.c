@@ -5,6 +5,7 @@
 #include "viz/figures/cluster/bands.h"
 #include "viz/figures/cluster/compact.h"
 #include "viz/figures/cluster/disk.h"
+#include "viz/figures/cluster/probes.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
 
@@ -104,6 +105,7 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     }
     if (reshard_draw(diagram, input)) return;
     draw_title(&self);
+    if (probes_figure_draw(diagram, input, self.area)) return;
     if (disk_figure_draw(diagram, input, self.area)) return;
     find_keys(&self);
     if (cluster_draw_history(&self)) return;

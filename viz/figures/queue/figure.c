@@ -127,6 +127,10 @@ void queue_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     bool has_columns = figure_lists(input, "show", "utilisation");
     Rect area = figure_title(diagram, input, NULL);
+    if (figure_lists(input, "show", "arrivals")) {
+        queue_draw_arrivals(diagram, input, area);
+        return;
+    }
     if (!has_columns && queue_draw_sides(diagram, input, area)) return;
     TraceText key;
     uint32_t rows = figure_option(input, "key", 0, &key) ? KEYED_ROWS : QUEUE_ROWS_MAX;

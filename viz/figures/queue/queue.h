@@ -4,6 +4,7 @@
  *   single.c   one node
  *   sides.c    two clusters side by side
  *   columns.c  a column for the utilisation of each node
+ *   arrivals.c single requests and their queue over time
  *   parts.c    what the forms share
  *   load.c     their numbers (load.h) */
 #ifndef QUEUE_QUEUE_H
@@ -36,6 +37,10 @@ bool queue_draw_sides(Diagram *diagram, const FigureInput *input, Rect area);
 /* --- columns.c --- */
 
 void queue_draw_columns(const Queue *self);
+
+/* --- arrivals.c --- */
+
+void queue_draw_arrivals(Diagram *diagram, const FigureInput *input, Rect area);
 
 /* --- parts.c --- */
 

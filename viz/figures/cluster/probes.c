@@ -1,0 +1,247 @@
+/* probes.c -- see probes.h.
+ *
+ * Each node keeps its row, whatever its role and its side of a partition. The client stands beside
+ * all rows, because it may reach both sides. A row shows the beat's last request or restart. */
+#include "viz/figures/cluster/probes.h"
+
+#include "sim/base/keyslot.h"
+#include "sim/trace/record.h"
+#include "viz/scene/exchanges.h"
+#include "viz/scene/request.h"
+#include "viz/ui/rect.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#define ROWS          4U
+#define MEMBERS       2U /* the first rows, which are those of the shard */
+#define EXCHANGES_MAX 16U
+#define MEMBER_HEIGHT 98.0F
+#define VOTER_HEIGHT  58.0F
+#define LANE_OFFSET   15.0F
+
+typedef struct Probes {
+    Diagram *diagram;
+    const FigureInput *input;
+    HostId client;
+    const HostId *nodes;
+    TraceText key;
+    Rect cards[ROWS];
+    float left; /* of the arrows */
+} Probes;
+
+static bool find_last(const FigureInput *input, int type, HostId host, uint64_t after,
+                      TraceRecord *record)
+{
+    Records records = figure_records(input, type, after);
+    while (records_take_last(&records, record)) {
+        if (record->host == host) return true;
+    }
+    return false;
+}
+
+static FigureText note_of(const Probes *self, uint32_t row)
+{
+    const FigureInput *input = self->input;
+    const HostModel *facts = &input->model->hosts.items[self->nodes[row]];
+    FigureText note = {""};
+    TraceRecord vote;
+    if (row >= MEMBERS) {
+        if (!figure_lists(input, "show", "voters") ||
+            !find_last(input, TRACE_VOTE_GRANTED, self->nodes[row], 0, &vote))
+            return note;
+        HostId candidate = figure_host_of(input->model, vote.u.VOTE_GRANTED.candidate);
+        if (candidate != HOST_NONE)
+            snprintf(note.chars, sizeof(note.chars), "voted for %s",
+                     figure_node_look(input->model, candidate).name);
+    } else if (figure_lists(input, "show", "epochs") && facts->is_primary) {
+        snprintf(note.chars, sizeof(note.chars), "epoch %" PRIu64, facts->epoch);
+    } else if (!figure_lists(input, "hide", "flags") && facts->worst_flag == FLAG_FAIL) {
+        note = figure_text(trace_text("FAIL"));
+    }
+    return note;
+}
+
+static void draw_key(const Probes *self, NodeLook node, Rect card)
+{
+    const FigureInput *input = self->input;
+    uint64_t now = input->model->state.seq;
+    KeyState state = watched_state(&input->index->watched, self->key, node.host, now), last;
+    bool is_lost =
+        watched_is_lost(&input->index->watched, self->key, now, &last) && last.host == node.host;
+    FigureText name = figure_text(self->key),
+               value = figure_text(is_lost ? last.value : state.value);
+    KeyLook look = {node.host, name.chars, .value = value.chars, .size = TEXT_SIZE_SMALL,
+                    .on = diagram_card_text(self->diagram, node).on};
+    if (is_lost) {
+        look.state = KEY_LOST;
+    } else if (!state.exists) {
+        look.state = KEY_ABSENT;
+        look.label = "empty";
+        look.value = NULL;
+    } else if (state.seq > input->begin.seq) {
+        look.state = KEY_HIGHLIGHTED;
+    }
+    diagram_key(self->diagram, look, (Rect){card.x + 20, card.y + 54, card.w - 40, 32});
+}
+
+static void draw_node(const Probes *self, uint32_t row)
+{
+    NodeLook look = figure_node_look(self->input->model, self->nodes[row]);
+    const char *role = look.role == NODE_REPLICATES ? "replica" : "primary";
+    FigureText note = note_of(self, row);
+    diagram_focus(self->diagram,
+                  row < MEMBERS || note.chars[0] || figure_in_focus(self->input, look.host));
+    diagram_card(self->diagram, look, self->cards[row], look.is_down ? "crashed" : role,
+                 note.chars);
+    diagram_focus(self->diagram, true);
+    if (row < MEMBERS) draw_key(self, look, self->cards[row]);
+}
+
+/* Between the members: a partition, or else their replication. */
+static void draw_link(const Probes *self)
+{
+    const Model *model = self->input->model;
+    Rect first = self->cards[0];
+    float x = rect_center(first).x;
+    Point ends[MEMBERS] = {{x, rect_bottom(first) + 4}, {x, self->cards[1].y - 4}};
+    float y = (ends[0].y + ends[1].y) / 2;
+    if (!state_reachable_both_ways(&model->state, self->nodes[0], self->nodes[1])) {
+        diagram_partition(self->diagram, (Rect){first.x - 12, y - 12, first.w + 24, 24});
+        return;
+    }
+    for (uint32_t i = 0; i < MEMBERS; i++) {
+        NodeLook replica = figure_node_look(model, self->nodes[i]);
+        NodeLook primary = figure_node_look(model, self->nodes[1 - i]);
+        if (figure_host_of(model, model->hosts.items[replica.host].primary) != primary.host)
+            continue;
+        diagram_link(self->diagram, replica.host, replica.shard, ends[1 - i], ends[i],
+                     replica.is_down || primary.is_down);
+        TraceRecord copy;
+        if (find_last(self->input, TRACE_REPL_SYNCED, replica.host, self->input->begin.seq,
+                      &copy) &&
+            copy.u.REPL_SYNCED.full)
+            diagram_label(self->diagram, (Point){x + 18, y}, (TextStyle){.size = TEXT_SIZE_SMALL},
+                          "full copy");
+    }
+}
+
+static void draw_message(const Probes *self, uint32_t row, uint64_t seq, PillKind kind,
+                         const char *text)
+{
+    bool is_request = kind == PILL_REQUEST;
+    float y = rect_center(self->cards[row]).y + (is_request ? -LANE_OFFSET : LANE_OFFSET);
+    Point client = {self->left, y}, node = {self->cards[row].x - 5, y};
+    Point path[] = {is_request ? client : node, is_request ? node : client};
+    diagram_arrow(self->diagram, seq, path, 2, (ArrowStyle){0});
+    PillLook look = {seq,
+                     kind,
+                     text,
+                     .align = ALIGN_CENTER,
+                     .size = TEXT_SIZE_SMALL,
+                     .width = node.x - client.x,
+                     .height = 2 * LANE_OFFSET - 2};
+    diagram_pill(self->diagram, look, (Point){(client.x + node.x) / 2, y});
+}
+
+/* Simplified: a reply to CLUSTER NODES is drawn as the key's owner in the node's present table. */
+static FigureText reply_of(const Probes *self, const Exchange *exchange)
+{
+    const TraceState *state = &self->input->model->state;
+    FigureText text = figure_text(trace_text(exchange->reply));
+    if (exchange->end != CLIENT_OK || !request_is_word(request_word(exchange->command, 1), "nodes"))
+        return text;
+    for (uint32_t i = 0; i < ROWS; i++) {
+        NodeId node = state->hosts.items[self->nodes[i]].node;
+        if (node == NODE_NONE) continue;
+        const Belief *belief = state_belief(state, exchange->node, node);
+        if (bitset_has(bitpool_words(state->slots, belief->slots),
+                       keyslot_of(self->key.chars, self->key.size)))
+            snprintf(text.chars, sizeof(text.chars), "%s, epoch %" PRIu64,
+                     figure_node_look(self->input->model, self->nodes[i]).name, belief->epoch);
+    }
+    return text;
+}
+
+static void draw_exchange(const Probes *self, uint32_t row, const Exchange *exchange)
+{
+    draw_message(self, row, exchange->sent, PILL_REQUEST, exchange->request);
+    if (exchange->is_refused) {
+        draw_message(self, row, exchange->ended, PILL_ERROR, "refused");
+    } else if (exchange->has_reply) {
+        draw_message(self, row, exchange->ended,
+                     exchange->end == CLIENT_OK ? PILL_REPLY : PILL_ERROR,
+                     reply_of(self, exchange).chars);
+    } else if (figure_node_look(self->input->model, exchange->node).is_frozen) {
+        Rect card = self->cards[row];
+        TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_CENTER,
+                           .color = self->diagram->colors.danger_text};
+        diagram_label(self->diagram,
+                      (Point){(self->left + card.x) / 2, rect_center(card).y + LANE_OFFSET}, style,
+                      "no reply");
+    }
+}
+
+static void draw_messages(const Probes *self)
+{
+    const FigureInput *input = self->input;
+    Exchange exchanges[EXCHANGES_MAX];
+    ExchangeQuery query = {input->messages, input->model->state.seq, .skips_operator = true};
+    uint32_t count =
+        exchanges_last(input->index, &input->model->state, &query, exchanges, EXCHANGES_MAX);
+    for (uint32_t row = 0; row < ROWS; row++) {
+        const Exchange *last = NULL;
+        for (uint32_t i = 0; i < count; i++) {
+            if (exchanges[i].client == self->client && exchanges[i].node == self->nodes[row])
+                last = &exchanges[i];
+        }
+        TraceRecord start;
+        if (find_last(input, TRACE_PROCESS_STARTED, self->nodes[row],
+                      last ? last->sent : input->messages, &start))
+            draw_message(self, row, start.seq, PILL_REQUEST, "restart");
+        else if (last) draw_exchange(self, row, last);
+    }
+}
+
+/* In portrait the client stands above a line, from which its arrows start. Returns the remaining area. */
+static Rect draw_client(const Probes *self, Rect area)
+{
+    ClientLook look = figure_client_look(self->input->model, self->client);
+    Rect screen = {area.x + 12, area.y + 4, diagram_client_width(self->diagram, look), area.h - 8};
+    if (figure_is_portrait(self->input)) {
+        screen.h = CLIENT_HEIGHT;
+        rect_take_top(&area, CLIENT_HEIGHT + 16);
+        Point line[] = {{area.x + 2, area.y}, {area.x + 2, rect_bottom(area)}};
+        diagram_arrow(self->diagram, 0, line, 2, (ArrowStyle){.has_no_head = true});
+    } else {
+        rect_take_left(&area, screen.w + 14);
+    }
+    diagram_client(self->diagram, look, screen);
+    return area;
+}
+
+bool probes_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
+{
+    HostId actors[1 + ROWS];
+    Probes self = {diagram, input, .nodes = actors + 1};
+    if (!figure_lists(input, "show", "probes") || !figure_option(input, "key", 0, &self.key) ||
+        figure_actors(input, actors, 1 + ROWS) != 1 + ROWS)
+        return false;
+    self.client = actors[0];
+    rect_take_bottom(&area, 8);
+    area = draw_client(&self, area);
+    self.left = area.x + 4;
+    Rect column = rect_take_right(&area, fminf(area.w / 2 + 8, 350));
+    float spare = fmaxf(column.h - MEMBERS * MEMBER_HEIGHT - (ROWS - MEMBERS) * VOTER_HEIGHT, 0);
+    static const float gaps[ROWS] = {0.04F, 0.64F, 0.2F,
+                                     0.1F}; /* above each row, as shares of `spare` */
+    for (uint32_t row = 0; row < ROWS; row++) {
+        rect_take_top(&column, gaps[row] * spare);
+        self.cards[row] = rect_take_top(&column, row < MEMBERS ? MEMBER_HEIGHT : VOTER_HEIGHT);
+    }
+    draw_link(&self);
+    for (uint32_t row = 0; row < ROWS; row++) draw_node(&self, row);
+    draw_messages(&self);
+    return true;
+}
