@@ -1,42 +1,44 @@
 -- What lesson 18 says.
-local starts, crashes, wins = all "process_started", all "process_exited", all "election_won"
-local replies, copies = all "request_ended", all "repl_synced"
+local starts, wins, copies = all "process_started", all "election_won", all "repl_synced"
 
-local function keys_on(node) return node:call "DBSIZE" or 0 end
+local function keys_on(name) return find(name):call "DBSIZE" or 0 end
 
-claim("The replica *%s* crashes, and leaves *%s* without a copy.", function(replica, primary)
-  return replica:status() == "dead" and find("n3"):sees(replica).follows == primary and #the_cluster:replicas_of(primary) == 0
-end)
-claim("it copies the keys from its primary.", function()
-  return starts[#starts].node == find "n4" and copies[#copies].full and keys_on(find "n4") == 2
-end)
-claim("restarts it before any failover.", function()
+local function await_copy()
   local before = #copies
-  wait_until(function() return #copies > before end, "30s")
-  return #wins == 0 and keys_on(find "n4") == 0
+  wait_until(function() return #copies > before end, "60s")
+  return copies[#copies]
+end
+
+-- The copies that have left a replica empty, each with the number of elections until then.
+local erasures = {}
+on("repl_synced", function(e)
+  spawn(function()
+    if starts[#starts] and starts[#starts].node == e.primary and e.node:call "DBSIZE" == 0 then
+      erasures[#erasures + 1] = { node = e.node, primary = e.primary, elections = #wins }
+    end
+  end)
 end)
-local crash -- of n1, before the question
-claim("may still be waiting for its votes.", function()
-  local node = find "n4"
-  wait_until(function() return node:role() == "primary" end, "20s")
-  crash = crashes[#crashes]
-  wait "1ms"
-  return wins[#wins].node == node and keys_on(node) == 0
+
+claim("the restarted *n4* is empty.", function()
+  wait "500ms"
+  return starts[#starts].node == find "n4" and keys_on "n4" == 0
 end)
-claim("restart *n1* after the election.", function()
-  return starts[#starts].time >= wins[#wins].time and keys_on(find "n1") == 2 and keys_on(find "n4") == 2
+claim("copies the cart from its primary.", function() return await_copy().full and keys_on "n4" == 2 end)
+claim("only after *n4* has been elected.", function()
+  return await_copy().node == find "n1" and starts[#starts].time >= wins[#wins].time and keys_on "n1" == 2
 end)
-claim("We rewind: *%s* crashes, and *%s* is silent too.", function(crashed, stalled)
-  wait "400ms"
-  return replies[#replies].to == crashed and replies[#replies].reply == "connection refused" and stalled:status() == "frozen"
-end)
-claim("This replica holds the last copy", function() return wins[#wins].node == find "n4" and keys_on(find "n4") == 2 end)
-claim("*%s* replies to us, and still claims that role.", function(old)
+claim("*%s* missed the election, so it names itself.", function(old)
   return old:owner(0) == old and find("n2"):owner(0) == find "n4" and find("n3"):owner(0) == find "n4"
 end)
+claim("believe the highest epoch.", function() return find("n4"):epoch() > find("n1"):epoch() end)
 
-answer("What does *n4* do?", function()
-  for _, e in ipairs(copies) do
-    if e.time > crash.time then return e.node == find "n4" and e.primary == crash.node and e.full and "It copies n1" end
-  end
+answer("What does *n4* do?", function() return erasures[1].node == find "n4" and erasures[1].elections == 0 and "It drops the cart" end)
+answer("Which is safe to restart?", function()
+  return find("n2"):owner(0) == find "n4" and find("n4"):status() == "dead" and find("n1"):primary() == find "n4" and "Neither of them"
 end)
+answer("to be sure to hear of *n4*?", function()
+  local outdated = 0
+  for _, name in ipairs { "n1", "n2", "n3" } do outdated = outdated + (find(name):owner(0) == wins[#wins].node and 0 or 1) end
+  return ({ "Any one", "Any two", "All three" })[outdated + 1]
+end)
+answer("Who copies whom?", function() return ("%s copies %s"):format(erasures[2].node, erasures[2].primary) end)
