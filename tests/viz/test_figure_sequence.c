@@ -249,6 +249,37 @@ static void a_cut_at_the_handover_stops_the_claim(void)
     bench_close(&bench);
 }
 
+static void a_grant_reaches_a_frozen_node_at_once(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               "profile 'valkey-9.1'\n" SHOP "on('atomic_migration', function(e)\n"
+               "  if e.step == 'grants' and e.node == n1 then c.n2:freeze() end end)\n"
+               "figure { 'sequence', n1, c.n2, show = 'grant', span = '5s' } beat 'a'\n"
+               "n1:call('CLUSTER MIGRATESLOTS SLOTSRANGE 0 9 NODE ' .. c.n2:id()) wait '4s'");
+
+    const Diagram *still = still_of_beat(&bench, 1);
+    const DiagramObject *frozen = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "frozen");
+    const DiagramObject *grant = diagram_find(still, OBJECT_PILL, HOST_NONE, "grant");
+    CU_ASSERT(frozen && grant && grant->bounds.x < frozen->bounds.x + frozen->bounds.w / 8);
+    bench_close(&bench);
+}
+
+static void a_handover_shows_the_last_streamed_write(void)
+{
+    Bench bench;
+    bench_open(
+        &bench,
+        "profile 'valkey-9.1'\n" SHOP "link(n1, c.n2, { latency = '40ms' }) local follows\n"
+        "on('atomic_migration', function(e) follows = follows or e.step == 'follows' end)\n"
+        "figure { 'sequence', n1, c.n2, keys = 'cart:mia', show = 'handover' } beat 'a'\n"
+        "n1:call('CLUSTER MIGRATESLOTS SLOTSRANGE 1191 1191 NODE ' .. c.n2:id())\n"
+        "wait_until(function() return follows end, '5s') a:call 'SET cart:mia jam' wait '1s'");
+
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 1), "copy"));
+    bench_close(&bench);
+}
+
 static void a_queue_a_promotion_and_a_map_are_marked(void)
 {
     Bench bench;
@@ -570,6 +601,8 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, the_axis_has_one_zero_and_says_when_it_is_stretched);
     CU_ADD_TEST(suite, a_node_shows_two_keys_and_refuses_after_a_crash);
     CU_ADD_TEST(suite, a_cut_at_the_handover_stops_the_claim);
+    CU_ADD_TEST(suite, a_grant_reaches_a_frozen_node_at_once);
+    CU_ADD_TEST(suite, a_handover_shows_the_last_streamed_write);
     CU_ADD_TEST(suite, a_heartbeat_has_the_claim_of_the_moment_it_was_sent);
     CU_ADD_TEST(suite, bulk_traffic_shows_the_gap_between_two_primaries);
     CU_ADD_TEST(suite, a_narrow_area_keeps_the_messages_in_order_downwards);

@@ -179,6 +179,19 @@ static void receive_copy(Sequence *self, Transfer arrival, uint32_t *next)
     }
 }
 
+/* A write that the stream of an atomic migration has carried to the target. */
+static void receive_streamed(Sequence *self, Transfer arrival)
+{
+    const Track *source = &self->tracks[arrival.from];
+    for (uint32_t i = source->values.count; i-- > 0;) {
+        const ValueChange *write = &source->values.items[i];
+        if (write->change != KEY_STORED || !trace_text_equal(write->value, arrival.value)) continue;
+        arrival.sent = write->at;
+        array_push(NULL, &self->copies, arrival);
+        return;
+    }
+}
+
 /* A restart without the key changes no value, but ends the band of the crash. */
 static void add_empty_restart(Track *track, Instant start, Instant before)
 {
@@ -232,6 +245,9 @@ static void read_values(Sequence *self)
         if (key->change == KEY_STORED) send_copies(self, at, value);
         else if (from != TRACK_NONE && (key->change == KEY_REPLICATED || key->change == KEY_SYNCED))
             receive_copy(self, arrival, &next[at]);
+        else if (from != TRACK_NONE && key->change == KEY_IMPORTED &&
+                 figure_lists(self->input, "show", "handover"))
+            receive_streamed(self, arrival);
     }
     for (uint32_t i = 0; i < self->track_count; i++)
         add_empty_restart(&self->tracks[i], start, instant_of(self->end.seq, self->end.time));
@@ -409,12 +425,32 @@ static void read_calls(Sequence *self)
     }
 }
 
+/* The trace says when a step of a migration is read. At a frozen node, it has arrived long before. */
+static void arrive_unread(const Sequence *self, Signal *signal)
+{
+    Transfer *flight = &signal->flight;
+    if (signal->awaits == ATOMIC_COUNT ||
+        sequence_cut(self, flight->from, flight->to, flight->sent))
+        return;
+    SimTime due =
+        flight->sent.time + added_latency(self, flight->from, flight->to, flight->sent.order / 2);
+    Instant at = {due, 2 * trace_last_at(self->input->model->trace, due) + 1};
+    const Track *receiver = &self->tracks[flight->to];
+    for (uint32_t i = 0; i < receiver->pauses.count; i++) {
+        const Pause *pause = &receiver->pauses.items[i];
+        if (pause->kind == PAUSE_FROZEN && instant_is_before(pause->from, at) &&
+            instant_is_before(at, pause->to) && instant_is_before(at, flight->arrived))
+            flight->arrived = at;
+    }
+}
+
 void sequence_read_events(Sequence *self)
 {
     read_values(self);
     read_links(self);
     sequence_read_signals(self);
     for (uint32_t i = 0; i < self->track_count; i++) sequence_read_pauses(self, &self->tracks[i]);
+    for (uint32_t i = 0; i < self->signal_count; i++) arrive_unread(self, &self->signals[i]);
     self->call_count = 0;
     if (self->detail != DETAIL_BULK) read_calls(self);
 }

@@ -285,6 +285,7 @@ void sequence_stop_at_signal(Sequence *self, uint32_t number)
 void sequence_draw_signals(const Sequence *self)
 {
     bool has_numbers = !figure_lists(self->input, "show", "pings") &&
+                       !figure_lists(self->input, "show", "grant") &&
                        !figure_lists(self->input, "show", "acks") &&
                        !figure_lists(self->input, "show", "restarts");
     for (uint32_t i = self->signal_count; i-- > 0;) { /* the last note is placed first */
