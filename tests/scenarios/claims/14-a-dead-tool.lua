@@ -6,7 +6,7 @@ local function keys_on(name) return find(name):call("CLUSTER", "COUNTKEYSINSLOT"
 local function is_marked(name) return find(name):nodes():find("%[" .. SLOT .. "%-[<>]%-") ~= nil end
 
 claim("so *%s* has joined", function(added) return added == find "n4" and added:slots() == 0 end)
-claim("slots that *%s* will give it.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
+claim("halfway through those of *%s*.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
 claim("or start the other %s.", function(count) return count == 1364 - SLOT and find "n1":slots() == 4096 + count + 1 end)
 claim("got only %s redirects", function(count)
   local on_n4 = ""
