@@ -11,7 +11,7 @@ end)
 claim("Resharding can move either slot, as here to *%s*.", function(owner) return owner == owner_of "cart:zoe" and owner ~= owner_of "user:zoe" end)
 claim("are both in slot %s.", function(slot) return slot == slot_of "{zoe}:user" and slot == slot_of "{zoe}:cart" end)
 claim("The owner, *%s*, writes both keys", function(owner) return owner == owner_of "zoe" end)
-claim("Slots are checked before anything runs,", function() return value_of "{zoe}:cart" == "tea" end) -- the one before has run
+claim("slots are checked before anything runs:", function() return value_of "{zoe}:cart" == "tea" end) -- the one before has run
 claim("The rule for naming keys", function() -- neither of the two refused transactions has written anything
   return value_of "user:zoe" == "guest" and value_of "cart:zoe" == "cup" and not value_of "cart:mia"
 end)
@@ -27,7 +27,7 @@ claim("That needs a better schema.", function() -- the previous beat: half of th
 end)
 
 answer("What is the reply?", function() return last_reply():find "^%-CROSSSLOT" and "An error" end)
-answer("And the `SET`?", function() return replies[#replies - 5].reply:find "OK.*ERR" and "It stays" end) -- five replies of the next beat follow
+answer("And the `SET`?", function() return last_reply():find "OK.*ERR" and "It stays" end)
 answer("How many nodes share the writes?", function()
   local busy = 0
   for _, each in ipairs(the_cluster:measures { last = "100ms" }.nodes) do busy = busy + (each.operations > 0 and 1 or 0) end
