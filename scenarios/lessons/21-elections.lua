@@ -110,10 +110,10 @@ beat "We froze both briefly, so that they ask at once. The requests arrive in di
   wait "180ms"
 
 predict { "*n6* has slightly more data than *n7*. Now its request reaches *n4*. What does *n4* do?", name = "second request",
-  choices = { "It votes for both", "It switches to n6", "It stays with n7" }, answer = 3,
-  why = { "Then both candidates could collect three votes, and both would win.",
-          "Voters compare no data, and *n7* may have counted that vote already.",
-          "A vote is final: for all that *n4* knows, *n7* has already won with it." } }
+  choices = { "It stays with n7", "It votes for both", "It switches to n6" }, answer = 1,
+  why = { "A vote is final: for all that *n4* knows, *n7* has already won with it.",
+          "Then both candidates could collect three votes, and both would win.",
+          "Voters compare no data, and *n7* may have counted that vote already." } }
   wait "400ms"
   expect(votes[n6] == 2 and votes[n7] == 2, "the votes are split")
 
@@ -125,7 +125,7 @@ beat("This **split vote** must not last for ever. So elections are numbered, and
 local split = branch { "Both ask at once", harm = "No winner" }
 
 figure { "election", c, subject = n1, show = "rounds" }
-beat("A rival could win epoch %d before it hears of a winner in %d. So a voter gives this shard no second vote for two node timeouts.", asked[n6] + 1, asked[n6])
+beat "For all a voter knows, its candidate has won. So it pauses: this shard gets no further vote for two node timeouts."
   wait(timeout * 2 - "400ms")
 
 beat "The candidates wait twice as long, so that every voter is free again. The split vote adds about 20 seconds to the outage."
@@ -138,6 +138,8 @@ figure { "election", c, subject = n1, show = { "candidates", "epochs", "delays" 
 beat "Ties are rare, as every election starts with a partly random wait. Heartbeats show *n7* that it has less data: it adds a second."
 takeaway { "Timing finds a winner.", "Replicas wait for different times, so the best copy usually asks first.", n6, n7 }
 
+local silence   -- keeps the news of the win from all nodes
+local on_win = on("election_won", function() silence = silence or isolate(n6) end)
 show_candidates "epochs"
 predict { ("*n6* raises the epoch to %d, and asks first. How many vote for it?"):format(asked[n6] + 1), name = "next epoch",
   choices = { "Two", "Three", "Four", "Five" }, answer = 3,
@@ -154,9 +156,16 @@ beat "Could *n7* have won this epoch too? No: any two quorums share at least one
 takeaway { "Quorums overlap.", "They share a voter, which votes once per epoch. So two replicas can't both win it.", c.n3, c.n4 }
 local decided = branch { "One asks first", result = "One winner" }
 
+show_candidates "epochs"
+beat("And the next epoch? We hide the win of *n6*, so *n7* asks in %d. Only the voters' pause prevents a second winner.", asked[n6] + 1)
+  expect(wait_until(function() return asked[n7] > asked[n6] end, "3s"), "n7 asks in the next epoch")
+  wait "10ms"
+
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
-  wait "1s"
+  on_win:stop()
+  silence:heal()
+  wait "3s"
   local fault = isolate(n1)   -- until it has loaded its old claim
   n1:restart()
   n1:wait_ready "5s"

@@ -408,8 +408,8 @@ static void messages_name_their_news(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/21-elections.lua");
-    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 12), "n6, epoch"));
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 13), "n6, epoch 12"));
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 13), "n6, epoch"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 14), "n6, epoch 12"));
     bench_close(&bench);
     open_file(&bench, "scenarios/lessons/05-birth-of-a-cluster.lua");
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 8), "n3's ID, address"));
