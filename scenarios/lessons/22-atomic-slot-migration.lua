@@ -68,10 +68,10 @@ beat "*n1* now has the plan, and needs no tool. It sends *n4* a **snapshot** of 
 
 show_stream "plan"
 predict { "Mia changes her cart, which is already copied. When does she get OK?", name = "acknowledged",
-  choices = { "When n4 has it", "After the switch", "When n1 has it" }, answer = 3,
+  choices = { "When n4 has it", "When n1 has it", "After the switch" }, answer = 2,
   why = { "That would slow every write. *n1* is still the owner, and replies at once.",
-          "Copying can take minutes, too long to wait. *n1* is still the owner, and replies at once.",
-          "*n1* is still the owner. Copying can take minutes, so it keeps serving." } }
+          "*n1* is still the owner. Copying can take minutes, so it keeps serving.",
+          "Copying can take minutes, too long to wait. *n1* is still the owner, and replies at once." } }
   expect(shop:set("cart:mia", "mug") == "OK" and not steps[n1].pauses, "n1 acknowledges the write at once")
 
 ------------------------------------------------------------------------------------------------------------------------
@@ -89,12 +89,8 @@ beat "So *n1* pauses writes, and the stream runs empty. The pause covers the who
   expect(not cart and not stock, "both writes wait")
 takeaway { "Copy, stream, pause, switch.", "Only a pause lets the copy become exact.", n1, n4 }
 
-local function show_handover()
-  figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms", span = latency * 5, show = "handover" }
-end
-
-show_handover()
-beat "The message `paused` follows the last change in the stream. When it arrives, *n4* knows that it has caught up."
+figure { "sequence", n1, n4, keys = "cart:mia", since = steps[n4].follows, span = latency * 5, show = "handover", hide = "lag" }
+beat "The message `paused` follows the last change, `mug`, in the stream. When it arrives, *n4* knows that it has caught up."
   wait(latency * 0.6)
 
 beat "That news may be old: a pause ends after 10 s. So *n4* asks to take over. *n1* sends a **grant** only if it is still paused."
@@ -113,7 +109,7 @@ beat "Mia's write of `pot` now gets MOVED, and the shop repeats it at *n4*. The 
 local pause = steps[n1].done - steps[n1].pauses
 expect(cart:find "^MOVED" and stock == 499, "one write is redirected, and the other executed")
 report("pause", pause)
-show_handover()
+figure { "sequence", n1, n4, slot = SLOT, since = steps[n1].pauses - duration "1ms", span = latency * 5, show = "handover" }
 
 beat "Such a **live migration** pauses only for the handover: one exchange empties the stream, one switches the owner."
 
@@ -213,7 +209,7 @@ local function show_claim(span, since)
 end
 
 show_claim "5s"
-beat "*n4* freezes for 3 s, with the grant on its way. Its claim still arrives within the pause, so the waiting write is redirected to *n4*."
+beat "*n4* freezes for 3 s, and the grant waits unread. Its claim still arrives within the pause, so the waiting write is redirected to *n4*."
   reach(n1, "grants")
   spawn(freeze, "3s")
   expect(select(2, to_n1:call "SET cart:mia mug"):find "^MOVED", "the write is redirected")
