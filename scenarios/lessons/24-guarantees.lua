@@ -80,7 +80,7 @@ beat "We replay the write in a partition. *n1* notices nothing yet, and tells Mi
   write_mug(n1)
   wait "1ms"
 
-figure { "sequence", mia, n1, n4, zoe, keys = CART, since = cut_at, show = { "rows", "promotion", "timeout" }, hide = "lag" }
+figure { "sequence", mia, n1, n4, zoe, keys = CART, since = cut_at, show = { "rows", "promotion" }, hide = "lag" }
 beat "The other side elects *n4*, and Zoe reads from it. She gets tea, long after mug was acknowledged: that is not linearizable."
   await_successor()
   wait_until(function() return n1:state() == "fail" end, timeout)
@@ -203,6 +203,12 @@ figure { "sequence", mia, n1, n4, keys = CART, hide = "lag", title = "Back in Re
 beat "Raft pays with a round trip for every write, like this `WAIT`. Redis chooses speed: even with *n4* far away, `OK` comes at once."
   expect(write_mug(n1, 1) == 1, "n4 confirms the write")
 takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n1 }
+
+figure { "evidence",
+  { "After a plain OK, the write survives", text = "as long as its primary neither crashes nor is replaced." },
+  { "After WAIT, it also survives a failover", text = "if a replica that confirmed it is elected." },
+  { "In Raft, it survives every election,", text = "but no write succeeds without a majority." } }
+beat "So each guarantee has a condition. If you must never lose a write, such as a payment, don't keep it only in Redis."
 
 ------------------------------------------------------------------------------------------------------------------------
 backstage(function()
