@@ -126,7 +126,7 @@ goal {
     return wrong_value(typed.last, "cart:mia", "tea")
   end,
   why = function()
-    return ("Every node computes `CRC16(cart:mia) mod 16384` = slot %d. Its owner, %s, stores the key, and copies it to its replica."):format(MIA, c:owner(MIA))
+    return ("The key's slot is `CRC16(cart:mia) mod 16384` = %d. Its owner, %s, stores the key, and copies it to its replica."):format(MIA, c:owner(MIA))
   end,
 }
 
@@ -224,7 +224,7 @@ end
 local function failover_step(replica)
   local function flags(node, flag) return node:status() == "running" and node:sees(victim) and node:sees(victim)[flag] end
   if first_node(function(node) return flags(node, "fail") end) then
-    return lab.waiting("0s", "%s is flagged FAIL. To replace it, %s needs the votes of two primaries.", victim, replica or "its replica")
+    return lab.waiting("0s", "%s is FAIL. By default, all nodes refuse keys until %s is elected to serve its slots.", victim, replica or "its replica")
   end
   if first_node(function(node) return flags(node, "pfail") end) then
     return lab.waiting("0s", "One suspicion could mean a bad link, so FAIL needs two of three primaries.")

@@ -271,7 +271,7 @@ do -- A replica that cannot log in to its primary.
       if password and password ~= "" then return lab.miss("%s has no password, so it rejects any. Set an empty string: `\"\"`.", primary) end
       return (password or replica:replication() == "sync") and lab.waiting("5s", "%s is connecting to its primary again.", replica)
     end,
-    why = "An old `masterauth` made the replica's login fail; now it has caught up. `cluster_state` was `ok` throughout, so monitor `master_link_status` too.",
+    why = "An old `masterauth` broke the login; `CONFIG REWRITE` saves such a fix. `cluster_state` stayed `ok`, so monitor `master_link_status` too.",
   }
 end
 
@@ -373,7 +373,7 @@ do -- Two of the three primaries crash at once.
     for _, node in ipairs { a, b } do
       if is_refusal(line, node) then
         confirmed[node] = true
-        return confirmed[a] and confirmed[b] or lab.progress("1 of 2 proved: %s is dead, because its machine, which has no firewall, refused the connection. Now prove the same for %s.", node, node == a and b or a)
+        return confirmed[a] and confirmed[b] or lab.progress("1 of 2 proved: %s is dead, because its own machine refused the connection. Now prove the same for %s.", node, node == a and b or a)
       end
     end
     return lab.miss("A silent node may still run. Connect to ports %d and %d, or list all processes with `ps`.", a.port, b.port)
@@ -430,8 +430,8 @@ do -- Two of the three primaries crash at once.
       if failover_option(typed.last) == "force" then return lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness) end
       return is_diagnosed and shows_crash(typed, #typed.lines, a) and shows_crash(typed, #typed.lines, b) and lab.progress(PROVED)
     end,
-    why = ("`TAKEOVER` skipped the vote, and restored the majority. %s and %s have no replicas until you restart %s and %s, which is safe now.")
-      :format(replica_a, replica_b, a, b),
+    why = ("With `TAKEOVER`, a replica gives itself a higher epoch, without a vote. That restored the majority, so %s and %s can safely restart.")
+      :format(a, b),
   }
   takeaway { "Ask more than one node.", "Open slots and broken links show only on the nodes involved.", witness, replica_a, replica_b }
   takeaway { "Promote, then restart.", "A primary that returns empty erases the data of its replica.", a, replica_a }

@@ -295,6 +295,37 @@ static void a_large_slot_shows_its_keys_and_redirects(void)
     play_close(&play);
 }
 
+static void the_plan_of_a_reshard_is_drawn_before_its_question(void)
+{
+#define ASK_TO_RESHARD(tool)                                                                       \
+    CLUSTER "terminal('" tool " --cluster reshard 127.0.0.1:7000 --cluster-slots 4000 "            \
+            "--cluster-from all --cluster-to ' .. c.n2:id()) mark() terminal 'no' mark()"
+    const char *const scripts[] = {(ASK_TO_RESHARD("redis-cli")),
+                                   ("profile 'valkey-9.1' " ASK_TO_RESHARD("valkey-cli"))};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        Play play;
+        play_open(&play, scripts[i]);
+        const Diagram *still = next(&play);
+        CU_ASSERT(still_has_text(still, "gives 2,000") && still_has_text(still, "gets 4,000"));
+        CU_ASSERT_FALSE(still_has_text(next(&play), "gives"));
+        play_close(&play);
+    }
+}
+
+static void suspicions_are_counted_until_fail(void)
+{
+    Play play;
+    play_open(
+        &play,
+        CLUSTER GOAL(
+            "shows = 'votes'") "cut(c.n1, c.n3) wait_until(function() return c.n3:sees(c.n1).pfail "
+                               "end) c.n1:freeze() wait '1ms' mark()" LAST_GOAL);
+    const Diagram *still = next(&play);
+    CU_ASSERT(still_has_text(still, "Suspected by") && still_has_text(still, "2 primaries needed"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_VOTER, 2, NULL));
+    play_close(&play);
+}
+
 static void the_plan_of_create_is_drawn_until_it_is_answered(void)
 {
     Play play;
@@ -634,6 +665,8 @@ void test_figure_terminal_suite(void)
     CU_ADD_TEST(suite, any_cluster_shows_the_addressed_and_the_pointed_node);
     CU_ADD_TEST(suite, lanes_replace_the_cluster_while_slots_move);
     CU_ADD_TEST(suite, the_slot_of_a_goal_fills_the_figure_while_it_moves);
+    CU_ADD_TEST(suite, the_plan_of_a_reshard_is_drawn_before_its_question);
+    CU_ADD_TEST(suite, suspicions_are_counted_until_fail);
     CU_ADD_TEST(suite, a_large_slot_shows_its_keys_and_redirects);
     CU_ADD_TEST(suite, the_plan_of_create_is_drawn_until_it_is_answered);
     CU_ADD_TEST(suite, a_node_of_unknown_role_stands_in_neither_row);

@@ -7,7 +7,7 @@
  *   compact_notes.c  the states of nodes, in words
  *   compact_keys.c   the keys of each node, and the pins at their slots
  *   compact_paths.c  the way from a key to its slot, owner and copy, in one line
- *   compact_plan.c   the cluster that --cluster create proposes
+ *   compact_plan.c   what --cluster create and reshard propose
  *   compact_mesh.c   the links of the cluster bus
  *   compact_tallies.c who has voted for a node, and who lists it; compact_tally_rows.c draws that
  *   compact_nodes.c  nodes with their labels and links
@@ -151,6 +151,7 @@ bool compact_draw_paths(const Cluster *cluster); /* with the command; false if t
 
 /* In place of the empty nodes, while the tool waits for "yes"; false at other times. */
 bool compact_draw_plan(const Compact *self);
+void compact_note_reshard(Compact *self); /* who would give and get how many slots */
 
 /* --- compact_mesh.c --- */
 

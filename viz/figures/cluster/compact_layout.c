@@ -304,6 +304,7 @@ bool compact_lay_out(Compact *self)
         compact_find_keys(cluster, cluster->nodes[i].look, &self->labels[i]);
         compact_find_notes(self, i);
     }
+    compact_note_reshard(self);
     compact_find_tallies(self);
     self->shows_workload = cluster->input->terminal->subject.begun > 0 &&
                            !cluster->input->terminal->revealed && outcomes_exist(cluster->input);

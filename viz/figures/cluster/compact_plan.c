@@ -1,8 +1,9 @@
-/* compact_plan.c -- the cluster that --cluster create proposes, read from its output; see compact.h. */
+/* compact_plan.c -- what --cluster create and reshard propose, read from their output; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "sim/base/scan.h"
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/bands.h"
 #include "viz/terminal/event.h"
 
 #include <math.h>
@@ -20,6 +21,38 @@ typedef struct CreationPlan {
     PlannedNode nodes[CLUSTER_NODES_MAX];
     uint32_t count;
 } CreationPlan;
+
+typedef struct OutputLines {
+    Text text;
+    uint32_t at;
+} OutputLines;
+
+/* The output since a record. A line can span two records. The caller releases the text. */
+static OutputLines read_output(const Cluster *cluster, uint64_t since)
+{
+    OutputLines lines = {0};
+    Records records = figure_records(cluster->input, TRACE_TERMINAL, since);
+    for (TraceRecord record; records_take_first(&records, &record);) {
+        TerminalEvent event = terminal_event(&record);
+        if (slice_is(event.kind, "output"))
+            text_append_bytes(&lines.text, event.text.chars, event.text.size);
+    }
+    return lines;
+}
+
+static bool next_line(OutputLines *lines, Slice *line)
+{
+    if (lines->at >= lines->text.size) return false;
+    const char *start = text_chars(&lines->text) + lines->at;
+    *line = (Slice){start, (uint32_t)strcspn(start, "\n")};
+    lines->at += line->size + 1;
+    return true;
+}
+
+static bool is_asking(const TerminalHops *command, const char *tool)
+{
+    return command->tool_is_running && !command->is_running && strcmp(command->tool, tool) == 0;
+}
 
 /* The host whose node ID the line has. */
 static HostId host_in(const TraceState *state, Slice line)
@@ -57,17 +90,9 @@ static void read_line(CreationPlan *plan, const Cluster *cluster, Slice line)
 static CreationPlan read_plan(const Cluster *cluster)
 {
     CreationPlan plan = {0};
-    Records records =
-        figure_records(cluster->input, TRACE_TERMINAL, cluster->input->terminal->command.tool_seq);
-    TraceRecord record;
-    while (records_take_first(&records, &record)) {
-        TerminalEvent event = terminal_event(&record);
-        for (uint32_t at = 0; slice_is(event.kind, "output") && at < event.text.size;) {
-            uint32_t end = scan_until(event.text, at, "\n");
-            read_line(&plan, cluster, (Slice){event.text.chars + at, end - at});
-            at = end + 1;
-        }
-    }
+    OutputLines lines = read_output(cluster, cluster->input->terminal->command.tool_seq);
+    for (Slice line; next_line(&lines, &line);) read_line(&plan, cluster, line);
+    text_deinit(&lines.text);
     return plan;
 }
 
@@ -118,9 +143,7 @@ bool compact_draw_plan(const Compact *self)
 {
     const Cluster *cluster = self->cluster;
     const TerminalHops *command = &cluster->input->terminal->command;
-    if (!self->is_unformed || !command->tool_is_running || command->is_running ||
-        strcmp(command->tool, "create") != 0)
-        return false;
+    if (!self->is_unformed || !is_asking(command, "create")) return false;
     CreationPlan plan = read_plan(cluster);
     uint32_t primaries = count_followers(&plan, HOST_NONE), replicas = plan.count - primaries;
     if (primaries == 0 ||
@@ -136,4 +159,61 @@ bool compact_draw_plan(const Compact *self)
         if (plan.nodes[i].primary == HOST_NONE) draw_shard(cluster, &plan, &plan.nodes[i], room);
     }
     return true;
+}
+
+/* --- reshard --- */
+
+typedef struct ReshardPlan {
+    uint32_t given[CLUSTER_NODES_MAX], total; /* slots, by the index of the node */
+    HostId target;
+} ReshardPlan;
+
+/* Of "Moving slot 7 from", or Valkey's "Moving slot range 0-9 20-29 from". */
+static uint32_t count_slots(Slice line)
+{
+    uint32_t count = 0;
+    if (!scan_starts(line, "    Moving slot range")) return 1;
+    for (line = scan_from(line, scan_until(line, 0, SCAN_DIGITS) - 1); scan_has(line, "-");
+         line = scan_from(line, scan_until(line, 1, " ")))
+        count += slot_after(line, "-") + 1U - slot_after(line, " ");
+    return count;
+}
+
+/* The destination is the last node that the tool lists. */
+static void read_move(ReshardPlan *plan, const Cluster *cluster, Slice line)
+{
+    const TraceState *state = &cluster->model->state;
+    if (scan_starts(line, "    M: ")) plan->target = host_in(state, line);
+    if (!scan_starts(line, "    Moving slot ") || line.size < NODE_ID_SIZE) return;
+    line.size -= NODE_ID_SIZE;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        NodeId node = cluster_process(cluster, cluster->nodes[i].look.host)->node;
+        if (node == NODE_NONE ||
+            memcmp(state->nodes.items[node].id, line.chars + line.size, NODE_ID_SIZE) != 0)
+            continue;
+        uint32_t count = count_slots(line);
+        plan->given[i] += count;
+        plan->total += count;
+    }
+}
+
+void compact_note_reshard(Compact *self)
+{
+    const Cluster *cluster = self->cluster;
+    const TerminalHops *command = &cluster->input->terminal->command;
+    if (!is_asking(command, "reshard")) return;
+    ReshardPlan plan = {.target = HOST_NONE};
+    OutputLines lines = read_output(cluster, command->input_seq);
+    for (Slice line; next_line(&lines, &line);) read_move(&plan, cluster, line);
+    text_deinit(&lines.text);
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        bool is_target = cluster->nodes[i].look.host == plan.target;
+        uint32_t count = is_target ? plan.total : plan.given[i];
+        if (count == 0) continue;
+        compact_add_note(
+            &self->labels[i],
+            (Note){TONE_NOTICE,
+                   {bands_text("%s %s", is_target ? "gets" : "gives", count_text(count).chars),
+                    bands_text("%s%s", is_target ? "+" : "-", count_text(count).chars)}});
+    }
 }

@@ -55,10 +55,9 @@ static void note_bans(Compact *self, HostId host, const uint64_t *listers)
             cluster_process(cluster, record.host)->since > record.time)
             continue;
         double left = (double)(record.time + FORGET_SPAN - cluster->model->time) / SIM_SEC;
-        add_note(
-            self, record.host,
-            (Note){TONE_NOTICE,
-                   {bands_text("bans %s: %.0f s", name, left), bands_text("ban: %.0f s", left)}});
+        add_note(self, record.host,
+                 (Note){TONE_NOTICE,
+                        {bands_text("bans %s: %.0f s", name, left), bands_text("bans %s", name)}});
     }
 }
 
@@ -278,6 +277,29 @@ static void find_timeline(Compact *self)
     if (shown) add_tally(self, (NodeTally){shown->host, .failure = shown});
 }
 
+/* The voters that suspect a node. FAIL follows once one of them has the reports of a quorum (protocol.md §5.3).
+ * False if too few of them run. */
+static bool find_suspicions(Compact *self, const NodeFailure *failure)
+{
+    const Cluster *cluster = self->cluster;
+    NodeTally tally = {HOST_NONE, .before = {"Suspected by"}};
+    uint32_t running = 0;
+    for (uint32_t i = 0; i < cluster->node_count; i++) {
+        HostId host = cluster->nodes[i].look.host;
+        const HostState *process = cluster_process(cluster, host);
+        if (!state_runs_node(process) || !figure_is_voter(cluster->model, host)) continue;
+        tally.needed = sides_quorum(process->size);
+        running++;
+        if (state_belief(&cluster->model->state, host, failure->node)->flags & FLAG_PFAIL)
+            tally.hosts[tally.count++] = host;
+    }
+    if (running == 0 || running < tally.needed) return false;
+    tally.after = tally.count < tally.needed ? bands_text("%u primaries needed", tally.needed)
+                                             : bands_text("waiting for their gossip");
+    add_tally(self, tally);
+    return true;
+}
+
 /* A goal that began with an election keeps it. Notes could not say to which of two they belong. */
 static bool find_elections(Compact *self, uint64_t takeover)
 {
@@ -291,7 +313,8 @@ static bool find_elections(Compact *self, uint64_t takeover)
     if (!has_earlier) find_timeline(self);
     const NodeFailure *failure = self->tallies[0].failure;
     if (failure && !has_come(self, failure->asked) && !has_come(self, failure->replaced))
-        return false; /* any election was for another node */
+        /* Any election was for another node. */
+        return !has_come(self, failure->failed) && find_suspicions(self, failure);
     return find_election(self, during, !has_earlier && !failure) || has_earlier;
 }
 

@@ -301,8 +301,12 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
     if (outcomes_exist(input)) {
         screen =
             outcomes_draw(diagram, input, rect_take_top(&room, is_high ? OUTCOMES_HEIGHT : 30));
-        Rect row = rect_take_top(&room, is_high ? OUTCOMES_ASK_HEIGHT + 4 : 6);
-        bool has_ask = is_high && outcomes_last_ask(input);
+        bool shows_hops =
+            is_high && input->terminal->subject.begun == 0; /* a lab enlarges the slot instead */
+        Rect row = rect_take_top(&room, shows_hops ? OUTCOMES_ASK_HEIGHT + 4
+                                        : is_high  ? 36.0F
+                                                   : 6.0F);
+        bool has_ask = shows_hops && outcomes_last_ask(input);
         rect_take_left(&row, has_ask ? 10 : screen.w + 24);
         rect_take_top(&row, 4);
         if (has_ask) outcomes_draw_ask(diagram, input, row);
