@@ -281,10 +281,22 @@ static void a_handover_has_an_arrow_past_another_zone(void)
                                        SHOP "c.n3:freeze() c.n12:failover()",
                                    SIM_SEC);
     const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(arrow);
-    CU_ASSERT(arrow->bounds.y < rect_bottom(node_rect(still, "n12")) &&
+    CU_ASSERT(arrow && arrow->bounds.y < rect_bottom(node_rect(still, "n12")) &&
               rect_bottom(arrow->bounds) > node_rect(still, "n3").y);
-    CU_ASSERT(rect_right(arrow->bounds) < rect_center(node_rect(still, "n13")).x);
+    CU_ASSERT(arrow && rect_right(arrow->bounds) < rect_center(node_rect(still, "n13")).x);
+    bench_close(&bench);
+}
+
+static void a_loss_stays_with_the_last_holder(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = '1s' } "
+        "local app = c:client { rate = 0 } app:set('b', 1) wait '1s' c.n1:kill() wait '6s' "
+        "app:set('{b}2', 1) c:owner(0):power_off() wait '1s' c.n1:restart() wait '9s'",
+        15 * SIM_SEC);
+    CU_ASSERT(still_has_text(still, "2 writes lost") && !still_has_text(still, "1 write lost"));
     bench_close(&bench);
 }
 
@@ -372,6 +384,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_single_version_is_not_shown);
     CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
+    CU_ADD_TEST(suite, a_loss_stays_with_the_last_holder);
     CU_ADD_TEST(suite, only_the_direct_successor_is_named);
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);

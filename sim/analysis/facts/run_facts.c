@@ -26,8 +26,10 @@ static void locate_last_discard(RunFacts *facts)
     const TraceState *outline = &facts->outline;
     Discard *discard = &facts->discards.items[facts->discards.count - 1];
     HostId primary = holders_find(facts, outline, discard->host).primary;
-    if (state_runs_node(&outline->hosts.items[discard->host]) &&
-        outline->hosts.items[primary].status == PROCESS_DEAD)
+    const HostState *writer = &outline->hosts.items[discard->host],
+                    *holder = &outline->hosts.items[primary];
+    if (holder->status == PROCESS_DEAD &&
+        (state_runs_node(writer) || writer->since < holder->since))
         discard->holder = primary;
 }
 

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define ZOOMED_SHARDS  12U
+#define MIXED_SHARDS   8U     /* a partition that affects more is clearer in groups */
 #define NARROW_FRAME   720.0F /* below this, clients get a line of their own */
 #define CLUSTER_WIDTH  370.0F /* at least, for one of several */
 #define CLUSTER_HEIGHT 150.0F /* the same; twice that in a partition */
@@ -146,8 +147,10 @@ static void fit_all(Bands *self)
             clear_columns(self);
             for (uint32_t i = 0; i < self->shards.count; i++)
                 add_column(self, &self->shards.items[i]);
+            bool prefers_groups = most == CROWDING_SOME && self->band_count > 1 &&
+                                  self->affected_shards > MIXED_SHARDS;
             if (bands_fit_columns(self, DETAIL_NAMED, CROWDING_SOME) ||
-                bands_fit_columns(self, DETAIL_MIXED, most))
+                (!prefers_groups && bands_fit_columns(self, DETAIL_MIXED, most)))
                 return;
         }
         if (bands_fit_groups(self, most)) return;
