@@ -173,13 +173,13 @@ static void a_partition_has_a_lane_for_each_island_and_slot(void)
                  "Island 1 state: 0.000-2.000 'ok (not detected yet)'> "
                  "~3.700 'n1 stops writes (timer due 3.70)'\n"
                  "Island 2 state: 0.000-2.000 'ok'>\n"
-                 "Owners of 866: 0.000-2.000 'n1'>(0)\n");
+                 "Slot 866: 0.000-2.000 'n1'>(0)\n");
     expect_lanes(&told, 5500, options,
                  "Faults: 1.000-5.000 'cut: n1 | n2-n4' ~3.000 'node timeout (2 s)'\n"
                  "Island 1 state: 0.000-3.700 'ok' 3.500 'P? n2' 3.700-5.500 'fail'!> "
                  "3.700 'P? n3'\n"
                  "Island 2 state: 0.000-5.500 'ok'>\n"
-                 "Owners of 866: 0.000-3.600 'n1'(0) 3.600-3.700 'n1 n4'!(0) "
+                 "Slot 866: 0.000-3.600 'n1'(0) 3.600-3.700 'n1 n4'!(0) "
                  "3.700-5.500 'n4'>(0)\n"
                  "Roles: 3.600 'n4 primary'\n");
     expect_lanes(&told, 6000, window(5500, 8000),

@@ -275,7 +275,7 @@ void lanes_owners(LaneWork *work)
 {
     uint32_t slot = (uint32_t)work->options->slot;
     SIM_ASSERT(slot < SLOT_COUNT);
-    Lane *lane = lane_add(work, "Owners of %u", slot);
+    Lane *lane = lane_add(work, "Slot %u", slot);
     MarkSlice claims = lane_marks_all(work, MARK_CLAIM);
     Writers writers = {0};
     const Mark *since = NULL;

@@ -391,7 +391,7 @@ typedef struct LaneOptions {
     SimTime from, to; /* the window */
     SimTime until;    /* told up to here when it lies after the model's time; else 0 */
     uint32_t bins;    /* of density; 0 none */
-    int slot;         /* a lane "Owners of slot X"; -1 none */
+    int slot;         /* a lane for the owners of this slot; -1 none */
     LaneMoving moving;
     uint32_t max_lanes; /* the least important ones are left out */
 } LaneOptions;
