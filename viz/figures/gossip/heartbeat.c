@@ -47,8 +47,6 @@ static float draw_glyph(Diagram *diagram, const Model *model, HostId host, Point
 {
     if (host >= model->hosts.count) return left.x;
     NodeLook look = figure_node_look(model, host);
-    look.is_down = look.is_frozen = false; /* a heartbeat does not carry these */
-    look.hides_badge = true;
     float width = diagram_node_width(diagram, look, size);
     DiagramObject *glyph = diagram_node(diagram, look, (Point){left.x + width / 2, left.y}, size);
     glyph->id = hash_u64(glyph->id, row);
