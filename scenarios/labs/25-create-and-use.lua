@@ -86,7 +86,7 @@ local function obstacle(last)
   local verdict, line = missing_part()
   if verdict then return verdict, line end
   local slot = last.error:match "^MOVED (%d+)"
-  if slot then return lab.progress("%s does not own slot %s, and did nothing. Read its reply: where must the command go?", last.node, slot) end
+  if slot then return lab.progress("%s does not own slot %s, and did nothing. Send the command to the owner.", last.node, slot) end
 end
 
 local function wrong_value(last, key, value)
@@ -109,6 +109,7 @@ goal {
       return verdict or true, line
     end
     if typed.last.error:find "^CLUSTERDOWN" then return lab.miss "No node owns a slot yet, so none accepts a key. Create the cluster first." end
+    if typed.last.text:find " %-%-replicas" then return lab.miss "Nothing was created. The option is named `--cluster-replicas`." end
     if typed.last.tool == "create" then
       return lab.miss "Nothing was created. The tool needs all six addresses as `IP:PORT`, and the whole word `yes` as your answer."
     end
@@ -282,7 +283,7 @@ goal {
 
 local zoe_owner = c:owner(ZOE) or n2
 takeaway { "Clients follow MOVED.", "A node never forwards a command. It names the owner.",
-  zoe_owner == n2 and nodes[3] or n2, "MOVED " .. zoe_owner.name, zoe_owner }
+  zoe_owner == entry and nodes[3] or entry, "MOVED " .. zoe_owner.name, zoe_owner }
 takeaway { "One command, one slot.", "Give keys the same hash tag if you use them together.", "user:{zoe}", "cart:{zoe}", c:owner(slot_of "{zoe}") }
 takeaway { "Keep several addresses.", "After a crash, only a running node can name the new owner.",
   victim, first_node(function(node) return node:status() == "running" and node ~= c:owner(MIA) end) or victim, ("MOVED %s"):format(c:owner(MIA) or victim) }

@@ -366,7 +366,7 @@ do -- Two of the three primaries crash at once.
     return line.output == "" and (line.text:find "%f[%a]ps%f[%A]" or line.text:find "pgrep") and line.text:find(node.port, 1, true)
   end
 
-  local PROVED = "Their own machine reports that neither runs. A timeout would not prove that."
+  local PROVED = "Their own machine reports that neither runs. A timeout, or a firewall's refusal, would prove nothing."
   local confirmed, taker, is_diagnosed = {}, replica_a, false
   local function confirm(line, command)
     if lists_processes(command) then return true end
@@ -430,7 +430,7 @@ do -- Two of the three primaries crash at once.
       if failover_option(typed.last) == "force" then return lab.miss("`FORCE` replies OK, but it still needs two votes, and only %s can vote.", witness) end
       return is_diagnosed and shows_crash(typed, #typed.lines, a) and shows_crash(typed, #typed.lines, b) and lab.progress(PROVED)
     end,
-    why = ("With `TAKEOVER`, a replica gives itself a higher epoch, without a vote. That restored the majority, so %s and %s can safely restart.")
+    why = ("`TAKEOVER` takes a higher epoch without a vote. Higher epochs have now replaced both %s and %s, so they can safely restart.")
       :format(a, b),
   }
   takeaway { "Ask more than one node.", "Open slots and broken links show only on the nodes involved.", witness, replica_a, replica_b }

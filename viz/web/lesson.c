@@ -120,8 +120,8 @@ EXPORT float page_fit_beside_terminal(float width, float height)
 {
     App *app = web_app();
     LiveFigure *figure = &app->live.screen.figure;
-    const float heights[] = {FIGURE_TERMINAL.h, FIGURE_TERMINAL_PHONE.h, FIGURE_ROW_LIMIT,
-                             FIGURE_TERMINAL_ROW.h};
+    const float heights[] = {FIGURE_TERMINAL.h, FIGURE_TALL_PHONE, FIGURE_TERMINAL_PHONE.h,
+                             FIGURE_ROW_LIMIT, FIGURE_TERMINAL_ROW.h};
     Rect area = FIGURE_TERMINAL, frame = figure_frame(area);
     float margin = frame.h - area.h;
     for (size_t i = 0; i < ARRAY_LENGTH(heights); i++) {

@@ -3,6 +3,7 @@
  * The bar of a side shows the claims of its own primaries. Slots that only a node on another side
  * claims are unreachable. */
 #include "viz/figures/cluster/runs.h"
+#include "viz/figures/input/terminal.h"
 
 #include "viz/figures/input/terminal.h"
 
@@ -32,6 +33,8 @@ static const char *denial_of(const Cluster *self, SlotRun run)
 {
     const FigureInput *input = self->input;
     if (run.state != RANGE_OWNED || run.owner == HOST_NONE) return NULL;
+    const Revealed *revealed = input->terminal ? input->terminal->revealed : NULL;
+    if (revealed && revealed->nodes[run.owner].flags & (FLAG_FAIL | FLAG_PFAIL)) return "no reply";
     bool is_wanted = figure_lists(input, "show", "refusals");
     if (!is_wanted && (!input->beats || input->terminal || cluster_hides(self, "refusals")))
         return NULL;

@@ -330,9 +330,10 @@ static void append_receiver(const Cluster *cluster, HostId host, uint64_t messag
                                                figure_node_look(cluster->model, host), PILL_SMALL));
     if (count == 1) compact_draw_node(cluster, host, rect_center(room), PILL_SMALL)->id += message;
     else
-        diagram_label(
-            cluster->diagram, (Point){room.x + 2, rect_center(room).y}, (TextStyle){.size = 18},
-            "%s", count > CLUSTER_NODES_MAX ? "many nodes" : bands_text("%u nodes", count).chars);
+        diagram_label(cluster->diagram, (Point){room.x + 2, rect_center(room).y},
+                      (TextStyle){.size = 18}, "%s",
+                      count > CLUSTER_NODES_MAX ? "many nodes"
+                                                : bands_text("to %u nodes", count).chars);
 }
 
 void compact_draw_hop_pills(const Cluster *cluster, Rect row)

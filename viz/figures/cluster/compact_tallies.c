@@ -149,7 +149,9 @@ static uint64_t find_takeovers(Compact *self, uint64_t since)
         if (!record.u.MANUAL_FAILOVER.takeover ||
             !figure_is_voter(self->cluster->model, record.host))
             continue;
-        add_tally(self, (NodeTally){record.host, .before = {"took over without a vote"}});
+        CountText epoch = count_text(cluster_facts(self->cluster, record.host)->epoch);
+        add_tally(self, (NodeTally){record.host, .before = {"took over without a vote"},
+                                    .after = bands_text("(epoch %s)", epoch.chars)});
         last = record.seq;
     }
     return last;

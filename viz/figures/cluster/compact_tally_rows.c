@@ -45,10 +45,10 @@ static void draw_timeline(const Cluster *cluster, const NodeFailure *failure, Re
             diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){diagram->colors.text2, .width = 2});
         diagram_label(diagram, (Point){at.x, at.y - 8}, style, "%s", names[i]);
         style.color = diagram->colors.text2;
-        diagram_label(diagram, (Point){at.x, at.y + 9}, style, "%s",
-                      has_come
-                          ? bands_text("%.1f s", (double)(times[i] - failure->down) / SIM_SEC).chars
-                          : "not yet");
+        diagram_label(
+            diagram, (Point){at.x, at.y + 9}, style, "%s",
+            has_come ? bands_text("at %.1f s", (double)(times[i] - failure->down) / SIM_SEC).chars
+                     : "not yet");
     }
 }
 

@@ -7,6 +7,7 @@
 #define FIGURE_TERMINAL       ((Rect){40, 68, 448, 476})
 #define FIGURE_TERMINAL_PHONE ((Rect){40, 68, 448, 300})
 #define FIGURE_TERMINAL_ROW   ((Rect){40, 68, 448, 88}) /* above the keyboard of a phone */
+#define FIGURE_TALL_PHONE     370.0F                    /* the height in a lab, if there is room */
 #define FIGURE_ROW_LIMIT      230.0F                    /* a lower area has one row of nodes */
 
 #endif
