@@ -107,6 +107,9 @@ class Warnings(unittest.TestCase):
     def test_errors_name_the_mistake(self) -> None:
         for line, words in {
             "isolate(c.n1, c.n2)": "write isolate { c.n1, c.n2 }",
+            'figure { "cluster", c, show = "probes" }': "five actors and a key",
+            'figure { "queue", c, show = "arrivals" }': "compares two nodes",
+            'report("a", 1) figure { "chart", show = "a", over = "x" }': "list rising numbers",
             "cut(c.n1, c.n2, c.n3)": "cut takes two sides",
             'cut(c.n1, c.n2, "5s")': "does not take a duration",
             'exercise { "a", question = "?", answer = true }': "answer must be a string",

@@ -2,6 +2,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "tests/support/content_plain.h"
+#include "tests/viz/figure_bench.h"
 #include "viz/app/keys.h"
 #include "viz/screens/lesson/settings_strip.h"
 #include "viz/ui/rect.h"
@@ -235,7 +236,8 @@ static const char forecasts[] =
     "cluster { primaries = 3, formed = true } wait '1s' beat 'a'\n"
     "local forecast = { 'Parity?', choices = { 'Even', 'Odd' } }\n"
     "knob { 'n', 'G', start = 2, from = 0, to = 10, solution = 7, forecast = forecast,\n"
-    "  measures = { { 'Up', max = 100, at_least = 60 }, { 'Cost', max = 10, at_most = 7 } },\n"
+    "  measures = { { 'Up', max = 100, at_least = 60 }, { 'Cost', max = 10, at_most = 7, rival = "
+    "'a1' } },\n"
     "  run = function(n) return 'Ran.', true, { n * 10, n, forecast = n % 2 + 1 } end }\n"
     "challenge { 'c', 'G', solution = 'b', moves = { { 'A', now }, { 'B', now } },\n"
     "  forecast = forecast,\n"
@@ -283,6 +285,7 @@ static void tries_stay_on_a_fixed_scale(void)
     settle(&bench);
     const LessonScreen *screen = &bench.app.lesson.screen;
     Point start = mark_of(screen, 0);
+    CU_ASSERT(still_has_text(lesson_screen_still(screen), "a1: 7"));
 
     drag_to(&bench, 0.8f);
     choose(&bench, TURN_FORECAST, 0);
