@@ -157,7 +157,7 @@ takeaway { "Quorums overlap.", "They share a voter, which votes once per epoch. 
 local decided = branch { "One asks first", result = "One winner" }
 
 show_candidates "epochs"
-beat("And the next epoch? We hide the win of *n6*, so *n7* asks in %d. Only the voters' pause prevents a second winner.", asked[n6] + 1)
+beat("Suppose no node hears that *n6* has won, so *n7* asks in %d. Only the voters' pause then prevents a second winner.", asked[n6] + 1)
   expect(wait_until(function() return asked[n7] > asked[n6] end, "3s"), "n7 asks in the next epoch")
   wait "10ms"
 

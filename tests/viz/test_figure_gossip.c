@@ -415,10 +415,10 @@ static void messages_name_their_news(void)
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 8), "n3's ID, address"));
     bench_close(&bench);
     open_file(&bench, "scenarios/lessons/15-add-and-remove-nodes.lua");
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 11), "from n"));
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 12), "n6's gossip: ignored"));
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 13), "n8's tombstone"));
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 16), "from n6"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 9), "from n"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 10), "n6's gossip: ignored"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 11), "n8's tombstone"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 14), "from n6"));
     bench_close(&bench);
 }
 

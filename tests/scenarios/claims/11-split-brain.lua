@@ -55,7 +55,7 @@ claim("apply to the promoted *%s*. It has no replica", function(promoted)
   local refusals = since_cut(replies, function(e) return e.to == promoted and e.reply:find "NOREPLICAS" end)
   return promoted == wins[#wins].node and #refusals > 0 and #sales_of(promoted) == 0
 end)
-claim("But %s are still lost", function(count) return count == #sales_of(find "n1") and count < 30 end)
+claim("But %s sales are still lost", function(count) return count == #sales_of(find "n1") and count < 30 end)
 
 answer("What does *n1* reply?", function() return #sales_of(find "n1") == 1 and "Success" end)
 answer("What happens to *n1*'s sales?", function()

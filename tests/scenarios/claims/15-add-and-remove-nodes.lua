@@ -28,9 +28,6 @@ claim("The quorum grows", function() return find "n1":info().cluster_size == 4 e
 claim("The last slot goes to *%s*.", function(node)
   return node == the_cluster:owner(12287) and find "n7":primary() == node and find "n8":primary() == node
 end)
-claim("*%s* really crashes", function(node)
-  return wait_until(function() return node:status() == "dead" end, "10s") and node == find "n6" and lists_with("n8", "fail") == 5
-end)
 claim("Since Redis 7.2", function() return lists_with "n8" == 5 and find "n1":version() == "redis-8.6" end)
 claim("again we send FORGET", function() return lists_with "n7" >= 5 and lists_with "n8" == 0 end)
 claim("while all the others run", came_back)

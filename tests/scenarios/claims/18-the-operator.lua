@@ -36,7 +36,7 @@ answer("What does *n4* do?", function() return erasures[1].node == find "n4" and
 answer("Which is safe to restart?", function()
   return find("n2"):owner(0) == find "n4" and find("n4"):status() == "dead" and find("n1"):primary() == find "n4" and "Neither of them"
 end)
-answer("to be sure to hear of *n4*?", function()
+answer("must we ask?", function()
   local outdated = 0
   for _, name in ipairs { "n1", "n2", "n3" } do outdated = outdated + (find(name):owner(0) == wins[#wins].node and 0 or 1) end
   return ({ "Any one", "Any two", "All three" })[outdated + 1]
