@@ -217,10 +217,10 @@ static void find_retry(Findings *findings, NodeId replica, NodeId primary)
     Words wait = words_about(survey->nodes[primary].replaced_in);
     const HostState *state = survey_state(survey, replica);
     if (!state->auth_sent || state->votes >= survey->quorum) {
-        findings_add(
-            findings, CAUSE_ELECTION_RETRY, DECISIVE, NODES(replica, primary),
-            "%s began an election recently, so it may begin one to replace %s only in about %s.",
-            NAME(survey, replica), NAME(survey, primary), wait.chars);
+        findings_add(findings, CAUSE_ELECTION_RETRY, DECISIVE, NODES(replica, primary),
+                     "%s scheduled an election recently, so it may begin one to replace %s only in "
+                     "about %s.",
+                     NAME(survey, replica), NAME(survey, primary), wait.chars);
         return;
     }
     if (rival == NODE_NONE) {

@@ -115,6 +115,10 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
             hosts_count(&clause->other) == 0)
             return;
         if (kind != EPISODE_FAILOVER) continue;
+        /* The cluster stayed down after this election, so something else has ended the outage. */
+        if (group == 0 && event->verb == VERB_PROMOTE &&
+            samples_at(&self->resumptions, last->at.seq).value > event->at.time + SIM_SEC)
+            return;
         if (group > 0 && groups_find(self, event->at) != group) return;
         group = groups_find(self, event->at);
         bitset_add(replaced.words, event->other);

@@ -30,6 +30,9 @@ static bool say_unconfirmed_setslot(const ClientEffect *self, const RunEvent *st
     trace_get(self->episodes->trace, stop->at.seq, &record);
     if (record.type != TRACE_OPERATION_ENDED) return false;
     Slice why = {record.u.OPERATION_ENDED.why.chars, record.u.OPERATION_ENDED.why.size};
+    if (self->out->is_harmful && scan_has(why, "did not reply to CLUSTER SETSLOT") &&
+        scan_has(why, " NODE "))
+        return reason_say(self, SENTENCE_INFORMS_ALL, (Clause){0});
     if (!scan_has(why, "NOREPLICAS") || !scan_has(why, "SETSLOT")) return false;
     reason_say(self, SENTENCE_SETSLOT_WAITS, (Clause){0});
     if (self->state->rules.count > 0) reason_say(self, SENTENCE_TOOL_REACHES, (Clause){0});

@@ -75,7 +75,7 @@ static const struct {
     {"", "cut(c.n1, c.n5) wait '40s' c.n1:kill() wait '20s'",
      "the data of n5 was too old for an election. Closing its dead link to n1"},
     {"", "c.n5:freeze() c.n1:kill() wait '8s' c.n5:thaw()",
-     "from n1: n5 is frozen|n5 began its election only"},
+     "from n1: n5 is frozen|n5 scheduled its election only"},
     {"", "c.n1:kill()", "Detecting the failure of n1 took|and the election 0."},
     {"", "c.n1:kill() wait '6s' c.n1:restart() wait '7s' c.n5:restart()",
      "The slots of n5 are served without their earlier keys|n1 still has"},
@@ -213,6 +213,10 @@ static const struct {
      "wait '3s' "
      "c.n1:failover { takeover = true } wait '1s' heal() wait '9s' assert(c:owner(0) == c.n1)",
      "n5 had not synchronized|every primary has a replica"},
+    {"",
+     "c:reshard { slots = 2000, from = c.n1, to = c.n2, background = true } wait '200ms' "
+     "c.n3:kill()",
+     "The tool informs every primary"},
     {"", "cut(c.n1, c.n5) wait '5s' c.n1:kill()", "The kernel of n1 retransmits"},
     {"replicas = 2", "c.n1:kill()", "the one with the most data"},
     {"profile = 'valkey-9.1'",
@@ -271,7 +275,7 @@ static const struct {
     {"", "isolate(c.n5)",
      "Replica n5 is cut off|Every request is served, but n1 has no working replica"},
     {"", "isolate(shop)",
-     "shop is cut off from all 6 nodes. No request of shop|The outage has not ended"},
+     "shop is cut off from all 6 nodes. No request of shop|An outage has not ended"},
     {"", "cut(c.n2, c.n3)",
      "Primary n2 is cut off from n3. Every request is served|n2 and n3 suspect each other, "
      "although"},
