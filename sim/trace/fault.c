@@ -155,10 +155,13 @@ bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostI
     NodeId node = state->hosts.items[host].node;
     uint64_t removed = node < faults->nodes.count ? faults->nodes.items[node].removed_seq : 0;
     bool has_cluster = false;
-    if (state->hosts.items[host].status != PROCESS_DEAD || removed == 0 || removed > state->seq)
+    if (removed == 0 || removed > state->seq) return false;
+    if (state->hosts.items[host].status != PROCESS_DEAD &&
+        (state_own_entry(state, host)->slots != SLOTS_EMPTY ||
+         state_own_entry(state, host)->primary != NODE_NONE))
         return false;
     for (uint32_t i = 0; i < state->hosts.count; i++) {
-        if (state_belief(state, (HostId)i, node)->known) return false;
+        if (i != host && state_belief(state, (HostId)i, node)->known) return false;
         has_cluster |= state_runs_node(&state->hosts.items[i]) && state->hosts.items[i].size > 0;
     }
     return has_cluster;

@@ -65,7 +65,7 @@ typedef struct FaultList {
 void faults_read(FaultList *faults, const TraceRecord *record);
 void faults_deinit(FaultList *faults); /* leaves the list empty */
 
-/* The host is down, and all other nodes have removed it from their tables. `state` is no outline. */
+/* The host is down or empty, and all other nodes have removed it from their tables. `state` is no outline. */
 bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host);
 /* Whether record `seq`, which has been read, is a planned stop. */
 PlannedStop faults_planned(const FaultList *faults, uint64_t seq);

@@ -56,6 +56,7 @@ static void each_state_has_its_words(void)
         {MANY "link(shop, c.n2, { latency = '300ms' })", {"14% slow", "latency +300 ms"}},
         {MANY "c.n2:freeze() c.n3:slow(4)", {"frozen", "slowed", "14% waiting"}},
         {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
+        {SIX "c:del_node(c.n6)", {"5 nodes", "removed"}},
         {MANY "node {}:meet(c.n1)", {"15 nodes", "new nodes"}},
         {SIX "c.n2:call 'CONFIG SET maxmemory 1'", {"out of memory", "refused by n2"}},
         {SIX "one_way(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 })",

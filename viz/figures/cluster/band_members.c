@@ -179,8 +179,8 @@ static void read_faults(Bands *self)
             (member->is_rolled || bitset_has(procedure->restarted, member->look.host)) &&
             !member->look.is_down;
         member->is_removed =
-            facts && member->fault && member->look.is_down &&
-            (member->fault->planned == PLANNED_REMOVAL ||
+            facts &&
+            ((member->fault && member->look.is_down && member->fault->planned == PLANNED_REMOVAL) ||
              faults_is_forgotten(&facts->faults, &self->model->state, member->look.host));
         member->is_silent = member->look.is_frozen ||
                             (member->look.is_down && !(member->fault && member->fault->planned));
@@ -324,6 +324,10 @@ static uint16_t flag_of(const Bands *self, const Member *member)
         member->lacks_quorum || member->fault)
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
+    /* The observer may be the node itself, or one of a few that have cleared the flag. */
+    if (self->sides.count == 1 &&
+        2U * self->model->hosts.items[member->look.host].failed_by > self->members.count)
+        return FLAG_FAIL;
     uint16_t flags = state_belief(state, observer, node)->flags;
     if (self->faults.count > 0) flags = (flags & FLAG_FAIL) | flags_among_peers(self, member, node);
     return flags & FLAG_FAIL ? FLAG_FAIL : flags & FLAG_PFAIL;
