@@ -17,7 +17,8 @@
 
 void test_figure_terminal_suite(void);
 
-#define LOW_AREA ((Rect){40, 68, 448, FIGURE_ROW_LIMIT})
+#define TALL_AREA ((Rect){40, 68, 448, FIGURE_TALL_PHONE})
+#define LOW_AREA  ((Rect){40, 68, 448, FIGURE_ROW_LIMIT})
 
 /* Each `mark` is a moment to draw. */
 #define HELPERS                                                                                    \
@@ -95,6 +96,7 @@ static const Diagram *next(Play *play)
     terminal_update(play->terminal, &play->model, &play->index.records, (TerminalOptions){0});
     draw(play, FIGURE_TERMINAL_ROW);
     draw(play, LOW_AREA);
+    draw(play, TALL_AREA);
     draw(play, FIGURE_TERMINAL_PHONE);
     return draw(play, FIGURE_TERMINAL);
 }

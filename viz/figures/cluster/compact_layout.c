@@ -33,6 +33,7 @@ static const CompactStyle styles[] = {
     {COMMAND_LANES, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
     {COMMAND_LANES, 0, 26, 18, 32, 20, 0, 2, {4, 1}, true, true},
     {COMMAND_TIGHT, 0, 26, 17, 32, 20, 0, 2, {1, 1}, true, true},
+    {COMMAND_PILLS, PINS_HIGH, 28, 18, 36, 30, 0, 3, {4, 1}, true, true},
     {COMMAND_PILLS, PINS_LOW, 26, 10, 32, 20, 0, 2, {4, 1}, true, true},
     {COMMAND_PILLS, 0, 26, 8, 32, 18, 0, 2, {2, 1}, true, false},
     {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {2, 1}, true, true},
@@ -312,6 +313,10 @@ bool compact_lay_out(Compact *self)
         self->style = styles[i];
         if (self->style.bar <= 0 && self->tally_count == 0) continue;
         if (!compact_has_pin(cluster, -INFINITY, INFINITY)) self->style.pins = 0;
+        /* On a phone, the names on the pins matter more than large nodes. */
+        if (self->style.pins == PINS_LOW && self->style.footer > 0 &&
+            cluster->area.h < COMPACT_HIGH)
+            continue;
         cluster->node_size = fminf(styles[i].node, floorf(cell) - NODE_GAP);
         if (!suits_command(self) || !place_across(self) || !place_rows(self)) continue;
         choose_bar_place(self);
