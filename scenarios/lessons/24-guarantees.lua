@@ -205,7 +205,7 @@ beat "Raft pays with a round trip for every write, like this `WAIT`. Redis choos
 takeaway { "One order per primary.", "It is linearizable until it crashes or is replaced.", mia, n1 }
 
 figure { "evidence",
-  { "After a plain OK, the write survives", text = "unless its primary restarts, is replaced or evicts it." },
+  { "After a plain OK, the write survives", text = "while its primary runs, keeps the slot and has memory." },
   { "After WAIT, it also survives a failover", text = "if a replica that confirmed it is elected." },
   { "In Raft, it survives every election,", text = "but no write succeeds without a majority." } }
 beat "So each guarantee has a condition. If you must never lose a write, such as a payment, don't keep it only in Redis."

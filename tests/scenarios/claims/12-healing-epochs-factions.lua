@@ -29,7 +29,7 @@ local function do_both_accept()
 end
 
 claim("*n3* has the highest epoch, %s.", function(epoch) return epoch == find("n3"):epoch() end)
-claim("asks for votes in the next epoch, %s. *n2* and *n3* record that epoch, and elect *%s*.", function(epoch, winner)
+claim("elect *%s* in the next epoch, %s.", function(winner, epoch)
   wait_until(function() return wins[1] end, "60s")
   return winner == wins[1].node and epoch == wins[1].epoch and failures[1].time <= requests[1].time
     and all_of("n2 n3", function(node) return node:current_epoch() == epoch end)
@@ -56,7 +56,7 @@ end)
 claim("so *%s* replaces its data with that of *n1*. All its orders since the link failed are lost.", function(old)
   return old == find "n4" and old:primary() == find "n1" and find("web2"):ledger().lost == #orders_of(old)
 end)
-claim("With this **fencing**, only one side serves.", function()
+claim("so only one side serves.", function()
   local began = now()
   wait_until(function() return orders_of(find "n1")[1] end, "60s")
   return all_of("n2 n3 n4", function(node) return node:status() == "dead" end) and all_of("n1 n5 n6", is_primary)

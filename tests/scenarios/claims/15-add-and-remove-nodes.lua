@@ -30,7 +30,7 @@ claim("The last slot goes to *%s*.", function(node)
 end)
 claim("Since Redis 7.2", function() return lists_with "n8" == 5 and find "n1":version() == "redis-8.6" end)
 claim("again we send FORGET", function() return lists_with "n7" >= 5 and lists_with "n8" == 0 end)
-claim("while all the others run", came_back)
+claim("that may return must be running", came_back)
 claim("a new *%s* must go", function(node) return find "n1":owner(slot_of "cart:mia") == node and lists_with "n7" == 5 end)
 
 answer("When do the others drop it?", function() return lists_with("n8", "fail") == 6 and the_cluster:states() == 7 and "On our command" end)
