@@ -29,7 +29,7 @@ local function do_both_accept()
 end
 
 claim("*n3* has the highest epoch, %s.", function(epoch) return epoch == find("n3"):epoch() end)
-claim("elect *%s* in the next epoch, %s.", function(winner, epoch)
+claim("*n3* elect *%s* in the next epoch, %s. Each of them", function(winner, epoch)
   wait_until(function() return wins[1] end, "60s")
   return winner == wins[1].node and epoch == wins[1].epoch and failures[1].time <= requests[1].time
     and all_of("n2 n3", function(node) return node:current_epoch() == epoch end)
