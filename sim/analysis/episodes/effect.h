@@ -52,6 +52,7 @@ bool reason_of_outage(const ClientEffect *self);
 bool reason_of_slowness(const ClientEffect *self);
 bool reason_of_migration(const ClientEffect *self);
 bool reason_of_interruption(const ClientEffect *self);
+bool reason_of_stalled_migration(const ClientEffect *self);
 bool reason_of_blocked_source(const ClientEffect *self);
 bool reason_of_operation(const ClientEffect *self);
 bool reason_of_waiting_operation(const ClientEffect *self);

@@ -190,12 +190,11 @@ struct Episodes {
 
     ClientParts client_parts;
     uint64_t failed;
-    Samples failures;    /* their times and clients, a few each second */
-    Samples redirects;   /* running totals, in the groups of migrations */
-    Samples resumptions; /* the times at which an owner's cluster_state became ok */
-    Samples thaws;       /* the writes at risk of a node when it resumed */
-    Samples
-        unsynced; /* replicas that were promoted without the keys of their shard, and whom they replaced */
+    Samples failures;        /* their times and clients, a few each second */
+    Samples redirects;       /* running totals, in the groups of migrations */
+    Samples resumptions;     /* the times at which an owner's cluster_state became ok */
+    Samples thaws;           /* the writes at risk of a node when it resumed */
+    Samples unsynced;        /* winners without their shard's keys, and whom they replaced */
     HostBits emptied_shards; /* the shards of those */
     Samples latencies;       /* the highest of a group so far */
 };

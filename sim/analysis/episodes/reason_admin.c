@@ -53,6 +53,24 @@ bool reason_of_interruption(const ClientEffect *self)
     return reason_say_open(self, SENTENCE_LEFT_OPEN, last->from, last->slot);
 }
 
+/* No slot has moved since an owner stopped replying (protocol.md §9.7). */
+bool reason_of_stalled_migration(const ClientEffect *self)
+{
+    const TraceState *state = self->state;
+    const RunEvent *fault = self->opener;
+    const SlotMigration *migration =
+        migrations_last(&self->episodes->facts->migrations, state->seq);
+    if ((fault->verb != VERB_FREEZE && fault->verb != VERB_POWER) || !self->out->is_harmful ||
+        !migration || migration->planned == 0 ||
+        migration_status(migration, (Moment){state->seq, self->time}) != MIGRATION_RUNNING ||
+        array_until(&migration->atomic, state->seq) > 0)
+        return false;
+    uint32_t moved = array_until(&migration->moves, state->seq);
+    SimTime last = moved > 0 ? migration->moves.items[moved - 1].time : 0;
+    return moved > 0 && last + SIM_SEC > fault->at.time && self->time > last + 2 * SIM_SEC &&
+           reason_say(self, SENTENCE_MIGRATION_STALLS, (Clause){0});
+}
+
 /* protocol.md §9.6 */
 bool reason_of_blocked_source(const ClientEffect *self)
 {

@@ -7,7 +7,8 @@
 #include "sim/base/count.h"
 #include "sim/config/rule.h"
 
-#define LATE_RECOVERY (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
+#define COMPARED_OWNERS 16U           /* a frame has no time for hundreds */
+#define LATE_RECOVERY   (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
 
 /* Is the rule switched off for the cluster, or for any node? */
 static bool is_disabled(const ClientEffect *self, Rule rule)
@@ -187,26 +188,38 @@ static bool of_survival(const ClientEffect *self)
            reason_say(self, SENTENCE_CATCHES_UP, (Clause){.who = running});
 }
 
-/* Counts those about one node that is not marked FAIL, an owner of slots if possible. */
+static uint32_t count_suspicions(const TraceState *state, NodeId node)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        count += state_belief(state, (HostId)i, node)->flags & (FLAG_PFAIL | FLAG_FAIL) &&
+                 service_claim(state, (HostId)i) != SLOTS_EMPTY;
+    return count;
+}
+
+/* Of the nodes that are not marked FAIL, the one with the most; an owner of slots if possible. */
 static bool say_suspicions(const ClientEffect *self)
 {
     const TraceState *state = self->state;
     HostId observer = effect_observer(self, HOST_NONE), subject = HOST_NONE;
-    uint32_t count = 0;
-    for (const RunEvent *event = self->opener; event <= self->last && observer != HOST_NONE;
-         event++) {
+    uint32_t count = 0, owners = 0;
+    for (const RunEvent *event = self->opener;
+         event <= self->last && observer != HOST_NONE && owners < COMPARED_OWNERS; event++) {
         NodeId node =
             event->verb == VERB_SUSPECT ? state->hosts.items[event->host].node : NODE_NONE;
         if (node >= state->nodes.count || state_belief(state, observer, node)->flags & FLAG_FAIL)
             continue;
+        if (!sides_is_voter(state_belief(state, observer, node))) {
+            if (owners == 0) subject = event->host;
+            continue;
+        }
+        uint32_t found = count_suspicions(state, node);
+        if (owners++ > 0 && found <= count) continue;
         subject = event->host;
-        if (sides_is_voter(state_belief(state, observer, node))) break;
+        count = found;
     }
     if (subject == HOST_NONE) return false;
-    for (uint32_t i = 0; i < state->hosts.count; i++)
-        count += service_claim(state, (HostId)i) != SLOTS_EMPTY &&
-                 state_belief(state, (HostId)i, state->hosts.items[subject].node)->flags &
-                     (FLAG_PFAIL | FLAG_FAIL);
+    count = count_suspicions(state, state->hosts.items[subject].node);
     CountText counted = count_text(count);
     Clause clause = reason_quorum(self);
     clause.who = hosts_one(subject);
@@ -504,6 +517,7 @@ void reason_text(const ClientEffect *self)
                                                             reason_of_blocked_source,
                                                             reason_of_waiting_operation,
                                                             reason_of_interruption,
+                                                            reason_of_stalled_migration,
                                                             of_force,
                                                             of_thaw,
                                                             reason_of_outage,

@@ -217,6 +217,10 @@ static const struct {
      "c:reshard { slots = 2000, from = c.n1, to = c.n2, background = true } wait '200ms' "
      "c.n3:kill()",
      "The tool informs every primary"},
+    {"node_timeout = '5s'",
+     "c:reshard { slots = 2000, from = c.n1, to = c.n2, background = true } wait '200ms' "
+     "c.n3:freeze() wait '4s' c.n3:thaw()",
+     "The migration stalls"},
     {"", "cut(c.n1, c.n5) wait '5s' c.n1:kill()", "The kernel of n1 retransmits"},
     {"replicas = 2", "c.n1:kill()", "the one with the most data"},
     {"profile = 'valkey-9.1'",
