@@ -301,6 +301,17 @@ static void a_loss_stays_with_the_last_holder(void)
     bench_close(&bench);
 }
 
+static void a_closed_client_port_stops_replication(void)
+{
+    Bench bench;
+    const Diagram *still =
+        open_at(&bench, SIX "firewall(c.n1, { port = 'client' }) wait '2s'", 2 * SIM_SEC);
+    const DiagramObject *stopped = diagram_find(still, OBJECT_LINK, 4, NULL),
+                        *other = diagram_find(still, OBJECT_LINK, 5, NULL);
+    CU_ASSERT(stopped && other && stopped->state != other->state);
+    bench_close(&bench);
+}
+
 static void only_the_direct_successor_is_named(void)
 {
     Bench bench;
@@ -386,6 +397,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
     CU_ADD_TEST(suite, a_loss_stays_with_the_last_holder);
+    CU_ADD_TEST(suite, a_closed_client_port_stops_replication);
     CU_ADD_TEST(suite, only_the_direct_successor_is_named);
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);

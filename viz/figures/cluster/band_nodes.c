@@ -1,6 +1,8 @@
 /* band_nodes.c -- the nodes, funnels and links of columns; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include "viz/figures/cluster/cluster.h"
+
 #include "viz/figures/cluster/figure.h"
 
 #include <math.h>
@@ -40,7 +42,7 @@ static bool is_replicating(const Bands *self, const Member *replica)
         bands_member(self, figure_host_of(model, model->hosts.items[replica->look.host].primary));
     return primary && !primary->look.is_down && !primary->is_silent && !replica->is_silent &&
            bands_process(self, replica)->repl == REPL_CONNECTED &&
-           model_reachable(model, primary->look.host, replica->look.host);
+           cluster_stream_passes(model, primary->look.host, replica->look.host);
 }
 
 /* Only a link that comes directly from the primary has a head, so that stacked replicas do not look like a chain. */

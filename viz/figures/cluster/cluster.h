@@ -283,6 +283,8 @@ bool cluster_in_focus(const Cluster *self, HostId host); /* two claimants share 
 /* The ends of a replica's link; false if none is drawn. */
 bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from, Point *to);
 bool cluster_link_is_up(const Cluster *self, HostId replica);
+/* Replication uses the client port of the primary. */
+bool cluster_stream_passes(const Model *model, HostId primary, HostId replica);
 void cluster_draw_nodes(const Cluster *self);
 
 /* --- flags.c --- */

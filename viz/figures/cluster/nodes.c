@@ -44,12 +44,19 @@ bool cluster_in_focus(const Cluster *self, HostId host)
 
 /* --- links --- */
 
+bool cluster_stream_passes(const Model *model, HostId primary, HostId replica)
+{
+    return model_reachable(model, primary, replica) &&
+           !rules_close_port(model->state.rules.items, model->state.rules.count, replica, primary,
+                             PORT_CLIENTS);
+}
+
 bool cluster_link_is_up(const Cluster *self, HostId replica)
 {
     HostId primary = cluster_primary_of(self, replica);
     return primary != HOST_NONE && cluster_process(self, replica)->repl == REPL_CONNECTED &&
            !figure_node_look(self->model, primary).is_down &&
-           model_reachable(self->model, primary, replica);
+           cluster_stream_passes(self->model, primary, replica);
 }
 
 bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from, Point *to)
