@@ -170,7 +170,7 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
         host_append_cli(out, state, host, cli);
         text_append(out, " MIGRATE ");
         append_ip(out, host_address(state, action->other));
-        text_append(out, " %u '' 0 60000 REPLACE KEYS", host_address(state, action->other)->port);
+        text_append(out, " %u '' 0 60000 KEYS", host_address(state, action->other)->port);
         break;
     case ACTION_SET_MASTERAUTH:
         host_append_cli(out, state, host, cli);

@@ -99,25 +99,48 @@ static const struct {
         "    [ -z \"$slots\" ] || query_node \"$node\" CLUSTER ADDSLOTS $(echo \"$slots\") || abort_repair\n"
         "  done\n"
         "}"},
-    /* redis-cli reads on standard input the quoting that --no-raw writes, so any key survives, and
-     * the password is in no argument list. REPLACE is right because the source serves a key for as long as it
-     * has it (protocol.md §9). */
-    [SHELL_MOVE_KEYS] = {"move_keys", NEEDS(QUERY_NODE),
+    /* The next four work on the variables of move_keys. redis-cli reads on standard input the quoting that --no-raw
+     * writes, so any key survives, and the password is in no argument list. */
+    [SHELL_LIST_KEYS] = {"list_keys", NEEDS(QUERY_NODE),
         "{\n"
+        "  keys=$(query_node \"$from\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$slot\" 1000000000) || abort_repair\n"
+        "  keys=$(printf '%s\\n' \"$keys\" | sed -n 's/^ *[0-9]*) //p'); [ -n \"$keys\" ]\n"
+        "}"},
+    [SHELL_QUERY_KEYS] = {"query_keys", NEEDS(QUERY_NODE),
+        "{\n"
+        "  printf '%s\\n' \"$keys\" | awk -v a=\"$2\" -v b=\"${3-}\" '{ print \"ASKING\"; print a, $0, b }' | query_node \"$1\" -n \"$db\" --no-raw\n"
+        "}"},
+    [SHELL_SEND_KEYS] = {"send_keys", NEEDS(QUERY_NODE),
+        "{\n"
+        "  printf '%s\\n' \"$keys\" | awk '{ printf \"%s \", $0 } NR % 100 == 0 { print \"\" } END { if (NR % 100) print \"\" }' |\n"
+        "    while read -r batch; do\n"
+        "      reply=$(printf '%s\\n' \"MIGRATE ${to%:*} ${to##*:} '' $db 60000 $1 KEYS $batch\" | query_node \"$from\" -n \"$db\" 2>&1)\n"
+        "      case $reply in *OK | *NOKEY | *BUSYKEY*) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac\n"
+        "    done || exit\n"
+        "}"},
+    /* The last ten bytes of a DUMP depend on the version of the server. */
+    [SHELL_COMPARE_KEYS] = {"compare_keys", NEEDS(QUERY_KEYS) | NEEDS(ASK_OPERATOR),
+        "{\n"
+        "  digests=$(for node in \"$from\" \"$to\"; do\n"
+        "    query_keys \"$node\" \"EVAL \\\"return redis.sha1hex(redis.call('DUMP', KEYS[1]):sub(1, -11) .. redis.call('EXPIRETIME', KEYS[1])) .. KEYS[1]\\\" 1\" |\n"
+        "      awk -v count=\"$(printf '%s\\n' \"$keys\" | wc -l)\" '/^\"/ { print; n++ } END { exit n != count + 0 }' || exit\n"
+        "  done) || abort_repair \"cannot compare the keys that both $from and $to have\"\n"
+        "  differing=$(printf '%s\\n' \"$digests\" | awk '{ key = substr($0, 42) } key in seen && seen[key] != $0 { print \"    \\\"\" key } { seen[key] = $0 }')\n"
+        "  [ -n \"$differing\" ] || return 0; printf '%s\\n' \"$differing\" | head\n"
+        "  ask_operator \"Keys of slot $slot differ on $from and $to ($(printf '%s\\n' \"$differing\" | grep -c .) in all). Clients read them on $1, but the values on $2 can be newer, and will be lost\"\n"
+        "}"},
+    /* MIGRATE leaves behind the keys that the target already has. The source serves those, but its values can be the
+     * older ones, as after a restart from a snapshot. Until they have moved, no client can write them on the target. */
+    [SHELL_MOVE_KEYS] = {"move_keys", NEEDS(LIST_KEYS) | NEEDS(SEND_KEYS) | NEEDS(COMPARE_KEYS),
+        "{\n"
+        "  slot=$1 from=$2 to=$3\n"
         "  auth=$(printf %s \"${VALKEYCLI_AUTH-${REDISCLI_AUTH-}}\" | sed 's/[\"\\\\]/\\\\&/g')\n"
-        "  [ -z \"$auth\" ] || auth=\"AUTH2 $(query_node \"$2\" --csv ACL WHOAMI) \\\"$auth\\\"\" || abort_repair\n"
-        "  info=$(query_node \"$2\" INFO keyspace) || abort_repair\n"
+        "  [ -z \"$auth\" ] || auth=\"AUTH2 $(query_node \"$from\" --csv ACL WHOAMI) \\\"$auth\\\"\" || abort_repair\n"
+        "  info=$(query_node \"$from\" INFO keyspace) || abort_repair\n"
         "  for db in 0 $(echo \"$info\" | sed -n 's/^db\\([1-9][0-9]*\\):.*/\\1/p'); do\n"
-        "    while :; do\n"
-        "      keys=$(query_node \"$2\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$1\" 100) || abort_repair\n"
-        "      keys=$(printf '%s\\n' \"$keys\" | sed -n 's/^ *[0-9]*)//p' | tr -d '\\n')\n"
-        "      [ -n \"$keys\" ] || break\n"
-        "      reply=$(printf '%s\\n' \"MIGRATE ${3%:*} ${3##*:} '' $db 60000 REPLACE $auth KEYS$keys\" |\n"
-        "        query_node \"$2\" -n \"$db\" 2>&1)\n"
-        "      case $reply in *OK | *NOKEY) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac\n"
-        "    done\n"
-        "    [ \"$(query_node \"$2\" -n \"$db\" CLUSTER COUNTKEYSINSLOT \"$1\")\" = 0 ] ||\n"
-        "      abort_repair \"$2 still has keys\"\n"
+        "    list_keys && send_keys \"$auth\" && list_keys || continue\n"
+        "    compare_keys \"$from\" \"$to\"; send_keys \"REPLACE $auth\"\n"
+        "    if list_keys; then abort_repair \"$from still has keys of slot $slot\"; fi\n"
         "  done\n"
         "}"},
 };

@@ -25,6 +25,10 @@ typedef enum ShellFunction {
     SHELL_COUNT_KEYS,     /* NODE FIRST LAST: prints how many it has at most in these slots */
     SHELL_CHECK_STRANDED, /* FIRST LAST NODE...: asks if one has keys in these slots */
     SHELL_CLAIM_HIDDEN,   /* FIRST LAST NODE...: each takes the slots in which it hides keys */
+    SHELL_LIST_KEYS,
+    SHELL_QUERY_KEYS,
+    SHELL_SEND_KEYS,
+    SHELL_COMPARE_KEYS,
     SHELL_MOVE_KEYS,      /* SLOT SOURCE TARGET: aborts unless the source ends without keys in it */
     SHELL_FUNCTION_COUNT
 } ShellFunction;
