@@ -104,7 +104,7 @@ static void write_outline(const Sim *sim, const Diagnosis *diagnosis, Text *out)
     Outline outline = {0};
     for (uint32_t i = 0; i < count; i++) names[i] = sim_host_name(sim, (HostId)i);
     outline_write_state(&outline, diagnosis, names);
-    outline_write_repairs(&outline, diagnosis, REPAIRS_AS_COMMANDS);
+    outline_write_repairs(&outline, diagnosis, REPAIRS_FOR_MESSAGE);
     for (uint32_t i = 0; i < outline.count; i++) {
         const OutlineLine *line = &outline.items[i];
         text_append(out, "%s%s%s", i > 0 ? "\n" : "", line->margin, text_chars(&line->text));

@@ -172,6 +172,12 @@ ReplPoint repl_point(const Repl *repl)
     return (ReplPoint){repl->cached, repl->cached_id, repl->cached_offset, repl->database};
 }
 
+ReplPoint repl_previous_point(const Repl *repl)
+{
+    if (repl_no_id(&repl->id2)) return (ReplPoint){0};
+    return (ReplPoint){true, repl->id2, repl->id2_end - 1, repl->database};
+}
+
 void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_primary, NodeEnv *env)
 {
     SIM_ASSERT(repl->primary == NODE_NONE && !repl->has_backlog);

@@ -124,6 +124,8 @@ Repl *repl_create(const NodeConfig *config, HostId host, AddrId addr, Keyspace *
 void repl_destroy(Repl *repl, Mem *mem);
 /* What an RDB written now says; nothing in a server that is in no chain of replication. */
 ReplPoint repl_point(const Repl *repl);
+/* Where the history before the present one ended (master_replid2); not known if there is none. */
+ReplPoint repl_previous_point(const Repl *repl);
 /* The process has loaded its RDB (loadDataFromDisk): a replica may go on from that moment; to a
  * primary its history is the one before the present one (ID2). */
 void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_primary, NodeEnv *env);

@@ -2,8 +2,12 @@
 #include "sim/world/branch.h"
 
 #include "sim/rdb/image.h"
+#include "sim/rdb/rdb.h"
+#include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"
 #include "sim/world/world.h"
+
+#include <string.h>
 
 void sim_mark_branch(Sim *sim)
 {
@@ -50,6 +54,34 @@ void sim_mark_saved_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
             mark_database(keys, mem, out);
         keyspace_destroy(saved);
     }
+}
+
+static bool have_same_value(const Key *first, const Key *second)
+{
+    ByteWriter dumps[2] = {0};
+    rdb_dump(&first->value, RDB_VERSION_REDIS, &dumps[0]);
+    rdb_dump(&second->value, RDB_VERSION_REDIS, &dumps[1]);
+    bool is_same = dumps[0].size == dumps[1].size &&
+                   memcmp(dumps[0].bytes, dumps[1].bytes, dumps[0].size) == 0;
+    bytes_deinit(&dumps[0]);
+    bytes_deinit(&dumps[1]);
+    return is_same;
+}
+
+uint32_t sim_count_differing_keys(const Sim *sim, HostId first, HostId second, uint16_t slot)
+{
+    const Keyspace *others = sim->hosts.items[second].keys;
+    uint32_t count = 0;
+    for (const Keyspace *keys = sim->hosts.items[first].keys; keys && others;
+         keys = keyspace_next_database(keys)) {
+        const Keyspace *database = keyspace_find_database(others, keyspace_number(keys));
+        for (const Key *key = keyspace_first_of_slot(keys, slot); key && database;
+             key = key->slot_next) {
+            const Key *other = keyspace_find(database, (Slice){key->name, key->size});
+            count += other && !have_same_value(key, other);
+        }
+    }
+    return count;
 }
 
 const char *sim_data_file(const Sim *sim, HostId number)

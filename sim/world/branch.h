@@ -22,6 +22,8 @@ void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
 /* Appends the keys that a node without a process would load. Simplified: an append-only file has
  * the keys that the last process held. */
 void sim_mark_saved_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
+/* How many keys of the slot have different values on two nodes. */
+uint32_t sim_count_differing_keys(const Sim *sim, HostId first, HostId second, uint16_t slot);
 /* The file that the node would load them from: "aof", "rdb" or NULL. */
 const char *sim_data_file(const Sim *sim, HostId host);
 bool sim_is_key_saved(const Sim *sim, HostId host, Slice name); /* in database 0 */

@@ -18,6 +18,9 @@ static void read_process(const Sim *sim, const Host *host, HostDetails *details)
     repl_facts(host->repl, &details->replication);
     details->replication.slot_keys = NULL;
     details->primary_addr = repl_primary_addr(host->repl);
+    details->keys = host->keys ? keyspace_total_count(host->keys) : 0;
+    details->point = repl_point(host->repl);
+    details->previous_point = repl_previous_point(host->repl);
     details->minority_ms = host->node->minority_ms;
 }
 

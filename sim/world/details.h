@@ -4,6 +4,7 @@
 #define WORLD_DETAILS_H
 
 #include "sim/cluster/effect.h"
+#include "sim/repl/repl.h"
 #include "sim/server/condition.h"
 #include "sim/world/sim.h"
 
@@ -18,10 +19,13 @@ typedef struct HostDetails {
 
     /* Of a process: */
     ServerCondition server;
-    SimSpan busy_for;      /* until the command that it executes is done */
-    NodeFacts replication; /* only the fields about the link to its primary */
-    AddrId primary_addr;   /* where it connects for replication; ADDR_NONE: not known */
-    NodeMs minority_ms;    /* when it last missed the majority; 0: never */
+    SimSpan busy_for;         /* until the command that it executes is done */
+    NodeFacts replication;    /* only the fields about the link to its primary */
+    AddrId primary_addr;      /* where it connects for replication; ADDR_NONE: not known */
+    NodeMs minority_ms;       /* when it last missed the majority; 0: never */
+    uint32_t keys;            /* in all databases */
+    ReplPoint point;          /* how far its data has followed a replication stream */
+    ReplPoint previous_point; /* the same for the stream before its promotion or restart */
     /* Its keys, if its primary has restarted empty since it last synchronized. */
     uint32_t unique_keys;
 } HostDetails;

@@ -21,12 +21,14 @@ END
 wants 1 explain down.lua --json down.json
 cp out down.txt
 for line in '^At 6.000 s, the cluster is down' 'Every request fails' 'too-few-voters (n1, n2)' 'protocol §5.9' \
-    'will not recover by itself' '^ *with_options redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER || abort_repair$' 'Tested: it takes' 'This loses .* keys'; do
+    'will not recover by itself' '^ *find("n5"):admin("CLUSTER FAILOVER TAKEOVER")$' 'Tested: it takes' 'This loses .* keys'; do
     holds "the text lacks $line" grep -q "$line" out
 done
 json_holds down.json "d['format'] == 'slotscope-diagnosis' and d['time_s'] == 6 and not d['healthy'] and len(c['nodes']) == 6"
 json_holds down.json "c['impact'] == 'down' and c['outlook'] == 'stays' and c['quorum'] == {'needed': 2, 'able': ['n3'], 'unable': ['n1', 'n2']}"
 json_holds down.json "c['causes'][0]['id'] == 'too-few-voters' and c['causes'][0]['nodes'] == ['n1', 'n2'] and '*' not in c['clients']"
+holds "a scenario gets commands for real servers" test "$(grep -c redis-cli down.txt)" = 0
+json_holds down.json "'show_command redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER || abort_repair' in c['repairs'][0]['script']"
 json_holds down.json "all(r['tested'] and r['takes_s'] > 0 for r in c['repairs'])"
 
 # The Lua of the first repair works when it is added to the scenario.
@@ -34,6 +36,24 @@ cp down.lua repaired.lua
 python3 -c "import json; print(*(s['lua'] for s in json.load(open('down.json'))['clusters'][0]['repairs'][0]['steps']), 'wait \"20s\"')" >>repaired.lua
 wants 1 explain repaired.lua --json -
 json_holds out "c['impact'] == 'none' and c['needs_repair']"
+{ cat down.lua; sed -n '/^What would help/,/^  2\. /s/^       //p' down.txt; echo 'wait "20s"'; } >repaired.lua
+wants 1 explain repaired.lua --json -
+json_holds out "c['impact'] == 'none' and c['needs_repair']"
+
+# A migration would overwrite a newer value, which a count of keys does not show.
+cat >snapshot.lua <<'END'
+local c = cluster { primaries = 3, replicas = 0, node_timeout = "5s", formed = true }
+c.n1:admin "MSET {06S}a old {06S}b old {06S}c old"
+c.n1:admin "SAVE"
+c.n2:setslot(0, "importing", c.n1) c.n1:setslot(0, "migrating", c.n2)
+c.n1:migrate(c.n2, "{06S}a", "{06S}b")
+local target = c.n2:connect()
+target:call "ASKING" target:call "SET {06S}a newer"
+c.n1:kill() c.n1:restart()
+wait "4s"
+END
+wants 1 explain snapshot.lua --json -
+json_holds out "any('Finish' in r['title'] and 'value of 1 key, which may be the newer' in r['loss'] for r in c['repairs'])"
 
 wants 0 explain down.lua --at 1s
 holds "a healthy cluster is not called so" grep -q '^At 1.000 s, the cluster is healthy' out
@@ -52,7 +72,7 @@ c.n1:kill()
 wait "5s"
 END
 wants 1 explain promoted.lua --json -
-json_holds out "any('n5, then cancel' in r['title'] and 'check_stranded 0 0 10.0.0.2:6379 10.0.0.3:6379\n' in r['script'] for r in c['repairs'])"
+json_holds out "any('n5, then cancel' in r['title'] and 'check_stranded none 0 0' in r['script'] for r in c['repairs'])"
 
 # A replica behind a silent link is too old only until repl-timeout (protocol §6.2).
 cat >silent.lua <<'END'
@@ -78,7 +98,7 @@ c.n2:admin("CLUSTER SETSLOT 0 IMPORTING " .. c.n1:admin "CLUSTER MYID")
 wait "5s"
 END
 wants 1 explain cut.lua --json -
-json_holds out "any('\n\n  check_cut_copy 10.0.0.1:6379 10.0.0.5:6379\n' in r['script'] for r in c['repairs'])"
+json_holds out "any(0 < r['script'].find('check_cut_copy 10.0.0.1:6379 10.0.0.5:6379') < r['script'].find('Step 1 of') for r in c['repairs'])"
 
 # A trace that is reproduced gives the same result, at any level. An old one has untested repairs.
 for level in 0 2; do

@@ -78,7 +78,7 @@ says '1\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. The co
 says '2\. Bring back 10.1.0.3:6379 .* copies it and loses its 70 keys'
 replica_info 10.1.0.6:7000 1 0 >info.txt
 wants 1 explain failed.txt info.txt
-says '1\. Bring back' '2\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. 10.1.0.6:7000 is empty'
+says '1\. Bring back' '2\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. [^ ]* will copy 10.1.0.6:7000, which is empty'
 { cat failed.txt; echo "$(id 1) 10.1.0.7:6379@16379 slave $(id c) 0 1700000100000 3 connected"; } >two.txt
 while read -r first_offset first_keys second_offset second_keys chosen; do
     { replica_info 10.1.0.6:7000 "$first_offset" "$first_keys"; replica_info 10.1.0.7:6379 "$second_offset" "$second_keys"; } >info.txt
@@ -199,7 +199,7 @@ says 'redis-cli -h 10.1.0.6 -p 7000 CLUSTER'
 # The repairs of a run with TLS have the option, too.
 sed '6s/slave/slave,nofailover/' tls.txt >stuck.txt
 wants 0 twin stuck.txt -o stuck.lua
-wants 1 explain stuck.lua --at 5
+wants 1 explain stuck.lua --at 5 --json -
 says 'redis-cli --tls -h 10.1.0.6 -p 7000 '
 
 # The value of an unknown option can be a password.

@@ -92,10 +92,11 @@ void list_explanation_outline(const ListDiagnosis *lists, Outline *outline)
     add_verdict(lists, outline);
     outline_write_state(outline, &lists->diagnosis, names.items);
     add_collection(&lists->collection, outline);
-    outline_write_repairs(outline, &lists->diagnosis, REPAIRS_AS_SCRIPTS);
+    outline_write_repairs(outline, &lists->diagnosis, REPAIRS_FOR_SERVERS);
     add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, outline);
     add_section("Risks", &lists->risks, UINT32_MAX, outline);
     add_section("What was assumed", &lists->limits, UINT32_MAX, outline);
+    outline_write_scripts(outline, &lists->diagnosis);
     array_deinit(NULL, &names);
 }
 

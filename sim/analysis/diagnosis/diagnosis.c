@@ -2,7 +2,7 @@
  * applies the rules of the protocol to it, and findings.h puts the result into words. */
 #include "sim/analysis/diagnosis/diagnosis.h"
 
-#include "sim/analysis/diagnosis/findings.h"
+#include "sim/analysis/diagnosis/shard_copies.h"
 
 static const struct {
     const char *id, *rule;
@@ -46,6 +46,7 @@ static void repair_deinit(Repair *repair)
     array_deinit(NULL, &repair->steps);
     text_deinit(&repair->title);
     text_deinit(&repair->commands);
+    text_deinit(&repair->lua);
     text_deinit(&repair->script);
     text_deinit(&repair->loss);
     text_deinit(&repair->warning);
@@ -101,6 +102,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
         find_delays(&findings);
         if (survey->facts->lists) find_unexplained_disagreement(&findings);
         find_defects(&findings);
+        shard_copies_warn(&findings);
         summarize(&findings);
     }
     findings_sort(&findings);

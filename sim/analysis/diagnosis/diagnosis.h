@@ -78,8 +78,9 @@ typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
     Text commands; /* of the steps, with the pauses between them */
+    Text lua;      /* the same as lines of a scenario; empty for a real cluster */
     Text script;   /* for a shell: the steps with their checks, which stops at the first failure */
-    bool calls_redis; /* so the script needs the operator's credentials */
+    bool calls_redis; /* the script does, so it needs the operator's credentials */
     bool is_tested;   /* it has worked on a branch of the run */
     bool had_keys;    /* without keys, that branch proves nothing about loss */
     SimSpan takes;    /* on that branch */

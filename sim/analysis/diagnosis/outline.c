@@ -6,9 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAMES_MAX 8 /* of one cause; the others are counted */
-#define MARGIN    "  "
-#define IN_ITEM   "     "
+#define NAMES_MAX    8  /* of one cause; the others are counted */
+#define COMMANDS_MAX 16 /* lines of one repair for real servers; its script has all */
+#define MARGIN       "  "
+#define IN_ITEM      "     "
 
 const char *impact_id(Impact impact)
 {
@@ -62,7 +63,25 @@ static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
         text_append(details, " See " DEFECTS_PAGE "#%s.", defect_id(cause->defect));
 }
 
-/* The risks stand before the script, so that they are read first. */
+static bool has_script(const Repair *repair)
+{
+    return text_chars(&repair->script)[0] == '(';
+}
+
+static void add_steps(Outline *outline, const Repair *repair, RepairForm form)
+{
+    uint32_t first = outline->count;
+    outline_add_commands(outline, IN_ITEM MARGIN,
+                         form == REPAIRS_FOR_SCENARIO ? &repair->lua : &repair->commands);
+    uint32_t count = outline->count - first;
+    if (form != REPAIRS_FOR_SERVERS || !has_script(repair) || count <= COMMANDS_MAX) return;
+    while (outline->count >= first + COMMANDS_MAX)
+        text_deinit(&outline->items[--outline->count].text);
+    text_append(add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, ""), "# and %u more lines",
+                count - COMMANDS_MAX + 1);
+}
+
+/* The risks stand before the commands, so that they are read first. */
 static void add_repair(Outline *outline, uint32_t index, const Repair *repair, RepairForm form)
 {
     add_item(outline, index, &repair->title);
@@ -76,8 +95,7 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair, R
                                     : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
-    outline_add_commands(outline, IN_ITEM MARGIN,
-                         form == REPAIRS_AS_SCRIPTS ? &repair->script : &repair->commands);
+    add_steps(outline, repair, form);
 }
 
 void outline_add_commands(Outline *outline, const char *margin, const Text *lines)
@@ -92,13 +110,16 @@ void outline_add_commands(Outline *outline, const char *margin, const Text *line
 static void add_usage(Outline *outline, const Diagnosis *diagnosis, RepairForm form)
 {
     static const char *const usage[] = {
-        [REPAIRS_AS_SCRIPTS] =
-            "Paste a whole block, from `(` to `)`. It checks the live cluster, and stops at the "
-            "first failure. Before that, export `REDISCLI_AUTH` for a password, and `CLI_OPTIONS` "
-            "for options such as `--user` or `--cacert`.",
-        [REPAIRS_AS_COMMANDS] = "For real servers, use the scripts of `slotscope explain`."};
+        [REPAIRS_FOR_SERVERS] =
+            "These commands show what a repair does, but they check nothing. "
+            "To carry it out, run its checked script from the end of this output.",
+        [REPAIRS_FOR_SCENARIO] = "Add the lines of a repair to the scenario, at this moment.",
+        [REPAIRS_FOR_MESSAGE] = "For real servers, use the scripts of `slotscope explain`."};
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
-        if (!diagnosis->repairs.items[i].calls_redis) continue;
+        const Repair *repair = &diagnosis->repairs.items[i];
+        if (form == REPAIRS_FOR_SERVERS && !has_script(repair)) continue;
+        if (form == REPAIRS_FOR_MESSAGE && !strstr(text_chars(&repair->commands), "-cli "))
+            continue;
         add_line(outline, OUTLINE_PROSE, MARGIN, usage[form]);
         return;
     }
@@ -130,10 +151,26 @@ void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis, RepairF
         add_repair(outline, i, &diagnosis->repairs.items[i], form);
 }
 
+void outline_write_scripts(Outline *outline, const Diagnosis *diagnosis)
+{
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+        const Repair *repair = &diagnosis->repairs.items[i];
+        if (!has_script(repair)) continue;
+        text_append(add_line(outline, OUTLINE_HEADING, "", ""), "Checked script for repair %u",
+                    i + 1);
+        Text *usage = add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&repair->title));
+        text_append(usage, ". Paste the whole block, from `(` to `)`.");
+        if (repair->calls_redis)
+            text_append(usage, " Before that, export `REDISCLI_AUTH` for a password, and "
+                               "`CLI_OPTIONS` for options such as `--user` or `--cacert`.");
+        outline_add_commands(outline, MARGIN, &repair->script);
+    }
+}
+
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
 {
     outline_write_state(outline, diagnosis, names);
-    outline_write_repairs(outline, diagnosis, REPAIRS_AS_SCRIPTS);
+    outline_write_repairs(outline, diagnosis, REPAIRS_FOR_SCENARIO);
 }
 
 void outline_deinit(Outline *outline)

@@ -17,16 +17,20 @@ typedef struct OutlineLine {
 } OutlineLine;
 typedef ARRAY_OF(OutlineLine) Outline;
 
+/* How the steps of a repair are shown. */
 typedef enum RepairForm {
-    REPAIRS_AS_SCRIPTS,
-    REPAIRS_AS_COMMANDS /* short enough for a message of a scenario */
+    REPAIRS_FOR_SERVERS,  /* as commands; outline_write_scripts follows */
+    REPAIRS_FOR_SCENARIO, /* as Lua */
+    REPAIRS_FOR_MESSAGE   /* as commands, in a message of a scenario */
 } RepairForm;
 
-/* Appends the lines of the diagnosis. `names` has the name of each host. */
+/* Appends the lines of the diagnosis of a run. `names` has the name of each host. */
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
 /* Its two parts. */
 void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
 void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis, RepairForm form);
+/* The checked script of each repair that has one. */
+void outline_write_scripts(Outline *outline, const Diagnosis *diagnosis);
 void outline_add_commands(Outline *outline, const char *margin, const Text *lines);
 void outline_deinit(Outline *outline);
 

@@ -10,7 +10,8 @@
  *                      owners of slots, repair_open_slots.c for migrations
  *   repair_steps.c     an action as Lua, and on a branch; repair_commands.c as a command
  *   repair_script.c    a plan as a shell script (repair_shell.c), with the checks of repair_checks.c
- *                      and repair_slot_checks.c
+ *                      and repair_slot_checks.c; repair_slot_loops.c for its loops over open slots
+ *   repair_overwrites.c  the copies of data that a plan replaces
  *   repair_trial.c     runs a branch within a budget, and sends requests to it
  *   repair_loss.c      the keys and acknowledged writes that a branch has lost
  *   repair_risks.c     the data that a plan risks, whatever keys the run has */
@@ -42,17 +43,31 @@ typedef enum ActionKind {
     ACTION_CALL,          /* line; other: the node that MEET names; number: the open slot */
     ACTION_FIX_COVERAGE,  /* --cluster fix; of node lists only */
     ACTION_ADD_REPLICA,   /* --cluster add-node; other: the primary; of node lists only */
+    ACTION_FIND_ADDRESS,  /* and send MEET from `other`; of node lists only */
     ACTION_MIGRATE_KEYS,  /* number: the slot; other: the target */
     ACTION_SET_MASTERAUTH /* other: the primary */
 } ActionKind;
+
+/* What an action does for the open slot in its `number`. */
+typedef enum SlotStep {
+    SLOT_STEP_NONE,       /* the action is not about an open slot */
+    SLOT_STEP_CORRECTION, /* names the owner at a node that imports the slot */
+    SLOT_STEP_PLAIN,
+    SLOT_STEP_GATHERING, /* moves stray keys; a script finds these by itself */
+    SLOT_STEP_RELEASE,   /* closes the slot at a node whose stray keys have moved */
+    SLOT_STEP_HANDOVER,  /* takes the slot from `other` */
+    SLOT_STEP_ABANDON    /* closes the slot, and leaves stray keys where they are */
+} SlotStep;
+
+#define SLOT_OF_LOOP SLOT_COUNT /* in place of a slot: the variable of a loop in a shell */
 
 typedef struct Action {
     ActionKind kind;
     HostId host, other;
     uint32_t number;
     char line[128];
-    bool is_handover; /* the call takes the open slot from `other` */
-    SimSpan after;    /* since the start of the repair */
+    SlotStep slot_step;
+    SimSpan after; /* since the start of the repair */
 } Action;
 
 /* In ascending order of risk. */
@@ -114,6 +129,7 @@ typedef struct Trial {
     uint64_t stop_event;  /* the clients of the run stop at this event; 0: they have stopped */
     bool is_used;
     uint64_t restarted_owners[BITSET_WORDS_HOSTS]; /* as in Outcome */
+    uint32_t overwritten;                          /* differing values that MIGRATE has replaced */
 } Trial;
 
 /* False, and nothing is opened, if the run is too large to be copied and simulated quickly. */
@@ -138,6 +154,8 @@ bool trial_would_serve(Trial *trial);
 /* repair_steps.c */
 bool action_perform(Trial *trial, const Action *action); /* false: it has failed */
 RepairStep action_step(const Action *action, const Facts *facts);
+/* One statement, for a scenario that waits for each step. */
+void action_append_lua(Text *out, const Action *action, const TraceState *state);
 
 /* repair_commands.c */
 typedef struct Endpoint {
@@ -151,6 +169,8 @@ bool action_sends(const Action *action, const char *command); /* "CLUSTER MEET" 
 bool action_needs_tls(const Action *action, const Facts *facts);
 /* As an operator types it, without any check. */
 void action_append_command(Text *out, const Action *action, const Facts *facts);
+/* The same, but a command that would strand or delete keys of its slot runs only if they have moved. */
+void action_append_guarded_command(Text *out, const Action *action, const Facts *facts);
 
 /* repair_risks.c */
 typedef struct Outcome {      /* of a plan: measured on a branch, or predicted */
@@ -189,7 +209,7 @@ typedef struct Holdings {
 } Holdings;
 
 typedef struct Loss {
-    uint32_t keys, writes;
+    uint32_t keys, writes, overwritten;
     uint64_t owners; /* loss_owners when they were counted */
     /* The primary whose restart explains all lost keys, and a replica of it; HOST_NONE. */
     HostId restarted, replica;
@@ -227,8 +247,6 @@ void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool 
 
 /* repair_script.c */
 void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair); /* and its script */
-/* The node is a replica that is separated from its running primary, and may copy it after the plan. */
-bool plan_reconnects(const Plan *plan, const Survey *survey, NodeId replica);
 
 /* repair_run.c */
 typedef struct Search {

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/repair_checks.h"
 
 #include "sim/analysis/diagnosis/lists.h"
+#include "sim/base/quote.h"
 
 #include <string.h>
 
@@ -19,21 +20,20 @@ const char *checks_id_of(const RepairScript *script, NodeId node)
     return script->survey->facts->state.nodes.items[node].id;
 }
 
-/* The node whose ID ends the command. */
-static NodeId operand_of(const RepairScript *script, const Action *action)
-{
-    const char *id = strrchr(action->line, ' ') + 1;
-    NodeId node = 0;
-    while (node < script->survey->node_count &&
-           strncmp(checks_id_of(script, node), id, NODE_ID_SIZE) != 0)
-        node++;
-    return node < script->survey->node_count ? node : NODE_NONE;
-}
-
 bool checks_answers(const RepairScript *script, NodeId node)
 {
     const Member *member = &script->survey->nodes[node];
     return member->runs || (!member->is_replaced && bitset_has(script->started, member->host));
+}
+
+void checks_append_sentence(Text *out, const char *sentence)
+{
+    Text plain = {0};
+    for (const char *at = sentence; *at != '\0'; at++) {
+        if (*at != '*' && *at != '`' && strcmp(at, ".") != 0) text_append_bytes(&plain, at, 1);
+    }
+    quote_shell_keeping(out, slice_of(text_chars(&plain)), NAME_MARK);
+    text_deinit(&plain);
 }
 
 static Text *wait_for_line(RepairScript *script, HostId host)
@@ -49,10 +49,12 @@ static void wait_until_slotless(RepairScript *script, HostId observer, NodeId no
                 checks_id_of(script, node));
 }
 
-/* The line is left open for an alternative to the command's success. */
+/* The line is left open for an alternative to the command's success. A password is not shown. */
 static Text *begin_command(RepairScript *script, const Action *action)
 {
-    Text *out = shell_call(&script->shell, SHELL_WITH_OPTIONS);
+    Text *out =
+        shell_call(&script->shell,
+                   action->kind == ACTION_SET_MASTERAUTH ? SHELL_WITH_OPTIONS : SHELL_SHOW_COMMAND);
     action_append_command(out, action, script->survey->facts);
     return out;
 }
@@ -62,8 +64,7 @@ void checks_write_command(RepairScript *script, const Action *action)
     text_append(begin_command(script, action), " || abort_repair");
 }
 
-/* The command also fails if the node has taken this role by itself, which is as good. */
-static void write_command_unless(RepairScript *script, const Action *action, const char *role)
+void checks_write_command_unless(RepairScript *script, const Action *action, const char *role)
 {
     text_append(begin_command(script, action), " ||");
     text_append(shell_line(&script->shell), "  %s %s myself,%s || abort_repair",
@@ -72,6 +73,12 @@ static void write_command_unless(RepairScript *script, const Action *action, con
 
 /* --- preconditions that several commands share --- */
 
+static void announce_checks(RepairScript *script)
+{
+    if (script->shell.body.size == 0)
+        text_append(shell_line(&script->shell), "echo 'Checking the nodes before any change'");
+}
+
 /* It has the ID, the role and the slots that the diagnosis is based on. */
 static void check_unchanged(RepairScript *script, HostId host)
 {
@@ -79,6 +86,7 @@ static void check_unchanged(RepairScript *script, HostId host)
     if (node == NODE_NONE || bitset_has(script->identified, host)) return;
     const Member *member = &script->survey->nodes[node];
     if (!member->runs || !member->has_process) return;
+    announce_checks(script);
     Text ranges = {0}, *out = shell_call(&script->shell, SHELL_CHECK_NODE);
     bitset_add(script->identified, host);
     text_append(out, "%s '^%.8s.*myself,%s", HOST(script, host), checks_id_of(script, node),
@@ -99,6 +107,10 @@ void checks_identify(RepairScript *script, HostId host)
     bitset_add(script->identified, host);
     text_append(wait_for_line(script, host), "'^%.8s.*myself'",
                 checks_id_of(script, checks_node_at(script, host)));
+    if (!bitset_has(script->started, host)) return;
+    /* PING fails until the node has loaded its data. */
+    Text *out = shell_call(&script->shell, SHELL_WAIT_FOR);
+    text_append(out, "%s %s PING", shell_use(&script->shell, SHELL_QUERY_NODE), HOST(script, host));
 }
 
 void checks_confirm_down(RepairScript *script, NodeId node, HostId observer)
@@ -122,36 +134,80 @@ void checks_confirm_down(RepairScript *script, NodeId node, HostId observer)
     }
 }
 
-static void check_copy(RepairScript *script, NodeId kept, NodeId erased)
+/* --- copies of data --- */
+
+static void ask_about_loss(RepairScript *script, const Overwrite *overwrite)
 {
-    text_append(shell_call(&script->shell, SHELL_CHECK_COPY), "%s %s", AT(script, kept),
-                AT(script, erased));
+    Text sentence = {0};
+    overwrites_append_loss(script->survey, overwrite, &sentence);
+    checks_append_sentence(shell_call(&script->shell, SHELL_ASK_OPERATOR), text_chars(&sentence));
+    text_deinit(&sentence);
 }
 
-Text *checks_ask_if_none(RepairScript *script, ShellFunction function, HostId host,
-                         const char *arguments)
+/* The erased copy is that of a primary which this step replaces, or of a node that it brings back. Nothing can show that
+ * a successor has received all writes of a primary. */
+static void check_absent_copy(RepairScript *script, const Overwrite *overwrite)
 {
-    text_append(shell_line(&script->shell), "keys=$(%s %s %s) || abort_repair",
-                shell_use(&script->shell, function), HOST(script, host), arguments);
-    text_append(shell_line(&script->shell), "[ \"$keys\" -gt 0 ] || %s ",
-                shell_use(&script->shell, SHELL_ASK_OPERATOR));
-    return &script->shell.body;
+    CopyComparison copies = overwrite->copies;
+    const Member *erased = &script->survey->nodes[copies.erased];
+    bool is_promotion = overwrite->action->host != erased->host;
+    bool is_behind = copies.verdict == COPY_DISCONNECTED || copies.verdict == COPY_SMALLER ||
+                     copies.verdict == COPY_DIVERGED;
+    if (is_promotion ? is_behind : erased->is_primary && copies.verdict != COPY_CONTAINED) {
+        ask_about_loss(script, overwrite);
+    } else if (is_promotion) {
+        text_append(shell_call(&script->shell, SHELL_CHECK_PROMOTION), "%s",
+                    AT(script, copies.kept));
+    } else if (!erased->is_primary) {
+        Text *out = shell_call(&script->shell, SHELL_CHECK_RETURN);
+        text_append(out, "%s ", AT(script, copies.kept));
+        checks_append_sentence(out, NAME(script->survey, copies.erased));
+        text_append(out, " %.8s", checks_id_of(script, copies.erased));
+    }
+}
+
+static void check_overwrite(RepairScript *script, const Overwrite *overwrite)
+{
+    CopyComparison copies = overwrite->copies;
+    bool has_kept = checks_answers(script, copies.kept),
+         has_erased = checks_answers(script, copies.erased);
+    if (copies.verdict == COPY_OF_STRANGER || overwrite->action->slot_step != SLOT_STEP_NONE) {
+        ask_about_loss(script, overwrite);
+        return;
+    }
+    if (has_kept) checks_identify(script, script->survey->nodes[copies.kept].host);
+    if (has_erased) checks_identify(script, script->survey->nodes[copies.erased].host);
+    if (!has_erased) {
+        check_absent_copy(script, overwrite);
+    } else if (has_kept) {
+        text_append(shell_call(&script->shell, SHELL_CHECK_COPY), "%s %s", AT(script, copies.kept),
+                    AT(script, copies.erased));
+    } else {
+        Text sentence = {0}, *out = shell_call(&script->shell, SHELL_CHECK_REPLICA);
+        text_append(out, "%s ", AT(script, copies.erased));
+        text_append(&sentence,
+                    "If %s restarts without its data, its replicas copy it and lose theirs, so "
+                    "back them up first",
+                    NAME(script->survey, copies.kept));
+        checks_append_sentence(out, text_chars(&sentence));
+        text_deinit(&sentence);
+    }
+}
+
+void checks_write_overwrites(RepairScript *script, const Action *action)
+{
+    for (uint32_t i = 0; i < script->overwrites.count; i++) {
+        if (script->overwrites.items[i].action == action)
+            check_overwrite(script, &script->overwrites.items[i]);
+    }
 }
 
 /* --- roles and membership --- */
 
-/* Every other node of the shard will replace its keys with those of the replica (protocol.md §6.10). */
-static void check_shard(RepairScript *script, HostId host, NodeId primary)
+static void confirm_shard_down(RepairScript *script, HostId host, NodeId primary)
 {
-    NodeId replica = checks_node_at(script, host);
     checks_confirm_down(script, primary, host);
-    if (checks_answers(script, primary)) check_copy(script, replica, primary);
-    for (EACH_REPLICA(other, script->survey, primary)) {
-        checks_confirm_down(script, other, host);
-        if (other != replica && checks_answers(script, other)) check_copy(script, replica, other);
-    }
-    text_append(checks_ask_if_none(script, SHELL_QUERY_NODE, host, "DBSIZE"),
-                "'%s is empty, so its shard will lose all keys'", HOST(script, host));
+    for (EACH_REPLICA(other, script->survey, primary)) checks_confirm_down(script, other, host);
 }
 
 /* One promotion can restore the majority, which then elects the replicas of other shards. */
@@ -159,8 +215,9 @@ static void write_failover(RepairScript *script, const Action *action)
 {
     NodeId primary = script->survey->nodes[checks_node_at(script, action->host)].primary;
     bool may_be_elected = script->has_promoted && primary != NODE_NONE;
-    script->has_promoted = true;
-    if (primary != NODE_NONE) check_shard(script, action->host, primary);
+    script->has_promoted = script->has_changed_owners = true;
+    if (primary != NODE_NONE) confirm_shard_down(script, action->host, primary);
+    checks_write_overwrites(script, action);
     if (!may_be_elected) {
         checks_write_command(script, action);
         text_append(wait_for_line(script, action->host), "myself,master");
@@ -170,38 +227,37 @@ static void write_failover(RepairScript *script, const Action *action)
                 shell_use(&script->shell, SHELL_NODE_LISTS), HOST(script, action->host),
                 checks_id_of(script, primary));
     script->shell.depth++;
-    write_command_unless(script, action, "master");
+    checks_write_command_unless(script, action, "master");
     script->shell.depth--;
     text_append(shell_line(&script->shell), "fi");
     wait_until_slotless(script, action->host, primary);
 }
 
-/* A primary refuses REPLICATE unless it is empty, but a replica discards its keys. */
-static void check_replicate(RepairScript *script, const Action *action)
+static void await_primary(RepairScript *script, const Action *action)
 {
-    NodeId node = checks_node_at(script, action->host), primary = operand_of(script, action);
-    if (primary == NODE_NONE) return;
-    text_append(wait_for_line(script, action->host), "'^%.8s.* master'",
-                checks_id_of(script, primary));
-    if (!script->survey->nodes[node].is_primary) check_copy(script, primary, node);
+    NodeId primary = overwrites_operand(script->survey, action);
+    if (primary != NODE_NONE)
+        text_append(wait_for_line(script, action->host), "'^%.8s.* master'",
+                    checks_id_of(script, primary));
 }
 
-/* The same holds for RESET. */
-static void check_reset(RepairScript *script, const Action *action)
+/* A replica discards its keys, and there may be no primary to compare them with. */
+static void check_departure(RepairScript *script, const Action *action)
 {
     NodeId node = checks_node_at(script, action->host),
            primary = script->survey->nodes[node].primary;
-    if (script->survey->nodes[node].is_primary) return;
-    if (primary != NODE_NONE && checks_answers(script, primary)) check_copy(script, primary, node);
-    else
-        text_append(shell_call(&script->shell, SHELL_ASK_OPERATOR),
-                    "'%s will lose its keys, of which it may have the only copy'",
-                    AT(script, node));
+    if (action_sends(action, "CLUSTER REPLICATE"))
+        primary = overwrites_operand(script->survey, action);
+    if (script->survey->nodes[node].is_primary ||
+        (primary != NODE_NONE && checks_answers(script, primary)))
+        return;
+    text_append(shell_call(&script->shell, SHELL_CHECK_REPLICA),
+                "%s 'It will lose them, and may have the only copy'", AT(script, node));
 }
 
 static void check_forget(RepairScript *script, const Remedy *remedy, const Action *action)
 {
-    NodeId node = operand_of(script, action);
+    NodeId node = overwrites_operand(script->survey, action);
     if (node == NODE_NONE || node == script->forgotten) return;
     script->forgotten = node;
     checks_confirm_down(script, node, action->host);
@@ -243,34 +299,65 @@ static bool check_all_unchanged(RepairScript *script)
     return true;
 }
 
-/* Keys are compared before any step, because a replica copies its primary as soon as it reaches it. */
+/* Copies are compared before any step, because a replica copies its primary as soon as it reaches it. */
 void checks_write_start(RepairScript *script)
 {
-    const Survey *survey = script->survey;
     ShellFunction compare = check_all_unchanged(script) ? SHELL_CHECK_COPY : SHELL_CHECK_CUT_COPY;
-    for (EACH_NODE(node, &survey->members)) {
-        if (plan_reconnects(script->plan, survey, node))
-            text_append(shell_call(&script->shell, compare), "%s %s",
-                        AT(script, survey->nodes[node].primary), AT(script, node));
+    for (uint32_t i = 0; i < script->overwrites.count; i++) {
+        const Overwrite *overwrite = &script->overwrites.items[i];
+        if (overwrite->action) continue;
+        announce_checks(script);
+        text_append(shell_call(&script->shell, compare), "%s %s",
+                    AT(script, overwrite->copies.kept), AT(script, overwrite->copies.erased));
     }
+}
+
+static void write_outside_redis(RepairScript *script, const Action *action)
+{
+    Text command = {0}, sentence = {0};
+    action_append_command(&command, action, script->survey->facts);
+    if (text_chars(&command)[0] == '#') {
+        text_append(&sentence, "Now%s", command.chars + 1);
+        quote_shell_keeping(shell_call(&script->shell, SHELL_ASK_OPERATOR),
+                            slice_of(sentence.chars), NAME_MARK);
+    } else {
+        text_append(shell_line(&script->shell), "%s || abort_repair", text_chars(&command));
+    }
+    if (action->kind == ACTION_START || action->kind == ACTION_THAW)
+        bitset_add(script->started, action->host);
+    text_deinit(&command);
+    text_deinit(&sentence);
 }
 
 void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action)
 {
     if (needs_identity(action)) checks_identify(script, action->host);
     if (has_peer(action)) checks_identify(script, action->other);
-    slot_checks_write_assignment(script, remedy, action);
-    if (action_sends(action, "CLUSTER REPLICATE")) check_replicate(script, action);
-    if (action_sends(action, "CLUSTER RESET")) check_reset(script, action);
+    if (action_sends(action, "CLUSTER FAILOVER")) {
+        write_failover(script, action);
+        return;
+    }
+    if (action_calls_redis(action)) slot_checks_write_assignment(script, remedy, action);
+    if (action_sends(action, "CLUSTER REPLICATE")) await_primary(script, action);
+    if (action_sends(action, "CLUSTER REPLICATE") || action_sends(action, "CLUSTER RESET"))
+        check_departure(script, action);
     if (action_sends(action, "CLUSTER FORGET")) check_forget(script, remedy, action);
-    if (action->kind == ACTION_MIGRATE_KEYS || action_sends(action, "CLUSTER SETSLOT"))
-        slot_checks_write_open(script, remedy, action);
+    checks_write_overwrites(script, action);
 
-    if (action->kind == ACTION_MIGRATE_KEYS) slot_checks_write_move(script, action);
-    else if (action->kind == ACTION_FIX_COVERAGE) slot_checks_write_fix(script, action);
-    else if (action_sends(action, "CLUSTER FAILOVER")) write_failover(script, action);
-    /* A source that gives away its last slot becomes a replica. */
-    else if (action->is_handover && action->host == action->other)
-        write_command_unless(script, action, "slave");
-    else checks_write_command(script, action);
+    if (action->kind == ACTION_FIX_COVERAGE) slot_checks_write_fix(script, action);
+    else if (action_calls_redis(action)) checks_write_command(script, action);
+    else write_outside_redis(script, action);
+}
+
+/* A promoted replica of Redis has no marks, so nothing else shows the keys that its primary had moved. While slots are
+ * uncovered, their keys are no surprise. */
+void checks_write_end(RepairScript *script)
+{
+    if (!script->has_changed_owners ||
+        (script->survey->assigned < SLOT_COUNT && !script->has_assigned))
+        return;
+    text_append(shell_line(&script->shell),
+                "echo 'Looking on every primary for keys that clients cannot read'");
+    slot_checks_find_strays(script);
+    text_append(shell_line(&script->shell), "%s", shell_use(&script->shell, SHELL_CHECK_READABLE));
 }

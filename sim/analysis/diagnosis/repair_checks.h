@@ -1,4 +1,4 @@
-/* repair_checks.h -- what the two files with the checks of a script share (repair_script.h). */
+/* repair_checks.h -- what the files with the checks of a script share (repair_script.h). */
 #ifndef DIAGNOSIS_REPAIR_CHECKS_H
 #define DIAGNOSIS_REPAIR_CHECKS_H
 
@@ -20,18 +20,21 @@ void checks_write_command(RepairScript *script, const Action *action);
 void checks_identify(RepairScript *script, HostId host);
 /* A node that is taken to be down may only be cut off from the nodes that reported it. */
 void checks_confirm_down(RepairScript *script, NodeId node, HostId observer);
-/* Asks the operator if the function prints 0 for the node. The caller appends the sentence. */
-Text *checks_ask_if_none(RepairScript *script, ShellFunction function, HostId host,
-                         const char *arguments);
+/* The command also fails if the node has taken this role by itself, which is as good. */
+void checks_write_command_unless(RepairScript *script, const Action *action, const char *role);
+/* Compares the copies of data that this step puts at risk. */
+void checks_write_overwrites(RepairScript *script, const Action *action);
+/* Appends a sentence of the diagnosis as one word for a shell, without its markup and its full stop. */
+void checks_append_sentence(Text *out, const char *sentence);
 
 /* --- repair_slot_checks.c --- */
 
 /* All slots that the remedy gives to a node are checked before the first change of its table. */
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, const Action *action);
-/* The actions for one open slot follow each other. */
-void slot_checks_write_open(RepairScript *script, const Remedy *remedy, const Action *action);
-/* While the source has its mark, new keys go to the target, so the source stays empty (protocol.md §9.2). */
-void slot_checks_write_move(RepairScript *script, const Action *action);
+/* Looks for stray keys on every node that answers, and can be a primary at this point of the plan. */
+void slot_checks_find_strays(RepairScript *script);
+/* Asks before stray keys of these slots are given up, except for those of `keeper`, which may be HOST_NONE. */
+void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, HostId keeper);
 /* fix would also close open slots, and it does not look at the keys of replicas (protocol.md §9.14). */
 void slot_checks_write_fix(RepairScript *script, const Action *action);
 

@@ -14,6 +14,12 @@ static void append_ip(Text *out, const AddrState *addr)
     text_append(out, "%s", addr_ip(addr).chars);
 }
 
+static void append_slot(Text *out, const Action *action)
+{
+    if (action->number == SLOT_OF_LOOP) text_append(out, "$slot");
+    else text_append(out, "%u", action->number);
+}
+
 Endpoint action_endpoint(const TraceState *state, HostId host)
 {
     Endpoint endpoint;
@@ -163,10 +169,15 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
                     action_endpoint(state, action->other).chars,
                     state->nodes.items[state->hosts.items[action->other].node].id);
         break;
+    case ACTION_FIND_ADDRESS:
+        text_append(out, "# find the present address of %s, and send CLUSTER MEET with it to %s",
+                    state->hosts.items[host].name, state->hosts.items[action->other].name);
+        break;
     case ACTION_MIGRATE_KEYS:
         host_append_cli(out, state, host, cli);
-        text_append(out, " CLUSTER GETKEYSINSLOT %u 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ",
-                    action->number);
+        text_append(out, " CLUSTER GETKEYSINSLOT ");
+        append_slot(out, action);
+        text_append(out, " 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ");
         host_append_cli(out, state, host, cli);
         text_append(out, " MIGRATE ");
         append_ip(out, host_address(state, action->other));
@@ -177,4 +188,17 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
         text_append(out, " CONFIG SET masterauth \"${PASSWORD-$REDISCLI_AUTH}\"");
         break;
     }
+}
+
+/* People and programs run these commands one by one, and go on after a failed MIGRATE. */
+void action_append_guarded_command(Text *out, const Action *action, const Facts *facts)
+{
+    if (action->slot_step == SLOT_STEP_HANDOVER || action->slot_step == SLOT_STEP_RELEASE) {
+        Action count = {
+            .kind = ACTION_CALL, .host = action->other, .line = "CLUSTER COUNTKEYSINSLOT "};
+        action_append_command(out, &count, facts);
+        append_slot(out, action);
+        text_append(out, " | grep -qx 0 && ");
+    }
+    action_append_command(out, action, facts);
 }

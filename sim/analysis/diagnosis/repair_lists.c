@@ -2,6 +2,7 @@
  *
  * No branch can show that a part of a repair is enough, so each plan treats every cause, in one of several approaches.
  * The plans are ranked by the keys that they risk. */
+#include "sim/analysis/diagnosis/repair_overwrites.h"
 #include "sim/analysis/diagnosis/repair_proposal.h"
 
 #define GOSSIP_WAIT_MS 3000 /* until a node that was met has completed its handshakes */
@@ -121,6 +122,7 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
         attach(proposal, subject, survey->nodes[primary].primary, 0);
+    else proposal_rescue_replica(proposal, subject);
     return true;
 }
 
@@ -135,7 +137,7 @@ static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
                 proposal->survey->nodes[node].owned == 0);
     }
     if (kind == CAUSE_UNCOVERED_SLOTS) return may_assign_slots(proposal);
-    return kind == CAUSE_NOT_MET || kind == CAUSE_STALE_ADDRESSES ||
+    return kind == CAUSE_WRITES_PAUSED || kind == CAUSE_NOT_MET || kind == CAUSE_STALE_ADDRESSES ||
            kind == CAUSE_OLD_OWN_ADDRESS || kind == CAUSE_WRONG_ADDRESS ||
            kind == CAUSE_MIN_REPLICAS || kind == CAUSE_MEMORY_FULL || kind == CAUSE_DISK_FULL;
 }
@@ -184,6 +186,14 @@ static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
     return false;
 }
 
+/* A node that is met again is known only after its handshake. */
+static bool names_forgotten_node(const Survey *survey, const Action *action)
+{
+    NodeId named = action->kind == ACTION_CALL ? overwrites_operand(survey, action) : NODE_NONE;
+    return named != NODE_NONE && survey->nodes[action->host].runs &&
+           !survey_belief(survey, action->host, named)->known;
+}
+
 /* Last, because keys move only while the cluster is up. */
 static void close_open_slots(Proposal *proposal)
 {
@@ -198,8 +208,11 @@ static void close_open_slots(Proposal *proposal)
     else remedies_finish(&proposal->planner, slots);
     Remedy *remedy = &proposal->plan.remedies.items[proposal->plan.remedies.count - 1];
     bool may_fail = false;
-    for (uint32_t i = 0; i < remedy->actions.count; i++)
-        may_fail |= may_refuse_setslot(proposal, remedy->actions.items[i].host);
+    for (uint32_t i = 0; i < remedy->actions.count; i++) {
+        const Action *action = &remedy->actions.items[i];
+        may_fail |= may_refuse_setslot(proposal, action->host) ||
+                    names_forgotten_node(proposal->survey, action);
+    }
     if (may_fail) array_deinit(NULL, &remedy->actions);
     for (uint32_t i = 0; i < remedy->actions.count; i++)
         bitset_remove(slots, remedy->actions.items[i].number);

@@ -239,6 +239,7 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     loss.risks = risks_judge(before->survey, outcome);
     mem_free(NULL, outcome, sizeof(*outcome));
     loss.writes = count_writes(trial, before);
+    loss.overwritten = trial->overwritten;
     loss.had_keys = before->keys.count > 0;
     loss.owners = loss_owners(trial);
     return loss;
@@ -252,7 +253,7 @@ int loss_compare(const Loss *a, const Loss *b)
     for (int i = 0; i < 2; i++) {
         const Loss *loss = i == 0 ? a : b;
         sizes[i][0] = bitset_count(loss->risks.erased, BITSET_WORDS_HOSTS);
-        sizes[i][1] = (uint64_t)loss->keys + loss->writes;
+        sizes[i][1] = (uint64_t)loss->keys + loss->writes + loss->overwritten;
         sizes[i][2] = bitset_count(loss->risks.hosts[RISK_SNAPSHOT], BITSET_WORDS_HOSTS) +
                       bitset_count(loss->risks.hosts[RISK_BEHIND], BITSET_WORDS_HOSTS);
     }
@@ -289,6 +290,11 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
     Risks risks = loss->risks;
     repair->had_keys = loss->had_keys;
     append_counts(loss, &survey->facts->state, &repair->loss);
+    if (loss->overwritten > 0)
+        text_append(&repair->loss,
+                    "%sThis loses the target's value of %u key%s, which may be the newer one.",
+                    repair->loss.size > 0 ? " " : "", loss->overwritten,
+                    loss->overwritten == 1 ? "" : "s");
     if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the counts have named it */
         bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
     risks_describe(&risks, survey, repair);

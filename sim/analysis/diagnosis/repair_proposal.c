@@ -2,15 +2,15 @@
 #include "sim/analysis/diagnosis/repair_proposal.h"
 
 #include "sim/analysis/diagnosis/list_problems.h"
+#include "sim/analysis/diagnosis/repair_overwrites.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#define REASONS_SHOWN    3
-#define LINK_TOLERANCE_S 2             /* the times are rounded, and were not read at one moment */
-#define PROMOTION_GAP    (2 * SIM_SEC) /* two at once would compete for one epoch */
+#define REASONS_SHOWN 3
+#define PROMOTION_GAP (2 * SIM_SEC) /* two at once would compete for one epoch */
 
 /* The keys that a plan can lose, and why. */
 typedef struct Risk {
@@ -18,6 +18,7 @@ typedef struct Risk {
     const Survey *survey;
     uint64_t typical; /* the keys of a node whose count the input lacks */
     uint64_t keys;
+    Overwrites overwrites;
     uint32_t reason_count;
     Text reasons;
 } Risk;
@@ -38,145 +39,60 @@ static void add_reason(Risk *risk, uint64_t keys, const char *format, ...)
 
 /* --- key counts --- */
 
-static uint64_t find_typical(const Lists *lists)
+static uint64_t find_typical(const Survey *survey)
 {
     uint64_t most = 0, keys;
-    for (NodeId node = 0; node < lists->node_count; node++) {
-        if (lists_keys(lists, node, &keys) && keys > most) most = keys;
+    for (NodeId node = 0; node < survey->node_count; node++) {
+        if (shard_copy_keys(survey, node, &keys) && keys > most) most = keys;
     }
     return most > 0 ? most : SLOT_COUNT;
-}
-
-static bool has_count(const Risk *risk, NodeId node)
-{
-    uint64_t keys;
-    return lists_keys(risk->proposal->lists, node, &keys);
 }
 
 static uint64_t keys_of(const Risk *risk, NodeId node)
 {
     uint64_t keys;
-    return lists_keys(risk->proposal->lists, node, &keys) ? keys : risk->typical;
-}
-
-/* "its 114 keys", or "its keys" */
-static Words words_keys(const Risk *risk, NodeId node)
-{
-    Words words = {"its keys"};
-    uint64_t keys = keys_of(risk, node);
-    if (has_count(risk, node))
-        snprintf(words.chars, sizeof(words.chars), "its %" PRIu64 " key%s", keys,
-                 keys == 1 ? "" : "s");
-    return words;
+    return shard_copy_keys(risk->survey, node, &keys) ? keys : risk->typical;
 }
 
 /* --- by action --- */
 
-/* A replica copies whatever its primary has (protocol.md §10.2). */
-static void weigh_restart(Risk *risk, NodeId node)
+static uint64_t keys_at_risk_of(const Risk *risk, CopyComparison copies)
 {
-    const Survey *survey = risk->survey;
-    const Member *member = &survey->nodes[node];
-    NodeId fullest = NODE_NONE;
-    for (EACH_REPLICA(replica, survey, node)) {
-        if (keys_of(risk, replica) > (fullest == NODE_NONE ? 0 : keys_of(risk, fullest)))
-            fullest = replica;
+    uint64_t erased = keys_of(risk, copies.erased);
+    switch (copies.verdict) {
+    case COPY_CONTAINED:
+    case COPY_UNCOMPARED:
+    case COPY_SUCCESSOR:
+    case COPY_MAY_BE_OLD:
+    case COPY_OF_STRANGER: break;
+    case COPY_ON_DISK:
+        return survey_details(risk->survey, copies.kept)->config.appendonly ? 0 : erased;
+    case COPY_DISCONNECTED:
+        return shard_copy_may_be_frozen(risk->survey, copies.erased) ? erased : 0;
+    case COPY_DELETED:
+    case COPY_SMALLER: return erased - keys_of(risk, copies.kept);
+    case COPY_RESTARTED:
+    case COPY_DIVERGED: return 1; /* nothing shows how many */
+    case COPY_EMPTY: return erased;
     }
-    if (fullest != NODE_NONE) {
-        bool persists = survey_details(survey, node)->config.appendonly;
-        add_reason(
-            risk, persists ? 0 : keys_of(risk, fullest),
-            "If %s restarts without its data on disk, its replica %s copies it and loses %s.",
-            NAME(survey, node), NAME(survey, fullest), words_keys(risk, fullest).chars);
-    } else if (member->owned > 0) {
-        add_reason(risk, 0, "If %s restarts, it has only the keys on its disk.",
-                   NAME(survey, node));
-    } else if (member->primary != NODE_NONE &&
-               risk->proposal->lists->nodes[member->primary].is_replaced) {
-        add_reason(
-            risk, 0,
-            "%s can copy the new node at the address of its primary, so back up its files first.",
-            NAME(survey, node));
-    } else if (member->primary != NODE_NONE && keys_of(risk, member->primary) == 0) {
-        add_reason(risk, keys_of(risk, node),
-                   "%s will copy %s, which is empty, so back up its files first.",
-                   NAME(survey, node), NAME(survey, member->primary));
-    } else if (member->is_primary) {
-        add_reason(
-            risk, 0,
-            "If %s was replaced, it discards any writes that its successor had not received.",
-            NAME(survey, node));
-    }
+    return 0;
 }
 
-/* `erased` will replace its keys with those of `kept`. */
-static void weigh_copy(Risk *risk, NodeId kept, NodeId erased)
+/* The copies that this step replaces, or with NULL those of nodes that reconnect. Returns whether there are any. */
+static bool weigh_overwrites(Risk *risk, const Action *action)
 {
-    const Survey *survey = risk->survey;
-    if (keys_of(risk, erased) == 0) return;
-    if (!has_count(risk, kept) || !has_count(risk, erased)) {
-        add_reason(risk, 0, "%s will copy %s, and the input does not show which has more keys.",
-                   NAME(survey, erased), NAME(survey, kept));
-    } else if (keys_of(risk, erased) > keys_of(risk, kept)) {
-        add_reason(risk, keys_of(risk, erased) - keys_of(risk, kept),
-                   "%s loses %s, and copies the %" PRIu64 " of %s.", NAME(survey, erased),
-                   words_keys(risk, erased).chars, keys_of(risk, kept), NAME(survey, kept));
+    bool has_any = false;
+    for (uint32_t i = 0; i < risk->overwrites.count; i++) {
+        CopyComparison copies = risk->overwrites.items[i].copies;
+        Text sentence = {0};
+        if (risk->overwrites.items[i].action != action) continue;
+        has_any = true;
+        overwrites_append_loss(risk->survey, &risk->overwrites.items[i], &sentence);
+        if (sentence.size > 0)
+            add_reason(risk, keys_at_risk_of(risk, copies), "%s", sentence.chars);
+        text_deinit(&sentence);
     }
-}
-
-/* It may still have its keys in memory. A request without a reply shows that better than the links, whose state
- * changes with each attempt. */
-static bool may_be_frozen(const Lists *lists, NodeId node)
-{
-    uint32_t open = 0;
-    if (lists_runs(lists, node)) return false;
-    for (EACH_PROBLEM(problem, lists->twin)) {
-        if (problem->is_unanswered &&
-            twin_node_is_at(&lists->twin->nodes.items[node], problem->address.chars))
-            return true;
-    }
-    for (EACH_LIST(list, lists)) open += list->entries[node].contact == CONTACT_SILENT;
-    return 2 * open >= lists->items.count;
-}
-
-/* The seconds since the replica lost its link; 0 if the failure of its primary explains that. The link to a frozen
- * primary lasts for most of repl-timeout. */
-static int64_t find_early_disconnection(const Lists *lists, NodeId replica, NodeId primary)
-{
-    Slice value;
-    int64_t down_s;
-    if (!lists_field(lists, replica, "master_link_down_since_seconds", &value) ||
-        !slice_integer(value, &down_s))
-        return 0;
-    int64_t explained_s = (int64_t)(lists->nodes[primary].silent_ms / 1000) + LINK_TOLERANCE_S;
-    if (may_be_frozen(lists, primary))
-        explained_s -= lists->facts.details[replica].config.repl_timeout_s / 2;
-    return down_s > explained_s ? down_s : 0;
-}
-
-static void weigh_promotion(Risk *risk, NodeId replica)
-{
-    const Survey *survey = risk->survey;
-    NodeId primary = survey->nodes[replica].primary;
-    const Lists *lists = risk->proposal->lists;
-    int64_t down_s = find_early_disconnection(lists, replica, primary);
-    if (keys_of(risk, replica) == 0) {
-        add_reason(risk, keys_of(risk, primary), "%s is empty, and %s loses %s when it returns.",
-                   NAME(survey, replica), NAME(survey, primary), words_keys(risk, primary).chars);
-    } else if (down_s > 0) {
-        add_reason(risk, may_be_frozen(lists, primary) ? keys_of(risk, primary) : 0,
-                   "%s has had no link for %" PRId64 " s, so only %s has the writes since then.",
-                   NAME(survey, replica), down_s, NAME(survey, primary));
-    } else if (survey->nodes[replica].bars & (BAR_NEVER_SYNCED | BAR_STALE | BAR_UNSEEN)) {
-        add_reason(risk, 0, "The copy of %s may be old, and %s discards its own when it returns.",
-                   NAME(survey, replica), NAME(survey, primary));
-    } else if (!has_count(risk, replica)) {
-        add_reason(risk, 0, "The input does not show how many keys %s has.", NAME(survey, replica));
-    }
-    if (survey->nodes[primary].runs) weigh_copy(risk, replica, primary);
-    for (EACH_REPLICA(other, survey, primary)) {
-        if (other != replica) weigh_copy(risk, replica, other);
-    }
+    return has_any;
 }
 
 static uint64_t keys_of_slot(const Risk *risk)
@@ -184,33 +100,29 @@ static uint64_t keys_of_slot(const Risk *risk)
     return risk->typical * risk->survey->voters.count / SLOT_COUNT + 1;
 }
 
-static void weigh_move(Risk *risk, const Action *move)
-{
-    const OpenSlotState *mark =
-        survey_open_slot(risk->survey, move->host, (uint16_t)move->number, false);
-    if (!mark || risk->survey->nodes[mark->peer].runs) return;
-    if (mark->peer == move->other) {
-        add_reason(risk, 0, "If %s restarts, it has only the keys on its disk.",
-                   NAME(risk->survey, mark->peer));
-        return;
-    }
-    add_reason(
-        risk, 0,
-        "%s is taken to have replaced the target %s; keys that only the latter has are lost.",
-        NAME(risk->survey, move->other), NAME(risk->survey, mark->peer));
-}
-
-/* The node leaves the shard whose keys it has. */
-static void weigh_departure(Risk *risk, NodeId node)
+/* The keys that have moved to a target which is down. */
+static void weigh_open_slot(Risk *risk, const Action *action)
 {
     const Survey *survey = risk->survey;
-    NodeId primary = survey->nodes[node].primary;
-    if (survey->nodes[node].is_primary || keys_of(risk, node) == 0) return;
-    if (primary != NODE_NONE && survey->nodes[primary].runs && has_count(risk, primary) &&
-        has_count(risk, node) && keys_of(risk, primary) >= keys_of(risk, node))
-        return;
+    if (action->slot_step == SLOT_STEP_ABANDON)
+        add_reason(risk, keys_of_slot(risk), "Clients lose the keys that have moved already.");
+    const OpenSlotState *mark =
+        survey_open_slot(survey, action->host, (uint16_t)action->number, false);
+    if (!mark || survey->nodes[mark->peer].runs) return;
+    if (risk->proposal->planner.brings_back)
+        add_reason(risk, 0, "If %s restarts, it has only the keys on its disk.",
+                   NAME(survey, mark->peer));
+    else
+        add_reason(risk, 0, "Clients lose any moved keys that only the target %s has.",
+                   NAME(survey, mark->peer));
+}
+
+/* The node leaves the shard whose keys it has, and no primary answers to compare them with. */
+static void weigh_departure(Risk *risk, NodeId node)
+{
+    if (risk->survey->nodes[node].is_primary || keys_of(risk, node) == 0) return;
     add_reason(risk, keys_of(risk, node), "%s loses %s, of which it may have the only copy.",
-               NAME(survey, node), words_keys(risk, node).chars);
+               NAME(risk->survey, node), shard_copy_words_keys(risk->survey, node).chars);
 }
 
 /* Keys of uncovered slots can be on any primary, and only those that answer can be searched. */
@@ -236,16 +148,20 @@ static void weigh_coverage(Risk *risk, const Action *action)
 static void weigh_action(Risk *risk, const Remedy *remedy, const Action *action)
 {
     bool abandons = remedy->harm == HARM_ABANDON_DATA;
-    if (action->kind == ACTION_START) weigh_restart(risk, action->host);
-    if (action->kind == ACTION_MIGRATE_KEYS) weigh_move(risk, action);
-    if (action_sends(action, "CLUSTER FAILOVER")) weigh_promotion(risk, action->host);
-    if (action_sends(action, "CLUSTER RESET") || action_sends(action, "CLUSTER REPLICATE"))
+    bool is_compared = weigh_overwrites(risk, action);
+    if (action->kind == ACTION_START && !is_compared && risk->survey->nodes[action->host].owned > 0)
+        add_reason(risk, 0, "If %s restarts, it has only the keys on its disk.",
+                   NAME(risk->survey, action->host));
+    if (action->kind == ACTION_FIND_ADDRESS)
+        add_reason(risk, 0, "%s deletes its keys in any slots that have a newer owner.",
+                   NAME(risk->survey, action->other));
+    if (action->slot_step != SLOT_STEP_NONE) weigh_open_slot(risk, action);
+    if (!is_compared &&
+        (action_sends(action, "CLUSTER RESET") || action_sends(action, "CLUSTER REPLICATE")))
         weigh_departure(risk, action->host);
     if (action->kind == ACTION_FIX_COVERAGE ||
         (!abandons && action_sends(action, "CLUSTER ADDSLOTS")))
         weigh_coverage(risk, action);
-    if (abandons && action_sends(action, "CLUSTER SETSLOT"))
-        add_reason(risk, keys_of_slot(risk), "Clients lose the keys that have moved already.");
 }
 
 /* The certain losses come first, because only some reasons are shown. */
@@ -267,10 +183,7 @@ static void weigh_plan(Risk *risk)
         for (uint32_t k = 0; k < remedy->actions.count; k++)
             weigh_action(risk, remedy, &remedy->actions.items[k]);
     }
-    for (EACH_NODE(node, &survey->members)) {
-        if (plan_reconnects(plan, survey, node))
-            weigh_copy(risk, survey->nodes[node].primary, node);
-    }
+    weigh_overwrites(risk, NULL);
 }
 
 /* --- sentences --- */
@@ -293,22 +206,152 @@ static bool has_action(const Plan *plan, ActionKind kind, const char *command)
     return false;
 }
 
+/* These commands cannot delete, move or hide a key. A command that is not listed gets no reassurance. */
+static bool keeps_all_keys(const Action *action)
+{
+    static const char *const commands[] = {"CONFIG SET maxmemory ",
+                                           "CONFIG SET min-replicas-to-write ", "CLIENT UNPAUSE",
+                                           "BGSAVE", "CLUSTER FORGET"};
+    for (size_t i = 0; i < ARRAY_LENGTH(commands); i++) {
+        if (action_sends(action, commands[i])) return true;
+    }
+    return action->kind == ACTION_WAIT || action->kind == ACTION_FREE_DISK ||
+           action->kind == ACTION_ADD_REPLICA;
+}
+
+typedef struct PlanEffects {
+    bool changes_keys, closes_slots, assigns_slots, reconnects;
+} PlanEffects;
+
+static PlanEffects find_effects(const Plan *plan)
+{
+    PlanEffects effects = {0};
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
+            const Action *action = &plan->remedies.items[i].actions.items[k];
+            effects.changes_keys |= !keeps_all_keys(action);
+            effects.closes_slots |= action->slot_step != SLOT_STEP_NONE;
+            effects.assigns_slots |=
+                action->kind == ACTION_FIX_COVERAGE || action_sends(action, "CLUSTER ADDSLOTS");
+            effects.reconnects |= action->kind == ACTION_HEAL ||
+                                  action_sends(action, "CLUSTER MEET") ||
+                                  action_sends(action, "CLUSTER REPLICATE") ||
+                                  action_sends(action, "CONFIG SET cluster-announce-ip");
+        }
+    }
+    return effects;
+}
+
+/* Each reassurance names the check that it rests on. */
 static void describe_loss(const Risk *risk, Repair *repair)
 {
     const Plan *plan = &risk->proposal->plan;
+    PlanEffects effects = find_effects(plan);
     Text *loss = &repair->loss;
     if (risk->reason_count > 0) text_append(loss, "This can lose keys.%s", risk->reasons.chars);
     if (risk->reason_count > REASONS_SHOWN)
         text_append(loss, " (And %u more.)", risk->reason_count - REASONS_SHOWN);
     add_sentence(loss, has_action(plan, ACTION_CALL, "CLUSTER FAILOVER"),
                  "Writes that a promoted replica has not received are lost.");
-    /* Nothing can check a node before it is back. */
     add_sentence(loss, loss->size == 0 && has_action(plan, ACTION_START, ""),
                  "A replica that returns replaces its keys with those of its primary.");
-    add_sentence(loss, loss->size == 0 && has_action(plan, ACTION_HEAL, ""),
-                 "The input shows no key at risk.");
-    add_sentence(loss, loss->size == 0, "It loses no key without asking first.");
+    add_sentence(loss, loss->size == 0 && effects.reconnects,
+                 risk->overwrites.count > 0
+                     ? "The input shows no key at risk, and the script compares the copies again."
+                     : "The input shows no node that would discard keys.");
+    add_sentence(loss, effects.closes_slots,
+                 "The script looks for the keys on every primary, and asks before it overwrites a "
+                 "differing value or leaves a key behind.");
+    add_sentence(loss, effects.assigns_slots && risk->reason_count == 0,
+                 "The script looks for keys of these slots on every primary, and stops before it "
+                 "leaves one behind.");
+    add_sentence(loss, !effects.changes_keys, "These commands change no key.");
+    add_sentence(loss, loss->size == 0, "It may lose data.");
 }
+
+/* --- warnings about open slots --- */
+
+static bool read_bytes(const Lists *lists, NodeId node, const char *field, int64_t *bytes)
+{
+    Slice value;
+    return lists_field(lists, node, field, &value) && slice_integer(value, bytes);
+}
+
+/* The input has no size of a slot, but none is larger than all data of its node. */
+static bool may_evict(const Lists *lists, const Action *move)
+{
+    int64_t limit, used, movable;
+    if (!read_bytes(lists, move->other, "maxmemory", &limit) || limit == 0 ||
+        lists_field_is(lists, move->other, "maxmemory_policy", "noeviction"))
+        return false;
+    return !read_bytes(lists, move->other, "used_memory", &used) ||
+           !read_bytes(lists, move->host, "used_memory", &movable) || used + movable > limit;
+}
+
+static void append_version(const Lists *lists, NodeId node, Text *out)
+{
+    Slice version = {0};
+    bool is_valkey = lists_field(lists, node, "valkey_version", &version);
+    if (!is_valkey) lists_field(lists, node, "redis_version", &version);
+    text_append(out, " (%s ", is_valkey ? "Valkey" : "Redis");
+    for (uint32_t i = 0; i < version.size && strchr("0123456789.", version.chars[i]); i++)
+        text_append_bytes(out, &version.chars[i], 1);
+    text_append(out, ")");
+}
+
+static void warn_of_versions(const Proposal *proposal, Text *warning)
+{
+    const Diagnosis *diagnosis = proposal->planner.diagnosis;
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        HostId target = cause->kind == CAUSE_OPEN_SLOT
+                            ? remedies_find_incompatible_target(&proposal->planner, cause->slot)
+                            : HOST_NONE;
+        if (target == HOST_NONE) continue;
+        HostId source = claimant_of(&proposal->planner, cause->slot);
+        add_sentence(warning, true, "The migration cannot be finished, because ");
+        text_append(warning, "%s", NAME(proposal->survey, target));
+        append_version(proposal->lists, target, warning);
+        text_append(warning, " cannot restore the keys of %s", NAME(proposal->survey, source));
+        append_version(proposal->lists, source, warning);
+        text_append(warning, ".");
+        return;
+    }
+}
+
+static void warn_of_moves(const Proposal *proposal, Text *warning)
+{
+    const Survey *survey = proposal->survey;
+    NodeId evicting = NODE_NONE;
+    bool returns = false, reveals = false;
+    for (uint32_t i = 0; i < proposal->plan.remedies.count; i++) {
+        const Remedy *remedy = &proposal->plan.remedies.items[i];
+        for (uint32_t k = 0; k < remedy->actions.count; k++) {
+            const Action *move = &remedy->actions.items[k];
+            if (move->kind != ACTION_MIGRATE_KEYS) continue;
+            NodeId owner = survey->newest[move->number],
+                   holder = move->host == owner ? move->other : move->host;
+            const OpenSlotState *mark =
+                survey_open_slot(survey, owner, (uint16_t)move->number, false);
+            bool is_served = mark && mark->peer == holder;
+            if (may_evict(proposal->lists, move)) evicting = move->other;
+            returns |= is_served && move->other == owner;
+            reveals |= !is_served;
+        }
+    }
+    if (evicting != NODE_NONE) {
+        add_sentence(warning, true, NAME(survey, evicting));
+        text_append(
+            warning,
+            " evicts keys at its `maxmemory`, so the script asks if the moved keys may not fit.");
+    }
+    add_sentence(warning, returns, "Clients miss the moved keys until they are back.");
+    add_sentence(
+        warning, reveals,
+        "Moved keys that clients now miss become readable again, even if they are outdated.");
+}
+
+/* --- the repair --- */
 
 static void describe_warnings(const Proposal *proposal, Text *warning)
 {
@@ -318,7 +361,7 @@ static void describe_warnings(const Proposal *proposal, Text *warning)
                  "This is only a first step: explain new node lists afterwards.");
     bool may_resume = false;
     for (EACH_NODE(node, &proposal->survey->voters))
-        may_resume |= may_be_frozen(proposal->lists, node);
+        may_resume |= shard_copy_may_be_frozen(proposal->survey, node);
     add_sentence(warning, may_resume && has_action(plan, ACTION_START, ""),
                  "A primary that is only frozen or cut off still has all its keys: resume it, and "
                  "do not restart it.");
@@ -326,8 +369,8 @@ static void describe_warnings(const Proposal *proposal, Text *warning)
                  "The primary then acknowledges writes that no replica has; raise the setting "
                  "again when it has replicas.");
     add_sentence(warning, plan_has_harm(plan, HARM_TAKEOVER), TAKEOVER_WARNING);
-    add_sentence(warning, has_action(plan, ACTION_MIGRATE_KEYS, ""),
-                 "A target with an eviction policy evicts keys if it reaches `maxmemory`.");
+    warn_of_versions(proposal, warning);
+    warn_of_moves(proposal, warning);
     add_sentence(warning, has_action(plan, ACTION_FIX_COVERAGE, ""),
                  "Each slot goes to the primary that has its keys, or else to a random one.");
     add_sentence(warning, has_action(plan, ACTION_CALL, "CONFIG SET maxmemory"),
@@ -357,8 +400,10 @@ static void set_times(Plan *plan)
 Repair proposal_describe(Proposal *proposal, uint64_t *keys_at_risk)
 {
     Repair repair = {0};
-    Risk risk = {
-        .proposal = proposal, .survey = proposal->survey, .typical = find_typical(proposal->lists)};
+    Risk risk = {.proposal = proposal,
+                 .survey = proposal->survey,
+                 .typical = find_typical(proposal->survey),
+                 .overwrites = overwrites_of_plan(&proposal->plan, proposal->survey)};
     set_times(&proposal->plan);
     plan_append_title(&proposal->plan, &repair.title);
     plan_write_steps(&proposal->plan, proposal->survey, &repair);
@@ -366,6 +411,7 @@ Repair proposal_describe(Proposal *proposal, uint64_t *keys_at_risk)
     describe_loss(&risk, &repair);
     describe_warnings(proposal, &repair.warning);
     text_deinit(&risk.reasons);
+    array_deinit(NULL, &risk.overwrites);
     *keys_at_risk = risk.keys;
     return repair;
 }

@@ -38,6 +38,8 @@ void remedies_close_slots(Planner *planner, HostId host);
 void remedies_finish(Planner *planner,
                      const uint64_t *slots); /* those with an owner and a target */
 void remedies_cancel(Planner *planner, const uint64_t *slots);
+/* The target of the open slot, if its version cannot restore the keys of the owner; else HOST_NONE. */
+HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot);
 
 static inline Action *last_action(const Planner *planner)
 {

@@ -1,18 +1,23 @@
 /* repair_silent.c -- what a plan for a real cluster does about the nodes that do not answer (repair_proposal.h). */
 #include "sim/analysis/diagnosis/repair_proposal.h"
+#include "sim/analysis/diagnosis/shard_copies.h"
 
 static bool can_return(const Proposal *proposal, NodeId node)
 {
     return !proposal->survey->nodes[node].runs && !proposal->lists->nodes[node].is_replaced;
 }
 
+/* Primaries come first, so that their data can be checked before a replica copies it. */
 static void bring_back(Proposal *proposal, const Nodes *nodes)
 {
     remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(proposal->survey, nodes));
-    for (EACH_NODE(node, nodes)) {
-        remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
-        /* No later step could check it. */
-        proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
+    for (int is_replica = 0; is_replica <= 1; is_replica++) {
+        for (EACH_NODE(node, nodes)) {
+            if ((proposal->survey->nodes[node].owned == 0) != is_replica) continue;
+            remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
+            /* No later step could check it. */
+            proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
+        }
     }
 }
 
@@ -26,18 +31,10 @@ static bool has_returning_replica(const Proposal *proposal, NodeId primary)
 
 /* --- the choice of a replica --- */
 
-static bool is_empty(const Lists *lists, NodeId node)
+static bool is_empty(const Survey *survey, NodeId node)
 {
     uint64_t keys;
-    return lists_keys(lists, node, &keys) && keys == 0;
-}
-
-/* A replica that has restarted reports 0 or 1, whatever it has loaded. */
-static bool find_offset(const Lists *lists, NodeId replica, int64_t *offset)
-{
-    Slice value;
-    return lists_field(lists, replica, "slave_repl_offset", &value) &&
-           slice_integer(value, offset) && *offset > 1;
+    return shard_copy_keys(survey, node, &keys) && keys == 0;
 }
 
 static uint32_t fitness_of(const Survey *survey, NodeId replica)
@@ -47,20 +44,10 @@ static uint32_t fitness_of(const Survey *survey, NodeId replica)
            (bars & BAR_NO_FAILOVER ? 1 : 0);
 }
 
-/* The offset decides before the key count, because later writes can be deletions. */
 static bool has_better_copy(const Survey *survey, NodeId replica, NodeId other)
 {
-    const Lists *lists = survey->facts->lists;
-    int64_t offset, other_offset;
-    uint64_t keys, other_keys;
-    if (is_empty(lists, replica) != is_empty(lists, other)) return is_empty(lists, other);
-    if (find_offset(lists, replica, &offset) && find_offset(lists, other, &other_offset) &&
-        offset != other_offset)
-        return offset > other_offset;
-    if (lists_keys(lists, replica, &keys) && lists_keys(lists, other, &other_keys) &&
-        keys != other_keys)
-        return keys > other_keys;
-    return fitness_of(survey, replica) > fitness_of(survey, other);
+    bool is_tie, is_newer = shard_copy_is_newer(survey, replica, other, &is_tie);
+    return is_tie ? fitness_of(survey, replica) > fitness_of(survey, other) : is_newer;
 }
 
 static NodeId best_replica(const Survey *survey, NodeId primary)
@@ -109,7 +96,7 @@ static bool promote(Proposal *proposal, NodeId primary)
     Planner *planner = &proposal->planner;
     NodeId replica = best_replica(survey, primary);
     if (replica == NODE_NONE) return false;
-    if (proposal->approach == APPROACH_PROMOTE && is_empty(proposal->lists, replica) &&
+    if (proposal->approach == APPROACH_PROMOTE && is_empty(survey, replica) &&
         can_return(proposal, primary))
         return false;
     if (can_get_votes(survey, replica)) {
@@ -122,6 +109,26 @@ static bool promote(Proposal *proposal, NodeId primary)
         return false;
     }
     proposal->promoted = replica;
+    return true;
+}
+
+/* A node that lists an owner without an address cannot have tried to reach it, as after a start with an old nodes.conf.
+ * Unless another list confirms the loss, that owner may well be running. */
+static bool offer_meeting(Proposal *proposal, NodeId primary)
+{
+    Planner *planner = &proposal->planner;
+    const Lists *lists = proposal->lists;
+    if (lists->items.count > 1 ||
+        lists->items.items[0].entries[primary].contact != CONTACT_NO_ADDRESS)
+        return false;
+    bool is_begun = planner->out->count > 0 &&
+                    planner->out->items[planner->out->count - 1].actions.count > 0 &&
+                    last_action(planner)->kind == ACTION_FIND_ADDRESS;
+    if (!is_begun) remedy_begin(planner, HARM_SETTING, "meet the primaries that have no address");
+    remedy_add(
+        planner,
+        (Action){.kind = ACTION_FIND_ADDRESS, .host = primary, .other = proposal->survey->witness});
+    proposal->is_partial = true;
     return true;
 }
 
@@ -150,11 +157,15 @@ static bool is_in_migration(const Survey *survey, NodeId node)
     return false;
 }
 
-/* Also at its replicas, which have another primary by then. */
+/* Also at its replicas, which have another primary by then. A node that may have the only copy of some data stays. */
 static void forget(Proposal *proposal, NodeId node)
 {
     const Survey *survey = proposal->survey;
+    NodeId source = shard_copy_source(survey, node);
     if (!proposal->sees_all || proposal->is_partial || is_in_migration(survey, node)) return;
+    if (can_return(proposal, node) && source != NODE_NONE &&
+        shard_copy_is_unique(shard_copy_compare(survey, source, node)))
+        return;
     remedy_begin(&proposal->planner, HARM_SETTING, "forget %s", NAME(survey, node));
     for (EACH_NODE(other, &survey->members)) {
         bool still_follows = survey->nodes[other].primary == node && survey->nodes[node].owned == 0;
@@ -166,6 +177,17 @@ static void forget(Proposal *proposal, NodeId node)
 }
 
 /* --- the interface --- */
+
+void proposal_rescue_replica(Proposal *proposal, NodeId replica)
+{
+    const Survey *survey = proposal->survey;
+    NodeId primary = survey->nodes[replica].primary;
+    if (!shard_copy_is_isolated(survey, replica) || !is_empty(survey, primary) ||
+        best_replica(survey, primary) != replica)
+        return;
+    /* The reason for the broken link may keep the former primary from replicating, too. */
+    proposal->is_partial |= promote(proposal, primary);
+}
 
 bool survey_has_lost_owner(const Survey *survey)
 {
@@ -197,7 +219,7 @@ void proposal_treat_silent_nodes(Proposal *proposal)
         if (approach == APPROACH_PROMOTE && can_return(proposal, primary))
             array_push(NULL, &returning, primary);
         else if (has_returning_replica(proposal, primary)) proposal->is_partial = true;
-        else abandon(proposal, primary);
+        else if (!offer_meeting(proposal, primary)) abandon(proposal, primary);
     }
     bring_back(proposal, &returning);
     array_deinit(NULL, &returning);

@@ -67,6 +67,8 @@ static bool migrate_keys(Trial *trial, const Action *action)
 {
     Text line = {0};
     bool works = true;
+    trial->overwritten +=
+        sim_count_differing_keys(trial->sim, action->host, action->other, (uint16_t)action->number);
     while (works) {
         text_clear(&line);
         text_append(&line, "CLUSTER GETKEYSINSLOT %u 100", action->number);
@@ -122,6 +124,7 @@ bool action_perform(Trial *trial, const Action *action)
         command.u.rule.id = action->number;
         break;
     case ACTION_CALL: return call(trial, action->host, action->line).size > 0;
+    case ACTION_FIND_ADDRESS:
     case ACTION_FIX_COVERAGE:
     case ACTION_ADD_REPLICA: return false;
     case ACTION_MIGRATE_KEYS: return migrate_keys(trial, action);
@@ -139,7 +142,7 @@ static void append_node(Text *out, const TraceState *state, HostId host)
     text_append(out, ")");
 }
 
-static void append_statement(Text *out, const Action *action, const TraceState *state)
+void action_append_lua(Text *out, const Action *action, const TraceState *state)
 {
     if (action->kind != ACTION_HEAL) append_node(out, state, action->host);
     switch (action->kind) {
@@ -150,6 +153,7 @@ static void append_statement(Text *out, const Action *action, const TraceState *
     case ACTION_SET_CLOCK: text_append(out, ":set_clock("); break;
     case ACTION_FULL_SPEED: text_append(out, ":slow(1"); break;
     case ACTION_DISK_SPEED: text_append(out, ":slow_disk(1"); break;
+    case ACTION_FIND_ADDRESS:
     case ACTION_FIX_COVERAGE:
     case ACTION_ADD_REPLICA:
     case ACTION_WAIT: break;
@@ -178,7 +182,7 @@ static void append_lua(Text *out, const Action *action, const TraceState *state)
                    action->kind == ACTION_MIGRATE_KEYS || action->kind == ACTION_SET_MASTERAUTH;
     if (is_task) text_append(out, "spawn(function() ");
     if (action->after > 0) text_append(out, "wait \"%" PRIu64 "ms\" ", action->after / SIM_MS);
-    append_statement(out, action, state);
+    action_append_lua(out, action, state);
     if (is_task) text_append(out, " end)");
 }
 
@@ -187,14 +191,7 @@ static void append_lua(Text *out, const Action *action, const TraceState *state)
 RepairStep action_step(const Action *action, const Facts *facts)
 {
     RepairStep step = {.host = action->host, .after = action->after};
-    /* Programs run the commands of the JSON one by one, and go on after a failed MIGRATE. */
-    if (action->is_handover) {
-        Action count = {
-            .kind = ACTION_CALL, .host = action->other, .line = "CLUSTER COUNTKEYSINSLOT"};
-        action_append_command(&step.command, &count, facts);
-        text_append(&step.command, " %u | grep -qx 0 && ", action->number);
-    }
-    action_append_command(&step.command, action, facts);
+    action_append_guarded_command(&step.command, action, facts);
     if (!facts->lists) append_lua(&step.lua, action, &facts->state);
     return step;
 }

@@ -75,6 +75,7 @@ void trial_rewind(Trial *trial, TrialClients clients)
     sim_mark_branch(sim);
     trial->is_used = true;
     memset(trial->restarted_owners, 0, sizeof(trial->restarted_owners));
+    trial->overwritten = 0;
     spend_on_copy(trial);
     trial->stop_event = clients == CLIENTS_GO_ON ? sim_event_count(sim) + CLIENT_EVENTS : 0;
     for (uint32_t i = 1; i <= sim_workload_count(sim); i++) {

@@ -263,6 +263,10 @@ static inline SimSpan span_min(SimSpan a, SimSpan b)
     NodeId node##_at = 0, node = 0;                                                                \
     node##_at < (list)->count && (node = (list)->items[node##_at], true);                          \
     node##_at++
+#define EACH_SLOT(slot, slots)                                                                     \
+    uint16_t slot = (uint16_t)bitset_next(slots, SLOT_COUNT, 0);                                   \
+    slot < SLOT_COUNT;                                                                             \
+    slot = (uint16_t)bitset_next(slots, SLOT_COUNT, slot + 1u)
 #define EACH_REPLICA(replica, survey, primary)                                                     \
     NodeId replica = (survey)->nodes[primary].first_replica;                                       \
     replica != NODE_NONE;                                                                          \

@@ -61,10 +61,12 @@ static const char *judge_repair(const Broken *broken, const Repair *repair, Coun
     if (!HAS_ANY(&repair->script, "FAILOVER", "STABLE") && !restarts_owner(broken, repair))
         return NULL;
     counts->risky_repairs++;
-    bool asks = HAS_ANY(&repair->script, "check_stranded") &&
-                !HAS_ANY(&repair->title, "ancel", "ring back");
-    return asks || HAS_ANY(&repair->loss, "This can lose keys") ? NULL
-                                                                : "a harmful repair has no warning";
+    bool keeps_keys = HAS_ANY(&repair->script, "gather_keys $slot") &&
+                      !HAS_ANY(&repair->script, "FAILOVER", "check_stranded", "check_moved") &&
+                      !restarts_owner(broken, repair);
+    return keeps_keys || HAS_ANY(&repair->loss, "This can lose keys")
+               ? NULL
+               : "a harmful repair has no warning";
 }
 
 static void judge(const Broken *broken, const Text *input, Counts *counts)
