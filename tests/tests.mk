@@ -250,11 +250,16 @@ compare-versions: servers
 	tests/real/versions/real.py --redis-8.6 "$(REDIS)" --valkey-9.1 "$(VALKEY)" tests/real/versions/cases/*.txt
 
 # Breaks real clusters, checks the diagnosis of their node lists, and carries out its repairs. RECORD=1 keeps the lists for `make test`.
+# Then it runs repairs on generated states, behind `serve` and on real servers. ONLY=states runs just these.
 .PHONY: broken-clusters
 broken-clusters: servers
 	@.packaging/packages.sh compare
 	@$(MAKE) $(SUB) $(OUT)/slotscope
+ifneq ($(ONLY),states)
 	tests/real/broken/break_clusters.py $(if $(RECORD),--record) $(if $(THOROUGH),--all-versions) $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
+endif
+	tests/real/broken/generated_states.py --seeds 1..500 $(OUT)/slotscope
+	tests/real/broken/generated_states.py --backend real --seeds 501..560 $(OUT)/slotscope "$(REDIS)" "$(VALKEY)"
 
 # The rates of docs/reference/known-defects.md, on virtual nodes and in N runs on real servers.
 .PHONY: compare-defects

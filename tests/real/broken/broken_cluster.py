@@ -7,7 +7,7 @@ import ssl
 import subprocess
 import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from io import BufferedReader
@@ -27,6 +27,14 @@ RELAYED_CLUSTERS = threading.Semaphore(2)  # more would delay the heartbeats bey
 PASSWORD = "s3 \"c'r\\et$(x)!"
 # Keys are Latin-1, so that each character is one byte.
 BINARY_PARTS = ["\0", "\n", "\r\n", " ", '"', "'", "\\", '","', "\xff\xfe", "\xc3\xa9", "1) ", "%s", "$(x)", "*"]
+CLUSTER_DIRECTIVES = [
+    "cluster-enabled yes",
+    f"cluster-node-timeout {TIMEOUT_S * 1000:.0f}",
+    'save ""',
+    "repl-diskless-sync-delay 0",
+    "repl-ping-replica-period 1",
+    "cluster-allow-replica-migration no",
+]
 
 
 @dataclass(frozen=True)
@@ -69,7 +77,8 @@ def wait_until(what: str, condition: Callable[[], bool], seconds: float = 30) ->
 class Node:
     def __init__(self, cluster: "Cluster", number: int) -> None:
         self.cluster = cluster
-        self.ip = f"127.0.{cluster.network}.{number}"
+        self.ip, self.port = f"127.0.{cluster.network}.{number}", cluster.port
+        self.program = cluster.program
         self.folder = cluster.folder / str(number)
         self.folder.mkdir()
         self.directives: list[str] = []
@@ -79,7 +88,7 @@ class Node:
 
     @property
     def address(self) -> str:
-        return f"{self.ip}:{self.cluster.port}"
+        return f"{self.ip}:{self.port}"
 
     @property
     def answers(self) -> bool:
@@ -135,16 +144,7 @@ class Node:
             f"bind-source-addr {self.ip}",
             "protected-mode no",
             "logfile log",
-        ]
-        lines += [
-            "cluster-enabled yes",
-            f"cluster-node-timeout {TIMEOUT_S * 1000:.0f}",
-            'save ""',
-        ]
-        lines += [
-            "repl-diskless-sync-delay 0",
-            "repl-ping-replica-period 1",
-            "cluster-allow-replica-migration no",
+            *CLUSTER_DIRECTIVES,
         ]
         if self.cluster.has_relays:
             lines += [
@@ -155,7 +155,7 @@ class Node:
             "\n".join([*lines, *self.cluster.directives, *self.directives, ""])
         )
         self.process = subprocess.Popen(
-            [self.cluster.program, "server.conf"], cwd=self.folder
+            [self.program, "server.conf"], cwd=self.folder
         )
         wait_until(f"{self.address} starts", lambda: self.call("PING") == "PONG")
 
@@ -293,27 +293,7 @@ class Cluster:
         """Three primaries, then the replicas, which are dealt to them in turn."""
         self.has_relays = relays and RELAYED_CLUSTERS.acquire()
         nodes = [self.add() for _ in range(3 + replicas)]
-        for i, node in enumerate(nodes):
-            node.must("CLUSTER", "SET-CONFIG-EPOCH", i + 1)
-            if i < 3:
-                node.must(
-                    "CLUSTER", "ADDSLOTSRANGE", SLOTS * i // 3, SLOTS * (i + 1) // 3 - 1
-                )
-        for i, node in enumerate(nodes):
-            for other in nodes[:i]:
-                node.must("CLUSTER", "MEET", other.ip, self.port)
-        self.await_all(
-            "the nodes meet",
-            nodes,
-            lambda text: text.count(" connected") == len(nodes) and "hands" not in text,
-        )
-        for i, replica in enumerate(nodes[3:]):
-            replica.must("CLUSTER", "REPLICATE", nodes[i % 3].id())
-        self.await_all(
-            "the roles spread",
-            nodes,
-            lambda text: text.count("slave") == replicas and ",fail" not in text,
-        )
+        self.join(nodes[:3], {replica: nodes[i % 3] for i, replica in enumerate(nodes[3:])})
         wait_until("the cluster serves", self.serves)
         wait_until(
             "the replicas synchronize",
@@ -321,6 +301,31 @@ class Cluster:
         )
         self.fill(nodes[:3])
         return nodes
+
+    def join(self, primaries: Sequence[Node], replicas: Mapping[Node, Node]) -> None:
+        """The primaries share the slots equally. `replicas` gives the primary of each replica."""
+        nodes, count = [*primaries, *replicas], len(primaries)
+        for i, node in enumerate(nodes):
+            node.must("CLUSTER", "SET-CONFIG-EPOCH", i + 1)
+            if i < count:
+                node.must(
+                    "CLUSTER", "ADDSLOTSRANGE", SLOTS * i // count, SLOTS * (i + 1) // count - 1
+                )
+        for i, node in enumerate(nodes):
+            for other in nodes[:i]:
+                node.must("CLUSTER", "MEET", other.ip, other.port)
+        self.await_all(
+            "the nodes meet",
+            nodes,
+            lambda text: text.count(" connected") == len(nodes) and "hands" not in text,
+        )
+        for replica, primary in replicas.items():
+            replica.must("CLUSTER", "REPLICATE", primary.id())
+        self.await_all(
+            "the roles spread",
+            nodes,
+            lambda text: text.count("slave") == len(replicas) and ",fail" not in text,
+        )
 
     def fill(self, primaries: list[Node]) -> None:
         """Each primary accepts the keys of its own slots."""

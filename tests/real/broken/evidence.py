@@ -3,12 +3,14 @@
 import json
 import re
 import subprocess
+from collections.abc import Sequence
 from typing import Any
 
 from broken_cluster import TIMEOUT_S, Cluster
 from operator_shell import Operator
 
 Json = dict[str, Any]
+COMMANDS = ("cluster nodes", "info", "config get cluster-*", "config get min-replicas-*")
 
 
 def read_lists(cluster: Cluster, with_info: bool) -> list[str]:
@@ -43,11 +45,11 @@ def read_lists(cluster: Cluster, with_info: bool) -> list[str]:
     return texts
 
 
-def read_all(cluster: Cluster) -> str:
+def read_all(cluster: Cluster, commands: Sequence[str] = COMMANDS) -> str:
     """The collection loop of the manual, at every node."""
     text = ""
     for node in cluster.nodes:
-        for command in ("cluster nodes", "info", "config get cluster-*", "config get min-replicas-*"):
+        for command in commands:
             text += f"{node.address}> {command}\n"
             if node.answers:
                 text += node.call(*command.split()) + "\n"

@@ -8,6 +8,7 @@ import shutil
 import signal
 import subprocess
 import threading
+import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -19,6 +20,7 @@ QUESTION = re.compile(r"^([^%\n]*)\. Type yes to continue: \Z", re.MULTILINE)
 STATUS = re.compile(r"status=(\d+)\s")
 READ_ONLY = re.compile(r" (CLUSTER (NODES|INFO|\w+KEYSINSLOT)|DBSIZE|INFO|ACL WHOAMI|--cluster check)\b")
 SILENCE_LIMIT_S = 150
+TIME_LIMIT_S = 300
 
 
 @dataclass
@@ -56,6 +58,8 @@ class Outcome:
 
 
 class Operator:
+    question = QUESTION
+
     def __init__(self, cluster: Cluster, shell: str) -> None:
         self.cluster, self.shell = cluster, shell
         self.tools = cluster.folder / "tools"
@@ -83,20 +87,23 @@ class Operator:
                 return
         self.cluster.blocked.clear()
 
+    def agrees(self, question: str, outcome: Outcome, accepts_loss: bool) -> bool:
+        if "Now " in question:
+            self.follow(question)
+            return True
+        outcome.losses.append(question)
+        return accepts_loss
+
     def converse(self, terminal: int, accepts_loss: bool) -> Outcome:
-        outcome = Outcome()
+        outcome, deadline = Outcome(), time.monotonic() + TIME_LIMIT_S
         while not (status := STATUS.search(outcome.output)):
-            if not select.select([terminal], [], [], SILENCE_LIMIT_S)[0]:
+            remaining = deadline - time.monotonic()
+            if remaining <= 0 or not select.select([terminal], [], [], min(remaining, SILENCE_LIMIT_S))[0]:
                 raise TimeoutError(f"the script hangs: {outcome.output}")
             outcome.output += os.read(terminal, 65536).decode(errors="replace").replace("\r", "")
-            if question := QUESTION.search(outcome.output):
-                is_instruction = "Now " in question[1]
-                if is_instruction:
-                    self.follow(question[1])
-                else:
-                    outcome.losses.append(question[1])
+            if question := self.question.search(outcome.output):
                 outcome.output += "\n"
-                os.write(terminal, b"yes\n" if is_instruction or accepts_loss else b"no\n")
+                os.write(terminal, b"yes\n" if self.agrees(question[1], outcome, accepts_loss) else b"no\n")
         outcome.status = int(status[1])
         return outcome
 

@@ -1,0 +1,156 @@
+#!/usr/bin/env python3
+"""Runs the repairs that `slotscope explain` prints on generated states, and compares every value before and after.
+
+    tests/real/broken/generated_states.py [--seeds 1..500] SLOTSCOPE
+    tests/real/broken/generated_states.py --backend real [--seeds 1..60] SLOTSCOPE REDIS_8_6 VALKEY_9_1
+
+It fails if a script loses, strands or reverts a value without asking first, if it hangs or has a shell error, or if too few scripts
+succeed without a question. A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian.
+"""
+
+import argparse
+import queue
+import shlex
+import socket
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import AbstractContextManager
+from pathlib import Path
+
+from break_clusters import BIN, free_port
+from state_cluster import StateCluster, real_cluster, served_cluster
+from state_faults import PROFILES, Plan, State, make_plan
+from state_oracle import Violation
+from state_repair import Report, StateOperator
+
+UNASKED_SHARE = 0.25  # of the states with a script, at least
+UNASKED = "states whose first script succeeded without a question"
+ROWS = (
+    "states",
+    "keys",
+    "newest values that the faults destroyed",
+    "states with a script",
+    UNASKED,
+    "scripts",
+    "scripts that succeeded",
+    "scripts that stopped",
+    "scripts that asked",
+    "scripts of comments only",
+    "questions",
+    "scripts whose questions were accepted",
+    "needless questions (accepting lost nothing)",
+    "instructions without effect",
+    "states with a violation",
+)
+
+
+def parse_seeds(text: str) -> list[int]:
+    bounds = [part.split("..") for part in text.split(",")]
+    seeds = [seed for each in bounds for seed in range(int(each[0]), int(each[-1]) + 1)]
+    if not seeds:
+        raise ValueError(text)
+    return seeds
+
+
+def open_cluster(plan: Plan, options: argparse.Namespace, folder: Path, network: int) -> AbstractContextManager[StateCluster]:
+    if options.backend == "serve":
+        return served_cluster(plan.layout, options.slotscope, folder)
+    servers = dict(zip(PROFILES, (str(BIN / "redis-server"), options.redis, options.valkey), strict=True))
+    return real_cluster(plan.layout, servers, folder, network, options.port)
+
+
+def run_state(plan: Plan, options: argparse.Namespace, network: int) -> Report:
+    """Building is tried twice, because a busy machine can disturb it. A script is never tried again."""
+    for _ in range(2):
+        report = Report(plan, Counter(states=1))
+        try:
+            with tempfile.TemporaryDirectory() as folder, open_cluster(plan, options, Path(folder), network) as cluster:
+                report.log.append(", ".join(f"{node.name} {node.address}" for node in cluster.all))
+                state = State(plan, cluster)
+                state.build()
+                StateOperator(state.client, options.slotscope, report).repair()
+            break
+        except (RuntimeError, OSError, subprocess.SubprocessError, SystemExit) as error:  # the last is a failure of `serve`
+            report.violations.append(Violation("error", str(error)[-600:]))
+            if report.counts["scripts"]:
+                break
+    report.counts["states with a violation"] = int(bool(report.violations))
+    report.counts.update({f"  {violation.kind}" for violation in report.violations})
+    return report
+
+
+def show(report: Report, options: argparse.Namespace) -> None:
+    plan = report.plan
+    lines = [f"{'FAILED' if report.violations else 'ok'} seed {plan.seed}: {plan.describe()}", *report.log]
+    lines += [f"{violation.kind.upper()}: {violation.text}" for violation in report.violations]
+    if report.violations:
+        programs = [program for program in (options.slotscope, options.redis, options.valkey) if program]
+        command = [__file__, "--backend", options.backend, "--seeds", str(plan.seed), "--keep", "build/states", *programs]
+        lines.append(f"repeat: {shlex.join(command)}")
+    text = "\n    ".join(lines)
+    if report.violations or options.verbose:
+        print(text, flush=True)
+    if options.keep:
+        folder = options.keep / f"{options.backend}-{plan.seed}"
+        folder.mkdir(parents=True, exist_ok=True)
+        for old in folder.glob("round-*"):
+            old.unlink()
+        for name, content in {**report.files, "report.txt": text + "\n"}.items():
+            (folder / name).write_text(content)
+
+
+def run_states(options: argparse.Namespace) -> Counter[str]:
+    networks: queue.SimpleQueue[int] = queue.SimpleQueue()
+    for number in range(options.jobs):
+        networks.put(10 + number)
+
+    def run(seed: int) -> Report:
+        network = networks.get()
+        try:
+            return run_state(make_plan(seed), options, network)
+        finally:
+            networks.put(network)
+
+    totals: Counter[str] = Counter()
+    pool = ThreadPoolExecutor(options.jobs)
+    try:
+        for future in as_completed([pool.submit(run, seed) for seed in options.seeds]):
+            show(future.result(), options)
+            totals.update(future.result().counts)
+    finally:
+        pool.shutdown(cancel_futures=True)
+    return totals
+
+
+def main(arguments: Sequence[str]) -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--backend", choices=("serve", "real"), default="serve")
+    parser.add_argument("--seeds", type=parse_seeds, default="1..60", help="such as 1..500 or 7,12")
+    parser.add_argument("--jobs", type=int, help="states at a time; by default 32 behind serve and 8 on real servers")
+    parser.add_argument("--keep", type=Path, help="a folder for the evidence, the scripts and their output")
+    parser.add_argument("--verbose", action="store_true", help="also print the states without a violation")
+    parser.add_argument("--port", type=int, default=19400, help="the first port to try for real servers")
+    for operand in ("slotscope", "redis", "valkey"):
+        parser.add_argument(operand, nargs="?", type=lambda path: str(Path(path).absolute()))
+    options = parser.parse_args(arguments)
+    if not (options.valkey if options.backend == "real" else options.slotscope):
+        parser.error("a program is missing")
+    options.jobs = options.jobs or (32 if options.backend == "serve" else 8)
+    options.port = free_port(options.port)
+    with socket.create_server(("127.0.0.1", options.port)):  # reserves the port against another run
+        totals = run_states(options)
+    for row in [*ROWS, *sorted(totals.keys() - set(ROWS))]:
+        print(f"{totals[row]:7}  {row}")
+    # A few chosen seeds say nothing about the share.
+    asks_too_often = len(options.seeds) >= 8 and totals[UNASKED] < max(1, UNASKED_SHARE * totals["states with a script"])
+    if asks_too_often:
+        print(f"FAILED: fewer than {UNASKED_SHARE:.0%} of the first scripts succeeded without a question")
+    return 1 if asks_too_often or totals["states with a violation"] else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
