@@ -40,13 +40,19 @@ class PrintedRepair:
     def warns_of_loss(self) -> bool:
         return re.search(r"This (can lose|loses)|abandons|erases|restarts? empty", self.prose) is not None
 
+    def announces(self, question: str) -> bool:
+        """No evidence shows the values of keys, so only the script can find that they differ."""
+        return self.warns_of_loss or question.startswith("These keys differ")
+
 
 def read_repairs(output: str) -> list[PrintedRepair]:
+    """A repair without a checked script is carried out by its bare commands."""
     section = re.search(r"^What would help.*\n((?: .*\n)+)", output, re.MULTILINE)
     repairs = []
-    for item in re.split(r"^  \d\. ", section[1] if section else "", flags=re.MULTILINE)[1:]:
-        prose, script = item.split("\n       ", 1)
-        repairs.append(PrintedRepair(" ".join(prose.split()), "       " + script.rstrip()))
+    for number, item in enumerate(re.split(r"^  \d\. ", section[1] if section else "", flags=re.MULTILINE)[1:], 1):
+        prose, commands = item.split("\n       ", 1)
+        script = re.search(rf"^Checked script for repair {number}\n.*?^(  \(\n.*?^  \))$", output, re.MULTILINE | re.DOTALL)
+        repairs.append(PrintedRepair(" ".join(prose.split()), script[1] if script else commands.rstrip()))
     return repairs
 
 
@@ -152,6 +158,8 @@ class Operator:
             if not failed:
                 return outcome, number - 1
             changes = [call for call in later if not READ_ONLY.search(call)]
+            if "Opening slot" in outcome.output and re.search(r" SETSLOT \d+ MIGRATING ", changes[-1]):
+                changes.pop()  # a migration that cannot be cancelled is restored
             if changes or outcome.status == 0 or "Stopped: " not in outcome.output:
                 raise RuntimeError(f"the script goes on after the failure of {failed}: {changes}\n{outcome.output}")
             if not repair.warns_of_loss and (lost := held - self.cluster.held_keys()):

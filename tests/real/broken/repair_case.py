@@ -83,7 +83,11 @@ class Case:
         if self.mode.evidence == "twin":
             twin = cluster.folder / "twin.lua"
             slotscope(self.slotscope, read_all(cluster), "twin", "-", "-o", str(twin))
-            return self.explain(twin.read_text())
+            self.transcript += twin.read_text()
+            return [
+                PrintedRepair(f"{each['title']} Tested. {each.get('loss', '')} {each.get('warning', '')}", each["script"])
+                for each in diagnose(self.slotscope, twin.read_text())["repairs"]
+            ]
         node = cluster.answering()[self.fault.witness % len(cluster.answering())]
         text = node.call("CLUSTER", "NODES") if self.mode.evidence == "one" else read_check(operator, node.address)
         repairs = self.explain(text) if text else []
@@ -113,7 +117,7 @@ class Case:
         is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
         if outcome.status != 0 and not is_refused:
             raise RuntimeError(f"the script has failed: {outcome.output[-400:]}")
-        if outcome.losses and not repair.warns_of_loss:
+        if any(not repair.announces(question) for question in outcome.losses):
             raise RuntimeError(f"only the script warns: {outcome.losses}")
         if repair.is_block and not is_refused:
             wait_until("the repair has an effect", lambda: fingerprint(cluster) != before, 10)

@@ -270,7 +270,13 @@ def restart_replica_empty(c: Cluster) -> None:
     c.nodes[4].start()
 
 
-@fault(surprise=fill_target, sends="MIGRATE", modes=PLAIN)
+def fill_both_ends(c: Cluster) -> None:
+    """The keys can then move in neither direction."""
+    fill_target(c)
+    c.nodes[0].must("CONFIG", "SET", "maxmemory", 1)
+
+
+@fault(surprise=fill_both_ends, sends="MIGRATE", modes=("plain", "bash", "zsh"))
 def target_fills_up(c: Cluster) -> None:
     open_slot(*c.form()[:2])
 
