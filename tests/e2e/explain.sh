@@ -55,6 +55,23 @@ END
 wants 1 explain snapshot.lua --json -
 json_holds out "any('Finish' in r['title'] and 'value of 1 key, which may be the newer' in r['loss'] for r in c['repairs'])"
 
+# So would a replica that reconnects to a primary which has restarted from a snapshot.
+cat >ahead.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s", formed = true }
+c.n1:admin "SET {06S}a old"
+c.n1:admin "SAVE"
+c.n1:admin "SET {06S}a newer"
+wait "1s"
+cut(c.n1, c.n5)
+if setting("restarts", true) then c.n1:kill() c.n1:restart() end
+wait "4s"
+END
+wants 1 explain ahead.lua --json -
+json_holds out "any(x['text'].startswith('n5 may have the only copy of some data: it is ahead') for x in c['causes'])"
+json_holds out "all('n5 will copy n1, and lose any writes' in r['warning'] for r in c['repairs']) and c['repairs']"
+wants 1 explain ahead.lua --set restarts=false --json -
+json_holds out "'only copy' not in str(c) and 'will copy n1' not in str([r.get('warning') for r in c['repairs']])"
+
 wants 0 explain down.lua --at 1s
 holds "a healthy cluster is not called so" grep -q '^At 1.000 s, the cluster is healthy' out
 wants 0 explain down.lua --at 0

@@ -35,8 +35,8 @@ copies() {
     info 4 role:slave master_link_status:down "master_replid:$(id a)" "master_replid2:$(id 0)" master_repl_offset:900 second_repl_offset:-1 \
         '# Keyspace' db0:keys=500,expires=0
 }
-# The primary has gone on, with or without deletions, or has restarted from a snapshot of everything.
-for primary in '500 a 950 0 -1' '490 a 950 0 -1' '500 b 950 a 901'; do
+# The primary has gone on, with or without deletions, has restarted from a snapshot of everything, or has freed its backlog.
+for primary in '500 a 950 0 -1' '490 a 950 0 -1' '500 b 950 a 901' '500 b 950 0 -1'; do
     # shellcheck disable=SC2086 # the words are the arguments
     copies $primary >state.txt
     diagnoses 'none replica-disconnected' state.txt

@@ -1,5 +1,5 @@
 /* repair_plans.c -- orders plans by their loss and risk, and turns the best ones into repairs. */
-#include "sim/analysis/diagnosis/repair.h"
+#include "sim/analysis/diagnosis/repair_overwrites.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -131,6 +131,21 @@ bool plan_has_harm(const Plan *plan, Harm harm)
     return false;
 }
 
+/* A count of lost keys does not show that a replica had newer values. */
+static void warn_of_unique_copies(const Plan *plan, const Survey *survey, Text *warning)
+{
+    Overwrites overwrites = overwrites_of_plan(plan, survey);
+    for (uint32_t i = 0; i < overwrites.count; i++) {
+        CopyComparison copies = overwrites.items[i].copies;
+        if (survey->nodes[copies.erased].primary != copies.kept ||
+            !shard_copy_is_isolated(survey, copies.erased))
+            continue;
+        if (warning->size > 0) text_append(warning, " ");
+        overwrites_append_loss(survey, &overwrites.items[i], warning);
+    }
+    array_deinit(NULL, &overwrites);
+}
+
 static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *survey, bool is_tested)
 {
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
@@ -138,6 +153,7 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     plan_write_steps(plan, survey, &repair);
     if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
     loss_describe(&plan->loss, survey, &repair);
+    if (plan->loss.keys == 0) warn_of_unique_copies(plan, survey, &repair.warning);
     if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
         text_append(&repair.warning,
                     "%sThis repair abandons data. A real cluster that has keys there loses them.",

@@ -158,7 +158,10 @@ static CopyVerdict compare_running(const Survey *survey, CopyComparison pair)
     bool is_continued = has_histories && continues(survey, pair, &kept, &erased);
     if (kept_keys < erased_keys) return is_continued && kept_keys > 0 ? COPY_DELETED : COPY_SMALLER;
     if (!has_histories) return COPY_UNCOMPARED;
-    return is_continued ? COPY_CONTAINED : COPY_DIVERGED;
+    if (is_continued) return COPY_CONTAINED;
+    /* Unrelated IDs prove nothing: a primary also changes its ID when it frees its backlog, but keeps its offset. */
+    bool has_forked = kept.has_previous && erased.id == kept.previous_id;
+    return has_forked || erased.offset > kept.offset ? COPY_DIVERGED : COPY_UNCOMPARED;
 }
 
 static CopyVerdict compare_with_absent(const Survey *survey, CopyComparison pair)
@@ -307,7 +310,7 @@ static const char *template_of_evidence(CopyVerdict verdict)
     if (verdict == COPY_RESTARTED) return "its primary %K has restarted since it last answered";
     if (verdict == COPY_EMPTY) return "its primary %K is empty";
     if (verdict == COPY_SMALLER) return "it would replace %e with the %k of its primary %K";
-    return "it is ahead of its primary %K, as after a restart of that from a snapshot";
+    return "it is ahead of its primary %K, as after a failover or a restart from a snapshot";
 }
 
 static Cause *find_cause_about(const Findings *findings, HostId host)
