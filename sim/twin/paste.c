@@ -29,6 +29,7 @@ static void add_line(Paste *paste, PasteLine line, Slice text)
     Slice origin = {text.chars, 0};
     uint32_t prefix = prefix_size(text, &origin);
     if (is_resp_header(scan_from(text, prefix))) return;
+    line.prefix_start = paste->text.size;
     line.start = paste->text.size + prefix;
     line.size = text.size - prefix;
     line.origin = paste->text.size + (uint32_t)(origin.chars - text.chars);
@@ -57,7 +58,8 @@ static bool is_cut_data(Slice line, uint32_t width)
 {
     bool has_strings = scan_has(line, "\",") || scan_has(line, "\":") || scan_has(line, "',");
     bool is_data = scan_at(line, 0, "[{\"" SCAN_DIGITS) && has_strings && !scan_has(line, "] ");
-    return line.size >= CUT_WIDTH_MIN && line.size == width && is_data;
+    bool is_whole = scan_starts(line, "{\"") && scan_ends(line, "\"}"); /* as in a log */
+    return line.size >= CUT_WIDTH_MIN && line.size == width && is_data && !is_whole;
 }
 
 static void split_file(Slice text, Paste *paste)

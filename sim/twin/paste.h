@@ -10,6 +10,7 @@
 typedef struct PasteLine {
     uint32_t number, last_number; /* the lines of the file that it stands for, from 1 */
     uint32_t start, size;
+    uint32_t prefix_start;        /* where it began, before its prefixes were removed */
     uint32_t width;               /* in the file, before anything was taken away */
     uint32_t origin, origin_size; /* the pod, host or file that its prefix names */
     bool begins_blank, ends_blank;
@@ -31,6 +32,13 @@ static inline Slice paste_line(const Paste *paste, uint32_t i)
     if (i >= paste->lines.count) return (Slice){"", 0};
     return (Slice){text_chars(&paste->text) + paste->lines.items[i].start,
                    paste->lines.items[i].size};
+}
+
+/* All that was removed from the start of a line. The line follows it in memory. */
+static inline Slice paste_prefix(const Paste *paste, uint32_t i)
+{
+    const PasteLine *line = &paste->lines.items[i];
+    return (Slice){text_chars(&paste->text) + line->prefix_start, line->start - line->prefix_start};
 }
 
 static inline Slice paste_origin(const Paste *paste, uint32_t i)

@@ -11,7 +11,7 @@
 
 static bool is_repetition(const TwinProblem *a, const TwinProblem *b)
 {
-    return a->kind == b->kind && a->log == b->log && a->place.file == b->place.file &&
+    return a->kind == b->kind && a->span == b->span && a->place.file == b->place.file &&
            a->place.view == b->place.view && strcmp(a->address.chars, b->address.chars) == 0 &&
            strcmp(a->id, b->id) == 0;
 }

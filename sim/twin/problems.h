@@ -19,15 +19,17 @@ typedef struct TwinEndpoint {
     char chars[TWIN_NAME_SIZE + 8];
 } TwinEndpoint;
 
+#define LOG_SPAN_UNKNOWN UINT32_MAX /* of a log line without a time, or of an unknown process */
+
 /* Repetitions are one problem, at the place of the last one. */
 struct TwinProblem {
     TwinProblemKind kind;
     TwinPlace place; /* it has a view only if the fields of that view show the problem */
     TwinEndpoint address;
     char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED */
-    uint64_t log;              /* distinguishes the server logs of one file; 0: not from a log */
+    uint32_t span; /* its index in Twin.log_spans plus one; 0: not from a log; LOG_SPAN_UNKNOWN */
     bool is_unanswered; /* of PROBLEM_NO_CONNECTION: there was no reply, and no error either */
-    uint32_t end_line;  /* the line that reports its end; 0: none */
+    uint32_t end_file, end_line; /* the line that reports its end; line 0: none */
 };
 
 void twin_add_problem(Twin *twin, const TwinProblem *problem);

@@ -88,7 +88,7 @@ static void read_line(Reading *reading)
                                                  read_comment,         reading_error,
                                                  reading_config,       reading_dbsize,
                                                  reading_damaged_line, reading_unknown_directive,
-                                                 read_other_text};
+                                                 reading_syslog,       read_other_text};
     reading_follow_origin(reading);
     for (size_t i = 0; i < ARRAY_LENGTH(readers); i++) {
         Slice line = paste_line(&reading->paste, reading->at);

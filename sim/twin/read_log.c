@@ -1,63 +1,75 @@
 /* read_log.c -- lines of the log of a Redis or Valkey server (reading.h). */
-#include "sim/base/hash.h"
 #include "sim/base/scan.h"
+#include "sim/twin/logs.h"
 #include "sim/twin/reading.h"
 
-#define TIMESTAMP_SIZE_MAX 40
+#include <stdio.h>
 
-/* "1:M 05 Jan 2026 10:00:00.123 # MESSAGE", with a timestamp of any format */
-static bool split_legacy(Slice line, Slice *message, bool *is_warning)
+#define PARENT_DISTANCE 64 /* lines; a server prints its logo while it starts */
+
+typedef bool LogReader(const Paste *paste, uint32_t i, LogLine *out);
+
+/* Whether line `i` has the phrase, and is from the same heading or container as the current line. */
+static bool read_nearby(const Reading *reading, LogReader *read, uint32_t i, const char *phrase,
+                        LogLine *out)
 {
-    uint32_t at = scan_over(line, 0, SCAN_DIGITS ":");
-    if (!scan_at(line, at, "MSCX") || !scan_at(line, at + 1, " ") ||
-        !scan_at(line, at + 2, SCAN_DIGITS))
-        return false;
-    for (uint32_t end = at + TIMESTAMP_SIZE_MAX; at < end; at++) {
-        if (!scan_at(line, at, " ") || !scan_at(line, at + 1, ".-*#") ||
-            !scan_at(line, at + 2, " "))
+    const Paste *paste = &reading->paste;
+    if (i >= paste->lines.count) return false;
+    Slice line = paste_line(paste, i);
+    uint32_t at = scan_find(line, 0, phrase);
+    return at < line.size && !scan_at(line, at + (uint32_t)strlen(phrase), SCAN_DIGITS) &&
+           slice_equal(paste_origin(paste, i), paste_origin(paste, reading->at)) &&
+           read(paste, i, out) && !out->is_child;
+}
+
+/* A child has a process ID of its own, and so has a server before it becomes a daemon. Their lines are attributed to
+ * the server that names the child, that reports its failure, or that completes its start. */
+static void find_parent(const Reading *reading, LogReader *read, LogLine *line)
+{
+    LogLine parent;
+    char started[32];
+    snprintf(started, sizeof(started), "started by pid %u", line->pid);
+    const char *result = reading_is_warning(line->message) ? "Ready to accept connections"
+                                                           : "Background saving error";
+    for (uint32_t step = 1; step <= PARENT_DISTANCE; step++) {
+        if (!read_nearby(reading, read, reading->at - step, started, &parent) &&
+            !read_nearby(reading, read, reading->at + step, started, &parent) &&
+            !read_nearby(reading, read, reading->at + step, result, &parent))
             continue;
-        *message = scan_from(line, at + 3);
-        *is_warning = scan_at(line, at + 1, "#");
-        return true;
+        line->pid = parent.pid;
+        line->is_child = false;
+        return;
     }
-    return false;
 }
 
-/* Valkey's `log-format logfmt` and `log-format json` */
-static bool split_structured(Slice line, Slice *message, bool *is_warning)
+static bool read_log_line(Reading *reading, LogReader *read)
 {
-    if (!scan_starts(line, "pid=") && !scan_starts(line, "{\"pid\":")) return false;
-    Slice head = {line.chars, scan_find(line, 0, "message")};
-    *message = scan_from(line, head.size);
-    *is_warning = scan_has(head, "warning");
-    return message->size > 0 && scan_has(head, "role");
-}
-
-/* "Running mode=cluster, port=7000." */
-static void read_port(Twin *twin, Slice message)
-{
-    int64_t port;
-    Slice digits = scan_from(message, scan_find(message, 0, "port=") + 5);
-    digits.size = scan_over(digits, 0, SCAN_DIGITS);
-    if (slice_integer(digits, &port) && port <= UINT16_MAX) twin->logged_port = (uint16_t)port;
-}
-
-bool reading_log(Reading *reading)
-{
-    Slice line = paste_line(&reading->paste, reading->at), message;
-    bool is_warning;
-    if (!split_legacy(line, &message, &is_warning) &&
-        !split_structured(line, &message, &is_warning))
+    LogLine line;
+    if (!read(&reading->paste, reading->at, &line) || slice_is(reading->words.items[0], "$"))
         return false;
     /* A node line behind the prefix of a log */
-    if (line_node_start(&reading->words) < reading->words.count && scan_has(message, "connected"))
+    if (line_node_start(&reading->words) < reading->words.count &&
+        scan_has(line.message, "connected"))
         return false;
-    if (scan_has(message, "Running mode=")) read_port(reading->twin, message);
-    const Text *names = &reading_view(reading)->names;
-    uint64_t log = hash_bytes(HASH_START, text_chars(names), names->size) | 1;
-    reading_find_problem(reading, message, is_warning ? SEVERITY_UNKNOWN : SEVERITY_NOTICE, log);
+    /* Syslog does not mark the lines of children. */
+    bool is_syslog = read == log_line_read_syslog;
+    if (is_syslog ? scan_has(line.message, "DB") : line.is_child && !line.is_notice)
+        find_parent(reading, read, &line);
+    Slice names = slice_of(text_chars(&reading_view(reading)->names));
+    reading_find_problem(reading, line.message, line.is_notice ? SEVERITY_NOTICE : SEVERITY_UNKNOWN,
+                         logs_add_line(reading->twin, reading->file, names, &line));
     account_cite_diagnostic(reading->twin, reading_place(reading, reading->at, reading->at),
                             "server logs", NULL);
     reading->is_understood = true;
     return true;
+}
+
+bool reading_log(Reading *reading)
+{
+    return read_log_line(reading, log_line_read);
+}
+
+bool reading_syslog(Reading *reading)
+{
+    return read_log_line(reading, log_line_read_syslog);
 }

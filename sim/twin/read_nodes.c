@@ -188,6 +188,7 @@ static bool is_sentence(const Words *words)
 {
     uint32_t start = line_node_start(words);
     if (start == 0 || start == words->count) return false;
+    if (slice_is(words->items[start - 1], "gossip")) return true; /* of a debug log */
     for (uint32_t i = start + 2; i < words->count; i++) {
         if (i == start + 2 && line_is_part(words->items[i])) return false;
         if (i > start + 4 && scan_ends(words->items[i], "connected")) return false;

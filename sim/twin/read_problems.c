@@ -1,6 +1,7 @@
 /* read_problems.c -- finds the problems of problems.def in lines of text (reading.h). A line that looks like an error
  * is a problem unless it is known to be harmless. */
 #include "sim/base/scan.h"
+#include "sim/twin/logs.h"
 #include "sim/twin/reading.h"
 
 #include <string.h>
@@ -29,6 +30,8 @@ static const char *const harmless[] = {"Using a password with",
                                        "Changing databases number",
                                        "does not require authentication",
                                        "configEpoch collision",
+                                       "WARNING: the cluster bus port is not authenticated",
+                                       "GOSSIP ",
                                        NULL};
 
 /* --- the parts of a line --- */
@@ -118,22 +121,39 @@ void reading_add_problem(Reading *reading, TwinProblemKind kind)
     twin_add_problem(reading->twin, &problem);
 }
 
+/* The output of a tool is in order, but other lines without a server and a time can be in any. */
+static void end_tool_problems(Reading *reading, const LogEnd *end)
+{
+    if (end->kind != PROBLEM_JOIN_PENDING && end->kind != PROBLEM_CREATE_UNFINISHED &&
+        end->kind != PROBLEM_CHECK_INCOMPLETE)
+        return;
+    for (uint32_t i = 0; i < reading->twin->problems.count; i++) {
+        TwinProblem *old = &reading->twin->problems.items[i];
+        if (old->kind != end->kind || old->end_line != 0 || old->place.file != reading->file)
+            continue;
+        old->end_file = reading->file;
+        old->end_line = end->line;
+    }
+}
+
 /* Returns whether the line is of a kind that ends a problem. */
-static bool end_problems(Reading *reading, const char *line, uint64_t log)
+static bool end_problems(Reading *reading, const char *line, uint32_t span)
 {
     bool is_end = false;
     for (TwinProblemKind kind = 0; kind < PROBLEM_KIND_COUNT; kind++) {
         if (!has_phrase(line, phrases[kind].ends)) continue;
+        LogEnd end = {.kind = kind, .line = reading->paste.lines.items[reading->at].number};
+        if (kind == PROBLEM_NODE_FAILED) copy_last_id(slice_of(line), end.id);
+        end_tool_problems(reading, &end);
+        if (span != 0) logs_add_end(reading->twin, span, &end);
         is_end = true;
-        for (uint32_t i = 0; i < reading->twin->problems.count; i++) {
-            TwinProblem *old = &reading->twin->problems.items[i];
-            if (old->kind == kind && old->end_line == 0 && old->log == log &&
-                old->place.file == reading->file && old->place.view == TWIN_NO_VIEW &&
-                strstr(line, old->id))
-                old->end_line = reading->paste.lines.items[reading->at].number;
-        }
     }
     return is_end;
+}
+
+bool reading_is_warning(Slice message)
+{
+    return scan_starts(message, "WARNING") || scan_starts(message, "Warning");
 }
 
 /* PROBLEM_KIND_COUNT: none. */
@@ -149,24 +169,25 @@ static TwinProblemKind classify(const char *line, LineSeverity severity)
                                                                         : PROBLEM_KIND_COUNT;
 }
 
-bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint64_t log)
+bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint32_t span)
 {
     Text text = {0};
     text_append_bytes(&text, line.chars, line.size);
-    bool is_end = end_problems(reading, text_chars(&text), log);
+    bool is_end = end_problems(reading, text_chars(&text), span);
     TwinProblemKind kind = classify(text_chars(&text), is_end ? SEVERITY_NOTICE : severity);
     text_deinit(&text);
     reading->is_understood |= is_end || kind != PROBLEM_KIND_COUNT;
     if (kind == PROBLEM_KIND_COUNT) return false;
+    if (kind == PROBLEM_OTHER && span != 0 && reading_is_warning(line)) kind = PROBLEM_WARNING;
     TwinProblem problem = reading_problem(reading, kind);
     /* A log, or a line of unknown meaning, can have the address of a client. */
-    if (log == 0 && kind != PROBLEM_OTHER) {
+    if (span == 0 && kind != PROBLEM_OTHER) {
         TwinEndpoint named = find_endpoint(line);
         if (named.chars[0]) problem.address = named;
     }
-    if (log != 0) problem.address.chars[0] = '\0';
+    if (span != 0) problem.address.chars[0] = '\0';
     if (kind == PROBLEM_NODE_FAILED) copy_last_id(line, problem.id);
-    problem.log = log;
+    problem.span = span;
     problem.is_unanswered = scan_has(line, "Error: no answer");
     twin_add_problem(reading->twin, &problem);
     return true;

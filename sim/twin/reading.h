@@ -94,9 +94,11 @@ typedef enum LineSeverity {
 /* A problem at the current line, with the address of the node that was asked. */
 TwinProblem reading_problem(const Reading *reading, TwinProblemKind kind);
 void reading_add_problem(Reading *reading, TwinProblemKind kind);
-/* Adds or ends the problem that the current line reports; true if it adds one. `log` is as in TwinProblem. */
-bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint64_t log);
+/* Adds or ends the problem that the current line reports; true if it adds one. `span` is as in TwinProblem. */
+bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint32_t span);
+bool reading_is_warning(Slice message); /* it begins with that word */
 bool reading_log(Reading *reading);
+bool reading_syslog(Reading *reading);
 
 /* --- read.c --- */
 

@@ -4,6 +4,7 @@
 #include "sim/cluster/nodestext.h"
 #include "sim/twin/address.h"
 #include "sim/twin/assumptions.h"
+#include "sim/twin/logs.h"
 #include "sim/twin/missing.h"
 #include "sim/twin/problems.h"
 #include "sim/twin/settings.h"
@@ -45,6 +46,7 @@ void twin_deinit(Twin *twin)
     array_deinit(NULL, &twin->views);
     for (uint32_t i = 0; i < twin->files.count; i++) text_deinit(&twin->files.items[i]);
     account_deinit(twin);
+    logs_deinit(twin);
     text_deinit(&twin->directive_lines);
     array_deinit(NULL, &twin->files);
     array_deinit(NULL, &twin->problems);

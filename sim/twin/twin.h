@@ -11,6 +11,7 @@
  *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
  *   read_prompts.c     prompts and headings; read_errors.c has errors in place of replies
  *   read_problems.c    errors in any line, also of a server log (read_log.c); problems.h keeps them
+ *   logs.c             which log lines (log_line.c) are from one server, and end its faults
  *   problems_info.c    those that the fields of INFO show
  *   lines.c, tokens.c  the fields of a node line, and the elements of a nested reply
  *   address.c          IP addresses, names and ports
@@ -92,6 +93,7 @@ typedef struct TwinZone {
 typedef struct TwinView TwinView;           /* view.h */
 typedef struct TwinNote TwinNote;           /* account.h */
 typedef struct TwinProblem TwinProblem;     /* problems.h */
+typedef struct TwinLogSpan TwinLogSpan;     /* logs.h */
 typedef struct TwinDirective TwinDirective; /* settings.h */
 
 /* The parts of the account. */
@@ -111,6 +113,7 @@ typedef struct Twin {
     ARRAY_OF(TwinZone) zones;
     ARRAY_OF(Text) files;
     ARRAY_OF(TwinProblem) problems;
+    ARRAY_OF(TwinLogSpan) log_spans;
     ARRAY_OF(TwinNote) notes;
     uint32_t reading_notes; /* so many of them were made before twin_finish */
     uint64_t missing_nodes; /* that CLUSTER INFO counts, and an input without CLUSTER NODES lacks */
@@ -118,7 +121,8 @@ typedef struct Twin {
     uint64_t epoch;
     uint64_t slot_epoch[SLOT_COUNT]; /* of the best claim so far, plus one; 0: none */
     uint32_t slot_node[SLOT_COUNT];
-    Profile profile;   /* of most nodes */
+    Profile profile;       /* of most nodes */
+    bool has_newer_server; /* than the version that its profile simulates */
     bool is_live;      /* the first text was collected by the program, so its lines are not cited */
     bool is_collected; /* that text is from the servers themselves, so nothing is cut off */
     bool is_hidden;    /* IDs, addresses and host names are others (twin_hide) */

@@ -111,7 +111,7 @@ alone 'unknown reported-error' "   replicates $(id a)"
 alone 'unknown memory-full' "OOM command not allowed when used memory > 'maxmemory'."
 alone 'unknown unknown' '$ redis-cli -a SECRET ping' PONG
 
-# Logs. A fault ends only for its own node, and in its own log.
+# Logs; explain_logs.sh has more.
 at='1:M 05 Jan 2026 10:00:00.123'
 alone 'unknown unreachable' "$at * FAIL message received from $(id a) about $(id b)" "$at * Clear FAIL state for node $(id c): replica is reachable again."
 says 'node bbbbbbbb'

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/diagnosis/list_collection.h"
 #include "sim/analysis/diagnosis/list_problems.h"
+#include "sim/twin/logs.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -117,6 +118,7 @@ static bool has_usable_list(const Twin *twin)
 bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err)
 {
     *out = (ListDiagnosis){0};
+    logs_end_problems(twin);
     if (!has_usable_list(twin)) {
         list_problems_diagnose(out, twin);
         list_collection_write(&out->collection, twin, NULL);

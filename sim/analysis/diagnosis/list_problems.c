@@ -182,12 +182,14 @@ static void note_ended_problems(ListDiagnosis *out, const Twin *twin)
 {
     bool is_noted[PROBLEM_KIND_COUNT] = {false};
     for (EACH_PROBLEM(problem, twin)) {
-        if (problem->log == 0 || problem->end_line == 0 || is_noted[problem->kind]) continue;
+        if (problem->span == 0 || problem->end_line == 0 || is_noted[problem->kind]) continue;
         is_noted[problem->kind] = true;
         Text *text =
             remarks_add(&out->limits, "history", "%s See ", twin_problem_meaning(problem->kind));
         append_place(twin, problem, text);
-        text_append(text, ". This is taken to have ended at line %u.", problem->end_line);
+        text_append(text, ". This is taken to have ended at ");
+        lists_append_line(twin, problem->end_file, problem->end_line, text);
+        text_append(text, ".");
     }
 }
 
