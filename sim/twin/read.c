@@ -122,6 +122,14 @@ static bool has_one_line(const Paste *paste)
     return filled == 1;
 }
 
+/* The JSON outputs of this program and the record of an exam can mention errors too. */
+static bool is_own_output(Slice text)
+{
+    if (text.size > 100) text.size = 100;
+    return scan_starts(text, "seed ") || (scan_starts(text, "{") && scan_has(text, "\"format\":") &&
+                                          scan_has(text, "\"slotscope"));
+}
+
 /* *is_damaged: the text was refused because of a node in it. */
 static bool read_text(Twin *twin, const char *file, Slice text, Error *err, bool *is_damaged)
 {
@@ -129,6 +137,7 @@ static bool read_text(Twin *twin, const char *file, Slice text, Error *err, bool
     Text name = {0};
     text_append(&name, "%s", file);
     array_push(NULL, &twin->files, name);
+    uint32_t earlier_nodes = twin->nodes.count;
     paste_read(text, &reading.paste);
     reading.is_one_line = has_one_line(&reading.paste);
     reading.is_conf = reading_is_conf(&reading);
@@ -139,6 +148,7 @@ static bool read_text(Twin *twin, const char *file, Slice text, Error *err, bool
     }
     reading_end_reply(&reading);
     reading_section_end(&reading);
+    if (is_own_output(text) && twin->nodes.count == earlier_nodes) reading.is_understood = false;
     bool fine = !reading.has_failed && (reading.is_understood || refuse_text(&reading));
     array_deinit(NULL, &reading.words);
     array_deinit(NULL, &reading.more);
@@ -155,14 +165,6 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
     return read_text(twin, file, text, err, &is_damaged);
 }
 
-/* The JSON outputs of this program and the record of an exam can mention errors too. */
-static bool is_own_output(Slice text)
-{
-    if (text.size > 100) text.size = 100;
-    return scan_starts(text, "seed ") || (scan_starts(text, "{") && scan_has(text, "\"format\":") &&
-                                          scan_has(text, "\"slotscope"));
-}
-
 bool twin_text_describes_cluster(Slice text)
 {
     if (lua_text_embeds_nodes(text)) return false;
@@ -170,5 +172,5 @@ bool twin_text_describes_cluster(Slice text)
     bool is_damaged, is_read = read_text(twin, "", text, NULL, &is_damaged);
     bool has_nodes = twin->nodes.count > 0 || is_damaged;
     twin_destroy(twin);
-    return has_nodes || (is_read && !is_own_output(text) && !lua_text_resembles_scenario(text));
+    return has_nodes || (is_read && !lua_text_resembles_scenario(text));
 }

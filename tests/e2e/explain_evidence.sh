@@ -128,6 +128,27 @@ printf -- '-- CLUSTERDOWN\nlocal c = cluster { primaries = 3, formed = true }\nw
 wants 0 explain scenario
 echo 'error("CLUSTERDOWN")' >scenario
 wants 2 explain scenario
+printf '#!/usr/bin/env slotscope\nlocal c = cluster { formed = true }\nexpect(1 != 2, "autocorrected")\n' >scenario
+wants 0 explain scenario
+
+# Text that does not compile is pasted text, unless its file is named as a scenario.
+alone 'unknown reported-error' 'Endpoint cache-1.eu-west-1.example.com:6379 serving hashslot 77 is not reachable'
+printf 'version: "3"\nservices:\n  cache:\n    image: redis:7\n' >compose.yml
+printf 'image:\n  tag: 7.2\ncluster:\n  nodes: 6\n' >values.yaml
+printf '<html><body>Not found</body></html>\n' >page.html
+echo 'local c = cluster { formed = ' | tee broken >broken.lua
+wants 1 explain in.txt --json own.json
+for command in explain drill; do
+    for file in compose.yml values.yaml page.html own.json broken; do
+        wants 2 $command $file
+        holds "$command $file: $(cat err)" grep -q "$file does not describe a cluster" err
+        "$program" $command - <$file >out 2>piped.txt
+        holds "$command - <$file: $(cat piped.txt)" grep -q 'input does not describe a cluster' piped.txt
+    done
+    holds "a broken scenario gets no hint: $(cat err)" grep -q 'slotscope run. shows its error' err
+    wants 2 $command broken.lua
+    holds "$command broken.lua: $(cat err)" grep -q 'broken.lua:[12]:' err
+done
 
 # The printed commands, with a client that refuses one node and never returns for another.
 sed '3,4s/master - 0\(.*\) connected/master,fail? - 1700000000000\1 disconnected/' nodes.txt >minority.txt

@@ -56,8 +56,7 @@ static bool read_one(DrillSubject *subject, const CommandLine *line, ByteWriter 
     if (!file_read_scenario(name, source, err)) return false;
     TwinInput input = {.name = strcmp(name, "-") == 0 ? "standard input" : line->operands.items[0],
                        .text = {(const char *)source->bytes, (uint32_t)source->size}};
-    if (!file_is_named_lua(name) && twin_text_describes_cluster(input.text))
-        return make_twin(subject, line, &input, source, err);
+    if (twin_input_is_pasted(name, &input)) return make_twin(subject, line, &input, source, err);
     text_append(&subject->path, "%s", name);
     return true;
 }

@@ -145,7 +145,7 @@ static int explain_one_file(const CommandLine *line)
     TwinInput piped = {
         .name = strcmp(path, "-") == 0 ? "standard input" : path,
         .text = {(const char *)subject.origin.source.bytes, (uint32_t)subject.origin.source.size}};
-    if (is_read && !file_is_named_lua(path) && twin_text_describes_cluster(piped.text)) {
+    if (is_read && twin_input_is_pasted(path, &piped)) {
         status = explain_lists(line, &piped);
     } else if (is_read && piped.text.size > SCRIPT_SIZE_MAX) {
         cli_refuse("%s exceeds the limit of 1 MiB for a scenario", piped.name);

@@ -1,7 +1,10 @@
 /* twin_input.c -- see twin_input.h. */
 #include "viz/cli/twin_input.h"
 
+#include "lua/syntax/compiles.h"
 #include "lua/syntax/source_text.h"
+#include "sim/twin/lua_text.h"
+#include "viz/cli/cli.h"
 #include "viz/os/files.h"
 #include "viz/os/wrong_file.h"
 
@@ -13,6 +16,21 @@ bool twin_input_recognise(const char *const *paths, uint32_t count)
         if (file_describes_cluster(paths[i])) return true;
     }
     return false;
+}
+
+bool twin_input_is_pasted(const char *path, const TwinInput *input)
+{
+    if (file_is_named_lua(path)) return false;
+    if (twin_text_describes_cluster(input->text)) return true;
+    bool resembles_scenario = lua_text_resembles_scenario(input->text);
+    if (input->text.size > SCRIPT_SIZE_MAX) return !resembles_scenario;
+    if (scenario_compiles(input->text)) return false;
+    if (resembles_scenario)
+        report_print(stderr,
+                     "slotscope: %s does not compile, so it is read as pasted text; if it is a "
+                     "scenario, `slotscope run` shows its error\n",
+                     input->name);
+    return true;
 }
 
 static bool read_bytes(Twin *twin, const char *name, Slice bytes, Error *err)

@@ -18,6 +18,8 @@ typedef struct TwinInput {
 /* Whether one of these files is about a real cluster. Pipes and "-" are not examined, because they can be
  * read only once. */
 bool twin_input_recognise(const char *const *paths, uint32_t count);
+/* Whether the only operand, which has been read into input->text, is pasted text and not a scenario. */
+bool twin_input_is_pasted(const char *path, const TwinInput *input);
 /* Returns the finished twin, which the caller must twin_destroy(), or NULL and *err. */
 Twin *twin_input_read(const TwinInput *input, Error *err);
 /* The same before twin_finish. */

@@ -1,0 +1,33 @@
+/* compiles.c -- see compiles.h. */
+#include "lua/syntax/compiles.h"
+
+#include "lua/syntax/autocorrect.h"
+#include "sim/base/assert.h"
+#include "sim/base/scan.h"
+
+#include <lauxlib.h>
+
+static bool text_compiles(Slice source)
+{
+    Text corrected = {0};
+    SourceProblem problem = {0};
+    lua_State *L = luaL_newstate();
+    SIM_ASSERT(L != NULL);
+    if (scan_starts(source, "#")) source = scan_from(source, scan_until(source, 0, "\n"));
+    bool ok = autocorrect_compiles(L, source.chars, source.size) ||
+              (autocorrect_repair(L, source, &corrected, &problem) &&
+               autocorrect_compiles(L, text_chars(&corrected), corrected.size));
+    lua_close(L);
+    text_deinit(&corrected);
+    return ok;
+}
+
+bool scenario_compiles(Slice bytes)
+{
+    Text source = {0};
+    SourceProblem problem = {0};
+    bool ok = source_text_read(bytes, &source, &problem) &&
+              text_compiles((Slice){text_chars(&source), source.size});
+    text_deinit(&source);
+    return ok;
+}
