@@ -37,7 +37,11 @@ static void note_disagreements(Twin *twin)
                              NULL);
         }
         bool is_complete = view->list == LIST_NODES || view->list == LIST_NODES_CONF;
-        if (is_complete && members < twin->nodes.count)
+        if (view->is_partial && !twin_has_whole_list(twin))
+            account_cite(
+                twin, TWIN_ASSUMED, place_of_line(view->file, view->line),
+                "the cluster has only these nodes, although a command has filtered the list", NULL);
+        if (is_complete && !view->is_partial && members < twin->nodes.count)
             account_cite(
                 twin, TWIN_ASSUMED, place_of_line(view->file, view->line),
                 "all lists describe one cluster, although some lack nodes that others have", NULL);

@@ -5,13 +5,16 @@
 
 #include <inttypes.h>
 
-/* The longest CLUSTER NODES of `node`, or of any node for TWIN_NO_NODE; NULL if there is none. */
+/* The longest CLUSTER NODES of `node`, or of any node for TWIN_NO_NODE; NULL if there is none. A partial one
+ * counts only if the input has nothing better. */
 static const TwinView *find_longest_list(const Twin *twin, uint32_t node)
 {
     const TwinView *longest = NULL;
+    bool has_whole = twin_has_whole_list(twin);
     for (uint32_t i = 0; i < twin->views.count; i++) {
         const TwinView *view = &twin->views.items[i];
         if (view->list != LIST_NODES || (node != TWIN_NO_NODE && view->node != node)) continue;
+        if (view->is_partial && has_whole) continue;
         if (!longest || view->rows.count > longest->rows.count) longest = view;
     }
     return longest;
@@ -20,7 +23,7 @@ static const TwinView *find_longest_list(const Twin *twin, uint32_t node)
 /* The list that the CLUSTER INFO of a view is compared with; NULL if the input has no CLUSTER NODES. */
 static const TwinView *find_list(const Twin *twin, const TwinView *view)
 {
-    if (view->list == LIST_NODES && view->node == TWIN_NO_NODE) return view;
+    if (view->list == LIST_NODES && view->node == TWIN_NO_NODE && !view->is_partial) return view;
     const TwinView *own = find_longest_list(twin, view->node);
     return own ? own : find_longest_list(twin, TWIN_NO_NODE);
 }

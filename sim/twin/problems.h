@@ -26,7 +26,7 @@ struct TwinProblem {
     TwinProblemKind kind;
     TwinPlace place; /* it has a view only if the fields of that view show the problem */
     TwinEndpoint address;
-    char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED */
+    char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
     uint32_t span; /* its index in Twin.log_spans plus one; 0: not from a log; LOG_SPAN_UNKNOWN */
     bool is_unanswered; /* of PROBLEM_NO_CONNECTION: there was no reply, and no error either */
     uint32_t end_file, end_line; /* the line that reports its end; line 0: none */

@@ -216,7 +216,8 @@ bool reading_node_line(Reading *reading)
     if (!begins_record(reading, reading->at)) return read_vars(reading);
     Record record = {.last = 0};
     uint32_t moves = reading->twin->moves.count;
-    bool is_prose = is_sentence(&reading->words), is_read = parse_best(reading, &record);
+    bool is_prose = reading->is_filtered || is_sentence(&reading->words);
+    bool is_read = parse_best(reading, &record);
     if (is_read) keep(reading, &record, moves);
     else if (!is_prose) reading_refuse(reading, reading->at, record.why.text);
     text_deinit(&record.text);
@@ -229,7 +230,7 @@ bool reading_damaged_line(Reading *reading)
     const Words *words = &reading->words;
     bool is_damaged = words->count >= 3 && scan_over(words->items[0], 0, SCAN_HEX) >= 20 &&
                       (scan_has(words->items[1], ":") || line_is_part(words->items[1]));
-    return (is_damaged || has_link_state(words, 1)) &&
+    return !reading->is_filtered && (is_damaged || has_link_state(words, 1)) &&
            reading_refuse(reading, reading->at,
                           "this node line is damaged; it must begin with an ID of 40 characters "
                           "and an address such as 10.0.0.1:6379@16379");

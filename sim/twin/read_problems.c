@@ -169,6 +169,20 @@ static TwinProblemKind classify(const char *line, LineSeverity severity)
                                                                         : PROBLEM_KIND_COUNT;
 }
 
+/* Some fields of a node line, as awk prints them. The first one identifies the node. */
+static void add_cut_line(Reading *reading, Slice line)
+{
+    Slice first = {line.chars, scan_until(line, 0, " \t")};
+    TwinProblem problem = {.kind = PROBLEM_PARTIAL_LIST,
+                           .place = reading_place(reading, reading->at, reading->at)};
+    twin_add_problem(reading->twin, &problem);
+    problem.kind = PROBLEM_FLAGGED;
+    problem.address = twin_endpoint(first);
+    copy_last_id(first, problem.id);
+    if (scan_has(line, ",fail") || scan_has(line, ",noaddr"))
+        twin_add_problem(reading->twin, &problem);
+}
+
 bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint32_t span)
 {
     Text text = {0};
@@ -177,6 +191,10 @@ bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, u
     TwinProblemKind kind = classify(text_chars(&text), is_end ? SEVERITY_NOTICE : severity);
     text_deinit(&text);
     reading->is_understood |= is_end || kind != PROBLEM_KIND_COUNT;
+    if (kind == PROBLEM_UNREAD_NODE && reading->is_filtered) {
+        add_cut_line(reading, line);
+        return true;
+    }
     if (kind == PROBLEM_KIND_COUNT) return false;
     if (kind == PROBLEM_OTHER && span != 0 && reading_is_warning(line)) kind = PROBLEM_WARNING;
     TwinProblem problem = reading_problem(reading, kind);

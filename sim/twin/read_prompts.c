@@ -1,6 +1,7 @@
 /* read_prompts.c -- the prefixes, prompts, command lines and headings that name a node (reading.h). */
 #include "sim/base/scan.h"
 #include "sim/twin/reading.h"
+#include "sim/twin/shell_line.h"
 
 #include <string.h>
 
@@ -65,6 +66,7 @@ static Asked find_command(const Words *words, uint32_t first)
     for (uint32_t i = first; i < words->count; i++) {
         Slice word = words->items[i];
         Slice next = i + 1 < words->count ? words->items[i + 1] : slice_of("");
+        next.size = scan_until(next, 0, "|;");
         if (slice_is(word, "cluster") && slice_is(next, "nodes")) return ASKED_NODES;
         if (slice_is(word, "cluster") && slice_is(next, "shards")) return ASKED_SHARDS;
         if (slice_is(word, "cluster") && slice_is(next, "slots")) return ASKED_SLOTS;
@@ -136,11 +138,11 @@ static bool asks_for_tls(const Words *words, uint32_t first)
     return false;
 }
 
-/* "$", "root@cache-0:/data#", "[me@host ~]$" */
+/* "$", "root@cache-0:/data#", "[me@host ~]$", "bash-5.1$" */
 static bool has_shell_prompt(const Words *words)
 {
     Slice first = words->items[0];
-    if (slice_is(first, "$")) return true;
+    if (scan_ends(first, "$")) return true;
     for (uint32_t i = 0; i < 2 && i < words->count && scan_has(first, "@"); i++) {
         if (scan_at(words->items[i], words->items[i].size - 1, "$#")) return true;
     }
@@ -157,7 +159,9 @@ static bool read_command_line(Reading *reading)
     Asked asked = find_command(words, cli + 1);
     bool is_comment = scan_starts(line, "#") && reading->is_conf;
     bool is_wanted = asked != ASKED_UNKNOWN && asked != ASKED_OTHER;
-    if (is_comment || !(has_shell_prompt(words) || is_wanted || cli == 0)) return false;
+    if (is_comment ||
+        !(has_shell_prompt(words) || is_wanted || cli == 0 || shell_line_searches(line)))
+        return false;
     if (cli == words->count || scan_has(line, "--cluster ")) {
         reading_section_next(reading);
         if (cli == words->count)
@@ -186,6 +190,7 @@ bool reading_prompt(Reading *reading)
     Slice line = paste_line(&reading->paste, reading->at);
     if (!read_cli_prompt(reading) && !read_command_line(reading)) return false;
     reading->is_understood |= reading_view(reading)->address[0] || scan_has(line, "-cli ");
+    reading->is_filtered = shell_line_filters_list(line);
     TwinProblem no_reply = reading_problem(reading, PROBLEM_NO_CONNECTION);
     no_reply.is_unanswered = true;
     bool is_repeated = reading->asked == ASKED_NODES &&
@@ -194,7 +199,7 @@ bool reading_prompt(Reading *reading)
     /* The output of a command line can go to a filter or a file. */
     reading->awaits_reply = reading->asked == ASKED_NODES &&
                             slice_is(words->items[words->count - 1], "nodes") &&
-                            !scan_has(line, " >");
+                            !scan_has(line, " >") && !reading->is_filtered;
     reading->no_reply = no_reply;
     return true;
 }

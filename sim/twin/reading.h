@@ -44,6 +44,7 @@ typedef struct Reading {
     uint32_t after_pair;    /* the line that follows the last raw pair of CONFIG GET; 0: none */
     uint32_t after_secret;  /* the same for a directive with a secret */
     bool awaits_reply;      /* the previous line asks for CLUSTER NODES */
+    bool is_filtered;       /* the last command line prints only a part of a node list */
     TwinProblem no_reply;   /* what it means if no reply follows */
     uint32_t counted_slots; /* in the summary lines of `--cluster info` so far */
 

@@ -82,6 +82,22 @@ static void find_stray_loopback(Reading *reading)
                                         .place = place_of_line(local->file, local->line)});
 }
 
+/* A diagnosis cannot be based on a partial list, but must not lose the faults in it. */
+static void add_partial_list(Twin *twin, const TwinView *view)
+{
+    TwinPlace place = place_of_line(view->file, view->rows.items[0].line);
+    twin_add_problem(twin, &(TwinProblem){.kind = PROBLEM_PARTIAL_LIST, .place = place});
+    if (view->moves.count > 0)
+        twin_add_problem(twin, &(TwinProblem){.kind = PROBLEM_OPEN_SLOTS, .place = place});
+    for (uint32_t i = 0; i < view->rows.count; i++) {
+        const TwinRow *row = &view->rows.items[i];
+        TwinProblem problem = {.kind = PROBLEM_FLAGGED,
+                               .place = place_of_line(view->file, row->line)};
+        memcpy(problem.id, row->id, sizeof(problem.id));
+        if (row->flags & (FLAG_PFAIL | FLAG_FAIL | FLAG_NOADDR)) twin_add_problem(twin, &problem);
+    }
+}
+
 void reading_section_end(Reading *reading)
 {
     Twin *twin = reading->twin;
@@ -90,6 +106,7 @@ void reading_section_end(Reading *reading)
     find_stray_loopback(reading);
     if (has_foreign_list(reading)) separate_list(reading);
     TwinView *view = reading_view(reading);
+    if (view->is_partial) add_partial_list(twin, view);
     if (view->rows.count > 0) view->line = view->rows.items[0].line;
     for (uint32_t i = 0; i < reading->list_places.count; i++) {
         TwinPlace place = reading->list_places.items[i];
@@ -143,6 +160,7 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
         reading_section_next(reading);
     TwinView *view = reading_view(reading);
     view->list = list;
+    view->is_partial |= reading->is_filtered;
     if (!node->ip[0] && !node->host_name[0] && address.size > 0 && !scan_at(address, 0, ":?"))
         twin_add_problem(reading->twin,
                          &(TwinProblem){.kind = PROBLEM_UNREAD_ADDRESS,

@@ -9,7 +9,7 @@
  * Reading a text:
  *   paste.c            lines, without markup (markup.c) and prefixes (prefix.c)
  *   read.c             offers each line to read_nodes.c, read_check.c, read_topology.c, read_config.c and read_info.c
- *   read_prompts.c     prompts and headings; read_errors.c has errors in place of replies
+ *   read_prompts.c     prompts, command lines (shell_line.c) and headings; read_errors.c has errors in place of replies
  *   read_problems.c    errors in any line, also of a server log (read_log.c); problems.h keeps them
  *   logs.c             which log lines (log_line.c) are from one server, and end its faults
  *   problems_info.c    those that the fields of INFO show

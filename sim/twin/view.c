@@ -64,6 +64,14 @@ bool twin_view_address(const char *address, TwinNode *node)
     return line_read_address(slice_of(address), node, NULL);
 }
 
+bool twin_has_whole_list(const Twin *twin)
+{
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        if (twin->views.items[i].rows.count > 0 && !twin->views.items[i].is_partial) return true;
+    }
+    return false;
+}
+
 void twin_view_deinit(TwinView *view)
 {
     array_deinit(NULL, &view->rows);

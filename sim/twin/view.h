@@ -45,6 +45,7 @@ struct TwinView {
     Text hosts; /* the addresses and host names in its directives */
 
     TwinList list;
+    bool is_partial; /* a command such as grep has filtered the list */
     ARRAY_OF(TwinRow) rows;
     ARRAY_OF(TwinRange) ranges;
     ARRAY_OF(TwinMove) moves; /* open slots; only the IDs, `slot` and `importing` are set */
@@ -68,6 +69,8 @@ bool twin_view_field(const TwinView *view, const char *name, Slice *value);
 int64_t twin_view_number(const TwinView *view, const char *name);
 /* Reads the `address` of a row or a view into the address fields of `node`; false if it is no address. */
 bool twin_view_address(const char *address, TwinNode *node);
+/* Whether the input has a node list that is not partial. */
+bool twin_has_whole_list(const Twin *twin);
 /* After twin_finish: whether the input shows that the `port` of a node requires TLS. */
 bool twin_port_is_tls(const Twin *twin, uint32_t node);
 void twin_view_deinit(TwinView *view);

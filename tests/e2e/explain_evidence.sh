@@ -92,6 +92,34 @@ with plan.txt 'unknown reported-error' 'Waiting for the cluster to join' ......
 says 'bus ports' "done' sh 10.1.0.1:6379 10.1.0.2:6379 10.1.0.3:6379"
 with plan.txt healthy '[WARNING] Some slaves are in the same host as their master' 'Waiting for the cluster to join' "$(cat check.txt)" "$covered"
 
+# A filtered list is partial. Beside a whole one, it adds only its faults and its differences.
+second="$(id b) 10.1.0.2:6379@16379 myself,master - 0 0 2 connected 5461-10922"
+for command in '$ redis-cli -h 10.1.0.2 cluster nodes | grep myself' 'redis-cli -h 10.1.0.2 cluster nodes|head -1' \
+    "root@b:/data# awk '/myself/' nodes-6379.conf" '% cat nodes.conf | grep -v slave'; do
+    with nodes.txt healthy "$command" "$second" '10.1.0.2:6379> cluster info' cluster_known_nodes:3
+    says 'has filtered it'
+    with /dev/null 'unknown unknown' "$command" "$second"
+    says 'has filtered a node list'
+done
+wants 0 twin in.txt -o partial.lua
+says 'a command has filtered the list'
+filtered='$ redis-cli -h 10.1.0.2 cluster nodes | grep -E "myself|fail"'
+with nodes.txt 'degraded open-slot' "$filtered" "$second [6000->-$(id c)]"
+with nodes.txt 'none converging' "$filtered" "$second 12000"
+with nodes.txt 'unknown converging unreachable' "$filtered" "$(id c) 10.1.0.3:6379@16379 master,fail - 5 1 3 disconnected 10923-16383"
+with /dev/null 'unknown unreachable unknown' "$filtered" "$(id d) 10.1.0.4:6379@16379 slave,fail $(id a) 5 1 1 disconnected"
+columns="\$ redis-cli cluster nodes | awk '{print \$1, \$2, \$3}'"
+with nodes.txt healthy "$columns" "$(id a) 10.1.0.1:6379@16379 myself,master" "$(id b) 10.1.0.2:6379@16379 master"
+with nodes.txt 'unknown unreachable' "$columns" "$(id b) 10.1.0.2:6379@16379 master,fail"
+for command in '$ redis-cli cluster nodes | sort -k2' "\$ redis-cli cluster nodes | sed 's/192/10/'" '$ tail -n +1 nodes.conf' '$ grep error redis.log'; do
+    with /dev/null healthy "$command" "$(sed 1d nodes.txt)"
+done
+# The user's own search is no error.
+for prompt in '' '% ' 'bash-5.1$ ' '/data # ' 'me@mac ~ % ' 'PS C:\> ' 'docker logs cache | ' 'sudo '; do
+    with nodes.txt healthy "${prompt}grep -iE 'error|failed|CLUSTERDOWN' redis.log"
+done
+with nodes.txt 'unknown reported-error' 'grep: redis.log: Permission denied'
+
 # No node list.
 alone 'down not-met uncovered-slots reported-error' cluster_state:fail cluster_slots_assigned:0 cluster_known_nodes:1
 alone 'unknown unknown' cluster_state:ok cluster_slots_assigned:16384 cluster_known_nodes:6

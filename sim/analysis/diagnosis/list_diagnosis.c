@@ -105,12 +105,13 @@ static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
 static bool has_usable_list(const Twin *twin)
 {
     bool has_gap = false;
+    if (!twin_has_whole_list(twin)) return false;
     for (uint32_t i = 0; i < twin->views.count; i++) {
-        if (twin->views.items[i].rows.count > 0 && twin->views.items[i].list != LIST_CHECK)
-            return true;
+        const TwinView *view = &twin->views.items[i];
+        if (view->rows.count > 0 && view->list != LIST_CHECK && !view->is_partial) return true;
     }
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) has_gap |= twin->slot_epoch[slot] == 0;
-    return twin->nodes.count > 0 && !twin_has_problem(twin, PROBLEM_CREATE_UNFINISHED) &&
+    return !twin_has_problem(twin, PROBLEM_CREATE_UNFINISHED) &&
            !(has_gap && (twin_has_problem(twin, PROBLEM_CHECK_INCOMPLETE) ||
                          twin_has_problem(twin, PROBLEM_UNREAD_NODE)));
 }

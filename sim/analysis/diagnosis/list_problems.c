@@ -30,6 +30,8 @@ static CauseKind cause_of(TwinProblemKind kind)
                 {PROBLEM_SLOTS_UNASSIGNED, CAUSE_UNCOVERED_SLOTS},
                 {PROBLEM_SLOTS_FAILING, CAUSE_UNREACHABLE},
                 {PROBLEM_NODE_FAILED, CAUSE_UNREACHABLE},
+                {PROBLEM_FLAGGED, CAUSE_UNREACHABLE},
+                {PROBLEM_PARTIAL_LIST, CAUSE_UNKNOWN},
                 {PROBLEM_UNKNOWN_PRIMARY, CAUSE_UNREACHABLE},
                 {PROBLEM_MEMORY_FULL, CAUSE_MEMORY_FULL},
                 {PROBLEM_OOM, CAUSE_MEMORY_FULL},
@@ -99,6 +101,9 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
     NodeId node = list_problems_node(lists, problem);
     bool has_fault = !diagnosis_is_healthy(diagnosis);
     if (kind == PROBLEM_NO_CONNECTION) return is_silence_explained(lists, problem, node);
+    if (kind == PROBLEM_PARTIAL_LIST) return true;
+    if (kind == PROBLEM_FLAGGED && node != NODE_NONE)
+        return (lists_flags(lists, node) & (FLAG_PFAIL | FLAG_FAIL | FLAG_NOADDR)) != 0;
     if (kind == PROBLEM_ACCESS) return has_later_list(lists, problem);
     if (kind == PROBLEM_STATE_FAIL || kind == PROBLEM_WENT_DOWN || kind == PROBLEM_CLUSTERDOWN ||
         kind == PROBLEM_BUS_SILENT)

@@ -98,7 +98,8 @@ static void choose_lists(Lists *lists)
     for (size_t k = 0; k < ARRAY_LENGTH(kinds) && lists->items.count == 0; k++) {
         for (uint32_t i = 0; i < lists->twin->views.count; i++) {
             const TwinView *view = &lists->twin->views.items[i];
-            if (view->list == kinds[k] && view->rows.count > 0) add_list(lists, view);
+            if (view->list == kinds[k] && view->rows.count > 0 && !view->is_partial)
+                add_list(lists, view);
         }
     }
     drop_outdated_lists(lists);

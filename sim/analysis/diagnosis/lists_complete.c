@@ -16,7 +16,9 @@ static bool has_reply_without_list(const Lists *lists)
 {
     const Twin *twin = lists->twin;
     for (EACH_PROBLEM(problem, twin)) {
-        if (problem->kind == PROBLEM_NO_CONNECTION || !problem->address.chars[0]) continue;
+        if (problem->kind == PROBLEM_NO_CONNECTION || problem->kind == PROBLEM_FLAGGED ||
+            !problem->address.chars[0])
+            continue;
         NodeId node = list_problems_node(lists, problem);
         if (node != NODE_NONE && !lists->nodes[node].own && !lists->nodes[node].is_replaced)
             return true;

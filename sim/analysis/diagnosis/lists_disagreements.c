@@ -220,6 +220,36 @@ static void compare_unused(const Survey *survey, const TwinView *view)
     }
 }
 
+/* Whether a list that is used has the role and the slots of this row. A filter can have cut off slots. */
+static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow *row)
+{
+    uint64_t slots[SLOT_WORDS];
+    twin_row_slots(view, row, slots);
+    for (EACH_LIST(list, lists)) {
+        const ListEntry *entry = &list->entries[row->node];
+        const uint64_t *listed = facts_slots(&lists->facts, entry->belief.slots);
+        bool is_same = entry->row && strcmp(entry->row->primary, row->primary) == 0;
+        for (uint32_t i = 0; i < SLOT_WORDS; i++) is_same &= (slots[i] & ~listed[i]) == 0;
+        if (is_same) return true;
+    }
+    return false;
+}
+
+static void compare_partial(const Survey *survey, const TwinView *view)
+{
+    const Lists *lists = survey->facts->lists;
+    for (uint32_t i = 0; i < view->rows.count; i++) {
+        const TwinRow *row = &view->rows.items[i];
+        if (row->node == TWIN_NO_NODE || is_confirmed(lists, view, row)) continue;
+        Text *text =
+            remarks_add(&lists->out->disagreements, "role",
+                        "No whole list shows %s with the role and the slots that it has in ",
+                        NAME(survey, (NodeId)row->node));
+        lists_append_place(lists, view, text);
+        text_append(text, ".");
+    }
+}
+
 void lists_find_disagreements(const Survey *survey)
 {
     const Lists *lists = survey->facts->lists;
@@ -229,7 +259,9 @@ void lists_find_disagreements(const Survey *survey)
     for (size_t i = 0; i < ARRAY_LENGTH(questions); i++) compare_nodes(&comparison, i);
     for (uint32_t i = 0; i < lists->twin->views.count; i++) {
         const TwinView *view = &lists->twin->views.items[i];
-        if (!lists_use(lists, view)) compare_unused(survey, view);
+        if (lists_use(lists, view)) continue;
+        if (view->is_partial) compare_partial(survey, view);
+        compare_unused(survey, view);
     }
     mem_free(NULL, comparison.answers, size);
 }

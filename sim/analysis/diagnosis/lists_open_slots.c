@@ -57,6 +57,13 @@ void lists_infer_open_slots(Lists *lists)
         for (uint32_t i = 0; i < list->view->moves.count; i++)
             read_move(lists, &list->view->moves.items[i]);
     }
+    /* A partial list has the open slots of its node, but gives way to a whole one. */
+    for (uint32_t v = 0; v < lists->twin->views.count; v++) {
+        const TwinView *view = &lists->twin->views.items[v];
+        if (!view->is_partial || view->node == TWIN_NO_NODE || lists->nodes[view->node].own)
+            continue;
+        for (uint32_t i = 0; i < view->moves.count; i++) read_move(lists, &view->moves.items[i]);
+    }
     for (NodeId node = 0; node < lists->node_count; node++)
         sort_marks(&lists_host(lists, node)->open_slots);
     sort_marks(&lists->lone_marks);

@@ -90,9 +90,13 @@ static void note_sources(const Survey *survey, Remarks *limits)
     for (uint32_t i = 0; i < lists->twin->views.count; i++) {
         const TwinView *view = &lists->twin->views.items[i];
         if (view->rows.count == 0 || lists_use(lists, view)) continue;
-        Text *text = remarks_add(limits, "unused", "Only failure flags are read from ");
+        Text *text = remarks_add(limits, "unused", "Only %s are read from ",
+                                 view->is_partial ? "open slots, failure flags and differences"
+                                                  : "failure flags");
         lists_append_place(lists, view, text);
-        text_append(text, ", because the input has a newer or more detailed list.");
+        text_append(text, ", because %s.",
+                    view->is_partial ? "its command has filtered it"
+                                     : "the input has a newer or more detailed list");
     }
     array_deinit(NULL, &unheard);
 }
