@@ -45,6 +45,8 @@ void twin_find_info_problems(Twin *twin, uint32_t index)
                 {"cluster_enabled", "0", PROBLEM_NO_CLUSTER_MODE},
                 {"redis_mode", "standalone", PROBLEM_NO_CLUSTER_MODE},
                 {"server_mode", "standalone", PROBLEM_NO_CLUSTER_MODE},
+                {"paused_actions", "write", PROBLEM_PAUSED},
+                {"paused_actions", "all", PROBLEM_PAUSED},
                 {"loading", "1", PROBLEM_LOADING},
                 {"master_link_status", "down", PROBLEM_LINK_DOWN},
                 {"min_slaves_good_slaves", "0", PROBLEM_NOREPLICAS},
@@ -57,6 +59,9 @@ void twin_find_info_problems(Twin *twin, uint32_t index)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
         shows[rows[i].kind] |= slice_is(field(view, rows[i].name), rows[i].value);
     shows[find_memory_problem(view)] = true;
+    shows[PROBLEM_PAUSED] |= field(view, "shutdown_in_milliseconds").size > 0;
+    shows[PROBLEM_REPLICA_PAUSED] = shows[PROBLEM_PAUSED] && slice_is(field(view, "role"), "slave");
+    shows[PROBLEM_PAUSED] &= !shows[PROBLEM_REPLICA_PAUSED];
     shows[PROBLEM_NOREPLICAS] &= slice_is(field(view, "role"), "master");
     shows[PROBLEM_SLOTS_UNASSIGNED] = assigned >= 0 && assigned < SLOT_COUNT;
     shows[PROBLEM_ALONE] =

@@ -66,6 +66,33 @@ with nodes.txt 'degraded disk-full' rdb_last_bgsave_status:err
 with nodes.txt 'degraded disk-full' aof_last_write_status:err
 with nodes.txt 'unknown disk-full' '10.9.9.9:7000> info' aof_last_write_status:err
 with nodes.txt 'unknown reported-error' '# Persistence' loading:1
+with nodes.txt healthy paused_reason:none paused_actions:none paused_timeout_milliseconds:0
+with nodes.txt 'degraded writes-paused' paused_reason:client_pause paused_actions:write paused_timeout_milliseconds:39000
+says 'slots of 10.1.0.1:6379 wait. Reads succeed' 'within 40 s, or with .\?CLIENT UNPAUSE' 'by itself in about 40 s'
+with nodes.txt 'degraded writes-paused' paused_reason:failover_in_progress paused_actions:write paused_timeout_milliseconds:9000
+lacks UNPAUSE
+for fields in 'paused_actions:all' 'shutdown_in_milliseconds:9000' 'paused_actions:write paused_timeout_milliseconds:9223372036854775807'; do
+    with nodes.txt 'degraded writes-paused' "$(echo "$fields" | tr ' ' '\n')"
+    says 'does not tell whether'
+done
+{ cat nodes.txt; echo "$(id d) 10.1.0.4:6379@16379 slave $(id b) 0 1700000100000 2 connected"; } >replica.txt
+with replica.txt 'unknown writes-paused' '10.1.0.4:6379> info' role:slave paused_actions:write
+alone 'degraded writes-paused' '# Clients' paused_actions:write
+
+# min-replicas-to-write: a primary that lacks replicas, and a replica that would lack them after its promotion.
+with nodes.txt 'degraded min-replicas' role:master min_slaves_good_slaves:0
+says 'will not recover' 'taken to be 1'
+with replica.txt 'degraded min-replicas' '10.1.0.2:6379> info' role:master min_slaves_good_slaves:0
+says 'does not tell whether'
+with replica.txt healthy '10.1.0.2:6379> info' role:master min_slaves_good_slaves:1
+sed '3s/master - 0\(.*\) connected/master,fail - 1700000000000\1 disconnected/' replica.txt >failed.txt
+for node in a:5 c:6; do echo "$(id "${node#*:}") 10.1.0.${node#*:}:6379@16379 slave $(id "${node%:*}") 0 1700000100000 1 connected"; done >>failed.txt
+for evidence in 'min-replicas-to-write 1' "$(printf '10.1.0.4:6379> info\nrole:slave\nmin_slaves_good_slaves:0')"; do
+    with failed.txt 'down not-promoted unreachable min-replicas' "$evidence"
+    says 'If 10.1.0.4:6379 is promoted, it will refuse writes' 'Cause: min-replicas (10.1.0.4:6379)' '-h 10.1.0.4 CONFIG SET min-replicas-to-write 0'
+done
+with failed.txt 'down not-promoted unreachable' 'min-replicas-to-write 1' 'min-replicas-max-lag 0'
+with failed.txt 'down not-promoted unreachable' "$(id 7) 10.1.0.7:6379@16379 slave $(id b) 0 1700000100000 2 connected" 'min-replicas-to-write 1'
 
 # --cluster check, create and redis-trib
 primary() { printf 'M: %s 10.1.0.%s:6379\n   slots:[%s] (5461 slots) master\n' "$(id "$1")" "$2" "$3"; }

@@ -6,6 +6,7 @@
  *   why_network.c      partitions, firewalls, addresses
  *   why_nodes.c        processes, replication, membership
  *   why_lists.c        what only the node lists of a real cluster have
+ *   why_list_writes.c  refused and paused writes in a real cluster
  *   why_defects.c      known defects of the servers
  *   standalone.c       servers without cluster mode
  *   summary.c          impact and outlook */
@@ -56,6 +57,9 @@ void find_silent_nodes(Findings *findings, const uint64_t *needed);
 /* False unless the input omits nodes that can own these slots. */
 bool find_unreached_owners(Findings *findings, const uint64_t *slots);
 void find_failed_persistence(Findings *findings, NodeId node);
+void find_reported_pause(Findings *findings, NodeId node);
+/* For a replica that only a repair can promote, and a primary whose replicas lag. */
+void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void find_list_causes(Findings *findings);
 void find_unexplained_disagreement(Findings *findings); /* after all other causes */

@@ -34,6 +34,8 @@ static CauseKind cause_of(TwinProblemKind kind)
                 {PROBLEM_PARTIAL_LIST, CAUSE_UNKNOWN},
                 {PROBLEM_UNKNOWN_PRIMARY, CAUSE_UNREACHABLE},
                 {PROBLEM_MEMORY_FULL, CAUSE_MEMORY_FULL},
+                {PROBLEM_PAUSED, CAUSE_WRITES_PAUSED},
+                {PROBLEM_REPLICA_PAUSED, CAUSE_WRITES_PAUSED},
                 {PROBLEM_OOM, CAUSE_MEMORY_FULL},
                 {PROBLEM_AOF_FAILED, CAUSE_DISK_FULL},
                 {PROBLEM_SAVE_FAILED, CAUSE_DISK_FULL},
@@ -288,6 +290,8 @@ void list_problems_diagnose(ListDiagnosis *out, const Twin *twin)
     else if (twin_has_problem(twin, PROBLEM_MEMORY_FULL) ||
              twin_has_problem(twin, PROBLEM_AOF_FAILED))
         conclude(out, IMPACT_DEGRADED, "Writes to at least one node fail.");
+    else if (twin_has_problem(twin, PROBLEM_PAUSED))
+        conclude(out, IMPACT_DEGRADED, "Writes to at least one node wait.");
     else if (is_ok)
         conclude_unknown(out, "A node reports `cluster_state:ok`. That alone does not show whether "
                               "requests succeed.");

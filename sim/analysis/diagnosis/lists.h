@@ -13,7 +13,7 @@
  *   lists_complete.c        whether the input shows the whole cluster
  *   lists_risks.c           risks
  *   lists_remarks.c         assumptions and limits
- *   why_lists.c             the causes that only lists have
+ *   why_lists.c             the causes that only lists have; why_list_writes.c has those of writes
  *   repair_lists.c          repairs, which repair_proposal.c puts into words
  *   list_problems.c         errors in the input that the lists do not explain
  *   list_collection.c       the commands that collect what is missing
@@ -75,6 +75,7 @@ typedef struct Lists {
     OpenSlotStates
         lone_marks; /* whose other end is unknown; `peer` is the node that has the mark */
     bool knows_timeout;
+    bool has_guessed_min_replicas;
     ListDiagnosis *out;
 } Lists;
 

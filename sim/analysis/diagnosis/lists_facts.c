@@ -3,6 +3,7 @@
 #include "sim/cluster/clusterstate.h"
 
 #define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
+#define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer pause has no known end */
 
 /* --- tables --- */
 
@@ -110,6 +111,20 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
 }
 
+/* INFO has this count only with `min-replicas-to-write`, so it shows that directive too. */
+static void find_good_replicas(Lists *lists, NodeId node)
+{
+    NodeConfig *config = &lists->facts.details[node].config;
+    Slice value;
+    int64_t good;
+    if (!lists_field(lists, node, "min_slaves_good_slaves", &value) || !slice_integer(value, &good))
+        return;
+    lists->has_guessed_min_replicas |= config->min_replicas_to_write == 0;
+    if (config->min_replicas_to_write == 0) config->min_replicas_to_write = 1;
+    if (good < config->min_replicas_to_write && lists_own_belief(lists, node).primary == NODE_NONE)
+        lists_host(lists, node)->observed.condition |= CONDITION_NOREPLICAS;
+}
+
 static void find_process(Lists *lists, NodeId node, bool has_tolerance)
 {
     Facts *facts = &lists->facts;
@@ -134,21 +149,28 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     details->config.replica_no_failover = (self.flags & FLAG_NOFAILOVER) != 0;
     if (self.primary != NODE_NONE) find_replication(lists, node, self.primary);
     find_state(lists, node);
+    find_good_replicas(lists, node);
 }
 
-/* Full memory and failed persistence, as the INFO of a primary shows them. */
+/* Full memory, failed persistence and pauses, as the INFO of a primary shows them. */
 static void find_refusal(Lists *lists, const TwinProblem *problem)
 {
-    NodeId node =
-        problem->place.view == TWIN_NO_VIEW ? NODE_NONE : list_problems_node(lists, problem);
+    if (problem->place.view == TWIN_NO_VIEW) return;
+    const TwinView *view = &lists->twin->views.items[problem->place.view];
+    NodeId node = list_problems_node(lists, problem);
     if (node == NODE_NONE || !lists_runs(lists, node) ||
         lists_own_belief(lists, node).primary != NODE_NONE)
         return;
     ServerCondition *server = &lists->facts.details[node].server;
     if (problem->kind == PROBLEM_MEMORY_FULL) {
         server->is_out_of_memory = true;
-        server->used_memory = (uint64_t)twin_view_number(
-            &lists->twin->views.items[problem->place.view], "used_memory");
+        server->used_memory = (uint64_t)twin_view_number(view, "used_memory");
+    } else if (problem->kind == PROBLEM_PAUSED) {
+        int64_t left_ms = twin_view_number(view, "paused_timeout_milliseconds");
+        server->pause =
+            lists_field_is(lists, node, "paused_actions", "all") ? PAUSE_ALL : PAUSE_WRITES;
+        server->pause_ends_in =
+            left_ms > 0 && left_ms < PAUSE_MAX_MS ? (SimSpan)left_ms * SIM_MS : 0;
     } else if (problem->kind == PROBLEM_SAVE_FAILED || problem->kind == PROBLEM_AOF_FAILED) {
         lists_host(lists, node)->disk_full = server->has_disk_error = true;
         server->has_save_error |= problem->kind == PROBLEM_SAVE_FAILED;

@@ -217,6 +217,11 @@ static void note_settings(const Survey *survey, Remarks *limits)
                 lists->knows_timeout ? ""
                                      : " Add the output of `INFO` and `CONFIG GET cluster-\\*` if "
                                        "yours differ.");
+    if (lists->has_guessed_min_replicas)
+        remarks_add(
+            limits, "settings",
+            "`INFO` shows that `min-replicas-to-write` is set. It is taken to be 1; add the "
+            "output of `CONFIG GET min-replicas-\\*` if it is higher.");
     remarks_add(limits, "scope",
                 "A node list does not show memory, disks, passwords, replication lag, or whether "
                 "clients reach the listed addresses. These are taken to be in order unless `INFO` "

@@ -198,6 +198,12 @@ void survey_predict_service(Survey *survey)
             predict_state(survey, node);
             survey->nodes[node].serves_in = span_max(member->serves_in, writes_in);
         }
+        /* No branch shows what the repair of a real cluster leads to, so each promotion is predicted. */
+        bool is_stuck = survey->facts->lists && member->is_lost && member->successor == NODE_NONE;
+        for (EACH_REPLICA(replica, survey, node)) {
+            if (is_stuck && survey_is_on_main_side(survey, replica))
+                survey_find_refusals(survey, replica, node);
+        }
         if (member->successor == NODE_NONE) continue;
         Member *successor = &survey->nodes[member->successor];
         predict_state(survey, member->successor);

@@ -99,20 +99,6 @@ bool find_unreached_owners(Findings *findings, const uint64_t *slots)
     return true;
 }
 
-/* --- persistence --- */
-
-void find_failed_persistence(Findings *findings, NodeId node)
-{
-    const Survey *survey = findings->survey;
-    bool is_snapshot = survey_details(survey, node)->server.has_save_error;
-    findings_add(findings, CAUSE_DISK_FULL,
-                 LASTS | (survey->nodes[node].refuses & REFUSES_DISK ? DECISIVE : 0), NODES(node),
-                 "%s could not write its %s, as on a full or read-only disk; its log gives the "
-                 "reason. It refuses writes%s.",
-                 NAME(survey, node), is_snapshot ? "last snapshot" : "append-only file",
-                 is_snapshot ? ", unless `save` or `stop-writes-on-bgsave-error` is off" : "");
-}
-
 /* --- membership --- */
 
 static void find_lone_node(Findings *findings)
@@ -327,6 +313,7 @@ void find_list_causes(Findings *findings)
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].runs) continue;
         find_broken_replica(findings, node);
+        find_missing_replicas(findings, node);
         if (!survey->facts->lists->nodes[node].own) continue;
         find_reset(findings, node);
         find_old_table(findings, node);

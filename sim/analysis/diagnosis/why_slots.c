@@ -232,7 +232,10 @@ static void find_refusals(Findings *findings, NodeId node)
                      "%s has reached `maxmemory` and can evict no key, so it %s writes.",
                      NAME(survey, node), has_slots ? "refuses" : "will refuse");
     }
-    if (member->runs && has_slots && details->server.pause != PAUSE_OFF) {
+    bool is_paused = member->runs && has_slots && details->server.pause != PAUSE_OFF;
+    if (is_paused && survey->facts->lists) {
+        find_reported_pause(findings, node);
+    } else if (is_paused) {
         findings_add(findings, CAUSE_WRITES_PAUSED, DECISIVE, NODES(node),
                      "%s has paused %s, as it does during a handover. The pause ends within %s.",
                      NAME(survey, node),
