@@ -32,7 +32,7 @@ typedef struct Cause {
     Text text;        /* one or two short sentences */
     bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
     bool lasts;       /* it does not pass by itself */
-    uint32_t more;    /* further cases of this kind, whose subjects end `hosts` */
+    uint32_t more;    /* so many hosts at the end are the subjects of further cases */
     uint16_t slot;    /* of CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 
     DefectKind defect; /* that has led to it, or that endangers its repair */

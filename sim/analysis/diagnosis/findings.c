@@ -71,29 +71,39 @@ void findings_sort(Findings *findings)
     out->causes.items = sorted;
 }
 
+/* A host is named once. One that the cause names in another role moves to the subjects at the end. */
+static void add_subject(Cause *cause, HostId subject)
+{
+    for (uint32_t i = 0; i < cause->hosts.count; i++) {
+        if (cause->hosts.items[i] != subject) continue;
+        if (i == 0 || i + cause->more >= cause->hosts.count) return;
+        array_remove(&cause->hosts, i);
+        break;
+    }
+    array_push(NULL, &cause->hosts, subject);
+    cause->more++;
+}
+
 void diagnosis_shorten(Diagnosis *diagnosis)
 {
     Cause *causes = diagnosis->causes.items;
-    uint32_t kept = 0, run = 0;
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        Cause *last = kept > 0 ? &causes[kept - 1] : NULL;
-        bool is_alike =
-            last && last->kind == causes[i].kind && last->is_decisive == causes[i].is_decisive;
-        run = is_alike ? run + 1 : 1;
-        if (run <= SAME_KIND_MAX) {
-            causes[kept++] = causes[i];
-            continue;
+    uint32_t count = diagnosis->causes.count, kept = 0;
+    for (uint32_t first = 0, end = 0; first < count; first = end) {
+        while (end < count && causes[end].kind == causes[first].kind &&
+               causes[end].is_decisive == causes[first].is_decisive)
+            end++;
+        uint32_t shown = end - first < SAME_KIND_MAX ? end : first + SAME_KIND_MAX;
+        for (uint32_t i = first; i < shown; i++) causes[kept++] = causes[i];
+        Cause *last = &causes[kept - 1];
+        if (end > shown) text_append(&last->text, " (And %u more.)", end - shown);
+        for (uint32_t i = shown; i < end; i++) {
+            if (causes[i].hosts.count > 0) add_subject(last, causes[i].hosts.items[0]);
+            array_deinit(NULL, &causes[i].hosts);
+            text_deinit(&causes[i].text);
+            text_deinit(&causes[i].defect_text);
         }
-        last->more++;
-        if (causes[i].hosts.count > 0) array_push(NULL, &last->hosts, causes[i].hosts.items[0]);
-        array_deinit(NULL, &causes[i].hosts);
-        text_deinit(&causes[i].text);
-        text_deinit(&causes[i].defect_text);
     }
     diagnosis->causes.count = kept;
-    for (uint32_t i = 0; i < kept; i++) {
-        if (causes[i].more > 0) text_append(&causes[i].text, " (And %u more.)", causes[i].more);
-    }
 }
 
 /* --- parts of sentences --- */

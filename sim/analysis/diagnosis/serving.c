@@ -51,6 +51,14 @@ bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
            survey_stays_connected(survey, client, host, PORT_CLIENTS);
 }
 
+/* `refuses` also has what begins with the server's next tick. */
+bool survey_accepts_writes(const Survey *survey, NodeId node)
+{
+    const Member *member = &survey->nodes[node];
+    return facts_result(survey->facts, member->host, ACCESS_WRITE) == RESULT_SERVED &&
+           member->refuses == 0;
+}
+
 static void add_present(const Survey *survey, NodeId node, SlotService *service)
 {
     const Member *member = &survey->nodes[node];
@@ -58,10 +66,7 @@ static void add_present(const Survey *survey, NodeId node, SlotService *service)
     const uint64_t *slots = facts_slots(survey->facts, member->slots);
     if (facts_result(survey->facts, member->host, ACCESS_READ) == RESULT_SERVED)
         slots_add(service->readable, slots);
-    /* `refuses` also has what begins with the server's next tick. */
-    if (facts_result(survey->facts, member->host, ACCESS_WRITE) != RESULT_SERVED ||
-        member->refuses != 0)
-        return;
+    if (!survey_accepts_writes(survey, node)) return;
     slots_add(service->writable, slots);
     remove_split_slots(survey, node, service->writable);
 }

@@ -156,6 +156,36 @@ static void describe_service(const Survey *survey, Text *out)
             "Every slot has a running primary. This old trace does not record whether it replies.");
 }
 
+/* In an open slot only some requests fail, unless its owner takes no writes at all. */
+static void describe_failing_writes(const Findings *findings, Text *out)
+{
+    const Survey *survey = findings->survey;
+    uint64_t accepted[SLOT_WORDS] = {0};
+    bool has_open = false;
+    slots_add(accepted, survey->present.writable);
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        const Cause *cause = &findings->out->causes.items[i];
+        bool is_open = cause->kind == CAUSE_OPEN_SLOT || cause->kind == CAUSE_IMPORT_BLOCKED;
+        NodeId owner = is_open && cause->is_decisive ? survey->owner[cause->slot] : NODE_NONE;
+        if (owner == NODE_NONE || bitset_has(accepted, cause->slot) ||
+            (survey->nodes[owner].runs && !survey_accepts_writes(survey, owner)))
+            continue;
+        bitset_add(accepted, cause->slot);
+        has_open = true;
+    }
+    if (is_complete(accepted)) {
+        text_append(out, "Some requests for ");
+        append_missing(survey, survey->present.writable, out);
+        text_append(out, " fail. The other slots are served.");
+        return;
+    }
+    text_append(out, "Writes to ");
+    append_missing(survey, accepted, out);
+    text_append(out, " %s", find_decisive(findings->out, CAUSE_WRITES_PAUSED) ? "wait" : "fail");
+    append_errors(survey, out);
+    text_append(out, has_open ? ". Some requests for open slots fail, too." : ". Reads succeed.");
+}
+
 static void describe_clients(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -179,16 +209,7 @@ static void describe_clients(Findings *findings)
         append_errors(survey, &out->clients);
         text_append(&out->clients, ". The other slots are served.");
     } else if (!is_complete(present->writable)) {
-        bool is_open =
-            (find_decisive(out, CAUSE_OPEN_SLOT) || find_decisive(out, CAUSE_IMPORT_BLOCKED)) &&
-            bitset_count(present->writable, SLOT_WORDS) > SLOT_COUNT - 64;
-        bool waits = find_decisive(out, CAUSE_WRITES_PAUSED) != NULL;
-        text_append(&out->clients, is_open ? "Some requests for " : "Writes to ");
-        append_missing(survey, present->writable, &out->clients);
-        text_append(&out->clients, " %s", waits && !is_open ? "wait" : "fail");
-        append_errors(survey, &out->clients);
-        text_append(&out->clients, ". %s",
-                    is_open ? "The other slots are served." : "Reads succeed.");
+        describe_failing_writes(findings, &out->clients);
     } else if (owners) {
         text_append(&out->clients, "Requests succeed, but writes that %s acknowledges can be lost.",
                     words_host(survey, owners->hosts.items[1]).chars);

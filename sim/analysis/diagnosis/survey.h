@@ -178,6 +178,7 @@ bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId heir, bool is_own_claim);
 /* Until a primary has waited out the delays of §5.7. */
 SimSpan survey_rejoins_in(const Survey *survey, NodeId node);
+bool survey_accepts_writes(const Survey *survey, NodeId node); /* now */
 /* `client` HOST_NONE: one that is beside the witness. */
 bool survey_client_reaches(const Survey *survey, HostId client, NodeId node);
 const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,

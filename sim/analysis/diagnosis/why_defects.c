@@ -127,7 +127,7 @@ static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 /* The tool chooses the node with most keys, which lists do not show. One with the highest epoch announces nothing. */
 static void find_unsafe_fix(const Survey *survey, Cause *cause)
 {
-    if (cause->hosts.count != 2) return;
+    if (cause->hosts.count < 2) return;
     NodeId source = facts_host(survey->facts, cause->hosts.items[0])->node,
            target = facts_host(survey->facts, cause->hosts.items[1])->node;
     if (source != survey->owner[cause->slot] || source == NODE_NONE || target == NODE_NONE ||

@@ -109,6 +109,24 @@ static NodeId marked_by(const Survey *survey, NodeId node)
     return survey->nodes[node].primary == NODE_NONE ? node : survey->nodes[node].primary;
 }
 
+/* As after a second attempt with another target. The source redirects no request to them. */
+static void add_other_importers(const Survey *survey, NodeId source, NodeId target, Cause *cause)
+{
+    Nodes others = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        const OpenSlotState *mark = survey_open_slot(survey, node, cause->slot, true);
+        if (!mark || mark->peer != source || node == source || node == target ||
+            !survey->nodes[node].is_primary)
+            continue;
+        array_push(NULL, &others, node);
+        array_push(NULL, &cause->hosts, survey->nodes[node].host);
+    }
+    if (others.count > 0)
+        text_append(&cause->text, " %s %s it too, and can hold keys that no client finds.",
+                    LIST(survey, &others), VERB(&others, "imports", "import"));
+    array_deinit(NULL, &others);
+}
+
 static void find_migrating(Findings *findings, NodeId source, const OpenSlotState *open,
                            unsigned lasts)
 {
@@ -127,6 +145,7 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
         NODES(marked_by(survey, source), open->peer), "Slot %u is open: %s migrates it to %s. %s",
         open->slot, NAME(survey, marked_by(survey, source)), NAME(survey, open->peer), result);
     cause->slot = open->slot;
+    add_other_importers(survey, marked_by(survey, source), open->peer, cause);
     const Member *target = &survey->nodes[open->peer];
     if (!is_split || !lasts || target->runs || survey->facts->lists) return;
     bitset_add(findings->involved, open->peer);
