@@ -7,6 +7,7 @@
  *   why_nodes.c        processes, replication, membership
  *   why_lists.c        what only the node lists of a real cluster have
  *   why_list_writes.c  refused and paused writes in a real cluster
+ *   why_list_members.c its nodes that do not know the others
  *   why_defects.c      known defects of the servers
  *   standalone.c       servers without cluster mode
  *   summary.c          impact and outlook */
@@ -61,6 +62,7 @@ void find_reported_pause(Findings *findings, NodeId node);
 /* For a replica that only a repair can promote, and a primary whose replicas lag. */
 void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
+void find_unmet_nodes(Findings *findings);
 void find_list_causes(Findings *findings);
 void find_unexplained_disagreement(Findings *findings); /* after all other causes */
 void find_standalone(Findings *findings, const uint64_t *hosts);

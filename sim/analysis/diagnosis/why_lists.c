@@ -99,92 +99,6 @@ bool find_unreached_owners(Findings *findings, const uint64_t *slots)
     return true;
 }
 
-/* --- membership --- */
-
-static void find_lone_node(Findings *findings)
-{
-    const Survey *survey = findings->survey;
-    const Lists *lists = survey->facts->lists;
-    if (survey->members.count > 1 || survey->outsiders.count > 0 ||
-        survey->assigned == SLOT_COUNT || lists->twin->missing_nodes > 0)
-        return;
-    /* The other formats omit failed nodes. */
-    if (lists->merged.rows.count > 0 &&
-        (survey->assigned > 0 || twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION)))
-        return;
-    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, NODES(survey->witness),
-                 "%s knows no other node. If it should join a cluster, add the lists of that "
-                 "cluster to the input; an empty node joins with `redis-cli --cluster add-node`. "
-                 "If there is no cluster yet, `redis-cli --cluster create` forms one.",
-                 NAME(survey, survey->witness));
-}
-
-static bool claims_owned_slots(const Survey *survey, NodeId node)
-{
-    const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
-        if (survey->owner[slot] != NODE_NONE) return true;
-    }
-    return false;
-}
-
-static void find_other_groups(Findings *findings)
-{
-    const Survey *survey = findings->survey;
-    const Nodes *outside = &survey->outsiders;
-    bool overlaps = false;
-    if (outside->count == 0) return;
-    for (EACH_NODE(node, outside)) overlaps |= claims_owned_slots(survey, node);
-    if (overlaps) {
-        findings_add(findings, CAUSE_SEPARATE_CLUSTERS, LASTS, outside,
-                     "%s %s another cluster than %s, with the same slots; the rest of this "
-                     "diagnosis is about the latter. Do not join them with `CLUSTER MEET`: for "
-                     "each slot, the lower epoch would lose its keys.",
-                     LIST(survey, outside), VERB(outside, "is in", "are in"),
-                     NAME(survey, survey->witness));
-        return;
-    }
-    findings_add(findings, CAUSE_NOT_MET, LASTS | (survey->assigned < SLOT_COUNT ? DECISIVE : 0),
-                 outside, "%s %s not met %s. Nodes form a cluster only after `CLUSTER MEET`.",
-                 LIST(survey, outside), VERB(outside, "has", "have"),
-                 NAME(survey, survey->witness));
-}
-
-/* It answers the pings of the others, but ignores their gossip (protocol.md §4.4). */
-static void find_reset(Findings *findings, NodeId node)
-{
-    const Survey *survey = findings->survey;
-    for (EACH_NODE(other, &survey->members)) {
-        if (other != node && survey_belief(survey, node, other)->known) return;
-    }
-    if (survey->members.count == 1 || survey->nodes[node].slots != SLOTS_EMPTY) return;
-    findings_add(findings, CAUSE_NOT_MET, LASTS | (survey->assigned < SLOT_COUNT ? DECISIVE : 0),
-                 NODES(node),
-                 "%s knows no other node, as after `CLUSTER RESET`. The others still list it.",
-                 NAME(survey, node));
-}
-
-/* The same for an owner of slots. A MEET is safe only if the others attribute exactly these slots to it. */
-static void find_old_table(Findings *findings, NodeId node)
-{
-    const Survey *survey = findings->survey;
-    SlotsId slots = survey->nodes[node].slots;
-    bool is_listed = false;
-    for (EACH_NODE(other, &survey->members)) {
-        if (other == node || !survey->nodes[other].runs) continue;
-        if (survey_belief(survey, node, other)->known ||
-            survey_belief(survey, other, node)->slots != slots)
-            return;
-        is_listed = true;
-    }
-    if (!is_listed || slots == SLOTS_EMPTY) return;
-    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, NODES(node),
-                 "%s knows none of the running nodes, as after a start with an old `nodes.conf`. "
-                 "They still list it.",
-                 NAME(survey, node));
-}
-
 /* --- replication and owners --- */
 
 static void find_broken_replica(Findings *findings, NodeId node)
@@ -275,13 +189,17 @@ static bool depends_on_failover(const Survey *survey, NodeId primary)
 static void find_uncertainty(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    bool is_open = false, is_stuck = survey->assigned < SLOT_COUNT;
+    bool is_open = false, is_stuck = false, has_gap = survey->assigned < SLOT_COUNT;
     for (EACH_NODE(primary, &survey->voters)) {
         if (!survey->nodes[primary].is_lost) continue;
         if (depends_on_failover(survey, primary)) is_open = true;
         else is_stuck = true;
     }
-    findings->is_uncertain |= is_open && !is_stuck;
+    findings->is_uncertain |= is_open && !is_stuck && !has_gap;
+    /* The owners of the missing slots may be the nodes that it is meeting. */
+    findings->is_uncertain |= has_gap && !is_stuck &&
+                              findings_have(findings, CAUSE_STUCK_HANDSHAKE) &&
+                              !lists_are_complete(survey);
 }
 
 /* Beside a lasting outage, the report is taken to be a later stage of it. */
@@ -308,16 +226,12 @@ void find_list_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
     if (survey->witness == NODE_NONE) return;
-    find_other_groups(findings);
-    find_lone_node(findings);
+    find_unmet_nodes(findings);
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].runs) continue;
         find_broken_replica(findings, node);
         find_missing_replicas(findings, node);
-        if (!survey->facts->lists->nodes[node].own) continue;
-        find_reset(findings, node);
-        find_old_table(findings, node);
-        find_wrong_owners(findings, node);
+        if (survey->facts->lists->nodes[node].own) find_wrong_owners(findings, node);
     }
     find_lone_marks(findings);
     find_uncertainty(findings);

@@ -261,8 +261,8 @@ static void find_handshakes(Findings *findings, NodeId node)
                          : words_host(survey, host);
         Cause *cause = findings_add(
             findings, CAUSE_STUCK_HANDSHAKE, PASSES, NODES(node),
-            "%s gets no answer to its handshake with %s. It gives up after the node timeout.",
-            NAME(survey, node), whom.chars);
+            "%s %s its handshake with %s. It gives up after the node timeout.", NAME(survey, node),
+            survey->facts->lists ? "has not completed" : "gets no answer to", whom.chars);
         if (host != HOST_NONE) array_push(NULL, &cause->hosts, host);
     }
 }
