@@ -28,6 +28,7 @@ struct TwinProblem {
     TwinEndpoint address;
     char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
     uint32_t span; /* its index in Twin.log_spans plus one; 0: not from a log; LOG_SPAN_UNKNOWN */
+    bool is_probe; /* of PROBLEM_NO_CONNECTION: from redis-cli, not from an application */
     bool is_unanswered; /* of PROBLEM_NO_CONNECTION: there was no reply, and no error either */
     uint32_t end_file, end_line; /* the line that reports its end; line 0: none */
 };

@@ -207,6 +207,8 @@ bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, u
     if (kind == PROBLEM_NODE_FAILED) copy_last_id(line, problem.id);
     problem.span = span;
     problem.is_unanswered = scan_has(line, "Error: no answer");
+    problem.is_probe = problem.is_unanswered || scan_starts(line, "Could not connect to Redis") ||
+                       scan_starts(line, "Could not connect to Valkey");
     twin_add_problem(reading->twin, &problem);
     return true;
 }

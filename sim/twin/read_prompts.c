@@ -192,7 +192,7 @@ bool reading_prompt(Reading *reading)
     reading->is_understood |= reading_view(reading)->address[0] || scan_has(line, "-cli ");
     reading->is_filtered = shell_line_filters_list(line);
     TwinProblem no_reply = reading_problem(reading, PROBLEM_NO_CONNECTION);
-    no_reply.is_unanswered = true;
+    no_reply.is_probe = no_reply.is_unanswered = true;
     bool is_repeated = reading->asked == ASKED_NODES &&
                        strcmp(no_reply.address.chars, reading->no_reply.address.chars) == 0;
     if (!is_repeated) reading_end_reply(reading);

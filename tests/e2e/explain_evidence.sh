@@ -119,6 +119,57 @@ with plan.txt 'unknown reported-error' 'Waiting for the cluster to join' ......
 says 'bus ports' "done' sh 10.1.0.1:6379 10.1.0.2:6379 10.1.0.3:6379"
 with plan.txt healthy '[WARNING] Some slaves are in the same host as their master' 'Waiting for the cluster to join' "$(cat check.txt)" "$covered"
 
+# Any number of open slots fails only some requests, and a grouped cause names each node once.
+marks() { for slot in $(seq 0 "$1"); do printf ' [%s->-%s]' "$slot" "$(id b)"; done; }
+for last in 9 299; do
+    sed "2s/\$/$(marks $last)/" nodes.txt >open.txt
+    diagnoses 'degraded open-slot' open.txt
+    says "Some requests for slots 0-$last fail" "And $((last - 2)) more.) Cause: open-slot (10.1.0.1:6379, 10.1.0.2:6379)\\."
+done
+with open.txt 'degraded memory-full open-slot' '10.1.0.2:6379> info' used_memory:2000 maxmemory:1000 maxmemory_policy:noeviction
+says 'Writes to the slots of 10.1.0.2:6379 fail .*open slots fail, too'
+# list_of NODE [SUFFIX]: nodes.txt as node 1 to 3 has it, with more at the end of its own line.
+list_of() { sed -e "1s/0.1:/0.$1:/" -e 's/myself,//' -e "$(($1 + 1))s/master\(.*\)/myself,master\1${2-}/" nodes.txt; }
+with /dev/null 'degraded open-slot' "$(list_of 1 " [7->-$(id c)]"; list_of 2 " [7-<-$(id a)]"; list_of 3 " [7-<-$(id a)]")"
+says '10.1.0.2:6379 imports it too' 'open-slot (10.1.0.1:6379, 10.1.0.3:6379, 10.1.0.2:6379)'
+
+# The address of a forgotten node is still asked. An application that uses it, or another way to a listed node, is a fault.
+with /dev/null healthy "$(list_of 1; list_of 2; list_of 3)" 'cache-9:6379> cluster nodes' 'Error: no answer in 5 s'
+with nodes.txt healthy '10.1.0.9:6379> cluster nodes' "$(refused 9)" '10.1.0.9:6379> info' "$(refused 9)"
+says 'that of a removed node'
+with nodes.txt 'unknown reported-error' 'cache-2:6379> cluster nodes' 'Error: no answer in 5 s'
+with nodes.txt 'unknown reported-error' 'Error: connect ECONNREFUSED 10.1.0.9:6379'
+
+# A node that calls itself by another address than the one at which it, or its peers, were reached.
+with /dev/null healthy "$(sed '1s/10.1.0.1/203.0.113.1/' nodes.txt)"
+says 'calls itself 10.1.0.1:6379, but its list was read at 203.0.113.1:6379'
+for network in 203.0.113 192.168.0; do
+    with /dev/null healthy "$(sed -e 1d -e "3,4s/10.1.0/$network/" nodes.txt)"
+    says 'calls itself 10.1.0.1:6379, but reaches all its peers in another network'
+done
+for edit in 1d 1s/10.1.0.1/127.0.0.1/ 1s/10.1.0.1/cache/ '1d;3s/10.1.0/203.0.113/' '3,4s/10.1.0/203.0.113/'; do
+    with /dev/null healthy "$(sed "$edit" nodes.txt)"
+    lacks 'calls itself'
+done
+
+# Handshakes may be a moment old.
+with /dev/null 'down not-met uncovered-slots stuck-handshake' "$(id d) :6379@16379 myself,master - 0 0 0 connected" \
+    "$(id 1) 10.1.0.1:6379@16379 handshake - 0 0 0 disconnected"
+says 'only handshakes' 'does not tell whether'
+with /dev/null 'down uncovered-slots stuck-handshake' "$(sed '4s/master.*/handshake - 0 0 0 connected/' nodes.txt)"
+says 'does not tell whether'
+
+# After the loss of every nodes.conf, each node claims the slots of its keys. Only some of these claims overlap.
+lone() { printf '10.1.0.%s:6379> cluster nodes\n%s :6379@16379 myself,master - 0 0 0 connected %s\n' "$1" "$(id "$1")" "$2"; }
+for twin in 0-6000 7000-8000; do
+    with /dev/null 'down uncovered-slots separate-clusters' "$(lone 1 0-6000; lone 2 7000-9000; lone 3 "$twin")"
+    says "both claim slots $twin"
+    lacks 'same slots\|-cli .*MEET'
+done
+
+alone 'unknown busy' 'BUSY Redis is busy running a script.'
+says 'SCRIPT KILL'
+
 # A filtered list is partial. Beside a whole one, it adds only its faults and its differences.
 second="$(id b) 10.1.0.2:6379@16379 myself,master - 0 0 2 connected 5461-10922"
 for command in '$ redis-cli -h 10.1.0.2 cluster nodes | grep myself' 'redis-cli -h 10.1.0.2 cluster nodes|head -1' \

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/list_problems.h"
 
 #include "sim/analysis/diagnosis/repair.h"
+#include "sim/twin/address.h"
 
 #include <string.h>
 
@@ -88,10 +89,37 @@ static bool has_later_list(const Lists *lists, const TwinProblem *problem)
     return false;
 }
 
+/* Whether an address that no list has cannot be another way to a listed node that runs: each of those has its own
+ * list, or the nodes are asked at the IPs that they list. */
+static bool is_foreign_address(const Lists *lists, const char *address)
+{
+    TwinNode asked = {0};
+    bool has_all = true, is_direct = false;
+    if (!list_has_links(&lists->items.items[0]) || !twin_view_address(address, &asked))
+        return false;
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        const NodeList *own = lists->nodes[node].own;
+        has_all &= !lists_runs(lists, node) || (own && !own->is_anonymous);
+        is_direct |= own && twin_node_is_at(&lists->twin->nodes.items[node], own->view->address) &&
+                     ip_is_loopback(lists->twin->nodes.items[node].ip) == ip_is_loopback(asked.ip);
+    }
+    IpKind kind = twin_ip_kind(&asked);
+    return has_all || (is_direct && (kind == IP_V4 || kind == IP_V6));
+}
+
+/* As when the same loop collects the lists again after CLUSTER FORGET. */
+static bool is_about_removed_node(const Lists *lists, const TwinProblem *problem)
+{
+    return problem->kind == PROBLEM_NO_CONNECTION && problem->is_probe &&
+           list_problems_node(lists, problem) == NODE_NONE &&
+           is_foreign_address(lists, problem->address.chars);
+}
+
 static bool is_silence_explained(const Lists *lists, const TwinProblem *problem, NodeId node)
 {
     const Diagnosis *diagnosis = &lists->out->diagnosis;
     if (node != NODE_NONE) return !lists_runs(lists, node) || lists->nodes[node].is_at_prompt;
+    if (is_about_removed_node(lists, problem)) return true;
     return !problem->address.chars[0] && diagnosis->impact != IMPACT_NONE &&
            diagnosis_has(diagnosis, CAUSE_UNREACHABLE);
 }
@@ -200,6 +228,18 @@ static void note_ended_problems(ListDiagnosis *out, const Twin *twin)
     }
 }
 
+static void note_removed_nodes(const Lists *lists)
+{
+    for (EACH_PROBLEM(problem, lists->twin)) {
+        if (!is_about_removed_node(lists, problem)) continue;
+        Text *text = remarks_add(&lists->out->limits, "unlisted-address",
+                                 "An address that does not answer is in no list, so it is taken to "
+                                 "be that of a removed node. See ");
+        append_place(lists->twin, problem, text);
+        text_append(text, ".");
+    }
+}
+
 static void note_error_counters(ListDiagnosis *out, const Twin *twin)
 {
     static const char *const counters[] = {"errorstat_CLUSTERDOWN", "errorstat_OOM",
@@ -245,6 +285,7 @@ void list_problems_review(const Lists *lists)
 {
     ListDiagnosis *out = lists->out;
     note_ended_problems(out, lists->twin);
+    note_removed_nodes(lists);
     note_error_counters(out, lists->twin);
     if (!add_causes(out, lists->twin, lists)) return;
     if (out->diagnosis.impact == IMPACT_NONE)

@@ -13,7 +13,7 @@
  *   lists_complete.c        whether the input shows the whole cluster
  *   lists_risks.c           risks
  *   lists_remarks.c         assumptions and limits
- *   why_lists.c             the causes that only lists have; why_list_writes.c has those of writes
+ *   why_lists.c             the causes that only lists have, with why_list_writes.c and why_list_members.c
  *   repair_lists.c          repairs, which repair_proposal.c puts into words
  *   list_problems.c         errors in the input that the lists do not explain
  *   list_collection.c       the commands that collect what is missing
@@ -95,6 +95,13 @@ uint16_t lists_flags(const Lists *lists, NodeId node);
 /* "10.0.0.1:6379@16379"; ADDR_NONE for ":0@0" and for a text that is no address. `node` may be NODE_NONE. */
 AddrId lists_read_address(Lists *lists, const char *text, NodeId node);
 void lists_find_addresses(Lists *lists);
+/* Why clients may not reach a node at the address in its own line. */
+typedef enum AddressDoubt {
+    DOUBT_NONE,
+    DOUBT_PROMPT, /* its list was read at another IP */
+    DOUBT_RANGE   /* that address is private, unlike those of its peers */
+} AddressDoubt;
+AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node);
 bool lists_has_ip(const Lists *lists, AddrId addr);
 /* In this order. */
 void lists_infer_facts(Lists *lists);

@@ -177,6 +177,44 @@ static void place_silent(Lists *lists, NodeId node)
     lists->facts.details[node].announced = *lists_addr(lists, addr);
 }
 
+/* The first byte of an IPv4 address in a private range; 0 for any other IPv4 address; -1 for the rest. */
+static int private_range(const Lists *lists, AddrId addr)
+{
+    uint32_t ip;
+    if (!slice_ip(slice_of(addr_ip(lists_addr(lists, addr)).chars), &ip)) return -1;
+    bool is_private = ip >> 24 == 10 || ip >> 20 == 0xAC1 || ip >> 16 == 0xC0A8;
+    return is_private ? (int)(ip >> 24) : 0;
+}
+
+/* Its own IP is private, and all the peers that it reaches are in one other range. */
+static bool is_outlier(const Lists *lists, const NodeList *list, AddrId own)
+{
+    int own_range = private_range(lists, own), range = own_range;
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (node == list->reporter || !list_reaches(list, node)) continue;
+        int other = private_range(lists, list->entries[node].belief.addr);
+        if (other < 0 || other == own_range || (range != own_range && other != range)) return false;
+        range = other;
+    }
+    return own_range > 0 && range != own_range;
+}
+
+AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node)
+{
+    const ListedNode *listed = &lists->nodes[node];
+    if (!listed->own || listed->own->is_anonymous) return DOUBT_NONE;
+    AddrId own = listed->own->entries[node].belief.addr;
+    IpText normalised;
+    if (!lists_has_ip(lists, own) ||
+        ip_parse(slice_of(addr_ip(lists_addr(lists, own)).chars), &normalised) == IP_NAME)
+        return DOUBT_NONE;
+    if (is_prompt_usable(lists, node, own))
+        return lists_addr(lists, listed->prompt)->ip == lists_addr(lists, own)->ip ? DOUBT_NONE
+                                                                                   : DOUBT_PROMPT;
+    bool is_confirmed = listed_by_others(lists, node, true) != ADDR_NONE;
+    return !is_confirmed && is_outlier(lists, listed->own, own) ? DOUBT_RANGE : DOUBT_NONE;
+}
+
 void lists_find_addresses(Lists *lists)
 {
     int32_t bus_offset = usual_bus_offset(lists);

@@ -1,4 +1,4 @@
-/* lists_risks.c -- the single failures that a working cluster would not survive (lists.h). */
+/* lists_risks.c -- the single failures that a working cluster would not survive, and doubtful addresses (lists.h). */
 #include "sim/analysis/diagnosis/lists.h"
 
 typedef enum Exposure {
@@ -87,10 +87,37 @@ static void find_fragile_majority(const Survey *survey, Remarks *risks)
     }
 }
 
+/* Unless a cause says so already: the lists then contradict the address. */
+static void find_doubtful_addresses(const Survey *survey, Remarks *risks, AddressDoubt doubt)
+{
+    const Lists *lists = survey->facts->lists;
+    Nodes nodes = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        if (lists_doubt_own_address(lists, node) == doubt &&
+            survey_belief(survey, node, node)->addr == survey_state(survey, node)->addr)
+            array_push(NULL, &nodes, node);
+    }
+    if (nodes.count > 0) {
+        NodeId first = nodes.items[0];
+        Text *text =
+            remarks_add(risks, "own-address", "A node calls itself %s, but ", NAME(survey, first));
+        if (doubt == DOUBT_RANGE) text_append(text, "reaches all its peers in another network.");
+        else
+            text_append(text, "its list was read at %s.",
+                        words_address(lists_addr(lists, lists->nodes[first].prompt)).chars);
+        if (nodes.count > 1) text_append(text, " The same holds for %u more.", nodes.count - 1);
+        text_append(text, " Clients are sent to the address that a node reports. If they cannot "
+                          "reach it, set `cluster-announce-ip`.");
+    }
+    array_deinit(NULL, &nodes);
+}
+
 void lists_find_risks(const Survey *survey)
 {
     ListDiagnosis *out = survey->facts->lists->out;
     for (Exposure exposure = 0; exposure < EXPOSURE_NONE; exposure++)
         find_exposed(survey, &out->risks, exposure);
     find_fragile_majority(survey, &out->risks);
+    find_doubtful_addresses(survey, &out->risks, DOUBT_PROMPT);
+    find_doubtful_addresses(survey, &out->risks, DOUBT_RANGE);
 }
