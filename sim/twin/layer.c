@@ -80,14 +80,18 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
         is_valid = is_valid || is_accepted(line, other, &ignored);
     /* The advice repeats the value, so it is shown only for a single word. */
     bool is_short = strchr(line, ' ') == strrchr(line, ' ');
+    /* A newer server can have further keywords. */
+    SettingKind kind = setting_at(directive->setting)->kind;
+    bool is_newer = parse->twin->has_newer_server && (kind == SETTING_BOOL || kind == SETTING_ENUM);
     if (is_valid)
         text_append(&topic, "directives or values that the profile %s does not have",
                     profile_name(parse->layer->profile));
+    else if (is_newer) text_append(&topic, NEWER_TOPIC);
     else if (is_short)
         text_append(&topic, "an invalid line: " TWIN_PRIVATE("%s"), problem->advice.text);
     else text_append(&topic, "invalid lines, with which a server would not start");
     account_cite(parse->twin, TWIN_UNUSED, directive->place, text_chars(&topic),
-                 is_valid || !is_short ? name : NULL);
+                 is_valid || is_newer || !is_short ? name : NULL);
     text_deinit(&topic);
 }
 

@@ -11,6 +11,7 @@
 typedef enum SettingSource { SOURCE_FILE, SOURCE_INFO, SOURCE_REPLY, SOURCE_COUNT } SettingSource;
 
 #define DIRECTIVE_INCLUDE UINT32_MAX
+#define NEWER_TOPIC       "directives or values of newer servers, which are not simulated"
 
 struct TwinDirective {
     uint32_t setting; /* index in settings.def; DIRECTIVE_INCLUDE */

@@ -34,14 +34,17 @@ static bool is_same(Version a, Version b)
     return a.is_valkey == b.is_valkey && a.major == b.major && a.minor == b.minor;
 }
 
+static bool is_newer(Version a, Version b)
+{
+    return a.major > b.major || (a.major == b.major && a.minor > b.minor);
+}
+
 static size_t family_of(Version version)
 {
     size_t found = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(families); i++) {
         Version since = families[i].since;
-        bool is_reached = version.major > since.major ||
-                          (version.major == since.major && version.minor >= since.minor);
-        if (since.is_valkey == version.is_valkey && is_reached) found = i;
+        if (since.is_valkey == version.is_valkey && !is_newer(since, version)) found = i;
     }
     return found;
 }
@@ -249,6 +252,7 @@ void versions_settle(Twin *twin)
         if (versions[i].major == 0) bitset_add(unknown.bits, i);
         if (versions[i].major == 0) versions[i] = usual;
         twin->nodes.items[i].profile = families[family_of(versions[i])].profile;
+        twin->has_newer_server |= is_newer(versions[i], simulated[twin->nodes.items[i].profile]);
     }
     if (usual.major > 0) {
         twin->profile = families[family_of(most_common(versions, twin->nodes.count))].profile;

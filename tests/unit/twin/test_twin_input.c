@@ -255,6 +255,13 @@ static void wrong_node_options_are_refused(void)
 static void unused_lines_are_named(void)
 {
     static const char *const rows[][2] = {
+        {"cluster-replica-priority 5\ncluster-replica-no-failover if-empty\n",
+         "not simulated: cluster-replica-priority, cluster-replica-no-failover if-empty"},
+        {"cluster-bus-port-protected-mode\nno\n",
+         "newer servers, which are not simulated: cluster-bus"},
+        {"valkey_version:9.4.0\nappendfsync sometimes\n",
+         "newer servers, which are not simulated: appendfsync"},
+        {"valkey_version:9.1.4\nappendfsync sometimes\n", "an invalid line"},
         {"appendonly yes\nfrob-level 3\n", "unknown directives: frob-level (x, line 2)"},
         {"hz 50\nloadmodule /a.so\n", "not simulated: loadmodule, hz (x, lines 1-2)"},
         {"cluster-node-timeout 5s\n", "without a unit: 5000, not '5s' (x, line 1)"},
