@@ -77,6 +77,7 @@ log 'unknown reported-error' "$(loads 101 08 a; exits 101 09; loads 202 10 b)"
 child=$(at 150 10 '# Write error saving DB on disk: No space left on device' C)
 log healthy "$(at 101 10 '* Background saving started by pid 150')" "$child" "$(saves 101 11)"
 log healthy "$child" "$(fails 101 10; saves 101 11)"
+log healthy "$(at 150 10 '# Error moving temp DB file temp-150.rdb on the final destination' C; fails 101 10; saves 101 11)"
 log "$open" "$(at 101 10 '* Background saving started by pid 1500')" "$child" "$(saves 101 11)"
 log "$open" "$(fails 101 10; at 250 11 '* DB saved on disk' C)"
 
