@@ -61,6 +61,18 @@ wants 1 explain state.txt
 says '10.7.0.4:6379 may have the only copy of some data: its primary 10.7.0.1:6379 is empty' 'check_return 10.7.0.1:6379 '
 lacks FORGET
 
+# --- min-replicas-to-write ---
+
+# Only the repair that promotes the replica lifts the setting there.
+{
+    for n in 2 3 4; do
+        node $n | sed -e '2s/master - 0 \(.*\) connected/master,fail - 1699999990000 \1 disconnected/' -e '5s/slave/slave,nofailover/'
+        printf '10.7.0.%s:6379> config get min-replicas-*\nmin-replicas-to-write\n%s\n' $n $((n / 4))
+    done
+} >state.txt
+wants 1 explain state.txt
+says '1\. Force a failover to 10.7.0.4:6379, then lift .min-replicas-to-write. on 10.7.0.4:6379' '2\. Bring back 10.7.0.1:6379 Untested'
+
 # --- open slots ---
 
 # open COUNT: so many slots are open from node 1 to node 2.
@@ -104,6 +116,16 @@ lacks 'Finish migrating'
 { info 1 redis_version:7.0.15 role:master; info 2 redis_version:8.6.2 role:master; } >versions.txt
 wants 1 explain open.txt versions.txt
 says '1\. Finish migrating' '2\. Cancel migrating slots 1-2 Untested. This can lose keys' check_stranded
+
+# --- uncovered slots ---
+
+# Their keys can be on a primary that all have forgotten while it was down. No script can search that.
+for n in 1 2 4; do node $n | sed 4d; done >gap.txt
+wants 1 explain gap.txt
+says '1\. Assign the uncovered slots Untested. The script looks for keys'
+printf '10.7.0.3:6379> cluster nodes\nError: no answer in 5 s\n' >>gap.txt
+wants 1 explain gap.txt
+says 'This can lose keys. A node that is in no list' "ask_operator 'A node that is in no list"
 
 # --- one list without addresses ---
 

@@ -78,7 +78,7 @@ static bool has_former_owner(const Survey *survey, const Cause *cause)
 }
 
 /* `--cluster fix` gives each slot to the primary that has its keys, which no list shows. It must reach all
- * primaries, and must find no open slot (protocol.md §9.14). */
+ * primaries, must find no open slot (protocol.md §9.14), and waits for ever for a frozen node. */
 static bool fix_coverage(Proposal *proposal)
 {
     const Survey *survey = proposal->survey;
@@ -86,6 +86,9 @@ static bool fix_coverage(Proposal *proposal)
     if (!may_assign_slots(proposal) || survey->assigned == 0 ||
         diagnosis_has(diagnosis, CAUSE_OPEN_SLOT) || diagnosis_has(diagnosis, CAUSE_NOT_MET))
         return false;
+    for (EACH_NODE(node, &survey->members)) {
+        if (!proposal->planner.brings_back && shard_copy_may_be_frozen(survey, node)) return false;
+    }
     remedy_begin(&proposal->planner, HARM_SETTING, "assign the uncovered slot%s",
                  survey->assigned == SLOT_COUNT - 1 ? "" : "s");
     remedy_add(&proposal->planner, (Action){.kind = ACTION_FIX_COVERAGE, .host = survey->witness});
@@ -126,6 +129,18 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     return true;
 }
 
+static bool will_be_primary(const Proposal *proposal, NodeId node)
+{
+    const Remedies *remedies = &proposal->plan.remedies;
+    NodeId primary = proposal->survey->nodes[node].primary;
+    for (uint32_t i = 0; i < remedies->count; i++) {
+        if (remedies->items[i].actions.count == 0) continue;
+        const Action *first = &remedies->items[i].actions.items[0];
+        if (first->host == node && action_sends(first, "CLUSTER FAILOVER")) return true;
+    }
+    return primary == NODE_NONE || proposal->survey->nodes[primary].successor == node;
+}
+
 /* Whether a remedy for a run is one that the functions above do not replace. */
 static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
 {
@@ -137,9 +152,13 @@ static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
                 proposal->survey->nodes[node].owned == 0);
     }
     if (kind == CAUSE_UNCOVERED_SLOTS) return may_assign_slots(proposal);
-    return kind == CAUSE_WRITES_PAUSED || kind == CAUSE_NOT_MET || kind == CAUSE_STALE_ADDRESSES ||
+    NodeId subject = remedy->actions.items[0].host;
+    if (kind == CAUSE_WRITES_PAUSED)
+        return lists_field_is(proposal->lists, subject, "paused_reason", "client_pause");
+    if (kind == CAUSE_MIN_REPLICAS) return will_be_primary(proposal, subject);
+    return kind == CAUSE_NOT_MET || kind == CAUSE_STALE_ADDRESSES ||
            kind == CAUSE_OLD_OWN_ADDRESS || kind == CAUSE_WRONG_ADDRESS ||
-           kind == CAUSE_MIN_REPLICAS || kind == CAUSE_MEMORY_FULL || kind == CAUSE_DISK_FULL;
+           kind == CAUSE_MEMORY_FULL || kind == CAUSE_DISK_FULL;
 }
 
 static void adopt(Proposal *proposal, const Remedies *offered, uint32_t cause)

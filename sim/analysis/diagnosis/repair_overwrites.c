@@ -1,6 +1,8 @@
 /* repair_overwrites.c -- see repair_overwrites.h. */
 #include "sim/analysis/diagnosis/repair_overwrites.h"
 
+#include "sim/analysis/diagnosis/list_problems.h"
+
 #include <string.h>
 
 typedef struct Walk {
@@ -132,6 +134,48 @@ void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Te
                 "Keys of the open slots that only the replica %s has stay behind, so promote it or "
                 "back up its data first.",
                 NAME(survey, overwrite->copies.erased));
+}
+
+static bool brings_back(const Plan *plan, HostId host)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
+            const Action *action = &plan->remedies.items[i].actions.items[k];
+            if (action->host == host &&
+                (action->kind == ACTION_START || action->kind == ACTION_THAW))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* As after the FORGET of a primary that was down. */
+static bool has_unlisted_node(const Lists *lists)
+{
+    for (EACH_PROBLEM(problem, lists->twin)) {
+        if (problem->is_probe && list_problems_node(lists, problem) == NODE_NONE) return true;
+    }
+    return false;
+}
+
+/* The keys of an owner's shard are those of its own slots. */
+void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out)
+{
+    Nodes nodes = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        const Member *top = member->primary == NODE_NONE ? member : &survey->nodes[member->primary];
+        if (!member->runs && !brings_back(plan, member->host) &&
+            (top->owned == 0 || shard_copy_is_isolated(survey, node)))
+            array_push(NULL, &nodes, node);
+    }
+    if (nodes.count > 0)
+        text_append(out, "Clients lose any keys that only %s %s in the assigned slots.",
+                    LIST(survey, &nodes), VERB(&nodes, "has", "have"));
+    else if (survey->facts->lists && has_unlisted_node(survey->facts->lists))
+        text_append(out, "A node that is in no list does not answer, and clients lose any keys "
+                         "that it has in the assigned slots.");
+    array_deinit(NULL, &nodes);
 }
 
 Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey)

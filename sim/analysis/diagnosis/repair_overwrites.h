@@ -19,6 +19,8 @@ typedef ARRAY_OF(Overwrite) Overwrites;
 Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey);
 /* Appends one sentence about the loss, or nothing if the evidence shows none. */
 void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out);
+/* Appends a sentence if a node that the plan cannot search may have keys of uncovered slots. */
+void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out);
 /* The node whose ID ends the command; NODE_NONE. */
 NodeId overwrites_operand(const Survey *survey, const Action *action);
 

@@ -129,20 +129,15 @@ static void weigh_departure(Risk *risk, NodeId node)
 static void weigh_coverage(Risk *risk, const Action *action)
 {
     const Survey *survey = risk->survey;
-    if (action->kind != ACTION_FIX_COVERAGE) {
-        bool may_have_keys = false;
-        for (EACH_NODE(node, &survey->members)) may_have_keys |= keys_of(risk, node) > 0;
-        if (may_have_keys)
-            add_reason(risk, keys_of_slot(risk),
-                       "Clients lose any keys that other nodes have in the assigned slots.");
-        return;
-    }
-    for (EACH_NODE(node, &survey->members)) {
-        if (!survey->nodes[node].runs && !risk->proposal->planner.brings_back)
-            add_reason(risk, keys_of_slot(risk),
-                       "Clients lose any keys that only %s has in the assigned slots.",
-                       NAME(survey, node));
-    }
+    Text unsearched = {0};
+    bool may_have_keys = false;
+    for (EACH_NODE(node, &survey->members)) may_have_keys |= keys_of(risk, node) > 0;
+    if (action->kind != ACTION_FIX_COVERAGE && may_have_keys)
+        add_reason(risk, keys_of_slot(risk),
+                   "Clients lose any keys that other nodes have in the assigned slots.");
+    overwrites_append_unsearched(&risk->proposal->plan, survey, &unsearched);
+    if (unsearched.size > 0) add_reason(risk, keys_of_slot(risk), "%s", unsearched.chars);
+    text_deinit(&unsearched);
 }
 
 static void weigh_action(Risk *risk, const Remedy *remedy, const Action *action)

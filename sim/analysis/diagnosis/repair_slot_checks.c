@@ -46,6 +46,12 @@ void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, Hos
 static void begin_assignment(RepairScript *script)
 {
     const Survey *survey = script->survey;
+    Text unsearched = {0};
+    if (!script->has_assigned && survey->assigned < SLOT_COUNT)
+        overwrites_append_unsearched(script->plan, survey, &unsearched);
+    if (unsearched.size > 0)
+        checks_append_sentence(shell_call(&script->shell, SHELL_ASK_OPERATOR), unsearched.chars);
+    text_deinit(&unsearched);
     script->has_changed_owners = script->has_assigned = true;
     for (EACH_NODE(node, &survey->members)) {
         NodeId primary = survey->nodes[node].primary;
