@@ -93,6 +93,19 @@ uint32_t grade_report_most(const GradeReport *paper)
     return sum;
 }
 
+bool grade_report_is_open(const GradeReport *paper)
+{
+    for (uint32_t i = 0; i < paper->marks.count; i++) {
+        if (paper->marks.items[i].is_open) return true;
+    }
+    return false;
+}
+
+static const char *open_suffix(const GradeReport *paper)
+{
+    return grade_report_is_open(paper) ? " so far; the grade is open" : "";
+}
+
 static const char *plural(uint32_t count)
 {
     return count == 1 ? "" : "s";
@@ -126,12 +139,15 @@ static void append_report(const GradeReport *paper, Text *out)
     append_line(out, text_chars(&paper->student));
     if (paper->student.size + paper->title.size == 0) append_line(out, "Unnamed");
     append_line(out, text_chars(&paper->title));
-    text_append(out, ": %u of %u point%s\n", grade_report_points(paper), most, plural(most));
+    text_append(out, ": %u of %u point%s%s\n", grade_report_points(paper), most, plural(most),
+                open_suffix(paper));
     if (paper->note.size > 0) text_append(out, "\n%s\n", text_chars(&paper->note));
     for (uint32_t i = 0; i < paper->marks.count; i++) {
         const QuestionGrade *mark = &paper->marks.items[i];
         if (mark->most == 0) continue;
-        text_append(out, "\n%s: %u of %u\n", text_chars(&mark->name), mark->points, mark->most);
+        if (mark->is_open) text_append(out, "\n%s: open\n", text_chars(&mark->name));
+        else
+            text_append(out, "\n%s: %u of %u\n", text_chars(&mark->name), mark->points, mark->most);
         append_lines(out, text_chars(&mark->question));
         text_append(out, "  ");
         append_given(out, mark);
@@ -173,9 +189,10 @@ static void add_test(cJSON *tests, const QuestionGrade *mark, ScoreVisibility sc
     text_append(&output, "%s%s", text_chars(&mark->question), mark->question.size > 0 ? "\n" : "");
     append_given(&output, mark);
     cJSON_AddStringToObject(test, "name", text_chars(&mark->name));
-    cJSON_AddNumberToObject(test, "score", mark->points);
+    if (!mark->is_open) cJSON_AddNumberToObject(test, "score", mark->points);
     cJSON_AddNumberToObject(test, "max_score", mark->most);
-    cJSON_AddStringToObject(test, "status", mark->points == mark->most ? "passed" : "failed");
+    if (!mark->is_open)
+        cJSON_AddStringToObject(test, "status", mark->points == mark->most ? "passed" : "failed");
     cJSON_AddStringToObject(test, "output", text_chars(&output));
     cJSON_AddStringToObject(test, "visibility",
                             scores == SCORES_VISIBLE ? "visible" : "after_published");
@@ -202,8 +219,8 @@ void grade_report_results(const GradeReport *paper, ScoreVisibility scores, uint
 {
     Text summary = {0}, output = {0};
     cJSON *root = cJSON_CreateObject();
-    text_append(&summary, "%s: %u of %u points", text_chars(&paper->title),
-                grade_report_points(paper), grade_report_most(paper));
+    text_append(&summary, "%s: %u of %u points%s", text_chars(&paper->title),
+                grade_report_points(paper), grade_report_most(paper), open_suffix(paper));
     if (scores == SCORES_WITHHELD) append_receipt(paper, &output);
     else text_append(&output, "%s", text_chars(&summary));
     if (paper->note.size > 0) text_append(&output, "\n%s", text_chars(&paper->note));

@@ -18,6 +18,7 @@ typedef struct QuestionGrade {
     Text sentence;       /* "3 of 5 are correct" */
     Text why;            /* explains what is wrong, or "" */
     uint32_t points, most;
+    bool is_open; /* the teacher must decide it, so its points are no result; not packed */
     /* The answer with the labels that the student saw, equal for all spellings; "" if not judged. */
     Text readable;
     ARRAY_OF(CardMark) cards; /* one for each point, if it was judged card by card */
@@ -45,6 +46,8 @@ void grade_report_add_error(GradeReport *paper, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 uint32_t grade_report_points(const GradeReport *paper);
 uint32_t grade_report_most(const GradeReport *paper);
+/* Is any of its marks open? Then it has no total yet. */
+bool grade_report_is_open(const GradeReport *paper);
 
 /* A student who may submit again could derive the key from the scores of several submissions. */
 typedef enum ScoreVisibility { SCORES_VISIBLE, SCORES_WITHHELD } ScoreVisibility;

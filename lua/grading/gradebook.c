@@ -68,12 +68,13 @@ void gradebook_table(const Gradebook *book, Text *out)
             text_append(&table, "%c", separator);
         }
         for (uint32_t k = 0; k < first->marks.count; k++) {
-            if (k < paper->marks.count && paper->marks.items[k].most > 0)
+            if (k < paper->marks.count && paper->marks.items[k].most > 0 &&
+                !paper->marks.items[k].is_open)
                 text_append(&table, "%u", paper->marks.items[k].points);
             text_append(&table, "%c", separator);
         }
-        text_append(&table, "%u%c%u%c", grade_report_points(paper), separator,
-                    grade_report_most(paper), separator);
+        if (!grade_report_is_open(paper)) text_append(&table, "%u", grade_report_points(paper));
+        text_append(&table, "%c%u%c", separator, grade_report_most(paper), separator);
         append_cell(&table, &paper->note);
         text_append(&table, "\n");
     }

@@ -30,7 +30,8 @@ static void find_most_common(WrongAnswers *answers, MissedQuestion *entry)
 /* NULL if this mark of the paper is no result. */
 static const QuestionGrade *graded_mark(const GradeReport *paper, uint32_t mark)
 {
-    if (paper->is_ungraded || mark >= paper->marks.count) return NULL;
+    if (paper->is_ungraded || mark >= paper->marks.count || paper->marks.items[mark].is_open)
+        return NULL;
     return paper->marks.items[mark].most > 0 ? &paper->marks.items[mark] : NULL;
 }
 

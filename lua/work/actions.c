@@ -136,7 +136,8 @@ void work_actions(const WorkRecord *record, uint32_t entry_count, WorkActions *a
     }
 }
 
-bool work_actions_skip(const WorkActions *actions, SimTime begun_at, SimTime met_at)
+/* Has the lab typed its own solution of the goal with these times? */
+static bool has_skip(const WorkActions *actions, SimTime begun_at, SimTime met_at)
 {
     for (uint32_t i = 0; i < actions->count; i++) {
         const WorkEntry *action = actions->items[i];
@@ -159,7 +160,7 @@ bool work_add_goal(WorkRecord *record, uint32_t goal, SimTime begun_at, SimTime 
 {
     WorkActions actions = {0};
     work_actions(record, record->entries.count, &actions);
-    bool is_skipped = work_actions_skip(&actions, begun_at, met_at);
+    bool is_skipped = has_skip(&actions, begun_at, met_at);
     array_deinit(NULL, &actions);
     return !is_skipped &&
            work_add_once(

@@ -26,7 +26,5 @@ bool work_add_goal(WorkRecord *record, uint32_t goal, SimTime begun_at, SimTime 
 typedef ARRAY_OF(const WorkEntry *) WorkActions; /* valid until the record changes */
 /* Replaces *actions with those in effect after the first `entry_count` entries, in order. */
 void work_actions(const WorkRecord *record, uint32_t entry_count, WorkActions *actions);
-/* Has the lab typed its own solution of the goal with these times? */
-bool work_actions_skip(const WorkActions *actions, SimTime begun_at, SimTime met_at);
 
 #endif

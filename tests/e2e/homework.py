@@ -219,6 +219,36 @@ class Homework(unittest.TestCase):
         self.expect(8, [("back", 2)] + [(name, case[2]) for name, case in cases.items()], *(f"slotscope: {name}: " for name in cases))
         self.assertNotIn("slotscope: back", self.output)
 
+    def cells(self, *headings: str) -> dict[str, tuple[str, ...]]:
+        table = csv.DictReader(self.read("marks/marks.csv").splitlines(keepends=True))
+        return {row["student"]: tuple(row[heading] for heading in headings) for row in table}
+
+    def test_another_edition_waits_or_stays_open(self) -> None:
+        self.write("store.lua", self.read("store.lua").replace("  goal {", '  wait "20s"\n  goal {'))
+        first = [entry("typed", second=1, text="redis-cli -c -p 7000 set a 1"), entry("goal", 1, 2, points=1), entry("continue", second=3)]
+        for name, key in (("Ann", "b"), ("Ben", "c")):
+            second = [entry("typed", second=4, text=f"redis-cli -c -p 7000 set {key} 1"), entry("goal", 2, 5, points=1)]
+            self.write(f"in/{name}", hand_in(name, variant(LAB, version="0.9", entries=first + second)))
+        self.write("in/Cem", hand_in("Cem", variant(LAB, entries=[entry("skip", second=1), entry("goal", 1, 5, points=1)], points=1)))
+        self.write("in/Dan", hand_in("Dan", variant(QUIZ, version="0.9", entries=[entry("try", 1, text="2", points=1)], points=1)))
+        self.grade(2, "in", "--course", "week.txt")
+        expected = {"Ann": ("1", "1", "2", "2"), "Ben": ("1", "", "", ""), "Cem": ("", "0", "", ""), "Dan": ("0", "0", "", "")}
+        self.assertEqual(self.cells("store: goal 1", "store: goal 2", "store", "points"), expected)
+        self.assertRegex(self.output, "Ben: .*goal 2: .*stays open, and needs Slotscope 0.9 with the text")
+        self.assertRegex(self.output, "Dan: .*stays open, and needs Slotscope 0.9, or")
+        self.assertNotIn("was changed", self.output)
+        self.assertIn("1 of 8 points so far; the grade is open", self.read("marks/Ben/marks.txt"))
+        self.assertNotIn("score", json.loads(self.read("marks/Ben/results.json"))["tests"][-1])
+
+    def test_a_limit_keeps_earlier_goals(self) -> None:
+        first = [entry("typed", second=1, text="redis-cli -c -p 7000 set a 1"), entry("goal", 1, 2, points=1), entry("continue", second=3)]
+        self.write("in/Ann", hand_in("Ann", variant(LAB, entries=[*first, entry("goal", 2, 9_000_000, points=1)])))
+        limited = ["sh", "-c", 'ulimit -t 2 && exec "$0" grade in', str(PROGRAM)]
+        done = subprocess.run(limited, cwd=self.folder, capture_output=True, encoding="utf-8", check=False)
+        self.assertEqual(self.cells("goal 1", "goal 2", "points"), {"Ann": ("1", "", "")})
+        self.assertRegex(done.stderr, "goal 2: .*CPU time limit.*stays open")
+        self.assertNotIn("goal 1", done.stderr)
+
     def test_names_stay_text(self) -> None:
         for i, name in enumerate(("=1+1", "../up", "<b>Ann</b>", "张伟\n\x1b%s")):
             self.write(f"in/{i}", hand_in(name, BEGUN))

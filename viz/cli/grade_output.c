@@ -88,11 +88,12 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
 {
     const char *folder =
         line->values[OPTION_OUTPUT].given ? line->values[OPTION_OUTPUT].text : "marks";
-    uint32_t sum = 0, most = 0, graded = 0, count = book->papers.count;
+    uint32_t sum = 0, most = 0, graded = 0, open = 0, count = book->papers.count;
     for (uint32_t i = 0; i < count; i++) {
         sum += grade_report_points(&book->papers.items[i]);
         most += grade_report_most(&book->papers.items[i]);
         graded += !book->papers.items[i].is_ungraded;
+        open += grade_report_is_open(&book->papers.items[i]);
     }
     if (graded == 0 || most == 0)
         return error_set(err, "no student could be graded, so nothing was written");
@@ -103,9 +104,12 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
                     (double)sum / count, (double)most / count);
         if (graded < count)
             report_line("%u of them could not be graded and got 0 points", count - graded);
+        if (open > 0)
+            report_line("The grade of %u of them is open: its cells are empty until you decide it",
+                        open);
         report_line("%s/" GRADEBOOK_TABLE_NAME
-                    " contains all grades; each student's report is in a subfolder",
-                    folder);
+                    " contains all %sgrades; each student's report is in a subfolder",
+                    folder, open > 0 ? "other " : "");
     }
     report_print(stdout, "%s", text_chars(&warnings));
     text_deinit(&warnings);

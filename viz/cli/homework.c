@@ -10,6 +10,8 @@ static void homework_deinit(Homework *homework)
         grade_report_deinit(&homework->students.items[i].withheld);
         text_deinit(&homework->students.items[i].files);
         text_deinit(&homework->students.items[i].notices);
+        for (uint32_t k = 0; k < homework->students.items[i].work.count; k++)
+            array_deinit(NULL, &homework->students.items[i].work.items[k].open);
         array_deinit(NULL, &homework->students.items[i].work);
     }
     for (uint32_t i = 0; i < homework->files.count; i++) {
@@ -123,7 +125,7 @@ static void add_row(Gradebook *book, const Assignment *assignment, Student *stud
         const Assigned *scenario = &assignment->scenarios.items[i];
         const WorkRecord *record = student->work.items[i].record;
         char points[16] = "";
-        if (record)
+        if (record && !homework_is_open(&student->work.items[i], NULL))
             snprintf(points, sizeof(points), "%u", work_score(record, &scenario->questions).points);
         add_cell(book, text_chars(&scenario->blank.scenario), points);
     }

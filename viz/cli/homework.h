@@ -29,6 +29,7 @@ typedef struct StudentWork {
     HomeworkFile *file;
     bool is_handed_in; /* even if it cannot be graded */
     bool is_ambiguous; /* an autograder has got different versions, so none counts */
+    ARRAY_OF(const WorkQuestion *) open; /* see homework_is_open */
 } StudentWork;
 
 typedef struct Student {
@@ -55,6 +56,8 @@ bool homework_read(Homework *homework, const char *path, Error *err);
 void homework_find_students(Homework *homework);
 /* False and *err if no student can be graded. */
 bool homework_judge(Homework *homework, Error *err);
+/* Does the student claim points for this question that the replay could neither confirm nor refute? NULL: for any. */
+bool homework_is_open(const StudentWork *work, const WorkQuestion *question);
 void homework_report(const Homework *homework, Student *student);
 /* The report that takes errors about differences between the replay and the record. */
 GradeReport *homework_differences(const Homework *homework, Student *student);

@@ -7,6 +7,7 @@
 #include "lua/host/try.h"
 #include "lua/work/verify.h"
 #include "viz/cli/homework.h"
+#include "viz/os/address_space.h"
 
 #define TRIES_MAX                                                                                  \
     200u /* that are checked for one question of one student, besides the first claimed win */
@@ -16,15 +17,16 @@ typedef struct Check {
     const WorkQuestion *question; /* NULL: the goals of `record` */
     const char *text;
     WorkRecord *record;
+    GoalSet *confirmed; /* in shared memory, so that a limit does not erase the earlier goals */
 } Check;
 
-/* An entry that waits for one mark of a check. */
+/* An entry that waits for a check. */
 typedef struct Claim {
     WorkEntry *entry;
     uint32_t points; /* as claimed */
-    uint32_t check, mark;
+    uint32_t check;
     const WorkQuestion *question;
-    const StudentWork *work;
+    StudentWork *work;
     GradeReport *paper, *differences;
 } Claim;
 
@@ -33,6 +35,7 @@ typedef struct Judge {
     ARRAY_OF(GradeReport) results; /* one for each check */
     uint32_t done;                 /* checks of earlier rounds */
     ARRAY_OF(Claim) claims;        /* of this round */
+    GoalSet *unused_sets;          /* for the next checks of goals */
 } Judge;
 
 /* --- in another process --- */
@@ -40,12 +43,10 @@ typedef struct Judge {
 static void check_goals(const Check *check, GradeReport *result)
 {
     Error why;
-    if (!work_verify_goals(check->record, check->scenario->script, &why))
+    bool is_same = work_same_edition(check->record, &check->scenario->blank);
+    if (!work_replay_goals(check->record, check->scenario->script,
+                           is_same ? REPLAY_EXACT : REPLAY_TOLERANT, check->confirmed, &why))
         grade_report_add_error(result, "the replay failed: %s", why.text);
-    for (uint32_t i = 0; i < check->scenario->questions.list.count; i++) {
-        const WorkEntry *goal = work_find(check->record, WORK_GOAL, i + 1, 0);
-        array_push(NULL, &result->marks, (QuestionGrade){.points = goal ? goal->points : 0});
-    }
 }
 
 static bool is_complete_try(const WorkQuestion *question, const char *text)
@@ -91,6 +92,7 @@ static uint32_t find_check(Judge *judge, Check wanted)
             strcmp(check->text, wanted.text) == 0)
             return i;
     }
+    if (!wanted.question) wanted.confirmed = judge->unused_sets++;
     array_push(NULL, &judge->checks, wanted);
     array_push(NULL, &judge->results, (GradeReport){0});
     return judge->checks.count - 1;
@@ -101,9 +103,9 @@ static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkE
     bool is_goal = entry->kind == WORK_GOAL;
     claim.entry = entry;
     claim.points = entry->points;
-    claim.mark = is_goal ? entry->number - 1 : 0;
-    claim.check = find_check(judge, is_goal ? (Check){scenario, NULL, "", claim.work->record}
-                                            : (Check){scenario, claim.question, entry->text, NULL});
+    claim.check =
+        find_check(judge, is_goal ? (Check){scenario, NULL, "", claim.work->record, NULL}
+                                  : (Check){scenario, claim.question, entry->text, NULL, NULL});
     array_push(NULL, &judge->claims, claim);
 }
 
@@ -152,12 +154,56 @@ GradeReport *homework_differences(const Homework *homework, Student *student)
     return homework->is_one_student ? &student->withheld : &student->paper;
 }
 
-static void settle(const Claim *claim, const GradeReport *result)
+static bool has_other_version(const WorkRecord *record, const Assigned *scenario)
 {
-    uint32_t points =
-        claim->mark < result->marks.count ? result->marks.items[claim->mark].points : 0;
+    return strcmp(text_chars(&record->version), text_chars(&scenario->blank.version)) != 0;
+}
+
+/* Can a true claim fail on this edition? A try is judged by the teacher's text, which may have corrected its rules. */
+static bool depends_on_edition(const Claim *claim, const Assigned *scenario)
+{
+    const WorkRecord *record = claim->work->record;
+    if (claim->question->kind == WORK_ASKS_GOAL)
+        return !work_same_edition(record, &scenario->blank);
+    return claim->question->kind == WORK_ASKS_TRY && has_other_version(record, scenario);
+}
+
+static void leave_open(const Claim *claim, const Assigned *scenario, const GradeReport *result)
+{
+    const WorkRecord *record = claim->work->record;
+    const char *cause = result->errors.size > 0
+                            ? text_chars(&result->errors)
+                            : "the replay on this edition does not reach the recorded result";
+    Text remedy = {0};
+    if (depends_on_edition(claim, scenario))
+        text_append(&remedy, "Slotscope %s%s, or ", text_chars(&record->version),
+                    record->edition == scenario->blank.edition
+                        ? ""
+                        : " with the text of the scenario that the student had");
+    array_push(NULL, &claim->work->open, claim->question);
+    homework_error(claim->question->kind == WORK_ASKS_GOAL || result->is_ungraded
+                       ? claim->paper
+                       : claim->differences,
+                   text_chars(&claim->work->file->path),
+                   "%s, %s: %s; the grade stays open, and needs %sthe teacher's decision",
+                   text_chars(&record->scenario), text_chars(&claim->question->name), cause,
+                   text_chars(&remedy));
+    text_deinit(&remedy);
+}
+
+static void settle(const Judge *judge, const Claim *claim)
+{
+    const Check *check = &judge->checks.items[claim->check];
+    const GradeReport *result = &judge->results.items[claim->check];
+    uint32_t points = result->marks.count > 0 ? result->marks.items[0].points : 0;
+    if (!check->question) points = (*check->confirmed & goal_set_of(claim->entry->number)) != 0;
     claim->entry->points = points;
-    if (points == claim->points && !result->is_ungraded) return;
+    if (points == claim->points && (points > 0 || !result->is_ungraded)) return;
+    if (points < claim->points &&
+        (result->is_ungraded || depends_on_edition(claim, check->scenario))) {
+        leave_open(claim, check->scenario, result);
+        return;
+    }
     homework_error(result->is_ungraded ? claim->paper : claim->differences,
                    text_chars(&claim->work->file->path), "%s, %s: %s",
                    text_chars(&claim->work->record->scenario), text_chars(&claim->question->name),
@@ -165,6 +211,17 @@ static void settle(const Claim *claim, const GradeReport *result)
                        ? text_chars(&result->errors)
                        : "the replay, which counts, differs from the recorded result; "
                          "check whether the scenario or the file was changed");
+}
+
+bool homework_is_open(const StudentWork *work, const WorkQuestion *question)
+{
+    for (uint32_t i = 0; i < work->open.count; i++) {
+        const WorkQuestion *open = work->open.items[i];
+        /* Another try may have won since. */
+        if ((!question || open == question) && work_mark(work->record, open).state != WORK_RIGHT)
+            return true;
+    }
+    return false;
 }
 
 static bool run_round(Judge *judge, Homework *homework,
@@ -190,19 +247,23 @@ static bool run_round(Judge *judge, Homework *homework,
         if (!grade_jobs_run(&jobs, err)) return false;
         judge->done = judge->checks.count;
     }
-    for (uint32_t i = 0; i < judge->claims.count; i++)
-        settle(&judge->claims.items[i], &judge->results.items[judge->claims.items[i].check]);
+    for (uint32_t i = 0; i < judge->claims.count; i++) settle(judge, &judge->claims.items[i]);
     return true;
 }
 
 bool homework_judge(Homework *homework, Error *err)
 {
-    Judge judge = {0};
+    size_t size = sizeof(GoalSet) *
+                  (1 + (size_t)homework->students.count * homework->assignment.scenarios.count);
+    GoalSet *sets = address_space_share(size);
+    if (!sets) return error_set(err, "there is not enough memory to grade the class");
+    Judge judge = {.unused_sets = sets};
     bool ok = run_round(&judge, homework, claim_decisive, err) &&
               run_round(&judge, homework, claim_other_tries, err);
     for (uint32_t i = 0; i < judge.results.count; i++) grade_report_deinit(&judge.results.items[i]);
     array_deinit(NULL, &judge.results);
     array_deinit(NULL, &judge.checks);
     array_deinit(NULL, &judge.claims);
+    address_space_unshare(sets, size);
     return ok;
 }

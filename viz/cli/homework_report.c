@@ -181,6 +181,7 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
         text_append(&paper->appendix, "\nLog of %s (%s), without predictions and cards:\n%s", name,
                     score.is_done ? "done" : "not done", text_chars(&log));
     text_deinit(&log);
+    if (homework_is_open(work, NULL)) return;
     /* A summary of fewer questions was saved before the lesson had been simulated to its end. */
     if (seen.points > score.points ||
         (seen.questions == score.questions && seen.points != score.points))
@@ -203,9 +204,10 @@ void homework_report(const Homework *homework, Student *student)
             if (question->kind == WORK_ASKS_PREDICTION && question->maximum == 0) continue;
             if (question->part <= 1)
                 begin_mark(scenario, question, assignment->scenarios.count > 1, paper);
+            QuestionGrade *grade = &paper->marks.items[paper->marks.count - 1];
+            grade->is_open = homework_is_open(work, question);
             fill_mark(scenario, question,
-                      work_mark(work->record ? work->record : &scenario->blank, question),
-                      &paper->marks.items[paper->marks.count - 1]);
+                      work_mark(work->record ? work->record : &scenario->blank, question), grade);
         }
         if (work->record)
             report_work(scenario, work, paper, homework_differences(homework, student));

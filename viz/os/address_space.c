@@ -23,6 +23,17 @@ static bool has_room_below(size_t size, const struct rlimit *original)
     return true;
 }
 
+void *address_space_share(size_t size)
+{
+    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    return memory == MAP_FAILED ? NULL : memory;
+}
+
+void address_space_unshare(void *memory, size_t size)
+{
+    munmap(memory, size);
+}
+
 size_t address_space_size(void)
 {
     struct rlimit original;

@@ -8,4 +8,8 @@
  * Where the system does not enforce the limit, the result is 1 MiB. */
 size_t address_space_size(void);
 
+/* Zeroed memory that this process shares with those that it forks later; NULL if there is none. */
+void *address_space_share(size_t size);
+void address_space_unshare(void *memory, size_t size);
+
 #endif

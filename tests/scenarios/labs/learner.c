@@ -1,7 +1,7 @@
 /* learner.c -- see learner.h. */
 #include "tests/scenarios/labs/learner.h"
 
-#include "sim/base/quote.h"
+#include "lua/work/actions.h"
 #include "sim/trace/picture.h"
 #include "tests/support/script_run.h"
 
@@ -43,6 +43,15 @@ static void read_lab(Learner *learner, const TraceLAB *lab)
     }
 }
 
+static void record_goal(Learner *learner, const TraceRecord *record)
+{
+    if (is(record->u.LAB.kind, "met"))
+        work_add_goal(&learner->work, learner->goal, learner->begun_at, record->time);
+    if (!is(record->u.LAB.kind, "goal")) return;
+    learner->goal++;
+    learner->begun_at = record->time;
+}
+
 static void read_terminal(Learner *learner, const TraceTERMINAL *record)
 {
     if (is(record->kind, "prompt")) learner->is_busy = false;
@@ -61,6 +70,7 @@ static bool pass(Learner *learner, SimSpan span)
         TraceRecord record;
         trace_get(sim_trace(sim), ++learner->seq, &record);
         if (record.type == TRACE_LAB) read_lab(learner, &record.u.LAB);
+        if (record.type == TRACE_LAB) record_goal(learner, &record);
         if (record.type == TRACE_TERMINAL) read_terminal(learner, &record.u.TERMINAL);
     }
     return status != SCRIPT_FAILED;
@@ -68,6 +78,7 @@ static bool pass(Learner *learner, SimSpan span)
 
 static bool act(Learner *learner, const char *lua)
 {
+    work_add_line(&learner->work, sim_now(script_sim(learner->script)), lua);
     return script_do(learner->script, lua, &learner->err) && pass(learner, TICK);
 }
 
@@ -76,16 +87,22 @@ static void wait_during(Learner *learner, LearnerPhase phase)
     for (int i = 0; i < TICKS_MAX && learner->phase == phase; i++) pass(learner, TICK);
 }
 
+static void append_with_expressions(const char *line, Text *lua)
+{
+    text_append(lua, "terminal([[");
+    for (; *line; line++) {
+        if (*line == '<') text_append(lua, "]] .. (");
+        else if (*line == '>') text_append(lua, ") .. [[");
+        else text_append_bytes(lua, line, 1);
+    }
+    text_append(lua, "]], { background = true })");
+}
+
 static bool enter(Learner *learner, const char *line)
 {
     Text lua = {0};
-    text_append(&lua, "terminal([[");
-    for (; *line; line++) {
-        if (*line == '<') text_append(&lua, "]] .. (");
-        else if (*line == '>') text_append(&lua, ") .. [[");
-        else text_append_bytes(&lua, line, 1);
-    }
-    text_append(&lua, "]], { background = true })");
+    if (strchr(line, '<')) append_with_expressions(line, &lua);
+    else work_action_line(&(WorkEntry){.kind = WORK_TYPED, .text = line}, &lua);
     bool ok = act(learner, text_chars(&lua));
     text_deinit(&lua);
     for (int i = 0; ok && i < TICKS_MAX && learner->is_busy; i++) ok = pass(learner, TICK);
@@ -95,12 +112,13 @@ static bool enter(Learner *learner, const char *line)
 static bool select_line(Learner *learner, const char *part)
 {
     const char *output = text_chars(&learner->output), *line = strstr(output, part);
-    Text lua = {0};
+    Text lua = {0}, selected = {0};
     if (!line) return false;
     while (line > output && line[-1] != '\n') line--;
-    text_append(&lua, LAB_EVIDENCE " ");
-    quote_lua(&lua, (Slice){line, (uint32_t)strcspn(line, "\r\n")});
+    text_append_bytes(&selected, line, (uint32_t)strcspn(line, "\r\n"));
+    work_action_line(&(WorkEntry){.kind = WORK_EVIDENCE, .text = text_chars(&selected)}, &lua);
     bool ok = act(learner, text_chars(&lua));
+    text_deinit(&selected);
     text_deinit(&lua);
     return ok;
 }
@@ -172,6 +190,7 @@ void learner_open(Learner *learner, const char *path, const ScriptOptions *optio
 void learner_close(Learner *learner)
 {
     script_destroy(learner->script);
+    work_deinit(&learner->work);
     text_deinit(&learner->feedback);
     text_deinit(&learner->hint);
     text_deinit(&learner->output);

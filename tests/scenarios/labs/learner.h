@@ -3,6 +3,7 @@
 #define LABS_LEARNER_H
 
 #include "lua/host/lab.h"
+#include "lua/work/work.h"
 
 typedef enum LearnerPhase {
     LEARNER_PREPARING,
@@ -18,9 +19,12 @@ typedef struct Learner {
     uint64_t seq; /* of the last record that was read */
     LearnerPhase phase;
     bool is_busy, wants_evidence, has_long_text;
-    Text feedback; /* or the reason of a failure */
-    Text hint;     /* the first line of the third hint */
-    Text output;   /* of the last line */
+    Text feedback;   /* or the reason of a failure */
+    Text hint;       /* the first line of the third hint */
+    Text output;     /* of the last line */
+    WorkRecord work; /* only its entries */
+    uint32_t goal;
+    SimTime begun_at; /* of that goal */
 } Learner;
 
 /* Runs up to the first goal. */
