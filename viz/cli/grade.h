@@ -8,6 +8,7 @@
  * - grade_jobs.c     runs each submission in a process of its own
  * - grade_output.c   writes and prints the grades
  * - grade_folder.c   keeps the edits in a folder of results
+ * - grade_staging.c  replaces its files safely
  * - result_files.c   lists the files of that folder, with their checksums
  * - grade_zip.c      makes an autograder */
 #ifndef CLI_GRADE_H

@@ -8,13 +8,15 @@
 
 #include "lua/grading/missed.h"
 
-/* Prints what it has kept or moved, also after a failure. Changes nothing if a foreign file is in the way.
- * Appends lines to *warnings about edits that need a check, for the end of the output. */
+/* Prints what it has kept or moved. Changes nothing if a foreign file is in the way.
+ * Appends lines to *warnings about edits that need a check, for the end of the output. Later runs repeat them
+ * until grade_folder_forget_warnings is called. */
 bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
                         Text *warnings, Error *err);
+void grade_folder_forget_warnings(const char *path);
 
 /* Have grades been written to this folder? It may hold submissions, too. */
-bool grade_folder_exists(const char *folder);
+bool grade_folder_exists(const char *path);
 bool grade_folder_uses_name(const char *name); /* for a file in it or in a subfolder */
 
 #endif

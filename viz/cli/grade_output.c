@@ -110,8 +110,9 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
         report_line("%s/" GRADEBOOK_TABLE_NAME
                     " contains all %sgrades; each student's report is in a subfolder",
                     folder, open > 0 ? "other " : "");
+        report_print(stdout, "%s", text_chars(&warnings));
+        if (fflush(stdout) == 0) grade_folder_forget_warnings(folder);
     }
-    report_print(stdout, "%s", text_chars(&warnings));
     text_deinit(&warnings);
     return ok;
 }

@@ -38,7 +38,7 @@ void result_files_sort(ResultFiles *files)
     if (files->count > 0) qsort(files->items, files->count, sizeof(*files->items), compare_files);
 }
 
-const ResultFile *result_files_find(const ResultFiles *files, const ResultFile *file)
+ResultFile *result_files_find(const ResultFiles *files, const ResultFile *file)
 {
     if (files->count == 0) return NULL;
     return bsearch(file, files->items, files->count, sizeof(*files->items), compare_files);
@@ -65,13 +65,10 @@ static bool is_result_name(const char *name)
            (strcmp(slash + 1, REPORT_NAME) == 0 || strcmp(slash + 1, RESULTS_NAME) == 0);
 }
 
-static void read_checksums(ResultFiles *files, const char *folder)
+void result_files_read_list(ResultFiles *files, const char *path)
 {
     ByteWriter bytes = {0};
-    Text path = {0};
-    text_append(&path, "%s/" GRADE_CHECKSUMS_NAME, folder);
-    if (result_file_exists(text_chars(&path)) &&
-        file_load(text_chars(&path), RESULT_SIZE_MAX, &bytes, NULL)) {
+    if (result_file_exists(path) && file_load(path, RESULT_SIZE_MAX, &bytes, NULL)) {
         char *rest = NULL, *end = NULL;
         for (char *line = strtok_r((char *)bytes.bytes, "\r\n", &rest); line;
              line = strtok_r(NULL, "\r\n", &rest)) {
@@ -81,7 +78,7 @@ static void read_checksums(ResultFiles *files, const char *folder)
         }
     }
     bytes_deinit(&bytes);
-    text_deinit(&path);
+    result_files_sort(files);
 }
 
 static bool has_report(const char *folder, const char *student)
@@ -116,7 +113,10 @@ static void find_unlisted(ResultFiles *files, const char *folder)
 
 void result_files_read(ResultFiles *files, const char *folder)
 {
-    read_checksums(files, folder);
+    Text path = {0};
+    text_append(&path, "%s/" GRADE_CHECKSUMS_NAME, folder);
+    result_files_read_list(files, text_chars(&path));
+    text_deinit(&path);
     if (files->count == 0) find_unlisted(files, folder);
     result_files_sort(files);
 }
@@ -127,15 +127,10 @@ uint64_t result_files_checksum(const ResultFiles *files, const ResultFile *file)
     return found ? found->checksum : CHECKSUM_UNKNOWN;
 }
 
-void result_files_list(const ResultFiles *now, const ResultFiles *before, WriteStage stage,
-                       Text *out)
+void result_files_list(const ResultFiles *files, Text *out)
 {
     text_append(out, CHECKSUMS_HEADING);
-    for (uint32_t i = 0; i < now->count; i++) {
-        const ResultFile *file = &now->items[i];
-        bool is_known =
-            stage == STAGE_COMPLETE || result_files_checksum(before, file) == file->checksum;
-        text_append(out, "%016" PRIx64 " %s\n", is_known ? file->checksum : CHECKSUM_UNKNOWN,
-                    text_chars(&file->name));
-    }
+    for (uint32_t i = 0; i < files->count; i++)
+        text_append(out, "%016" PRIx64 " %s\n", files->items[i].checksum,
+                    text_chars(&files->items[i].name));
 }

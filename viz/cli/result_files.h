@@ -28,17 +28,14 @@ void result_files_sort(ResultFiles *files);
 void result_files_deinit(ResultFiles *files);
 
 /* Both search for the name of `file`. If it is absent, they return NULL and CHECKSUM_UNKNOWN. */
-const ResultFile *result_files_find(const ResultFiles *files, const ResultFile *file);
+ResultFile *result_files_find(const ResultFiles *files, const ResultFile *file);
 uint64_t result_files_checksum(const ResultFiles *files, const ResultFile *file);
 
 /* Finds the files that were last written to the folder. */
 void result_files_read(ResultFiles *files, const char *folder);
 
-typedef enum WriteStage { STAGE_BEGUN, STAGE_COMPLETE } WriteStage;
-
-/* Appends the contents of GRADE_CHECKSUMS_NAME.
- * Until all is written, a file that changes has no checksum. An interruption then does not look like an edit. */
-void result_files_list(const ResultFiles *now, const ResultFiles *before, WriteStage stage,
-                       Text *out);
+/* These read and append a list in the format of GRADE_CHECKSUMS_NAME. */
+void result_files_read_list(ResultFiles *files, const char *path);
+void result_files_list(const ResultFiles *files, Text *out);
 
 #endif

@@ -1,0 +1,19 @@
+/* file_lock.h -- lets one process at a time change a folder. The system releases the lock of a killed process. */
+#ifndef OS_FILE_LOCK_H
+#define OS_FILE_LOCK_H
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+
+typedef struct FileLock {
+    Text path; /* empty unless it is held */
+    int descriptor;
+} FileLock;
+
+/* Creates the file and locks it. If another process holds it, this prints `notice` to standard error and waits.
+ * It also succeeds on a file system that has no locks. */
+bool file_lock_acquire(FileLock *lock, const char *path, const char *notice, Error *err);
+/* Removes the file. Does nothing if the lock is not held. */
+void file_lock_release(FileLock *lock);
+
+#endif
