@@ -15,7 +15,8 @@ SYSTEM_LZF := /usr/src/liblzf
 ifeq ($(origin FROM_SOURCE),undefined)
 FROM_SOURCE := $(if $(call lacks_files,$(SYSTEM_LUA51).a $(SYSTEM_LUA51)-cjson.a),lua51) \
   $(if $(call lacks_files,$(SYSTEM_LZF)/lzf_c.c),lzf) \
-  $(if $(call lacks_package,libcjson),cjson) $(if $(call lacks_package,libxxhash),xxhash)
+  $(if $(call lacks_package,libcjson),cjson) $(if $(call lacks_package,libxxhash),xxhash) \
+  $(if $(call lacks_package,libutf8proc),utf8proc)
 LACKS_LUAC := $(shell command -v $(or $(LUAC),luac5.4) >/dev/null || echo yes)
 FROM_SOURCE += $(if $(call lacks_files,$(SYSTEM_LUA))$(filter Darwin,$(SYSTEM))$(LACKS_LUAC),lua)
 endif

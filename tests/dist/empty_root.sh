@@ -83,7 +83,7 @@ expect 'Größe: 5 €' run WINDOWS-1252.lua
 expect 'ready to upload' grade --zip 10 -o autograder.zip
 autograder_grades || fail "the autograder does not grade"
 for notices in "$root$place/NOTICES.txt" "$work/source/NOTICES.txt"; do
-    for name in musl Zig libuv Zstandard xxHash liblzf cJSON 'Lua 5.1' 'Lua 5.4'; do
+    for name in musl Zig libuv Zstandard xxHash utf8proc liblzf cJSON 'Lua 5.1' 'Lua 5.4'; do
         grep -q "$name" "$notices" || fail "${notices#"$root"} does not name $name"
     done
 done
