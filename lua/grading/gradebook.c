@@ -1,11 +1,11 @@
 /* gradebook.c -- see gradebook.h. */
 #include "lua/grading/gradebook.h"
 
+#include "lua/grading/students.h"
 #include "sim/base/quote.h"
 #include "sim/base/utf8.h"
 
 #include <string.h>
-#include <strings.h>
 
 #define NAME_MAX_SIZE 120 /* bytes of a folder's name; file systems take 255 */
 
@@ -112,16 +112,16 @@ static void clean_name(const GradeReport *paper, Text *out)
     if (out->size == 0) text_append(out, "_");
 }
 
-/* Some file systems ignore case. */
-static bool is_taken(const FolderNames *names, const Text *name)
+/* Some file systems ignore case and Unicode form, so the names are compared by their keys. */
+static bool is_taken(const FolderNames *keys, const char *key)
 {
     static const char *const reserved[] = {GRADEBOOK_TABLE_NAME, GRADEBOOK_MISSED_NAME,
                                            GRADEBOOK_EARLIER_NAME};
     for (size_t i = 0; i < ARRAY_LENGTH(reserved); i++) {
-        if (strcasecmp(text_chars(name), reserved[i]) == 0) return true;
+        if (strcmp(key, reserved[i]) == 0) return true;
     }
-    for (uint32_t i = 0; i < names->count; i++) {
-        if (strcasecmp(text_chars(&names->items[i]), text_chars(name)) == 0) return true;
+    for (uint32_t i = 0; i < keys->count; i++) {
+        if (strcmp(text_chars(&keys->items[i]), key) == 0) return true;
     }
     return false;
 }
@@ -132,22 +132,28 @@ static uint32_t first_number(const Gradebook *book, uint32_t paper)
     uint32_t number = 1;
     const char *name = text_chars(&book->papers.items[paper].student);
     for (uint32_t i = 0; i < paper; i++)
-        number += strcasecmp(text_chars(&book->papers.items[i].student), name) == 0;
+        number += strcmp(text_chars(&book->papers.items[i].student), name) == 0;
     return number > 2 ? number : 2;
 }
 
 void gradebook_folders(const Gradebook *book, FolderNames *names)
 {
+    FolderNames keys = {0};
     for (uint32_t i = 0; i < book->papers.count; i++) {
-        Text name = {0};
+        Text name = {0}, key = {0};
         clean_name(&book->papers.items[i], &name);
+        student_key(text_chars(&name), &key);
         uint32_t size = name.size;
-        for (uint32_t same = first_number(book, i); is_taken(names, &name); same++) {
+        for (uint32_t same = first_number(book, i); is_taken(&keys, text_chars(&key)); same++) {
             text_cut(&name, size);
             text_append(&name, " (%u)", same);
+            text_clear(&key);
+            student_key(text_chars(&name), &key);
         }
         array_push(NULL, names, name);
+        array_push(NULL, &keys, key);
     }
+    folder_names_deinit(&keys);
 }
 
 void folder_names_deinit(FolderNames *names)

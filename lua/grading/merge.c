@@ -2,6 +2,7 @@
 #include "lua/grading/merge.h"
 
 #include "lua/grading/csv.h"
+#include "lua/grading/students.h"
 #include "sim/base/quote.h"
 
 #include <stdlib.h>
@@ -158,7 +159,7 @@ static void match_keys(Keys *keys, Matches *matches)
         for (; i < keys->count && strcmp(text_chars(&keys->items[i].text), text) == 0; i++) {
             const Key *key = &keys->items[i];
             uint32_t index = group + seen[key->version]++;
-            if (index == matches->count)
+            if (index >= matches->count)
                 array_push(NULL, matches, (Match){.at = {ABSENT, ABSENT, ABSENT}, .group = group});
             matches->items[index].at[key->version] = key->at;
             matches->items[index].is_repeated = matches->items[group].is_repeated =
@@ -212,6 +213,32 @@ static void match_rows(Merge *merge)
         }
     }
     match_keys(&keys, &merge->rows);
+}
+
+/* A late file may spell a student's name in another way. That student's new row then continues the old one. */
+static void match_respelled_rows(Merge *merge)
+{
+    Keys keys = {0};
+    Matches pairs = {0};
+    Matches *rows = &merge->rows;
+    for (uint32_t i = 0; i < rows->count; i++) {
+        const Match *row = &rows->items[i];
+        bool is_old = has(row, BASE) && !has(row, FRESH);
+        if (row->is_repeated || !(is_old || (!has(row, BASE) && !has(row, EDITED)))) continue;
+        Key key = {.version = is_old ? BASE : FRESH, .at = i};
+        student_key(student(merge, row), &key.text);
+        array_push(NULL, &keys, key);
+    }
+    match_keys(&keys, &pairs);
+    for (uint32_t i = 0; i < pairs.count; i++) {
+        const Match *pair = &pairs.items[i];
+        if (pair->is_repeated || !has(pair, BASE) || !has(pair, FRESH)) continue;
+        Match *added = &rows->items[pair->at[FRESH]];
+        rows->items[pair->at[BASE]].at[FRESH] = added->at[FRESH];
+        added->at[FRESH] = ABSENT;
+        added->is_dropped = true;
+    }
+    array_deinit(NULL, &pairs);
 }
 
 /* --- decisions --- */
@@ -373,6 +400,7 @@ bool gradebook_merge(const Gradebook *book, Slice base, Slice edited, Text *out,
     for (uint32_t i = 0; ok && i < merge.columns.count; i++)
         ok = settle_column(&merge, &merge.columns.items[i], err);
     if (ok) match_rows(&merge);
+    if (ok) match_respelled_rows(&merge);
     for (uint32_t i = 0; ok && i < merge.rows.count; i++)
         ok = settle_row(&merge, &merge.rows.items[i], err);
     if (ok) {

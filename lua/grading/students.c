@@ -2,9 +2,42 @@
 #include "lua/grading/students.h"
 
 #include "lua/grading/words.h"
+#include "sim/base/mem.h"
 #include "sim/base/slice.h"
 
 #include <string.h>
+#include <utf8proc.h>
+
+/* --- names --- */
+
+/* Lower case rather than case folding, which would take a sharp s for "ss". */
+static void append_lower_words(const int32_t *codes, utf8proc_ssize_t count, Text *key)
+{
+    uint32_t start = key->size;
+    for (utf8proc_ssize_t i = 0; i < count; i++) {
+        uint8_t bytes[4];
+        if (codes[i] == ' ') continue;
+        if (key->size > start && codes[i - 1] == ' ') text_append(key, " ");
+        utf8proc_ssize_t size = utf8proc_encode_char(utf8proc_tolower(codes[i]), bytes);
+        text_append_bytes(key, bytes, (uint32_t)size);
+    }
+}
+
+void student_key(const char *name, Text *key)
+{
+    const utf8proc_option_t form =
+        UTF8PROC_NULLTERM | UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_IGNORE | UTF8PROC_STRIPCC;
+    utf8proc_ssize_t count = utf8proc_decompose((const uint8_t *)name, 0, NULL, 0, form);
+    if (count < 0) text_append(key, "%s", name); /* a file's name need not be UTF-8 */
+    if (count <= 0) return;
+    size_t size = ((size_t)count + 1) * sizeof(int32_t);
+    int32_t *codes = mem_alloc(NULL, size);
+    utf8proc_decompose((const uint8_t *)name, 0, codes, count, form);
+    append_lower_words(codes, utf8proc_normalize_utf32(codes, count, form), key);
+    mem_free(NULL, codes, size);
+}
+
+/* --- paths --- */
 
 static bool is_digit(char c)
 {

@@ -165,6 +165,25 @@ class Homework(unittest.TestCase):
         rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 2), ("Cem", 4), ("Cem", 1), ("Dana", 0), ("Benny", 1)]
         self.expect(8, rows, "a2.*different work", "Ben_2.*another account", "screen.png.*not a hand-in", "Benny: .*same account")
 
+    def test_spellings_of_names(self) -> None:
+        different = ("Yi Nan", "Yin An", "Gro\u00df", "Gross", "Zoe", "Ann", "Ann*")
+        same = (("Zo\u00eb", "Zoe\u0308"), ("\u0141ukasz Lee", "\u0142ukasz\u2003 \uff2cee\u200e"), ("\uae40", "\u1100\u1175\u11b7"))
+        for i, name in enumerate(different):
+            self.write(f"in/{i}", hand_in(name, QUIZ))
+        for i, (first, second) in enumerate(same):
+            self.write(f"in/first{i}", hand_in(first, QUIZ))
+            self.write(f"in/second{i}", hand_in(second, LAB))
+        self.grade(0, "in")
+        self.expect(8, [(name, 4) for name in different] + [(first, 6) for first, _ in same])
+
+    def test_a_correction_follows_another_spelling(self) -> None:
+        self.write("in/b", hand_in("Zo\u00eb", QUIZ))
+        self.grade(0, "in")
+        self.write("marks/marks.csv", self.read("marks/marks.csv").replace(",4,6,", ",5,6,"))
+        self.write("in/a", hand_in("zoe\u0308", BEGUN))
+        self.grade(0, "in")
+        self.expect(6, [("zoe\u0308", 5)])
+
     def test_unusable_files(self) -> None:
         cases = {
             "seed": (hand_in("seed", variant(QUIZ, seed="7")), "--seed 7 instead of --seed 1"),

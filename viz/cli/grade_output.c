@@ -1,6 +1,7 @@
 /* grade_output.c -- writes the folder of grades and results.json, and prints messages about them (grade.h). */
 #include "viz/cli/grade.h"
 
+#include "lua/grading/students.h"
 #include "sim/base/utf8.h"
 #include "viz/cli/grade_folder.h"
 
@@ -23,10 +24,15 @@ bool grade_print_errors(const char *place, const GradeReport *paper)
 
 void grade_note_repeats(Gradebook *book, const Text *identities, const Text *places)
 {
+    ARRAY_OF(Text) keys = {0};
+    for (uint32_t i = 0; i < book->papers.count; i++) {
+        array_push(NULL, &keys, (Text){0});
+        student_key(text_chars(&identities[i]), &keys.items[i]);
+    }
     for (uint32_t i = 0; i < book->papers.count; i++) {
         uint32_t position = 0, count = 0;
         for (uint32_t k = 0; k < book->papers.count; k++) {
-            bool is_same = strcmp(text_chars(&identities[k]), text_chars(&identities[i])) == 0;
+            bool is_same = strcmp(text_chars(&keys.items[k]), text_chars(&keys.items[i])) == 0;
             count += is_same;
             position += is_same && k <= i;
         }
@@ -36,6 +42,8 @@ void grade_note_repeats(Gradebook *book, const Text *identities, const Text *pla
         report_line("%s: submission %u of %u under this name; each is graded",
                     text_chars(&places[i]), position, count);
     }
+    for (uint32_t i = 0; i < keys.count; i++) text_deinit(&keys.items[i]);
+    array_deinit(NULL, &keys);
 }
 
 static void append_excerpt(Text *out, Slice text)

@@ -8,6 +8,7 @@ static void homework_deinit(Homework *homework)
     for (uint32_t i = 0; i < homework->students.count; i++) {
         grade_report_deinit(&homework->students.items[i].paper);
         grade_report_deinit(&homework->students.items[i].withheld);
+        text_deinit(&homework->students.items[i].key);
         text_deinit(&homework->students.items[i].files);
         text_deinit(&homework->students.items[i].notices);
         for (uint32_t k = 0; k < homework->students.items[i].work.count; k++)

@@ -35,6 +35,7 @@ typedef struct StudentWork {
 typedef struct Student {
     GradeReport paper;
     GradeReport withheld; /* errors that would show an autograder's user which answers are right */
+    Text key;             /* of the name: student_key */
     const char *account;
     Text files;
     Text notices;               /* lines for the teacher */

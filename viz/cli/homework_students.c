@@ -2,7 +2,6 @@
  *
  * Files with one name and account are one student's, unless they have different work on one scenario. */
 #include "lua/grading/students.h"
-#include "lua/grading/words.h"
 #include "sim/base/quote.h"
 #include "viz/cli/homework.h"
 
@@ -172,6 +171,7 @@ static Student *add_student(Homework *homework, const char *name, const char *ac
 {
     Student student = {.account = account};
     text_append(&student.paper.student, "%s", name);
+    student_key(name, &student.key);
     for (uint32_t i = 0; i < homework->assignment.scenarios.count; i++)
         array_push(NULL, &student.work, (StudentWork){0});
     array_push(NULL, &homework->students, student);
@@ -182,14 +182,18 @@ static Student *student_of(Homework *homework, const HomeworkFile *file, const c
 {
     const char *account = text_chars(&file->account);
     if (homework->is_one_student) return &homework->students.items[0];
-    for (uint32_t i = 0; i < homework->students.count; i++) {
+    Text key = {0};
+    Student *found = NULL;
+    student_key(name, &key);
+    for (uint32_t i = 0; !found && i < homework->students.count; i++) {
         Student *student = &homework->students.items[i];
         if (strcmp(student->account, account) == 0 &&
-            words_same(text_chars(&student->paper.student), name) &&
+            strcmp(text_chars(&student->key), text_chars(&key)) == 0 &&
             fits(&homework->assignment, student, file))
-            return student;
+            found = student;
     }
-    return add_student(homework, name, account);
+    text_deinit(&key);
+    return found ? found : add_student(homework, name, account);
 }
 
 static void append_name(const Homework *homework, uint32_t index, Text *name)
@@ -257,13 +261,16 @@ static void settle(const Homework *homework, Student *student)
             homework->is_assigned ? text_chars(&homework->assignment.title) : "any lesson");
 }
 
+static bool has_same_name(const Student *a, const Student *b)
+{
+    return strcmp(text_chars(&a->key), text_chars(&b->key)) == 0;
+}
+
 static void note_namesake(const Homework *homework, Student *student)
 {
     for (uint32_t i = 0; i < homework->students.count; i++) {
         const Student *other = &homework->students.items[i];
-        if (other == student ||
-            !words_same(text_chars(&other->paper.student), text_chars(&student->paper.student)))
-            continue;
+        if (other == student || !has_same_name(other, student)) continue;
         homework_error(
             &student->paper, text_chars(&other->files),
             "a second submission has the same name but %s, and a row of its own; for one student, "
@@ -278,8 +285,7 @@ static void note_shared_account(const Homework *homework, Student *student)
 {
     for (uint32_t i = 0; student->account[0] && i < homework->students.count; i++) {
         const Student *other = &homework->students.items[i];
-        if (strcmp(other->account, student->account) != 0 ||
-            words_same(text_chars(&other->paper.student), text_chars(&student->paper.student)))
+        if (strcmp(other->account, student->account) != 0 || has_same_name(other, student))
             continue;
         homework_error(&student->paper, text_chars(&other->files),
                        "a second submission has the same account but another name, and a row of "
