@@ -165,6 +165,22 @@ class Homework(unittest.TestCase):
         rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 2), ("Cem", 4), ("Cem", 1), ("Dana", 0), ("Benny", 1)]
         self.expect(8, rows, "a2.*different work", "Ben_2.*another account", "screen.png.*not a hand-in", "Benny: .*same account")
 
+    def test_only_canvas_names_an_account(self) -> None:
+        own = {"db2_3_20261234_Yara": "Yara", "db2_3_20261235_Zeno": "Zeno", "lab_3_20261236_a": "La Minh", "lab_3_20261237_a": "Ola"}
+        own |= {"lab_3_20261238_a": "Pia", "ann_3_20261239_a": "Ann", "ben_3_20261240_a": "Ben"}
+        for name, student in own.items():
+            self.write(f"in/{name}.json", hand_in(student, QUIZ))
+        for name, student in (("ann_4_20261239_b", "Ann"), ("late", "Yara")):
+            self.write(f"in/{name}.json", hand_in(student, LAB))
+        self.write("in/db2_4_20261241_notes.txt", "Sorry")
+        self.grade(0, "in")
+        self.expect(8, [(student, 6 if student in ("Ann", "Yara") else 4) for student in own.values()], "notes.txt is skipped")
+        self.write("canvas/bergmia_31_90001_a.json", hand_in("Mia Berg", QUIZ))
+        self.write("canvas/bergmia_31_90002_b.json", hand_in("20261242", LAB))
+        self.write("canvas/leeann_32_90003_screen.png", "PNG")
+        self.grade(2, "canvas")
+        self.expect(8, [("Mia Berg", 4), ("20261242", 2), ("leeann_32_90003_screen", 0)], "same account but another name")
+
     def test_spellings_of_names(self) -> None:
         different = ("Yi Nan", "Yin An", "Gro\u00df", "Gross", "Zoe", "Ann", "Ann*")
         same = (("Zo\u00eb", "Zoe\u0308"), ("\u0141ukasz Lee", "\u0142ukasz\u2003 \uff2cee\u200e"), ("\uae40", "\u1100\u1175\u11b7"))

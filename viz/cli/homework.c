@@ -156,6 +156,7 @@ int grade_homework(const CommandLine *line, const Origin *origin)
     double begun = progress_clock();
     bool has_error = false;
     bool ok = read_files(&homework, line, &err) && read_assignment(&homework, origin, &err);
+    if (ok) homework_find_accounts(&homework);
     if (ok) homework_find_students(&homework);
     ok = ok && homework_judge(&homework, &err);
     for (uint32_t i = 0; ok && i < homework.students.count; i++)

@@ -2,6 +2,7 @@
  *
  * - homework.c           the command, for a class or an autograder
  * - homework_files.c     reads what was handed in
+ * - homework_accounts.c  finds the accounts of learning platforms in the paths
  * - homework_students.c  decides whose work each record is, and whether it counts
  * - homework_judge.c     replaces the points that the records claim
  * - homework_notes.c     notes and errors about the files
@@ -54,6 +55,7 @@ typedef struct Homework {
 
 /* Adds a file, or all files of a folder. */
 bool homework_read(Homework *homework, const char *path, Error *err);
+void homework_find_accounts(Homework *homework);
 void homework_find_students(Homework *homework);
 /* False and *err if no student can be graded. */
 bool homework_judge(Homework *homework, Error *err);

@@ -7,23 +7,6 @@
 #include <errno.h>
 #include <sys/stat.h>
 
-/* Moodle: "Anna Berg_4711_assignsubmission_file/". Canvas: "berganna_4711_987_NAME" or "berganna_LATE_4711_...". */
-static void find_account(const char *path, Text *account)
-{
-    const char *end = strstr(path, "_assignsubmission_"), *start = end;
-    if (end) {
-        while (start > path && start[-1] != '/') start--;
-        text_append_bytes(account, start, (uint32_t)(end - start));
-        return;
-    }
-    char id[24];
-    int size = 0;
-    start = strchr(text_file_name(path), '_');
-    if (start && strncmp(start, "_LATE_", 6) == 0) start += 5;
-    if (start && sscanf(start, "_%20[0-9]_%*3[0-9]%*[0-9]_%n", id, &size) == 1 && size > 0)
-        text_append(account, "%s", id);
-}
-
 static void describe_foreign(HomeworkFile *file, const Text *bytes, const Text *text)
 {
     ExamRecord exam = {0};
@@ -76,7 +59,6 @@ static void add_file(Homework *homework, const char *path)
     HomeworkFile file = {0};
     text_append(&file.path, "%s", path);
     output_protect(path);
-    find_account(path, &file.account);
     read_contents(&file);
     homework->is_here |= is_in_current_folder(path);
     array_push(NULL, &homework->files, file);
