@@ -8,6 +8,7 @@ The files are variants of the sample of format 1, sealed by a second implementat
 
 import csv
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -199,6 +200,29 @@ class Homework(unittest.TestCase):
         self.write("in/a", hand_in("zoe\u0308", BEGUN))
         self.grade(0, "in")
         self.expect(6, [("zoe\u0308", 5)])
+
+    def test_every_file_is_graded_or_named(self) -> None:
+        graded = {". Mono_2_assignsubmission_file/a": "Mono", "._Al/a": "Al", ".slotscope.json": "Dot", "d/" * 40 + "a": "Deep"}
+        for name, student in graded.items():
+            self.write(f"in/{name}", hand_in(student, QUIZ))
+        for name in (".DS_Store", "._a.slotscope.json", ".git/config", ".a.slotscope.json.swp"):
+            self.write(f"in/{name}", "\0\5\26\7")
+        self.write("in/.notes", "")
+        self.grade(0, "in")
+        self.assertEqual([line.split()[0] for line in self.output.splitlines() if "in/" in line and "edition" not in line], ["in/.notes"])
+        self.write("in/Eva_3_assignsubmission_file/.a.slotscope.json.icloud", "bplist00")
+        (self.folder / "in/loop").symlink_to(".")
+        (self.folder / "in/broken").symlink_to("missing")
+        os.mkfifo(self.folder / "in/pipe")
+        messages = "icloud is only the placeholder", "loop is a link to a folder", "broken cannot be read", "pipe is not a regular"
+        self.grade(2, "in")
+        self.expect(6, [(student, 4) for student in graded.values()], *messages)
+        for name in graded:
+            (self.folder / "in" / name).unlink()
+        for status, arguments in ((2, ["in", "-o", "exams"]), (0, ["quiz.lua", "--hand-in", "in"]), (0, ["store.lua", "--hand-in", "in"])):
+            self.grade(status, *arguments)
+            for message in messages:
+                self.assertIn(message, self.output)
 
     def test_unusable_files(self) -> None:
         cases = {

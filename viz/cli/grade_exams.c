@@ -23,6 +23,7 @@ typedef struct Submission {
     Text path;
     ExamRecord record;
     Error unusable; /* why it cannot be played; "" if it can */
+    bool is_unread; /* so it may be a record */
 } Submission;
 typedef ARRAY_OF(Submission) Submissions;
 
@@ -69,8 +70,14 @@ static bool read_folder(Submissions *submissions, const char *folder, const Comm
 {
     SubmissionFiles files = {0};
     bool ok = submission_files_list(&files, folder, err);
-    for (uint32_t i = 0; i < files.count; i++)
-        array_push(NULL, submissions, read_submission(text_chars(&files.items[i]), line));
+    for (uint32_t i = 0; i < files.count; i++) {
+        const char *path = text_chars(&files.items[i]);
+        Submission submission = {.is_unread = true};
+        if (submission_file_check(path, &submission.unusable))
+            submission = read_submission(path, line);
+        else text_append(&submission.path, "%s", path);
+        array_push(NULL, submissions, submission);
+    }
     submission_files_deinit(&files);
     return ok;
 }
@@ -168,14 +175,16 @@ static bool is_beside(const Submission *a, const Submission *b)
     return text_file_name(other) == other + size && strncmp(path, other, size) == 0;
 }
 
-/* A file that is no record stands for a student, unless it lies beside that student's only record. */
+/* A file that is no record stands for a student, unless it is hidden or lies beside that student's only record. */
 static bool is_attachment(const Submissions *all, uint32_t number)
 {
     uint32_t records = 0;
     for (uint32_t i = 0; i < all->count; i++)
         records +=
             all->items[i].record.seed_line > 0 && is_beside(&all->items[number], &all->items[i]);
-    return all->items[number].record.seed_line == 0 && records == 1;
+    const Submission *file = &all->items[number];
+    return file->record.seed_line == 0 && !file->is_unread &&
+           (records == 1 || *text_file_name(text_chars(&file->path)) == '.');
 }
 
 static bool add_folder(Submissions *submissions, const char *folder, const CommandLine *line,

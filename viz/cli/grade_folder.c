@@ -459,5 +459,6 @@ bool grade_folder_exists(const char *path)
 bool grade_folder_uses_name(const char *name)
 {
     return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 || strcmp(name, GRADEBOOK_MISSED_NAME) == 0 ||
-           strcmp(name, REPORT_NAME) == 0 || strcmp(name, RESULTS_NAME) == 0;
+           strcmp(name, REPORT_NAME) == 0 || strcmp(name, RESULTS_NAME) == 0 ||
+           strncmp(name, ".slotscope-", 11) == 0 || strncmp(name, ".slotscope.part.", 16) == 0;
 }

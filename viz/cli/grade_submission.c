@@ -19,7 +19,8 @@ static void read_files(const SubmissionFiles *files, Text *all, GradeReport *pap
         Text text = {0};
         Error err;
         bool is_scenario = files->count > 1 && dot && strcmp(dot, ".lua") == 0;
-        if (is_scenario || all->size > SCRIPT_SIZE_MAX)
+        if (!submission_file_check(path, &err)) grade_report_add_error(paper, "%s.", err.text);
+        else if (is_scenario || all->size > SCRIPT_SIZE_MAX)
             grade_report_add_note(paper, "%s was not read.", path);
         else if (grade_read_text(path, &text, &err)) text_append(all, "%s\n", text_chars(&text));
         else grade_report_add_note(paper, "%s.", err.text);

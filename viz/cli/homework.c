@@ -22,6 +22,7 @@ static void homework_deinit(Homework *homework)
     }
     array_deinit(NULL, &homework->students);
     array_deinit(NULL, &homework->files);
+    grade_report_deinit(&homework->unread);
     assignment_deinit(&homework->assignment);
 }
 
@@ -168,6 +169,8 @@ int grade_homework(const CommandLine *line, const Origin *origin)
     } else if (ok) {
         ok = write_class(&homework, &has_error, &err);
     }
+    bool has_unread = grade_print_errors("not graded", &homework.unread);
+    has_error |= has_unread && !submission->given;
     homework_deinit(&homework);
     if (!ok) return cli_refuse("%s", err.text);
     return has_error ? EXIT_BAD_INPUT : EXIT_FINE;

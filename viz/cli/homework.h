@@ -50,6 +50,7 @@ typedef struct Homework {
     bool is_one_student;
     bool is_here; /* the current folder has students' files */
     ARRAY_OF(HomeworkFile) files;
+    GradeReport unread; /* an error for each path that could not be read */
     ARRAY_OF(Student) students;
 } Homework;
 

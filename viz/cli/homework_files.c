@@ -72,7 +72,12 @@ bool homework_read(Homework *homework, const char *path, Error *err)
         return error_set(err, "%s cannot be read: %s", path, strerror(errno));
     if (!S_ISDIR(about.st_mode)) add_file(homework, path);
     bool ok = !S_ISDIR(about.st_mode) || submission_files_list(&files, path, err);
-    for (uint32_t i = 0; i < files.count; i++) add_file(homework, text_chars(&files.items[i]));
+    for (uint32_t i = 0; i < files.count; i++) {
+        Error why;
+        if (submission_file_check(text_chars(&files.items[i]), &why))
+            add_file(homework, text_chars(&files.items[i]));
+        else grade_report_add_error(&homework->unread, "%s", why.text);
+    }
     submission_files_deinit(&files);
     return ok;
 }

@@ -296,7 +296,10 @@ static void note_shared_account(const Homework *homework, Student *student)
 
 void homework_find_students(Homework *homework)
 {
-    if (homework->is_one_student) add_student(homework, "", "");
+    if (homework->is_one_student) {
+        Student *student = add_student(homework, "", "");
+        text_append(&student->paper.note, "%s", text_chars(&homework->unread.errors));
+    }
     for (uint32_t i = 0; i < homework->files.count; i++) {
         if (homework->files.items[i].status != HAND_IN_FOREIGN) add_file(homework, i);
     }
