@@ -1,10 +1,13 @@
 // download.ts -- gives the user a file. A page cannot find out whether the browser has saved it.
 import { element } from "./dom";
 
+/** Safari reads the address only after the user has allowed the download. */
+const ADDRESS_LIFETIME_MS = 10 * 60 * 1000;
+
 export function download(name: string, text: string, type: string): void {
   const link = element("a", "");
   link.href = URL.createObjectURL(new Blob([text], { type }));
   link.download = name;
   link.click();
-  URL.revokeObjectURL(link.href);
+  setTimeout(() => URL.revokeObjectURL(link.href), ADDRESS_LIFETIME_MS);
 }
