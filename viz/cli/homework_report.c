@@ -182,9 +182,10 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
                     score.is_done ? "done" : "not done", text_chars(&log));
     text_deinit(&log);
     if (homework_is_open(work, NULL)) return;
-    /* A summary of fewer questions was saved before the lesson had been simulated to its end. */
+    /* A summary of fewer questions was saved before the lesson had been simulated to its end.
+     * One without a maximum was merged from two records, and has not been scored since. */
     if (seen.points > score.points ||
-        (seen.questions == score.questions && seen.points != score.points))
+        (seen.questions == score.questions && seen.maximum > 0 && seen.points != score.points))
         homework_error(differences, path,
                        "%s does not get the recorded score of %u; check whether the "
                        "scenario or the file was changed",

@@ -1,7 +1,10 @@
 /* work.c -- the learner's work in a browser: its storage (viz/web/player/work_store.ts) and its card (work_card.ts). */
 #include "viz/web/web.h"
 
-#include "viz/app/learner.h"
+#include "lua/host/lab.h"
+#include "viz/app/learner_state.h"
+
+#include <inttypes.h>
 
 /* --- storage --- */
 
@@ -64,6 +67,24 @@ EXPORT void page_work_save(void)
     learner_finish(web_app());
 }
 
+/* The ImportTarget of viz/web/player/work_import.ts, or null unless the work of a lesson or a lab is being saved. */
+EXPORT const char *page_work_target(void)
+{
+    const Learner *learner = web_app()->learner;
+    if (!learner->store.save || !script_has_end_card(web_app()->source.script)) return "null";
+    const WorkRecord *record = &learner->record;
+    char seed[24];
+    cJSON *target = cJSON_CreateObject(), *settings = cJSON_AddObjectToObject(target, "settings");
+    snprintf(seed, sizeof(seed), "%" PRIu64, record->seed);
+    cJSON_AddStringToObject(target, "key", text_chars(&learner->key));
+    cJSON_AddStringToObject(target, "scenario", text_chars(&record->scenario));
+    cJSON_AddStringToObject(target, "seed", seed);
+    for (uint32_t i = 0; i < record->settings.count; i++)
+        cJSON_AddStringToObject(settings, record->settings.items[i].name,
+                                record->settings.items[i].value);
+    return web_json(target);
+}
+
 /* The actions of free play for a link, or "". */
 EXPORT const char *page_work_link(void)
 {
@@ -98,6 +119,7 @@ void web_add_work(cJSON *object)
     for (uint32_t i = 0; i < card->row_count; i++) add_row(rows, &card->rows[i]);
     cJSON_AddStringToObject(work, "points", card->points);
     cJSON_AddStringToObject(work, "storage", card->storage);
+    cJSON_AddBoolToObject(work, "isStored", card->storage == web_app()->learner->store.label);
     if (!card->can_hand_in) return;
     cJSON *form = cJSON_AddObjectToObject(work, "form");
     cJSON_AddStringToObject(form, "name", card->form.name.chars);

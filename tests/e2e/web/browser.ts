@@ -11,6 +11,7 @@ import { testLabs } from "./lab_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
 import { testOwnCourse } from "./own_course_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
+import { testRestore } from "./restore_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 import { testTerminal } from "./terminal_test";
@@ -35,6 +36,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   "local-storage": testLocalStorage,
   work: testWork,
   homework: testHomework,
+  restore: testRestore,
   exam: testExam,
   course: testCourse,
 };

@@ -6,7 +6,7 @@ import type { Frame, Page } from "playwright-core";
 const BEATS_MAX = 40;
 
 /** Goes on until the question is shown. */
-export async function reach(page: Page, question: string): Promise<void> {
+export async function reach(page: Page | Frame, question: string): Promise<void> {
   await page.locator(".lesson > nav button").first().waitFor();
   const isShown = await page.evaluate(
     async ([text, limit]) => {
@@ -29,7 +29,7 @@ export const choose = (page: Page | Frame, choice: number): Promise<void> =>
     .nth(choice - 1)
     .click();
 
-export async function predict(page: Page, question: string, choice: number): Promise<void> {
+export async function predict(page: Page | Frame, question: string, choice: number): Promise<void> {
   await reach(page, question);
   await choose(page, choice);
 }

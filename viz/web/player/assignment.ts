@@ -3,7 +3,10 @@
 import { element, setText } from "./dom";
 import { download } from "./download";
 import { downloadSentence, HandInForm } from "./hand_in_form";
+import { requestPersistence, storageWarning } from "./persistence";
 import { keepStudent, readStudent, readWork } from "./student";
+import { type ImportTarget, importButton } from "./work_import";
+import { awaitsScore } from "./work_record";
 
 const NAME_PART_BYTES = 60;
 
@@ -47,14 +50,39 @@ export class Assignment {
   private readonly storage = element("span", "storage");
   private readonly contents = element("p", "");
   private readonly missing = element("p", "failed");
+  private readonly warning = element("p", "");
   private readonly form = new HandInForm(keepStudent, (name) => this.handIn(name.trim()));
   private works: Work[] = [];
 
-  constructor(private readonly title: string) {
-    const summary = element("div", "summary");
-    summary.append(element("h2", "", "Your work"), this.storage, this.points, this.contents, this.missing);
+  /** `refresh` is called after a file has been chosen. */
+  constructor(
+    private readonly title: string,
+    targets: ImportTarget[],
+    refresh: () => void,
+  ) {
+    const summary = element("div", "summary"),
+      restore = element("div", "restore"),
+      result = element("p", "");
+    const choose = importButton(
+      () => targets,
+      ({ message, hasFailed }) => {
+        refresh();
+        setText(result, message);
+        result.classList.toggle("failed", hasFailed);
+      },
+    );
+    result.setAttribute("role", "status");
+    restore.append(choose, result);
+    summary.append(
+      element("h2", "", "Your work"),
+      this.storage,
+      this.points,
+      this.contents,
+      this.missing,
+      this.warning,
+    );
     this.root.id = "work";
-    this.root.append(summary, this.form.root);
+    this.root.append(summary, this.form.root, restore);
   }
 
   show(entries: Entry[], isStored: boolean): void {
@@ -62,7 +90,11 @@ export class Assignment {
       missing = entries.filter(({ isMissing }) => isMissing).map(({ title }) => title);
     const sum = (field: "points" | "maximum"): number => works.reduce((total, work) => total + work[field], 0);
     this.works = works;
-    setText(this.points, pointsText(sum("points"), works.length === entries.length ? sum("maximum") : undefined));
+    const total = pointsText(sum("points"), works.length === entries.length ? sum("maximum") : undefined),
+      warn = (): void => setText(this.warning, isStored ? storageWarning() : "");
+    setText(this.points, works.some(awaitsScore) ? "points not added up yet" : total);
+    warn();
+    if (isStored && works.length > 0) void requestPersistence().then(warn);
     setText(this.storage, isStored ? "saved in this browser" : "not saved: the browser's storage is blocked or full");
     setText(this.contents, `The file will contain your answers in ${works.length} of ${entries.length} lessons.`);
     const advice = `This page lacks answers of: ${missing.join("; ")}. Open each, and hand it in on its end card.`;

@@ -53,6 +53,7 @@ export interface Slotscope {
   _page_other_view(): number;
   _page_work_attach(linked: number): void;
   _page_work_save(): void;
+  _page_work_target(): number;
   _page_work_link(): number;
   _page_work_set_name(name: number): void;
   _page_work_hand_in(): void;

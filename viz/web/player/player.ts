@@ -5,7 +5,7 @@ import { DashboardHistory } from "./dashboard_history";
 import { button, element, link } from "./dom";
 import { loadEditor } from "./editor_loader";
 import { LessonView } from "./lesson";
-import { isModuleFailure, isSameRun, restartModule } from "./module";
+import { isModuleFailure, isSameRun, readJson, restartModule } from "./module";
 import { showNotices } from "./notices";
 import { Playground } from "./playground";
 import { titleOf } from "./script_name";
@@ -13,12 +13,15 @@ import { Seeker } from "./seek";
 import type { Session, View } from "./session";
 import { copyLink } from "./share";
 import { withCarried } from "./site_links";
+import { readStored, removeStored, store } from "./site_storage";
 import { chooseTheme, currentTheme, themeButton } from "./theme";
+import { type ImportResult, type ImportTarget, importButton } from "./work_import";
 
 /** As LessonRequest in viz/app/lesson.h. */
 const NEXT_LESSON = 1;
 const ALL_LESSONS = 2;
 const MESSAGE_MS = 8000;
+const MESSAGE_KEY = "message"; // in the storage, for the page after a reload
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
@@ -31,6 +34,10 @@ export class Player {
   readonly dashboard: Dashboard;
   private readonly lesson: LessonView;
   private readonly dashboardButton: HTMLElement;
+  private readonly importButton = importButton(
+    () => this.prepareImport(),
+    (result) => this.finishImport(result),
+  );
   private readonly seeker: Seeker;
   private playground: Playground | null = null; // made when it first opens
   private isWaiting = false; // for the editor, for a script to be unpacked, or for the module to restart
@@ -63,6 +70,8 @@ export class Player {
     // A page may have been saved with an error in its script, which the playground then shows.
     const problem = session.open(session.run);
     if (problem !== "") session.openEmpty();
+    this.announce(readStored(MESSAGE_KEY) ?? "");
+    removeStored(MESSAGE_KEY);
     if (problem !== "" && session.data.text === undefined) this.announce(problem);
     this.followTheme();
     void this.obeyAddress(problem !== "");
@@ -98,6 +107,7 @@ export class Player {
   private tools(): HTMLElement[] {
     const { data, index } = this.session;
     return [
+      this.importButton,
       themeButton(),
       ...(document.fullscreenEnabled ? [button("Full screen", toggleFullScreen)] : []),
       ...(isFramed ? [button("Open in a new tab", () => window.open(location.href, "_blank", "noopener"))] : []),
@@ -111,6 +121,28 @@ export class Player {
     this.message.textContent = text;
     clearTimeout(this.messageTimer);
     this.messageTimer = window.setTimeout(() => this.message.replaceChildren(), MESSAGE_MS);
+  }
+
+  // --- continuing from a file ---
+
+  private importTargets(): ImportTarget[] {
+    const { slotscope } = this.session,
+      target = readJson<ImportTarget | null>(slotscope, slotscope._page_work_target());
+    return target ? [{ ...target, key: slotscope.work.folder + target.key }] : [];
+  }
+
+  private prepareImport(): ImportTarget[] {
+    this.session.slotscope._page_work_save();
+    return this.importTargets();
+  }
+
+  /** The module restores answers and replays a lab only when the page opens. */
+  private finishImport({ message, hasChanged }: ImportResult): void {
+    this.announce(message);
+    if (!hasChanged) return;
+    store(MESSAGE_KEY, message);
+    this.isWaiting = true;
+    location.reload();
   }
 
   // --- the playground ---
@@ -290,6 +322,7 @@ export class Player {
     this.view = view;
     if (isInPlace && !isNewRun) return;
     view.enter();
+    this.importButton.style.display = this.importTargets().length > 0 ? "" : "none";
     if (this.isEditing) this.playground?.refresh();
   }
 

@@ -4,6 +4,7 @@ import { element } from "./dom";
 import { numberedName, Progress } from "./progress";
 import { readWork, removeAllWork } from "./student";
 import { startTheme } from "./theme";
+import { awaitsScore } from "./work_record";
 
 interface Lesson extends Entry {
   link: HTMLAnchorElement;
@@ -57,7 +58,7 @@ function show(assignment: Assignment): void {
   progress.synchronize();
   const lessons = links.map(readLesson),
     next = place(lessons),
-    hasBegun = progress.lesson !== "";
+    hasBegun = progress.lesson !== "" || lessons.some(({ work }) => work);
   const done = lessons.filter(({ isDone }) => isDone).length;
   if (next) {
     const { beat } = next,
@@ -75,7 +76,8 @@ function show(assignment: Assignment): void {
   part(".reset").hidden = !hasBegun;
   for (const { link, isDone, isOutdated, work } of lessons) {
     link.querySelector<HTMLElement>(".done")!.hidden = !isDone;
-    const points = work?.maximum ? pointsText(work.points, work.maximum) : "";
+    const unscored = work && awaitsScore(work) ? "Open it to add up its points" : "",
+      points = work?.maximum ? pointsText(work.points, work.maximum) : unscored;
     link.querySelector(".points")!.textContent = isOutdated ? "The questions have changed; answer them again" : points;
     link.ariaCurrent = hasBegun && link === next?.lesson.link ? "step" : null;
   }
@@ -86,7 +88,8 @@ function show(assignment: Assignment): void {
 }
 
 function startCourse(): void {
-  const assignment = new Assignment(part("header .title").textContent!);
+  const targets = links.map(({ dataset: { name = "" } }) => ({ scenario: name, key: name, seed: "1", settings: {} }));
+  const assignment: Assignment = new Assignment(part("header .title").textContent!, targets, () => show(assignment));
   part(".course").after(assignment.root);
   for (const link of links) link.querySelector(".done")!.before(element("small", "points"));
   part(".reset").addEventListener("click", () => {

@@ -2,6 +2,7 @@
 import { button, element, setText } from "./dom";
 import { HandInForm } from "./hand_in_form";
 import { type Slotscope, withText } from "./module";
+import { requestPersistence, storageRisk } from "./persistence";
 
 interface Row {
   label: string;
@@ -15,8 +16,16 @@ export interface WorkFacts {
   rows: Row[];
   points: string;
   storage: string;
+  isStored: boolean;
   form?: { name: string; message: string; hasFailed: boolean };
 }
+
+/** Each fits one line on a phone. */
+const RISKY_STORAGE = {
+  none: "",
+  eviction: "saved in this browser, which may delete it",
+  frame: "saved, but may be lost when you leave",
+};
 
 export class WorkCard {
   readonly root = element("section", "work");
@@ -36,9 +45,11 @@ export class WorkCard {
     this.root.append(summary, this.form.root);
   }
 
-  show({ rows, points, storage, form }: WorkFacts): void {
+  show({ rows, points, storage, isStored, form }: WorkFacts): void {
+    const showStorage = (): void => setText(this.storage, (isStored && RISKY_STORAGE[storageRisk()]) || storage);
     setText(this.points, points);
-    setText(this.storage, storage);
+    showStorage();
+    if (isStored) void requestPersistence().then(showStorage);
     this.form.root.hidden = !form;
     if (form) {
       this.form.showName(form.name);

@@ -1,6 +1,7 @@
 // work_store.ts -- the LearnerStore of a page (viz/web/work.c). Only the module reads a record.
 import { download } from "./download";
 import { downloadSentence } from "./hand_in_form";
+import { requestPersistence } from "./persistence";
 import { keepWork, NAME_KEY, readWork } from "./student";
 
 export class WorkStore {
@@ -17,6 +18,7 @@ export class WorkStore {
   save(key: string, text: string): boolean {
     if (key === NAME_KEY) return keepWork(key, text);
     const isStored = keepWork(this.folder + key, text);
+    if (isStored) void requestPersistence();
     this.guard(!isStored);
     this.onSave();
     return isStored;

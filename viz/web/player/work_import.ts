@@ -1,0 +1,152 @@
+// work_import.ts -- "Continue from a file": merges a hand-in file into the stored work, and deletes nothing.
+import { button, element } from "./dom";
+import { keepStudent, keepWork, readStudent, readWork } from "./student";
+import {
+  byPoints,
+  crc64,
+  FORMAT,
+  hasSameOptions,
+  hasSameQuestions,
+  isIntact,
+  mergeRecords,
+  type RunOptions,
+  type WorkRecord,
+} from "./work_record";
+
+const FILE_SIZE_MAX = 8 << 20; // as HAND_IN_SIZE_MAX
+
+/** A lesson or lab whose work a page uses. */
+export interface ImportTarget extends RunOptions {
+  scenario: string;
+  key: string; // in the storage
+}
+
+export interface ImportResult {
+  message: string;
+  hasFailed: boolean;
+  hasChanged: boolean;
+}
+
+interface HandIn {
+  student: string;
+  records: WorkRecord[];
+}
+
+/** Its message is for the student. */
+class Refusal extends Error {}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+async function readHandIn(file: File): Promise<HandIn> {
+  const text = await file
+    .slice(0, FILE_SIZE_MAX)
+    .text()
+    .catch(() => null);
+  if (text === null) throw new Refusal(`${file.name} cannot be read; download it to this device, and choose it again.`);
+  if (!/"slotscope"\s*:\s*"hand-in"/.test(text))
+    throw new Refusal(`${file.name} is not a hand-in file; choose the file that Hand in has saved.`);
+  const { format, student, records } = (parseJson(text) ?? {}) as Record<string, unknown>;
+  if (typeof format === "number" && format > FORMAT)
+    throw new Refusal(`${file.name} is from a newer version of Slotscope; open it on the site that saved it.`);
+  if (format !== FORMAT || typeof student !== "string" || !Array.isArray(records) || !records.every(isIntact))
+    throw new Refusal(`${file.name} is damaged or was edited, so nothing was restored; choose another copy.`);
+  return { student, records };
+}
+
+/** On a shared computer, two students' work must not be mixed. */
+function checkStudent(student: string): void {
+  const normalize = (name: string): string => name.normalize("NFKC").toLowerCase().trim().replace(/\s+/g, " ");
+  const own = normalize(readStudent());
+  if (own !== "" && student !== "" && own !== normalize(student))
+    throw new Refusal(
+      `This file is from ${student}, but this browser has the name ${readStudent()}; ` +
+        "if both are you, clear the name beside Hand in, and choose the file again.",
+    );
+}
+
+function keep(key: string, text: string): void {
+  if (!keepWork(key, text))
+    throw new Refusal("The browser's storage is blocked or full, so the file cannot be restored; use another browser.");
+}
+
+/** A lesson looks under the hash of its questions if the work under its key does not fit (viz/app/learner_store.c). */
+function setAside(key: string, text: string, hash = crc64([text])): void {
+  const oldKey = `${key}~old-${BigInt(`0x${hash}`).toString(16)}`,
+    displaced = readWork(oldKey);
+  if (displaced !== "" && displaced !== text) keep(`${key}~old-${crc64([displaced])}`, displaced);
+  keep(oldKey, text);
+}
+
+type Outcome = "known" | "restored" | "separate";
+
+function importRecord(key: string, record: WorkRecord): Outcome {
+  const text = readWork(key),
+    stored = parseJson(text);
+  if (!isIntact(stored)) {
+    if (text !== "") setAside(key, text);
+    keep(key, JSON.stringify(record));
+    return "restored";
+  }
+  const isComparable = hasSameQuestions(record, stored),
+    merged = isComparable ? mergeRecords(record, stored) : null;
+  if (merged === stored) return "known";
+  const [used, unused] = isComparable ? byPoints(record, stored) : [stored, record];
+  if (!merged) setAside(key, JSON.stringify(unused), unused.questions);
+  keep(key, JSON.stringify(merged ?? used));
+  return merged ? "restored" : "separate";
+}
+
+const lessons = (count: number): string => `${count} ${count === 1 ? "lesson" : "lessons"}`;
+
+function importHandIn({ student, records }: HandIn, targets: ImportTarget[], name: string): ImportResult {
+  const found = records.flatMap((record) => {
+    const target = targets.find((each) => each.scenario === record.scenario && hasSameOptions(each, record));
+    return target ? [{ record, key: target.key }] : [];
+  });
+  if (found.length === 0)
+    throw new Refusal(`${name} has only work on other lessons, or with other settings; choose another file.`);
+  checkStudent(student);
+  const titles: Record<Outcome, string[]> = { known: [], restored: [], separate: [] };
+  for (const { key, record } of found) titles[importRecord(key, record)].push(record.title || record.scenario);
+  if (readStudent().trim() === "") keepStudent(student);
+  const { restored, separate } = titles,
+    unused = records.length - found.length;
+  const sentences = [
+    restored.length > 0 && `Your work on ${lessons(restored.length)} is restored.`,
+    restored.length + separate.length === 0 && "This browser already has that work.",
+    separate.length > 0 &&
+      `The file and this browser have different editions of: ${separate.join("; ")}. ` +
+        "Both are kept, and each lesson uses one that fits it.",
+    unused > 0 && `The rest of the file (${lessons(unused)}) is not for this page.`,
+  ];
+  const hasChanged = restored.length + separate.length > 0;
+  return { message: sentences.filter(Boolean).join(" "), hasFailed: false, hasChanged };
+}
+
+/** `prepare` is called just before the storage is read. */
+export function importButton(prepare: () => ImportTarget[], report: (result: ImportResult) => void): HTMLButtonElement {
+  const picker = Object.assign(element("input", ""), { type: "file", hidden: true });
+  picker.addEventListener("change", async () => {
+    const file = picker.files?.[0];
+    if (!file) return;
+    try {
+      const handIn = await readHandIn(file);
+      report(importHandIn(handIn, prepare(), file.name));
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      report({ message: error.message, hasFailed: true, hasChanged: false });
+    } finally {
+      picker.value = ""; // so that the same file can be chosen again
+    }
+  });
+  return button("Continue from a file", () => {
+    document.body.append(picker); // Safari on iOS reports no change of a detached input
+    picker.click();
+  });
+}

@@ -1,0 +1,130 @@
+// work_record.ts -- checks and merges work records. The start screen has no simulator, so this repeats the format and the
+// checksum of lua/work/record_json.c.
+
+interface WorkEntry {
+  kind: string;
+  number?: number;
+  part?: number;
+  choice?: number;
+  points?: number;
+  time?: number;
+  text?: string;
+  node?: string;
+}
+
+export interface WorkRecord {
+  format: number;
+  scenario: string;
+  title: string;
+  version: string;
+  edition: string;
+  questions: string; // their hash; zero if the lesson had not been simulated to its end
+  seed: string;
+  settings: Record<string, string>;
+  points: number;
+  maximum: number;
+  done: boolean;
+  entries: WorkEntry[];
+  checksum: string;
+}
+
+export const FORMAT = 1;
+const ENTRIES_MAX = 20000;
+const CRC_POLYNOMIAL = 0x95ac9329ac4bc9b5n;
+const ACTIONS = ["typed", "evidence", "continue", "skip", "command", "lua", "rewind"];
+const ANSWERS = ["prediction", "answer", "card", "try", "goal"];
+
+// --- the checksum ---
+
+function encode(value: string | number | bigint): number[] {
+  if (typeof value === "string") return [...new TextEncoder().encode(value), 0];
+  const rest = BigInt(value) >> 7n,
+    low = Number(BigInt(value) & 127n);
+  return rest > 0n ? [low | 128, ...encode(rest)] : [low];
+}
+
+export function crc64(values: (string | number | bigint)[]): string {
+  let crc = 0n;
+  for (const byte of values.flatMap(encode)) {
+    crc ^= BigInt(byte);
+    for (let bit = 0; bit < 8; bit++) crc = (crc >> 1n) ^ (crc & 1n ? CRC_POLYNOMIAL : 0n);
+  }
+  return crc.toString(16).padStart(16, "0");
+}
+
+const sortedSettings = ({ settings }: Pick<WorkRecord, "settings">): [string, string][] =>
+  Object.entries(settings).sort(([a], [b]) => (a < b ? -1 : 1));
+
+function valuesOf(entry: WorkEntry): (string | number)[] {
+  const { kind, text = "", node = "", number = 0, part = 0, choice = 0, points = 0, time = 0 } = entry;
+  return [kind, text, node, number, part, choice, points, time];
+}
+
+function checksumOf(record: WorkRecord): string {
+  const { scenario, title, version, edition, seed, points, maximum, done, questions, entries } = record,
+    settings = sortedSettings(record);
+  const head = [BigInt(`0x${edition}`), BigInt(seed), points, maximum, Number(done), BigInt(`0x${questions}`)];
+  return crc64([scenario, title, version, ...head, settings.length, ...settings.flat(), ...entries.flatMap(valuesOf)]);
+}
+
+export function isIntact(value: unknown): value is WorkRecord {
+  try {
+    const record = value as WorkRecord;
+    return record.format === FORMAT && record.entries.length <= ENTRIES_MAX && record.checksum === checksumOf(record);
+  } catch {
+    return false; // a member is missing, or has another type
+  }
+}
+
+// --- merging ---
+
+export type RunOptions = Pick<WorkRecord, "seed" | "settings">;
+
+export const hasSameOptions = (a: RunOptions, b: RunOptions): boolean =>
+  a.seed === b.seed && JSON.stringify(sortedSettings(a)) === JSON.stringify(sortedSettings(b));
+
+const knowsQuestions = ({ questions }: Pick<WorkRecord, "questions">): boolean => /[^0]/.test(questions);
+
+export const hasSameQuestions = (a: WorkRecord, b: WorkRecord): boolean =>
+  knowsQuestions(a) && knowsQuestions(b) ? a.questions === b.questions : a.edition === b.edition;
+
+/** Only the lesson can score a merged record. Until it is opened, the record has the maximum 0. */
+export const awaitsScore = (record: Pick<WorkRecord, "maximum" | "questions">): boolean =>
+  record.maximum === 0 && knowsQuestions(record);
+
+const isAction = ({ kind }: WorkEntry): boolean => ACTIONS.includes(kind);
+
+/** A goal is recorded once, whenever it was met. */
+const identityOf = (entry: WorkEntry): string =>
+  JSON.stringify(valuesOf({ ...entry, points: 0, time: isAction(entry) ? entry.time : 0 }));
+
+function continues(later: WorkRecord, earlier: WorkRecord): boolean {
+  const identities = later.entries.map(identityOf);
+  return earlier.entries.every((entry, i) => identityOf(entry) === identities[i]);
+}
+
+/** The record with more points comes first; among equals, `preferred`. */
+export function byPoints(preferred: WorkRecord, other: WorkRecord): [WorkRecord, WorkRecord] {
+  return awaitsScore(other) || other.points > preferred.points ? [other, preferred] : [preferred, other];
+}
+
+/**
+ * One record with the work of both, which have the same questions; null if there can be none.
+ * First answers count, so it has at least the points of each. The commands of a lab become two attempts.
+ */
+export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord | null {
+  if (continues(stored, file)) return stored;
+  if (continues(file, stored)) return file;
+  const [first, second] = byPoints(file, stored),
+    known = new Set(first.entries.map(identityOf));
+  const isNew = (entry: WorkEntry): boolean => !known.has(identityOf(entry));
+  if (!second.entries.some(isNew)) return first;
+  const isLab = second.entries.some(isAction);
+  // One edition must replay all commands.
+  if (isLab && (first.edition !== second.edition || first.version !== second.version)) return null;
+  const added = second.entries.filter((entry) => isAction(entry) || isNew(entry));
+  const merged = { ...first, entries: [...first.entries, ...(isLab ? [{ kind: "rewind" }] : []), ...added] };
+  if (added.some(({ kind }) => ANSWERS.includes(kind)))
+    Object.assign(merged, { points: 0, maximum: 0, done: first.done || second.done });
+  return merged.entries.length <= ENTRIES_MAX ? { ...merged, checksum: checksumOf(merged) } : null;
+}
