@@ -342,8 +342,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
     index->facts = metrics_facts(index->measure);
     run_index_warm(index);
     run_index_keep(index);
-    while (index->seq < trace_count(trace)) {
-        if (index->limit > 0 && index->seq >= index->limit) return;
+    while (index->seq < trace_count(trace) && (index->limit == 0 || index->seq < index->limit)) {
         const PeerRun *run = trace_peer_run_after(trace, index->seq);
         if (run) {
             metrics_take_peers(index->measure, run);
@@ -356,7 +355,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
         record_lists_add(&index->records, trace, &record);
         watched_add(&index->watched, trace, &record);
     }
-    metrics_read(index->measure, trace);
+    metrics_settle(index->measure, trace);
 }
 
 const IndexEntry *run_index_last(const IndexEntries *entries, uint64_t seq, HostId host)

@@ -121,9 +121,9 @@ typedef struct HeatCache HeatCache; /* viz/scene/heat.c */
 typedef struct Measured Measured;   /* viz/scene/measured.c */
 
 typedef struct RunIndex {
-    uint64_t seq;     /* looked at up to here */
-    uint64_t limit;   /* later records are not read yet, and `measure` has no rows; 0: no limit */
-    Metrics *measure; /* what clients got, in numbers; NULL before the first look */
+    uint64_t seq;          /* looked at up to here */
+    uint64_t limit;        /* later records are not read yet; 0: no limit */
+    Metrics *measure;      /* what clients got, in numbers; NULL before the first look */
     const RunFacts *facts; /* those of `measure` */
     HeatCache *heat;       /* of the last seconds that were asked for */
     Measured *measured;    /* and other numbers of them */
@@ -160,7 +160,7 @@ typedef struct RunIndex {
 } RunIndex;
 
 void run_index_deinit(RunIndex *index);
-/* Looks at what is new; begins again when the trace has become shorter. */
+/* Reads the new records up to `limit`, or starts again if the trace is shorter. Every part can be queried afterwards. */
 void run_index_update(RunIndex *index, const Trace *trace);
 /* Forgets everything: after the trace was cut and grown again. */
 void run_index_clear(RunIndex *index);

@@ -414,29 +414,42 @@ void metrics_take_peers(Metrics *measure, const PeerRun *run)
         machine_at(measure, run->host)->membership.peers += run->added_count;
 }
 
-void metrics_read(Metrics *measure, const Trace *trace)
+/* Everything before this time has been taken. */
+static SimTime end_of_taken(const Metrics *measure, const Trace *trace)
 {
-    uint64_t count = trace_count(trace);
-    if (count < measure->seq) metrics_clear(measure);
-    bool has_grown = count > measure->pending_seq || trace_end(trace) != measure->end;
+    TraceRecord next;
+    if (measure->seq >= trace_count(trace)) return trace_end(trace);
+    trace_get(trace, measure->seq + 1, &next);
+    return next.time;
+}
+
+void metrics_settle(Metrics *measure, const Trace *trace)
+{
+    SimTime end = end_of_taken(measure, trace);
+    bool has_grown = measure->seq > measure->pending_seq || end != measure->end;
     measure->level = trace_header(trace)->level;
     measure->has_discards = trace_has_observations(trace);
-    while (measure->seq < count) {
-        TraceRecord record;
-        trace_get(trace, measure->seq + 1, &record);
-        metrics_take(measure, trace, &record);
-    }
-    measure->end = trace_end(trace);
-    measure->pending_seq = count;
+    measure->end = end;
+    measure->pending_seq = measure->seq;
     if (has_grown) pending_read(measure, trace);
-    if (measure->level >= 2 && measure->lag_until > 0) {
-        SimTime now = measure->end < measure->lag_until ? measure->end : measure->lag_until - 1;
-        note_lags(measure, now);
-    }
+    /* Later records complete the lag of the last tick. */
+    if (measure->level >= 2 && measure->lag_until > 0 && measure->seq == trace_count(trace))
+        note_lags(measure, end < measure->lag_until ? end : measure->lag_until - 1);
     tally_settle(&measure->by_machine);
     tally_settle(&measure->by_slot);
     tally_settle(&measure->slot_times);
     tally_settle(&measure->lag);
+}
+
+void metrics_read(Metrics *measure, const Trace *trace)
+{
+    if (trace_count(trace) < measure->seq) metrics_clear(measure);
+    while (measure->seq < trace_count(trace)) {
+        TraceRecord record;
+        trace_get(trace, measure->seq + 1, &record);
+        metrics_take(measure, trace, &record);
+    }
+    metrics_settle(measure, trace);
 }
 
 void metrics_limit(Metrics *measure, const uint64_t *hosts)

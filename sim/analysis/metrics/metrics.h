@@ -92,8 +92,12 @@ void metrics_clear(Metrics *measure); /* to read another trace, or one that was 
 
 /* Reads the records that are new since the last time. */
 void metrics_read(Metrics *measure, const Trace *trace);
-/* Reads the next record of `trace`, which the caller has decoded. Call metrics_read before the next question. */
+/* Reads the next record of `trace`, which the caller has decoded. Call metrics_read or metrics_settle before the next
+ * question. */
 void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record);
+/* Prepares the answers from the records taken so far, as if the trace ended just before the next one. Until all
+ * are taken, an operation that ends in a later record is missing. */
+void metrics_settle(Metrics *measure, const Trace *trace);
 /* From now on only what these clients and nodes tell counts, as bits of their numbers; NULL: all do. */
 void metrics_limit(Metrics *measure, const uint64_t *hosts);
 SimSpan metrics_tick(const Metrics *measure);

@@ -574,6 +574,38 @@ static void a_command_is_pending_until_it_completes(void)
     script_run_close(&run);
 }
 
+/* A window asks between two slices of a trace that it has not read to the end. */
+static void a_part_of_a_trace_has_the_counts_of_its_time(void)
+{
+    ScriptRun run = run_trouble(5);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Metrics *whole = metrics_create(), *part = metrics_create();
+    uint64_t failed = 0;
+    metrics_read(whole, trace);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        metrics_take(part, trace, &record);
+        if (seq % 997 > 0) continue;
+        metrics_settle(part, trace);
+        SimTime to = record.time / 2;
+        MetricsRow got = metrics_row(part, METRIC_ALL, 0, 0, to),
+                   want = metrics_row(whole, METRIC_ALL, 0, 0, to);
+        CU_ASSERT_EQUAL(got.operations, want.operations);
+        CU_ASSERT_EQUAL(got.failed, want.failed);
+        CU_ASSERT_EQUAL(got.p99, want.p99);
+        CU_ASSERT(metrics_has_discards(part));
+        failed += got.failed;
+    }
+    metrics_settle(part, trace);
+    MetricsRow got = metrics_row(part, METRIC_ALL, 0, 0, SIM_TIME_NEVER),
+               want = metrics_row(whole, METRIC_ALL, 0, 0, SIM_TIME_NEVER);
+    CU_ASSERT(failed > 0 && got.failed == want.failed && got.outage == want.outage);
+    metrics_destroy(whole);
+    metrics_destroy(part);
+    script_run_close(&run);
+}
+
 void test_metrics_suite(void)
 {
     CU_pSuite suite = CU_add_suite("measure", NULL, NULL);
@@ -585,6 +617,8 @@ void test_metrics_suite(void)
                 percentiles_are_those_of_all_operations);
     CU_add_test(suite, "totals are those of the whole run", totals_are_those_of_the_whole_run);
     CU_add_test(suite, "the parts are the whole", the_parts_are_the_whole);
+    CU_add_test(suite, "a part of a trace has the counts of its time",
+                a_part_of_a_trace_has_the_counts_of_its_time);
     CU_add_test(suite, "an old trace says what it lacks", an_old_trace_says_what_it_lacks);
     CU_add_test(suite, "replicas are behind at every level", replicas_are_behind_at_every_level);
     CU_add_test(suite, "a weight counts operations", a_weight_counts_operations);
