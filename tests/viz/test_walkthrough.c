@@ -625,6 +625,21 @@ static void a_long_start_is_loaded_past_its_peer_tables(void)
     bench_close(&bench);
 }
 
+/* Lesson mode would run the whole script in search of a beat. */
+static void a_click_with_ctrl_chooses_a_chapter(void)
+{
+    open_run(crash);
+    work();
+    Input input = {.kind = INPUT_MOUSE_UP,
+                   .button = BUTTON_LEFT,
+                   .modifiers = MODIFIER_CTRL,
+                   .at = rect_center(rect_of(LESSON_GO_TO, 1))};
+    app_input(app, &input);
+    CU_ASSERT_EQUAL(walkthrough_step(app), 1);
+    CU_ASSERT_FALSE(app->lesson.screen.is_complete);
+    bench_close(&bench);
+}
+
 void test_walkthrough_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the walkthrough", NULL, NULL);
@@ -654,4 +669,5 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, every_chapter_has_a_label_or_a_number);
     CU_ADD_TEST(suite, drained_sources_stand_in_slot_order_and_are_explained);
     CU_ADD_TEST(suite, a_stored_trace_is_read_between_frames);
+    CU_ADD_TEST(suite, a_click_with_ctrl_chooses_a_chapter);
 }

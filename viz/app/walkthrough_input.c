@@ -123,7 +123,8 @@ static bool use_mouse(App *app, const Input *input)
 bool walkthrough_input(App *app, const Input *input)
 {
     const LessonScreen *lesson = &app->lesson.screen;
-    if (lesson->is_blank || lesson->shows_keys || input->modifiers & MODIFIER_CTRL) return false;
+    bool is_shortcut = input->kind == INPUT_KEY && input->modifiers & MODIFIER_CTRL;
+    if (lesson->is_blank || lesson->shows_keys || is_shortcut) return false;
     bool is_used =
         input->kind >= INPUT_MOUSE_MOVE && input->kind <= INPUT_MOUSE_UP && use_mouse(app, input);
     is_used = is_used || live_input(app, input);
