@@ -148,6 +148,32 @@ static void click_or_drag(Monkey *monkey, const HitList *hits)
     add(monkey, input);
 }
 
+/* Half of the points are near the right end, where the run is still being simulated. */
+void monkey_plan_scrub(Monkey *monkey, Rect bar)
+{
+    Input input = {.button = BUTTON_LEFT, .clicks = 1};
+    for (uint32_t i = 0, moves = 1 + rng_below(&monkey->rng, 3); i < moves; i++) {
+        float width = one_in(monkey, 2) ? bar.w : bar.w / 4;
+        input.kind = INPUT_MOUSE_MOVE;
+        input.is_drag = i > 0;
+        input.at = (Point){between(monkey, bar.x + bar.w - width, width), bar.y + bar.h / 2};
+        add(monkey, input);
+        input.kind = INPUT_MOUSE_DOWN;
+        if (i == 0) add(monkey, input);
+    }
+    input.kind = INPUT_MOUSE_UP;
+    add(monkey, input);
+}
+
+/* Tab opens the menu of the next node, and with Shift that of the last ones, which a scale-out adds. */
+void monkey_plan_fault(Monkey *monkey)
+{
+    static const char *const keys[] = {"k", "k", "k", "r", "c", "c", "u", "z"};
+    uint32_t modifiers = one_in(monkey, 2) ? MODIFIER_SHIFT : 0;
+    for (uint32_t i = rng_below(&monkey->rng, 4); i < 4; i++) add_key(monkey, KEY_TAB, modifiers);
+    add_text(monkey, PICK(monkey, keys), 0);
+}
+
 static void turn_wheel(Monkey *monkey)
 {
     static const float notches[] = {1, -1, 1, -1, 0.1f, -0.1f, 30, -30};

@@ -21,6 +21,9 @@ Monkey monkey_begin(uint64_t seed, const char *screen);
 void monkey_end(Monkey *monkey);
 /* After INPUT_RESIZE the monkey has the new size. `hits` (may be NULL) are places worth a click. */
 Input monkey_next(Monkey *monkey, const HitList *hits);
+/* These add a gesture to the queue: a drag along a time bar, and a fault of a node through its menu. */
+void monkey_plan_scrub(Monkey *monkey, Rect bar);
+void monkey_plan_fault(Monkey *monkey);
 const char *monkey_clipboard(Monkey *monkey); /* for KEY_PASTE */
 /* Every number of the picture is finite, and every clip ends. */
 bool monkey_is_drawable(const DrawList *list);

@@ -3,7 +3,7 @@
  *
  *   MONKEY_SEEDS=200      seeds 1 to 200; also plays the shipped scenarios
  *   MONKEY_SEEDS=17..17   one seed again
- *   MONKEY_SCREEN=exam    one screen only
+ *   MONKEY_SCREEN=exam    one screen only; `walkthrough` acts while a reshard or a partition is being simulated
  *   MONKEY_LOG=1          prints each input */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
@@ -67,7 +67,18 @@ typedef struct MonkeyTest {
     uint32_t bad_frames;
 } MonkeyTest;
 
-static void each_seed(const char *screen, void (*play)(MonkeyTest *test))
+typedef void Play(MonkeyTest *test);
+
+static void play_seed(const char *screen, Play *play, uint64_t seed)
+{
+    MonkeyTest test = {.monkey = monkey_begin(seed, screen), .screen = screen, .seed = seed};
+    if (getenv("MONKEY_SEEDS")) fprintf(stderr, "monkey: %s, seed %" PRIu64 "\n", screen, seed);
+    play(&test);
+    CU_ASSERT_EQUAL(test.bad_frames, 0);
+    monkey_end(&test.monkey);
+}
+
+static void each_seed(const char *screen, Play *play)
 {
     const char *wanted = getenv("MONKEY_SEEDS");
     const char *only = getenv("MONKEY_SCREEN");
@@ -77,13 +88,7 @@ static void each_seed(const char *screen, void (*play)(MonkeyTest *test))
         last = first;
         first = 1;
     }
-    for (uint64_t seed = first; seed <= last; seed++) {
-        MonkeyTest test = {.monkey = monkey_begin(seed, screen), .screen = screen, .seed = seed};
-        if (wanted) fprintf(stderr, "monkey: %s, seed %" PRIu64 "\n", screen, seed);
-        play(&test);
-        CU_ASSERT_EQUAL(test.bad_frames, 0);
-        monkey_end(&test.monkey);
-    }
+    for (uint64_t seed = first; seed <= last; seed++) play_seed(screen, play, seed);
 }
 
 static void check_frame(MonkeyTest *test, const DrawList *list)
@@ -107,32 +112,41 @@ static uint64_t read_clock(void *state)
     return test->clock_ms += 1 + rng_below(&test->monkey.rng, 14);
 }
 
-static void play_app(MonkeyTest *test, App *app, uint32_t inputs)
+static void draw_app(MonkeyTest *test, App *app)
+{
+    TextMetrics metrics = draw_metrics_plain();
+    app_resize(app, test->monkey.width, test->monkey.height, test->monkey.scale);
+    app_frame(app, &metrics);
+    check_frame(test, &app->list);
+}
+
+/* Returns whether a turn and a frame follow. */
+static bool give_input(MonkeyTest *test, App *app)
 {
     Monkey *monkey = &test->monkey;
-    TextMetrics metrics = draw_metrics_plain();
+    const HitList *hits = app->lesson.is_shown ? &app->lesson.screen.hits
+                          : app->branches      ? &app->branches->picture.hits
+                                               : NULL;
+    HitList dock = {0};
+    if (!hits && monkey->queue.count == 0 && rng_below(&monkey->rng, 2) == 0) tabs_hits(app, &dock);
+    Input input = monkey_next(monkey, hits ? hits : &dock);
+    hit_deinit(&dock);
+    if (input.key == KEY_PASTE) app_paste(app, monkey_clipboard(monkey));
+    else app_input(app, &input);
+    app->quit = false;
+    return wants_frame(test, &input);
+}
+
+static void play_app(MonkeyTest *test, App *app, uint32_t inputs)
+{
     Wall wall = {.milliseconds = read_clock, .state = test};
     wall_start(&wall, app);
-    app_resize(app, monkey->width, monkey->height, monkey->scale);
-    app_frame(app, &metrics);
+    draw_app(test, app);
     for (uint32_t i = 0; i < inputs; i++) {
-        const HitList *hits = app->lesson.is_shown ? &app->lesson.screen.hits
-                              : app->branches      ? &app->branches->picture.hits
-                                                   : NULL;
-        HitList dock = {0};
-        if (!hits && monkey->queue.count == 0 && rng_below(&monkey->rng, 2) == 0)
-            tabs_hits(app, &dock);
-        Input input = monkey_next(monkey, hits ? hits : &dock);
-        hit_deinit(&dock);
-        if (input.key == KEY_PASTE) app_paste(app, monkey_clipboard(monkey));
-        else app_input(app, &input);
-        app->quit = false;
-        if (!wants_frame(test, &input)) continue;
-        if (rng_below(&monkey->rng, 8) == 0) test->clock_ms += 400;
+        if (!give_input(test, app)) continue;
+        if (rng_below(&test->monkey.rng, 8) == 0) test->clock_ms += 400;
         play_turn(app, &wall);
-        app_resize(app, monkey->width, monkey->height, monkey->scale);
-        app_frame(app, &metrics);
-        check_frame(test, &app->list);
+        draw_app(test, app);
     }
 }
 
@@ -261,6 +275,114 @@ static void play_shipped_scenario(MonkeyTest *test)
     play_app(test, &app, INPUTS);
     app_close(&app);
     globfree(&found);
+}
+
+/* --- a walkthrough, while its run is being simulated or read --- */
+
+/* Odd seeds move slots, and even ones cut the network. Most clusters are small, because those are cheap. */
+static void write_long_run(MonkeyTest *test, Text *out)
+{
+    static const uint32_t primaries_max[] = {3, 3, 4, 6, 12, 20, 50, 50};
+    static const char *const profiles[] = {"redis-7.0", "redis-8.6", "valkey-9.1"};
+    static const char *const policies[] = {"redis-py", "lettuce", "go-redis", "jedis"};
+    Rng *rng = &test->monkey.rng;
+    uint32_t most = primaries_max[rng_below(rng, ARRAY_LENGTH(primaries_max))];
+    uint32_t primaries = most - rng_below(rng, most - 2) * rng_below(rng, 2);
+    uint32_t slots = 1 + rng_below(rng, 9000 / primaries), way = rng_below(rng, 3);
+    text_append(out,
+                "local c = cluster { primaries = %u, replicas = 1, keys = 3000, node_timeout = "
+                "'2s', profile = '%s' }\n",
+                primaries, profiles[rng_below(rng, ARRAY_LENGTH(profiles))]);
+    text_append(out,
+                "local shop = c:client { name = 'shop', rate = 200, keys = 'key:{1..3000}', "
+                "policy = '%s' }\nwait '500ms'\n",
+                policies[rng_below(rng, ARRAY_LENGTH(policies))]);
+    if (test->seed % 2 == 0)
+        text_append(out,
+                    "local side = { %s }\n"
+                    "for i = 1, %u do side[#side + 1] = c[i] end\n"
+                    "isolate(side) wait '6s' heal() wait '4s'\n",
+                    way == 0 ? "shop" : "", 1 + rng_below(rng, primaries));
+    else if (way == 0) text_append(out, "c:scale { primaries = %u } wait '1s'\n", primaries + 1);
+    else
+        text_append(out,
+                    "c:reshard { slots = %u, from = c.n1, to = c.n2 }\n"
+                    "c:reshard { slots = %u, from = c.n2, to = c.n3 } wait '1s'\n",
+                    slots, slots);
+}
+
+/* As the window opens it. Every seventh run is read from its trace. */
+static void open_long_run(MonkeyTest *test, App *app)
+{
+    AppOptions options = {.source = {.seed = test->seed, .reads_lazily = true}};
+    char path[] = "/tmp/slotscope-monkey-XXXXXX";
+    Text script = {0};
+    Error err = {{0}};
+    write_long_run(test, &script);
+    if (test->monkey.is_logging) fputs(text_chars(&script), stderr);
+    if (test->seed % 7 == 0) {
+        Bench bench;
+        bench_open(&bench, text_chars(&script));
+        source_run_script(&bench.app.source, 20 * SIM_SEC);
+        bench_save(&bench, path);
+        bench_close(&bench);
+        CU_ASSERT_TRUE_FATAL(app_open(app, path, &options, &err));
+        unlink(path);
+    } else {
+        memset(app, 0, sizeof(*app));
+        CU_ASSERT_TRUE_FATAL(source_open_script(&app->source, "long.lua", text_chars(&script),
+                                                script.size, &options.source, &err));
+        app_start(app, &options);
+    }
+    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    text_deinit(&script);
+}
+
+static void plan_gesture(MonkeyTest *test, App *app)
+{
+    Monkey *monkey = &test->monkey;
+    const Hit *bar = hit_find(&app->lesson.screen.hits, WALK_SCRUB, 0);
+    uint32_t draw = rng_below(&monkey->rng, 10);
+    if (walkthrough_is_shown(app)) {
+        if (draw < 4 && bar) monkey_plan_scrub(monkey, bar->rect);
+        else if (draw == 4) monkey_plan_fault(monkey);
+    } else if (draw < 3) {
+        if (app->branches) branch_close(app);
+        if (app->live.is_open) live_return(app);
+        else walkthrough_toggle_dashboard(app);
+    }
+}
+
+/* A turn does from one slice of work to a few dozen, as on machines of different speeds.
+ *
+ * The index falls behind the trace only after SOURCE_FIRST_RECORDS. Two of three seeds lower that limit, so that a
+ * cheap run has the states of a long one. */
+static void play_long_run(MonkeyTest *test)
+{
+    static App app;
+    Rng *rng = &test->monkey.rng;
+    Wall wall = {.milliseconds = read_clock, .state = test};
+    open_long_run(test, &app);
+    wall_start(&wall, &app);
+    SimTime first_input = rng_below(rng, 5000) * SIM_MS;
+    while (app.walk.read.time < first_input && app.walk.read.seq < 2 * SOURCE_FIRST_RECORDS &&
+           walkthrough_has_work(&app))
+        walkthrough_work(&app, NULL);
+    draw_app(test, &app);
+    for (uint32_t i = 0; i < INPUTS; i++) {
+        if (test->monkey.queue.count == 0) plan_gesture(test, &app);
+        if (!give_input(test, &app)) continue;
+        if (test->seed % 3 > 0 && app.index.limit > app.index.seq && app.index.seq > 0)
+            app.index.limit = app.index.seq;
+        wall.spare_ms = rng_below(rng, 3) == 0 ? rng_below(rng, 300) : 0;
+        for (uint32_t turns = app.walk.pending.action ? 8 : 1; turns > 0; turns--)
+            play_turn(&app, &wall);
+        draw_app(test, &app);
+        CU_ASSERT(app.index.seq >= app.model.state.seq);
+        CU_ASSERT_NOT_EQUAL(app.source.status, SCRIPT_FAILED);
+        CU_ASSERT_FALSE(app.lesson.screen.is_complete); /* lesson mode got no input */
+    }
+    app_close(&app);
 }
 
 /* --- folders --- */
@@ -433,6 +555,13 @@ static void a_fault_key_works_at_time_0(void)
     }
 }
 
+/* Seeds 1 and 11 drew a reshard from metrics that were still being collected. Seed 6 cuts a cluster of 100 nodes. */
+static void a_run_is_drawn_while_it_is_simulated(void)
+{
+    play_seed("walkthrough", play_long_run, 6);
+    play_seed("walkthrough", play_long_run, 11);
+}
+
 static void a_low_exam_window_can_be_drawn(void)
 {
     static ExamScreen desk;
@@ -456,6 +585,7 @@ static void on_the_live_screen(void) { each_seed("live", play_live_screen); }
 static void on_the_start_screen(void) { each_seed("start", play_start_screen); }
 static void on_a_trace(void)        { each_seed("trace", play_trace); }
 static void on_two_futures(void)    { each_seed("two futures", play_two_futures); }
+static void on_a_walkthrough(void)  { each_seed("walkthrough", play_long_run); }
 static void on_a_sweep(void)        { each_seed("sweep", play_sweep); }
 static void on_a_drill(void)        { each_seed("drill", play_drill); }
 static void on_odds(void)           { each_seed("odds", play_odds); }
@@ -468,6 +598,9 @@ void test_monkey_suite(void)
     CU_pSuite suite = CU_add_suite("monkey", NULL, NULL);
     CU_add_test(suite, "a fault key works at time 0", a_fault_key_works_at_time_0);
     CU_add_test(suite, "a low exam window can be drawn", a_low_exam_window_can_be_drawn);
+    if (!getenv("MONKEY_SEEDS"))
+        CU_add_test(suite, "a run is drawn while it is simulated",
+                    a_run_is_drawn_while_it_is_simulated);
     CU_add_test(suite, "on a run", on_a_run);
     CU_add_test(suite, "on an empty run", on_an_empty_run);
     CU_add_test(suite, "on a lesson", on_a_lesson);
@@ -475,6 +608,7 @@ void test_monkey_suite(void)
     CU_add_test(suite, "on the start screen", on_the_start_screen);
     CU_add_test(suite, "on a trace", on_a_trace);
     CU_add_test(suite, "on two futures", on_two_futures);
+    CU_add_test(suite, "on a walkthrough", on_a_walkthrough);
     CU_add_test(suite, "on a sweep", on_a_sweep);
     CU_add_test(suite, "on a drill", on_a_drill);
     CU_add_test(suite, "on odds", on_odds);
