@@ -97,7 +97,7 @@ WorkloadTurn workload_next(Workload *workload, uint32_t loop, SimTime now, Light
     light->slot = slot_of(workload, light->key);
     light->node = node_of(workload, light);
     workload->counts.begun++;
-    workload->under_way++;
+    workload_count_begin(workload);
     if (config->rate == 0) workload->batches.items[loop]++;
     return TURN_LIGHT;
 }
@@ -132,7 +132,7 @@ SimTime workload_light_ended(Workload *workload, const LightRequest *light, uint
 {
     WorkloadCounts *counts = &workload->counts;
     workload->now = now;
-    workload->under_way--;
+    workload_count_end(workload, now - took);
     if (end == LIGHT_WELL) {
         workload_count_well(workload, light->is_read, took);
         counts->acked += !light->is_read;

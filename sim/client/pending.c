@@ -2,6 +2,9 @@
 #include "sim/client/pending.h"
 
 #include "sim/client/workload_inside.h"
+#include "sim/trace/observed.h"
+
+#include <string.h>
 
 void workload_list_pending(const Workload *workload, HostId client, PendingRequests *out)
 {
@@ -18,4 +21,50 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
         is_listed[request->op] = true;
     }
     mem_free(NULL, is_listed, size);
+}
+
+/* Drops the oldest instants while their operations have ended or have become waiting ones. */
+static void drop_obsolete(RecentOps *recent, SimTime now)
+{
+    OpsBegun *items = recent->instants.items;
+    for (; recent->first < recent->instants.count; recent->first++) {
+        const OpsBegun *oldest = &items[recent->first];
+        if (oldest->count > 0 && oldest->time + WAITING_MIN > now) break;
+        recent->count -= oldest->count;
+    }
+    uint32_t left = recent->instants.count - recent->first;
+    if (recent->first <= left) return;
+    memmove(items, items + recent->first, left * sizeof(*items));
+    recent->instants.count = left;
+    recent->first = 0;
+}
+
+void workload_count_begin(Workload *workload)
+{
+    RecentOps *recent = &workload->recent;
+    drop_obsolete(recent, workload->now);
+    uint32_t count = recent->instants.count;
+    if (count == recent->first || recent->instants.items[count - 1].time != workload->now)
+        array_push(workload->mem, &recent->instants, ((OpsBegun){workload->now, 0}));
+    recent->instants.items[recent->instants.count - 1].count++;
+    recent->count++;
+    workload->under_way++;
+}
+
+void workload_count_end(Workload *workload, SimTime begun)
+{
+    RecentOps *recent = &workload->recent;
+    OpsBegun *items = recent->instants.items;
+    uint32_t at;
+    workload->under_way--;
+    array_search(at, recent->first, recent->instants.count, items[at].time < begun);
+    if (at == recent->instants.count || items[at].time != begun) return; /* it was waiting */
+    items[at].count--;
+    recent->count--;
+}
+
+uint32_t workload_count_waiting(Workload *workload, SimTime now)
+{
+    drop_obsolete(&workload->recent, now);
+    return workload->under_way - workload->recent.count;
 }

@@ -44,7 +44,7 @@ static void end_op(Workload *workload, uint32_t number)
         array_push(workload->mem, &workload->effects.items, effect);
         return;
     }
-    workload->under_way--;
+    workload_count_end(workload, op->begun);
     if (failed) counts->failed++;
     else workload_count_well(workload, is_read, workload->now - op->begun);
     if (workload->config.rate > 0 || --workload->batches.items[batch] > 0) return;
@@ -150,7 +150,7 @@ static bool begin(Workload *workload, uint32_t batch)
     Op op = {.kind = draw_kind(workload), .batch = batch, .read_end = READ_NOTHING};
     op.key = keys_draw(workload);
     op.value = (uint64_t)workload->number << 40 | ++workload->counts.begun;
-    workload->under_way++;
+    workload_count_begin(workload);
     uint32_t number = new_op(workload, op);
     if (config->rate == 0) workload->batches.items[batch]++;
     uint32_t places[WORKLOAD_SEVERAL], count = workload_say(workload, number, places);

@@ -9,6 +9,7 @@
  *   refresh.c   when the map is requested, and from which nodes
  *   keys.c      which keys
  *   light.c     with a weight: which operations are sent in full, and how the others end
+ *   pending.c   the operations that have not ended: their list, and how many of them wait
  *   ended.c     what the world is told of operations that have ended */
 #ifndef CLIENT_WORKLOAD_INSIDE_H
 #define CLIENT_WORKLOAD_INSIDE_H
@@ -131,6 +132,16 @@ typedef struct Question {     /* for the map */
     NodeAddress last;
 } Question;
 
+typedef struct OpsBegun { /* the operations of one instant that have not ended */
+    SimTime time;
+    uint32_t count;
+} OpsBegun;
+
+typedef struct RecentOps {       /* too young to count as waiting */
+    ARRAY_OF(OpsBegun) instants; /* by time; those before `first` are obsolete */
+    uint32_t first, count;       /* count: of operations */
+} RecentOps;
+
 struct Workload {
     Mem *mem;
     SimTime now; /* of what it was told last */
@@ -159,6 +170,7 @@ struct Workload {
     IdPool op_ids, request_ids;
     ARRAY_OF(uint32_t) batches; /* operations not ended of each closed loop */
     uint32_t serials, under_way;
+    RecentOps recent; /* among those under way */
     uint64_t next_key;
     uint64_t turns;  /* with a weight: operations so far, full and light */
     uint16_t *slots; /* with a weight: by key, its slot + 1; 0: not known yet; NULL: too many */
@@ -224,6 +236,10 @@ void workload_request_ended(Workload *workload, uint32_t place, uint16_t by, Sli
 void workload_note_end(Workload *workload, const Request *request, uint16_t by, Slice reply);
 void workload_note_refusal(Workload *workload, const Op *op); /* the library sends nothing */
 bool workload_is_over(const Workload *workload); /* workload.c: no operation begins by itself */
+
+/* pending.c: an operation begins or ends now. Calls and messengers are not counted. */
+void workload_count_begin(Workload *workload);
+void workload_count_end(Workload *workload, SimTime begun);
 
 /* light.c */
 void workload_light_init(Workload *workload);

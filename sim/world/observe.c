@@ -1,9 +1,9 @@
 /* observe.c -- the condition of servers, and the requests for which clients wait (observe.h). */
 #include "sim/world/observe.h"
 
+#include "sim/client/pending.h"
 #include "sim/server/condition.h"
 #include "sim/trace/record.h"
-#include "sim/world/pending.h"
 #include "sim/world/world.h"
 
 #define SAMPLE_PERIOD (100 * SIM_MS)
@@ -59,39 +59,22 @@ void observe_condition(Sim *sim, HostId number)
 
 /* --- clients --- */
 
-static void record_waiting(Sim *sim, HostId client, const PendingRequests *requests)
+static void sample_client(Sim *sim, const WorkloadHost *client)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < requests->count; i++) {
-        const PendingRequest *request = &requests->items[i];
-        count += request->client == client && !request->is_part &&
-                 request->begun + WAITING_MIN <= sim->now;
-    }
-    if (count == world_host(sim, client)->observed.waiting) return;
-    world_host(sim, client)->observed.waiting = count;
+    if (!client->rests) observe_want_sample(sim);
+    uint32_t count = workload_count_waiting(client->workload, sim->now);
+    if (count == world_host(sim, client->host)->observed.waiting) return;
+    world_host(sim, client->host)->observed.waiting = count;
     TraceRecord record = {.type = TRACE_REQUESTS_WAITING, .u.REQUESTS_WAITING.count = count};
-    world_note(sim, client, &record);
-}
-
-static void sample_clients(Sim *sim)
-{
-    PendingRequests requests = {0};
-    bool has_requests = false;
-    for (uint32_t i = 1; i < sim->workloads.count; i++) {
-        has_requests |= sim_workload_under_way(sim, i) > 0;
-        if (!sim->workloads.items[i].rests) observe_want_sample(sim);
-    }
-    if (has_requests) world_list_pending(sim, &requests);
-    for (uint32_t i = 1; i < sim->workloads.count; i++)
-        record_waiting(sim, sim->workloads.items[i].host, &requests);
-    array_deinit(NULL, &requests);
+    world_note(sim, client->host, &record);
 }
 
 void observe_sample(Sim *sim)
 {
     sim->observer.sample_due = SIM_TIME_NEVER;
     sim->cause = 0;
-    sample_clients(sim);
+    for (uint32_t i = 1; i < sim->workloads.count; i++)
+        sample_client(sim, &sim->workloads.items[i]);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *host = &sim->hosts.items[i];
         if (host_has_process(host) && host->held_since != SIM_TIME_NEVER)

@@ -39,6 +39,7 @@ WORKLOADS = [
     Workload("drill-60", "The default drill of 60 nodes", "drill zones.lua --set primaries=30 --jobs 1", status=1),
     Workload("sweep", "A failover of 10 nodes, 100 seeds", "sweep failover.lua --seeds 1..100 --jobs 1"),
     Workload("requests", "90 minutes of 100 requests per second", "run requests.lua --story"),
+    Workload("outage", "A client queues 50 requests per second for 30 minutes", "run outage.lua --quiet"),
     Workload("rdb", f"Importing {RDB_KEYS:,} keys", f"run import.lua --quiet --rdb ../dump.rdb --set keys={RDB_KEYS}"),
     Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
