@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
+#include "sim/world/form_plan.h"
 
 #include <string.h>
 
@@ -28,7 +29,8 @@ typedef enum Fields {
     FIELDS_CLOCK,
     FIELDS_REAL,
     FIELDS_WATCH,
-    FIELDS_MESSAGE
+    FIELDS_MESSAGE,
+    FIELDS_FORM
 } Fields;
 
 static const Fields fields_of[CMD_KIND_COUNT] = {
@@ -264,6 +266,21 @@ static void put_watch(ByteWriter *out, const WatchRequest *watch)
     put_group(out, watch->hosts);
 }
 
+/* One byte says that the keys are persisted. Traces up to release 1.1 lack it. */
+static void put_form(ByteWriter *out, const Command *command)
+{
+    if (command->u.number == FORM_KEYS_PERSISTED && formplan_has_keys(command->text))
+        bytes_put_u8(out, FORM_KEYS_PERSISTED);
+}
+
+static bool get_form(ByteReader *in, Command *command)
+{
+    if (!formplan_has_keys(command->text)) return true;
+    if (in->at < in->size) return bytes_get_u8(in) == FORM_KEYS_PERSISTED;
+    command->u.number = FORM_KEYS_IN_MEMORY;
+    return true;
+}
+
 void command_encode(const Command *command, ByteWriter *out)
 {
     bytes_put_u8(out, (uint8_t)command->kind);
@@ -303,6 +320,7 @@ void command_encode(const Command *command, ByteWriter *out)
     case FIELDS_REAL: put_real(out, command); break;
     case FIELDS_WATCH: put_watch(out, &command->u.watch); break;
     case FIELDS_MESSAGE: put_message_fault(out, &command->u.message); break;
+    case FIELDS_FORM: put_form(out, command); break;
     }
 }
 
@@ -569,6 +587,7 @@ static bool get_fields(ByteReader *in, Command *command)
     case FIELDS_FACTOR: command->u.permille = (uint32_t)bytes_get_varint(in); return true;
     case FIELDS_RULE: return get_rule(in, &command->u.rule);
     case FIELDS_NUMBER: command->u.number = (uint32_t)bytes_get_varint(in); return true;
+    case FIELDS_FORM: return get_form(in, command);
     case FIELDS_BYTES: command->u.bytes = bytes_get_varint(in); return true;
     case FIELDS_NOTE: return get_note(in, command);
     case FIELDS_WORKLOAD: return get_workload(in, command);

@@ -10,6 +10,7 @@
  * start, learn what all know, and die in the same instant: so their disk has a nodes.conf. */
 #include "sim/base/format.h"
 #include "sim/base/keyslot.h"
+#include "sim/server/persist.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"
@@ -45,6 +46,7 @@ typedef struct Forming {
     LinkId *links;   /* [i * count + k]: the end at i of the connection that i has opened to k */
     uint64_t record; /* CLUSTER_FORMED */
     uint32_t step;   /* the next one: phase * count + member */
+    FormKeys keys;
     Filling filling;
 } Forming;
 
@@ -393,6 +395,16 @@ static void replicate_member(Sim *sim, Forming *forming, uint32_t index)
     if (node->is_replica) follow(sim, node);
 }
 
+static void persist_member(Sim *sim, Forming *forming, uint32_t index)
+{
+    if (forming->keys == FORM_KEYS_IN_MEMORY) return;
+    NodeFacts facts;
+    Host *host = world_host(sim, forming->plan.nodes.items[index].host);
+    if (!host->server || keyspace_total_count(host->keys) == 0) return;
+    NodeEnv env = process_env(sim, host, &facts);
+    persist_take_initial_keys(host->server, &env);
+}
+
 static void kill_dead_member(Sim *sim, Forming *forming, uint32_t index)
 {
     const FormNode *node = &forming->plan.nodes.items[index];
@@ -415,8 +427,9 @@ void form_release(Sim *sim)
 
 void form_continue(Sim *sim)
 {
-    static void (*const phases[])(Sim *, Forming *, uint32_t) = {
-        name_member, connect_member, start_member, replicate_member, kill_dead_member};
+    static void (*const phases[])(Sim *, Forming *, uint32_t) = {name_member,    connect_member,
+                                                                 start_member,   replicate_member,
+                                                                 persist_member, kill_dead_member};
     Forming *forming = sim->forming;
     SIM_ASSERT(forming);
     uint32_t count = forming->plan.nodes.count;
@@ -437,6 +450,7 @@ uint32_t command_form(Sim *sim, const Command *command)
     SIM_ASSERT(is_fine); /* allow_form has read it */
 
     size_t count = forming->plan.nodes.count;
+    forming->keys = (FormKeys)command->u.number;
     forming->members = mem_alloc(NULL, count * sizeof(FormedMember));
     forming->links = mem_alloc(NULL, count * count * sizeof(LinkId));
     begin_filling(&forming->plan, &forming->filling);

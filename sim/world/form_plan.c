@@ -155,6 +155,14 @@ bool formplan_read(Slice text, FormPlan *plan, Error *err)
     return is_fine;
 }
 
+bool formplan_has_keys(Slice text)
+{
+    Slice word = slice_of(" keys ");
+    for (uint32_t at = 0; at + word.size <= text.size; at++)
+        if (slice_equal((Slice){text.chars + at, word.size}, word)) return true;
+    return false;
+}
+
 void formplan_deinit(FormPlan *plan)
 {
     array_deinit(NULL, &plan->nodes);

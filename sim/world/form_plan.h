@@ -26,6 +26,12 @@
 
 #define FORM_KEYS_MAX 4000000 /* of one node */
 
+/* Command.u.number of CMD_FORM. */
+typedef enum FormKeys {
+    FORM_KEYS_PERSISTED,
+    FORM_KEYS_IN_MEMORY /* as up to release 1.1, so that its traces replay as the same run */
+} FormKeys;
+
 typedef struct FormNode {
     HostId host;
     uint64_t epoch;
@@ -52,6 +58,7 @@ typedef struct FormPlan {
 
 /* False and *err for a malformed text. The caller calls formplan_deinit in any case. */
 bool formplan_read(Slice text, FormPlan *plan, Error *err);
+bool formplan_has_keys(Slice text);
 void formplan_deinit(FormPlan *plan);
 /* NULL when the plan has no such host. */
 const FormNode *formplan_node(const FormPlan *plan, HostId host);
