@@ -78,14 +78,6 @@ static bool can_save(Sim *sim, HostId number)
     return fits;
 }
 
-static void warn(Sim *sim, HostId number, const char *text)
-{
-    TraceRecord record = {.type = TRACE_LOGGED};
-    record.u.LOGGED.text = trace_text(text);
-    world_note(sim, number, &record);
-    logs_on_error(sim, number, slice_of(text));
-}
-
 /* cluster-config-save-behavior best-effort: the turn goes on without its saves. */
 static void skip_saves(Sim *sim, HostId number)
 {
@@ -93,8 +85,8 @@ static void skip_saves(Sim *sim, HostId number)
         if (sim->effects.items.items[i].kind == EFFECT_PERSIST)
             array_remove(&sim->effects.items, i);
     }
-    warn(sim, number,
-         "Cluster config updated even though writing the cluster config file to disk failed.");
+    logs_warn(sim, number,
+              "Cluster config updated even though writing the cluster config file to disk failed.");
 }
 
 bool full_disk_ends(Sim *sim, HostId number)
@@ -105,7 +97,7 @@ bool full_disk_ends(Sim *sim, HostId number)
     if (has_failed && host->disk.self != NODE_NONE && server_may_skip_nodes(host->server)) {
         skip_saves(sim, number);
     } else if (has_failed) {
-        warn(sim, number, "Fatal: can't update cluster config file.");
+        logs_warn(sim, number, "Fatal: can't update cluster config file.");
         host->fails = true;
     }
     if (server_wants_exit(host->server) == SERVER_FAILS) host->fails = true;

@@ -74,6 +74,14 @@ void logs_on_error(Sim *sim, HostId number, Slice text)
     SERVER_LOG(&env, LL_WARNING, "%.*s", (int)text.size, text.chars);
 }
 
+void logs_warn(Sim *sim, HostId number, const char *text)
+{
+    TraceRecord record = {.type = TRACE_LOGGED};
+    record.u.LOGGED.text = trace_text(text);
+    world_note(sim, number, &record);
+    logs_on_error(sim, number, slice_of(text));
+}
+
 void logs_on_sigterm(Sim *sim, HostId number)
 {
     Host *host = world_host(sim, number);

@@ -21,5 +21,6 @@ void logs_on_sigterm(Sim *sim, HostId number);
 void logs_on_exit(Sim *sim, HostId number, ExitReason reason);
 /* Logs a warning, also about a process that refuses to start. */
 void logs_on_error(Sim *sim, HostId number, Slice text);
+void logs_warn(Sim *sim, HostId host, const char *text); /* in the log, and in the trace */
 
 #endif
