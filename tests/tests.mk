@@ -80,7 +80,7 @@ $(OUT)/obj/tests/monkey_runner.o: tests/support/runner.c $(OUT)/gen/monkey/suite
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(CFLAGS_ALL) -I$(OUT)/gen/monkey $(POSIX) -c -o $@ $<
 $(OUT)/monkey-test: $(call obj,tests/monkey_runner.c $(addprefix tests/viz/,test_monkey.c monkey.c app_bench.c) $(APP_LOGIC_SRC)) \
-  $(LIBVIZ) $(patsubst %.c,build/obj/%.o,$(LUA_SRC)) build/libos.a build/libsim.a
+  $(LIBVIZ) $(patsubst %.c,build/obj/%.o,$(LUA_SRC)) build/libos.a build/libsim.a | $(SOURCE_LIBS)
 	$(call link,$(CJSON_PKG) $(UV_PKG) cunit)
 .PHONY: monkey
 monkey: unit-packages
