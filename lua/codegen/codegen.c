@@ -4,6 +4,7 @@
 #include "lua/codegen/loops.h"
 #include "lua/codegen/writer.h"
 #include "sim/cluster/large.h"
+#include "sim/world/form_plan.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -143,6 +144,24 @@ bool codegen_changes_batching(const Trace *recorded)
     return is_large;
 }
 
+bool codegen_changes_restarts(const Trace *recorded)
+{
+    Text texts = {0};
+    bool has_old_keys = false, restarts = false;
+    for (uint32_t i = 0; i < trace_command_count(recorded) && !restarts; i++) {
+        uint32_t size;
+        Command command;
+        Error err;
+        const uint8_t *bytes = trace_command(recorded, i, &size);
+        text_clear(&texts);
+        if (!command_decode(bytes, size, &command, &texts, &err)) continue;
+        has_old_keys |= command.kind == CMD_FORM && command.u.number == FORM_KEYS_IN_MEMORY;
+        restarts = has_old_keys && command.kind == CMD_START;
+    }
+    text_deinit(&texts);
+    return restarts;
+}
+
 static void append_head(const ScriptWriter *writer, const char *name, Text *out)
 {
     uint64_t seed = trace_header(writer->recording.recorded)->seed;
@@ -163,6 +182,9 @@ static void append_head(const ScriptWriter *writer, const char *name, Text *out)
     if (codegen_changes_batching(writer->recording.recorded))
         text_append(
             out, "-- Unlike the recorded run, this one batches packets, so its results differ.\n");
+    if (codegen_changes_restarts(writer->recording.recorded))
+        text_append(
+            out, "-- Unlike the recorded run, this one can load its initial keys at a restart.\n");
     if (writer->by_clock)
         text_append(out, "\n-- Waits until the given virtual time.\n"
                          "local function till(time)\n"

@@ -17,5 +17,7 @@ bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngin
                       Text *out, Error *err);
 /* True for a large cluster that 1.0 recorded: only its scenario batches packets (sim/world/batch.h). */
 bool codegen_changes_batching(const Trace *recorded);
+/* True for a run of 1.1 or older that has initial keys and a restart: only its scenario has those keys on disk. */
+bool codegen_changes_restarts(const Trace *recorded);
 
 #endif

@@ -14,7 +14,8 @@ static bool retell_trace(Origin *origin, Error *err)
     Trace *recorded = trace_read(origin->source.bytes, origin->source.size, err);
     bool fine = recorded && replay_write_scenario(recorded, text_chars(&origin->path), &text, err);
     if (fine) origin->seed = trace_header(recorded)->seed;
-    if (fine && (codegen_changes_batching(recorded) || !cli_reproduces(recorded)))
+    if (fine && (codegen_changes_batching(recorded) || codegen_changes_restarts(recorded) ||
+                 !cli_reproduces(recorded)))
         report_print(stderr,
                      "slotscope: this version does not reproduce the run in %s exactly, so the "
                      "results are those of a new run with the same commands\n",
