@@ -72,6 +72,16 @@ json_holds out "all('n5 will copy n1, and lose any writes' in r['warning'] for r
 wants 1 explain ahead.lua --set restarts=false --json -
 json_holds out "'only copy' not in str(c) and 'will copy n1' not in str([r.get('warning') for r in c['repairs']])"
 
+# Of a shard that is down, only the replica has a snapshot.
+cat >shard.lua <<'END'
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true, keys = 300 }
+c.n5:admin "SAVE"
+c.n1:kill() c.n5:kill()
+wait "5s"
+END
+wants 1 explain shard.lua --json -
+json_holds out "c['repairs'][0]['title'].startswith('Restart n5, then') and 'loses' not in c['repairs'][0].get('loss', '')"
+
 wants 0 explain down.lua --at 1s
 holds "a healthy cluster is not called so" grep -q '^At 1.000 s, the cluster is healthy' out
 wants 0 explain down.lua --at 0

@@ -229,7 +229,8 @@ static void write_failover(RepairScript *script, const Action *action)
     script->shell.depth++;
     checks_write_command_unless(script, action, "master");
     script->shell.depth--;
-    text_append(shell_line(&script->shell), "fi");
+    text_append(shell_line(&script->shell),
+                "else echo '  The cluster has already elected a replica'; fi");
     wait_until_slotless(script, action->host, primary);
 }
 

@@ -28,7 +28,8 @@ typedef struct Proposal {
 
 /* repair_silent.c */
 void proposal_treat_silent_nodes(Proposal *proposal);
-/* If the primary is empty, and its disconnected replica has the only copy: promotes that replica. */
+/* Promotes a disconnected replica that has the only copy of some data. That discards the keys of its primary, so unless
+ * the primary is empty, only one of the alternatives does it. */
 void proposal_rescue_replica(Proposal *proposal, NodeId replica);
 bool survey_has_lost_owner(const Survey *survey);
 bool survey_has_running_replica(const Survey *survey, NodeId primary);

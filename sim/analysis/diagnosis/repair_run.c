@@ -126,8 +126,18 @@ static Progress run_on(Search *search, SimSpan *takes)
     return PROGRESS_STUCK;
 }
 
+static bool starts_owner(const Search *search, const Remedy *remedy)
+{
+    const Survey *survey = search->holdings.survey;
+    for (uint32_t i = 0; i < remedy->actions.count && remedy_starts_node(remedy); i++) {
+        NodeId node = facts_host(survey->facts, remedy->actions.items[i].host)->node;
+        if (node != NODE_NONE && survey->nodes[node].owned > 0) return true;
+    }
+    return false;
+}
+
 /* Lower comes first. A migration needs a cluster that is up. An outage whose repair begins without the
- * failed nodes goes on without them, if it can. */
+ * failed nodes goes on without them, if it can. So does one that begins with a replica, whose disk can have the only copy. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];
@@ -138,6 +148,7 @@ static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy
         return UINT32_MAX; /* only as the first */
     if (search->must_be_healthy && !search->has_fenced) return rank;
     if (remedy_starts_node(remedy) && !remedy_starts_node(first)) rank = last;
+    if (starts_owner(search, remedy) && !starts_owner(search, first)) rank = last;
     return cause->is_decisive ? rank : last + 1 + rank;
 }
 

@@ -20,12 +20,12 @@ static const struct {
     [SHELL_ABORT_REPAIR] = {"abort_repair", 0,
         "{ echo \"Stopped: ${1:-a command has failed}.\" >&2; exit 1; }"},
     [SHELL_ASK_OPERATOR] = {"ask_operator", 0,
-        "{ printf '%s. Type yes to continue: ' \"$1\"; read -r answer && [ \"$answer\" = yes ] || abort_repair \"not confirmed\"; }"},
+        "{ printf '%s. Type yes to continue: ' \"$1\"; read -r answer && [ \"$answer\" = yes ] || abort_repair 'not confirmed; the steps above are done, so run the script again or explain new lists'; }"},
     [SHELL_WAIT_FOR] = {"wait_for", 0,
         "{ for i in $(seq 60); do \"$@\" >/dev/null && return; sleep 1; done; abort_repair \"timeout of $*\"; }"},
-    /* zsh does not split a variable into words, but eval does. */
+    /* zsh does not split a variable into words, but eval does. redis-cli stands in for a missing valkey-cli. */
     [SHELL_WITH_OPTIONS] = {"with_options", 0,
-        "{ tool=$1; shift; eval \"$tool -e ${CLI_OPTIONS-}\" '\"$@\"'; }"},
+        "{ tool=$(command -v \"$1\" >/dev/null && echo \"$1\" || echo redis-cli); shift; eval \"$tool -e ${CLI_OPTIONS-}\" '\"$@\"'; }"},
     [SHELL_SHOW_COMMAND] = {"show_command", NEEDS(WITH_OPTIONS),
         "{ printf '  %s: ' \"$*\"; with_options \"$@\"; }"},
     [SHELL_QUERY_NODE] = {"query_node", NEEDS(WITH_OPTIONS),
@@ -48,7 +48,7 @@ static const struct {
     /* NOAUTH or a failed TLS handshake is an answer too, so it sends no credentials. A frozen
      * process never replies, and macOS has no `timeout`. */
     [SHELL_PING_NODE] = {"ping_node", 0,
-        "{ env -i PATH=\"$PATH\" " PROGRAM " -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 & sleep 2; kill $! 2>&-; }"},
+        "{ env -i PATH=\"$PATH\" \"$(command -v " PROGRAM " >/dev/null && echo " PROGRAM " || echo redis-cli)\" -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 & sleep 2; kill $! 2>&-; }"},
     [SHELL_CHECK_DOWN] = {"check_down", NEEDS(PING_NODE),
         "{\n"
         "  reply=$(ping_node \"$1\")\n"
@@ -178,8 +178,8 @@ static const struct {
         "  read_info \"$to\"; free=$(($(info_field maxmemory) - $(info_field used_memory)))\n"
         "  [ \"$(info_field maxmemory)\" != 0 ] && [ \"${evicting-}\" != \"$to\" ] || return 0\n"
         "  size=$(query_keys \"$from\" 'MEMORY USAGE' 'SAMPLES 0' | awk '/^.integer/ { n += $2 } END { printf \"%.0f\", n; exit n == 0 }') || abort_repair\n"
-        "  if [ \"$(info_field maxmemory_policy)\" = noeviction ]; then [ \"$size\" -lt \"$free\" ] || abort_repair \"the keys need $size bytes, so raise maxmemory on $to\"\n"
-        "  elif [ $((3 * size + 100000)) -gt \"$free\" ]; then ask_operator \"The keys need $size bytes, so $to can evict keys unless you raise its maxmemory\"; evicting=$to; fi\n"
+        "  if [ \"$(info_field maxmemory_policy)\" = noeviction ]; then [ \"$size\" -lt \"$free\" ] || abort_repair \"$to has $free bytes free for keys of $size bytes, so raise its maxmemory\"\n"
+        "  elif [ $((3 * size + 100000)) -gt \"$free\" ]; then ask_operator \"$to has $free bytes free for keys of $size bytes, and can evict keys unless you raise its maxmemory by $((3 * size + 100000 - free))\"; evicting=$to; fi\n"
         "}"},
     [SHELL_SEND_KEYS] = {"send_keys", NEEDS(QUERY_NODE),
         "{\n"
@@ -193,9 +193,8 @@ static const struct {
         "  digest=\"EVAL \\\"return redis.sha1hex(redis.call('DUMP', KEYS[1]):sub(1, -11) .. redis.call('EXPIRETIME', KEYS[1])) .. KEYS[1]\\\" 1\"\n"
         "  digests=$(for node in \"$1\" \"$2\"; do query_keys \"$node\" \"$digest\" | awk -v n=\"$count\" '/^\"/ { print; n-- } END { exit n != 0 }' || exit; done) ||\n"
         "    abort_repair \"cannot compare the keys that both $1 and $2 have\"\n"
-        "  printf '%s\\n' \"$digests\" | awk '{ key = substr($0, 42) } key in seen && seen[key] != $0 && n++ < 10 { print \"    \\\"\" key } { seen[key] = $0 }\n"
-        "    END { if (n > 10) print \"    and \" n - 10 \" more\"; exit n > 0 }' ||\n"
-        "    ask_operator \"These keys differ. Clients now read them on $1, and the values on $2 will be lost, although they can be the newer ones\"\n"
+        "  printf '%s\\n' \"$digests\" | awk '{ key = substr($0, 42) } key in seen && seen[key] != $0 { print \"    \\\"\" key; n++ } { seen[key] = $0 } END { exit n > 0 }' ||\n"
+        "    ask_operator \"These keys differ. Clients now read them on $1, and the values on $2 will be lost, although they can be the newer ones. To keep those instead, decline, delete the keys with redis-cli -c, and run the script again\"\n"
         "}"},
     /* MIGRATE leaves behind the keys that the target already has. The copy that clients read is kept, but it can be the
      * older one, as after a restart from a snapshot. No client can write the other copy meanwhile. */

@@ -182,7 +182,8 @@ void proposal_rescue_replica(Proposal *proposal, NodeId replica)
 {
     const Survey *survey = proposal->survey;
     NodeId primary = survey->nodes[replica].primary;
-    if (!shard_copy_is_isolated(survey, replica) || !is_empty(survey, primary) ||
+    bool is_wanted = is_empty(survey, primary) || proposal->approach == APPROACH_PROMOTE;
+    if (!is_wanted || !shard_copy_is_isolated(survey, replica) ||
         best_replica(survey, primary) != replica)
         return;
     /* The reason for the broken link may keep the former primary from replicating, too. */

@@ -359,7 +359,11 @@ void shard_copies_warn(Findings *findings)
         Text text = {0};
         append_template(survey, pair, "%E may have the only copy of some data: ", &text);
         append_template(survey, pair, template_of_evidence(pair.verdict), &text);
-        text_append(&text, ". Promote it or back up its data before it reconnects. %s",
+        text_append(&text, ". %s %s",
+                    survey->nodes[node].runs
+                        ? "It discards that data when it reconnects, so back it up first."
+                        : "It discards that data when it returns, unless the other nodes of its "
+                          "shard are down until it is promoted.",
                     text_chars(&cause->text));
         text_deinit(&cause->text);
         cause->text = text;
