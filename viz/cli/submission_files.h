@@ -12,7 +12,8 @@ typedef ARRAY_OF(Text) SubmissionFiles; /* paths */
  * managers, editors and version control leave behind. A subfolder is itself added only if it cannot be entered.
  * No output can replace the files afterwards. False and *err when the folder cannot be read. */
 bool submission_files_list(SubmissionFiles *files, const char *folder, Error *err);
-/* False if a listed path cannot be read, and so may hide a student's work. *err then names it, with cause and remedy. */
+/* False if a listed path cannot be read, and so may hide a student's work. *err then names it, with cause and
+ * remedy. */
 bool submission_file_check(const char *path, Error *err);
 void submission_files_deinit(SubmissionFiles *files);
 

@@ -160,7 +160,8 @@ typedef struct RunIndex {
 } RunIndex;
 
 void run_index_deinit(RunIndex *index);
-/* Reads the new records up to `limit`, or starts again if the trace is shorter. Every part can be queried afterwards. */
+/* Reads the new records up to `limit`, or starts again if the trace is shorter. Every part can be queried
+ * afterwards. */
 void run_index_update(RunIndex *index, const Trace *trace);
 /* Forgets everything: after the trace was cut and grown again. */
 void run_index_clear(RunIndex *index);

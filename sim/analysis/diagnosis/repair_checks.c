@@ -144,8 +144,8 @@ static void ask_about_loss(RepairScript *script, const Overwrite *overwrite)
     text_deinit(&sentence);
 }
 
-/* The erased copy is that of a primary which this step replaces, or of a node that it brings back. Nothing can show that
- * a successor has received all writes of a primary. */
+/* The erased copy is that of a primary which this step replaces, or of a node that it brings back. Nothing can show
+ * that a successor has received all writes of a primary. */
 static void check_absent_copy(RepairScript *script, const Overwrite *overwrite)
 {
     CopyComparison copies = overwrite->copies;

@@ -100,7 +100,8 @@ static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, Ho
            (host == target || (mark && mark->importing));
 }
 
-/* A node that imports a slot ignores a change of its owner (§9.8), and may refuse all requests until it is corrected. */
+/* A node that imports a slot ignores a change of its owner (§9.8), and may refuse all requests until it is
+ * corrected. */
 static void correct_owners(Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
@@ -134,8 +135,8 @@ typedef struct Closing {
     HostId keeper; /* the one of the two that gets all keys; HOST_NONE: they stay where they are */
 } Closing;
 
-/* A scenario has no step that leaves a differing value alone, so only a real cluster gathers stray keys. An outdated owner
- * is left out: it loses the slot when it hears of the newer claim. */
+/* A scenario has no step that leaves a differing value alone, so only a real cluster gathers stray keys. An outdated
+ * owner is left out: it loses the slot when it hears of the newer claim. */
 static void close_at(Planner *planner, Closing closing, HostId host)
 {
     uint16_t slot = closing.slot;

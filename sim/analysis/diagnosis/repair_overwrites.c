@@ -105,7 +105,8 @@ static void add_action(Walk *walk, const Action *action)
         add(walk, action, kept, node);
 }
 
-/* Once an open slot is closed, the promotion of a replica that has the only copy of its keys may not bring them back. */
+/* Once an open slot is closed, the promotion of a replica that has the only copy of its keys may not bring them
+ * back. */
 static void add_closing(Walk *walk, const Remedy *remedy)
 {
     const Survey *survey = walk->survey;

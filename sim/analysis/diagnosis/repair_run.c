@@ -136,8 +136,8 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
     return false;
 }
 
-/* Lower comes first. A migration needs a cluster that is up. An outage whose repair begins without the
- * failed nodes goes on without them, if it can. So does one that begins with a replica, whose disk can have the only copy. */
+/* Lower comes first. A migration needs a cluster that is up. An outage whose repair begins without the failed nodes
+ * goes on without them, if it can. So does one that begins with a replica, whose disk can have the only copy. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];

@@ -1,7 +1,7 @@
 /* repair_slot_loops.c -- the steps for open slots, as loops of a shell (repair_script.h).
  *
- * An interrupted reshard can leave hundreds of slots open between the same nodes. The steps of each slot are written with a
- * variable in place of its number, and all slots whose steps then have the same text share one loop. */
+ * An interrupted reshard can leave hundreds of slots open between the same nodes. The steps of each slot are written
+ * with a variable in place of its number, and all slots whose steps then have the same text share one loop. */
 #include "sim/analysis/diagnosis/lists.h"
 #include "sim/analysis/diagnosis/repair_checks.h"
 
@@ -171,8 +171,9 @@ static void write_finish(RepairScript *script, SlotSteps steps, const Action *mo
     }
 }
 
-/* From the moment at which the owner drops its mark, clients miss the keys that are not back yet. So a script that stops
- * meanwhile sets the mark again. The keys that clients read on the target come first, so that no other copy takes their place. */
+/* From the moment at which the owner drops its mark, clients miss the keys that are not back yet. So a script that
+ * stops meanwhile sets the mark again. The keys that clients read on the target come first, so that no other copy takes
+ * their place. */
 static void write_return(RepairScript *script, SlotSteps steps, NodeId owner)
 {
     const Survey *survey = script->survey;

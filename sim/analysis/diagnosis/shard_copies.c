@@ -116,7 +116,7 @@ static int64_t find_early_disconnection(const Survey *survey, NodeId replica, No
 {
     const Lists *lists = survey->facts->lists;
     int64_t down_s;
-    if (!read_number(lists, replica, "master_link_down_since_seconds", &down_s)) return 0;
+    if (!lists || !read_number(lists, replica, "master_link_down_since_seconds", &down_s)) return 0;
     int64_t explained_s = (int64_t)(lists->nodes[primary].silent_ms / 1000) + CLOCK_TOLERANCE_S;
     if (shard_copy_may_be_frozen(survey, primary))
         explained_s -= survey_details(survey, replica)->config.repl_timeout_s / 2;
@@ -127,7 +127,7 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
 {
     const Lists *lists = survey->facts->lists;
     int64_t uptime_s;
-    if (survey_details(survey, node)->config.appendonly) return false;
+    if (!lists || survey_details(survey, node)->config.appendonly) return false;
     return read_number(lists, node, "uptime_in_seconds", &uptime_s) &&
            lists->nodes[absent].silent_ms > 0 &&
            (uint64_t)uptime_s <= lists->nodes[absent].silent_ms / 1000;
@@ -296,8 +296,8 @@ void shard_copy_append_loss(const Survey *survey, CopyComparison pair, Text *out
             "%E can copy the new node at the address of its primary, so back up its files first.",
         [COPY_DISCONNECTED] = "%K has had no link for %s s, so only %E has the writes since then.",
         [COPY_DELETED] = "%E loses %e, and copies the %k of %K.",
-        [COPY_RESTARTED] = "%E will copy %K, which has restarted since and can have older data, so "
-                           "back up its files first.",
+        [COPY_RESTARTED] =
+            "%E will copy %K, which has since restarted, so back up its files first.",
         [COPY_EMPTY] = "%E will copy %K, which is empty, so back up its files first.",
         [COPY_SMALLER] = "%E loses %e, and copies the %k of %K.",
         [COPY_DIVERGED] = "%E will copy %K, and lose any writes that only it has received.",

@@ -1,10 +1,10 @@
 /* shard_copies.h -- what is lost when one node of a shard replaces its data with that of another.
  *
- * A replica copies whatever its primary has (protocol.md §10.2), and so does a primary that has lost its slots (§6.10).
- * The causes of a diagnosis, the warnings of a repair and the checks of its script all ask this module, which reads the
- * copies from a simulator, from a trace, or from the INFO of real servers. Key counts alone cannot show that one copy
- * contains another, so it also compares the replication IDs and offsets (§10.3). `check_copy` in repair_shell.c applies
- * the same rule to the live servers. */
+ * A replica copies whatever its primary has (protocol.md §10.2), and so does a primary that has lost its slots
+ * (§6.10). The causes of a diagnosis, the warnings of a repair and the checks of its script all ask this module, which
+ * reads the copies from a simulator, from a trace, or from the INFO of real servers. Key counts alone cannot show that
+ * one copy contains another, so it also compares the replication IDs and offsets (§10.3). `check_copy` in
+ * repair_shell.c applies the same rule to the live servers. */
 #ifndef DIAGNOSIS_SHARD_COPIES_H
 #define DIAGNOSIS_SHARD_COPIES_H
 
