@@ -128,6 +128,11 @@ printf '10.7.0.3:6379> cluster nodes\nError: no answer in 5 s\n' >>gap.txt
 wants 1 explain gap.txt
 says 'This can lose keys. A node that is in no list' "ask_operator 'A node that is in no list"
 
+# Or on a replica that has the only copy of its shard.
+copies 100 b 0 0 -1 | sed 's/ 0-5460/ 10-5460/' >gap.txt
+wants 1 explain gap.txt
+says "ask_operator 'Clients lose any keys that only 10.7.0.4:6379 has in the assigned slots'"
+
 # --- one list without addresses ---
 
 node 1 | sed -e '3,4s/10.7.0..:6379@16379 master \(.*\) connected/:0@0 master,noaddr \1 disconnected/' -e 5d >alone.txt

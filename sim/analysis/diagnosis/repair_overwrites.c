@@ -159,15 +159,15 @@ static bool has_unlisted_node(const Lists *lists)
     return false;
 }
 
-/* The keys of an owner's shard are those of its own slots. */
+/* A replica matters only if its shard has no slots, or if it has a unique copy. */
 void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out)
 {
     Nodes nodes = {0};
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         const Member *top = member->primary == NODE_NONE ? member : &survey->nodes[member->primary];
-        if (!member->runs && !brings_back(plan, member->host) &&
-            (top->owned == 0 || shard_copy_is_isolated(survey, node)))
+        if (((!member->runs && top->owned == 0) || shard_copy_is_isolated(survey, node)) &&
+            !brings_back(plan, member->host))
             array_push(NULL, &nodes, node);
     }
     if (nodes.count > 0)

@@ -118,26 +118,39 @@ static const struct {
 
     /* --- stray keys: those that a primary has in a slot that it does not own --- */
 
+    /* A server allocates statistics for each command that it runs for the first time, and Redis 8.6 counts the memory
+     * of Lua too. */
+    [SHELL_CHECK_HEADROOM] = {"check_headroom", NEEDS(INFO_FIELD) | NEEDS(ASK_OPERATOR),
+        "{\n"
+        "  read_info \"$1\"; limit=$(info_field maxmemory)\n"
+        "  case $(info_field role):$limit:$(info_field maxmemory_policy):${full-} in slave:* | *:0:* | *:noeviction:* "
+            "| *:yes) return ;; esac\n"
+        "  [ $((limit - $(info_field used_memory))) -gt 300000 ] || { ask_operator \"$1 is close to its maxmemory, "
+            "so even the search for keys can make it evict some\"; full=yes; }\n"
+        "}"},
     /* It prints "SLOT NODE KEYS", and "open" for a slot that the node imports. Redis 8.6 hides the keys of a slot that
      * a node neither owns nor imports. Only INFO counts those, and a brief import reveals their slots. No client writes
-     * during EVAL. */
-    [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(QUERY_NODE),
+     * during EVAL. A table with all slots would need half a megabyte. */
+    [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(CHECK_HEADROOM),
         "{\n"
-        "  strays=$(for node in \"$@\"; do query_node \"$node\" EVAL \"local function cluster(...) return "
-            "redis.call('CLUSTER', ...) end\n"
-        "    local me, owns, open, keys, out = cluster('NODES'):match('myself,master.-connected([^\\n]*)'), {}, {}, "
-            "{}, {}; if not me then return out end\n"
-        "    for a, b in me:gmatch(' (%d+)%-?(%d*)') do for s = a + 0, tonumber(b) or a + 0 do owns[s] = true end end\n"
+        "  for node in \"$@\"; do check_headroom \"$node\"; done\n"
+        "  strays=$(for node in \"$@\"; do query_node \"$node\" EVAL "
+            "\"local function cluster(...) return redis.call('CLUSTER', ...) end\n"
+        "    local me, open, keys, out = cluster('NODES'):match('myself,master.-connected([^\\n]*)'), {}, {}, {}; "
+            "if not me then return out end\n"
+        "    local function foreign(f) local n = 0; for a, b in (me .. ' 16384'):gmatch(' (%d+)%-?(%d*)') do "
+            "for s = n, a - 1 do f(s) end; n = (tonumber(b) or a) + 1 end end\n"
         "    for s in me:gmatch('%[(%d+)%-<') do open[s + 0] = ' open' end\n"
-        "    for db, hidden in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do redis.call('SELECT', "
-            "db)\n"
-        "      for s = 0, 16383 do local n = cluster('COUNTKEYSINSLOT', s); hidden = hidden - n; "
-            "keys[s] = (keys[s] or 0) + n end\n"
-        "      for s = 0, 16383 do if hidden > 0 and keys[s] == 0 and not owns[s] and not open[s] then\n"
-        "        cluster('SETSLOT', s, 'IMPORTING', cluster('MYID')); keys[s] = cluster('COUNTKEYSINSLOT', s); "
-            "cluster('SETSLOT', s, 'STABLE'); hidden = hidden - keys[s] end end end\n"
-        "    for s = 0, 16383 do if open[s] or (keys[s] or 0) > 0 and not owns[s] then table.insert(out, s .. ' "
-            "$node ' .. (keys[s] or 0) .. (open[s] or '')) end end\n"
+        "    for db, hidden in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do "
+            "redis.call('SELECT', db)\n"
+        "      for s = 0, 16383 do hidden = hidden - cluster('COUNTKEYSINSLOT', s) end\n"
+        "      foreign(function(s) local n = cluster('COUNTKEYSINSLOT', s); "
+            "if n == 0 and hidden > 0 and not open[s] then\n"
+        "        cluster('SETSLOT', s, 'IMPORTING', cluster('MYID')); n = cluster('COUNTKEYSINSLOT', s); "
+            "cluster('SETSLOT', s, 'STABLE'); hidden = hidden - n end\n"
+        "        if n > 0 then keys[s] = (keys[s] or 0) + n end end) end\n"
+        "    foreign(function(s) if keys[s] or open[s] then "
+            "table.insert(out, s .. ' $node ' .. (keys[s] or 0) .. (open[s] or '')) end end)\n"
         "    return out\" 0 || exit; done) || abort_repair\n"
         "}"},
     [SHELL_SHOW_STRAYS] = {"show_strays", 0,
@@ -211,8 +224,10 @@ static const struct {
         "  size=$(query_keys \"$from\" 'MEMORY USAGE' 'SAMPLES 0' | awk '/^.integer/ { n += $2 } END { printf "
             "\"%.0f\", n; exit n == 0 }') || abort_repair\n"
         "  if [ \"$(info_field maxmemory_policy)\" = noeviction ]; then [ \"$size\" -lt \"$free\" ] || "
-            "abort_repair \"$to has $free bytes free for keys of $size bytes, so raise its maxmemory\"\n"
-        "  elif [ $((3 * size + 100000)) -gt \"$free\" ]; then ask_operator \"$to has $free bytes free for keys of "
+            "abort_repair \"$to has $((free > 0 ? free : 0)) bytes free for keys of $size bytes, "
+            "so raise its maxmemory\"\n"
+        "  elif [ $((3 * size + 100000)) -gt \"$free\" ]; then "
+            "ask_operator \"$to has $((free > 0 ? free : 0)) bytes free for keys of "
             "$size bytes, and can evict keys unless you raise its maxmemory by $((3 * size + 100000 - free))\"; "
             "evicting=$to; fi\n"
         "}"},

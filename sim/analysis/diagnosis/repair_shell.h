@@ -33,6 +33,7 @@ typedef enum ShellFunction {
     SHELL_CHECK_REPLICA, /* NODE SENTENCE: asks, once for a sentence, if it is a replica with keys */
     SHELL_CHECK_RETURN,  /* KEPT ERASED ID: check_copy for a replica that is down */
 
+    SHELL_CHECK_HEADROOM, /* NODE: asks, once, if it is so full that a search could make it evict */
     SHELL_FIND_STRAYS, /* NODE...: keeps the stray keys of the primaries for the functions below */
     SHELL_SHOW_STRAYS, /* prints those that were selected */
     SHELL_SELECT_STRAYS,  /* NODE RANGES: selects those on other nodes; fails if there are none */
