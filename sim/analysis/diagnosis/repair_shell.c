@@ -198,8 +198,9 @@ static const struct {
         "{\n"
         "  found=$(echo \"$strays\" | awk -v known=\" ${accepted-}\" 'NF == 3 && "
             "index(known, \" \" $1 \"@\" $2 \" \") == 0'); [ -n \"$found\" ] || return 0\n"
-        "  show_strays; abort_repair 'all steps are done, but clients cannot read these keys. Send CLUSTER SETSLOT "
-            "<slot> IMPORTING <ID of its owner> to their node, and explain new lists'\n"
+        "  show_strays; abort_repair 'all steps are done, but clients cannot read these keys. If their slot "
+            "has an owner, send CLUSTER SETSLOT <slot> IMPORTING <ID of the owner> to their node. "
+            "Then explain new lists'\n"
         "}"},
 
     /* --- moving keys; the first five functions work on the variables of move_keys --- */

@@ -37,6 +37,11 @@ class PrintedRepair:
         return self.script.lstrip().startswith("(")
 
     @property
+    def sends_commands(self) -> bool:
+        """A block can also consist of checks around instructions to the operator."""
+        return self.is_block and re.search(r"show_command|CONFIG SET|ssh ", self.script) is not None
+
+    @property
     def warns_of_loss(self) -> bool:
         return re.search(r"This (can lose|loses)|abandons|erases|restarts? empty", self.prose) is not None
 

@@ -115,11 +115,13 @@ class Case:
         self.transcript += outcome.output
         # Partial input can be misleading, which the script must notice before it changes anything.
         is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
-        if outcome.status != 0 and not is_refused:
+        # The final search finds keys that the faults have stranded, which no list shows.
+        has_strays = "Stopped: all steps are done" in outcome.output and bool(cluster.held_keys() - cluster.served_keys())
+        if outcome.status != 0 and not is_refused and not has_strays:
             raise RuntimeError(f"the script has failed: {outcome.output[-400:]}")
         if any(not repair.announces(question) for question in outcome.losses):
             raise RuntimeError(f"only the script warns: {outcome.losses}")
-        if repair.is_block and not is_refused:
+        if repair.sends_commands and not is_refused:
             wait_until("the repair has an effect", lambda: fingerprint(cluster) != before, 10)
         settle()
         if not repair.warns_of_loss and (lost := held - cluster.held_keys()):
@@ -180,6 +182,8 @@ class Case:
                     raise RuntimeError(f"no repair has {self.fault.sends}")
                 if self.fault.surprise or (self.mode.evidence == "all" and self.mode_name != "plain"):
                     repairs = [repair for repair in repairs if repair.is_block]
+                if self.fault.surprise:  # an instruction to bring a node back does no harm if it is back already
+                    repairs = [repair for repair in repairs if repair.sends_commands]
                 count = len(repairs)
                 if len(losses) < count:
                     self.results.append(repairs[len(losses)].title)
