@@ -78,7 +78,8 @@ static void each_state_gets_its_repairs(void)
          "Restart *n1*. This loses 5 keys: *n1* restarts empty, and *n5* copies it."},
         {"a failover is over", CLUSTER("") KEYS "c.n1:kill() wait \"10s\"", "Restart *n1*"},
         {"a shard", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n5:kill() wait \"6s\"",
-         "Restart *n1* | Give the slots of *n1* to *n3*. This loses 5 keys."},
+         "Restart *n1* | Restart *n5*, then force a failover to *n5* | Give the slots of *n1* to "
+         "*n3*. This loses 5 keys."},
         {"a closed port",
          CLUSTER("") "firewall(c.n5, { port = \"bus\" }) c.n1:power_off() wait \"2min\"",
          "Open the bus port of *n5*, then force a failover to *n5* | " EMPTY_RESTART("n1", "n5")},
