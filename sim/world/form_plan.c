@@ -1,6 +1,7 @@
 /* form_plan.c -- see form_plan.h. */
 #include "sim/world/form_plan.h"
 
+#include "sim/base/scan.h"
 #include "sim/base/text.h"
 
 #include <string.h>
@@ -157,10 +158,7 @@ bool formplan_read(Slice text, FormPlan *plan, Error *err)
 
 bool formplan_has_keys(Slice text)
 {
-    Slice word = slice_of(" keys ");
-    for (uint32_t at = 0; at + word.size <= text.size; at++)
-        if (slice_equal((Slice){text.chars + at, word.size}, word)) return true;
-    return false;
+    return scan_has(text, " keys ");
 }
 
 void formplan_deinit(FormPlan *plan)

@@ -297,6 +297,12 @@ bool lists_field_is(const Lists *lists, NodeId node, const char *name, const cha
     return lists_field(lists, node, name, &found) && slice_is(found, value);
 }
 
+bool lists_number(const Lists *lists, NodeId node, const char *name, int64_t *number)
+{
+    Slice found;
+    return lists_field(lists, node, name, &found) && slice_integer(found, number);
+}
+
 const ListEntry *lists_newest(const Lists *lists, NodeId node)
 {
     const NodeList *source = lists->nodes[node].source;

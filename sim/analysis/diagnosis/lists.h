@@ -85,6 +85,7 @@ bool lists_use(const Lists *lists, const TwinView *view);
 /* A field of INFO or CLUSTER INFO of a node; false if the input has none. */
 bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value);
 bool lists_field_is(const Lists *lists, NodeId node, const char *name, const char *value);
+bool lists_number(const Lists *lists, NodeId node, const char *name, int64_t *number);
 /* The number of keys that the node itself reports, in all databases; false if the input has none. */
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys);
 /* The entry with the highest epoch; NULL if no list has the node. */

@@ -96,7 +96,6 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
 {
     NodeFacts *link = &lists->facts.details[node].replication;
     uint32_t now_s = facts_clock(&lists->facts, node, 0) / 1000;
-    Slice value;
     int64_t down_s;
     /* A replica whose primary rejects it can report a synchronization too, but reads nothing. */
     bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
@@ -104,9 +103,7 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     lists_host(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
     lists_host(lists, node)->repl_primary = primary;
     *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};
-    if (!lists_field(lists, node, "master_link_down_since_seconds", &value) ||
-        !slice_integer(value, &down_s))
-        return;
+    if (!lists_number(lists, node, "master_link_down_since_seconds", &down_s)) return;
     *link = (NodeFacts){0}; /* -1: it has never been connected */
     if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
 }
@@ -115,10 +112,8 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
 static void find_good_replicas(Lists *lists, NodeId node)
 {
     NodeConfig *config = &lists->facts.details[node].config;
-    Slice value;
     int64_t good;
-    if (!lists_field(lists, node, "min_slaves_good_slaves", &value) || !slice_integer(value, &good))
-        return;
+    if (!lists_number(lists, node, "min_slaves_good_slaves", &good)) return;
     lists->has_guessed_min_replicas |= config->min_replicas_to_write == 0;
     if (config->min_replicas_to_write == 0) config->min_replicas_to_write = 1;
     if (good < config->min_replicas_to_write && lists_own_belief(lists, node).primary == NODE_NONE)

@@ -165,6 +165,7 @@ typedef struct Endpoint {
 Endpoint action_endpoint(const TraceState *state, HostId host); /* "IP:PORT", without brackets */
 const char *action_program(const Facts *facts);                 /* "redis-cli" */
 bool action_calls_redis(const Action *action);
+bool action_brings_back(const Action *action);                /* it starts or resumes its node */
 bool action_sends(const Action *action, const char *command); /* "CLUSTER MEET" */
 bool action_needs_tls(const Action *action, const Facts *facts);
 /* As an operator types it, without any check. */

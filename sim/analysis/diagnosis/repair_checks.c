@@ -324,8 +324,7 @@ static void write_outside_redis(RepairScript *script, const Action *action)
     } else {
         text_append(shell_line(&script->shell), "%s || abort_repair", text_chars(&command));
     }
-    if (action->kind == ACTION_START || action->kind == ACTION_THAW)
-        bitset_add(script->started, action->host);
+    if (action_brings_back(action)) bitset_add(script->started, action->host);
     text_deinit(&command);
     text_deinit(&sentence);
 }

@@ -42,6 +42,11 @@ bool action_calls_redis(const Action *action)
            action->kind == ACTION_SET_MASTERAUTH;
 }
 
+bool action_brings_back(const Action *action)
+{
+    return action->kind == ACTION_START || action->kind == ACTION_THAW;
+}
+
 bool action_sends(const Action *action, const char *command)
 {
     return strncmp(action->line, command, strlen(command)) == 0;

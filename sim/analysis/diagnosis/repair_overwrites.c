@@ -97,7 +97,7 @@ static void add_action(Walk *walk, const Action *action)
         action->host == HOST_NONE ? NODE_NONE : facts_host(survey->facts, action->host)->node;
     if (node == NODE_NONE) return;
     NodeId kept = NODE_NONE;
-    if (action->kind == ACTION_START || action->kind == ACTION_THAW) add_return(walk, action, node);
+    if (action_brings_back(action)) add_return(walk, action, node);
     if (action_sends(action, "CLUSTER FAILOVER")) add_promotion(walk, action, node);
     if (action_sends(action, "CLUSTER REPLICATE")) kept = overwrites_operand(survey, action);
     if (action_sends(action, "CLUSTER RESET")) kept = survey->nodes[node].primary;
@@ -142,9 +142,7 @@ static bool brings_back(const Plan *plan, HostId host)
     for (uint32_t i = 0; i < plan->remedies.count; i++) {
         for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
             const Action *action = &plan->remedies.items[i].actions.items[k];
-            if (action->host == host &&
-                (action->kind == ACTION_START || action->kind == ACTION_THAW))
-                return true;
+            if (action->host == host && action_brings_back(action)) return true;
         }
     }
     return false;

@@ -266,21 +266,15 @@ static void describe_loss(const Risk *risk, Repair *repair)
 
 /* --- warnings about open slots --- */
 
-static bool read_bytes(const Lists *lists, NodeId node, const char *field, int64_t *bytes)
-{
-    Slice value;
-    return lists_field(lists, node, field, &value) && slice_integer(value, bytes);
-}
-
 /* The input has no size of a slot, but none is larger than all data of its node. */
 static bool may_evict(const Lists *lists, const Action *move)
 {
     int64_t limit, used, movable;
-    if (!read_bytes(lists, move->other, "maxmemory", &limit) || limit == 0 ||
+    if (!lists_number(lists, move->other, "maxmemory", &limit) || limit == 0 ||
         lists_field_is(lists, move->other, "maxmemory_policy", "noeviction"))
         return false;
-    return !read_bytes(lists, move->other, "used_memory", &used) ||
-           !read_bytes(lists, move->host, "used_memory", &movable) || used + movable > limit;
+    return !lists_number(lists, move->other, "used_memory", &used) ||
+           !lists_number(lists, move->host, "used_memory", &movable) || used + movable > limit;
 }
 
 static void append_version(const Lists *lists, NodeId node, Text *out)

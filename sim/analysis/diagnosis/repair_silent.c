@@ -31,12 +31,6 @@ static bool has_returning_replica(const Proposal *proposal, NodeId primary)
 
 /* --- the choice of a replica --- */
 
-static bool is_empty(const Survey *survey, NodeId node)
-{
-    uint64_t keys;
-    return shard_copy_keys(survey, node, &keys) && keys == 0;
-}
-
 static uint32_t fitness_of(const Survey *survey, NodeId replica)
 {
     uint8_t bars = survey->nodes[replica].bars;
@@ -96,7 +90,7 @@ static bool promote(Proposal *proposal, NodeId primary)
     Planner *planner = &proposal->planner;
     NodeId replica = best_replica(survey, primary);
     if (replica == NODE_NONE) return false;
-    if (proposal->approach == APPROACH_PROMOTE && is_empty(survey, replica) &&
+    if (proposal->approach == APPROACH_PROMOTE && shard_copy_is_empty(survey, replica) &&
         can_return(proposal, primary))
         return false;
     if (can_get_votes(survey, replica)) {
@@ -182,7 +176,7 @@ void proposal_rescue_replica(Proposal *proposal, NodeId replica)
 {
     const Survey *survey = proposal->survey;
     NodeId primary = survey->nodes[replica].primary;
-    bool is_wanted = is_empty(survey, primary) || proposal->approach == APPROACH_PROMOTE;
+    bool is_wanted = shard_copy_is_empty(survey, primary) || proposal->approach == APPROACH_PROMOTE;
     if (!is_wanted || !shard_copy_is_isolated(survey, replica) ||
         best_replica(survey, primary) != replica)
         return;

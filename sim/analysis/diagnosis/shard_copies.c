@@ -20,12 +20,6 @@ typedef struct History {
     bool has_previous;
 } History;
 
-static bool read_number(const Lists *lists, NodeId node, const char *field, int64_t *number)
-{
-    Slice value;
-    return lists && lists_field(lists, node, field, &value) && slice_integer(value, number);
-}
-
 static uint64_t read_id(const Lists *lists, NodeId node, const char *field)
 {
     Slice value;
@@ -49,8 +43,8 @@ static bool read_history(const Survey *survey, NodeId node, History *history)
                              details->previous_point.is_known};
         return true;
     }
-    if (!read_number(lists, node, "master_repl_offset", &offset) ||
-        !read_number(lists, node, "second_repl_offset", &next_offset))
+    if (!lists || !lists_number(lists, node, "master_repl_offset", &offset) ||
+        !lists_number(lists, node, "second_repl_offset", &next_offset))
         return false;
     *history = (History){read_id(lists, node, "master_replid"), (uint64_t)offset,
                          read_id(lists, node, "master_replid2"), (uint64_t)(next_offset - 1),
@@ -89,7 +83,7 @@ bool shard_copy_keys(const Survey *survey, NodeId node, uint64_t *keys)
     return true;
 }
 
-static bool is_empty(const Survey *survey, NodeId node)
+bool shard_copy_is_empty(const Survey *survey, NodeId node)
 {
     uint64_t keys;
     return shard_copy_keys(survey, node, &keys) && keys == 0;
@@ -116,7 +110,8 @@ static int64_t find_early_disconnection(const Survey *survey, NodeId replica, No
 {
     const Lists *lists = survey->facts->lists;
     int64_t down_s;
-    if (!lists || !read_number(lists, replica, "master_link_down_since_seconds", &down_s)) return 0;
+    if (!lists || !lists_number(lists, replica, "master_link_down_since_seconds", &down_s))
+        return 0;
     int64_t explained_s = (int64_t)(lists->nodes[primary].silent_ms / 1000) + CLOCK_TOLERANCE_S;
     if (shard_copy_may_be_frozen(survey, primary))
         explained_s -= survey_details(survey, replica)->config.repl_timeout_s / 2;
@@ -128,7 +123,7 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
     const Lists *lists = survey->facts->lists;
     int64_t uptime_s;
     if (!lists || survey_details(survey, node)->config.appendonly) return false;
-    return read_number(lists, node, "uptime_in_seconds", &uptime_s) &&
+    return lists_number(lists, node, "uptime_in_seconds", &uptime_s) &&
            lists->nodes[absent].silent_ms > 0 &&
            (uint64_t)uptime_s <= lists->nodes[absent].silent_ms / 1000;
 }
@@ -168,8 +163,8 @@ static CopyVerdict compare_with_absent(const Survey *survey, CopyComparison pair
 {
     const Member *kept = &survey->nodes[pair.kept];
     uint64_t keys;
-    if (is_empty(survey, pair.kept))
-        return is_empty(survey, pair.erased) ? COPY_CONTAINED : COPY_EMPTY;
+    if (shard_copy_is_empty(survey, pair.kept))
+        return shard_copy_is_empty(survey, pair.erased) ? COPY_CONTAINED : COPY_EMPTY;
     if (kept->primary == pair.erased) {
         if (find_early_disconnection(survey, pair.kept, pair.erased) > 0) return COPY_DISCONNECTED;
         if (kept->bars & (BAR_NEVER_SYNCED | BAR_STALE | BAR_UNSEEN)) return COPY_MAY_BE_OLD;
@@ -186,7 +181,7 @@ CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId eras
     const Lists *lists = survey->facts->lists;
     CopyComparison pair = {kept, erased, COPY_CONTAINED};
     bool has_memory = survey->nodes[erased].has_process;
-    if (has_memory && is_empty(survey, erased)) return pair;
+    if (has_memory && shard_copy_is_empty(survey, erased)) return pair;
     if (lists ? lists->nodes[kept].is_replaced : survey->nodes[kept].is_replaced)
         pair.verdict = COPY_OF_STRANGER;
     else if (!survey->nodes[kept].has_process) pair.verdict = COPY_ON_DISK;
@@ -204,9 +199,10 @@ bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *
     int64_t offset, other_offset;
     uint64_t keys, other_keys;
     *is_tie = false;
-    if (is_empty(survey, node) != is_empty(survey, other)) return is_empty(survey, other);
-    if (read_number(lists, node, "slave_repl_offset", &offset) && offset > 1 &&
-        read_number(lists, other, "slave_repl_offset", &other_offset) && other_offset > 1 &&
+    if (shard_copy_is_empty(survey, node) != shard_copy_is_empty(survey, other))
+        return shard_copy_is_empty(survey, other);
+    if (lists && lists_number(lists, node, "slave_repl_offset", &offset) && offset > 1 &&
+        lists_number(lists, other, "slave_repl_offset", &other_offset) && other_offset > 1 &&
         offset != other_offset)
         return offset > other_offset;
     *is_tie = !shard_copy_keys(survey, node, &keys) ||
@@ -235,8 +231,7 @@ static NodeId find_successor(const Survey *survey, NodeId primary)
 {
     const Member *member = &survey->nodes[primary];
     const uint64_t *slots = facts_slots(survey->facts, member->slots);
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+    for (EACH_SLOT(slot, slots)) {
         if (survey->newest[slot] != primary) return survey->newest[slot];
     }
     return member->runs ? NODE_NONE : guess_successor(survey, primary);

@@ -35,6 +35,7 @@ typedef struct CopyComparison {
 
 /* False if the evidence does not show how many keys the node has, or would load from its disk. */
 bool shard_copy_keys(const Survey *survey, NodeId node, uint64_t *keys);
+bool shard_copy_is_empty(const Survey *survey, NodeId node); /* by the evidence */
 /* Whether `node` has the more recent data of two replicas of one primary; `is_tie` if the evidence cannot decide. */
 bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *is_tie);
 /* The node whose data this one takes when it is connected to the cluster; NODE_NONE if it keeps its own. */

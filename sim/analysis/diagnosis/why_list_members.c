@@ -48,9 +48,8 @@ static bool find_rivals(const Survey *survey, NodeId *outsider, NodeId *rival)
     *rival = NODE_NONE;
     for (EACH_NODE(node, &survey->outsiders)) {
         const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
-        for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
-             slot < SLOT_COUNT && *rival == NODE_NONE;
-             slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        for (EACH_SLOT(slot, slots)) {
+            if (*rival != NODE_NONE) break;
             *outsider = node;
             if (owners[slot] == NODE_NONE) owners[slot] = node;
             else if (!survey_belief(survey, node, owners[slot])->known) *rival = owners[slot];
