@@ -42,12 +42,10 @@ bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *
 NodeId shard_copy_source(const Survey *survey, NodeId node);
 /* A node of a real cluster that does not answer, and may still have its keys in memory. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node);
+/* The seconds since the replica lost its link; 0 if the failure of its primary explains that. */
+int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary);
 
 CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId erased);
-/* Appends one sentence about the loss, or nothing for COPY_CONTAINED. */
-void shard_copy_append_loss(const Survey *survey, CopyComparison comparison, Text *out);
-/* "its 114 keys", or "its keys" */
-Words shard_copy_words_keys(const Survey *survey, NodeId node);
 
 static inline bool shard_copy_is_unique(CopyComparison comparison)
 {
@@ -56,6 +54,12 @@ static inline bool shard_copy_is_unique(CopyComparison comparison)
 
 /* Whether the node is a replica that does not follow its running primary, and has a unique copy. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node);
+
+/* shard_copy_words.c */
+/* Appends one sentence about the loss, or nothing for COPY_CONTAINED. */
+void shard_copy_append_loss(const Survey *survey, CopyComparison comparison, Text *out);
+/* "its 114 keys", or "its keys" */
+Words shard_copy_words_keys(const Survey *survey, NodeId node);
 /* Begins the first cause about each such replica with a warning. */
 void shard_copies_warn(Findings *findings);
 
