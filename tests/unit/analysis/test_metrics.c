@@ -586,7 +586,7 @@ static void a_part_of_a_trace_has_the_counts_of_its_time(void)
         TraceRecord record;
         trace_get(trace, seq, &record);
         metrics_take(part, trace, &record);
-        if (seq % 9973 > 0) continue;
+        if (seq % 997 > 0) continue;
         metrics_settle(part, trace);
         SimTime to = record.time / 2;
         MetricsRow got = metrics_row(part, METRIC_ALL, 0, 0, to),
