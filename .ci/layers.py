@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks the sources against .ci/layers.txt. Prints one line for each finding.
 
-    .ci/layers.py            includes, and the table of docs/internals/architecture.md
+    .ci/layers.py            includes, the public headers of sim, and the table of docs/internals/architecture.md
     .ci/layers.py build/obj  also linker symbols: calls to a higher layer, and functions that nothing calls
 """
 
@@ -16,13 +16,15 @@ LAYERS = Path(".ci/layers.txt")
 ARCHITECTURE = Path("docs/internals/architecture.md")
 PRODUCT = ("sim", "lua", "viz")
 
-Layers = dict[str, set[str]]  # a folder, and all folders that it may use
+PUBLIC = "public "
+
+Layers = dict[str, set[str]]  # a layer, and all layers that it may use
 
 
 def read_layers() -> Layers:
     layers: Layers = {}
     for line in LAYERS.read_text().splitlines():
-        if not line or line.startswith("#"):
+        if not line or line.startswith(("#", PUBLIC)):
             continue
         folder, _, named = line.partition(":")
         allowed = {folder}
@@ -32,6 +34,21 @@ def read_layers() -> Layers:
             allowed |= layers[lower]
         layers[folder] = allowed
     return layers
+
+
+def read_public_headers() -> set[Path]:
+    rows = [line.removeprefix(PUBLIC).partition(":") for line in LAYERS.read_text().splitlines() if line.startswith(PUBLIC)]
+    return {Path(folder, name) for folder, _, names in rows for name in names.split()}
+
+
+def layer_of(layers: Layers, path: Path) -> str:
+    """The nearest folder around the file that is a layer, or an empty string."""
+    return next((str(folder) for folder in path.parents if str(folder) in layers), "")
+
+
+def includes(path: Path) -> list[Path]:
+    """The project's files that this file includes, without the generated ones."""
+    return [Path(name) for name in re.findall(r'^#include "([^"/]+/[^"]+)"', path.read_text(), re.MULTILINE)]
 
 
 def sources(*roots: str) -> list[Path]:
@@ -49,20 +66,32 @@ def is_native(path: Path) -> bool:
 
 def check_includes(layers: Layers) -> Iterator[str]:
     for path in sources(*PRODUCT):
-        folder = str(path.parent)
-        if folder not in layers:
-            yield f"{path}: {folder} is not listed in {LAYERS}"
+        layer = layer_of(layers, path)
+        if not layer:
+            yield f"{path}: {path.parent} is not listed in {LAYERS}"
             continue
-        for used in sorted(set(re.findall(r'^#include "(.+)/[^/]+"', path.read_text(), re.MULTILINE))):
-            if used not in layers[folder]:
-                yield f"{path} includes from {used}, which {LAYERS} does not allow for {folder}"
+        for header in includes(path):
+            if layer_of(layers, header) not in layers[layer]:
+                yield f"{path} includes {header}, which {LAYERS} does not allow for {layer}"
+
+
+def check_public_headers() -> Iterator[str]:
+    public = read_public_headers()
+    uses = [(path, header) for path in sources("lua", "viz") for header in includes(path) if header.parts[0] == "sim"]
+    for path, header in uses:
+        if header not in public:
+            yield f"{path} includes {header}, which {LAYERS} does not list as public"
+    for header in sorted(public - {header for _, header in uses}):
+        yield f"{LAYERS} lists {header} as public, but neither lua nor viz includes it; remove it from the list"
 
 
 def check_architecture(layers: Layers) -> Iterator[str]:
     described = re.findall(r"^\| `((?:sim|lua|viz)/[a-z/]+)` \|", ARCHITECTURE.read_text(), re.MULTILINE)
-    if described != list(layers):
-        different = ", ".join(sorted(set(described) ^ set(layers))) or "their order"
-        yield f"the folders of {ARCHITECTURE} differ from those of {LAYERS}: {different}"
+    folders = {str(path.parent) for path in sources(*PRODUCT)} | set(layers)
+    if set(described) != folders:
+        yield f"the folders of {ARCHITECTURE} differ from those of the tree: {', '.join(sorted(set(described) ^ folders))}"
+    elif [folder for folder in described if folder in layers] != list(layers):
+        yield f"the order of the layers in {ARCHITECTURE} differs from that in {LAYERS}"
 
 
 def check_symbols(layers: Layers, objects: Path) -> Iterator[str]:
@@ -74,7 +103,7 @@ def check_symbols(layers: Layers, objects: Path) -> Iterator[str]:
     defined = {name: source_of[file[:-1]] for file, name, kind in symbols if kind != "U" and name in declared}
     for file, name, kind in symbols:
         user = source_of[file[:-1]]
-        if kind == "U" and name in defined and str(defined[name].parent) not in layers[str(user.parent)]:
+        if kind == "U" and name in defined and layer_of(layers, defined[name]) not in layers[layer_of(layers, user)]:
             yield f"{user} uses {name} of {defined[name]}, which {LAYERS} does not allow"
 
     # Tests count as callers. A macro may form a name, so a symbol that an object needs is used, too.
@@ -89,7 +118,7 @@ def check_symbols(layers: Layers, objects: Path) -> Iterator[str]:
 
 def main() -> int:
     layers = read_layers()
-    findings = [*check_includes(layers), *check_architecture(layers)]
+    findings = [*check_includes(layers), *check_public_headers(), *check_architecture(layers)]
     if len(sys.argv) > 1:
         findings += check_symbols(layers, Path(sys.argv[1]))
     for finding in findings:

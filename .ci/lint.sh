@@ -37,7 +37,7 @@ done
 objects=${lib%/*}/obj
 for call in $(find lua -name '*.c' | sort | sed "s|\(.*\)c$|$objects/\1o|" | xargs nm -uPA | awk -v inexact="$inexact" '$2 ~ inexact { print $1 $2 }'); do
     object=${call#"$objects"/}
-    say "${object%.o:*}.c calls ${call##*:}, whose result depends on the C library; lua/stdlib/elementary.h has exact functions"
+    say "${object%.o:*}.c calls ${call##*:}, whose result depends on the C library; sim/base/elementary.h has exact functions"
 done
 
 # --- comments ---
@@ -83,7 +83,7 @@ words '(^|[^a-z_])(malloc|calloc|realloc|free)\(' "allocation goes through mem.h
 # shellcheck disable=SC2086
 words 'T''ODO|F''IXME|(^|[^X])X''XX([^X]|$)' "unfinished work without an issue" $sources # not a template of mkstemp
 # shellcheck disable=SC2086
-words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/sweep/|^sim/analysis/branch/|^sim/store/(zset|geohash|hll|number|grisu|dict|geo_|angle)|^sim/commands/(cmd_z|cmd_geo|cmd_sort|hll|timeout)|^sim/rdb/(rdb|image)|^sim/server/debug|^sim/plan/' | sort)
+words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/(sweep|drill|branch)/|^sim/base/(elementary|wide)\.|^sim/store/(number|grisu|types/(zset|geohash|hll|dict|geo_|angle))|^sim/commands/(timeout|types/(cmd_z|cmd_geo|cmd_sort|hll))|^sim/rdb/(rdb|image)|^sim/server/admin/debug|^sim/plan/' | sort)
 
 # --- portability; tests/e2e/portable_build.sh also runs the build's tools in other implementations ---
 portable=$(printf '%s\n' Makefile lua/*/*.mk .packaging/*.mk .packaging/*.sh | grep -vE '/(deb|dist)\.sh$') # those need Debian

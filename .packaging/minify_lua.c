@@ -1,7 +1,7 @@
 /* minify_lua.c -- copies Lua source from stdin to stdout without comments and indentation, for lua/api/api.mk.
  * Every token keeps its line number. */
 #include "lua/syntax/tokens.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <stdio.h>
 

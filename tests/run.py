@@ -25,6 +25,7 @@ from pathlib import Path
 
 SLOW = Path("tests/slow.txt")
 LEAKS = Path("tests/support/leaks.txt")
+BROWSER_TESTS = Path("tests/e2e/web")  # make test-web
 OWN_TARGET = {"compilers.sh", "machines.sh"}  # make test-compilers, make test-machines
 RELEASE_ONLY = {"install.sh", "packages.sh", "manual.py", "desktop.sh"}  # the last hides /proc from the program
 GATEWAY = ("verbs.sh", "clients.sh", "codegen.sh", "data.sh", "view.sh")
@@ -101,7 +102,8 @@ def all_jobs(build: str) -> dict[str, list[str]]:
     real.append(Path("tests/real/gateway/suite/test_steps.py"))
     real.append(Path("tests/real/terminal/compare_terminal.py"))
     real.append(Path("tests/released/compatibility.py"))
-    for path in [*sorted(Path("tests/e2e").iterdir()), *real]:
+    end_to_end = sorted(path for path in Path("tests/e2e").rglob("*") if BROWSER_TESTS not in path.parents)
+    for path in [*end_to_end, *real]:
         if path.is_file() and os.access(path, os.X_OK) and path.name not in omitted:
             jobs[str(path)] = [str(path), build]
     jobs[REPAIRS] = [REPAIRS, "--quick", f"{build}/slotscope"]

@@ -34,11 +34,11 @@ $(OUT)/obj/tests/support/runner.o: EXTRA = $(CUNIT_CFLAGS) -I$(OUT)/gen $(POSIX)
 $(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(CJSON_PKG) $(UV_PKG) cunit)
 
-# What tests/e2e/cli.sh needs beside the programs: a parser of JSON lines, and a breaker of traces.
+# What tests/e2e/cli/cli.sh needs beside the programs: a parser of JSON lines, and a breaker of traces.
 $(OUT)/e2e-helper: $(call obj,tests/e2e/helper.c) $(LIBSIM)
 	$(call link,$(CJSON_PKG))
 
-# The mechanical tests of lessons, which measure text with the real fonts; tests/e2e/beats.sh runs them.
+# The mechanical tests of lessons, which measure text with the real fonts; tests/e2e/view/beats.sh runs them.
 $(OUT)/beats: $(call obj,$(call under,tests/beats) tests/cluster/facts/probe.c $(APP_LOGIC_SRC) $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(VIEW_PKG) $(UV_PKG) $(CJSON_PKG))
 
@@ -64,13 +64,13 @@ asan-quick: unit-packages
 	@$(MAKE) $(SUB) build/slotscope
 	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/tests build/asan-O0/slotscope
 	@tests/run.py build/asan-O0 $(SANITIZED_SUITES)
-	@tests/e2e/compilers.sh build asan-O0
+	@tests/e2e/packaging/compilers.sh build asan-O0
 
 .PHONY: test-compilers
 test-compilers: packages
 	@.packaging/packages.sh lint
 	@$(MAKE) $(SUB) build/slotscope
-	@tests/e2e/compilers.sh build asan-O0 asan clang-O2
+	@tests/e2e/packaging/compilers.sh build asan-O0 asan clang-O2
 
 # Random input on every screen, with the view under the sanitizers. The simulator and Lua are those of the release build.
 $(OUT)/gen/monkey/suites.inc:
@@ -297,7 +297,7 @@ chaos: packages
 test-machines: packages
 	@.packaging/packages.sh machines
 	@$(MAKE) $(SUB) programs
-	tests/e2e/machines.sh $(OUT)
+	tests/e2e/sweeps/machines.sh $(OUT)
 
 BENCH := $(patsubst tests/bench/%.c,%,$(call find,tests/bench))
 BENCH_VIEW := bench_frame bench_lesson bench_play bench_terminal
@@ -372,7 +372,7 @@ reshards: unit-packages
 .PHONY: drill-groups
 drill-groups: packages
 	@$(MAKE) $(SUB) $(OUT)/slotscope
-	tests/e2e/drill_groups.py $(OUT) $(or $(N),30)
+	tests/e2e/sweeps/drill_groups.py $(OUT) $(or $(N),30)
 
 .PHONY: broken-states
 broken-states: unit-packages

@@ -28,5 +28,5 @@ $(OUT)/obj/lua/host/api.o: EXTRA = $(LUA_CFLAGS) -I$(OUT)/gen -Wno-overlength-st
 build/web/gen/api.inc: $(OUT)/minify_lua
 	$(call embed_api,$(OUT)/minify_lua < $$file > $@.chunk; \
 	  $(LUAC) -o $@.luac - < $$file; $(LUAC) -o - - < $@.chunk | cmp - $@.luac >&2)
-$(OUT)/minify_lua: $(call obj,.packaging/minify_lua.c lua/stdlib/elementary.c $(call under,lua/syntax)) $(LIBSIM)
+$(OUT)/minify_lua: $(call obj,.packaging/minify_lua.c $(call under,lua/syntax)) $(LIBSIM)
 	$(call link,$(CJSON_PKG))

@@ -1,5 +1,5 @@
 -- Drills: with the setting `fault`, injects that fault at the end of the scenario and reports the damage (docs/howto/drill.md).
--- The causes, such as "alone n6 n36", are parsed by sim/analysis/sweep/drill.c.
+-- The causes, such as "alone n6 n36", are parsed by sim/analysis/drill/drill.c.
 local core = require "core"
 local duration, errors, resp = require "base.duration", require "base.errors", require "base.resp"
 local scheduler, tables = require "base.scheduler", require "base.tables"

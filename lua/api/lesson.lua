@@ -43,7 +43,7 @@ function lesson.backstage(fn)
   return fn()
 end
 
--- Rows and their cells (sim/trace/picture.h).
+-- Rows and their cells (sim/trace/narration/picture.h).
 
 local cell = narration.cell
 

@@ -131,7 +131,7 @@ function narration.check_outside_try(what)
   if narration.lesson.caption then fail("%s cannot be called inside a knob, a challenge or an exercise; move it before or after that call", what) end
 end
 
----A cell of a record with rows (sim/trace/picture.h).
+---A cell of a record with rows (sim/trace/narration/picture.h).
 ---@param value any
 ---@param what string
 ---@return string

@@ -1,4 +1,4 @@
--- Diagrams of a scenario. Each is a PICTURE record that the view draws (sim/trace/picture.h): tabs separate cells, newlines separate rows.
+-- Diagrams of a scenario. Each is a PICTURE record that the view draws (sim/trace/narration/picture.h): tabs separate cells, newlines separate rows.
 -- A picture stays until the next one, or until picture.none().
 local core = require "core"
 local check, errors, tables = require "base.check", require "base.errors", require "base.tables"

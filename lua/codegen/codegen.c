@@ -3,7 +3,7 @@
 
 #include "lua/codegen/loops.h"
 #include "lua/codegen/writer.h"
-#include "sim/cluster/large.h"
+#include "sim/cluster/fast/large.h"
 #include "sim/world/form_plan.h"
 
 #include <stdlib.h>

@@ -8,14 +8,14 @@
 #define CODEGEN_CODEGEN_H
 
 #include "sim/base/error.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/trace/trace.h"
 #include "sim/world/sim.h"
 
 /* `name` is what the trace is called in the first line. False and *err when it has no commands. */
 bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngine *scripts,
                       Text *out, Error *err);
-/* True for a large cluster that 1.0 recorded: only its scenario batches packets (sim/world/batch.h). */
+/* True for a large cluster that 1.0 recorded: only its scenario batches packets (sim/world/fast/batch.h). */
 bool codegen_changes_batching(const Trace *recorded);
 /* True for a run of 1.1 or older that has initial keys and a restart: only its scenario has those keys on disk. */
 bool codegen_changes_restarts(const Trace *recorded);

@@ -1,6 +1,6 @@
 /* lesson.c -- the calls of a lesson: beat, backstage, figure, takeaway, and the learner's turns. */
 #include "lua/codegen/writer.h"
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
 #include <stdio.h>

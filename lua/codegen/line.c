@@ -4,7 +4,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/config/rule.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #ifndef CODEGEN_LINE_H
 #define CODEGEN_LINE_H
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/world/sim.h"
 
 /* Network faults with ids from here on were made by hand and have names of their own: fault1, fault2. Those

@@ -1,7 +1,7 @@
 /* loops.c -- see loops.h. */
 #include "lua/codegen/loops.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 
 #include <stdlib.h>
 

@@ -4,7 +4,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef struct LoopLine {
     uint32_t at, size; /* in Loops.text, which lacks the slot numbers */

@@ -3,8 +3,8 @@
 #include "lua/codegen/writer.h"
 
 #include "sim/base/bitset.h"
-#include "sim/base/quote.h"
-#include "sim/base/resp.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/resp/resp.h"
 
 #include <stdio.h>
 #include <string.h>

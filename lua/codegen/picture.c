@@ -2,7 +2,7 @@
  * (sim/trace/picture.h). */
 #include "lua/codegen/writer.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 
 #include <stdio.h>
 

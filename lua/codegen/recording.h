@@ -20,7 +20,7 @@
 #include "lua/codegen/request.h"
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 typedef struct Outcome { /* of a command */
     SimTime ended;       /* of a call: when it was answered or given up; SIM_TIME_MAX: never */

@@ -3,7 +3,7 @@
 #ifndef CODEGEN_REQUEST_H
 #define CODEGEN_REQUEST_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/commands/command.h"
 
 typedef enum Matter {

@@ -5,7 +5,7 @@
  * at their recorded times, with the numbers of connections and calls translated. */
 #include "lua/codegen/recording.h"
 
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 
 #include <string.h>
 

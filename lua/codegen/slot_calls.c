@@ -2,8 +2,8 @@
  * the lines of two slots differ only in that number. loops.h then combines them. */
 #include "lua/codegen/writer.h"
 
-#include "sim/base/resp.h"
-#include "sim/base/scan.h"
+#include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
 
 #define SUBCOMMANDS "addslots countkeysinslot delslots getkeysinslot setslot"
 

@@ -1,9 +1,9 @@
 /* terminal.c -- typed lines as calls of `terminal`. The commands that they have caused are not written. */
 #include "lua/codegen/writer.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
-#include "sim/world/terminal.h"
+#include "sim/world/query/terminal.h"
 
 #define BLOCKED_MAX                                                                                \
     (60 * SIM_SEC) /* after which `terminal` presses Ctrl-C, unless it runs in the background */

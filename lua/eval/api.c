@@ -4,7 +4,7 @@
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
-#include "sim/server/version.h"
+#include "sim/server/admin/version.h"
 #include "sim/store/number.h"
 
 #include <math.h>

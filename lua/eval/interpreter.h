@@ -18,8 +18,8 @@
 #define EVAL_INTERPRETER_H
 
 #include "sim/base/mem.h"
-#include "sim/base/text.h"
-#include "sim/server/scripting.h"
+#include "sim/base/text/text.h"
+#include "sim/server/scripting/scripting.h"
 
 #include <lauxlib.h>
 #include <lua.h>

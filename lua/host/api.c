@@ -2,8 +2,8 @@
 #include "lua/host/host.h"
 
 #include "lua/host/try.h"
-#include "sim/trace/steps.h"
-#include "sim/trace/turn.h"
+#include "sim/trace/narration/steps.h"
+#include "sim/trace/narration/turn.h"
 
 #include <string.h>
 

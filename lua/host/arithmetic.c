@@ -2,7 +2,7 @@
 #include "lua/host/arithmetic.h"
 
 #include "lua/host/host.h"
-#include "lua/stdlib/elementary.h"
+#include "sim/base/elementary.h"
 
 #include <math.h>
 

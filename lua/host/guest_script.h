@@ -1,4 +1,4 @@
-/* guest_script.h -- for a program that plays a script of its own, and lets somebody else take part in it (lua/exam).
+/* guest_script.h -- for a program that plays a script of its own, and lets somebody else take part in it (lua/classroom/exam).
  *
  * What that person writes sees only the words that the script has put into a table. */
 #ifndef HOST_GUEST_SCRIPT_H

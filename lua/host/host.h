@@ -46,8 +46,8 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
-#include "sim/world/agreement.h"
-#include "sim/world/service.h"
+#include "sim/world/query/agreement.h"
+#include "sim/world/query/service.h"
 
 #include <lauxlib.h>
 #include <lua.h>

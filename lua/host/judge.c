@@ -2,7 +2,7 @@
 #include "lua/host/judge.h"
 
 #include "lua/host/host.h"
-#include "sim/base/word_fold.h"
+#include "sim/base/text/word_fold.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include "lua/host/lab.h"
 
 #include "lua/host/host.h"
-#include "sim/world/stored.h"
+#include "sim/world/query/stored.h"
 
 bool script_is_lab(const Script *script)
 {

@@ -5,7 +5,7 @@
 #ifndef HOST_LUA_POW_H
 #define HOST_LUA_POW_H
 
-#include "lua/stdlib/elementary.h"
+#include "sim/base/elementary.h"
 
 #include <math.h>
 

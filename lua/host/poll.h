@@ -5,13 +5,13 @@
  *   1. In the previous call, every function that ran was read-only: a Lua function without an instruction that
  *      assigns to a table or an upvalue, or a C function listed in lua/api/base/readers.lua.
  *   2. Since then, no Lua code has run other than such calls, so all variables and tables are the same.
- *   3. What those C functions read of the simulator has not changed (sim/world/revision.h).
+ *   3. What those C functions read of the simulator has not changed (sim/world/query/revision.h).
  * A skipped call still takes its turn among the tasks, so no time and no order changes. */
 #ifndef HOST_POLL_H
 #define HOST_POLL_H
 
 #include "lua/host/script.h"
-#include "sim/world/revision.h"
+#include "sim/world/query/revision.h"
 
 #include <lua.h>
 

@@ -3,9 +3,9 @@
 #include "lua/host/host.h"
 #include "lua/host/script_restart.h"
 #include "lua/syntax/autocorrect.h"
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/twin/settings.h"
-#include "sim/world/terminal.h"
+#include "sim/world/query/terminal.h"
 #include "sim/world/slices.h"
 
 #include <stdarg.h>

@@ -2,10 +2,10 @@
 #include "lua/host/script_chaos.h"
 
 #include "lua/host/host.h"
-#include "sim/analysis/diagnosis/defects.h"
-#include "sim/analysis/sweep/drill.h"
+#include "sim/analysis/diagnosis/causes/defects.h"
+#include "sim/analysis/drill/drill.h"
 #include "sim/trace/record.h"
-#include "sim/world/audit_usage.h"
+#include "sim/world/audit/audit_usage.h"
 
 #define DELETION_DELAY (100 * SIM_MS) /* after the loss of a slot; nodes.conf may be saved first */
 

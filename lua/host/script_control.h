@@ -5,7 +5,7 @@
 #define HOST_SCRIPT_CONTROL_H
 
 #include "lua/host/script.h"
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 /* Answers a request whose first word is SLOTSCOPE; a ControlObey of sim/gateway/control.h. */
 bool script_control(Script *script, const Slices *words, int64_t *ticket, Reply *reply);

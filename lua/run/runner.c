@@ -2,7 +2,7 @@
 #include "lua/run/runner.h"
 
 #include "sim/analysis/sweep/plan.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 
 #include <string.h>
 

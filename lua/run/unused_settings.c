@@ -1,7 +1,7 @@
 /* unused_settings.c -- see unused_settings.h. */
 #include "lua/run/unused_settings.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 
 bool unused_settings_check(const Script *script, Error *err)
 {

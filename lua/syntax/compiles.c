@@ -3,7 +3,7 @@
 
 #include "lua/syntax/autocorrect.h"
 #include "sim/base/assert.h"
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 
 #include <lauxlib.h>
 

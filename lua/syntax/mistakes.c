@@ -2,13 +2,13 @@
 #include "lua/syntax/mistakes.h"
 
 #include "lua/syntax/tokens.h"
-#include "sim/base/scan.h"
-#include "sim/base/text.h"
+#include "sim/base/text/scan.h"
+#include "sim/base/text/text.h"
 
 #define PARAMETERS_MAX 3
 
 /* By number of parameters, without those that take any number or reject further ones. A method of several classes
- * has its greatest number. tests/e2e/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
+ * has its greatest number. tests/e2e/cli/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
 static const char *const functions[PARAMETERS_MAX + 1] = {
     [0] = " bus_bytes now ",
     [1] = " about backstage branch challenge client cluster delay_message drop_message "

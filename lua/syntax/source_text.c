@@ -2,7 +2,7 @@
 #include "lua/syntax/source_text.h"
 
 #include "sim/base/array.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #include <errno.h>
 #include <iconv.h>

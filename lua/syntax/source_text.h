@@ -9,7 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 /* What cannot be taken, and where. */
 typedef struct SourceProblem {

@@ -7,7 +7,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 
 #include <string.h>
 

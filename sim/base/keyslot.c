@@ -1,7 +1,7 @@
 /* keyslot.c -- from key to slot (protocol.md §1). Redis: keyHashSlot(), crc16(). */
 #include "sim/base/keyslot.h"
 
-#include "sim/base/crc_row.h"
+#include "sim/base/hash/crc_row.h"
 #include "sim/base/ids.h"
 
 #include <stddef.h>

@@ -1,8 +1,8 @@
 /* run_setting.c -- see run_setting.h. */
 #include "sim/base/run_setting.h"
 
-#include "sim/base/quote.h"
-#include "sim/base/redact.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/text/redact.h"
 
 #include <inttypes.h>
 

@@ -2,7 +2,7 @@
 #ifndef BASE_RUN_SETTING_H
 #define BASE_RUN_SETTING_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #define RUN_SETTINGS_MAX 128u
 

@@ -1,6 +1,6 @@
 /* answers.c -- a workload's connections: requests on them, the answers, and their end. */
 #include "sim/base/assert.h"
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <string.h>
 

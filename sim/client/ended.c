@@ -3,7 +3,7 @@
  *
  * An MSET or DEL of several keys is one operation. So each of its parts says first how many of the
  * writes that follow belong to it, and how many other parts are still to come. */
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <string.h>
 

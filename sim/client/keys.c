@@ -1,7 +1,7 @@
 /* keys.c -- which keys a workload reads and writes. */
 #include "sim/base/assert.h"
-#include "sim/base/format.h"
-#include "sim/client/workload_inside.h"
+#include "sim/base/text/format.h"
+#include "sim/client/workload_internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>

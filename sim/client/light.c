@@ -5,7 +5,7 @@
  * every node and every slot gets its share. */
 #include "sim/base/assert.h"
 #include "sim/base/bins.h"
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #define SLOTS_KEPT (1u << 20) /* keys whose slots are remembered */
 

@@ -2,7 +2,7 @@
  * §12.1). */
 #include "sim/base/assert.h"
 #include "sim/base/runs.h"
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <string.h>
 

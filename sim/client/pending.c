@@ -1,7 +1,7 @@
 /* pending.c -- see pending.h. */
 #include "sim/client/pending.h"
 
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 #include "sim/trace/observed.h"
 
 #include <string.h>

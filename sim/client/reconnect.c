@@ -6,7 +6,7 @@
  *                        a new map gives their slots to another node.
  *   RECONNECT_REDIALS    go-redis (ConnPool): each attempt of a command dials several times. After many attempts have
  *                        failed, the node is offline: attempts fail at once, until a background probe connects. */
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* refresh.c -- when a workload requests the slot map, and from which nodes (protocol.md §12.2). One refresh runs at
  * a time. map.c reads the reply. */
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <string.h>
 

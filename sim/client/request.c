@@ -1,7 +1,7 @@
 /* request.c -- a request on its way: where it is sent, and what trouble does to it, by the habits of
  * the library (policies.def). */
 #include "sim/base/assert.h"
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <string.h>
 

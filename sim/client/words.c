@@ -1,6 +1,6 @@
 /* words.c -- what an operation says to the cluster: a command with one key or several. Keys in
  * different slots cannot go with one command; libraries differ in what they do then (policy.h). */
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <inttypes.h>
 

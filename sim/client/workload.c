@@ -2,7 +2,7 @@
 #include "sim/client/workload.h"
 
 #include "sim/base/assert.h"
-#include "sim/client/workload_inside.h"
+#include "sim/client/workload_internal.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -12,7 +12,7 @@
  *
  * With a weight only one of so many operations is sent in full. The others are *light*: each has its
  * key, its node and its place in the queue there, but no bytes. The world carries them
- * (sim/world/light.c) and tells how they ended. A light one that would be redirected or get no answer
+ * (sim/world/workload/light.c) and tells how they ended. A light one that would be redirected or get no answer
  * is sent in full after all, as its *messenger*; others that meet the same trouble follow it.
  *
  * A workload never calls the world. It is told what has happened: news of a connection, a time that
@@ -25,7 +25,7 @@
 #include "sim/base/error.h"
 #include "sim/base/rng.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/base/time.h"
 #include "sim/client/policy.h"
 #include "sim/trace/enums.h"

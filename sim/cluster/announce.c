@@ -1,7 +1,7 @@
 /* announce.c -- see announce.h. */
 #include "sim/cluster/announce.h"
 
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 bool announce_ip(Slice word, AddrState *addr)

@@ -4,8 +4,8 @@
  * Redis: clusterUpdateState(). */
 #include "sim/cluster/clusterstate.h"
 
-#include "sim/cluster/decisionlog.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/decisionlog.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 #define REJOIN_DELAY_MIN_MS 500

@@ -2,8 +2,8 @@
  * §4.9, §4.10). */
 #include "sim/cluster/epoch.h"
 
-#include "sim/cluster/logevent.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/logevent.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"
 

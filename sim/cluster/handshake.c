@@ -2,8 +2,8 @@
 #include "sim/cluster/handshake.h"
 
 #include "sim/cluster/link.h"
-#include "sim/cluster/logevent.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/logevent.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 #include <string.h>

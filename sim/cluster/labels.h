@@ -6,7 +6,7 @@
 #ifndef CLUSTER_LABELS_H
 #define CLUSTER_LABELS_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/cluster/node.h"
 
 typedef enum Label {

@@ -7,8 +7,8 @@
 #include "sim/cluster/election.h"
 
 #include "sim/cluster/link.h"
-#include "sim/cluster/logevent.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/logevent.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 /* Redis: resetManualFailover(). A primary that had paused its clients lets them go on, whatever

@@ -1,11 +1,11 @@
 /* meet.c -- see meet.h. */
 #include "sim/cluster/meet.h"
 
-#include "sim/cluster/cron_due.h"
+#include "sim/cluster/fast/cron_due.h"
 #include "sim/cluster/gossip.h"
 #include "sim/cluster/link.h"
-#include "sim/cluster/logevent.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/logevent.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 PeerRef meet_handshake_of(const Node *self, LinkId link)

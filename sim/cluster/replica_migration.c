@@ -6,8 +6,8 @@
  * hash-table order (§17.1). */
 #include "sim/cluster/election.h"
 
-#include "sim/cluster/logevent.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/logevent.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* role.c -- see role.h. */
 #include "sim/cluster/role.h"
 
-#include "sim/cluster/decisionlog.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/log/decisionlog.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"

@@ -2,7 +2,7 @@
 #include "sim/cluster/sendbuf.h"
 
 #include "sim/cluster/link.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
 
 #define GROWS_DOUBLE ((uint64_t)1 << 20) /* a larger buffer grows by so many bytes instead */

@@ -1,8 +1,8 @@
 /* shard.c -- see shard.h. */
 #include "sim/cluster/shard.h"
 
-#include "sim/cluster/peers.h"
-#include "sim/cluster/saved.h"
+#include "sim/cluster/table/peers.h"
+#include "sim/cluster/nodesconf/saved.h"
 #include "sim/config/rule.h"
 
 #include <string.h>

@@ -21,7 +21,7 @@
 #ifndef COMMANDS_COMMAND_H
 #define COMMANDS_COMMAND_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/base/rng.h"
 #include "sim/config/config.h"
 #include "sim/config/rules.h"

@@ -5,7 +5,7 @@
 #include "sim/config/rule.h"
 #include "sim/store/glob.h"
 #include "sim/store/number.h"
-#include "sim/store/zset.h"
+#include "sim/store/types/zset.h"
 
 #include <inttypes.h>
 

@@ -3,7 +3,7 @@
 #define COMMANDS_SCAN_H
 
 #include "sim/commands/command.h"
-#include "sim/store/dict.h"
+#include "sim/store/types/dict.h"
 
 typedef struct ScanOptions {
     uint64_t cursor;

@@ -5,7 +5,7 @@
 #include "sim/config/settings.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/base/time.h"
 
 #include <inttypes.h>

@@ -7,7 +7,7 @@
 #define CONFIG_CONFFILE_H
 
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/config/config.h"
 
 /* How redis-server tells of it. */

@@ -4,7 +4,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
-#include "sim/base/ip.h"
+#include "sim/base/text/ip.h"
 #include "sim/config/config.h"
 #include "sim/config/rule.h"
 

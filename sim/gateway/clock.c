@@ -1,5 +1,5 @@
 /* clock.c -- keeps the virtual time of the run in step with real time (gateway.h). */
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 
 #define AHEAD_MAX (5 * SIM_MS) /* of real time */
 #define STEP      (50 * SIM_US)

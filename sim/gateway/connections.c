@@ -1,5 +1,5 @@
 /* connections.c -- accepts and ends the TCP connections of clients. Each is one connection of the run. */
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 
 #include <unistd.h>
 

@@ -1,7 +1,7 @@
 /* control.c -- see control.h. */
 #include "sim/gateway/control.h"
 
-#include "sim/server/acl_slotscope.h"
+#include "sim/server/acl/acl_slotscope.h"
 
 #define POLL_PERIOD (2 * SIM_MS) /* of a verb that takes time */
 

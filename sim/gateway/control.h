@@ -6,8 +6,8 @@
 #ifndef GATEWAY_CONTROL_H
 #define GATEWAY_CONTROL_H
 
-#include "sim/base/resp.h"
-#include "sim/server/acl.h"
+#include "sim/base/resp/resp.h"
+#include "sim/server/acl/acl.h"
 #include "sim/world/sim.h"
 
 #define CONTROL_WRONGPASS "WRONGPASS invalid username-password pair or user is disabled."

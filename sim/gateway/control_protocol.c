@@ -1,8 +1,8 @@
 /* control_protocol.c -- see control_protocol.h. */
 #include "sim/gateway/control_protocol.h"
 
-#include "sim/server/version.h"
-#include "sim/world/gate_peer.h"
+#include "sim/server/admin/version.h"
+#include "sim/world/external/gate_peer.h"
 
 #define NAME_SHOWN 64u /* bytes of an unknown command's name */
 

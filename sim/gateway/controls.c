@@ -1,7 +1,7 @@
 /* controls.c -- connects the relays of clients (relay.h) and the control port to the gateway. */
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 
-#include "sim/world/audit.h"
+#include "sim/world/audit/audit.h"
 
 /* A verb that starts a node fails if its port cannot be opened. */
 static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply)

@@ -1,7 +1,7 @@
 /* excerpt.c -- see excerpt.h. */
 #include "sim/gateway/excerpt.h"
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #define GATEWAY_EXCERPT_H
 
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 /* "SET foo \"two words\"", with an ellipsis where it was cut. */
 void excerpt_request(Slice bytes, Text *out);

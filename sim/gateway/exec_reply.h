@@ -3,7 +3,7 @@
 #ifndef GATEWAY_EXEC_REPLY_H
 #define GATEWAY_EXEC_REPLY_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 typedef struct ExecReply {
     Slice bytes; /* borrowed: the reply, and any pushes before and after it */

@@ -2,7 +2,7 @@
 #include "sim/gateway/free_ports.h"
 
 #include "sim/base/array.h"
-#include "sim/base/ip.h"
+#include "sim/base/text/ip.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,9 +1,9 @@
 /* gateway.c -- the life of a gateway, and its turns (gateway.h). */
 #include "sim/gateway/gateway.h"
 
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 #include "sim/trace/record.h"
-#include "sim/world/logs.h"
+#include "sim/world/observe/logs.h"
 
 /* --- commands of the run --- */
 

@@ -1,7 +1,7 @@
 /* greeting.c -- see greeting.h. */
 #include "sim/gateway/greeting.h"
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 #include <ctype.h>
 #include <string.h>

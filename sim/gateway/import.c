@@ -1,7 +1,7 @@
 /* import.c -- see import.h. */
 #include "sim/gateway/import.h"
 
-#include "sim/world/import.h"
+#include "sim/world/external/import.h"
 
 #include <inttypes.h>
 

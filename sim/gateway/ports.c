@@ -1,6 +1,6 @@
 /* ports.c -- the listening socket of each node. It is open while the node's process exists. While the node is out of
  * reach it is held, too, but silent: a closed port would refuse connections. */
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 #include "sim/gateway/silence.h"
 
 #define LISTEN_BACKLOG 511

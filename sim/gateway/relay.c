@@ -2,8 +2,8 @@
 #include "sim/gateway/relay.h"
 
 #include "sim/gateway/exec_reply.h"
-#include "sim/world/gate.h"
-#include "sim/world/gate_peer.h"
+#include "sim/world/external/gate.h"
+#include "sim/world/external/gate_peer.h"
 
 typedef enum ItemKind { ITEM_BYTES, ITEM_REQUEST, ITEM_FINISH } ItemKind;
 

@@ -2,7 +2,7 @@
  *
  * The backlog is the output buffer of the virtual node: the run is told its size, so the node's limits apply, and it
  * is written only while the node could write it. */
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 
 #include <string.h>
 

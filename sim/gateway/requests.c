@@ -4,9 +4,9 @@
  * replies are small. A client with more than a portion waits in Gateway.waiting, and is not read until its node has
  * caught up. That never depends on whether the client reads: redis-server keeps reading, too, and many clients write a
  * whole pipeline before they read. */
-#include "sim/gateway/gateway_inside.h"
+#include "sim/gateway/gateway_internal.h"
 
-#include "sim/world/audit.h"
+#include "sim/world/audit/audit.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #ifndef GATEWAY_SPLIT_H
 #define GATEWAY_SPLIT_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 #define SPLIT_LARGEST                                                                              \
     4096u /* bytes of a request for the gateway; a larger one goes to the server */

@@ -3,11 +3,11 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
-#include "sim/store/dict.h"
-#include "sim/store/list.h"
-#include "sim/store/xstream.h"
-#include "sim/store/zset.h"
+#include "sim/base/hash/hash.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/list.h"
+#include "sim/store/types/xstream.h"
+#include "sim/store/types/zset.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* packed.c -- see packed.h (redis-server: listpack.c, ziplist.c, zipmap.c, intset.c). */
 #include "sim/rdb/packed.h"
 
-#include "sim/store/listpack.h"
+#include "sim/store/types/listpack.h"
 
 #include <inttypes.h>
 #include <stdio.h>

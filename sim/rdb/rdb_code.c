@@ -1,7 +1,7 @@
 /* rdb_code.c -- see rdb_code.h. */
 #include "sim/rdb/rdb_code.h"
 
-#include "sim/base/crc64.h"
+#include "sim/base/hash/crc64.h"
 #include "sim/rdb/lzf.h"
 
 #include <inttypes.h>

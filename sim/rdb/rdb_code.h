@@ -7,7 +7,7 @@
 
 #include "sim/base/bytes.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/rdb/rdb_version.h"
 
 /* What stands before a part of a file that is no key; numbers below them are types of values. */

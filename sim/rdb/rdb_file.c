@@ -2,7 +2,7 @@
 #include "sim/rdb/rdb_file.h"
 
 #include "sim/base/bitset.h"
-#include "sim/base/crc64.h"
+#include "sim/base/hash/crc64.h"
 #include "sim/rdb/rdb_skip.h"
 
 #include <inttypes.h>

@@ -8,8 +8,8 @@
  * The release candidates of Redis 7.4 wrote no earliest time. */
 #include "sim/rdb/packed.h"
 #include "sim/rdb/rdb_value.h"
-#include "sim/store/dict.h"
-#include "sim/store/listpack.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/listpack.h"
 
 #include <stdlib.h>
 

@@ -1,11 +1,11 @@
 /* rdb_read.c -- a value in any encoding that Redis and Valkey have written (rdb.c). */
 #include "sim/rdb/packed.h"
 #include "sim/rdb/rdb_value.h"
-#include "sim/store/dict.h"
-#include "sim/store/list.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/list.h"
 #include "sim/store/number.h"
-#include "sim/store/xstream.h"
-#include "sim/store/zset.h"
+#include "sim/store/types/xstream.h"
+#include "sim/store/types/zset.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* rdb_stream.c -- streams in RDB files and payloads (redis-server 7.0: rdb.c, t_stream.c). */
 #include "sim/rdb/packed.h"
 #include "sim/rdb/rdb_value.h"
-#include "sim/store/listpack.h"
-#include "sim/store/xstream_inside.h"
+#include "sim/store/types/listpack.h"
+#include "sim/store/types/xstream_internal.h"
 
 /* Flags of an entry in its listpack. */
 #define ENTRY_GONE       1

@@ -1,11 +1,11 @@
 /* rdb_write.c -- a value as a server of a given RDB version writes it (rdb.c, quicklist.c). */
 #include "sim/base/assert.h"
 #include "sim/rdb/rdb_value.h"
-#include "sim/store/dict.h"
-#include "sim/store/list.h"
-#include "sim/store/listpack.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/list.h"
+#include "sim/store/types/listpack.h"
 #include "sim/store/number.h"
-#include "sim/store/zset.h"
+#include "sim/store/types/zset.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
  *
  * In Redis the main connection is a replica from the start, and the channel names it. In Valkey the main connection
  * remains a plain client, and later sends a second PSYNC that names the channel. */
-#include "sim/cluster/logevent.h"
+#include "sim/cluster/log/logevent.h"
 #include "sim/repl/repl_state.h"
 
 static Attached *find_client(Repl *repl, uint32_t client)

@@ -7,7 +7,7 @@
  *     channel:           connect, CONF -> CONF_OK, PSYNC -> FULLRESYNC, RDB ...          close
  *
  * Simplified: the replica starts to load only when the main connection has its CONTINUE, too. */
-#include "sim/cluster/logevent.h"
+#include "sim/cluster/log/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/repl/repl_state.h"
 #include "sim/repl/stop_points.h"

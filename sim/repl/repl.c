@@ -2,7 +2,7 @@
  * §10).
  *
  * Redis: replication.c, whose function names are cited. */
-#include "sim/cluster/logevent.h"
+#include "sim/cluster/log/logevent.h"
 #include "sim/repl/repl_state.h"
 #include "sim/store/journal.h"
 #include "sim/store/select.h"

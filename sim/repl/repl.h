@@ -21,7 +21,7 @@
 #include "sim/cluster/effect.h"
 #include "sim/config/config.h"
 #include "sim/store/keyspace.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 /* A replication ID: 160 random bits, printed as 40 hex digits; all zero is "none". */
 typedef struct ReplHistory {

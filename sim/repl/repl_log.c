@@ -1,6 +1,6 @@
 /* repl_log.c -- lines of the server log about replication whose wording depends on the state. The texts are rows of
- * sim/cluster/log_lines.def. */
-#include "sim/cluster/logevent.h"
+ * sim/cluster/log/log_lines.def. */
+#include "sim/cluster/log/logevent.h"
 #include "sim/repl/repl_state.h"
 
 #include <inttypes.h>

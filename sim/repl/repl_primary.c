@@ -3,7 +3,7 @@
  *
  * A replica can be followed too, by the replicas it had before it was demoted: it passes on what it
  * receives. */
-#include "sim/cluster/logevent.h"
+#include "sim/cluster/log/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/repl_state.h"

@@ -6,7 +6,7 @@
  *
  * Whatever fails before CONNECTED leads back to CONNECT, and the next attempt is made by the cron
  * of each second; an established link that breaks is opened again at once. */
-#include "sim/cluster/logevent.h"
+#include "sim/cluster/log/logevent.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"

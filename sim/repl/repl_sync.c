@@ -5,7 +5,7 @@
  *
  * A child process makes the copy, and a server has one child at a time: nothing starts while BGSAVE
  * or a rewrite of the append-only file runs. */
-#include "sim/cluster/logevent.h"
+#include "sim/cluster/log/logevent.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/disk.h"

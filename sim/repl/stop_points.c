@@ -1,7 +1,7 @@
 /* stop_points.c -- see stop_points.h. */
 #include "sim/repl/stop_points.h"
 
-#include "sim/cluster/serverlog.h"
+#include "sim/cluster/log/serverlog.h"
 #include "sim/repl/repl_state.h"
 
 bool stop_points_set(Repl *repl, Slice name)

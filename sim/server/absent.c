@@ -1,5 +1,5 @@
 /* absent.c -- what is modelled in cluster mode only. */
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 static bool has_option(const Request *request, const char *option)
 {

@@ -1,7 +1,7 @@
 /* backlog.c -- the output buffer of a client outside the simulator: replies that its socket has not taken
  * (protocol.md §10.6). The gateway holds the bytes. The server knows their number, for CLIENT LIST, INFO and
  * maxmemory. */
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 #include <inttypes.h>
 

@@ -3,10 +3,10 @@
  * (protocol.md §7, §9.5, §10.4; Redis: blocked.c, t_list.c, cluster.c). */
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
-#include "sim/commands/cmd_stream.h"
+#include "sim/commands/types/cmd_stream.h"
 #include "sim/config/rule.h"
 #include "sim/repl/repl_pause.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 #include "sim/server/wait.h"
 
 #include <string.h>

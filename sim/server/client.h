@@ -6,12 +6,12 @@
 #ifndef SERVER_CLIENT_H
 #define SERVER_CLIENT_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/cluster/effect.h"
 #include "sim/server/pending.h"
 #include "sim/server/receipts.h"
-#include "sim/server/tracking.h"
-#include "sim/trace/state.h"
+#include "sim/server/pubsub/tracking.h"
+#include "sim/trace/state/state.h"
 
 /* Numbers of connections, given by the world; unique in a run. */
 typedef uint32_t ClientId;

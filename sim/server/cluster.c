@@ -1,11 +1,11 @@
 /* cluster.c -- CLUSTER: the node's own sub-commands (sim/cluster/admin.h), and those that look at
  * keys (§9.1, §11.1). */
-#include "sim/cluster/nodestext.h"
-#include "sim/cluster/serverlog.h"
+#include "sim/cluster/admin/nodestext.h"
+#include "sim/cluster/log/serverlog.h"
 #include "sim/config/rule.h"
-#include "sim/server/foreign.h"
-#include "sim/server/price.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/migration/foreign.h"
+#include "sim/server/cost/price.h"
+#include "sim/server/server_internal.h"
 
 #include <stdio.h>
 

@@ -3,9 +3,9 @@
  * A cursor is "fingerprint-{tag}-number". It is routed like a key, so its hash tag leads the client to the owner of
  * the slot. The number is a position in that slot, and the fingerprint identifies the hash seed to which the position
  * belongs: another process scans the slot from its beginning. The number is a cursor of sim/store/keyscan.h. */
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/keyslot.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 #include "sim/store/glob.h"
 #include "sim/store/keyscan.h"
 

@@ -1,8 +1,8 @@
 /* condition.c -- see condition.h. */
 #include "sim/server/condition.h"
 
-#include "sim/base/crc64.h"
-#include "sim/server/server_inside.h"
+#include "sim/base/hash/crc64.h"
+#include "sim/server/server_internal.h"
 #include "sim/trace/observed.h"
 
 #define PAUSE_ASSUMED_MS                                                                           \

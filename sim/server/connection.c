@@ -3,8 +3,8 @@
  * networking.c, cluster.c). */
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
-#include "sim/server/server_inside.h"
-#include "sim/server/version.h"
+#include "sim/server/server_internal.h"
+#include "sim/server/admin/version.h"
 
 #include <inttypes.h>
 #include <string.h>

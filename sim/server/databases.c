@@ -1,7 +1,7 @@
 /* databases.c -- how many databases a server has, and SELECT (protocol.md §1.9, §2.7, §13.6). */
 #include "sim/commands/cmd_database.h"
 #include "sim/config/rule.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 #include "sim/store/select.h"
 
 void databases_init(Server *server, const NodeEnv *env)

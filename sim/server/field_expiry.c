@@ -3,9 +3,9 @@
  * Simplified: hashes are visited in a fixed order. Redis visits them by time, and Valkey samples them. */
 #include "sim/server/field_expiry.h"
 
-#include "sim/commands/fields.h"
+#include "sim/commands/types/fields.h"
 #include "sim/config/rule.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 #include "sim/store/select.h"
 
 #include <inttypes.h>

@@ -1,10 +1,10 @@
 /* handover.c -- see handover.h. */
 #include "sim/server/handover.h"
 
-#include "sim/cluster/peers.h"
-#include "sim/cluster/serverlog.h"
+#include "sim/cluster/table/peers.h"
+#include "sim/cluster/log/serverlog.h"
 #include "sim/rdb/rdb_version.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 /* A real replica names its ID in the handshake; here its address stands for it. NODE_NONE: it is not in the table. */
 static NodeId node_at(const Server *server, AddrId listens)

@@ -1,8 +1,8 @@
 /* idempotence.c -- see idempotence.h. */
 #include "sim/server/idempotence.h"
 
-#include "sim/base/hash.h"
-#include "sim/base/xxh3.h"
+#include "sim/base/hash/hash.h"
+#include "sim/base/hash/xxh3.h"
 
 #define FILTER_BITS 3u /* for each assignment */
 

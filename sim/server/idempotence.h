@@ -1,4 +1,4 @@
-/* idempotence.h -- whether the second execution of a request has a further effect (sim/world/audit_unanswered.h).
+/* idempotence.h -- whether the second execution of a request has a further effect (sim/world/audit/audit_unanswered.h).
  *
  * A script or a transaction is judged by the commands in it that have changed data. */
 #ifndef SERVER_IDEMPOTENCE_H

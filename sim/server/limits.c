@@ -1,8 +1,8 @@
 /* limits.c -- how many clients a server takes, how long they may be idle, how much may wait for
  * them: maxclients, timeout, client-output-buffer-limit (protocol.md §10.6; redis-server 7.0:
  * networking.c). Replicas have their limit in repl_primary.c. */
-#include "sim/cluster/serverlog.h"
-#include "sim/server/server_inside.h"
+#include "sim/cluster/log/serverlog.h"
+#include "sim/server/server_internal.h"
 
 static const NodeConfig *config_of(const Server *server)
 {

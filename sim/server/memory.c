@@ -1,8 +1,8 @@
 /* memory.c -- maxmemory: what a server counts as used, and what it does when that is too much
  * (protocol.md §10.6; redis-server 7.0: evict.c, performEvictions). */
-#include "sim/server/cost.h"
-#include "sim/server/foreign.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/cost/cost.h"
+#include "sim/server/migration/foreign.h"
+#include "sim/server/server_internal.h"
 #include "sim/store/select.h"
 
 uint64_t memory_data(const Server *server)

@@ -1,7 +1,7 @@
 /* multi.c -- transactions: MULTI, EXEC, DISCARD, WATCH, UNWATCH (protocol.md §1.6; Redis: multi.c).
  */
 #include "sim/base/assert.h"
-#include "sim/server/scripting_inside.h"
+#include "sim/server/scripting/scripting_internal.h"
 
 /* A key that had expired when it was watched may be deleted: nothing has changed then. */
 static bool watch_is_dirty(const Request *request, const Watched *watched)

@@ -1,7 +1,7 @@
 /* pause.c -- which commands must wait, for which purpose, until when (pause.h). */
 #include "sim/server/pause.h"
 
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 #include <inttypes.h>
 

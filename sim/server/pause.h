@@ -6,7 +6,7 @@
 #ifndef SERVER_PAUSE_H
 #define SERVER_PAUSE_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <stdint.h>
 

@@ -1,7 +1,7 @@
 /* pending.c -- see pending.h. */
 #include "sim/server/pending.h"
 
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 void pending_init(Pending *pending, const CommandRow *row, const Slice *argv, uint32_t argc,
                   Mem *mem)

@@ -2,8 +2,8 @@
 #include "sim/server/receipts.h"
 
 #include "sim/base/bitpool.h"
-#include "sim/server/server_inside.h"
-#include "sim/server/slotkeys.h"
+#include "sim/server/server_internal.h"
+#include "sim/server/migration/slotkeys.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* receipts.h -- what a server reports about each request of a real client, for sim/world/audit.h.
+/* receipts.h -- what a server reports about each request of a real client, for sim/world/audit/audit.h.
  *
  * The bytes of a connection do not show which reply belongs to which request: there are pushes, subscriptions and
  * CLIENT REPLY. The server knows, and it knows what the request has changed. Nothing here changes the run. */
@@ -7,7 +7,7 @@
 
 #include "sim/commands/command.h"
 #include "sim/server/idempotence.h"
-#include "sim/store/provenance.h"
+#include "sim/store/provenance/provenance.h"
 
 typedef struct Server Server;
 typedef struct Client Client;

@@ -3,7 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
-#include "sim/cluster/openslots.h"
+#include "sim/cluster/table/openslots.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* unsimulated.c -- see unsimulated.h. */
 #include "sim/server/unsimulated.h"
 
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 void unsimulated_command(Request *request)
 {

@@ -2,7 +2,7 @@
 #ifndef SERVER_WAIT_H
 #define SERVER_WAIT_H
 
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 
 /* blocked.c: the client waits for `count` replicas at `offset`; a timeout of 0 means for ever. */
 void blocked_on_acks(Request *request, uint64_t offset, uint32_t count, uint64_t timeout_ms);

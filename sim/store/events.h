@@ -1,12 +1,12 @@
 /* events.h -- keyspace notifications: what has happened to which key (redis-server 7.0: notify.c).
  *
- * Whoever changes a key tells the keyspace; sim/server/notify.c takes the events out and publishes
+ * Whoever changes a key tells the keyspace; sim/server/pubsub/notify.c takes the events out and publishes
  * them. Nothing is kept of classes that notify-keyspace-events does not ask for. */
 #ifndef STORE_EVENTS_H
 #define STORE_EVENTS_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/store/value.h"
 
 /* The letters of the directive, in the order in which CONFIG GET tells them. */

@@ -7,7 +7,7 @@
 #define STORE_EXTENDED_H
 
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 /* mantissa * 2^exponent; the highest bit of the mantissa is set, unless it is 0. */
 typedef struct Extended {

@@ -2,11 +2,11 @@
 #include "sim/store/footprint.h"
 
 #include "sim/base/assert.h"
-#include "sim/store/dict.h"
-#include "sim/store/list.h"
-#include "sim/store/listpack.h"
-#include "sim/store/xstream.h"
-#include "sim/store/zset.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/list.h"
+#include "sim/store/types/listpack.h"
+#include "sim/store/types/xstream.h"
+#include "sim/store/types/zset.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include "sim/store/hash_order.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 
 #define REDIS_BUCKETS_MIN  4
 #define VALKEY_BUCKET_SIZE 7 /* entries in one cache line; Redis has a bucket for each entry */

@@ -9,7 +9,7 @@
 #ifndef STORE_HASH_ORDER_H
 #define STORE_HASH_ORDER_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/store/value.h"
 
 typedef struct HashOrder HashOrder;

@@ -1,4 +1,4 @@
-/* journal.h -- changes of watched keys, collected for the trace (sim/world/watch.h).
+/* journal.h -- changes of watched keys, collected for the trace (sim/world/observe/watch.h).
  *
  * The keyspace opens an entry when a watched key changes. The code that knows the cause commits the open
  * entries, which fixes their values. So a command yields one entry for each key, however often it

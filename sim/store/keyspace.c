@@ -7,13 +7,13 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/keyslot.h"
-#include "sim/store/dict.h"
+#include "sim/store/types/dict.h"
 #include "sim/store/footprint.h"
 #include "sim/store/journal.h"
-#include "sim/store/provenance.h"
-#include "sim/store/list.h"
+#include "sim/store/provenance/provenance.h"
+#include "sim/store/types/list.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -22,7 +22,7 @@
 #include "sim/base/rng.h"
 #include "sim/store/events.h"
 #include "sim/store/hash_order.h"
-#include "sim/store/tombstones.h"
+#include "sim/store/provenance/tombstones.h"
 #include "sim/store/value.h"
 #include "sim/store/work.h"
 #include "sim/trace/enums.h"
@@ -199,7 +199,7 @@ void keyspace_remove_library(Keyspace *keyspace, uint32_t index);
 void keyspace_clear_libraries(Keyspace *keyspace);
 uint64_t keyspace_libraries_version(const Keyspace *keyspace);
 
-/* Slots that the server migrates or imports travel with the keys, too (sim/server/setslot.c). */
+/* Slots that the server migrates or imports travel with the keys, too (sim/server/migration/setslot.c). */
 Slice keyspace_open_slots(const Keyspace *keyspace);
 void keyspace_set_open_slots(Keyspace *keyspace, Slice open_slots);
 

@@ -7,7 +7,7 @@
 #define STORE_NUMBER_H
 
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/config/rules.h"
 
 /* a + b with 64 bits of mantissa, to 17 places without trailing zeros. NULL, or the text of the

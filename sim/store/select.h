@@ -7,7 +7,7 @@
 #ifndef STORE_SELECT_H
 #define STORE_SELECT_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/store/keyspace.h"
 
 #define SELECT_NONE UINT32_MAX /* the stream has not selected a database yet */

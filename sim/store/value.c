@@ -2,10 +2,10 @@
 #include "sim/store/value.h"
 
 #include "sim/base/assert.h"
-#include "sim/store/dict.h"
-#include "sim/store/list.h"
-#include "sim/store/xstream.h"
-#include "sim/store/zset.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/list.h"
+#include "sim/store/types/xstream.h"
+#include "sim/store/types/zset.h"
 
 #include <string.h>
 

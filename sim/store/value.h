@@ -9,7 +9,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/config/rules.h"
 
 typedef enum ValueType {

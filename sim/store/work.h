@@ -1,5 +1,5 @@
 /* work.h -- the work that commands do while they run, counted: what a service time is made of
- * beside its fixed part (sim/server/cost.h).
+ * beside its fixed part (sim/server/cost/cost.h).
  *
  * Every keyspace has a Work. Commands and the keyspace itself add to it; who runs them takes it and
  * lets that much time pass. Counts are whole numbers: they depend on nothing but the data.

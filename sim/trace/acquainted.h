@@ -3,7 +3,7 @@
 #ifndef TRACE_ACQUAINTED_H
 #define TRACE_ACQUAINTED_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 /* Does one of the two know the other? */
 bool state_know(const TraceState *state, HostId a, HostId b);

@@ -6,7 +6,7 @@
 #ifndef TRACE_ADDRESS_H
 #define TRACE_ADDRESS_H
 
-#include "sim/base/ip.h"
+#include "sim/base/text/ip.h"
 
 #define IP_TEXT_FIRST                                                                              \
     0x00010000u /* a workload uses the numbers below for the names that it reads */

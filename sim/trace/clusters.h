@@ -3,7 +3,7 @@
 #define TRACE_CLUSTERS_H
 
 #include "sim/base/bitset.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define CLUSTER_NONE   0xFFFF
 #define NODE_SET_WORDS BITSET_WORDS(NODES_MAX)

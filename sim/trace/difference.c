@@ -1,6 +1,6 @@
 /* difference.c -- where two runs part: the first record that one of them lacks. */
-#include "sim/trace/codec.h"
-#include "sim/trace/told.h"
+#include "sim/trace/file/codec.h"
+#include "sim/trace/narration/told.h"
 
 #include "sim/base/mem.h"
 #include "sim/trace/record.h"

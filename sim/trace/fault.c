@@ -3,7 +3,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
-#include "sim/trace/steps.h"
+#include "sim/trace/narration/steps.h"
 
 /* The kind of fault that records of this type start or end. */
 static FaultKind kind_of(const TraceRecord *record)

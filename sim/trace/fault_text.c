@@ -1,5 +1,5 @@
 /* fault_text.c -- the label and the sentence of each fault; see fault.h. */
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/names.h"
 #include "sim/trace/record.h"

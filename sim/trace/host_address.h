@@ -2,8 +2,8 @@
 #ifndef TRACE_HOST_ADDRESS_H
 #define TRACE_HOST_ADDRESS_H
 
-#include "sim/base/text.h"
-#include "sim/trace/state.h"
+#include "sim/base/text/text.h"
+#include "sim/trace/state/state.h"
 
 /* The address on which it listens; it may announce another one. */
 const AddrState *host_address(const TraceState *state, HostId host);

@@ -2,7 +2,7 @@
 #ifndef TRACE_NAMES_H
 #define TRACE_NAMES_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 typedef enum NameStyle {
     NAMES_SENTENCE, /* "n2, n3 and n5", "n2-n6", "the 20 nodes of rome", "57 nodes (n1, n3, n7, ...)" */

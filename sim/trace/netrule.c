@@ -3,7 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/trace/record.h"
 
 #include <string.h>

@@ -6,7 +6,7 @@
 #include "sim/trace/nodeset.h"
 
 #include "sim/base/assert.h"
-#include "sim/trace/codec.h"
+#include "sim/trace/file/codec.h"
 
 #include <string.h>
 

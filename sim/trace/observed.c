@@ -1,8 +1,8 @@
 /* observed.c -- see observed.h. */
 #include "sim/trace/observed.h"
 
-#include "sim/base/text.h"
-#include "sim/trace/state.h"
+#include "sim/base/text/text.h"
+#include "sim/trace/state/state.h"
 
 RequestResult observed_admission(const HostState *host, Access access)
 {

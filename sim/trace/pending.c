@@ -1,7 +1,7 @@
 /* pending.c -- see pending.h. */
 #include "sim/trace/pending.h"
 
-#include "sim/trace/trace_inside.h"
+#include "sim/trace/trace_internal.h"
 
 enum { IS_READ = 1, IS_PART = 2 };
 

@@ -8,10 +8,10 @@
  *     {up?up:down}    is the first word when the field is not 0, no and none, else the second
  *     {primary|none}  is the value, or the word when it is 0, no or none
  * Names come from the state, which may be of any moment near the record. */
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"

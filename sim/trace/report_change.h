@@ -2,7 +2,7 @@
 #ifndef TRACE_REPORT_CHANGE_H
 #define TRACE_REPORT_CHANGE_H
 
-#include "sim/trace/reports.h"
+#include "sim/trace/state/reports.h"
 
 /* Every pair of the two sets. */
 typedef struct ReportChange {

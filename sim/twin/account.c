@@ -1,7 +1,7 @@
 /* account.c -- see account.h. */
 #include "sim/twin/account.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/twin/view.h"
 
 #include <inttypes.h>

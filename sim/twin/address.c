@@ -1,9 +1,9 @@
 /* address.c -- see address.h. */
 #include "sim/twin/address.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* assumptions.c -- see assumptions.h. */
 #include "sim/twin/assumptions.h"
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/twin/account.h"
 #include "sim/twin/view.h"
 

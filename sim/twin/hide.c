@@ -2,7 +2,7 @@
  * They follow from the order of the nodes alone, so nobody can work out the old ones. Nodes that
  * share an address or a zone still do; ports stay. */
 #include "sim/base/rng.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/twin/address.h"
 #include "sim/twin/view.h"
 #include "sim/twin/zones.h"

@@ -1,7 +1,7 @@
 /* layer.c -- see layer.h. */
 #include "sim/twin/layer.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/conffile.h"
 #include "sim/twin/zones.h"
 

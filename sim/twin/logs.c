@@ -1,8 +1,8 @@
 /* logs.c -- see logs.h. */
 #include "sim/twin/logs.h"
 
-#include "sim/base/hash.h"
-#include "sim/base/scan.h"
+#include "sim/base/hash/hash.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 

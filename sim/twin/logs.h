@@ -5,7 +5,7 @@
 #ifndef TWIN_LOGS_H
 #define TWIN_LOGS_H
 
-#include "sim/twin/log_line.h"
+#include "sim/twin/read/log_line.h"
 #include "sim/twin/problems.h"
 
 /* A line that ends the problems of one kind. */

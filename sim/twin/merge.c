@@ -1,7 +1,7 @@
 /* merge.c -- see merge.h. */
 #include "sim/twin/merge.h"
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/twin/address.h"
 
 #include <string.h>

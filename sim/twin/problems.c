@@ -1,8 +1,8 @@
 /* problems.c -- see problems.h. */
 #include "sim/twin/problems.h"
 
-#include "sim/base/scan.h"
-#include "sim/twin/lines.h"
+#include "sim/base/text/scan.h"
+#include "sim/twin/read/lines.h"
 
 #include <stdio.h>
 #include <string.h>

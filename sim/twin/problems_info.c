@@ -1,5 +1,5 @@
 /* problems_info.c -- the problems that the fields of INFO and CLUSTER INFO show (problems.h). */
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/twin/problems.h"
 #include "sim/twin/view.h"
 

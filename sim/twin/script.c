@@ -4,9 +4,9 @@
  * names n1, n2, ...; what is odd stands above it in words. */
 #include "sim/twin/twin.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/config/config.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -9,7 +9,7 @@
 
 #include "sim/twin/address.h"
 #include "sim/twin/layer.h"
-#include "sim/twin/lines.h"
+#include "sim/twin/read/lines.h"
 #include "sim/twin/view.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* settings_read.c -- sorts the directives of the input by name (settings.h). */
-#include "sim/base/redact.h"
-#include "sim/base/resp.h"
-#include "sim/base/scan.h"
+#include "sim/base/text/redact.h"
+#include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/settings.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/view.h"

@@ -1,7 +1,7 @@
 /* twin.c -- what several texts say together, in order (twin.h). */
 #include "sim/twin/twin.h"
 
-#include "sim/cluster/nodestext.h"
+#include "sim/cluster/admin/nodestext.h"
 #include "sim/twin/address.h"
 #include "sim/twin/assumptions.h"
 #include "sim/twin/logs.h"

@@ -35,9 +35,9 @@
 #include "sim/base/bitset.h"
 #include "sim/base/error.h"
 #include "sim/base/ids.h"
-#include "sim/base/ip.h"
+#include "sim/base/text/ip.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/config/config.h"
 #include "sim/config/settings.h"
 

@@ -1,7 +1,7 @@
 /* versions.c -- see versions.h. */
 #include "sim/twin/versions.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/settings.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/view.h"

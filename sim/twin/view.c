@@ -1,9 +1,9 @@
 /* view.c -- see view.h. */
 #include "sim/twin/view.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/twin/address.h"
-#include "sim/twin/lines.h"
+#include "sim/twin/read/lines.h"
 
 #include <stdio.h>
 #include <string.h>

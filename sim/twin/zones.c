@@ -1,11 +1,11 @@
 /* zones.c -- see zones.h. */
 #include "sim/twin/zones.h"
 
-#include "sim/base/scan.h"
-#include "sim/cluster/nodestext.h"
+#include "sim/base/text/scan.h"
+#include "sim/cluster/admin/nodestext.h"
 #include "sim/twin/account.h"
 #include "sim/twin/address.h"
-#include "sim/twin/lines.h"
+#include "sim/twin/read/lines.h"
 #include "sim/twin/view.h"
 
 #include <string.h>

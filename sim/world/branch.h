@@ -2,7 +2,7 @@
 #ifndef WORLD_BRANCH_H
 #define WORLD_BRANCH_H
 
-#include "sim/store/tombstones.h"
+#include "sim/store/provenance/tombstones.h"
 #include "sim/world/sim.h"
 
 /* Until an earlier image is loaded, the trace gets no keyframes, which could displace older ones, and a

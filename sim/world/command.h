@@ -10,7 +10,7 @@
 #include "sim/client/workload.h"
 #include "sim/config/config.h"
 #include "sim/net/net.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 #include "sim/world/machine.h"
 

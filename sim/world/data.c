@@ -1,13 +1,13 @@
 /* data.c -- the data side's part of a turn: what the node wishes of it, and what it wishes of the
  * network. */
 #include "sim/config/rule.h"
-#include "sim/server/persist.h"
-#include "sim/server/slotkeys.h"
-#include "sim/server/slottask.h"
+#include "sim/server/persistence/persist.h"
+#include "sim/server/migration/slotkeys.h"
+#include "sim/server/migration/slottask.h"
 #include "sim/trace/record.h"
-#include "sim/server/slotmove.h"
+#include "sim/server/migration/slotmove.h"
 #include "sim/world/routes.h"
-#include "sim/world/watch.h"
+#include "sim/world/observe/watch.h"
 #include "sim/world/world.h"
 
 static void carry_out(Sim *sim, HostId number, const ReplWish *wish, SimTime depart)

@@ -5,9 +5,9 @@
  * the primary's process, is limited, and is lost when the process closes the connection or dies.
  * Simplified: the network has it all from the start, so that a closed connection over a slow path
  * ends only when that path has taken the lost part as well. */
-#include "sim/server/usage.h"
+#include "sim/server/admin/usage.h"
 #include "sim/trace/record.h"
-#include "sim/world/process_inside.h"
+#include "sim/world/process_internal.h"
 
 #include <stdio.h>
 

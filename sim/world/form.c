@@ -8,9 +8,9 @@
  * The plan is a text (form_plan.h). One that describes a real cluster also says which nodes are dead,
  * what the others believe of them, which slots are half-moved, and how many keys there are. Dead nodes
  * start, learn what all know, and die in the same instant: so their disk has a nodes.conf. */
-#include "sim/base/format.h"
+#include "sim/base/text/format.h"
 #include "sim/base/keyslot.h"
-#include "sim/server/persist.h"
+#include "sim/server/persistence/persist.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"

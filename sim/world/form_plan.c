@@ -1,8 +1,8 @@
 /* form_plan.c -- see form_plan.h. */
 #include "sim/world/form_plan.h"
 
-#include "sim/base/scan.h"
-#include "sim/base/text.h"
+#include "sim/base/text/scan.h"
+#include "sim/base/text/text.h"
 
 #include <string.h>
 

@@ -22,7 +22,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/slice.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define FORM_KEYS_MAX 4000000 /* of one node */
 

@@ -3,7 +3,7 @@
  *
  * Each part draws from its own stream (docs/internals/determinism.md). So a future that only differs by a fault draws
  * the same numbers as the first one wherever nothing else has changed. */
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/trace/record.h"

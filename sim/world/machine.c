@@ -3,7 +3,7 @@
  * the network. */
 #include "sim/world/machine.h"
 
-#include "sim/server/persist.h"
+#include "sim/server/persistence/persist.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 

@@ -2,7 +2,7 @@
 #ifndef WORLD_PUBLISHED_H
 #define WORLD_PUBLISHED_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 typedef struct Published {
     HostId host;

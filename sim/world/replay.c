@@ -2,8 +2,8 @@
 #include "sim/world/world.h"
 
 #include "sim/trace/record.h"
-#include "sim/world/gate.h"
-#include "sim/world/refusals.h"
+#include "sim/world/external/gate.h"
+#include "sim/world/fast/refusals.h"
 
 #include <string.h>
 

@@ -2,9 +2,9 @@
  * commands.def. */
 #include "sim/world/slices.h"
 #include "sim/world/carry.h"
-#include "sim/world/light.h"
-#include "sim/world/refusals.h"
-#include "sim/world/watch.h"
+#include "sim/world/workload/light.h"
+#include "sim/world/fast/refusals.h"
+#include "sim/world/observe/watch.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
  * as it stands just before the beat's last frame. */
 #include "tests/beats/checks.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 #include "viz/app/keys.h"
 #include "viz/os/child.h"

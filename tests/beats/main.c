@@ -17,7 +17,7 @@
  * Exit status: 0 if all checks pass, 1 if one fails, 2 for a wrong call. */
 #include "tests/beats/checks.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 #include "viz/figures/motion/panels.h"
 #include "viz/draw/transform.h"

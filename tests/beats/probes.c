@@ -1,7 +1,7 @@
 /* probes.c -- real writes on a branch get what the slot bars show; see checks.h. */
 #include "tests/beats/checks.h"
 
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 #include "sim/world/branch.h"
 #include "tests/cluster/facts/probe.h"
 

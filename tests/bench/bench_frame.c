@@ -21,7 +21,7 @@
  * But for the jumps the frames are 16 ms apart, in virtual time as for who watches. The time is the
  * processor's, so that other programs on the machine matter little. */
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "tests/bench/measure.h"
 #include "tests/support/fixture.h"
 #include "viz/app/app.h"

@@ -6,11 +6,11 @@
  * true results, so `grade` fails if it arrives at other points. */
 #include "lua/host/judge.h"
 #include "lua/run/runner.h"
-#include "lua/work/hand_in.h"
-#include "lua/work/score.h"
+#include "lua/classroom/work/hand_in.h"
+#include "lua/classroom/work/score.h"
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
-#include "sim/trace/turn.h"
+#include "sim/base/hash/hash.h"
+#include "sim/trace/narration/turn.h"
 #include "tests/bench/measure.h"
 
 #include <sys/resource.h>

@@ -1,5 +1,5 @@
 /* test_audit.c -- what the report says about a real client (docs/reference/serve-report.md). */
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 #include "tests/support/real_client.h"
 
 #include <CUnit/CUnit.h>

@@ -3,9 +3,9 @@
  *
  * Each write adds a unique element to a list, set, hash, sorted set, string or stream. AUDIT_SEEDS=N tries more. */
 #include "sim/base/keyslot.h"
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/base/rng.h"
-#include "sim/world/audit_unanswered.h"
+#include "sim/world/audit/audit_unanswered.h"
 #include "tests/support/depth.h"
 #include "tests/support/real_client.h"
 

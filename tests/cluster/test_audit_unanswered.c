@@ -1,6 +1,6 @@
 /* test_audit_unanswered.c -- writes without a reply or a confirmation, and their retries (audit_unanswered.h). */
-#include "sim/base/sha1.h"
-#include "sim/world/audit_unanswered.h"
+#include "sim/base/hash/sha1.h"
+#include "sim/world/audit/audit_unanswered.h"
 #include "tests/support/real_client.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,5 @@
-/* test_batch.c -- in a large cluster, one turn takes the packets that wait, and saves once (sim/world/batch.h). */
-#include "sim/cluster/large.h"
+/* test_batch.c -- in a large cluster, one turn takes the packets that wait, and saves once (sim/world/fast/batch.h). */
+#include "sim/cluster/fast/large.h"
 #include "sim/trace/record.h"
 #include "sim/world/world.h"
 #include "tests/support/fixture.h"

@@ -1,7 +1,7 @@
 /* test_clients.c -- what the trace tells of clients that follow the cluster: where they are sent on,
  * and where they believe the slots to be (protocol.md §12.1). */
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "tests/support/fixture.h"
 #include "tests/support/lone_node.h"
 

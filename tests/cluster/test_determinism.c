@@ -1,6 +1,6 @@
 /* test_determinism.c -- the permanent tests of determinism: same seed, replay, seek, fold,
  * snapshot. */
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
 #include "tests/support/fixture.h"

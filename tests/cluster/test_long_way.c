@@ -1,6 +1,6 @@
 /* test_long_way.c -- short cuts change nothing: whole runs with and without them give the same
  * trace. What the long way leaves out, NodeEnv.long_way and Sim.long_way say. */
-#include "sim/cluster/large.h"
+#include "sim/cluster/fast/large.h"
 #include "sim/world/world.h"
 #include "tests/support/depth.h"
 #include "tests/support/fixture.h"

@@ -1,5 +1,5 @@
 /* test_reset.c -- CLUSTER RESET in a cluster (protocol.md §4.7). */
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "tests/support/dialog.h"
 #include "tests/support/watch.h"
 

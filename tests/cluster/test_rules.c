@@ -1,7 +1,7 @@
 /* test_rules.c -- no row of rules.def is dead: with each one switched over, some cluster lives
  * another life (rules.def, protocol.md as cited there). What exactly changes is tested where the
  * rule is. */
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/config/rule.h"
 #include "tests/support/fixture.h"
 

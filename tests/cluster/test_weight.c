@@ -6,7 +6,7 @@
 #include "tests/support/script_run.h"
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/trace/record.h"
 
 #include <CUnit/CUnit.h>

@@ -4,8 +4,8 @@
  *     e2e-helper break TRACE FOLDER  writes broken copies of a good trace, one kind of damage each
  *     e2e-helper unread COMMAND...      runs a command whose standard output nobody reads */
 #include "sim/base/bytes.h"
-#include "sim/base/hash.h"
-#include "sim/base/text.h"
+#include "sim/base/hash/hash.h"
+#include "sim/base/text/text.h"
 
 #include <cjson/cJSON.h>
 

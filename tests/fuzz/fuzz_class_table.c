@@ -4,8 +4,8 @@
  * written for them is recognized as Slotscope's own. */
 #include "tests/fuzz/targets.h"
 
-#include "lua/grading/answers.h"
-#include "lua/grading/gradebook.h"
+#include "lua/classroom/grading/answers.h"
+#include "lua/classroom/grading/gradebook.h"
 #include "lua/syntax/source_text.h"
 #include "sim/base/assert.h"
 

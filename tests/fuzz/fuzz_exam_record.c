@@ -2,8 +2,8 @@
  * simulated. A line that is accepted names a node and a cause that exist; one that is refused has a sentence. */
 #include "tests/fuzz/targets.h"
 
-#include "lua/exam/record.h"
-#include "lua/grading/students.h"
+#include "lua/classroom/exam/record.h"
+#include "lua/classroom/grading/students.h"
 #include "lua/syntax/source_text.h"
 #include "sim/base/assert.h"
 

@@ -2,9 +2,9 @@
  * lines of the input also become the entries of a record, which must survive writing and reading. */
 #include "tests/fuzz/targets.h"
 
-#include "lua/work/actions.h"
-#include "lua/work/hand_in.h"
-#include "lua/work/score.h"
+#include "lua/classroom/work/actions.h"
+#include "lua/classroom/work/hand_in.h"
+#include "lua/classroom/work/score.h"
 #include "sim/base/assert.h"
 
 #define INPUT_MAX 65536

@@ -6,8 +6,8 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/base/assert.h"
-#include "sim/cluster/nodesfile.h"
-#include "sim/cluster/nodestext.h"
+#include "sim/cluster/nodesconf/nodesfile.h"
+#include "sim/cluster/admin/nodestext.h"
 #include "sim/cluster/shard.h"
 
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/analysis/branch/odds_file.h"
-#include "sim/analysis/sweep/drill.h"
+#include "sim/analysis/drill/drill.h"
 #include "sim/base/assert.h"
 
 #include <string.h>

@@ -6,7 +6,7 @@
 #include "lua/host/script.h"
 #include "lua/stdlib/regex.h"
 #include "sim/base/assert.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 
 #include <stdio.h>
 

@@ -7,9 +7,9 @@
 #include "tests/fuzz/targets.h"
 
 #include "sim/base/assert.h"
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "tests/fuzz/trace_reseal.h"
 
 #include <string.h>

@@ -4,7 +4,7 @@
 #define FUZZ_TRACE_RESEAL_H
 
 #include "sim/base/bytes.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include "tests/support/files.h"
 #include "tests/support/script_run.h"
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "tests/support/depth.h"
 
 #include <CUnit/CUnit.h>

@@ -9,8 +9,8 @@
 
 #include "lua/host/try.h"
 #include "sim/base/rng.h"
-#include "sim/trace/picture.h"
-#include "sim/trace/turn.h"
+#include "sim/trace/narration/picture.h"
+#include "sim/trace/narration/turn.h"
 #include "tests/support/depth.h"
 #include "tests/support/files.h"
 

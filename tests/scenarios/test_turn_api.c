@@ -1,7 +1,7 @@
 /* test_turn_api.c -- knob, challenge and the cards of an exercise: their settings, branches and errors. */
 #include "tests/support/script_run.h"
 
-#include "sim/trace/turn.h"
+#include "sim/trace/narration/turn.h"
 
 #include <CUnit/CUnit.h>
 

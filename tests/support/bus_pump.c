@@ -1,13 +1,13 @@
 /* bus_pump.c -- see bus_pump.h. */
 #include "tests/support/bus_pump.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/failure.h"
 #include "sim/cluster/gossip.h"
 #include "sim/cluster/handshake.h"
 #include "sim/cluster/link.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/cluster/shard.h"
 #include "sim/cluster/slots.h"
 #include "sim/trace/record.h"

@@ -1,7 +1,7 @@
 /* listener.c -- see listener.h. */
 #include "tests/support/listener.h"
 
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 
 #include <string.h>
 

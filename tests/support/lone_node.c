@@ -1,7 +1,7 @@
 /* lone_node.c -- see lone_node.h. */
 #include "tests/support/lone_node.h"
 
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/cluster/slots.h"
 #include "sim/trace/record.h"
 

@@ -7,7 +7,7 @@
 #ifndef SUPPORT_LONE_NODE_H
 #define SUPPORT_LONE_NODE_H
 
-#include "sim/cluster/admin.h"
+#include "sim/cluster/admin/admin.h"
 #include "sim/cluster/node.h"
 #include "sim/trace/record.h"
 

@@ -1,5 +1,5 @@
 /* model_dump.c -- a Model, and lanes, as lines of text. */
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <inttypes.h>
 

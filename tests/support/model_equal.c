@@ -1,6 +1,6 @@
 /* model_equal.c -- are two Models the same, field by field; and a Model as text. */
 #include "sim/base/bitset.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 
 FixtureConfig real_config(uint64_t seed, uint32_t replicas)
 {

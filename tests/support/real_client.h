@@ -1,4 +1,4 @@
-/* real_client.h -- a real client without sockets: it uses the commands of the gate (sim/world/gate.h). */
+/* real_client.h -- a real client without sockets: it uses the commands of the gate (sim/world/external/gate.h). */
 #ifndef SUPPORT_REAL_CLIENT_H
 #define SUPPORT_REAL_CLIENT_H
 

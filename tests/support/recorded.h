@@ -12,7 +12,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef struct Recorded {
     Text notes;  /* the lines before it */

@@ -4,7 +4,7 @@
 
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 
 /* Makes one record after another that can follow what was made so far. */

@@ -5,8 +5,8 @@
 #ifndef TESTS_FACTS_H
 #define TESTS_FACTS_H
 
-#include "sim/trace/state.h"
-#include "sim/trace/steps.h"
+#include "sim/trace/state/state.h"
+#include "sim/trace/narration/steps.h"
 
 #define FACT_NAME_SIZE 80
 

@@ -3,7 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 #include "viz/screens/run/screen.h"
 
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #define VIZ_STORY_H
 
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 #include "viz/scene/scene.h"
 

@@ -1,7 +1,7 @@
 /* terminal_fixture.c -- see terminal_fixture.h. */
 #include "tests/viz/terminal_fixture.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,7 +1,7 @@
 /* test_learner.c -- work is recorded, survives a restart, and is handed in. */
 #include "tests/viz/live_bench.h"
 
-#include "lua/work/hand_in.h"
+#include "lua/classroom/work/hand_in.h"
 #include "viz/app/learner.h"
 #include "viz/app/live_run.h"
 #include "viz/app/terminal.h"

@@ -4,7 +4,7 @@
 #include "sim/cluster/node.h"
 #include "tests/support/fixture.h"
 #include "tests/viz/story.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,7 +2,7 @@
 #include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 #include "viz/panels/card/card.h"
 #include "viz/scene/procedure.h"
 #include "viz/scene/shard.h"

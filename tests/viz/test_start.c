@@ -1,6 +1,6 @@
 /* test_start.c -- the start screen, the ways between it and a run, and the saved progress. */
 #include "viz/app/navigation.h"
-#include "lua/work/hand_in.h"
+#include "lua/classroom/work/hand_in.h"
 #include "viz/app/progress_file.h"
 #include "viz/os/files.h"
 #include "viz/ui/rect.h"

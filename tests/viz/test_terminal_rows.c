@@ -1,5 +1,5 @@
 /* test_terminal_rows.c -- the rows of viz/terminal: folds, copying, size, time and history. */
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "tests/viz/terminal_fixture.h"
 
 #include <CUnit/CUnit.h>

@@ -4,7 +4,7 @@
 #include "lua/host/script_slice.h"
 #include "sim/world/slices.h"
 #include "sim/analysis/metrics/requests.h"
-#include "sim/trace/peer_runs.h"
+#include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
 #include "viz/app/keys.h"
 #include "viz/figures/cluster/reshard.h"

@@ -2,7 +2,7 @@
 #include "viz/app/action_commands.h"
 
 #include "sim/trace/host_address.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "viz/app/actions.h"
 #include "viz/app/app.h"
 

@@ -2,7 +2,7 @@
  * run at that step. */
 #include "viz/app/app.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "viz/app/overview.h"

@@ -2,7 +2,7 @@
  * recorded one. */
 #include "viz/app/app.h"
 
-#include "lua/exam/record.h"
+#include "lua/classroom/exam/record.h"
 #include "lua/syntax/source_text.h"
 #include "viz/app/exam.h"
 #include "viz/app/play.h"

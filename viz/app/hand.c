@@ -5,8 +5,8 @@
  * does the same without it. */
 #include "viz/app/app.h"
 
-#include "lua/work/actions.h"
-#include "sim/base/quote.h"
+#include "lua/classroom/work/actions.h"
+#include "sim/base/text/quote.h"
 #include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"

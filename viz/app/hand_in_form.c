@@ -1,7 +1,7 @@
 /* hand_in_form.c -- see hand_in_form.h. */
 #include "viz/app/hand_in_form.h"
 
-#include "lua/work/hand_in.h"
+#include "lua/classroom/work/hand_in.h"
 #include "viz/app/keys.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* lab_input.c -- the buttons and keys of a lab; see lab.h. */
 #include "viz/app/lab.h"
 
-#include "lua/work/actions.h"
+#include "lua/classroom/work/actions.h"
 #include "viz/app/actions.h"
 #include "viz/app/learner.h"
 #include "viz/app/terminal.h"

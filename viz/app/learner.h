@@ -14,7 +14,7 @@
 #define LEARNER_OLD_MARK "~old-" /* in the key of work that has been set aside */
 #define LEARNER_NAME_KEY "~name" /* the student's name, as plain text */
 
-typedef struct WorkEntry WorkEntry; /* lua/work/work.h */
+typedef struct WorkEntry WorkEntry; /* lua/classroom/work/work.h */
 typedef struct WorkRecord WorkRecord;
 
 typedef struct LearnerStore {

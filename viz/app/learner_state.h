@@ -2,8 +2,8 @@
 #ifndef APP_LEARNER_STATE_H
 #define APP_LEARNER_STATE_H
 
-#include "lua/work/actions.h"
-#include "lua/work/score.h"
+#include "lua/classroom/work/actions.h"
+#include "lua/classroom/work/score.h"
 #include "viz/app/learner.h"
 
 struct Learner {

@@ -5,9 +5,9 @@
 
 #include "lua/host/lab.h"
 #include "lua/host/try.h"
-#include "lua/work/hand_in.h"
-#include "lua/work/verify.h"
-#include "sim/base/hash.h"
+#include "lua/classroom/work/hand_in.h"
+#include "lua/classroom/work/verify.h"
+#include "sim/base/hash/hash.h"
 
 #include <inttypes.h>
 #include <string.h>

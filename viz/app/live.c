@@ -1,7 +1,7 @@
 /* live.c -- see live.h. */
 #include "viz/app/app.h"
 
-#include "lua/work/work.h"
+#include "lua/classroom/work/work.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"

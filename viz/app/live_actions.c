@@ -4,7 +4,7 @@
  * dashboard. */
 #include "viz/app/app.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/address.h"
 #include "viz/app/action_commands.h"
 #include "viz/app/actions.h"

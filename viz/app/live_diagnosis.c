@@ -1,7 +1,7 @@
 /* live_diagnosis.c -- when the live screen reads the diagnosis and tests repairs; see live.h. */
 #include "viz/app/app.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 
 #define DIAGNOSIS_MS 200u
 #define STABLE_MS    400u /* a diagnosis that passes sooner is not worth testing repairs */

@@ -1,7 +1,7 @@
 /* live_news.c -- see live_news.h. */
 #include "viz/app/live_news.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/app/app.h"
 

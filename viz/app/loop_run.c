@@ -2,7 +2,7 @@
 #include "viz/app/loop.h"
 
 #include "sim/trace/record.h"
-#include "sim/world/recorded_credentials.h"
+#include "sim/world/query/recorded_credentials.h"
 #include "viz/app/keys.h"
 #include "viz/app/terminal.h"
 #include "viz/app/navigation.h"

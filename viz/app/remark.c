@@ -1,7 +1,7 @@
 /* remark.c -- a remark that somebody types while a run goes on: it stands in the trace, and the card shows it. */
 #include "viz/app/app.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "viz/app/actions.h"
 #include "viz/app/keys.h"
 

@@ -4,7 +4,7 @@
  * frames. A GIF has a pass between these, for samples of its colours. */
 #include "viz/app/render.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "viz/app/render_shots.h"
 #include "viz/app/render_subtitles.h"
 #include "viz/os/ffmpeg.h"

@@ -1,7 +1,7 @@
 /* render_shots.c -- see render_shots.h. */
 #include "viz/app/render_shots.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/app/lab.h"
 #include "viz/app/warnings.h"

@@ -1,7 +1,7 @@
 /* start_work.c -- the page of the start screen that hands in all stored work; see start.h. */
 #include "viz/app/start.h"
 
-#include "lua/work/work.h"
+#include "lua/classroom/work/work.h"
 #include "viz/app/hand_in_form.h"
 #include "viz/app/work_folder.h"
 

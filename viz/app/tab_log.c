@@ -4,7 +4,7 @@
  * of events in each frame. A run with real clients cannot be replayed; it keeps logs itself. */
 #include "viz/app/app.h"
 
-#include "sim/world/logs.h"
+#include "sim/world/observe/logs.h"
 
 #define FRAME_EVENTS 20000u
 

@@ -2,7 +2,7 @@
 #include "viz/app/app.h"
 
 #include "lua/host/judge.h"
-#include "lua/work/work.h"
+#include "lua/classroom/work/work.h"
 #include "sim/trace/record.h"
 #include "viz/app/learner.h"
 #include "viz/scene/markup.h"

@@ -1,7 +1,7 @@
 /* walkthrough_run.c -- simulates, reads and changes the run in slices; see walkthrough.h. */
 #include "viz/app/app.h"
 
-#include "sim/trace/peer_runs.h"
+#include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/terminal.h"

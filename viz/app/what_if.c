@@ -1,6 +1,6 @@
 /* what_if.c -- F: what shall be different from here on? A fault, a fault that comes later, another rule, other luck,
  * or a line of Lua. The answer makes another future (branch.c). */
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/config/rules.h"
 #include "viz/app/app.h"
 

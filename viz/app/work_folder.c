@@ -1,7 +1,7 @@
 /* work_folder.c -- see work_folder.h. */
 #include "viz/app/work_folder.h"
 
-#include "lua/work/hand_in.h"
+#include "lua/classroom/work/hand_in.h"
 #include "viz/app/progress_file.h"
 #include "viz/os/files.h"
 

@@ -5,7 +5,7 @@
 #include "lua/run/replay.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/origin.h"
-#include "viz/cli/twin_input.h"
+#include "viz/cli/twin/twin_input.h"
 #include "viz/os/unused_options.h"
 #include "viz/os/wrong_file.h"
 #include "viz/text/explanation.h"

@@ -1,6 +1,6 @@
 /* list.c -- `slotscope list`: the scenarios by folder and chapter, each with the name to type and its title. */
-#include "sim/base/quote.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/text/utf8.h"
 #include "viz/cli/cli.h"
 #include "viz/course/course.h"
 #include "viz/os/scenarios.h"

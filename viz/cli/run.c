@@ -15,7 +15,7 @@
 #include "viz/text/story.h"
 #include "viz/text/summary.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
 #include "viz/os/report.h"
 

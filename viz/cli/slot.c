@@ -1,6 +1,6 @@
 /* slot.c -- `slotscope slot KEY...`: which slot a key has, and which part of it is hashed. */
 #include "sim/base/keyslot.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "viz/cli/cli.h"
 #include "viz/os/files.h"
 

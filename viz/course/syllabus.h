@@ -11,7 +11,7 @@
 #define COURSE_SYLLABUS_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/course/course.h"
 
 #define SYLLABUS_ENTRIES_MAX 200u

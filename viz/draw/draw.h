@@ -9,7 +9,7 @@
 #define DRAW_DRAW_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -2,7 +2,7 @@
 #include "viz/draw/letters.h"
 
 #include "sim/base/array.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #include <utf8proc.h>
 

@@ -1,5 +1,5 @@
 /* atomic.c -- slots that go to another node all at once (protocol.md §13.4, §13.6): how far both sides are. */
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include "sim/trace/record.h"
 

@@ -1,6 +1,6 @@
 /* clusters.c -- the cluster of each host (sim/trace/clusters.h), and the one that is shown. Nodes that never
  * met cannot be at odds about a slot, so the slots shown are those of one cluster. */
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 /* The cluster of the host that is looked at, if it has slots; else the first one that has. */
 static uint16_t cluster_to_show(const Model *model)

@@ -1,8 +1,8 @@
 /* contest.c -- who holds each slot, who would accept a write for it, and where two would. */
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
-#include "viz/model/inside.h"
+#include "sim/base/hash/hash.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
  * overdue answer. Simplified: an answer is due T after the ping; data from the peer on another link
  * since then, which postpones PFAIL, is not in the trace. */
 #include "sim/base/assert.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* election.c -- the election under way: who asks, who has voted (protocol.md §6.3, §6.6). */
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #define AUTH_TIMEOUT_MIN_MS 2000
 

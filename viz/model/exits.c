@@ -1,7 +1,7 @@
 /* exits.c -- see exits.h. */
 #include "viz/model/exits.h"
 
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 bool model_exited_as_replica(const Model *model, HostId host)
 {

@@ -4,8 +4,8 @@
  * The hash of a slot table is the sum of a hash of each (owner, slots, epoch), so that the order of
  * the rows plays no part. Equal sets of slots have equal ids. */
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
-#include "viz/model/inside.h"
+#include "sim/base/hash/hash.h"
+#include "viz/model/internal.h"
 
 #include <stdlib.h>
 

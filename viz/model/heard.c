@@ -1,6 +1,6 @@
 /* heard.c -- who has not heard of how many of the slots that have moved: each node by its own table,
  * each client by its map. */
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* history.c -- reads the records once and keeps journals of what the questions are about. */
 #include "sim/analysis/facts/outline.h"
 #include "sim/base/assert.h"
-#include "sim/trace/peer_runs.h"
+#include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* interesting.c -- the records worth a stop: history.c marks them as it reads. */
 #include "sim/base/assert.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #define READ_AT_ONCE 4096
 

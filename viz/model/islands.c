@@ -1,8 +1,8 @@
 /* islands.c -- the sides of a partition (sim/analysis/facts/sides.h), with their names and observers. */
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
-#include "viz/model/inside.h"
+#include "sim/base/hash/hash.h"
+#include "viz/model/internal.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,7 +2,7 @@
  *
  * Bars that overlap in time go to further rows; the last row shortens what a new bar covers. */
 #include "sim/base/bitset.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/model/lanes.h"
 

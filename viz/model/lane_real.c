@@ -3,7 +3,7 @@
  * The trace tells of a program and a node (TRACE_REAL_CLIENTS). The lane shows the worst of them. */
 #include "viz/model/lanes.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 
 /* Keeps how the program fares at the node, and returns the worst of all. */

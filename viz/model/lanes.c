@@ -6,7 +6,7 @@
 #include "viz/model/lanes.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -2,8 +2,8 @@
 #ifndef MODEL_LANES_H
 #define MODEL_LANES_H
 
-#include "sim/base/utf8.h"
-#include "viz/model/inside.h"
+#include "sim/base/text/utf8.h"
+#include "viz/model/internal.h"
 
 /* One build of the lanes: what is read, and where the lanes go. */
 typedef struct LaneWork {

@@ -2,7 +2,7 @@
  * two slots of one operation. */
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #define OPENED_BACK 64u /* slots that are open at once and still found */
 

@@ -2,9 +2,9 @@
 #include "viz/model/model.h"
 
 #include "sim/base/assert.h"
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

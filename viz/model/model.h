@@ -15,8 +15,8 @@
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/clusters.h"
-#include "sim/trace/state.h"
-#include "sim/trace/steps.h"
+#include "sim/trace/state/state.h"
+#include "sim/trace/narration/steps.h"
 #include "sim/trace/trace.h"
 
 #define SHARD_NONE   0xFFFF
@@ -158,7 +158,7 @@ typedef struct OperationModel {
  * done before it by one of its name that was broken off belongs to it, too. */
 typedef struct ProcedureStep {
     StepKind kind;
-    HostId host, other; /* as in sim/trace/steps.h */
+    HostId host, other; /* as in sim/trace/narration/steps.h */
     uint32_t slots;
     uint16_t shard;       /* whose nodes it is about; SHARD_NONE: not known yet */
     SimTime begun, ended; /* SIM_TIME_NEVER: not yet */
@@ -202,7 +202,7 @@ typedef struct MigrationModel {    /* the last one */
     SimTime ended;         /* no slot is open any more; SIM_TIME_NEVER: it goes on */
 } MigrationModel;
 
-typedef struct ModelCache ModelCache; /* viz/model/inside.h */
+typedef struct ModelCache ModelCache; /* viz/model/internal.h */
 
 typedef struct Model {
     const Trace *trace;

@@ -1,7 +1,7 @@
 /* open.c -- slots under migration (protocol.md §9.2): what each process marks for itself, put
  * together. Only the two that a move concerns know of it, and they need not agree: the union is the
  * truth, and who says what stands beside it. */
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 static bool is_before(const OpenSlotModel *a, const OpenSlotModel *b)
 {

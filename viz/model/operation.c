@@ -1,7 +1,7 @@
 /* operation.c -- redis-cli --cluster at work: what it will move, what has gone, how long it will
  * take (docs/reference/trace.md, OPERATION_*; protocol.md §9.9). */
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* procedure.c -- an operation that has told its steps (docs/reference/trace.md, OPERATION_STEPS): where it is,
  * and how long it will take by the steps that are done. */
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* service.c -- who took writes for a slot, from the beginning of a run to its end: owners that come and go, and the
  * time in which there was none. */
 #include "sim/base/bitset.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 /* Who takes writes now; with two of them the first one stands for both. */
 typedef struct Takers {

@@ -1,6 +1,6 @@
 /* shards.c -- letters for sets of slots (history_claims.c says when they are given). */
 #include "sim/base/assert.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 /* The shard that each node carries at the model's moment. */
 static uint16_t *carried(const Model *model)

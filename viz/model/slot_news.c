@@ -5,7 +5,7 @@
  * opened last are watched, and of those who hear of the new owner only the first few and the last one are
  * noted. */
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <stdlib.h>
 #include <string.h>

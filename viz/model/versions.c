@@ -1,7 +1,7 @@
 /* versions.c -- which version each node runs: that of the run, or its own, as after an upgrade. */
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
-#include "viz/model/inside.h"
+#include "viz/model/internal.h"
 
 #include <string.h>
 

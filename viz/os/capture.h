@@ -3,7 +3,7 @@
 #define OS_CAPTURE_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* of each output of a program */
 

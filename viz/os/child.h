@@ -3,7 +3,7 @@
 #ifndef OS_CHILD_H
 #define OS_CHILD_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef enum ChildEnd { CHILD_DONE, CHILD_CRASHED, CHILD_NOT_STARTED } ChildEnd;
 

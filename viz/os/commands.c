@@ -1,7 +1,7 @@
 /* commands.c -- see commands.h. */
 #include "viz/os/commands.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/config/rules.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #define OS_FILE_LOCK_H
 
 #include "sim/base/error.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef struct FileLock {
     Text path; /* empty unless it is held */

@@ -1,7 +1,7 @@
 /* files.c -- see files.h. */
 #include "viz/os/files.h"
 
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 
 #include <errno.h>
 #include <string.h>

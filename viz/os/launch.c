@@ -1,7 +1,7 @@
 /* launch.c -- see launch.h. It uses fork, because uv_spawn cannot create a process group within the session. */
 #include "viz/os/launch.h"
 
-#include "sim/base/redact.h"
+#include "sim/base/text/redact.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/process_tree.h"
 #include "viz/os/progress.h"

@@ -7,7 +7,7 @@
 #ifndef OS_LAUNCH_H
 #define OS_LAUNCH_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef struct Launch Launch; /* opaque; viz/os/launch.c */
 

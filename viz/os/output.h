@@ -15,7 +15,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
 #define OS_PLACE_H
 
 #include "sim/base/error.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef struct Place {
     int descriptor; /* /dev/stdout, /dev/fd/3: this open file of the program itself; else -1 */

@@ -6,7 +6,7 @@
 #define OS_POOL_H
 
 #include "sim/base/error.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <signal.h>
 

@@ -2,7 +2,7 @@
 #ifndef OS_PROGRAM_H
 #define OS_PROGRAM_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 /* Appends the absolute path of the program's file, with all symbolic links resolved. It needs neither /proc nor
  * argv[0]. False if the system does not reveal it. */

@@ -2,7 +2,7 @@
 #include "viz/os/progress.h"
 
 #include "sim/base/error.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

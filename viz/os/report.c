@@ -1,8 +1,8 @@
 /* report.c -- see report.h. */
 #include "viz/os/report.h"
 
-#include "sim/base/quote.h"
-#include "sim/base/redact.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/text/redact.h"
 
 #include <stdarg.h>
 

@@ -1,4 +1,4 @@
-/* report.h -- messages that contain a user's text, printed safely (sim/base/quote.h). */
+/* report.h -- messages that contain a user's text, printed safely (sim/base/text/quote.h). */
 #ifndef OS_REPORT_H
 #define OS_REPORT_H
 

@@ -1,7 +1,7 @@
 /* scenarios.c -- see scenarios.h. */
 #include "viz/os/scenarios.h"
 
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "viz/course/course.h"
 #include "viz/os/files.h"
 #include "viz/os/program.h"

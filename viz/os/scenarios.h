@@ -7,7 +7,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/error.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef struct Scenario {
     Text path, title;

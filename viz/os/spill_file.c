@@ -3,7 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <errno.h>
 #include <fcntl.h>

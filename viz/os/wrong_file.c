@@ -2,7 +2,7 @@
 #include "viz/os/wrong_file.h"
 
 #include "lua/syntax/source_text.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/twin/twin.h"
 #include "viz/os/files.h"
 

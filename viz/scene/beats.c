@@ -1,7 +1,7 @@
 /* beats.c -- see beats.h. */
 #include "viz/scene/beats.h"
 
-#include "sim/trace/beat_scan.h"
+#include "sim/trace/narration/beat_scan.h"
 #include "sim/trace/record.h"
 #include "viz/scene/branches.h"
 

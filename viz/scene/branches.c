@@ -1,7 +1,7 @@
 /* branches.c -- see branches.h. */
 #include "viz/scene/branches.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
 static bool begins_with(const TraceRecord *figure, const char *name, PictureRow *row)

@@ -1,7 +1,7 @@
 /* exchange_labels.c -- see exchange_labels.h. */
 #include "viz/scene/exchange_labels.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/scene/request.h"
 
 #include <string.h>

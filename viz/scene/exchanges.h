@@ -6,7 +6,7 @@
 #ifndef SCENE_EXCHANGES_H
 #define SCENE_EXCHANGES_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "viz/scene/run_index.h"
 
 #define EXCHANGE_LABEL_SIZE 64

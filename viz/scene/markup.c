@@ -1,8 +1,8 @@
 /* markup.c -- see markup.h. */
 #include "viz/scene/markup.h"
 
-#include "sim/base/emphasis.h"
-#include "sim/base/resp.h"
+#include "sim/base/text/emphasis.h"
+#include "sim/base/resp/resp.h"
 #include "viz/ui/rich.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* procedure.c -- see procedure.h. */
 #include "viz/scene/procedure.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/panel.h"

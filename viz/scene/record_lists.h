@@ -3,7 +3,7 @@
  * The most numerous records are not listed: heartbeats, replication traffic and the times and offsets
  * that they change, beliefs about flags, epochs and primaries, and the operations of workloads (see
  * RunIndex.clients). A REPORTS_CHANGED is listed among the REPORT_ADDED or the REPORT_REMOVED. The index
- * also passes over the long peer tables of time 0 (sim/trace/peer_runs.h). */
+ * also passes over the long peer tables of time 0 (sim/trace/state/peer_runs.h). */
 #ifndef SCENE_RECORD_LISTS_H
 #define SCENE_RECORD_LISTS_H
 

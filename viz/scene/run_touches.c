@@ -1,7 +1,7 @@
 /* run_touches.c -- in the index of a run, for which slots clients asked, and which keys there are. */
 #include "viz/scene/run_index.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 

@@ -4,7 +4,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/mem.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/draw/letters.h"
 #include "viz/os/report.h"
 #include "viz/sdl/font_search.h"

@@ -2,7 +2,7 @@
 #include "viz/sdl/mask.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/mem.h"
 
 #include <stdbool.h>

@@ -2,7 +2,7 @@
 #include "viz/sdl/stroke_font.h"
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/draw/letters.h"
 #include "viz/sdl/font_search.h"
 

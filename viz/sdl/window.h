@@ -7,7 +7,7 @@
 #define SDL_WINDOW_H
 
 #include "sim/base/error.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/sdl/painter.h"
 #include "viz/sdl/input.h"
 

@@ -1,9 +1,9 @@
 /* complete.c -- see complete.h. */
 #include "viz/terminal/complete.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/commands/newer.h"
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/terminal/grammar.h"
 #include "viz/terminal/nodes.h"

@@ -1,7 +1,7 @@
 /* event.c -- see event.h. */
 #include "viz/terminal/event.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 
 TerminalEvent terminal_event(const TraceRecord *record)

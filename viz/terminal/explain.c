@@ -1,6 +1,6 @@
 /* explain.c -- chooses the sentence for a row, and has those for redirects, errors and moving slots. The section
  * decides, so a value that looks like an error gets none. The texts that are matched are those of the real programs. */
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "viz/terminal/sentence.h"
 
 static const struct {

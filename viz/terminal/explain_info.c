@@ -1,5 +1,5 @@
 /* explain_info.c -- the sentences for the fields of CLUSTER INFO and INFO that an operator reads first. */
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "viz/terminal/sentence.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* explain_messages.c -- the sentences for lines of a server's log and of redis-cli --cluster. */
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "viz/terminal/sentence.h"
 
 #define NO_SUCH_ID "No such node ID "

@@ -1,8 +1,8 @@
-/* folds.c -- which lines are rows (inside.h). A block has at most one fold, whose label is a row of its own. */
+/* folds.c -- which lines are rows (internal.h). A block has at most one fold, whose label is a row of its own. */
 #include "sim/base/assert.h"
-#include "sim/base/count.h"
-#include "sim/base/scan.h"
-#include "viz/terminal/inside.h"
+#include "sim/base/text/count.h"
+#include "sim/base/text/scan.h"
+#include "viz/terminal/internal.h"
 
 #define LONG_LINES     400u /* more than INFO has */
 #define LONG_BYTES     (48u * 1024)

@@ -1,7 +1,7 @@
 /* grammar.c -- see grammar.h. */
 #include "viz/terminal/grammar.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/commands/command.h"
 #include "viz/terminal/nodes.h"
 

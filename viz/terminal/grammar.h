@@ -3,7 +3,7 @@
 #ifndef TERMINAL_GRAMMAR_H
 #define TERMINAL_GRAMMAR_H
 
-#include "viz/terminal/inside.h"
+#include "viz/terminal/internal.h"
 
 typedef enum Operand {
     OPERAND_NONE,

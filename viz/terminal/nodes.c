@@ -1,7 +1,7 @@
 /* nodes.c -- see nodes.h. */
 #include "viz/terminal/nodes.h"
 
-#include "sim/twin/lines.h"
+#include "sim/twin/read/lines.h"
 #include "viz/model/exits.h"
 
 #include <stdio.h>

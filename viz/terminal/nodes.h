@@ -3,7 +3,7 @@
 #define TERMINAL_NODES_H
 
 #include "sim/twin/twin.h"
-#include "viz/terminal/inside.h"
+#include "viz/terminal/internal.h"
 
 #define NO_BADGE ((TerminalBadge){HOST_NONE, SHARD_NONE, false})
 #define ELLIPSIS "\xE2\x80\xA6"

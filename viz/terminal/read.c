@@ -1,9 +1,9 @@
-/* read.c -- turns records into lines, and lines of one kind into blocks (inside.h). */
-#include "sim/base/resp.h"
-#include "sim/base/scan.h"
+/* read.c -- turns records into lines, and lines of one kind into blocks (internal.h). */
+#include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
-#include "viz/terminal/inside.h"
+#include "viz/terminal/internal.h"
 #include "viz/ui/rich.h"
 
 /* --- lines --- */

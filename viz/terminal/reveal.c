@@ -4,7 +4,7 @@
  * CLUSTER SHARDS count as a whole. The values come from the state of the replying node at that record. */
 #include "viz/terminal/reveal.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
 

@@ -1,6 +1,6 @@
 /* rows.c -- a row as styled spans, and the text that copying gives (terminal.h). */
-#include "sim/base/count.h"
-#include "sim/base/scan.h"
+#include "sim/base/text/count.h"
+#include "sim/base/text/scan.h"
 #include "viz/terminal/nodes.h"
 
 #define BAR_SIZE_MAX 40U

@@ -1,8 +1,8 @@
 /* sentence.c -- see sentence.h. */
 #include "viz/terminal/sentence.h"
 
-#include "sim/base/count.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/count.h"
+#include "sim/base/text/utf8.h"
 
 #define VALUE_SIZE_MAX 64u
 

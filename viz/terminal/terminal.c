@@ -1,8 +1,8 @@
 /* terminal.c -- see terminal.h. To go back in time, it returns to a checkpoint and reads on from there. */
 #include "viz/terminal/terminal.h"
 
-#include "sim/base/hash.h"
-#include "sim/base/scan.h"
+#include "sim/base/hash/hash.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
 #include "viz/terminal/nodes.h"

@@ -1,7 +1,7 @@
 /* text.c -- see text.h. */
 #include "viz/terminal/text.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #include <stdio.h>
 

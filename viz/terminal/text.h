@@ -6,7 +6,7 @@
 #include "sim/base/array.h"
 #include "sim/base/ids.h"
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef enum TerminalStyle {
     TERMINAL_OUTPUT, /* in a sentence: a word of the output, in the font of the terminal */

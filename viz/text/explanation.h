@@ -2,10 +2,10 @@
 #ifndef TEXT_EXPLANATION_H
 #define TEXT_EXPLANATION_H
 
-#include "sim/analysis/diagnosis/defects.h"
+#include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/outline.h"
 #include "sim/analysis/metrics/impact.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "viz/text/printer.h"
 
 typedef struct ExplainedCluster {

@@ -2,7 +2,7 @@
 #ifndef TEXT_LIST_EXPLANATION_H
 #define TEXT_LIST_EXPLANATION_H
 
-#include "sim/analysis/diagnosis/list_diagnosis.h"
+#include "sim/analysis/diagnosis/lists/list_diagnosis.h"
 #include "sim/analysis/diagnosis/outline.h"
 #include "viz/text/printer.h"
 

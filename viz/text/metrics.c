@@ -4,7 +4,7 @@
 #include "sim/analysis/export/json.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/base/array.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 
 #include <cjson/cJSON.h>
 

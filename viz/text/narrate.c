@@ -5,10 +5,10 @@
  * same kind and key within that moment joins it. When CROWD lines of one kind are open and their
  * row has a sentence for many, they become one. Lines are written in the order of their first
  * events, and no event joins a line that precedes one of its causes (narrate_order.c). */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 
 #include <string.h>

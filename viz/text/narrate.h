@@ -7,7 +7,7 @@
 #ifndef TEXT_NARRATE_H
 #define TEXT_NARRATE_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "viz/text/printer.h"
 
 typedef struct Narrator Narrator; /* opaque; narrate.c */

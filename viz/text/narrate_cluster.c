@@ -1,5 +1,5 @@
 /* narrate_cluster.c -- what nodes believe and decide, as lines: failures, elections, roles, slots, copies. */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"

@@ -1,12 +1,12 @@
 /* narrate_events.c -- what happens to processes, and what operators ask, as lines.
  *
  * Called before the record is folded, so that the state says what was so before it. */
-#include "sim/base/hash.h"
-#include "sim/base/redact.h"
+#include "sim/base/hash/hash.h"
+#include "sim/base/text/redact.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/names.h"
 #include "sim/trace/record.h"
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* narrate_lab.c -- a lab as prose: its goals, the feedback and the explanations. Hints are left out. */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
 /* The answer to evidence is recorded before and after the next task. */

@@ -1,12 +1,12 @@
 /* narrate_lesson.c -- a lesson as prose: questions with their reasons, the learner's turns, and takeaways.
  *
  * The title, the steps and the sentences of beats are printed as in any scenario (narrate_script.c). */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
-#include "sim/base/resp.h"
-#include "sim/trace/picture.h"
+#include "sim/base/resp/resp.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
-#include "sim/trace/turn.h"
+#include "sim/trace/narration/turn.h"
 
 #include <stdio.h>
 #include <string.h>

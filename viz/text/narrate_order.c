@@ -2,7 +2,7 @@
  *
  * A merged line stands at the place of its first event, so merging moves the other events forward.
  * None may pass one of its causes. */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
 _Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
 

@@ -1,7 +1,7 @@
 /* narrate_script.c -- what the script says: title, chapters, the narrator, questions, results. */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/trace/record.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* narrate_terminal.c -- the transcript of the terminal, in whole lines and without typed passwords. */
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
-#include "sim/base/redact_typed.h"
+#include "sim/base/text/redact_typed.h"
 #include "sim/trace/record.h"
 
 #include <string.h>

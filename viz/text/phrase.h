@@ -5,7 +5,7 @@
 #ifndef TEXT_PHRASE_H
 #define TEXT_PHRASE_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "viz/text/printer.h"
 
 /* The kinds of line; each has its row in phrases.def. */

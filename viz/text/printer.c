@@ -1,9 +1,9 @@
 /* printer.c -- see printer.h. */
 #include "viz/text/printer.h"
 
-#include "sim/base/emphasis.h"
-#include "sim/base/quote.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/emphasis.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/text/utf8.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #ifndef TEXT_PRINTER_H
 #define TEXT_PRINTER_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #define PRINTER_WIDTH 80 /* when nothing is known of the terminal */
 

@@ -1,9 +1,9 @@
 /* record.c -- see record.h. */
 #include "viz/text/record.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define LONGEST 160u
 

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "sim/analysis/episodes/episodes.h"
-#include "sim/base/count.h"
-#include "sim/trace/file.h"
+#include "sim/base/text/count.h"
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
-#include "viz/text/narrate_inside.h"
+#include "viz/text/narrate_internal.h"
 
 struct StoryPrinter {
     Narrator *narrator;

@@ -2,7 +2,7 @@
 #include "viz/ui/edit.h"
 
 #include "sim/base/mem.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/draw/letters.h"
 
 #include <string.h>

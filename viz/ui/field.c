@@ -1,7 +1,7 @@
 /* field.c -- see field.h. */
 #include "viz/ui/field.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/ui/label.h"
 
 #include <stdio.h>

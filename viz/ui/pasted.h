@@ -2,7 +2,7 @@
 #ifndef UI_PASTED_H
 #define UI_PASTED_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 /* Appends the text with "\n" as its line ends and spaces for its tabs, without line ends at either end. */
 void pasted_normalize(const char *text, Text *out);

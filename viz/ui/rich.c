@@ -5,9 +5,9 @@
  * font's. Words of scripts that have no spaces fall into parts, each of which may begin a line. */
 #include "viz/ui/rich.h"
 
-#include "sim/base/emphasis.h"
+#include "sim/base/text/emphasis.h"
 #include "sim/base/assert.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/draw/letters.h"
 #include "viz/ui/label.h"
 

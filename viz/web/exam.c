@@ -2,8 +2,8 @@
  * shows it as HTML. Nothing leaves the module before the window would show it. */
 #include "viz/web/web.h"
 
-#include "lua/exam/causes.h"
-#include "lua/work/hand_in.h"
+#include "lua/classroom/exam/causes.h"
+#include "lua/classroom/work/hand_in.h"
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"
 #include "viz/app/exam.h"

@@ -8,7 +8,7 @@ local fail, format, put = errors.fail, string.format, operation.put
 
 local executor = {}
 
--- A step is { kind, node, other = node, slots = {...} }, as in sim/trace/steps.h. With `again`, a replica is reset and rejoins.
+-- A step is { kind, node, other = node, slots = {...} }, as in sim/trace/narration/steps.h. With `again`, a replica is reset and rejoins.
 -- Consecutive steps of one kind with `together` are all started before the first is awaited.
 
 local labels = {

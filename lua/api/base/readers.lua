@@ -2,7 +2,7 @@
 -- uses no others (lua/host/poll.h). Never list one that reads the clock, an offset, a counter or a random number.
 local core = require "core"
 
-local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- RevisionScope of sim/world/revision.h
+local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- RevisionScope of sim/world/query/revision.h
 
 local readers = {}
 for scope, functions in next, {

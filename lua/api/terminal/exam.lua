@@ -1,4 +1,4 @@
--- What a line of redis-cli means in the exam (lua/exam/translate.h). Nothing runs here: a line becomes the exam's own
+-- What a line of redis-cli means in the exam (lua/classroom/exam/translate.h). Nothing runs here: a line becomes the exam's own
 -- inspection or statement, which has its rules and its cost. Nodes are numbers from 1.
 local core = require "core"
 local options, words = require "terminal.options", require "terminal.words"

@@ -3,7 +3,7 @@
 #define ANALYSIS_BRANCH_LOSSES_H
 
 #include "sim/analysis/check/ledger.h"
-#include "sim/world/audit.h"
+#include "sim/world/audit/audit.h"
 
 #define LOSSES_MARGIN (50 * SIM_MS) /* of ledger_create, where no path is slow */
 

@@ -2,7 +2,7 @@
 #include "sim/analysis/branch/odds.h"
 
 #include "sim/trace/record.h"
-#include "sim/trace/told.h"
+#include "sim/trace/narration/told.h"
 
 #include <math.h>
 #include <stdlib.h>

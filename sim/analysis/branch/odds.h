@@ -2,7 +2,7 @@
  * (docs/howto/branches.md).
  *
  * From each moment many futures go on with other random numbers. This file decides at which moments to look, and what
- * their results say; viz/cli/odds.c plays them.
+ * their results say; viz/cli/branch/odds.c plays them.
  *
  *     odds_begin(&odds, trace);                    the moments of the run at which something happens
  *     while (odds_wanted(&odds, &moments) > 0)     first coarsely, then where the share jumps

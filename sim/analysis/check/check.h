@@ -16,7 +16,7 @@
 #ifndef ANALYSIS_CHECK_CHECK_H
 #define ANALYSIS_CHECK_CHECK_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 
 typedef struct Check Check; /* opaque; sim/analysis/check/check.c */

@@ -1,11 +1,11 @@
 /* ledger.c -- the book: writes, keys, and which acknowledged writes are lost (ledger.h). */
 #include "sim/analysis/check/ledger.h"
 
-#include "sim/analysis/check/ledger_inside.h"
+#include "sim/analysis/check/ledger_internal.h"
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 
 #include <string.h>

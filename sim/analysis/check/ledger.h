@@ -15,7 +15,7 @@
 #ifndef ANALYSIS_CHECK_LEDGER_H
 #define ANALYSIS_CHECK_LEDGER_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 
 typedef enum LossWindow {

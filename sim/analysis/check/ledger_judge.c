@@ -5,7 +5,7 @@
  * holder for the margin; a process that ends, or a replica that takes a whole data set from
  * somebody else, is none any more. The owner of the slot is whoever claimed it last with a higher
  * epoch. When the owner becomes one who is no holder, the write went that way. */
-#include "sim/analysis/check/ledger_inside.h"
+#include "sim/analysis/check/ledger_internal.h"
 #include "sim/analysis/facts/failovers.h"
 #include "sim/base/array.h"
 #include "sim/base/assert.h"

@@ -2,13 +2,13 @@
  * applies the rules of the protocol to it, and findings.h puts the result into words. */
 #include "sim/analysis/diagnosis/diagnosis.h"
 
-#include "sim/analysis/diagnosis/shard_copies.h"
+#include "sim/analysis/diagnosis/repair/shard_copies.h"
 
 static const struct {
     const char *id, *rule;
 } kinds[CAUSE_KIND_COUNT] = {
 #define CAUSE(NAME, id, rule) {id, rule},
-#include "sim/analysis/diagnosis/causes.def"
+#include "sim/analysis/diagnosis/causes/causes.def"
 #undef CAUSE
 };
 

@@ -6,12 +6,12 @@
 #define DIAGNOSIS_DIAGNOSIS_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/world/sim.h"
 
 typedef enum CauseKind {
 #define CAUSE(NAME, id, rule) CAUSE_##NAME,
-#include "sim/analysis/diagnosis/causes.def" /* id: "too-few-voters"; rule: "§5.9" of the protocol */
+#include "sim/analysis/diagnosis/causes/causes.def" /* id: "too-few-voters"; rule: "§5.9" of the protocol */
 #undef CAUSE
     CAUSE_KIND_COUNT
 } CauseKind;
@@ -19,7 +19,7 @@ typedef enum CauseKind {
 typedef enum DefectKind {
     DEFECT_NONE,
 #define DEFECT(NAME, id, affected) DEFECT_##NAME,
-#include "sim/analysis/diagnosis/defects.def"
+#include "sim/analysis/diagnosis/causes/defects.def"
 #undef DEFECT
     DEFECT_KIND_COUNT
 } DefectKind;

@@ -1,7 +1,7 @@
 /* outline.c -- see outline.h. */
 #include "sim/analysis/diagnosis/outline.h"
 
-#include "sim/analysis/diagnosis/defects.h"
+#include "sim/analysis/diagnosis/causes/defects.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* clauses.c -- the template and the values that describe all events of one verb. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <stdio.h>
 
-#include "sim/base/emphasis.h"
+#include "sim/base/text/emphasis.h"
 
 static void use(Clause *clause, Sentence sentence)
 {

@@ -2,7 +2,7 @@
 #ifndef ANALYSIS_EPISODES_EFFECT_H
 #define ANALYSIS_EPISODES_EFFECT_H
 
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 #include "sim/analysis/facts/availability.h"
 
 typedef struct ClientEffect {

@@ -1,5 +1,5 @@
-/* episodes.c -- reads the trace, and builds the list; see episodes.h and inside.h. */
-#include "sim/analysis/episodes/inside.h"
+/* episodes.c -- reads the trace, and builds the list; see episodes.h and internal.h. */
+#include "sim/analysis/episodes/internal.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/metrics/metrics_peers.h"

@@ -7,7 +7,7 @@
 
 #include "sim/analysis/metrics/impact.h"
 #include "sim/trace/moment.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define EPISODES_MAX       15U /* not counting the script's own texts and questions */
 #define EPISODE_LABEL_SIZE 48

@@ -1,9 +1,9 @@
 /* event_text.c -- what happens in an episode: its label, and the first line of its caption. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #define SUBJECT   "{who}"
 #define VERBS_MAX 4U

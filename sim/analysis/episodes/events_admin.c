@@ -1,8 +1,8 @@
 /* events_admin.c -- the events of an operator's work: membership, migrations and repairs. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
-#include "sim/base/resp.h"
-#include "sim/trace/steps.h"
+#include "sim/base/resp/resp.h"
+#include "sim/trace/narration/steps.h"
 
 #define REPLACE_STEPS 16U /* more than a replacement has */
 

@@ -1,5 +1,5 @@
 /* events_clients.c -- what clients get: failures, redirects and latencies; recoveries, and why an outage lasts. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
 

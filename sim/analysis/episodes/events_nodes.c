@@ -1,7 +1,7 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
-#include "sim/analysis/diagnosis/facts.h"
+#include "sim/analysis/diagnosis/input/facts.h"
 #include "sim/analysis/facts/sides.h"
 
 #define CONDITION_DELAY (10 * SIM_MS) /* a shorter condition is no event */

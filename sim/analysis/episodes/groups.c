@@ -1,5 +1,5 @@
 /* groups.c -- which events form a group. An event joins the last group, or begins the next one. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #define MERGE_TIME    SIM_SEC
 #define FLAP_TIME     (3 * SIM_SEC) /* a condition that returns within this time is the same outage */

@@ -1,5 +1,5 @@
 /* network.c -- the clause of network faults: who is cut off from whom. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* reason_admin.c -- the reasons of migrations and other operations (effect.h). */
 #include "sim/analysis/episodes/effect.h"
 
-#include "sim/base/emphasis.h"
-#include "sim/base/scan.h"
-#include "sim/trace/steps.h"
+#include "sim/base/text/emphasis.h"
+#include "sim/base/text/scan.h"
+#include "sim/trace/narration/steps.h"
 
 bool reason_of_migration(const ClientEffect *self)
 {

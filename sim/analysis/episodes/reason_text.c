@@ -4,7 +4,7 @@
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/analysis/facts/sides.h"
-#include "sim/base/count.h"
+#include "sim/base/text/count.h"
 #include "sim/config/rule.h"
 
 #define COMPARED_OWNERS 16U           /* a frame has no time for hundreds */

@@ -1,5 +1,5 @@
 /* roles.c -- the role and the slots of each host. Unlike the outline, it keeps them after an exit. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 

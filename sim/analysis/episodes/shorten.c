@@ -2,7 +2,7 @@
  *
  * First repeated cycles merge, then detections with their faults, then the least harmful neighbours. The start and the
  * script's own texts never merge. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* state_text.c -- the state of the cluster at the start and at the end of a run, and the faults that remain. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 

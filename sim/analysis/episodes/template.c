@@ -4,13 +4,13 @@
  * {who-} has no markup, and {other&} repeats "from" before its clients. {n}, {m}, {t}, {text} and {state} are the other
  * values of a Clause. {a/b} is `a` if {who} is singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n}
  * and {m}. */
-#include "sim/analysis/episodes/inside.h"
+#include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 
-#include "sim/base/count.h"
-#include "sim/base/duration.h"
-#include "sim/base/emphasis.h"
+#include "sim/base/text/count.h"
+#include "sim/base/text/duration.h"
+#include "sim/base/text/emphasis.h"
 #include "sim/base/slice.h"
 
 #define ZONES_MAX 3U

@@ -1,8 +1,8 @@
 /* json.c -- see json.h. */
 #include "sim/analysis/export/json.h"
 
-#include "sim/base/quote.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/text/utf8.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,12 +1,12 @@
 /* json.h -- cJSON documents as text and back, with strings of any bytes.
  *
  * cJSON copies invalid UTF-8 into its output, which other JSON readers refuse. These functions
- * write strings with quote_json (sim/base/quote.h) and undo that when they read. */
+ * write strings with quote_json (sim/base/text/quote.h) and undo that when they read. */
 #ifndef ANALYSIS_EXPORT_JSON_H
 #define ANALYSIS_EXPORT_JSON_H
 
 #include "sim/base/slice.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <cjson/cJSON.h>
 

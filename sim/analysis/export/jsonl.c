@@ -7,10 +7,10 @@
 #include "sim/analysis/export/line_numbers.h"
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include <inttypes.h>
 #include <string.h>

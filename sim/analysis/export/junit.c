@@ -1,7 +1,7 @@
 /* junit.c -- see junit.h. */
 #include "sim/analysis/export/junit.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 
 /* The production "Char" of XML 1.0; utf8_decode has excluded the surrogates. */
 static bool is_xml_character(uint32_t code_point)

@@ -4,7 +4,7 @@
 #ifndef ANALYSIS_EXPORT_JUNIT_H
 #define ANALYSIS_EXPORT_JUNIT_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef enum JunitResult {
     JUNIT_PASSED,

@@ -1,11 +1,11 @@
 /* discards.h -- the acknowledged writes of a run that were discarded or are at risk, over time.
  *
- * The simulator decides their fate (sim/world/observe_writes.c). Without observations the list stays empty. */
+ * The simulator decides their fate (sim/world/observe/observe_writes.c). Without observations the list stays empty. */
 #ifndef ANALYSIS_FACTS_DISCARDS_H
 #define ANALYSIS_FACTS_DISCARDS_H
 
 #include "sim/analysis/facts/stretches.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 typedef struct Discard {
     uint64_t seq;

@@ -4,7 +4,7 @@
 #ifndef ANALYSIS_FACTS_EMPTY_RESTARTS_H
 #define ANALYSIS_FACTS_EMPTY_RESTARTS_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 typedef struct EmptyRestart {
     uint64_t seq;

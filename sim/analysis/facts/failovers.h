@@ -3,7 +3,7 @@
 #define ANALYSIS_FACTS_FAILOVERS_H
 
 #include "sim/trace/fault.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define FAILOVER_MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT */
 

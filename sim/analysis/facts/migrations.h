@@ -5,7 +5,7 @@
 #define ANALYSIS_FACTS_MIGRATIONS_H
 
 #include "sim/trace/moment.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define MIGRATION_SERIES_GAP (2 * SIM_SEC) /* without an open slot; it ends a series */
 #define MIGRATION_NAME_SIZE  16

@@ -5,7 +5,7 @@
 #ifndef ANALYSIS_FACTS_OUTLINE_H
 #define ANALYSIS_FACTS_OUTLINE_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 /* Folds the record if it belongs to the outline. The records of a host may be left out, apart from its definitions.
  * Returns whether requests may fare differently now. */

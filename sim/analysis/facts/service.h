@@ -5,7 +5,7 @@
 #ifndef ANALYSIS_FACTS_SERVICE_H
 #define ANALYSIS_FACTS_SERVICE_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 /* A GET or SET of a key that does not exist yet. The source of a migration redirects it to the target. */
 typedef struct SlotRequest {

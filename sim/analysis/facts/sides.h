@@ -4,7 +4,7 @@
 #ifndef ANALYSIS_FACTS_SIDES_H
 #define ANALYSIS_FACTS_SIDES_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 typedef struct RuleList {
     const NetRuleState *items;

@@ -6,7 +6,7 @@
 #ifndef ANALYSIS_FACTS_UNSERVED_H
 #define ANALYSIS_FACTS_UNSERVED_H
 
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #define UNSERVED_WORDS (SLOT_COUNT / 64)
 

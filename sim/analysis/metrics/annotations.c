@@ -1,6 +1,6 @@
 /* annotations.c -- what happened to the cluster while it was measured: faults, takeovers, operations. */
-#include "sim/analysis/metrics/metrics_inside.h"
-#include "sim/base/utf8.h"
+#include "sim/analysis/metrics/metrics_internal.h"
+#include "sim/base/text/utf8.h"
 #include "sim/trace/record.h"
 
 #include <stdio.h>

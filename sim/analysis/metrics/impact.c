@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "sim/analysis/export/json.h"
-#include "sim/analysis/metrics/metrics_inside.h"
+#include "sim/analysis/metrics/metrics_internal.h"
 
 static bool is_open_at(const Metrics *metrics, SimTime time)
 {

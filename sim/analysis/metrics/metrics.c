@@ -1,12 +1,12 @@
 /* metrics.c -- from the records of a trace to counts (metrics.h). */
-#include "sim/analysis/metrics/metrics_inside.h"
+#include "sim/analysis/metrics/metrics_internal.h"
 
 #include "sim/analysis/facts/outline.h"
 #include "sim/analysis/metrics/metrics_peers.h"
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
-#include "sim/trace/trace_spill.h"
+#include "sim/trace/file/trace_spill.h"
 
 #include <stdio.h>
 #include <string.h>

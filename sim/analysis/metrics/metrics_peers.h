@@ -3,7 +3,7 @@
 #define ANALYSIS_METRICS_METRICS_PEERS_H
 
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/trace/peer_runs.h"
+#include "sim/trace/state/peer_runs.h"
 
 /* metrics_take for a whole run of records. */
 void metrics_take_peers(Metrics *measure, const PeerRun *run);

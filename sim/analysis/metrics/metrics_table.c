@@ -1,5 +1,5 @@
 /* metrics_table.c -- from counts to the answers of metrics.h. */
-#include "sim/analysis/metrics/metrics_inside.h"
+#include "sim/analysis/metrics/metrics_internal.h"
 
 #include <stdlib.h>
 

@@ -4,7 +4,7 @@
  * waited for OVERDUE: from then on it counts as an operation without a reply, and its client is without
  * service since it began. The list is made anew whenever the trace has grown, because a pending
  * operation may still complete; it then counts by its record alone. */
-#include "sim/analysis/metrics/metrics_inside.h"
+#include "sim/analysis/metrics/metrics_internal.h"
 
 #include "sim/base/bitset.h"
 #include "sim/trace/pending.h"

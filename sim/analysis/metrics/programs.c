@@ -1,5 +1,5 @@
 /* programs.c -- from the records of real clients to counts (metrics.h). */
-#include "sim/analysis/metrics/metrics_inside.h"
+#include "sim/analysis/metrics/metrics_internal.h"
 #include "sim/trace/real_end.h"
 #include "sim/trace/record.h"
 

@@ -1,7 +1,7 @@
 /* requests.c -- see requests.h. */
 #include "sim/analysis/metrics/requests.h"
 
-#include "sim/analysis/metrics/metrics_inside.h"
+#include "sim/analysis/metrics/metrics_internal.h"
 #include "sim/trace/record.h"
 
 #define EXTENT_BINS         256U

@@ -3,7 +3,7 @@
 #define ANALYSIS_REPORT_CHAOS_OUTCOME_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 typedef ARRAY_OF(Text) ChaosTexts;
 

@@ -1,8 +1,8 @@
 /* client_report.c -- collects the report from a run (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
-#include "sim/base/redact.h"
-#include "sim/store/dict.h"
+#include "sim/base/text/redact.h"
+#include "sim/store/types/dict.h"
 #include "sim/trace/record.h"
 
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* client_report.h -- what the real clients of a run have experienced, and why (docs/reference/serve-report.md).
  *
- * It arranges facts that are computed elsewhere: the records of the audit (sim/world/audit.h), the metrics, and the
+ * It arranges facts that are computed elsewhere: the records of the audit (sim/world/audit/audit.h), the metrics, and the
  * ledger. Its own part is to name the fault behind each error, outage and loss.
  *
  *   client_report.c     reads the run       report_unserved.c  periods in which attempts are invisible
@@ -15,8 +15,8 @@
 #include "sim/analysis/report/chaos_outcome.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/real_end.h"
-#include "sim/world/audit_recovery.h"
-#include "sim/world/audit_unanswered.h"
+#include "sim/world/audit/audit_recovery.h"
+#include "sim/world/audit/audit_unanswered.h"
 
 #define VERDICT_COUNT (AUDIT_AT_RISK + 1)
 

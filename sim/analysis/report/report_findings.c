@@ -1,8 +1,8 @@
 /* report_findings.c -- what each client has done wrong or suffered, as one sentence with a cause (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
-#include "sim/base/duration.h"
-#include "sim/world/audit_repeats.h"
+#include "sim/base/text/duration.h"
+#include "sim/world/audit/audit_repeats.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

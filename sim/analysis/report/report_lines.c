@@ -1,8 +1,8 @@
 /* report_lines.c -- the sentences of the report, for the terminal and for JUnit (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
-#include "sim/base/duration.h"
-#include "sim/base/resp.h"
+#include "sim/base/text/duration.h"
+#include "sim/base/resp/resp.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 
 #include <inttypes.h>
 

@@ -6,7 +6,7 @@
 
 #include "sim/analysis/sweep/outcome.h"
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/trace/trace.h"
 
 typedef struct RunNumber {

@@ -2,8 +2,8 @@
 #include "sim/analysis/sweep/line.h"
 #include "sim/analysis/sweep/numbers.h"
 #include "sim/analysis/sweep/series.h"
-#include "sim/base/quote.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/quote.h"
+#include "sim/base/text/utf8.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #include "tests/cluster/diagnosis/broken.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/keyslot.h"
 #include "sim/world/branch.h"
 

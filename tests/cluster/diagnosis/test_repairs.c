@@ -1,6 +1,6 @@
 /* test_repairs.c -- the repairs that a diagnosis offers, for chosen states. */
 #include "sim/analysis/branch/losses.h"
-#include "sim/analysis/diagnosis/repair.h"
+#include "sim/analysis/diagnosis/repair/repair.h"
 #include "tests/support/lone_node.h"
 #include "tests/support/script_run.h"
 

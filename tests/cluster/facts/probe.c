@@ -6,7 +6,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
 
 #define TIMEOUT       (BLOCKED_MIN + 10 * SIM_MS) /* a shorter stall is only latency */

@@ -9,7 +9,7 @@
 #include "lua/eval/redis_script.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/base/rng.h"
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
 #include "sim/world/branch.h"
 #include "tests/cluster/facts/probe.h"

@@ -54,7 +54,7 @@ export async function testTheme(setup: Setup): Promise<void> {
   }
 }
 
-/** The theme is the first use of the storage. See AWAIT_COMMIT_SCRIPT in viz/cli/html.c: the race is likeliest in a short page. */
+/** The theme is the first use of the storage. See AWAIT_COMMIT_SCRIPT in viz/cli/site/html.c: the race is likeliest in a short page. */
 export async function testLocalStorage(setup: Setup): Promise<void> {
   const html = readFileSync(join(setup.pages, "beats.html"), "utf8"),
     file = join(setup.pages, "head.html");

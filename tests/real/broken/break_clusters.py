@@ -5,7 +5,7 @@
     tests/real/broken/break_clusters.py --quick SLOTSCOPE
 
 Each kind of repair is run on all three versions in every mode (repair_case.py); otherwise the faults take turns with the
-versions. Redis 7.0 is that of Debian. --record writes the lists to recorded/, which tests/e2e/explain_lists.sh reads.
+versions. Redis 7.0 is that of Debian. --record writes the lists to recorded/, which tests/e2e/explain/explain_lists.sh reads.
 """
 
 import argparse

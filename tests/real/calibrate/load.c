@@ -1,7 +1,7 @@
 /* load.c -- see load.h. */
 #include "tests/real/calibrate/load.h"
 
-#include "sim/server/cost.h"
+#include "sim/server/cost/cost.h"
 
 #include <stdio.h>
 #include <string.h>

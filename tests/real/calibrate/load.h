@@ -9,8 +9,8 @@
 #ifndef REAL_CALIBRATE_LOAD_H
 #define REAL_CALIBRATE_LOAD_H
 
-#include "sim/base/resp.h"
-#include "sim/base/text.h"
+#include "sim/base/resp/resp.h"
+#include "sim/base/text/text.h"
 
 #define LOAD_SIZES 4
 #define LOADS_MAX  128

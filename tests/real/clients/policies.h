@@ -29,7 +29,7 @@
 #define REAL_CLIENTS_POLICIES_H
 
 #include "sim/base/ids.h"
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/client/workload.h"
 
 #define HABIT_NODES     6

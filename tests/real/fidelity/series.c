@@ -1,7 +1,7 @@
 /* series.c -- see series.h. */
 #include "tests/real/fidelity/series.h"
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,9 +1,9 @@
 /* virtual.c -- the side of the virtual nodes. */
 #include "tests/real/histories/histories.h"
 
-#include "sim/base/hash.h"
-#include "sim/world/gate.h"
-#include "sim/world/logs.h"
+#include "sim/base/hash/hash.h"
+#include "sim/world/external/gate.h"
+#include "sim/world/observe/logs.h"
 
 #include <stdio.h>
 #include <stdlib.h>

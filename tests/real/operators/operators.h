@@ -20,7 +20,7 @@
 #define REAL_OPERATORS_OPERATORS_H
 
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 
 #define CASE_NODES_MAX 9
 #define CASE_FOLDER    "tests/real/operators/cases"

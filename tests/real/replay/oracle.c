@@ -1,7 +1,7 @@
 /* oracle.c -- see oracle.h. */
 #include "tests/real/replay/oracle.h"
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/config/rules.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #ifndef REAL_REPLAY_TEXT_H
 #define REAL_REPLAY_TEXT_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "tests/real/replay/replay.h"
 
 /* {"err": ...}, {"array": [...]} of the oracle. */

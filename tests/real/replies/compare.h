@@ -13,7 +13,7 @@
 #ifndef REAL_REPLIES_COMPARE_H
 #define REAL_REPLIES_COMPARE_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "sim/base/rng.h"
 #include "sim/world/sim.h"
 

@@ -1,8 +1,8 @@
 /* learner.c -- see learner.h. */
 #include "tests/scenarios/labs/learner.h"
 
-#include "lua/work/actions.h"
-#include "sim/trace/picture.h"
+#include "lua/classroom/work/actions.h"
+#include "sim/trace/narration/picture.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -3,7 +3,7 @@
 #define LABS_LEARNER_H
 
 #include "lua/host/lab.h"
-#include "lua/work/work.h"
+#include "lua/classroom/work/work.h"
 
 typedef enum LearnerPhase {
     LEARNER_PREPARING,

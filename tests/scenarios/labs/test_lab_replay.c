@@ -1,9 +1,9 @@
-/* test_lab_replay.c -- work on a lab keeps its points on an edition whose timing differs (lua/work/verify.h).
+/* test_lab_replay.c -- work on a lab keeps its points on an edition whose timing differs (lua/classroom/work/verify.h).
  *
  * The learner follows the hints and reacts within a second, which leaves less slack than a person does.
  * THOROUGH=1 adds seeds, and editions with another node timeout. */
-#include "lua/work/evidence.h"
-#include "lua/work/verify.h"
+#include "lua/classroom/work/evidence.h"
+#include "lua/classroom/work/verify.h"
 #include "tests/scenarios/labs/learner.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"

@@ -2,7 +2,7 @@
  * simulator and from its trace (sim/analysis/diagnosis). DIAGNOSIS_SHOW=1 prints the sentences. */
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/episodes/episodes.h"
-#include "sim/world/service.h"
+#include "sim/world/query/service.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>
@@ -156,7 +156,7 @@ static bool has_state(const char *id)
 static void each_cause_has_a_state(void)
 {
     for (int kind = 0; kind < CAUSE_UNKNOWN; kind++) {
-        /* These need node lists (tests/e2e/explain_lists.sh) or a defect (explain_defects.sh). */
+        /* These need node lists (tests/e2e/explain/explain_lists.sh) or a defect (explain_defects.sh). */
         if (kind == CAUSE_SEPARATE_CLUSTERS || kind == CAUSE_WRONG_OWNER ||
             kind == CAUSE_NOT_PROMOTED || kind == CAUSE_UNREACHABLE ||
             kind == CAUSE_CONTRADICTION || kind == CAUSE_REPORTED_ERROR)

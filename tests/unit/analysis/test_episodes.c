@@ -1,6 +1,6 @@
 /* test_episodes.c -- the episodes of a run: their order, their sentences, and that these are true. */
 #include "sim/analysis/episodes/episodes.h"
-#include "sim/base/count.h"
+#include "sim/base/text/count.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/pending.h"
 #include "tests/support/depth.h"

@@ -2,7 +2,7 @@
 #include "sim/base/bitpool.h"
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/rng.h"
 
 #include <CUnit/CUnit.h>

@@ -1,5 +1,5 @@
 /* test_crc64.c -- the tables of CRC-64 against the sum computed bit by bit. */
-#include "sim/base/crc64.h"
+#include "sim/base/hash/crc64.h"
 #include "sim/base/rng.h"
 #include "tests/support/lone_node.h"
 

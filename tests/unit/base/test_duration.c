@@ -1,5 +1,5 @@
-/* test_duration.c -- the styles of sim/base/duration.h, at the edges of their units. */
-#include "sim/base/duration.h"
+/* test_duration.c -- the styles of sim/base/text/duration.h, at the edges of their units. */
+#include "sim/base/text/duration.h"
 
 #include "sim/base/array.h"
 

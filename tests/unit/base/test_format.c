@@ -1,6 +1,6 @@
 /* test_format.c -- format_into and text_append against snprintf. */
-#include "sim/base/format.h"
-#include "sim/base/text.h"
+#include "sim/base/text/format.h"
+#include "sim/base/text/text.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

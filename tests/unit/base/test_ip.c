@@ -1,6 +1,6 @@
 /* test_ip.c -- addresses and names as text. The expected forms of IPv6 addresses are those of glibc's inet_ntop. */
 #include "sim/base/array.h"
-#include "sim/base/ip.h"
+#include "sim/base/text/ip.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,10 +1,10 @@
 /* test_quote.c -- any bytes survive quoting. Lua, sh and cJSON themselves read the result; CSV and
  * terminal text have small reference readers here. QUOTE_SEEDS=1000 tries more seeds. */
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 
 #include "sim/analysis/export/json.h"
 #include "sim/base/rng.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

@@ -1,6 +1,6 @@
-/* test_redact.c -- exactly the password is replaced. tests/e2e/passwords.sh checks the outputs of the program. */
-#include "sim/base/redact_typed.h"
-#include "sim/base/redact.h"
+/* test_redact.c -- exactly the password is replaced. tests/e2e/cli/passwords.sh checks the outputs of the program. */
+#include "sim/base/text/redact_typed.h"
+#include "sim/base/text/redact.h"
 
 #include "sim/base/array.h"
 

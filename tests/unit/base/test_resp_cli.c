@@ -1,6 +1,6 @@
 /* test_resp_cli.c -- what redis-cli prints for a reply: formatted on a terminal, and as it is for
  * the few commands whose reply is a text to read. */
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,5 +1,5 @@
 /* test_resp_lengths.c -- the lines with numbers in a request: the usual ones have a short path. */
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

@@ -1,6 +1,6 @@
 /* test_sha1.c -- SHA-1 against the vectors of FIPS 180, SHA-256, and lengths around the end of a block. */
-#include "sim/base/sha1.h"
-#include "sim/base/sha256.h"
+#include "sim/base/hash/sha1.h"
+#include "sim/base/hash/sha256.h"
 #include "tests/support/lone_node.h"
 
 #include <CUnit/CUnit.h>

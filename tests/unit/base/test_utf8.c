@@ -1,5 +1,5 @@
 /* test_utf8.c -- stepping through UTF-8, valid or not. */
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #include "sim/base/array.h"
 

@@ -2,7 +2,7 @@
  * §5.7. */
 #include "sim/base/array.h"
 #include "sim/cluster/clusterstate.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 

@@ -3,7 +3,7 @@
 #include "tests/support/bus_pump.h"
 
 #include "sim/cluster/handshake.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 
 #include <CUnit/CUnit.h>
 

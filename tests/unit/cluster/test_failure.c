@@ -2,7 +2,7 @@
 #include "tests/support/bus_pump.h"
 
 #include "sim/cluster/failure.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/cluster/slots.h"
 
 #include <CUnit/CUnit.h>

@@ -6,8 +6,8 @@
 #include "sim/cluster/gossip.h"
 #include "sim/cluster/handshake.h"
 #include "sim/cluster/link.h"
-#include "sim/cluster/peers.h"
-#include "sim/cluster/sample.h"
+#include "sim/cluster/table/peers.h"
+#include "sim/cluster/table/sample.h"
 #include "sim/cluster/slots.h"
 
 #include <CUnit/CUnit.h>

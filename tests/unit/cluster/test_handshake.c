@@ -4,7 +4,7 @@
 
 #include "sim/cluster/handshake.h"
 #include "sim/cluster/link.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 
 #include <CUnit/CUnit.h>
 

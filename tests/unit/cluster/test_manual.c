@@ -1,7 +1,7 @@
 /* test_manual.c -- manual failover (protocol.md §7) and replica migration (§8). */
 #include "sim/base/array.h"
 #include "sim/cluster/election.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
 

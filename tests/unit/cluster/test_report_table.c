@@ -1,10 +1,10 @@
 /* test_report_table.c -- failure reports of hundreds of nodes: the table against a plain list, and its records. */
 #include "tests/support/lone_node.h"
 
-#include "sim/cluster/large.h"
-#include "sim/cluster/peers.h"
-#include "sim/cluster/report_notes.h"
-#include "sim/cluster/report_table.h"
+#include "sim/cluster/fast/large.h"
+#include "sim/cluster/table/peers.h"
+#include "sim/cluster/log/report_notes.h"
+#include "sim/cluster/fast/report_table.h"
 #include "sim/trace/report_change.h"
 
 #include <CUnit/CUnit.h>

@@ -3,8 +3,8 @@
 #include "tests/support/bus_pump.h"
 
 #include "sim/cluster/handshake.h"
-#include "sim/cluster/peers.h"
-#include "sim/cluster/sample_block.h"
+#include "sim/cluster/table/peers.h"
+#include "sim/cluster/fast/sample_block.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,6 +1,6 @@
 /* test_shards.c -- shard IDs of the newer versions: who shares one, who tells it, what CLUSTER SHARDS lists
  * (protocol.md §13.1). The wanted lists are those of redis-server 8.6.2 and valkey-server 9.0.3. */
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "tests/support/fixture.h"
 
 #include <CUnit/CUnit.h>

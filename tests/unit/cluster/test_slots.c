@@ -1,7 +1,7 @@
 /* test_slots.c -- claims, the not-claiming bit, UPDATE, losing the last slot (protocol.md §6.10,
  * §6.11, §8.4). */
 #include "sim/base/array.h"
-#include "sim/cluster/peers.h"
+#include "sim/cluster/table/peers.h"
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"

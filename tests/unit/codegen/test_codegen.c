@@ -5,7 +5,7 @@
 #include "lua/codegen/codegen.h"
 #include "lua/eval/redis_script.h"
 #include "sim/trace/record.h"
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 
 #include <CUnit/CUnit.h>
 

@@ -1,7 +1,7 @@
 /* test_commands.c -- commands as a client of a virtual node sees them: lines and replies, the table
  * of commands, redirection, transactions, replication of contents (protocol.md §1, §9.4, §10). */
 #include "sim/commands/command.h"
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 #include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>

@@ -1,7 +1,7 @@
 /* test_fidelity_doc.c -- docs/reference/fidelity.md gives the status of every section of docs/protocol,
  * and docs/reference/rules.md has every rule. */
 #include "sim/base/array.h"
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "sim/config/rule.h"
 
 #include <CUnit/CUnit.h>

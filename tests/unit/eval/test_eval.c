@@ -1,6 +1,6 @@
 /* test_eval.c -- scripts and functions as a client of a virtual node sees them (protocol.md §1.7):
  * requests and replies, what reaches the replica, a busy script among its peers, snapshots. */
-#include "sim/server/server_inside.h"
+#include "sim/server/server_internal.h"
 #include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>

@@ -2,7 +2,7 @@
  * what reaches a replica, BUSY and SCRIPT KILL, how peers see a busy node, snapshots. */
 #include "tests/support/dialog.h"
 
-#include "sim/base/sha1.h"
+#include "sim/base/hash/sha1.h"
 #include "sim/trace/trace.h"
 
 #include <CUnit/CUnit.h>

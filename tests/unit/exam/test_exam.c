@@ -1,10 +1,10 @@
 /* test_exam.c -- the exam "3 a.m.": every night can be repaired, three students get their marks, and nobody learns the
  * truth before the end (lua/exam). The nights are those of rules 1; test_exam_strategies.c has rules 2. */
-#include "lua/exam/debriefing.h"
-#include "lua/exam/exam_inside.h"
-#include "lua/exam/record.h"
-#include "lua/exam/session.h"
-#include "lua/exam/translate.h"
+#include "lua/classroom/exam/debriefing.h"
+#include "lua/classroom/exam/exam_internal.h"
+#include "lua/classroom/exam/record.h"
+#include "lua/classroom/exam/session.h"
+#include "lua/classroom/exam/translate.h"
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"

@@ -1,9 +1,9 @@
-/* test_exam_strategies.c -- under rules 2, a student who inspects passes and one who guesses fails (lua/exam).
+/* test_exam_strategies.c -- under rules 2, a student who inspects passes and one who guesses fails (lua/classroom/exam).
  *
  * THOROUGH=1 plays seeds 1 to 100, and prints how many each strategy passes. */
-#include "lua/exam/causes.h"
-#include "lua/exam/debriefing.h"
-#include "lua/exam/session.h"
+#include "lua/classroom/exam/causes.h"
+#include "lua/classroom/exam/debriefing.h"
+#include "lua/classroom/exam/session.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"
 

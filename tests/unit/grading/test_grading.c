@@ -1,8 +1,8 @@
 /* test_grading.c -- the files of a class as people bring them, and the marks that come out (lua/grading). */
-#include "lua/grading/answers.h"
-#include "lua/grading/gradebook.h"
-#include "lua/grading/students.h"
-#include "lua/grading/zip.h"
+#include "lua/classroom/grading/answers.h"
+#include "lua/classroom/grading/gradebook.h"
+#include "lua/classroom/grading/students.h"
+#include "lua/classroom/grading/zip.h"
 
 #include <CUnit/CUnit.h>
 

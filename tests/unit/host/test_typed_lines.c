@@ -1,8 +1,8 @@
 /* test_typed_lines.c -- the terminal as the view drives it: its records, its task, and its narration. */
 #include "tests/support/script_run.h"
 
-#include "sim/base/quote.h"
-#include "sim/world/recorded_credentials.h"
+#include "sim/base/text/quote.h"
+#include "sim/world/query/recorded_credentials.h"
 #include "viz/text/narrate.h"
 
 #include <CUnit/CUnit.h>

@@ -11,7 +11,7 @@
  * A failure names its seed and the shortest list of operations that still shows it.
  * NET_SEEDS=100000 plays more. */
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/net/net.h"
 
 #include <CUnit/CUnit.h>

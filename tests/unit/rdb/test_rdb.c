@@ -1,13 +1,13 @@
 /* test_rdb.c -- values in the form of redis-server: payloads of DUMP that real servers have made, and what is none. */
 #include "tests/support/lone_node.h"
 
-#include "sim/base/crc64.h"
+#include "sim/base/hash/crc64.h"
 #include "sim/rdb/rdb.h"
-#include "sim/store/dict.h"
-#include "sim/store/list.h"
+#include "sim/store/types/dict.h"
+#include "sim/store/types/list.h"
 #include "sim/store/number.h"
-#include "sim/store/xstream.h"
-#include "sim/store/zset.h"
+#include "sim/store/types/xstream.h"
+#include "sim/store/types/zset.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

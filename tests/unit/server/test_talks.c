@@ -12,7 +12,7 @@
  *
  * "@b" stands for the number of client b. tests/unit/server/talks/record.py writes the replies of a real
  * server into a file. */
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 #include "tests/support/dialog.h"
 #include "tests/support/files.h"
 

@@ -2,7 +2,7 @@
 #include "tests/support/dialog.h"
 
 #include "sim/store/keyspace.h"
-#include "sim/store/list.h"
+#include "sim/store/types/list.h"
 
 #include <CUnit/CUnit.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* test_key_table.c -- the order of the table of keys, on which expiry and eviction depend, against a plain model. */
-#include "sim/base/format.h"
+#include "sim/base/text/format.h"
 #include "sim/store/keyspace.h"
 #include "tests/support/lone_node.h"
 

@@ -1,6 +1,6 @@
 /* test_places.c -- GEOADD, GEOPOS, GEODIST and the searches, one after the other on one node; the replies are those of
  * redis-server 7.0.15. */
-#include "sim/store/angle.h"
+#include "sim/store/types/angle.h"
 #include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>

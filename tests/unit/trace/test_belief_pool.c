@@ -1,5 +1,5 @@
 /* test_belief_pool.c -- shared beliefs against a plain matrix. */
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include "sim/base/rng.h"
 

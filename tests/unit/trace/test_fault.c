@@ -4,7 +4,7 @@
 
 #include "sim/analysis/facts/run_facts.h"
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 #include "tests/support/script_run.h"
 
 #include <CUnit/CUnit.h>

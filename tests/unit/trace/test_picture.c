@@ -1,6 +1,6 @@
 /* test_picture.c -- the rows of a PICTURE, as whoever draws it reads them; from a file they may be
  * anything. */
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 
 #include <CUnit/CUnit.h>
 

@@ -2,7 +2,7 @@
 #include "lua/host/script.h"
 #include "sim/analysis/metrics/tally.h"
 #include "sim/base/rng.h"
-#include "sim/trace/command_log.h"
+#include "sim/trace/file/command_log.h"
 #include "sim/trace/record.h"
 #include "viz/os/child.h"
 #include "viz/os/spill_file.h"

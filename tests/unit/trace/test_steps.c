@@ -1,6 +1,6 @@
 /* test_steps.c -- the steps of an operation, as whoever draws them reads them; from a file they may be
  * anything. */
-#include "sim/trace/steps.h"
+#include "sim/trace/narration/steps.h"
 
 #include <CUnit/CUnit.h>
 

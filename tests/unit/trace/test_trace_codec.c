@@ -1,6 +1,6 @@
 /* test_trace_codec.c -- every type of record comes back from its bytes as it went in, and nothing
  * else comes back from anything else (docs/reference/trace.md §3). */
-#include "sim/trace/codec.h"
+#include "sim/trace/file/codec.h"
 
 #include "sim/base/array.h"
 #include "sim/base/rng.h"

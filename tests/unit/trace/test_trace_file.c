@@ -1,8 +1,8 @@
 /* test_trace_file.c -- the file form: what is written comes back whole, and nothing else is
  * accepted (docs/reference/trace.md §6). */
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
 #include "tests/fuzz/trace_reseal.h"
 #include "tests/support/trace_random.h"

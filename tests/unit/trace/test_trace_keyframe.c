@@ -1,6 +1,6 @@
 /* test_trace_keyframe.c -- keyframes: what is stored comes back, folding from any of them is the
  * same as folding from the start, and they stay within their budget (docs/reference/trace.md §5). */
-#include "sim/trace/keyframe.h"
+#include "sim/trace/state/keyframe.h"
 
 #include "sim/trace/record.h"
 #include "tests/support/trace_random.h"

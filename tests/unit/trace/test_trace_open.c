@@ -1,8 +1,8 @@
 /* test_trace_open.c -- an opened file reads and checks a block when it is first used (docs/reference/trace.md §6). */
-#include "sim/trace/file.h"
+#include "sim/trace/file/file.h"
 
 #include "sim/base/assert.h"
-#include "sim/trace/block.h"
+#include "sim/trace/file/block.h"
 #include "sim/trace/record.h"
 #include "tests/fuzz/trace_reseal.h"
 #include "tests/support/trace_random.h"

@@ -1,6 +1,6 @@
 /* test_trace_packed.c -- a trace that packs and spills its old blocks behaves as one that keeps them. */
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include <CUnit/CUnit.h>
 

@@ -5,7 +5,7 @@
 #include "sim/analysis/export/jsonl.h"
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include <CUnit/CUnit.h>
 

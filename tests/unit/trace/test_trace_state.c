@@ -1,6 +1,6 @@
 /* test_trace_state.c -- folding: what each row does to a state, and which records cannot follow
  * (docs/reference/trace.md §4). */
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"

@@ -1,5 +1,5 @@
 /* test_trace_text.c -- records as lines for people. */
-#include "sim/trace/state.h"
+#include "sim/trace/state/state.h"
 
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"

@@ -1,7 +1,7 @@
-/* test_work_record.c -- editions, actions, the rules for points, and damaged files (lua/work). */
-#include "lua/work/actions.h"
-#include "lua/work/hand_in.h"
-#include "lua/work/score.h"
+/* test_work_record.c -- editions, actions, the rules for points, and damaged files (lua/classroom/work). */
+#include "lua/classroom/work/actions.h"
+#include "lua/classroom/work/hand_in.h"
+#include "lua/classroom/work/score.h"
 
 #include <CUnit/CUnit.h>
 

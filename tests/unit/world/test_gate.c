@@ -1,5 +1,5 @@
 /* test_gate.c -- what a client outside the simulator learns of the end of its server (sim/world/gate.h). */
-#include "sim/world/gate.h"
+#include "sim/world/external/gate.h"
 #include "tests/support/dialog.h"
 #include "tests/support/listener.h"
 

@@ -1,7 +1,7 @@
-/* test_gate_network.c -- a real client in the simulated network, and its output buffer (sim/world/gate.h). */
+/* test_gate_network.c -- a real client in the simulated network, and its output buffer (sim/world/external/gate.h). */
 #include "sim/base/bitset.h"
-#include "sim/base/resp.h"
-#include "sim/world/gate.h"
+#include "sim/base/resp/resp.h"
+#include "sim/world/external/gate.h"
 #include "tests/support/dialog.h"
 
 #include <CUnit/CUnit.h>

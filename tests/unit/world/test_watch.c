@@ -2,9 +2,9 @@
 #include "tests/support/script_run.h"
 
 #include "lua/eval/redis_script.h"
-#include "sim/trace/codec.h"
-#include "sim/trace/picture.h"
-#include "sim/trace/told.h"
+#include "sim/trace/file/codec.h"
+#include "sim/trace/narration/picture.h"
+#include "sim/trace/narration/told.h"
 
 #include <CUnit/CUnit.h>
 

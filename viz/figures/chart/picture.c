@@ -1,7 +1,7 @@
 /* picture.c -- see picture.h. */
 #include "viz/figures/chart/picture.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "viz/figures/chart/bars.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"

@@ -4,7 +4,7 @@
 
 #include "viz/figures/input/input.h"
 
-/* `rows` are those of the PICTURE record (sim/trace/picture.h). */
+/* `rows` are those of the PICTURE record (sim/trace/narration/picture.h). */
 void chart_picture_bars(Diagram *diagram, const FigureInput *input, TraceText rows);
 
 #endif

@@ -1,7 +1,7 @@
 /* band_notes.c -- the notes beside nodes; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 
 #include <math.h>

@@ -1,7 +1,7 @@
 /* compact_plan.c -- what --cluster create and reshard propose, read from their output; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
-#include "sim/base/scan.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/bands.h"
 #include "viz/terminal/event.h"

@@ -1,7 +1,7 @@
 /* receipts.c -- see receipts.h. */
 #include "viz/figures/cluster/receipts.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>

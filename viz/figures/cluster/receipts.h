@@ -5,7 +5,7 @@
 
 #include "viz/figures/input/input.h"
 
-/* `rows` are those of the PICTURE record (sim/trace/picture.h). */
+/* `rows` are those of the PICTURE record (sim/trace/narration/picture.h). */
 void cluster_picture_receipts(Diagram *diagram, const FigureInput *input, TraceText rows);
 
 #endif

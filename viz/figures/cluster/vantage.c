@@ -1,7 +1,7 @@
 /* vantage.c -- see vantage.h. */
 #include "viz/figures/cluster/vantage.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "viz/scene/real.h"
 #include "viz/ui/rect.h"
 

@@ -1,7 +1,7 @@
 /* diagram.c -- see diagram.h. */
 #include "viz/figures/diagram/diagram.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "viz/draw/contrast.h"
 #include "viz/draw/letters.h"
 #include "viz/draw/transform.h"

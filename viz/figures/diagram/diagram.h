@@ -6,7 +6,7 @@
 #ifndef DIAGRAM_DIAGRAM_H
 #define DIAGRAM_DIAGRAM_H
 
-#include "sim/base/count.h"
+#include "sim/base/text/count.h"
 #include "viz/scene/shard.h"
 
 typedef enum ObjectKind {

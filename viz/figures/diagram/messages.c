@@ -2,7 +2,7 @@
 #include "viz/figures/diagram/vocabulary.h"
 
 #include "sim/base/assert.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>

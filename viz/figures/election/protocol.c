@@ -1,7 +1,7 @@
 /* protocol.c -- see protocol.h. */
 #include "viz/figures/election/protocol.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/observed.h"
 #include "sim/trace/record.h"
 #include "viz/figures/election/voters.h"

@@ -1,7 +1,7 @@
 /* figure.c -- see figure.h. lua/api/evidence.lua writes the rows. */
 #include "viz/figures/evidence/figure.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "viz/draw/letters.h"
 #include "viz/ui/rect.h"
 

@@ -1,7 +1,7 @@
 /* fact.c -- see fact.h. */
 #include "viz/figures/gossip/fact.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 #include "viz/scene/request.h"

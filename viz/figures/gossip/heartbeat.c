@@ -1,8 +1,8 @@
 /* heartbeat.c -- see heartbeat.h. */
 #include "viz/figures/gossip/heartbeat.h"
 
-#include "sim/base/hash.h"
-#include "sim/trace/picture.h"
+#include "sim/base/hash/hash.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"

@@ -1,7 +1,7 @@
 /* mesh.c -- see mesh.h. */
 #include "viz/figures/gossip/mesh.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "viz/draw/contrast.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/figures/gossip/mesh_facts.h"

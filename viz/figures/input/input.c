@@ -1,7 +1,7 @@
 /* input.c -- see input.h. */
 #include "viz/figures/input/input.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/figures/input/options.h"
 #include "viz/model/exits.h"

@@ -1,7 +1,7 @@
 /* options.c -- the options of a figure; see options.h and input.h. */
 #include "viz/figures/input/options.h"
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/draw/letters.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/figures/input/input.h"

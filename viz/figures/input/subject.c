@@ -2,8 +2,8 @@
 #include "viz/figures/input/subject.h"
 
 #include "sim/base/keyslot.h"
-#include "sim/base/scan.h"
-#include "sim/trace/picture.h"
+#include "sim/base/text/scan.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/terminal/event.h"
 

@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
-#include "sim/trace/steps.h"
+#include "sim/trace/narration/steps.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* panels.c -- see panels.h. A panel is drawn at the origin, and then moved into its place. */
 #include "viz/figures/motion/panels.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "viz/draw/transform.h"
 #include "viz/figures/motion/figures.h"
 #include "viz/ui/rect.h"

@@ -1,7 +1,7 @@
 /* lanes.c -- the actors of a sequence, and their values or roles; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 #include "viz/ui/rect.h"
 

@@ -2,7 +2,7 @@
 #ifndef SLOTS_BOXES_H
 #define SLOTS_BOXES_H
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "viz/figures/input/input.h"
 #include "viz/figures/slots/key_range.h"
 

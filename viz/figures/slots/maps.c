@@ -1,7 +1,7 @@
 /* maps.c -- the slot maps of up to three clients, above the true owners; see pictures.h. */
 #include "viz/figures/slots/pictures.h"
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "viz/figures/slots/lanes.h"
 #include "viz/ui/rect.h"
 

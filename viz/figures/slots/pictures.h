@@ -1,5 +1,5 @@
 /* pictures.h -- the pictures of a script without beats that are about keys and slots. `rows` are
- * those of the PICTURE record (sim/trace/picture.h). */
+ * those of the PICTURE record (sim/trace/narration/picture.h). */
 #ifndef SLOTS_PICTURES_H
 #define SLOTS_PICTURES_H
 

@@ -1,6 +1,6 @@
 /* operation_card.c -- the whole plan of an operation in steps: a box for each step that counts, the time to
  * go, and three buttons. It stands on the card; beside the words of a script it takes the right half. */
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/panels/card/card.h"
 #include "viz/scene/procedure.h"

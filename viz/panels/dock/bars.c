@@ -1,7 +1,7 @@
 /* bars.c -- the toolbar above a tab, and the bar below it that drops or delays the chosen message. */
 #include "viz/panels/dock/dock.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "viz/scene/message.h"
 #include "viz/ui/label.h"
 

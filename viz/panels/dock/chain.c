@@ -4,7 +4,7 @@
  * node's last decision, or from the run's. */
 #include "viz/panels/dock/dock.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rich.h"

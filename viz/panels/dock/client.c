@@ -2,7 +2,7 @@
  * got. It has no table of nodes: it believes what nodes tell it. */
 #include "viz/panels/dock/dock.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "viz/scene/asked.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/label.h"

@@ -3,8 +3,8 @@
 #include "viz/panels/dock/dock.h"
 
 #include "sim/base/bitset.h"
-#include "sim/base/duration.h"
-#include "sim/cluster/nodestext.h"
+#include "sim/base/text/duration.h"
+#include "sim/cluster/admin/nodestext.h"
 #include "viz/scene/real.h"
 #include "viz/ui/label.h"
 #include "viz/ui/table.h"

@@ -3,7 +3,7 @@
  * The time of the run stands in place of the PID and the date. IDs are abbreviated, and long lines are wrapped. */
 #include "viz/panels/dock/dock.h"
 
-#include "sim/cluster/serverlog.h"
+#include "sim/cluster/log/serverlog.h"
 #include "viz/ui/label.h"
 
 #include <ctype.h>

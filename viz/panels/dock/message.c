@@ -2,7 +2,7 @@
  * became of it. */
 #include "viz/panels/dock/dock.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "viz/scene/message.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/label.h"

@@ -3,7 +3,7 @@
 #ifndef PANELS_DOCK_TRANSCRIPT_H
 #define PANELS_DOCK_TRANSCRIPT_H
 
-#include "sim/base/resp.h"
+#include "sim/base/resp/resp.h"
 #include "viz/scene/scene.h"
 
 typedef enum RowInk { ROW_PROMPT, ROW_REPLY, ROW_ERROR, ROW_FAINT } RowInk;

@@ -2,7 +2,7 @@
 #include "viz/panels/dock/dock.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "viz/scene/markup.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rich.h"

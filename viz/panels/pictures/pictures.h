@@ -1,10 +1,10 @@
-/* pictures.h -- what a script shows beside its words (PICTURE; sim/trace/picture.h has its rows).
+/* pictures.h -- what a script shows beside its words (PICTURE; sim/trace/narration/picture.h has its rows).
  *
  * The figures draw all pictures. Receipts stand below the nodes, and the others in place of them. */
 #ifndef PANELS_PICTURES_PICTURES_H
 #define PANELS_PICTURES_PICTURES_H
 
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "viz/figures/diagram/diagram.h"
 #include "viz/scene/beats.h"
 #include "viz/scene/scene.h"

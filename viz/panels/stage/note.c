@@ -3,7 +3,7 @@
  * Only what is unusual is said. A note that finds no room is left out: the Inspector says the same. */
 #include "viz/panels/stage/stage.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/draw/letters.h"
 #include "viz/ui/label.h"

@@ -4,7 +4,7 @@
 #include "viz/panels/stage/stage.h"
 
 #include "viz/figures/cluster/figure.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "viz/scene/film.h"
 #include "viz/ui/icon.h"
 #include "viz/ui/label.h"

@@ -2,7 +2,7 @@
 #include "viz/panels/stage/title.h"
 
 #include "sim/base/bitset.h"
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "viz/scene/many.h"
 
 /* One slot, and somebody goes on with it: a mark that is missing will come, or is no longer needed. */

@@ -5,7 +5,7 @@
 #include "sim/analysis/facts/unserved.h"
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 

@@ -2,7 +2,7 @@
 #include "viz/screens/branch/curve.h"
 
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/base/quote.h"
+#include "sim/base/text/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
 #include "viz/screens/branch/spans.h"

@@ -8,7 +8,7 @@
 #ifndef SCREENS_DRILL_SCREEN_H
 #define SCREENS_DRILL_SCREEN_H
 
-#include "sim/analysis/sweep/drill.h"
+#include "sim/analysis/drill/drill.h"
 #include "viz/draw/draw.h"
 #include "viz/draw/theme.h"
 #include "viz/ui/ui.h"

@@ -1,7 +1,7 @@
 /* diagnosis.c -- the card on which the student selects a cause and a node (screen.h). */
 #include "viz/screens/exam/screen.h"
 
-#include "lua/exam/causes.h"
+#include "lua/classroom/exam/causes.h"
 #include "viz/screens/exam/facts.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"

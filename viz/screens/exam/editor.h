@@ -2,7 +2,7 @@
 #ifndef SCREENS_EXAM_EDITOR_H
 #define SCREENS_EXAM_EDITOR_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/ui/edit.h"
 
 #define EDITOR_LINES 100u

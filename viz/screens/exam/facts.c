@@ -1,7 +1,7 @@
 /* facts.c -- see facts.h. */
 #include "viz/screens/exam/facts.h"
 
-#include "lua/exam/causes.h"
+#include "lua/classroom/exam/causes.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* screen.c -- see screen.h. */
 #include "viz/screens/exam/screen.h"
 
-#include "lua/exam/causes.h"
-#include "lua/exam/translate.h"
+#include "lua/classroom/exam/causes.h"
+#include "lua/classroom/exam/translate.h"
 
 #include <stdio.h>
 #include <string.h>

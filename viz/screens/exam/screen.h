@@ -10,13 +10,13 @@
  *   paste.c    text from the clipboard
  *   timeline.c    the night as a line of time
  *
- * It knows what lua/exam tells a student, and nothing else. */
+ * It knows what lua/classroom/exam tells a student, and nothing else. */
 #ifndef SCREENS_EXAM_SCREEN_H
 #define SCREENS_EXAM_SCREEN_H
 
-#include "lua/exam/debriefing.h"
-#include "lua/exam/record.h"
-#include "lua/exam/session.h"
+#include "lua/classroom/exam/debriefing.h"
+#include "lua/classroom/exam/record.h"
+#include "lua/classroom/exam/session.h"
 #include "viz/draw/draw.h"
 #include "viz/draw/theme.h"
 #include "viz/screens/exam/editor.h"

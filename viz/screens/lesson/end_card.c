@@ -1,8 +1,8 @@
 /* end_card.c -- after the last beat: the takeaways, the learner's work, and where to go next. */
 #include "viz/screens/lesson/parts.h"
 
-#include "sim/base/scan.h"
-#include "sim/trace/picture.h"
+#include "sim/base/text/scan.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/transform.h"
 #include "viz/scene/markup.h"

@@ -1,7 +1,7 @@
 /* hand_in_form.c -- draws the name field, Hand in and its result; see work_card.h. */
 #include "viz/screens/lesson/work_card.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/ui/rect.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* header.c -- progress, title, settings, clock, and the key for the dashboard; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
-#include "sim/base/duration.h"
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 #include "viz/scene/markup.h"
 #include "viz/screens/lesson/settings_strip.h"

@@ -1,8 +1,8 @@
 /* settings_strip.c -- see settings_strip.h. */
 #include "viz/screens/lesson/settings_strip.h"
 
-#include "sim/base/duration.h"
-#include "sim/trace/picture.h"
+#include "sim/base/text/duration.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/scene/branches.h"
 #include "viz/ui/rect.h"

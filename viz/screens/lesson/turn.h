@@ -3,7 +3,7 @@
 #ifndef LESSON_TURN_H
 #define LESSON_TURN_H
 
-#include "sim/trace/turn.h"
+#include "sim/trace/narration/turn.h"
 #include "viz/figures/motion/motion.h"
 #include "viz/ui/edit.h"
 

@@ -2,7 +2,7 @@
 #ifndef LESSON_WORK_CARD_H
 #define LESSON_WORK_CARD_H
 
-#include "sim/base/text.h"
+#include "sim/base/text/text.h"
 #include "viz/figures/diagram/diagram.h"
 #include "viz/ui/edit.h"
 

@@ -4,8 +4,8 @@
  * previous still to the present one, while time goes on. */
 #include "viz/screens/live/parts.h"
 
-#include "sim/base/hash.h"
-#include "sim/trace/picture.h"
+#include "sim/base/hash/hash.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/draw/transform.h"
 #include "viz/figures/diagram/transition.h"

@@ -2,7 +2,7 @@
 #include "viz/screens/live/lab_state.h"
 
 #include "sim/base/slice.h"
-#include "sim/trace/picture.h"
+#include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
 static bool equals(TraceText text, const char *word)

@@ -5,7 +5,7 @@
  * while time passes. In the small form what fits is shown, the most important first. */
 #include "viz/scene/panel.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 #include "viz/course/course.h"
 #include "viz/screens/run/screen.h"

@@ -1,7 +1,7 @@
 /* overlay.c -- what lies on top of everything: bookmarks, the dock opened over the view, the
  * message line, hover labels, the menu of a node, the overlay of keys. */
 #include "sim/base/assert.h"
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/panels/slots/panel.h"
 #include "viz/panels/timeline/timeline.h"

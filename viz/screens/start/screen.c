@@ -1,7 +1,7 @@
 /* screen.c -- draws the start screen; see screen.h. */
 #include "viz/screens/start/screen.h"
 
-#include "sim/base/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "viz/draw/transform.h"
 #include "viz/figures/diagram/vocabulary.h"
 #include "viz/screens/start/exits.h"

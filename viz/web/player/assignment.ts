@@ -1,5 +1,5 @@
 // assignment.ts -- "Your work" on the start screen: the points, and one hand-in file with the records of all scenarios.
-// The simulator is not loaded here, so the envelope and the file's name repeat lua/work/hand_in.h.
+// The simulator is not loaded here, so the envelope and the file's name repeat lua/classroom/work/hand_in.h.
 import { element, setText } from "./dom";
 import { download } from "./download";
 import { downloadSentence, HandInForm } from "./hand_in_form";

@@ -4,7 +4,7 @@ import { Action, type ExamFacts } from "./exam_facts";
 
 export type Act = (action: Action, argument: number) => void;
 
-const LOOK_NODES = 1; // as ExamLook in lua/exam/exam.h
+const LOOK_NODES = 1; // as ExamLook in lua/classroom/exam/exam.h
 
 export const nameOf = (host: number): string => `n${host + 1}`;
 export const cost = (points: number): string => `\u2212${points}`;

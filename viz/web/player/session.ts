@@ -4,7 +4,7 @@ import { bytesOf, isSameRun, openRun, type Run, type Slotscope, withText } from 
 import { Progress } from "./progress";
 import { WorkStore } from "./work_store";
 
-/** The element #run of a page; viz/cli/page.c writes it. */
+/** The element #run of a page; viz/cli/site/page.c writes it. */
 export interface RunData {
   name: string;
   title: string;

@@ -1,4 +1,4 @@
-// site.ts -- renders the manual and the exam for `slotscope site`, which needs no Node.js (viz/cli/site_manual.c):
+// site.ts -- renders the manual and the exam for `slotscope site`, which needs no Node.js (viz/cli/site/site_manual.c):
 //   node site.mjs FOLDER      from the project's root; FOLDER gets pages.json and the pictures
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

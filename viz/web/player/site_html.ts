@@ -1,4 +1,4 @@
-// site_html.ts -- a rendered page, as viz/cli/site_manual.c reads it.
+// site_html.ts -- a rendered page, as viz/cli/site/site_manual.c reads it.
 
 /** A lesson or an incident. */
 export interface Scenario {

@@ -1,5 +1,5 @@
 // work_record.ts -- checks and merges work records. The start screen has no simulator, so this repeats the format and the
-// checksum of lua/work/record_json.c.
+// checksum of lua/classroom/work/record_json.c.
 
 interface WorkEntry {
   kind: string;

@@ -5,7 +5,7 @@
  * been compared to its end. */
 #include "tests/real/histories/real/real.h"
 
-#include "sim/base/hash.h"
+#include "sim/base/hash/hash.h"
 
 #include <ctype.h>
 #include <fcntl.h>

@@ -1,4 +1,4 @@
--- The inexact functions give the same bits everywhere, in a scenario and in EVAL. tests/e2e/compilers.sh and the web test compare the trace.
+-- The inexact functions give the same bits everywhere, in a scenario and in EVAL. tests/e2e/packaging/compilers.sh and the web test compare the trace.
 local c = cluster { formed = true }
 
 -- Correctly rounded values. glibc's pow gives another one for 10^23, so that line shows whose pow Lua calls.

@@ -1,0 +1,23 @@
+/* causes.h -- the full list of causes under rules 2, and which of them a seed selects (docs/howto/exam.md).
+ *
+ * A choice is a cause with a node: cause * EXAM_HOSTS + host. faults_2.lua injects the faults. */
+#ifndef EXAM_CAUSES_H
+#define EXAM_CAUSES_H
+
+#include "lua/classroom/exam/exam.h"
+
+typedef struct ExamCause {
+    const char *word;     /* in a record */
+    const char *sentence; /* @ is the node */
+    const char *lesson;   /* that teaches it, with its title in quotes */
+} ExamCause;
+
+extern const ExamCause exam_causes[EXAM_CAUSES];
+
+#define EXAM_LOST_MACHINES                                                                         \
+    "A machine that is off stays off. It is never the answer: a cluster should survive that."
+
+void exam_cause_text(uint32_t cause, const char *node, Text *out);
+uint32_t exam_choice_of_seed(uint64_t seed);
+
+#endif

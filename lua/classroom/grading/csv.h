@@ -1,0 +1,36 @@
+/* csv.h -- a table as people bring it: comma, semicolon or tab between the cells, quotes or none.
+ *
+ * The text is UTF-8 with line feeds (lua/syntax/source_text.h makes it so). Lines without anything in them are left
+ * out. */
+#ifndef GRADING_CSV_H
+#define GRADING_CSV_H
+
+#include "sim/base/array.h"
+#include "sim/base/text/text.h"
+
+#define CSV_ROWS_MAX  20000
+#define CSV_CELLS_MAX 5000000
+
+typedef struct CsvRow {
+    uint32_t line;         /* of the file, from 1 on */
+    uint32_t first, count; /* in Cells.cells */
+    uint32_t used;         /* cells up to the last one that is not empty */
+    bool has_open_quote;   /* a quotation mark without its second one: it is taken as a letter */
+} CsvRow;
+
+typedef struct CsvTable {
+    ARRAY_OF(Text) cells; /* without the quotes, and without blanks around them */
+    ARRAY_OF(CsvRow) rows;
+    char separator;
+    bool is_too_large; /* it exceeds a limit, and only its beginning was read */
+} CsvTable;
+
+void csv_read(CsvTable *cells, const char *chars, uint32_t size);
+void csv_copy(CsvTable *copy, const CsvTable *cells);
+void csv_deinit(CsvTable *cells);
+/* Replaces a cell; a shorter row grows. */
+void csv_set(CsvTable *cells, uint32_t row, uint32_t column, const char *text);
+/* Cell `column` of a row; "" where the row is shorter. */
+const char *csv_at(const CsvTable *cells, uint32_t row, uint32_t column);
+
+#endif

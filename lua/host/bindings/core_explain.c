@@ -1,0 +1,164 @@
+/* core_explain.c -- the part of `core` for c:explain(): the diagnosis of the present state. */
+#include "lua/host/host.h"
+
+#include "sim/analysis/diagnosis/causes/defects.h"
+#include "sim/analysis/diagnosis/outline.h"
+
+/* What a call counts as, in Lua instructions, so that a loop without a wait ends soon. */
+#define DIAGNOSIS_STEPS 20000
+#define REPAIR_STEPS    400000
+
+static void set_boolean(lua_State *L, const char *name, bool value)
+{
+    lua_pushboolean(L, value);
+    lua_setfield(L, -2, name);
+}
+
+static void set_hosts(lua_State *L, const char *name, const Hosts *hosts)
+{
+    lua_newtable(L);
+    for (uint32_t i = 0; i < hosts->count; i++) {
+        lua_pushinteger(L, hosts->items[i]);
+        lua_rawseti(L, -2, i + 1);
+    }
+    lua_setfield(L, -2, name);
+}
+
+static void set_causes(lua_State *L, const Diagnosis *diagnosis)
+{
+    lua_newtable(L);
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        lua_newtable(L);
+        host_set_text(L, "id", cause_id(cause->kind));
+        host_set_text(L, "rule", cause_rule(cause->kind));
+        host_set_text(L, "text", text_chars(&cause->text));
+        set_boolean(L, "decisive", cause->is_decisive);
+        set_hosts(L, "nodes", &cause->hosts);
+        if (cause->defect != DEFECT_NONE) {
+            host_set_text(L, "defect", defect_id(cause->defect));
+            host_set_text(L, "defect_text", text_chars(&cause->defect_text));
+        }
+        lua_rawseti(L, -2, i + 1);
+    }
+    lua_setfield(L, -2, "causes");
+}
+
+static void set_quorum(lua_State *L, const Quorum *quorum)
+{
+    lua_newtable(L);
+    host_set_integer(L, "needed", quorum->needed);
+    set_hosts(L, "able", &quorum->able);
+    set_hosts(L, "unable", &quorum->unable);
+    lua_setfield(L, -2, "quorum");
+}
+
+static void push_repair(lua_State *L, const Repair *repair)
+{
+    lua_newtable(L);
+    host_set_text(L, "title", text_chars(&repair->title));
+    host_set_text(L, "script", text_chars(&repair->script));
+    set_boolean(L, "tested", repair->is_tested);
+    if (repair->is_tested) host_set_integer(L, "takes", repair->takes);
+    if (repair->loss.size > 0) host_set_text(L, "loss", text_chars(&repair->loss));
+    if (repair->warning.size > 0) host_set_text(L, "warning", text_chars(&repair->warning));
+    lua_newtable(L);
+    for (uint32_t i = 0; i < repair->steps.count; i++) {
+        const RepairStep *step = &repair->steps.items[i];
+        lua_newtable(L);
+        if (step->host != HOST_NONE) host_set_integer(L, "node", step->host);
+        host_set_integer(L, "after", step->after);
+        host_set_text(L, "command", text_chars(&step->command));
+        host_set_text(L, "lua", text_chars(&step->lua));
+        lua_rawseti(L, -2, i + 1);
+    }
+    lua_setfield(L, -2, "steps");
+}
+
+static void push_diagnosis(lua_State *L, const Diagnosis *diagnosis)
+{
+    lua_newtable(L);
+    host_set_integer(L, "time", diagnosis->time);
+    set_boolean(L, "healthy", diagnosis_is_healthy(diagnosis));
+    host_set_text(L, "impact", impact_id(diagnosis->impact));
+    host_set_text(L, "clients", text_chars(&diagnosis->clients));
+    set_causes(L, diagnosis);
+    if (diagnosis->quorum.needed > 0) set_quorum(L, &diagnosis->quorum);
+    host_set_text(L, "outlook", outlook_id(diagnosis->outlook));
+    if (diagnosis->outlook == OUTLOOK_RECOVERS)
+        host_set_integer(L, "recovers_in", diagnosis->recovers_in);
+    set_boolean(L, "needs_repair", diagnosis->needs_repair);
+    host_set_text(L, "forecast", text_chars(&diagnosis->forecast));
+    lua_newtable(L);
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+        push_repair(L, &diagnosis->repairs.items[i]);
+        lua_rawseti(L, -2, i + 1);
+    }
+    lua_setfield(L, -2, "repairs");
+}
+
+static void write_outline(const Sim *sim, const Diagnosis *diagnosis, Text *out)
+{
+    uint32_t count = sim_host_count(sim);
+    const char **names = mem_alloc(NULL, (count + 1) * sizeof(*names));
+    Outline outline = {0};
+    for (uint32_t i = 0; i < count; i++) names[i] = sim_host_name(sim, (HostId)i);
+    outline_write_state(&outline, diagnosis, names);
+    outline_write_repairs(&outline, diagnosis, REPAIRS_FOR_MESSAGE);
+    for (uint32_t i = 0; i < outline.count; i++) {
+        const OutlineLine *line = &outline.items[i];
+        text_append(out, "%s%s%s", i > 0 ? "\n" : "", line->margin, text_chars(&line->text));
+    }
+    outline_deinit(&outline);
+    mem_free(NULL, (void *)names, (count + 1) * sizeof(*names));
+}
+
+/* Real clients cannot follow the run into a branch. */
+static void add_repairs(Script *script, const uint64_t *hosts)
+{
+    const Trace *trace = sim_trace(script->sim);
+    if (script->options.real_ip == 0)
+        diagnosis_test_repairs(&script->diagnosis, script->sim, hosts);
+    else diagnosis_suggest_repairs(&script->diagnosis, trace, trace_count(trace), hosts);
+}
+
+/* core.explain(hosts or nil, with repairs) -> the diagnosis, with host numbers and ns; its text */
+static int l_explain(lua_State *L)
+{
+    Script *script = host_of(L);
+    uint64_t members[BITSET_WORDS_HOSTS];
+    const uint64_t *hosts = host_check_cluster(L, 1, members) ? members : NULL;
+    bool wants_repairs = lua_toboolean(L, 2);
+    host_charge(L, DIAGNOSIS_STEPS);
+    diagnose_sim(&script->diagnosis, script->sim, hosts);
+    if (wants_repairs && !diagnosis_is_healthy(&script->diagnosis)) {
+        host_charge(L, REPAIR_STEPS);
+        add_repairs(script, hosts);
+    }
+    push_diagnosis(L, &script->diagnosis);
+    Text *text = host_scratch(L);
+    write_outline(script->sim, &script->diagnosis, text);
+    lua_pushlstring(L, text_chars(text), text->size);
+    return 2;
+}
+
+/* core.defects() -> {{id, host, slot, time}, ...}: each occurrence of a known defect so far */
+static int l_defects(lua_State *L)
+{
+    const Trace *trace = sim_trace(host_of(L)->sim);
+    DefectEvents events = defect_events_find(trace, trace_count(trace));
+    lua_newtable(L);
+    for (uint32_t i = 0; i < events.count; i++) {
+        lua_newtable(L);
+        host_set_text(L, "id", defect_id(events.items[i].defect));
+        host_set_integer(L, "host", events.items[i].host);
+        host_set_integer(L, "slot", events.items[i].slot);
+        host_set_integer(L, "time", events.items[i].time);
+        lua_rawseti(L, -2, i + 1);
+    }
+    defect_events_deinit(&events);
+    return 1;
+}
+
+const luaL_Reg core_explain_functions[] = {
+    {"explain", l_explain}, {"defects", l_defects}, {NULL, NULL}};

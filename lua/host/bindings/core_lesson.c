@@ -1,0 +1,93 @@
+/* core_lesson.c -- lessons: whether a script is one, and the part of `core` that lua/api/lesson.lua uses. */
+#include "lua/host/host.h"
+#include "lua/syntax/beats.h"
+#include "sim/base/hash/hash.h"
+#include "sim/trace/record.h"
+#include "sim/world/branch.h"
+#include "sim/world/query/changed_settings.h"
+
+void host_begin_lesson(Script *script)
+{
+    Slice source = {text_chars(&script->source), script->source.size};
+    script->beat_estimate = beats_count(source);
+    script->is_lab = script->beat_estimate == 0 && beats_has_goals(source);
+    if (script->beat_estimate == 0) return;
+    if (script->options.has_level &&
+        script->options.level == 0) { /* its beats wait for decisions */
+        script->options.level = 1;
+        sim_set_level(script->sim, 1);
+    }
+    Command command = {.kind = CMD_NOTE, .host = HOST_NONE, .u.note.type = TRACE_BACKSTAGE};
+    bool is_accepted = sim_submit(script->sim, &command, NULL, NULL);
+    SIM_ASSERT(is_accepted);
+}
+
+void host_note_settings(lua_State *L, TraceType next)
+{
+    bool ends_motion = next == TRACE_BEAT || next == TRACE_PREDICT || next == TRACE_FIGURE ||
+                       next == TRACE_BACKSTAGE || next == TRACE_TURN || next == TRACE_SCENE ||
+                       next == TRACE_VERDICT || next == TRACE_TAKEAWAY;
+    if (ends_motion && script_has_beats(host_of(L))) host_record_settings(L);
+}
+
+void host_record_settings(lua_State *L)
+{
+    Script *script = host_of(L);
+    Text rows = {0};
+    sim_changed_settings(script->sim, &rows);
+    uint64_t hash = hash_bytes(HASH_START, text_chars(&rows), rows.size);
+    Command command = {.kind = CMD_NOTE,
+                       .host = HOST_NONE,
+                       .text = {rows.chars, rows.size},
+                       .u.note.type = TRACE_SETTINGS};
+    Error err = {{0}};
+    uint32_t seq;
+    bool ok = rows.size == 0 || hash == script->settings_hash || host_try(L, &command, &seq, &err);
+    script->settings_hash = hash;
+    text_deinit(&rows);
+    if (!ok) host_error(L, "%s", err.text);
+}
+
+bool script_has_beats(const Script *script)
+{
+    return script->beat_estimate > 0;
+}
+
+uint32_t script_beat_estimate(const Script *script)
+{
+    return script->beat_estimate;
+}
+
+/* core.has_beats() -> whether the source calls the built-in beat */
+static int l_has_beats(lua_State *L)
+{
+    lua_pushboolean(L, script_has_beats(host_of(L)));
+    return 1;
+}
+
+/* core.watch(keys on lines, slot or nil, hosts, heartbeats, load): see sim/world/observe/watch.h */
+static int l_watch(lua_State *L)
+{
+    Command command = {.kind = CMD_WATCH, .host = HOST_NONE, .text = host_text(L, 1)};
+    lua_Integer slot = luaL_optinteger(L, 2, 0);
+    luaL_argcheck(L, slot >= 0 && slot < SLOT_COUNT, 2, "not a slot");
+    command.u.watch = (WatchRequest){.heartbeats = lua_toboolean(L, 4) != 0,
+                                     .load = lua_toboolean(L, 5) != 0,
+                                     .has_slot = !lua_isnoneornil(L, 2),
+                                     .slot = (uint16_t)slot};
+    host_check_group(L, 3, command.u.watch.hosts);
+    host_submit(L, &command);
+    return 0;
+}
+
+/* core.data_file(host, key): "aof", "rdb" or nil, and whether that file has the key */
+static int l_data_file(lua_State *L)
+{
+    HostId host = host_check_host(L, 1);
+    lua_pushstring(L, sim_data_file(host_of(L)->sim, host));
+    lua_pushboolean(L, sim_is_key_saved(host_of(L)->sim, host, host_text(L, 2)));
+    return 2;
+}
+
+const luaL_Reg core_lesson_functions[] = {
+    {"data_file", l_data_file}, {"has_beats", l_has_beats}, {"watch", l_watch}, {NULL, NULL}};

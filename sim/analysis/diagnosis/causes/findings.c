@@ -1,0 +1,205 @@
+/* findings.c -- the list of causes, and the names and numbers in their sentences (findings.h). */
+#include "sim/analysis/diagnosis/causes/findings.h"
+
+#include "sim/base/text/duration.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define SAME_KIND_MAX 3
+#define NAMES_MAX     3
+#define SENTENCE_SIZE 512
+
+Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
+                    const char *format, ...)
+{
+    Diagnosis *out = findings->out;
+    const Member *members = findings->survey->nodes;
+    out->needs_repair |= (weight & LASTS) != 0;
+    findings->has_obstacle |= weight == (LASTS | DECISIVE);
+    array_push(NULL, &out->causes,
+               (Cause){.kind = kind,
+                       .is_decisive = (weight & DECISIVE) != 0,
+                       .lasts = (weight & LASTS) != 0});
+    Cause *cause = &out->causes.items[out->causes.count - 1];
+    for (uint32_t i = 0; nodes && i < nodes->count; i++) {
+        /* An absent node has no host of its own. */
+        bool is_absent =
+            findings->survey->facts->state.nodes.items[nodes->items[i]].origin == NODE_ABSENT;
+        if (!is_absent) array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
+    }
+
+    char sentence[SENTENCE_SIZE];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(sentence, sizeof(sentence), format, args);
+    va_end(args);
+    text_append(&cause->text, "%s", sentence);
+    return cause;
+}
+
+bool findings_have(const Findings *findings, CauseKind kind)
+{
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        if (findings->out->causes.items[i].kind == kind) return true;
+    }
+    return false;
+}
+
+unsigned findings_weight(const Findings *findings, const Nodes *nodes)
+{
+    for (EACH_NODE(node, nodes)) {
+        if (bitset_has(findings->involved, node)) return DECISIVE;
+    }
+    return 0;
+}
+
+void findings_sort(Findings *findings)
+{
+    Diagnosis *out = findings->out;
+    Cause *sorted = mem_alloc(NULL, out->causes.capacity * sizeof(*sorted));
+    uint32_t count = 0;
+    for (uint32_t rank = 0; rank < 2 * CAUSE_KIND_COUNT; rank++) {
+        for (uint32_t i = 0; i < out->causes.count; i++) {
+            const Cause *cause = &out->causes.items[i];
+            if (cause->kind + (cause->is_decisive ? 0u : CAUSE_KIND_COUNT) == rank)
+                sorted[count++] = *cause;
+        }
+    }
+    mem_free(NULL, out->causes.items, out->causes.capacity * sizeof(*sorted));
+    out->causes.items = sorted;
+}
+
+/* A host is named once. One that the cause names in another role moves to the subjects at the end. */
+static void add_subject(Cause *cause, HostId subject)
+{
+    for (uint32_t i = 0; i < cause->hosts.count; i++) {
+        if (cause->hosts.items[i] != subject) continue;
+        if (i == 0 || i + cause->more >= cause->hosts.count) return;
+        array_remove(&cause->hosts, i);
+        break;
+    }
+    array_push(NULL, &cause->hosts, subject);
+    cause->more++;
+}
+
+void diagnosis_shorten(Diagnosis *diagnosis)
+{
+    Cause *causes = diagnosis->causes.items;
+    uint32_t count = diagnosis->causes.count, kept = 0;
+    for (uint32_t first = 0, end = 0; first < count; first = end) {
+        while (end < count && causes[end].kind == causes[first].kind &&
+               causes[end].is_decisive == causes[first].is_decisive)
+            end++;
+        uint32_t shown = end - first < SAME_KIND_MAX ? end : first + SAME_KIND_MAX;
+        for (uint32_t i = first; i < shown; i++) causes[kept++] = causes[i];
+        Cause *last = &causes[kept - 1];
+        if (end > shown) text_append(&last->text, " (And %u more.)", end - shown);
+        for (uint32_t i = shown; i < end; i++) {
+            if (causes[i].hosts.count > 0) add_subject(last, causes[i].hosts.items[0]);
+            array_deinit(NULL, &causes[i].hosts);
+            text_deinit(&causes[i].text);
+            text_deinit(&causes[i].defect_text);
+        }
+    }
+    diagnosis->causes.count = kept;
+}
+
+/* --- parts of sentences --- */
+
+static void append(Words *words, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void append(Words *words, const char *format, ...)
+{
+    size_t size = strlen(words->chars);
+    va_list args;
+    va_start(args, format);
+    vsnprintf(words->chars + size, sizeof(words->chars) - size, format, args);
+    va_end(args);
+}
+
+Words words_host(const Survey *survey, HostId host)
+{
+    Words words = {{0}};
+    const HostState *state = facts_host(survey->facts, host);
+    append(&words, "*%.*s*", (int)sizeof(state->name), state->name);
+    return words;
+}
+
+Words words_node(const Survey *survey, NodeId node)
+{
+    Words words = {{0}};
+    const NodeState *state = &survey->facts->state.nodes.items[node];
+    if (state->origin != NODE_ABSENT) return words_host(survey, survey->nodes[node].host);
+    append(&words, "node %.8s", state->id);
+    return words;
+}
+
+static Words join_names(const Words *first, uint32_t count)
+{
+    Words words = {{0}};
+    uint32_t named = count <= NAMES_MAX ? count : NAMES_MAX - 1;
+    for (uint32_t i = 0; i < named; i++) {
+        const char *separator = i + 1 == count ? " and " : ", ";
+        append(&words, "%s%s", i == 0 ? "" : separator, first[i].chars);
+    }
+    if (named < count) append(&words, " and %u more", count - named);
+    return words;
+}
+
+Words words_hosts(const Survey *survey, const Hosts *hosts)
+{
+    Words first[NAMES_MAX] = {{{0}}};
+    for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
+        first[i] = words_host(survey, hosts->items[i]);
+    return join_names(first, hosts->count);
+}
+
+Words words_nodes(const Survey *survey, const Nodes *nodes)
+{
+    Words first[NAMES_MAX] = {{{0}}};
+    for (uint32_t i = 0; i < nodes->count && i < NAMES_MAX; i++)
+        first[i] = words_node(survey, nodes->items[i]);
+    return join_names(first, nodes->count);
+}
+
+Words words_number(uint32_t number)
+{
+    static const char *const small[] = {"none", "one", "two",   "three", "four",
+                                        "five", "six", "seven", "eight", "nine"};
+    Words words = {{0}};
+    if (number < ARRAY_LENGTH(small)) append(&words, "%s", small[number]);
+    else append(&words, "%u", number);
+    return words;
+}
+
+Words words_capital(Words words)
+{
+    if (words.chars[0] >= 'a' && words.chars[0] <= 'z') words.chars[0] -= 'a' - 'A';
+    return words;
+}
+
+Words words_slots(const uint64_t *slots)
+{
+    Words words = {{0}};
+    uint32_t count = bitset_count(slots, SLOT_WORDS), first = bitset_next(slots, SLOT_COUNT, 0);
+    if (count == 1) append(&words, "slot %u", first);
+    else if (count > 0 && bitset_next_clear(slots, SLOT_COUNT, first) == first + count)
+        append(&words, "slots %u-%u", first, first + count - 1);
+    else append(&words, "%u slots", count);
+    return words;
+}
+
+Words words_address(const AddrState *addr)
+{
+    Words words = {{0}};
+    append(&words, "%s", addr_text(addr).chars);
+    return words;
+}
+
+Words words_about(SimSpan span)
+{
+    Words words = {{0}};
+    append(&words, "%s", duration_text(span, DURATION_ESTIMATE).chars);
+    return words;
+}

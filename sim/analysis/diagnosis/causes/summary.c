@@ -1,0 +1,397 @@
+/* summary.c -- what clients experience, and whether the cluster will recover (findings.h). */
+#include "sim/analysis/diagnosis/causes/findings.h"
+#include "sim/analysis/facts/service.h"
+
+#define FAULT_REMAINS "Every slot is served, but the fault remains until it is repaired."
+
+#define GOSSIP_RESOLUTION SIM_SEC /* of the times in a gossip entry (protocol.md §3.9) */
+
+static bool is_complete(const uint64_t *slots)
+{
+    return bitset_count(slots, SLOT_WORDS) == SLOT_COUNT;
+}
+
+static const Cause *find_decisive(const Diagnosis *diagnosis, CauseKind kind)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        if (cause->kind == kind && cause->is_decisive) return cause;
+    }
+    return NULL;
+}
+
+/* "the slots of *n1*" if all of its slots are missing from `served`, and else their numbers. */
+static void append_missing(const Survey *survey, const uint64_t *served, Text *out)
+{
+    uint64_t missing[SLOT_WORDS], seen[BITSET_WORDS(NODES_MAX)] = {0};
+    uint32_t owned = 0;
+    Nodes owners = {0};
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) missing[i] = ~served[i];
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        NodeId owner = survey->owner[slot];
+        if (bitset_has(served, slot) || owner == NODE_NONE || bitset_has(seen, owner)) continue;
+        bitset_add(seen, owner);
+        array_push(NULL, &owners, owner);
+        owned += survey->nodes[owner].owned;
+    }
+    if (owned == bitset_count(missing, SLOT_WORDS))
+        text_append(out, "the slots of %s", LIST(survey, &owners));
+    else text_append(out, "%s", words_slots(missing).chars);
+    array_deinit(NULL, &owners);
+}
+
+/* " (`OOM`)": the errors with which primaries refuse requests; nothing if they only do not answer. */
+static void append_errors(const Survey *survey, Text *out)
+{
+    enum { IS_DOWN = REFUSES_REPLICAS << 1, REDIRECTS = IS_DOWN << 1 };
+    static const struct {
+        unsigned bit;
+        const char *error;
+    } rows[] = {{IS_DOWN, "CLUSTERDOWN"},
+                {REDIRECTS, "MOVED"},
+                {REFUSES_MEMORY, "OOM"},
+                {REFUSES_DISK, "MISCONF"},
+                {REFUSES_REPLICAS, "NOREPLICAS"}};
+    unsigned found = 0;
+    if (survey->witness != NODE_NONE && survey->assigned < SLOT_COUNT)
+        found = some_table_has_gap(survey) ? IS_DOWN : REDIRECTS;
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->runs || !member->has_process || member->slots == SLOTS_EMPTY) continue;
+        if (survey_state(survey, node)->state == STATE_OK) found |= member->refuses;
+        else if (survey_is_on_main_side(survey, node)) found |= IS_DOWN;
+    }
+    const char *joint = " (";
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        if (!(found & rows[i].bit)) continue;
+        text_append(out, "%s`%s`", joint, rows[i].error);
+        joint = ", ";
+    }
+    if (found != 0) text_append(out, ")");
+}
+
+static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
+{
+    Nodes refusing = {0};
+    for (EACH_NODE(node, &survey->voters)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->is_lost && member->has_process &&
+            survey_state(survey, node)->state != STATE_OK)
+            array_push(NULL, &refusing, node);
+    }
+    if (cut && refusing.count == 0)
+        text_append(out, "Every request of a client that is cut off fails");
+    else if (refusing.count == 0 || refusing.count == survey->voters.count)
+        text_append(out, "Every request fails");
+    else text_append(out, "Every request fails, even at %s", LIST(survey, &refusing));
+    if (!cut || refusing.count > 0) append_errors(survey, out);
+    text_append(out, ".");
+    array_deinit(NULL, &refusing);
+}
+
+/* A node in the client's slot map that cannot redirect it; HOST_NONE. */
+static SlotResult find_stale_entry(const TraceState *state, HostId client)
+{
+    const ClientMap *map = &state->hosts.items[client].client_map;
+    for (uint32_t i = 0; i < map->count; i++) {
+        SlotRequest request = {client, map->items[i].first, ACCESS_WRITE};
+        SlotResult found = service_through(state, request, map->items[i].host);
+        if (found.result != RESULT_SERVED && found.host != HOST_NONE) return found;
+    }
+    return (SlotResult){RESULT_SERVED, HOST_NONE};
+}
+
+/* A client without a slot map may use any cluster. */
+static bool uses_cluster(const Survey *survey, HostId client)
+{
+    const ClientMap *map = &facts_host(survey->facts, client)->client_map;
+    for (uint32_t i = 0; i < map->count; i++) {
+        NodeId node = map->items[i].host == HOST_NONE
+                          ? NODE_NONE
+                          : facts_host(survey->facts, map->items[i].host)->node;
+        if (node < survey->node_count && survey->nodes[node].is_member) return true;
+    }
+    return map->count == 0;
+}
+
+/* The cluster serves every slot, but a client may not benefit from that. False: all do. */
+static bool describe_affected_client(const Survey *survey, Text *out)
+{
+    const Facts *facts = survey->facts;
+    TraceState state = facts->state;
+    state.slots = (BitPool *)(uintptr_t)facts->slots; /* it is only read */
+    HostId client = HOST_NONE;
+    SlotResult stale = {RESULT_SERVED, HOST_NONE};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < state.hosts.count; i++) {
+        if (state.hosts.items[i].observed.waiting == 0 && !bitset_has(facts->failing_clients, i))
+            continue;
+        if (!uses_cluster(survey, (HostId)i)) continue;
+        count++;
+        if (stale.host != HOST_NONE) continue; /* a client with a lasting cause is named first */
+        client = (HostId)i;
+        stale = find_stale_entry(&state, client);
+    }
+    if (count == 0) return false;
+    bool waits = state.hosts.items[client].observed.waiting > 0;
+    text_append(out, "Every slot is served, but requests of %s ", words_host(survey, client).chars);
+    if (stale.host == HOST_NONE)
+        text_append(out, waits ? "still wait for a reply or for their next retry."
+                               : "have failed within the last second.");
+    else
+        text_append(out, "%s: its slot map leads to %s, which %s.", waits ? "wait" : "fail",
+                    words_host(survey, stale.host).chars, service_predicate(stale.result));
+    if (count > 1) text_append(out, " %u clients are affected.", count);
+    return true;
+}
+
+static void describe_service(const Survey *survey, Text *out)
+{
+    if (survey->facts->lists) text_append(out, "Every slot has a primary that answers.");
+    else if (describe_affected_client(survey, out)) return;
+    else if (survey->facts->has_conditions) text_append(out, "Every request succeeds.");
+    else
+        text_append(
+            out,
+            "Every slot has a running primary. This old trace does not record whether it replies.");
+}
+
+/* In an open slot only some requests fail, unless its owner takes no writes at all. */
+static void describe_failing_writes(const Findings *findings, Text *out)
+{
+    const Survey *survey = findings->survey;
+    uint64_t accepted[SLOT_WORDS] = {0};
+    bool has_open = false;
+    slots_add(accepted, survey->present.writable);
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        const Cause *cause = &findings->out->causes.items[i];
+        bool is_open = cause->kind == CAUSE_OPEN_SLOT || cause->kind == CAUSE_IMPORT_BLOCKED;
+        NodeId owner = is_open && cause->is_decisive ? survey->owner[cause->slot] : NODE_NONE;
+        if (owner == NODE_NONE || bitset_has(accepted, cause->slot) ||
+            (survey->nodes[owner].runs && !survey_accepts_writes(survey, owner)))
+            continue;
+        bitset_add(accepted, cause->slot);
+        has_open = true;
+    }
+    if (is_complete(accepted)) {
+        text_append(out, "Some requests for ");
+        append_missing(survey, survey->present.writable, out);
+        text_append(out, " fail. The other slots are served.");
+        return;
+    }
+    text_append(out, "Writes to ");
+    append_missing(survey, accepted, out);
+    text_append(out, " %s", find_decisive(findings->out, CAUSE_WRITES_PAUSED) ? "wait" : "fail");
+    append_errors(survey, out);
+    text_append(out, has_open ? ". Some requests for open slots fail, too." : ". Reads succeed.");
+}
+
+static void describe_clients(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const SlotService *present = &survey->present;
+    Diagnosis *out = findings->out;
+    const Cause *cut = find_decisive(out, CAUSE_CLIENT_CUT_OFF),
+                *owners = find_decisive(out, CAUSE_TWO_OWNERS);
+    out->impact = IMPACT_DEGRADED;
+    if (bitset_count(present->by_any, SLOT_WORDS) == 0) {
+        out->impact = IMPACT_DOWN;
+        describe_outage(survey, cut, &out->clients);
+    } else if (bitset_count(present->readable, SLOT_WORDS) == 0) {
+        text_append(&out->clients,
+                    "Whether a request succeeds depends on which nodes its client reaches.");
+    } else if (!is_complete(present->readable)) {
+        text_append(&out->clients, "Requests for ");
+        append_missing(survey, present->readable, &out->clients);
+        bool is_for_some =
+            bitset_count(present->by_any, SLOT_WORDS) > bitset_count(present->readable, SLOT_WORDS);
+        text_append(&out->clients, " fail%s", is_for_some ? " for some clients" : "");
+        append_errors(survey, &out->clients);
+        text_append(&out->clients, ". The other slots are served.");
+    } else if (!is_complete(present->writable)) {
+        describe_failing_writes(findings, &out->clients);
+    } else if (owners) {
+        text_append(&out->clients, "Requests succeed, but writes that %s acknowledges can be lost.",
+                    words_host(survey, owners->hosts.items[1]).chars);
+    } else if (cut) {
+        text_append(&out->clients, "Some reads fail: those that go to %s.",
+                    words_host(survey, cut->hosts.items[0]).chars);
+    } else {
+        out->impact = IMPACT_NONE;
+        describe_service(survey, &out->clients);
+    }
+}
+
+static void add_unknown(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Nodes refusing = {0};
+    for (EACH_NODE(node, &survey->voters)) {
+        const Member *member = &survey->nodes[node];
+        if (member->runs && (!member->will_serve || survey_state(survey, node)->state != STATE_OK))
+            array_push(NULL, &refusing, node);
+    }
+    findings_add(findings, CAUSE_UNKNOWN, DECISIVE, &refusing,
+                 "The cause is not known: no rule explains this state.");
+    findings->is_uncertain = true;
+    array_deinit(NULL, &refusing);
+}
+
+static bool expects_failover(const Survey *survey)
+{
+    for (EACH_NODE(node, &survey->voters)) {
+        if (survey->nodes[node].successor != NODE_NONE) return true;
+    }
+    return false;
+}
+
+static NodeId find_primary_at_risk(const Survey *survey)
+{
+    for (EACH_NODE(node, &survey->voters)) {
+        NodeId heir = survey_heir(survey, node, SLOTS_EMPTY);
+        if (survey_is_at_risk(survey, heir)) return heir;
+    }
+    return NODE_NONE;
+}
+
+/* A ping is due after half the timeout, and is late only if gossip postpones it for the other half.
+ * That is rare unless the half spans two steps of the times in gossip. */
+static bool has_late_pings(const Survey *survey)
+{
+    return survey_timeout(survey, survey->witness) / 2 >= 2 * GOSSIP_RESOLUTION;
+}
+
+static void forecast_recovery(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Diagnosis *out = findings->out;
+    NodeId at_risk = find_primary_at_risk(survey);
+    out->outlook = OUTLOOK_RECOVERS;
+    out->is_at_risk = at_risk != NODE_NONE;
+    if (!is_complete(survey->present.writable) || expects_failover(survey)) {
+        out->recovers_in = survey->served_in;
+        text_append(&out->forecast, "This cluster will recover by itself in about %s.",
+                    words_about(out->recovers_in).chars);
+        if (out->is_at_risk)
+            text_append(&out->forecast, " Then it can fail again: primaries cannot ping %s.",
+                        NAME(survey, at_risk));
+    } else if (out->is_at_risk) {
+        if (has_late_pings(survey)) out->outlook = OUTLOOK_UNKNOWN;
+        text_append(&out->forecast,
+                    "Requests can start to fail at any time: primaries cannot ping %s, and will "
+                    "suspect it when its own pings are late.",
+                    NAME(survey, at_risk));
+    } else if (!out->needs_repair) {
+        text_append(&out->forecast, findings->loses_keys
+                                        ? "The synchronization will finish by itself."
+                                        : "This will pass by itself.");
+    } else {
+        text_append(&out->forecast, FAULT_REMAINS);
+    }
+}
+
+void summarize_lasting_cause(Diagnosis *out)
+{
+    bool passes = out->outlook == OUTLOOK_RECOVERS && out->impact == IMPACT_NONE &&
+                  out->recovers_in == 0 && !out->is_at_risk;
+    out->needs_repair = true;
+    if (!passes && !diagnosis_is_healthy(out)) return;
+    out->outlook = OUTLOOK_RECOVERS;
+    text_clear(&out->forecast);
+    text_append(&out->forecast, FAULT_REMAINS);
+}
+
+/* Nobody has a link to a primary that announces a wrong address, so only its own pings keep it from
+ * being suspected. Gossip can postpone those for longer than the node timeout (protocol.md §3.9). */
+static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
+{
+    const Member *member = &survey->nodes[primary];
+    if (member->is_lost || survey->facts->published.count > 0 ||
+        survey_finds_announced(survey, survey->nodes[survey->witness].host, member->host, PORT_BUS))
+        return false;
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey_is_on_main_side(survey, replica) && !survey_is_stale(survey, replica, 0) &&
+            !survey_details(survey, replica)->config.replica_no_failover)
+            return true;
+    }
+    return false;
+}
+
+/* Such failovers would end the outage. */
+static bool may_recover_by_chance(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    SlotService service = survey->future;
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        const Cause *cause = &findings->out->causes.items[i];
+        if (cause->kind != CAUSE_WRONG_ADDRESS) continue;
+        NodeId node = facts_host(survey->facts, cause->hosts.items[0])->node;
+        if (may_fail_over_by_chance(survey, node))
+            slots_add(service.writable, facts_slots(survey->facts, survey->nodes[node].slots));
+    }
+    return !findings->misses_replica && is_complete(service.writable);
+}
+
+static void forecast_outage(const Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Diagnosis *out = findings->out;
+    out->outlook = OUTLOOK_STAYS;
+    out->needs_repair = true;
+    NodeId exiting =
+        findings->misses_replica ? NODE_NONE : survey_find_ending_exit(survey, &out->recovers_in);
+    if (exiting != NODE_NONE) {
+        out->outlook = OUTLOOK_RECOVERS;
+        text_append(&out->forecast,
+                    "This cluster will recover by itself in about %s: %s exits when it cannot save "
+                    "nodes.conf, and a replica takes over.",
+                    words_about(out->recovers_in).chars, NAME(survey, exiting));
+    } else if (survey->majority_serves && find_decisive(out, CAUSE_CLIENT_CUT_OFF)) {
+        text_append(
+            &out->forecast, "The %s, but the client stays cut off until the network is repaired.",
+            expects_failover(survey) ? "majority side will recover" : "cluster itself works");
+    } else if (may_recover_by_chance(findings)) {
+        if (has_late_pings(survey)) out->outlook = OUTLOOK_UNKNOWN;
+        text_append(&out->forecast, "This cluster will not recover by itself, unless late "
+                                    "heartbeats happen to cause a failover.");
+    } else if (out->impact == IMPACT_NONE) {
+        text_append(&out->forecast,
+                    "Requests will soon fail, and this cluster will not recover by itself.");
+    } else {
+        text_append(&out->forecast, "This cluster will not recover by itself.");
+    }
+}
+
+void summarize(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    Diagnosis *out = findings->out;
+    bool will_serve = is_complete(survey->future.writable), is_explained = false;
+    for (uint32_t i = 0; i < out->causes.count; i++)
+        is_explained |= out->causes.items[i].is_decisive;
+    describe_clients(findings);
+    if (out->impact != IMPACT_NONE && findings_have(findings, CAUSE_CONTRADICTION))
+        text_append(&out->clients, " That holds only if `cluster_state:fail` is current.");
+    if ((!is_explained && out->impact != IMPACT_NONE) ||
+        (!will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
+        add_unknown(findings);
+    if (findings->misses_replica) will_serve = false;
+    /* Nodes that are starting have no tables yet. */
+    if (survey->witness == NODE_NONE && findings_have(findings, CAUSE_STARTING))
+        findings->is_uncertain = true;
+
+    if (out->causes.count == 0) {
+        bool is_known = survey->facts->has_conditions || survey->facts->lists;
+        text_append(&out->forecast,
+                    is_known ? "The cluster is healthy." : "The trace shows no fault.");
+    } else if (findings->is_uncertain) {
+        out->outlook = OUTLOOK_UNKNOWN;
+        text_append(&out->forecast, "The state does not tell whether this cluster will %s.",
+                    out->impact == IMPACT_NONE ? "keep serving" : "recover by itself");
+    } else if (will_serve) {
+        forecast_recovery(findings);
+        if (findings->loses_keys) text_append(&out->forecast, " Data is about to be lost.");
+    } else {
+        forecast_outage(findings);
+    }
+}

@@ -1,0 +1,283 @@
+/* why_defects.c -- names the defects of defects.def that have led to a cause, or endanger its repair (findings.h).
+ *
+ * An origin needs an event of the run (defects.h). Node lists have no history, so their state can only be
+ * consistent with a defect. */
+#include "sim/analysis/diagnosis/causes/defects.h"
+#include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/base/text/scan.h"
+#include "sim/config/rule.h"
+
+#define RELEASE(major, minor, patch) (((major)*1000 + (minor)) * 1000 + (patch))
+
+/* Returns the text, to which the caller appends the evidence. */
+static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
+{
+    cause->defect = defect;
+    text_append(&cause->defect_text, "%s ", opening);
+    defect_append_name(defect, &cause->defect_text);
+    text_append(&cause->defect_text, ". ");
+    return &cause->defect_text;
+}
+
+/* The events of a run, which are read when they are first needed. */
+typedef struct History {
+    const Facts *facts;
+    bool is_read;
+    DefectEvents events;
+} History;
+
+/* Names the defect if it has an event at the host that is not over, in one of `slots` unless that is NULL. */
+static void name_event(History *history, Cause *cause, DefectKind defect, HostId host,
+                       const uint64_t *slots)
+{
+    if (!history->is_read)
+        history->events = defect_events_find(history->facts->trace, history->facts->seq);
+    history->is_read = true;
+    for (uint32_t i = 0; i < history->events.count && cause->defect == DEFECT_NONE; i++) {
+        const DefectEvent *event = &history->events.items[i];
+        if (event->defect == defect && event->host == host && !event->is_over &&
+            (!slots || bitset_has(slots, event->slot)))
+            text_append(name_defect(cause, "This is", defect), "%s", text_chars(&event->text));
+    }
+}
+
+/* `release` as from reported_release. */
+static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
+{
+    Text *text = name_defect(cause, "This is consistent with", defect);
+    if (release == 0) text_append(text, "The input does not show the version. ");
+    return text;
+}
+
+/* The redis_version of the node, or else the first in the input; 0: there is none. */
+static uint32_t reported_release(const Lists *lists, NodeId node)
+{
+    Slice text;
+    bool is_known = lists_field(lists, node, "redis_version", &text);
+    for (uint32_t i = 0; !is_known && i < lists->twin->views.count; i++)
+        is_known = twin_view_field(&lists->twin->views.items[i], "redis_version", &text);
+    uint32_t release = 0;
+    for (int part = 0; is_known && part < 3; part++) {
+        int64_t number;
+        uint32_t end = scan_over(text, 0, SCAN_DIGITS);
+        if (end > 3 || !slice_integer((Slice){text.chars, end}, &number)) return 0;
+        release = release * 1000 + (uint32_t)number;
+        text = scan_from(text, end + 1);
+    }
+    return release;
+}
+
+/* Primaries have different epochs, so that of a promotion is at least their number. */
+static bool may_have_been_promoted(const Survey *survey, NodeId node)
+{
+    return survey->nodes[node].owned > 0 && survey->nodes[node].epoch >= survey->voters.count;
+}
+
+/* --- lost-slot: a primary gives up a slot for a claim with a lower epoch (protocol.md §6.10) --- */
+
+/* Finds the slots without an owner that some node still attributes to `node`; false if there are none. */
+static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
+{
+    for (EACH_NODE(observer, &survey->members)) {
+        SlotsId listed = survey_belief(survey, observer, node)->slots;
+        if (listed != survey->nodes[node].slots)
+            slots_add(slots, facts_slots(survey->facts, listed));
+    }
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        if (survey->owner[slot] != NODE_NONE) bitset_remove(slots, slot);
+    }
+    return bitset_count(slots, SLOT_WORDS) > 0;
+}
+
+/* The node was promoted, and its former primary is now its replica. */
+static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId node,
+                                    const uint64_t *slots)
+{
+    uint32_t release = reported_release(survey->facts->lists, node);
+    if (release > 0 && (release < RELEASE(7, 0, 13) || release > RELEASE(7, 2, 3))) return;
+    if (!may_have_been_promoted(survey, node) || survey->nodes[node].first_replica == NODE_NONE)
+        return;
+    text_append(
+        name_suspect(cause, DEFECT_LOST_SLOT, release),
+        "After a reshard and a failover, %s would have given up %s, and deleted the keys "
+        "there, when its former primary returned. `CLUSTER DELSLOTS` leaves the same lists.",
+        NAME(survey, node), words_slots(slots).chars);
+}
+
+static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->nodes[node].is_primary || cause->defect != DEFECT_NONE ||
+            rule_on(&survey_details(survey, node)->rules, RULE_ASSIGNING_CLEARS_BIT))
+            continue;
+        uint64_t slots[SLOT_WORDS] = {0};
+        if (!list_released(survey, node, slots)) continue;
+        if (survey->facts->lists) find_lost_slot_in_lists(survey, cause, node, slots);
+        else name_event(history, cause, DEFECT_LOST_SLOT, survey->nodes[node].host, slots);
+        bool may_have_aof = survey->facts->lists || survey_details(survey, node)->config.appendonly;
+        if (cause->defect != DEFECT_NONE && may_have_aof)
+            text_append(&cause->defect_text, " In Redis 7.0, an append-only file keeps those keys "
+                                             "until it is rewritten, and a restart loads them.");
+    }
+}
+
+/* --- fix-deletes-keys: the tool gives an open slot to its target before the keys (protocol.md §9.14) --- */
+
+/* The tool chooses the node with most keys, which lists do not show. One with the highest epoch announces nothing. */
+static void find_unsafe_fix(const Survey *survey, Cause *cause)
+{
+    if (cause->hosts.count < 2) return;
+    NodeId source = facts_host(survey->facts, cause->hosts.items[0])->node,
+           target = facts_host(survey->facts, cause->hosts.items[1])->node;
+    if (source != survey->owner[cause->slot] || source == NODE_NONE || target == NODE_NONE ||
+        !survey->nodes[source].runs || !survey->nodes[target].runs ||
+        !rule_on(&survey_details(survey, target)->rules, RULE_EPOCH_BROADCAST))
+        return;
+    const OpenSlotState *left = survey_open_slot(survey, source, cause->slot, false),
+                        *moved = survey_open_slot(survey, target, cause->slot, true);
+    if (!left || !moved || (!survey->facts->lists && (left->keys == 0 || moved->keys < left->keys)))
+        return;
+    bool has_highest_epoch =
+        survey->nodes[target].epoch >= survey_state(survey, target)->current_epoch;
+    for (EACH_NODE(node, &survey->voters))
+        has_highest_epoch &= survey->nodes[node].epoch <= survey->nodes[target].epoch;
+    if (has_highest_epoch) return;
+    text_append(
+        name_defect(cause, "Do not run `--cluster fix`, because of", DEFECT_FIX_DELETES_KEYS),
+        "It can give the slot to %s first, and %s then deletes its remaining keys.",
+        NAME(survey, target), NAME(survey, source));
+}
+
+/* --- stale-open-slot: a promoted replica has the mark of a finished migration --- */
+
+/* Then it imports a slot that it owns, or migrates one that it does not. */
+static void find_stale_mark(const Survey *survey, History *history, Cause *cause)
+{
+    const Lists *lists = survey->facts->lists;
+    uint64_t slots[SLOT_WORDS] = {0};
+    bitset_add(slots, cause->slot);
+    for (uint32_t i = 0; i < cause->hosts.count && cause->defect == DEFECT_NONE; i++) {
+        HostId host = cause->hosts.items[i];
+        NodeId node = facts_host(survey->facts, host)->node;
+        if (node == NODE_NONE ||
+            !rule_on(&survey_details(survey, node)->rules, RULE_SETSLOT_REPLICATED) ||
+            !survey_open_slot(survey, node, cause->slot, survey->owner[cause->slot] == node))
+            continue;
+        if (!lists) name_event(history, cause, DEFECT_STALE_OPEN_SLOT, host, slots);
+        else if (lists->nodes[node].own && may_have_been_promoted(survey, node))
+            text_append(name_suspect(cause, DEFECT_STALE_OPEN_SLOT, reported_release(lists, node)),
+                        "%s would have missed the end of this migration as a replica, during a "
+                        "full synchronization, or applied a failed SETSLOT.",
+                        NAME(survey, node));
+    }
+}
+
+/* --- sub-replica and stale-role: a replica follows its demoted primary --- */
+
+/* The range of releases also excludes Valkey, whose redis_version is 7.2.4. */
+static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
+{
+    const Lists *lists = survey->facts->lists;
+    HostId host = cause->hosts.items[0];
+    NodeId node = facts_host(survey->facts, host)->node, middle = survey->nodes[node].primary;
+    if (middle == NODE_NONE || survey->nodes[middle].primary == NODE_NONE) return;
+    if (!lists) {
+        name_event(history, cause, DEFECT_SUB_REPLICA, host, NULL);
+        name_event(history, cause, DEFECT_STALE_ROLE, host, NULL);
+        return;
+    }
+    NodeId top = survey->nodes[middle].primary;
+    uint32_t release = reported_release(lists, node);
+    if (release > 0 && (release < RELEASE(7, 2, 8) || release >= RELEASE(8, 9, 0))) return;
+    if (!may_have_been_promoted(survey, top)) return;
+    text_append(name_suspect(cause, DEFECT_SUB_REPLICA, release),
+                "%s would have heard of the promotion of %s from its old primary first.",
+                NAME(survey, node), NAME(survey, top));
+}
+
+/* --- unelected-primary: node lists show only a primary without slots --- */
+
+static void find_unelected(const Survey *survey, History *history, Cause *cause)
+{
+    HostId host = cause->hosts.items[0];
+    if (!survey->facts->lists && survey->nodes[facts_host(survey->facts, host)->node].is_primary)
+        name_event(history, cause, DEFECT_UNELECTED_PRIMARY, host, NULL);
+}
+
+/* --- slot-on-replica --- */
+
+/* Lists show a replica with the epoch of its primary, so they cannot prove that the entry lasts. */
+static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
+{
+    HostId host = cause->hosts.items[0];
+    if (!survey->facts->lists) {
+        name_event(history, cause, DEFECT_SLOT_ON_REPLICA, host, NULL);
+        return;
+    }
+    uint32_t release =
+        reported_release(survey->facts->lists, facts_host(survey->facts, host)->node);
+    if (release > 0 && release < RELEASE(7, 2, 4)) return;
+    for (EACH_NODE(replica, &survey->members)) {
+        uint64_t slots[SLOT_WORDS];
+        if (!defect_list_replica_slots(survey->facts, host, replica, slots)) continue;
+        text_append(name_suspect(cause, DEFECT_SLOT_ON_REPLICA, release),
+                    "The replica %s would then keep %s in that table until `CLUSTER DELSLOTS`. A "
+                    "failover can briefly leave the same list.",
+                    NAME(survey, replica), words_slots(slots).chars);
+        return;
+    }
+}
+
+/* --- emptied-replica --- */
+
+void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const TraceState *state)
+{
+    const HostState *host = &state->hosts.items[event->host];
+    if (event->defect != DEFECT_EMPTIED_REPLICA || event->is_over || !state_runs_node(host) ||
+        host->repl != REPL_CONNECTED || host->repl_primary == NODE_NONE)
+        return;
+    Cause cause = {.kind = CAUSE_REPLICA_DISCONNECTED};
+    array_push(NULL, &cause.hosts, event->host);
+    array_push(NULL, &cause.hosts, state->nodes.items[host->repl_primary].host);
+    text_append(&cause.text,
+                "*%s* lacks keys of its shard. Force a full synchronization before any failover.",
+                host->name);
+    text_append(name_defect(&cause, "This is", event->defect), "%s", text_chars(&event->text));
+    array_push(NULL, &out->causes, cause);
+    summarize_lasting_cause(out);
+}
+
+/* --- lowered-epoch: no request fails, so it has no cause --- */
+
+void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out)
+{
+    uint32_t release = reported_release(lists, node);
+    if (release < RELEASE(8, 6, 0) || release >= RELEASE(8, 7, 0) || !lists->nodes[node].own)
+        return;
+    Belief own = lists_own_belief(lists, node);
+    if (own.slots == SLOTS_EMPTY || own.epoch >= lists_newest(lists, node)->belief.epoch) return;
+    text_append(out, " Unless its own list is older, that is consistent with ");
+    defect_append_name(DEFECT_LOWERED_EPOCH, out);
+    text_append(out, "; see " DEFECTS_PAGE "#%s.", defect_id(DEFECT_LOWERED_EPOCH));
+}
+
+void find_defects(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    History history = {.facts = survey->facts};
+    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
+        Cause *cause = &findings->out->causes.items[i];
+        if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, &history, cause);
+        if (cause->kind == CAUSE_REPLICA_DISCONNECTED) {
+            find_sub_replica(survey, &history, cause);
+            find_unelected(survey, &history, cause);
+        }
+        if (cause->kind == CAUSE_WRONG_OWNER) find_slot_on_replica(survey, &history, cause);
+        if (cause->kind == CAUSE_OPEN_SLOT && survey->facts->operations == 0) {
+            find_unsafe_fix(survey, cause);
+            find_stale_mark(survey, &history, cause);
+        }
+    }
+    defect_events_deinit(&history.events);
+}

@@ -1,0 +1,146 @@
+/* why_list_members.c -- nodes of a real cluster that do not know the others (findings.h, lists.h). */
+#include "sim/analysis/diagnosis/lists/list_problems.h"
+
+#include <string.h>
+
+static void find_lone_node(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const Lists *lists = survey->facts->lists;
+    if (survey->members.count > 1 || survey->outsiders.count > 0 ||
+        survey->assigned == SLOT_COUNT || lists->twin->missing_nodes > 0)
+        return;
+    /* The other formats omit failed nodes. */
+    if (lists->merged.rows.count > 0 &&
+        (survey->assigned > 0 || twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION)))
+        return;
+    if (survey_state(survey, survey->witness)->handshakes.count > 0) {
+        findings_add(findings, CAUSE_NOT_MET, DECISIVE, NODES(survey->witness),
+                     "%s has only handshakes, as in the first moment after `CLUSTER MEET`. If a "
+                     "later list still has no other node, check the addresses and the bus ports.",
+                     NAME(survey, survey->witness));
+        return;
+    }
+    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, NODES(survey->witness),
+                 "%s knows no other node. If it should join a cluster, add the lists of that "
+                 "cluster to the input; an empty node joins with `redis-cli --cluster add-node`. "
+                 "If there is no cluster yet, `redis-cli --cluster create` forms one.",
+                 NAME(survey, survey->witness));
+}
+
+/* Whether the table of an outsider has owners for exactly the slots that the members have. */
+static bool lists_same_slots(const Survey *survey, NodeId node)
+{
+    uint64_t listed[SLOT_WORDS] = {0};
+    for (NodeId other = 0; other < survey->node_count; other++)
+        slots_add(listed, facts_slots(survey->facts, survey_belief(survey, node, other)->slots));
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (bitset_has(listed, slot) != (survey->owner[slot] != NODE_NONE)) return false;
+    }
+    return true;
+}
+
+/* The first outsider that claims slots of a node which it does not know, and that node; false if there is none. */
+static bool find_rivals(const Survey *survey, NodeId *outsider, NodeId *rival)
+{
+    NodeId *owners = mem_alloc(NULL, SLOT_COUNT * sizeof(*owners));
+    memcpy(owners, survey->owner, SLOT_COUNT * sizeof(*owners));
+    *rival = NODE_NONE;
+    for (EACH_NODE(node, &survey->outsiders)) {
+        const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
+        for (EACH_SLOT(slot, slots)) {
+            if (*rival != NODE_NONE) break;
+            *outsider = node;
+            if (owners[slot] == NODE_NONE) owners[slot] = node;
+            else if (!survey_belief(survey, node, owners[slot])->known) *rival = owners[slot];
+        }
+    }
+    mem_free(NULL, owners, SLOT_COUNT * sizeof(*owners));
+    return *rival != NODE_NONE;
+}
+
+static void add_separate_clusters(Findings *findings, NodeId outsider, NodeId rival)
+{
+    const Survey *survey = findings->survey;
+    const Nodes *outside = &survey->outsiders;
+    bool are_alike = true;
+    for (EACH_NODE(node, outside)) are_alike = are_alike && lists_same_slots(survey, node);
+    Cause *cause = findings_add(
+        findings, CAUSE_SEPARATE_CLUSTERS, LASTS, outside,
+        "%s %s %s %s%s; the rest of this diagnosis is about the latter.", LIST(survey, outside),
+        VERB(outside, "is", "are"), are_alike ? "in another cluster than" : "not in the cluster of",
+        NAME(survey, survey->witness), are_alike ? ", with the same slots" : "");
+    uint64_t shared[SLOT_WORDS];
+    for (uint32_t i = 0; i < SLOT_WORDS; i++)
+        shared[i] = facts_slots(survey->facts, survey->nodes[outsider].slots)[i] &
+                    facts_slots(survey->facts, survey->nodes[rival].slots)[i];
+    if (!are_alike)
+        text_append(&cause->text, " Some claims overlap: %s and %s both claim %s.",
+                    NAME(survey, rival), NAME(survey, outsider), words_slots(shared).chars);
+    text_append(&cause->text,
+                " Do not join them with `CLUSTER MEET`: for each slot%s, the lower epoch would "
+                "lose its keys.",
+                are_alike ? "" : " with two claims");
+}
+
+static void find_other_groups(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const Nodes *outside = &survey->outsiders;
+    NodeId outsider = NODE_NONE, rival;
+    if (outside->count == 0) return;
+    if (find_rivals(survey, &outsider, &rival)) {
+        add_separate_clusters(findings, outsider, rival);
+        return;
+    }
+    findings_add(findings, CAUSE_NOT_MET, LASTS | (survey->assigned < SLOT_COUNT ? DECISIVE : 0),
+                 outside, "%s %s not met %s. Nodes form a cluster only after `CLUSTER MEET`.",
+                 LIST(survey, outside), VERB(outside, "has", "have"),
+                 NAME(survey, survey->witness));
+}
+
+/* It answers the pings of the others, but ignores their gossip (protocol.md §4.4). */
+static void find_reset(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    for (EACH_NODE(other, &survey->members)) {
+        if (other != node && survey_belief(survey, node, other)->known) return;
+    }
+    if (survey->members.count == 1 || survey->nodes[node].slots != SLOTS_EMPTY) return;
+    findings_add(findings, CAUSE_NOT_MET, LASTS | (survey->assigned < SLOT_COUNT ? DECISIVE : 0),
+                 NODES(node),
+                 "%s knows no other node, as after `CLUSTER RESET`. The others still list it.",
+                 NAME(survey, node));
+}
+
+/* The same for an owner of slots. A MEET is safe only if the others attribute exactly these slots to it. */
+static void find_old_table(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    SlotsId slots = survey->nodes[node].slots;
+    bool is_listed = false;
+    for (EACH_NODE(other, &survey->members)) {
+        if (other == node || !survey->nodes[other].runs) continue;
+        if (survey_belief(survey, node, other)->known ||
+            survey_belief(survey, other, node)->slots != slots)
+            return;
+        is_listed = true;
+    }
+    if (!is_listed || slots == SLOTS_EMPTY) return;
+    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, NODES(node),
+                 "%s knows none of the running nodes, as after a start with an old `nodes.conf`. "
+                 "They still list it.",
+                 NAME(survey, node));
+}
+
+void find_unmet_nodes(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    find_other_groups(findings);
+    find_lone_node(findings);
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->nodes[node].runs || !survey->facts->lists->nodes[node].own) continue;
+        find_reset(findings, node);
+        find_old_table(findings, node);
+    }
+}

@@ -1,0 +1,349 @@
+/* why_nodes.c -- processes, clocks, replication and membership (findings.h). */
+#include "sim/analysis/diagnosis/causes/findings.h"
+#include "sim/base/text/count.h"
+
+#include "sim/base/text/duration.h"
+
+#define CLOCK_TOLERANCE_MS 1000
+
+/* --- processes --- */
+
+typedef enum Downtime {
+    DOWN_NOT,
+    DOWN_CRASHED,
+    DOWN_POWER,
+    DOWN_ERROR,
+    DOWN_FROZEN,
+    DOWN_STARTING,
+    DOWN_COUNT
+} Downtime;
+
+static Downtime downtime_of(const Survey *survey, HostId host)
+{
+    const HostDetails *details = &survey->facts->details[host];
+    ProcessStatus status = facts_host(survey->facts, host)->status;
+    if (status == PROCESS_IS_FROZEN) return DOWN_FROZEN;
+    if (details->is_starting) return DOWN_STARTING;
+    if (status == PROCESS_RUNNING) return DOWN_NOT;
+    if (details->has_no_power) return DOWN_POWER;
+    return details->ended_badly ? DOWN_ERROR : DOWN_CRASHED;
+}
+
+static void add_downtime(Findings *findings, Downtime downtime, const Hosts *hosts,
+                         bool is_decisive)
+{
+    static const struct {
+        CauseKind kind;
+        const char *one, *many;
+    } rows[DOWN_COUNT] = {
+        [DOWN_CRASHED] = {CAUSE_CRASHED, "is down: its process is not running",
+                          "are down: their processes are not running"},
+        [DOWN_POWER] = {CAUSE_CRASHED, "is down: its machine has lost power",
+                        "are down: their machines have lost power"},
+        [DOWN_ERROR] = {CAUSE_CRASHED, "is down: its process has exited with an error",
+                        "are down: their processes have exited with errors"},
+        [DOWN_FROZEN] = {CAUSE_FROZEN, "is frozen: it accepts connections, but answers nothing",
+                         "are frozen: they accept connections, but answer nothing"},
+        [DOWN_STARTING] = {CAUSE_STARTING, "is starting", "are starting"},
+    };
+    unsigned weight = (downtime == DOWN_STARTING ? PASSES : LASTS) | (is_decisive ? DECISIVE : 0);
+    Cause *cause = findings_add(findings, rows[downtime].kind, weight, NULL, "%s %s.",
+                                words_hosts(findings->survey, hosts).chars,
+                                VERB(hosts, rows[downtime].one, rows[downtime].many));
+    for (uint32_t i = 0; i < hosts->count; i++) array_push(NULL, &cause->hosts, hosts->items[i]);
+}
+
+void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed)
+{
+    const Survey *survey = findings->survey;
+    for (uint32_t downtime = DOWN_CRASHED; downtime < DOWN_COUNT; downtime++) {
+        Hosts down = {0};
+        bool is_decisive = false;
+        for (uint32_t host = 0; host < survey->facts->state.hosts.count; host++) {
+            if (!bitset_has(hosts, host) || downtime_of(survey, (HostId)host) != downtime) continue;
+            array_push(NULL, &down, (HostId)host);
+            is_decisive |= bitset_has(needed, host);
+            /* The prediction takes a machine that boots slowly to be down. */
+            findings->is_uncertain |=
+                survey->facts->details[host].starts_in > 0 && !survey->majority_serves;
+        }
+        if (down.count > 0) add_downtime(findings, (Downtime)downtime, &down, is_decisive);
+        array_deinit(NULL, &down);
+    }
+}
+
+static void find_processes(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0}, needed[BITSET_WORDS_HOSTS] = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (member->is_replaced) continue;
+        bitset_add(hosts, member->host);
+        if (member->owned > 0 || survey->voters.count == 0 || survey->witness == NODE_NONE ||
+            bitset_has(findings->involved, node))
+            bitset_add(needed, member->host);
+    }
+    if (survey->facts->lists) find_silent_nodes(findings, needed);
+    else find_downtimes(findings, hosts, needed);
+}
+
+static void find_machine(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const HostState *state = survey_state(survey, node);
+    uint32_t off_ms = (uint32_t)(state->clock_ms < 0 ? -state->clock_ms : state->clock_ms);
+    if (off_ms >= CLOCK_TOLERANCE_MS) {
+        findings_add(findings, CAUSE_WRONG_CLOCK, LASTS | findings_weight(findings, NODES(node)),
+                     NODES(node),
+                     "The clock of %s is %s %s. A node measures all timeouts by its clock.",
+                     NAME(survey, node), duration_text(off_ms * SIM_MS, DURATION_ELAPSED).chars,
+                     state->clock_ms < 0 ? "behind" : "ahead");
+    }
+    if (state->slow_permille >= 2000) {
+        findings_add(findings, CAUSE_SLOW_NODE, LASTS, NODES(node),
+                     "%s runs %u times slower than normal.", NAME(survey, node),
+                     state->slow_permille / 1000);
+    }
+    if (state->disk_factor > 0) {
+        findings_add(findings, CAUSE_SLOW_DISK, LASTS, NODES(node),
+                     "The disk of %s is %u times slower than normal. A node answers nothing while "
+                     "it waits for its disk.",
+                     NAME(survey, node), state->disk_factor);
+    }
+}
+
+/* --- replication --- */
+
+void findings_add_sub_replica(Findings *findings, NodeId replica)
+{
+    const Survey *survey = findings->survey;
+    NodeId primary = survey->nodes[replica].primary;
+    findings_add(findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(replica, primary),
+                 "%s replicates %s, which is a replica itself. It cannot take over any slots.",
+                 NAME(survey, replica), NAME(survey, primary));
+}
+
+/* Only news about roles or slots makes a replica leave a chain (protocol.md §6.10), and it has heard all of them. */
+static bool stays_sub_replica(const Survey *survey, NodeId replica)
+{
+    NodeId middle = survey->nodes[replica].primary, top = survey->nodes[middle].primary;
+    if (top == NODE_NONE || survey_belief(survey, replica, middle)->primary != top) return false;
+    for (EACH_NODE(node, &survey->voters)) {
+        if (survey_belief(survey, replica, node)->slots != survey->nodes[node].slots) return false;
+    }
+    return true;
+}
+
+static void add_syncing(Findings *findings, NodeId replica, NodeId primary)
+{
+    const Survey *survey = findings->survey;
+    uint32_t keys = survey_details(survey, replica)->unique_keys;
+    Cause *cause = findings_add(findings, CAUSE_REPLICA_SYNCING, PASSES, NODES(replica, primary),
+                                "%s is synchronizing with its primary %s%s.", NAME(survey, replica),
+                                NAME(survey, primary), keys > 0 ? ", which restarted empty" : "");
+    if (keys == 0) return;
+    text_append(&cause->text, " That erases the %s key%s on %s, unless %s takes over first.",
+                count_text(keys).chars, keys == 1 ? "" : "s", NAME(survey, replica),
+                NAME(survey, replica));
+    findings->loses_keys = true;
+}
+
+static void find_sync(Findings *findings, NodeId replica)
+{
+    const Survey *survey = findings->survey;
+    NodeId primary = survey->nodes[replica].primary;
+    const Nodes *pair = NODES(replica, primary);
+    unsigned weight = LASTS | findings_weight(findings, NODES(replica));
+    const ServerCondition *own = &survey_details(survey, replica)->server;
+    if (survey->nodes[primary].has_process &&
+        own->masterauth != survey_details(survey, primary)->server.password) {
+        bool is_linked = survey_state(survey, replica)->repl == REPL_CONNECTED;
+        findings_add(findings, CAUSE_WRONG_MASTERAUTH, is_linked ? LASTS : weight, pair,
+                     "%s %s: its `masterauth` is not the password of %s.", NAME(survey, replica),
+                     is_linked ? "could not reconnect" : "cannot replicate", NAME(survey, primary));
+    }
+    if (!survey->facts->lists && stays_sub_replica(survey, replica))
+        findings_add_sub_replica(findings, replica);
+    switch (survey_sync_problem(survey, replica, primary)) {
+    case SYNC_PRIMARY_DOWN:
+    case SYNC_PASSWORD: break;
+    case SYNC_WORKS:
+        if (survey_state(survey, replica)->repl != REPL_CONNECTED)
+            add_syncing(findings, replica, primary);
+        break;
+    case SYNC_NO_PATH:
+    case SYNC_DISK:
+        if (survey->nodes[replica].side != survey->nodes[primary].side) break;
+        findings_add(findings, CAUSE_REPLICA_DISCONNECTED, weight, pair,
+                     "%s cannot replicate from its primary %s, so its data is getting older.",
+                     NAME(survey, replica), NAME(survey, primary));
+        break;
+    case SYNC_OLD_ADDRESS:
+        if (survey->nodes[replica].side != survey->nodes[primary].side) break;
+        findings_add(findings, CAUSE_REPLICA_DISCONNECTED, weight, pair,
+                     "%s still tries to replicate from the old address of its primary %s.",
+                     NAME(survey, replica), NAME(survey, primary));
+        break;
+
+    case SYNC_VERSION:
+        findings_add(findings, CAUSE_INCOMPATIBLE_REPLICA, weight, pair,
+                     "%s cannot replicate: its version cannot read the data format of %s.",
+                     NAME(survey, replica), NAME(survey, primary));
+        break;
+    }
+}
+
+static void find_replicating_primary(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    NodeId source = survey_state(survey, node)->repl_primary;
+    if (survey->facts->lists || source == NODE_NONE || survey->nodes[node].slots != SLOTS_EMPTY)
+        return;
+    findings_add(
+        findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(node, source),
+        "%s replicates %s, but announces itself as a primary. It cannot take over any slots.",
+        NAME(survey, node), NAME(survey, source));
+}
+
+/* A node with epoch 0 is most likely new, and has never had slots. */
+static bool may_have_replaced_any(const Survey *survey, NodeId primary)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        bool is_new =
+            survey->nodes[node].epoch == 0 && survey_state(survey, primary)->auth_epoch == 0;
+        if (!is_new && survey_may_have_replaced(survey, primary, node)) return true;
+    }
+    return false;
+}
+
+static void find_lost_replica(Findings *findings, NodeId primary)
+{
+    const Survey *survey = findings->survey;
+    Nodes named = {0};
+    uint32_t left = 0;
+    array_push(NULL, &named, primary);
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey_is_on_main_side(survey, replica)) left++;
+        else array_push(NULL, &named, replica);
+    }
+    Nodes lost = {.items = named.items + 1, .count = named.count - 1};
+    if (lost.count > 0 && left == 0) {
+        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
+                     "%s has lost its %s %s. If it crashes now, no node can take over.",
+                     NAME(survey, primary), VERB(&lost, "replica", "replicas"),
+                     LIST(survey, &lost));
+    } else if (lost.count > 0) {
+        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
+                     "%s has lost its %s %s, and has %s left.", NAME(survey, primary),
+                     VERB(&lost, "replica", "replicas"), LIST(survey, &lost),
+                     words_number(left).chars);
+    } else if (left == 0 && may_have_replaced_any(survey, primary)) {
+        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
+                     "%s has no replica. If it crashes now, no node can take over.",
+                     NAME(survey, primary));
+    }
+    array_deinit(NULL, &named);
+}
+
+/* --- membership --- */
+
+static void find_handshakes(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const HostState *state = survey_state(survey, node);
+    for (uint32_t i = 0; i < state->handshakes.count; i++) {
+        const HandshakeState *handshake = &state->handshakes.items[i];
+        if (survey_handshake_partner(survey, node, handshake) != NODE_NONE) continue;
+        HostId host = survey_route(survey, survey->nodes[node].host, handshake->addr, PORT_BUS);
+        Words whom = host == HOST_NONE
+                         ? words_address(&survey->facts->state.addrs.items[handshake->addr])
+                         : words_host(survey, host);
+        Cause *cause = findings_add(
+            findings, CAUSE_STUCK_HANDSHAKE, PASSES, NODES(node),
+            "%s %s its handshake with %s. It gives up after the node timeout.", NAME(survey, node),
+            survey->facts->lists ? "has not completed" : "gets no answer to", whom.chars);
+        if (host != HOST_NONE) array_push(NULL, &cause->hosts, host);
+    }
+}
+
+static void find_forgotten(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    Nodes listing = {0}, others = {0};
+    for (EACH_NODE(other, &survey->members)) {
+        if (other == node || !survey->nodes[other].runs || !survey->nodes[other].has_process)
+            continue;
+        const Belief *belief = survey_belief(survey, other, node),
+                     *own = survey_belief(survey, node, other);
+        if (belief->known) array_push(NULL, &listing, other);
+        else if (own->known && !matrix_has(&survey->links, other, node) &&
+                 matrix_has(&survey->links, node, other))
+            array_push(NULL, &others, other);
+    }
+    if (others.count > 0 && listing.count == 0) {
+        findings_add(
+            findings, CAUSE_FORGOTTEN,
+            LASTS |
+                (survey->nodes[node].owned > 0 ? DECISIVE : findings_weight(findings, NODES(node))),
+            NODES(node), "The other nodes have forgotten %s, but it still runs and lists them.",
+            NAME(survey, node));
+    }
+    array_deinit(NULL, &listing);
+    array_deinit(NULL, &others);
+}
+
+static void find_outsiders(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    const Nodes *outside = &survey->outsiders;
+    if (survey->assigned == SLOT_COUNT || outside->count == 0 || survey->witness == NODE_NONE)
+        return;
+    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, outside,
+                 "%s %s not met %s. Nodes form a cluster only after `CLUSTER MEET`.",
+                 LIST(survey, outside), VERB(outside, "has", "have"),
+                 NAME(survey, survey->witness));
+}
+
+static void add_absent(Findings *findings, NodeId node)
+{
+    const Survey *survey = findings->survey;
+    const Member *member = &survey->nodes[node];
+    unsigned weight =
+        LASTS | findings_weight(findings, NODES(node)) | (member->owned > 0 ? DECISIVE : 0);
+    Cause *cause = findings_add(findings, CAUSE_ABSENT_NODE, weight, NULL,
+                                "The `nodes.conf` of %s lists %s, which no host of this run has.",
+                                words_host(survey, member->host).chars, NAME(survey, node));
+    array_push(NULL, &cause->hosts, member->host);
+}
+
+void find_node_causes(Findings *findings)
+{
+    const Survey *survey = findings->survey;
+    find_processes(findings);
+    if (!survey->facts->lists) find_outsiders(findings);
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (survey->facts->state.nodes.items[node].origin == NODE_ABSENT) {
+            add_absent(findings, node);
+        } else if (member->is_replaced) {
+            findings_add(findings, CAUSE_NEW_IDENTITY,
+                         LASTS | findings_weight(findings, NODES(node)) |
+                             (member->owned > 0 ? DECISIVE : 0),
+                         NODES(node),
+                         "%s has a new node ID, as after the loss of its `nodes.conf`. The others "
+                         "still list the old one.",
+                         NAME(survey, node));
+        }
+        if (!member->runs || !member->has_process) continue;
+        find_machine(findings, node);
+        find_handshakes(findings, node);
+        find_forgotten(findings, node);
+        if (member->primary != NODE_NONE) find_sync(findings, node);
+        if (member->is_primary) find_replicating_primary(findings, node);
+    }
+    for (EACH_NODE(node, &survey->outsiders)) find_handshakes(findings, node);
+    for (EACH_NODE(node, &survey->voters)) {
+        if (!survey->nodes[node].is_lost) find_lost_replica(findings, node);
+    }
+}

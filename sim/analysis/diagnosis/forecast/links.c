@@ -1,0 +1,156 @@
+/* links.c -- the links of the cluster bus that will stand, and the sides that they form (survey.h).
+ *
+ * A node learns an address from a ping of the node that has it, and from gossip about a node that
+ * it does not know or cannot reach (protocol.md §4.4, §4.5). */
+#include "sim/analysis/diagnosis/forecast/survey.h"
+
+#include "sim/config/rule.h"
+
+#define LEARNING_ROUNDS 6 /* each doubles the distance over which an address has spread */
+
+NodeId survey_handshake_partner(const Survey *survey, NodeId node, const HandshakeState *handshake)
+{
+    HostId from = survey->nodes[node].host;
+    HostId to = survey_route(survey, from, handshake->addr, PORT_BUS);
+    if (to == HOST_NONE || !survey_can_connect(survey, from, to, PORT_BUS)) return NODE_NONE;
+    const HostState *state = facts_host(survey->facts, to);
+    return state_runs_node(state) ? state->node : NODE_NONE;
+}
+
+static void set_link(Survey *survey, NodeId from, NodeId to)
+{
+    bitset_add(matrix_row(&survey->links, from), to);
+    bitset_add(matrix_row(&survey->hears, from), to);
+    bitset_add(matrix_row(&survey->hears, to), from);
+}
+
+/* With the address that `from` has now. A node that is starting is taken to know all addresses. */
+static bool has_link(const Survey *survey, NodeId from, NodeId to)
+{
+    HostId a = survey->nodes[from].host, b = survey->nodes[to].host;
+    if (!survey->nodes[from].has_process) return survey_can_connect(survey, a, b, PORT_BUS);
+    const Belief *belief = survey_belief(survey, from, to);
+    if (!belief->known || survey_route(survey, a, belief->addr, PORT_BUS) != b) return false;
+    return belief->up ? survey_stays_connected(survey, a, b, PORT_BUS)
+                      : survey_can_connect(survey, a, b, PORT_BUS);
+}
+
+static bool hears_of(const Survey *survey, NodeId node, NodeId other)
+{
+    const uint64_t *a = matrix_row(&survey->hears, node), *b = matrix_row(&survey->hears, other);
+    for (uint32_t i = 0; i < survey->hears.words; i++) {
+        if (a[i] & b[i]) return true;
+    }
+    return false;
+}
+
+static bool will_learn(const Survey *survey, NodeId from, NodeId to)
+{
+    HostId a = survey->nodes[from].host, b = survey->nodes[to].host;
+    if (!survey_can_connect(survey, a, b, PORT_BUS)) return false;
+    if (!survey_finds_announced(survey, a, b, PORT_BUS)) return false;
+    bool is_pinged = matrix_has(&survey->links, to, from);
+    if (survey_belief(survey, from, to)->known) return is_pinged || hears_of(survey, from, to);
+    /* A ping from an unknown node is ignored, so another node has to list it. */
+    if (is_pinged && rule_on(&survey_details(survey, to)->rules, RULE_MEET_REPEATED)) return true;
+    const uint64_t *heard = matrix_row(&survey->links, from);
+    for (uint32_t other = bitset_next(heard, survey->node_count, 0); other < survey->node_count;
+         other = bitset_next(heard, survey->node_count, other + 1)) {
+        if (other == to) continue;
+        if (matrix_has(&survey->links, other, to) ||
+            survey_belief(survey, (NodeId)other, to)->known)
+            return true;
+    }
+    return false;
+}
+
+static bool learn_addresses(Survey *survey, const Nodes *running)
+{
+    bool has_learned = false;
+    for (EACH_NODE(from, running)) {
+        for (EACH_NODE(to, running)) {
+            if (from == to || matrix_has(&survey->links, from, to)) continue;
+            if (!will_learn(survey, from, to)) continue;
+            set_link(survey, from, to);
+            has_learned = true;
+        }
+    }
+    return has_learned;
+}
+
+static void add_handshakes(Survey *survey, NodeId node)
+{
+    const HostState *state = survey_state(survey, node);
+    for (uint32_t i = 0; i < state->handshakes.count; i++) {
+        NodeId other = survey_handshake_partner(survey, node, &state->handshakes.items[i]);
+        if (other == NODE_NONE || other == node) continue;
+        set_link(survey, node, other);
+        if (survey_can_connect(survey, survey->nodes[other].host, survey->nodes[node].host,
+                               PORT_BUS))
+            set_link(survey, other, node);
+    }
+}
+
+static void mark_side(Survey *survey, NodeId first, Nodes *queue)
+{
+    array_clear(queue);
+    array_push(NULL, queue, first);
+    survey->nodes[first].side = first;
+    for (EACH_NODE(node, queue)) {
+        for (EACH_NODE(other, &survey->members)) {
+            if (survey->nodes[other].side != NODE_NONE || !matrix_has(&survey->hears, node, other))
+                continue;
+            survey->nodes[other].side = first;
+            array_push(NULL, queue, other);
+        }
+    }
+}
+
+void survey_find_links(Survey *survey)
+{
+    Nodes running = {0}, queue = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        if (survey->nodes[node].runs) array_push(NULL, &running, node);
+    }
+    for (EACH_NODE(from, &running)) {
+        for (EACH_NODE(to, &running)) {
+            if (from != to && has_link(survey, from, to)) set_link(survey, from, to);
+        }
+        add_handshakes(survey, from);
+    }
+    for (uint32_t round = 0; round < LEARNING_ROUNDS && learn_addresses(survey, &running);) round++;
+    for (EACH_NODE(node, &running)) {
+        if (survey->nodes[node].side == NODE_NONE) mark_side(survey, node, &queue);
+    }
+    array_deinit(NULL, &running);
+    array_deinit(NULL, &queue);
+}
+
+/* The main side has the most primaries with slots, then the most nodes, then the fewest cuts. */
+void survey_find_witness(Survey *survey)
+{
+    uint64_t *weight = mem_alloc(NULL, survey->node_count * sizeof(*weight)), best = 0;
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (member->runs)
+            weight[member->side] += member->slots != SLOTS_EMPTY ? NODES_MAX + 1u : 1u;
+    }
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->runs || !member->has_process) continue;
+        uint64_t score = (weight[member->side] * 2 + (member->slots != SLOTS_EMPTY)) * NODES_MAX +
+                         bitset_count(matrix_row(&survey->links, node), survey->links.words);
+        score = (score + 1) * HOSTS_MAX -
+                bitset_count(matrix_row(&survey->cut, member->host), survey->cut.words);
+        if (score <= best) continue;
+        best = score;
+        survey->witness = node;
+    }
+    mem_free(NULL, weight, survey->node_count * sizeof(*weight));
+}
+
+bool survey_is_on_main_side(const Survey *survey, NodeId node)
+{
+    return survey->witness != NODE_NONE &&
+           survey->nodes[node].side == survey->nodes[survey->witness].side;
+}

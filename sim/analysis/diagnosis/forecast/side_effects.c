@@ -1,0 +1,81 @@
+/* side_effects.c -- how the handling of one fault ends another (survey.h; protocol.md §2.10, §6.7). */
+#include "sim/analysis/diagnosis/forecast/survey.h"
+
+#include "sim/config/rule.h"
+#include "sim/world/branch.h"
+
+#include <string.h>
+
+/* --- slots without an owner --- */
+
+bool survey_may_adopt(const Survey *survey, NodeId node)
+{
+    NodeId primary = survey->nodes[node].primary;
+    return survey->assigned < SLOT_COUNT && primary != NODE_NONE &&
+           survey->nodes[primary].successor == node &&
+           rule_on(&survey_details(survey, node)->rules, RULE_PROMOTION_VERIFIES);
+}
+
+void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots)
+{
+    KeyMarks keys = {0};
+    if (!survey->facts->sim || !survey_may_adopt(survey, node)) return;
+    sim_mark_keys(survey->facts->sim, survey->nodes[node].host, NULL, &keys);
+    for (uint32_t i = 0; i < keys.count; i++) {
+        if (survey->owner[keys.items[i].slot] == NODE_NONE) bitset_add(slots, keys.items[i].slot);
+    }
+    array_deinit(NULL, &keys);
+}
+
+/* --- nodes.conf on a full disk --- */
+
+/* Until it must save a new FAIL flag, which ends it; SPAN_NEVER. */
+static SimSpan exits_in(const Survey *survey, NodeId node)
+{
+    const HostDetails *details = survey_details(survey, node);
+    SimSpan first = SPAN_NEVER;
+    if (!survey_state(survey, node)->disk_full || !survey_is_on_main_side(survey, node) ||
+        !rule_on(&details->rules, RULE_SAVE_RENAMES) || details->server.may_skip_nodes)
+        return SPAN_NEVER;
+    for (EACH_NODE(other, &survey->members)) {
+        const Belief *belief = survey_belief(survey, node, other);
+        if (other != node && belief->known && !(belief->flags & FLAG_FAIL))
+            first = span_min(first, survey_quorum_suspects_in(survey, other));
+    }
+    return first;
+}
+
+/* Surveys the same cluster without the process of this node. */
+static SimSpan served_without(const Survey *survey, NodeId node)
+{
+    Facts facts = *survey->facts; /* shares everything but the list of hosts */
+    uint64_t members[BITSET_WORDS_HOSTS] = {0};
+    size_t size = facts.state.hosts.count * sizeof(HostState);
+    HostState *hosts = memcpy(mem_alloc(NULL, size), facts.state.hosts.items, size);
+    hosts[survey->nodes[node].host].status = PROCESS_DEAD;
+    hosts[survey->nodes[node].host].since = facts.now;
+    facts.state.hosts.items = hosts;
+    for (EACH_NODE(member, &survey->members)) bitset_add(members, survey->nodes[member].host);
+
+    Survey after;
+    survey_init(&after, &facts, members);
+    bool is_served = bitset_count(after.future.writable, SLOT_WORDS) == SLOT_COUNT;
+    SimSpan span = is_served ? after.served_in : SPAN_NEVER;
+    survey_deinit(&after);
+    mem_free(NULL, hosts, size);
+    return span;
+}
+
+NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in)
+{
+    if (survey->facts->lists) return NODE_NONE; /* they do not show that a disk is full */
+    for (EACH_NODE(node, &survey->voters)) {
+        SimSpan exit_in = exits_in(survey, node);
+        if (exit_in == SPAN_NEVER) continue;
+        SimSpan failover = served_without(survey, node);
+        if (failover == SPAN_NEVER) break;
+        *served_in = exit_in + failover;
+        return node;
+    }
+    return NODE_NONE;
+}

@@ -1,0 +1,54 @@
+/* survey.c -- the life of a survey (survey.h). */
+#include "sim/analysis/diagnosis/forecast/survey.h"
+
+Matrix matrix_create(uint32_t size)
+{
+    Matrix matrix = {.rows = size, .words = BITSET_WORDS(size)};
+    matrix.bits = mem_alloc(NULL, (size_t)size * matrix.words * sizeof(uint64_t));
+    return matrix;
+}
+
+void matrix_deinit(Matrix *matrix)
+{
+    mem_free(NULL, matrix->bits, (size_t)matrix->rows * matrix->words * sizeof(uint64_t));
+}
+
+void survey_init(Survey *survey, const Facts *facts, const uint64_t *hosts)
+{
+    uint32_t count = facts->state.nodes.count;
+    *survey = (Survey){.facts = facts,
+                       .node_count = count,
+                       .nodes = mem_alloc(NULL, count * sizeof(Member)),
+                       .witness = NODE_NONE,
+                       .owner = mem_alloc(NULL, SLOT_COUNT * sizeof(NodeId)),
+                       .newest = mem_alloc(NULL, SLOT_COUNT * sizeof(NodeId)),
+                       .links = matrix_create(count),
+                       .hears = matrix_create(count),
+                       .marks = matrix_create(count)};
+    survey_find_paths(survey);
+    survey_find_members(survey, hosts);
+    survey_find_links(survey);
+    survey_find_witness(survey);
+    survey_find_owners(survey);
+    survey_predict_failovers(survey);
+    survey_predict_service(survey);
+}
+
+void survey_deinit(Survey *survey)
+{
+    for (uint32_t port = PORT_CLIENTS; port < PORT_COUNT; port++) {
+        mem_free(NULL, survey->listener[port], survey->facts->state.addrs.count * sizeof(HostId));
+        matrix_deinit(&survey->closed[port]);
+        matrix_deinit(&survey->dropped[port]);
+    }
+    mem_free(NULL, survey->nodes, survey->node_count * sizeof(Member));
+    mem_free(NULL, survey->owner, SLOT_COUNT * sizeof(NodeId));
+    mem_free(NULL, survey->newest, SLOT_COUNT * sizeof(NodeId));
+    array_deinit(NULL, &survey->members);
+    array_deinit(NULL, &survey->outsiders);
+    array_deinit(NULL, &survey->voters);
+    matrix_deinit(&survey->cut);
+    matrix_deinit(&survey->links);
+    matrix_deinit(&survey->hears);
+    matrix_deinit(&survey->marks);
+}

@@ -1,0 +1,53 @@
+/* facts_observed.c -- the conditions of servers and the recent failures of clients (facts.h). */
+#include "sim/analysis/diagnosis/input/facts.h"
+#include "sim/trace/client_end.h"
+#include "sim/trace/record.h"
+
+#define RECENT SIM_SEC
+
+void facts_apply_condition(HostDetails *details, uint16_t condition)
+{
+    ServerCondition *server = &details->server;
+    if (server->pause ==
+        PAUSE_OFF) /* no command says how long it lasts, so it is that of a handover */
+        server->pause_ends_in = 2 * SIM_MS * details->config.manual_failover_ms;
+    server->pause = condition & CONDITION_ALL_PAUSED      ? PAUSE_ALL
+                    : condition & CONDITION_WRITES_PAUSED ? PAUSE_WRITES
+                                                          : PAUSE_OFF;
+    server->is_out_of_memory = condition & CONDITION_OOM;
+    server->has_disk_error = condition & CONDITION_MISCONF;
+    server->has_save_error = condition & CONDITION_SAVE_FAILS;
+    server->is_in_script = condition & CONDITION_BUSY;
+}
+
+/* The part of a condition that commands, replies or INFO imply. */
+static uint16_t implied_condition(const HostDetails *details)
+{
+    uint16_t condition = 0;
+    if (details->server.pause == PAUSE_WRITES) condition |= CONDITION_WRITES_PAUSED;
+    if (details->server.pause == PAUSE_ALL) condition |= CONDITION_ALL_PAUSED;
+    if (details->server.is_out_of_memory) condition |= CONDITION_OOM;
+    if (details->is_starting) condition |= CONDITION_LOADING;
+    if (details->config.allow_reads_when_down) condition |= CONDITION_READS_WHEN_DOWN;
+    return condition;
+}
+
+RequestResult facts_result(const Facts *facts, HostId host, Access access)
+{
+    HostState state = *facts_host(facts, host);
+    if (!facts->has_conditions) state.observed.condition = implied_condition(&facts->details[host]);
+    return observed_result(&state, access);
+}
+
+void facts_read_failures(Facts *facts, const Trace *trace, uint64_t seq)
+{
+    ClientParts parts = {0};
+    for (uint64_t i = trace_last_at(trace, clock_since(facts->now, RECENT)) + 1; i <= seq; i++) {
+        TraceRecord record;
+        ClientOperation operation;
+        trace_get(trace, i, &record);
+        if (client_operation_ended(&parts, &record, &operation) && operation.is_workload &&
+            operation.end != CLIENT_OK)
+            bitset_add(facts->failing_clients, record.host);
+    }
+}

@@ -1,0 +1,10 @@
+/* list_collection.h -- the read-only commands that collect what an input lacks (docs/howto/explain.md). */
+#ifndef DIAGNOSIS_LIST_COLLECTION_H
+#define DIAGNOSIS_LIST_COLLECTION_H
+
+#include "sim/analysis/diagnosis/lists/lists.h"
+
+/* `survey` is NULL for an input without a usable node list. */
+void list_collection_write(Collection *out, const Twin *twin, const Survey *survey);
+
+#endif

@@ -1,0 +1,62 @@
+/* lists_complete.c -- whether the input shows the whole cluster (lists.h). */
+#include "sim/analysis/diagnosis/lists/list_problems.h"
+
+static bool has_failed_connection(const Lists *lists, NodeId node)
+{
+    for (EACH_PROBLEM(problem, lists->twin)) {
+        if (problem->kind == PROBLEM_NO_CONNECTION &&
+            twin_node_is_at(&lists->twin->nodes.items[node], problem->address.chars))
+            return true;
+    }
+    return false;
+}
+
+/* A node that replies with an error or with INFO runs, even if no list reaches it. */
+static bool has_reply_without_list(const Lists *lists)
+{
+    const Twin *twin = lists->twin;
+    for (EACH_PROBLEM(problem, twin)) {
+        if (problem->kind == PROBLEM_NO_CONNECTION || problem->kind == PROBLEM_FLAGGED ||
+            !problem->address.chars[0])
+            continue;
+        NodeId node = list_problems_node(lists, problem);
+        if (node != NODE_NONE && !lists->nodes[node].own && !lists->nodes[node].is_replaced)
+            return true;
+    }
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        const TwinView *view = &twin->views.items[i];
+        if (view->node != TWIN_NO_NODE && view->fields.size > 0 && !lists->nodes[view->node].own &&
+            !lists->nodes[view->node].is_replaced)
+            return true;
+    }
+    return false;
+}
+
+/* If one node has a new address, the silent ones may run at new addresses too. */
+static bool are_silent_nodes_down(const Lists *lists)
+{
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        const ListedNode *listed = &lists->nodes[node];
+        if (listed->is_at_prompt) return false;
+        if (!listed->source && !listed->is_replaced && !has_failed_connection(lists, node))
+            return false;
+    }
+    return true;
+}
+
+bool lists_are_complete(const Survey *survey)
+{
+    const Lists *lists = survey->facts->lists;
+    uint32_t answering = 0;
+    if (survey->members.count < 2 || lists->twin->missing_nodes > 0) return false;
+    if (twin_has_problem(lists->twin, PROBLEM_UNREAD_NODE) || has_reply_without_list(lists))
+        return false;
+    for (EACH_LIST(list, lists)) {
+        if (!list_has_links(list) || list->is_anonymous) return false;
+    }
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (lists_runs(lists, node) && !lists->nodes[node].own) return false;
+    }
+    for (EACH_NODE(node, &survey->voters)) answering += lists_runs(lists, node);
+    return survey->assigned == 0 || answering >= survey->quorum || are_silent_nodes_down(lists);
+}

@@ -1,0 +1,267 @@
+/* lists_disagreements.c -- where the lists of several nodes differ (lists.h). */
+#include "sim/analysis/diagnosis/lists/lists.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define SOURCES_SHOWN 3
+#define NO_OPINION    UINT64_MAX
+
+/* One question, and the answer of each list as a number. */
+typedef struct Comparison {
+    const Survey *survey;
+    const Lists *lists;
+    uint64_t *answers; /* by list */
+} Comparison;
+
+typedef void AnswerWriter(const Survey *survey, uint64_t answer, Text *out);
+
+static bool is_disputed(const Comparison *comparison)
+{
+    uint64_t first = NO_OPINION;
+    for (uint32_t i = 0; i < comparison->lists->items.count; i++) {
+        uint64_t answer = comparison->answers[i];
+        if (first == NO_OPINION) first = answer;
+        if (answer != NO_OPINION && answer != first) return true;
+    }
+    return false;
+}
+
+/* Names the lists that give this answer, and clears it. */
+static void take_sources(const Comparison *comparison, uint64_t answer, Text *out)
+{
+    const Lists *lists = comparison->lists;
+    uint32_t count = 0, at = 0;
+    for (uint32_t i = 0; i < lists->items.count; i++) count += comparison->answers[i] == answer;
+    uint32_t shown = count <= SOURCES_SHOWN ? count : SOURCES_SHOWN - 1;
+    for (uint32_t i = 0; i < lists->items.count; i++) {
+        if (comparison->answers[i] != answer) continue;
+        comparison->answers[i] = NO_OPINION;
+        if (++at > shown) continue;
+        text_append(out, "%s", at == 1 ? "" : at == count ? " and " : ", ");
+        lists_append_source(comparison->survey, &lists->items.items[i], out);
+    }
+    if (shown < count) text_append(out, " and %u more", count - shown);
+}
+
+/* " `fail` according to *n2* and *n3*; working according to *n4*." */
+static void append_answers(const Comparison *comparison, AnswerWriter *write, Text *out)
+{
+    const char *joint = " ";
+    for (uint32_t i = 0; i < comparison->lists->items.count; i++) {
+        if (comparison->answers[i] == NO_OPINION) continue;
+        text_append(out, "%s", joint);
+        write(comparison->survey, comparison->answers[i], out);
+        text_append(out, " according to ");
+        take_sources(comparison, comparison->answers[i], out);
+        joint = "; ";
+    }
+    text_append(out, ".");
+}
+
+/* --- about a node --- */
+
+static uint64_t ask_membership(const Lists *lists, const ListEntry *entry)
+{
+    (void)lists;
+    return entry->row != NULL;
+}
+
+static void write_membership(const Survey *survey, uint64_t answer, Text *out)
+{
+    (void)survey;
+    text_append(out, "%s", answer ? "a member" : "unknown");
+}
+
+enum { REACHABLE, UNANSWERED, SUSPECTED, FAILED, WITHOUT_ADDRESS };
+
+static uint64_t ask_flags(const Lists *lists, const ListEntry *entry)
+{
+    (void)lists;
+    if (!entry->row) return NO_OPINION;
+    if (entry->belief.flags & FLAG_NOADDR) return WITHOUT_ADDRESS;
+    if (entry->belief.flags & FLAG_FAIL) return FAILED;
+    if (entry->belief.flags & FLAG_PFAIL) return SUSPECTED;
+    return entry->contact == CONTACT_ANSWERS ? REACHABLE : UNANSWERED;
+}
+
+static void write_flags(const Survey *survey, uint64_t answer, Text *out)
+{
+    static const char *const labels[] = {[REACHABLE] = "working",
+                                         [UNANSWERED] = "unreachable",
+                                         [SUSPECTED] = "`fail?`",
+                                         [FAILED] = "`fail`",
+                                         [WITHOUT_ADDRESS] = "`noaddr`"};
+    (void)survey;
+    text_append(out, "%s", labels[answer]);
+}
+
+/* A node shows "-" for a primary that it has not heard of yet. */
+static uint64_t ask_role(const Lists *lists, const ListEntry *entry)
+{
+    (void)lists;
+    if (entry->belief.flags & FLAG_PRIMARY) return NODE_NONE;
+    return entry->belief.primary == NODE_NONE ? NO_OPINION : entry->belief.primary;
+}
+
+static void write_role(const Survey *survey, uint64_t answer, Text *out)
+{
+    if (answer == NODE_NONE) text_append(out, "a primary");
+    else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
+}
+
+/* Only the epoch of an owner has an effect. */
+static uint64_t ask_epoch(const Lists *lists, const ListEntry *entry)
+{
+    (void)lists;
+    return entry->belief.slots == SLOTS_EMPTY ? NO_OPINION : entry->belief.epoch;
+}
+
+static void write_epoch(const Survey *survey, uint64_t answer, Text *out)
+{
+    (void)survey;
+    text_append(out, "at epoch %" PRIu64, answer);
+}
+
+static uint64_t ask_address(const Lists *lists, const ListEntry *entry)
+{
+    return lists_has_ip(lists, entry->belief.addr) ? entry->belief.addr : NO_OPINION;
+}
+
+static void write_address(const Survey *survey, uint64_t answer, Text *out)
+{
+    const AddrState *addr = lists_addr(survey->facts->lists, (AddrId)answer);
+    text_append(out, "at `%s@%u`", words_address(addr).chars, addr->bus_port);
+}
+
+static const struct {
+    const char *id;
+    uint64_t (*ask)(const Lists *lists, const ListEntry *entry);
+    AnswerWriter *write;
+} questions[] = {{"role", ask_role, write_role},
+                 {"epoch", ask_epoch, write_epoch},
+                 {"address", ask_address, write_address},
+                 {"membership", ask_membership, write_membership},
+                 {"flags", ask_flags, write_flags}};
+
+static void compare_nodes(const Comparison *comparison, size_t question)
+{
+    const Lists *lists = comparison->lists;
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        for (uint32_t i = 0; i < lists->items.count; i++)
+            comparison->answers[i] =
+                questions[question].ask(lists, &lists->items.items[i].entries[node]);
+        if (!is_disputed(comparison)) continue;
+        Text *text = remarks_add(&lists->out->disagreements, questions[question].id, "%s is",
+                                 NAME(comparison->survey, node));
+        append_answers(comparison, questions[question].write, text);
+        if (questions[question].ask == ask_epoch) lists_append_lowered_epoch(lists, node, text);
+    }
+}
+
+/* --- about slots --- */
+
+static void write_owner(const Survey *survey, uint64_t answer, Text *out)
+{
+    text_append(out, "%s", answer == NODE_NONE ? "missing" : NAME(survey, (NodeId)answer));
+}
+
+/* A row for each slot, with the owner in each list. */
+static NodeId *read_owners(const Lists *lists)
+{
+    uint32_t count = lists->items.count;
+    NodeId *owners = mem_alloc(NULL, (size_t)SLOT_COUNT * count * sizeof(*owners));
+    for (size_t i = 0; i < (size_t)SLOT_COUNT * count; i++) owners[i] = NODE_NONE;
+    for (uint32_t i = 0; i < count; i++) {
+        for (NodeId node = 0; node < lists->node_count; node++) {
+            const uint64_t *slots =
+                facts_slots(&lists->facts, lists->items.items[i].entries[node].belief.slots);
+            for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+                 slot = bitset_next(slots, SLOT_COUNT, slot + 1))
+                owners[(size_t)slot * count + i] = node;
+        }
+    }
+    return owners;
+}
+
+static void compare_owners(const Comparison *comparison)
+{
+    const Lists *lists = comparison->lists;
+    size_t count = lists->items.count;
+    NodeId *owners = read_owners(lists);
+    for (uint32_t first = 0, end = 1; first < SLOT_COUNT; first = end++) {
+        const NodeId *row = owners + first * count;
+        while (end < SLOT_COUNT && memcmp(row, owners + end * count, count * sizeof(*row)) == 0)
+            end++;
+        for (size_t i = 0; i < count; i++) comparison->answers[i] = row[i];
+        if (!is_disputed(comparison)) continue;
+        Remarks *out = &lists->out->disagreements;
+        Text *text = end - first == 1
+                         ? remarks_add(out, "owner", "The owner of slot %u is", first)
+                         : remarks_add(out, "owner", "The owner of slots %u-%u is", first, end - 1);
+        append_answers(comparison, write_owner, text);
+    }
+    mem_free(NULL, owners, SLOT_COUNT * count * sizeof(*owners));
+}
+
+/* A failure must not go unnoticed because it is in a list that was set aside. */
+static void compare_unused(const Survey *survey, const TwinView *view)
+{
+    const Lists *lists = survey->facts->lists;
+    for (uint32_t i = 0; i < view->rows.count; i++) {
+        const TwinRow *row = &view->rows.items[i];
+        if (row->node == TWIN_NO_NODE || !(row->flags & (FLAG_PFAIL | FLAG_FAIL)) ||
+            lists_flags(lists, (NodeId)row->node) & (FLAG_PFAIL | FLAG_FAIL))
+            continue;
+        Text *text = remarks_add(&lists->out->disagreements, "flags", "%s is failing only in ",
+                                 NAME(survey, (NodeId)row->node));
+        lists_append_place(lists, view, text);
+        text_append(text, ".");
+    }
+}
+
+/* Whether a list that is used has the role and the slots of this row. A filter can have cut off slots. */
+static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow *row)
+{
+    uint64_t slots[SLOT_WORDS];
+    twin_row_slots(view, row, slots);
+    for (EACH_LIST(list, lists)) {
+        const ListEntry *entry = &list->entries[row->node];
+        const uint64_t *listed = facts_slots(&lists->facts, entry->belief.slots);
+        bool is_same = entry->row && strcmp(entry->row->primary, row->primary) == 0;
+        for (uint32_t i = 0; i < SLOT_WORDS; i++) is_same &= (slots[i] & ~listed[i]) == 0;
+        if (is_same) return true;
+    }
+    return false;
+}
+
+static void compare_partial(const Survey *survey, const TwinView *view)
+{
+    const Lists *lists = survey->facts->lists;
+    for (uint32_t i = 0; i < view->rows.count; i++) {
+        const TwinRow *row = &view->rows.items[i];
+        if (row->node == TWIN_NO_NODE || is_confirmed(lists, view, row)) continue;
+        Text *text =
+            remarks_add(&lists->out->disagreements, "role",
+                        "No whole list shows %s with the role and the slots that it has in ",
+                        NAME(survey, (NodeId)row->node));
+        lists_append_place(lists, view, text);
+        text_append(text, ".");
+    }
+}
+
+void lists_find_disagreements(const Survey *survey)
+{
+    const Lists *lists = survey->facts->lists;
+    size_t size = lists->items.count * sizeof(uint64_t);
+    Comparison comparison = {.survey = survey, .lists = lists, .answers = mem_alloc(NULL, size)};
+    compare_owners(&comparison);
+    for (size_t i = 0; i < ARRAY_LENGTH(questions); i++) compare_nodes(&comparison, i);
+    for (uint32_t i = 0; i < lists->twin->views.count; i++) {
+        const TwinView *view = &lists->twin->views.items[i];
+        if (lists_use(lists, view)) continue;
+        if (view->is_partial) compare_partial(survey, view);
+        compare_unused(survey, view);
+    }
+    mem_free(NULL, comparison.answers, size);
+}

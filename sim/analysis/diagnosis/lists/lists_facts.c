@@ -1,0 +1,205 @@
+/* lists_facts.c -- what the lists imply: the processes, and the tables of nodes without a list (lists.h). */
+#include "sim/analysis/diagnosis/lists/list_problems.h"
+#include "sim/cluster/clusterstate.h"
+
+#define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
+#define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer pause has no known end */
+
+/* --- tables --- */
+
+static bool share_a_list(const ListedNode *a, const ListedNode *b)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(a->reached_by); i++) {
+        if (a->reached_by[i] & b->reached_by[i]) return true;
+    }
+    return false;
+}
+
+/* Whether `node`, which has no list, reaches `other`, which runs. Links are taken to be symmetric, unless the one
+ * between its source and `other` is not. */
+static bool is_taken_to_reach(const Lists *lists, NodeId node, NodeId other)
+{
+    const NodeList *source = lists->nodes[node].source, *theirs = lists->nodes[other].own;
+    if (!theirs) return share_a_list(&lists->nodes[node], &lists->nodes[other]);
+    bool is_symmetric = list_reaches(source, other) == list_reaches(theirs, source->reporter);
+    return is_symmetric && theirs->entries[node].row ? list_reaches(theirs, node)
+                                                     : list_reaches(source, other);
+}
+
+Belief lists_own_belief(const Lists *lists, NodeId node)
+{
+    const NodeList *own = lists->nodes[node].own;
+    Belief belief = own ? own->entries[node].belief : lists_newest(lists, node)->belief;
+    if (!own || own->is_anonymous || !lists_has_ip(lists, belief.addr))
+        belief.addr = facts_host(&lists->facts, node)->addr;
+    belief.flags = (uint16_t)((belief.flags & ~(FLAGS_FAILING | FLAG_NOADDR)) | FLAG_MYSELF);
+    return belief;
+}
+
+/* A node without a list is taken to believe what its source does, except about its own links. */
+static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
+{
+    const ListedNode *listed = &lists->nodes[node];
+    if (node == other) return lists_own_belief(lists, node);
+    Belief belief = listed->source->entries[other].belief;
+    belief.flags &= (uint16_t)~FLAG_MYSELF;
+    if (listed->own || !belief.known || !lists_runs(lists, other)) return belief;
+    bool reaches = is_taken_to_reach(lists, node, other);
+    if (reaches && (!belief.up || other == listed->source->reporter))
+        belief.addr = facts_host(&lists->facts, other)->addr;
+    if (reaches && !belief.up) belief.flags &= (uint16_t) ~(FLAGS_FAILING | FLAG_NOADDR);
+    belief.up = reaches;
+    return belief;
+}
+
+/* cluster_state as the table implies it (protocol.md §5.6), unless CLUSTER INFO gives it. */
+static void find_state(Lists *lists, NodeId node)
+{
+    Facts *facts = &lists->facts;
+    NodeConfig *config = &facts->details[node].config;
+    uint32_t covered = 0, size = 0, reachable = 0;
+    for (NodeId other = 0; other < lists->node_count; other++) {
+        const Belief *belief = state_belief(&facts->state, node, other);
+        if (belief->slots == SLOTS_EMPTY) continue;
+        size++;
+        reachable += !(belief->flags & FLAGS_FAILING);
+        if (!(belief->flags & FLAG_FAIL)) covered += bitpool_members(facts->slots, belief->slots);
+    }
+    bool is_ok = reachable >= clusterstate_quorum_of(size) &&
+                 (covered >= SLOT_COUNT || !config->require_full_coverage);
+    bool reports_fail = lists_field_is(lists, node, "cluster_state", "fail");
+    lists->nodes[node].contradicts_table = is_ok && reports_fail;
+    lists_host(lists, node)->state = is_ok && !reports_fail ? STATE_OK : STATE_FAIL;
+}
+
+/* A node that reports cluster_state:ok in spite of a gap does not require full coverage. */
+static bool tolerates_gaps(const Lists *lists)
+{
+    for (EACH_LIST(list, lists)) {
+        if (list->reporter == NODE_NONE ||
+            !lists_field_is(lists, list->reporter, "cluster_state", "ok"))
+            continue;
+        uint32_t covered = 0;
+        for (NodeId node = 0; node < lists->node_count; node++) {
+            const Belief *belief = &list->entries[node].belief;
+            if (!(belief->flags & FLAG_FAIL))
+                covered += bitpool_members(lists->facts.slots, belief->slots);
+        }
+        if (covered < SLOT_COUNT) return true;
+    }
+    return false;
+}
+
+/* --- processes --- */
+
+static void find_replication(Lists *lists, NodeId node, NodeId primary)
+{
+    NodeFacts *link = &lists->facts.details[node].replication;
+    uint32_t now_s = facts_clock(&lists->facts, node, 0) / 1000;
+    int64_t down_s;
+    /* A replica whose primary rejects it can report a synchronization too, but reads nothing. */
+    bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
+                      !lists_field_is(lists, node, "master_sync_read_bytes", "0");
+    lists_host(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
+    lists_host(lists, node)->repl_primary = primary;
+    *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};
+    if (!lists_number(lists, node, "master_link_down_since_seconds", &down_s)) return;
+    *link = (NodeFacts){0}; /* -1: it has never been connected */
+    if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
+}
+
+/* INFO has this count only with `min-replicas-to-write`, so it shows that directive too. */
+static void find_good_replicas(Lists *lists, NodeId node)
+{
+    NodeConfig *config = &lists->facts.details[node].config;
+    int64_t good;
+    if (!lists_number(lists, node, "min_slaves_good_slaves", &good)) return;
+    lists->has_guessed_min_replicas |= config->min_replicas_to_write == 0;
+    if (config->min_replicas_to_write == 0) config->min_replicas_to_write = 1;
+    if (good < config->min_replicas_to_write && lists_own_belief(lists, node).primary == NODE_NONE)
+        lists_host(lists, node)->observed.condition |= CONDITION_NOREPLICAS;
+}
+
+static void find_process(Lists *lists, NodeId node, bool has_tolerance)
+{
+    Facts *facts = &lists->facts;
+    HostDetails *details = &facts->details[node];
+    HostState *host = lists_host(lists, node);
+    details->config = twin_node_config(lists->twin, node);
+    rules_profile(profile_name(details->config.version), &details->rules, NULL);
+    if (has_tolerance) details->config.require_full_coverage = false;
+    host->node_timeout_ms =
+        details->config.node_timeout_ms > 0 ? details->config.node_timeout_ms : 1;
+    host->status = lists_runs(lists, node) ? PROCESS_RUNNING : PROCESS_DEAD;
+    if (!lists_runs(lists, node)) {
+        host->since =
+            facts->now - span_min(lists->nodes[node].silent_ms, facts->now / SIM_MS) * SIM_MS;
+        return;
+    }
+    for (NodeId other = 0; other < lists->node_count; other++) {
+        Belief belief = belief_of(lists, node, other);
+        state_set_belief(&facts->state, node, other, &belief);
+    }
+    Belief self = lists_own_belief(lists, node);
+    details->config.replica_no_failover = (self.flags & FLAG_NOFAILOVER) != 0;
+    if (self.primary != NODE_NONE) find_replication(lists, node, self.primary);
+    find_state(lists, node);
+    find_good_replicas(lists, node);
+}
+
+/* Full memory, failed persistence and pauses, as the INFO of a primary shows them. */
+static void find_refusal(Lists *lists, const TwinProblem *problem)
+{
+    if (problem->place.view == TWIN_NO_VIEW) return;
+    const TwinView *view = &lists->twin->views.items[problem->place.view];
+    NodeId node = list_problems_node(lists, problem);
+    if (node == NODE_NONE || !lists_runs(lists, node) ||
+        lists_own_belief(lists, node).primary != NODE_NONE)
+        return;
+    ServerCondition *server = &lists->facts.details[node].server;
+    if (problem->kind == PROBLEM_MEMORY_FULL) {
+        server->is_out_of_memory = true;
+        server->used_memory = (uint64_t)twin_view_number(view, "used_memory");
+    } else if (problem->kind == PROBLEM_PAUSED) {
+        int64_t left_ms = twin_view_number(view, "paused_timeout_milliseconds");
+        server->pause =
+            lists_field_is(lists, node, "paused_actions", "all") ? PAUSE_ALL : PAUSE_WRITES;
+        server->pause_ends_in =
+            left_ms > 0 && left_ms < PAUSE_MAX_MS ? (SimSpan)left_ms * SIM_MS : 0;
+    } else if (problem->kind == PROBLEM_SAVE_FAILED || problem->kind == PROBLEM_AOF_FAILED) {
+        lists_host(lists, node)->disk_full = server->has_disk_error = true;
+        server->has_save_error |= problem->kind == PROBLEM_SAVE_FAILED;
+    }
+}
+
+static void find_handshakes(Lists *lists, const NodeList *list)
+{
+    for (uint32_t i = 0; list->reporter != NODE_NONE && i < list->view->rows.count; i++) {
+        const TwinRow *row = &list->view->rows.items[i];
+        if (!(row->flags & FLAG_HANDSHAKE)) continue;
+        HandshakeState handshake = {.handshake = i,
+                                    .addr = lists_read_address(lists, row->address, NODE_NONE)};
+        array_push(NULL, &lists_host(lists, list->reporter)->handshakes, handshake);
+    }
+}
+
+/* An election follows FAIL within seconds. So a list with a failed primary and its replica nearly always shows a
+ * replica that cannot take over, unless the ping times prove that the failure is that recent. */
+static void find_overdue(Lists *lists, NodeId node)
+{
+    uint64_t silent_ms = lists->nodes[node].silent_ms;
+    uint64_t due_ms = lists->facts.details[node].config.node_timeout_ms * UINT64_C(3) / 2;
+    bool is_recent = lists->knows_timeout && silent_ms > 0 && silent_ms < due_ms;
+    if (lists_flags(lists, node) & FLAG_FAIL && !is_recent) bitset_add(lists->facts.overdue, node);
+}
+
+void lists_infer_facts(Lists *lists)
+{
+    bool has_tolerance = tolerates_gaps(lists);
+    lists->knows_timeout = twin_has_directive(lists->twin, "cluster-node-timeout");
+    for (NodeId node = 0; node < lists->node_count; node++)
+        find_process(lists, node, has_tolerance);
+    for (EACH_PROBLEM(problem, lists->twin)) find_refusal(lists, problem);
+    for (EACH_LIST(list, lists)) find_handshakes(lists, list);
+    for (NodeId node = 0; node < lists->node_count; node++) find_overdue(lists, node);
+}

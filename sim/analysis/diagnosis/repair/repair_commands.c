@@ -1,0 +1,209 @@
+/* repair_commands.c -- an action of a repair as the command that an operator types. What no command
+ * does is a comment. */
+#include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/analysis/diagnosis/repair/repair.h"
+#include "sim/trace/host_address.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define NAMES_SHOWN 4
+
+static void append_ip(Text *out, const AddrState *addr)
+{
+    text_append(out, "%s", addr_ip(addr).chars);
+}
+
+static void append_slot(Text *out, const Action *action)
+{
+    if (action->number == SLOT_OF_LOOP) text_append(out, "$slot");
+    else text_append(out, "%u", action->number);
+}
+
+Endpoint action_endpoint(const TraceState *state, HostId host)
+{
+    Endpoint endpoint;
+    const AddrState *address = host_address(state, host);
+    snprintf(endpoint.chars, sizeof(endpoint.chars), "%s:%u", addr_ip(address).chars,
+             address->port);
+    return endpoint;
+}
+
+const char *action_program(const Facts *facts)
+{
+    bool is_valkey = facts->lists && rules_version(&facts->details[0].rules) == PROFILE_VALKEY_9_1;
+    return is_valkey ? "valkey-cli" : "redis-cli";
+}
+
+bool action_calls_redis(const Action *action)
+{
+    return action->kind == ACTION_CALL || action->kind == ACTION_FIX_COVERAGE ||
+           action->kind == ACTION_ADD_REPLICA || action->kind == ACTION_MIGRATE_KEYS ||
+           action->kind == ACTION_SET_MASTERAUTH;
+}
+
+bool action_brings_back(const Action *action)
+{
+    return action->kind == ACTION_START || action->kind == ACTION_THAW;
+}
+
+bool action_sends(const Action *action, const char *command)
+{
+    return strncmp(action->line, command, strlen(command)) == 0;
+}
+
+bool action_needs_tls(const Action *action, const Facts *facts)
+{
+    if (!action_calls_redis(action)) return false;
+    return facts->lists ? twin_port_is_tls(facts->lists->twin, action->host)
+                        : bitset_has(facts->tls_hosts, action->host);
+}
+
+static void append_ssh(Text *out, const TraceState *state, HostId host, const char *command)
+{
+    text_append(out, "ssh ");
+    append_ip(out, host_address(state, host));
+    text_append(out, " %s", command);
+}
+
+/* Several servers on one machine are instances of a unit, named by their ports. */
+static void append_systemctl(Text *out, const TraceState *state, HostId host, const char *verb)
+{
+    append_ssh(out, state, host, "systemctl");
+    text_append(out, " %s redis-server", verb);
+    if (host_address(state, host)->port != 6379)
+        text_append(out, "@%u", host_address(state, host)->port);
+}
+
+/* "n1", "{n1, n2}", or "{n1, n2, n3, n4, ...}" */
+static void append_group(Text *out, const TraceState *state, const uint64_t *hosts)
+{
+    uint32_t count = 0;
+    bool is_single = bitset_count(hosts, BITSET_WORDS_HOSTS) == 1;
+    if (!is_single) text_append(out, "{");
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        if (!bitset_has(hosts, i) || ++count > NAMES_SHOWN) continue;
+        text_append(out, "%s%s", count > 1 ? ", " : "", state->hosts.items[i].name);
+    }
+    if (!is_single) text_append(out, count > NAMES_SHOWN ? ", ...}" : "}");
+}
+
+static void append_open_port(Text *out, const TraceState *state, const NetRuleState *rule)
+{
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (!bitset_has(rule->to, host)) continue;
+        const AddrState *address = host_address(state, (HostId)host);
+        if (out->size > 0) text_append(out, " && ");
+        append_ssh(out, state, (HostId)host, "iptables -I INPUT -p tcp --dport");
+        text_append(out, " %u -j ACCEPT",
+                    rule->port == PORT_BUS ? address->bus_port : address->port);
+    }
+}
+
+/* Node lists do not show what blocks a port. */
+static void append_closed_ports(Text *out, const TraceState *state, const NetRuleState *rule)
+{
+    const char *joint = "# let the other nodes connect to";
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (!bitset_has(rule->to, host)) continue;
+        AddrState bus = *host_address(state, (HostId)host);
+        bus.port = bus.bus_port;
+        text_append(out, "%s %s", joint, words_address(&bus).chars);
+        joint = ",";
+    }
+}
+
+static void append_heal(Text *out, const Facts *facts, const Action *action)
+{
+    const TraceState *state = &facts->state;
+    for (uint32_t i = 0; i < state->rules.count; i++) {
+        const NetRuleState *rule = &state->rules.items[i];
+        if (rule->rule != action->number) continue;
+        if (rule->port != PORT_ANY) {
+            if (facts->lists) append_closed_ports(out, state, rule);
+            else append_open_port(out, state, rule);
+            return;
+        }
+        text_append(out, "# restore the network %s ", rule->oneway ? "from" : "between");
+        append_group(out, state, rule->from);
+        text_append(out, rule->oneway ? " to " : " and ");
+        append_group(out, state, rule->to);
+    }
+}
+
+void action_append_command(Text *out, const Action *action, const Facts *facts)
+{
+    const TraceState *state = &facts->state;
+    HostId host = action->host;
+    char cli[32];
+    snprintf(cli, sizeof(cli), "%s%s", action_program(facts),
+             action_needs_tls(action, facts) ? " --tls" : "");
+    switch (action->kind) {
+    case ACTION_START: /* node lists do not show how a server is started */
+        if (facts->details[host].has_no_power)
+            text_append(out, "# power on %s, and start its server", state->hosts.items[host].name);
+        else if (!facts->lists) append_systemctl(out, state, host, "start");
+        else
+            text_append(out, "# start or resume %s, or repair its network",
+                        state->hosts.items[host].name);
+        break;
+    case ACTION_POWER_OFF: append_ssh(out, state, host, "systemctl poweroff"); break;
+    case ACTION_THAW: append_systemctl(out, state, host, "kill -s CONT"); break;
+    case ACTION_FREE_DISK:
+        text_append(out, "# free disk space on %s", state->hosts.items[host].name);
+        break;
+    case ACTION_SET_CLOCK: append_ssh(out, state, host, "chronyc makestep"); break;
+    case ACTION_DISK_SPEED:
+        text_append(out, "# remove what slows down the disk of %s", state->hosts.items[host].name);
+        break;
+    case ACTION_FULL_SPEED:
+        text_append(out, "# remove what slows down %s", state->hosts.items[host].name);
+        break;
+    case ACTION_WAIT: break;
+    case ACTION_HEAL: append_heal(out, facts, action); break;
+    case ACTION_CALL:
+        host_append_cli(out, state, host, cli);
+        text_append(out, " %s", action->line);
+        break;
+    case ACTION_FIX_COVERAGE:
+        text_append(out, "%s --cluster fix %s", cli, action_endpoint(state, host).chars);
+        break;
+    case ACTION_ADD_REPLICA:
+        text_append(out, "%s --cluster add-node %s %s --cluster-slave --cluster-master-id %.40s",
+                    cli, action_endpoint(state, host).chars,
+                    action_endpoint(state, action->other).chars,
+                    state->nodes.items[state->hosts.items[action->other].node].id);
+        break;
+    case ACTION_FIND_ADDRESS:
+        text_append(out, "# find the present address of %s, and send CLUSTER MEET with it to %s",
+                    state->hosts.items[host].name, state->hosts.items[action->other].name);
+        break;
+    case ACTION_MIGRATE_KEYS:
+        host_append_cli(out, state, host, cli);
+        text_append(out, " CLUSTER GETKEYSINSLOT ");
+        append_slot(out, action);
+        text_append(out, " 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ");
+        host_append_cli(out, state, host, cli);
+        text_append(out, " MIGRATE ");
+        append_ip(out, host_address(state, action->other));
+        text_append(out, " %u '' 0 60000 KEYS", host_address(state, action->other)->port);
+        break;
+    case ACTION_SET_MASTERAUTH:
+        host_append_cli(out, state, host, cli);
+        text_append(out, " CONFIG SET masterauth \"${PASSWORD-$REDISCLI_AUTH}\"");
+        break;
+    }
+}
+
+/* People and programs run these commands one by one, and go on after a failed MIGRATE. */
+void action_append_guarded_command(Text *out, const Action *action, const Facts *facts)
+{
+    if (action->slot_step == SLOT_STEP_HANDOVER || action->slot_step == SLOT_STEP_RELEASE) {
+        Action count = {
+            .kind = ACTION_CALL, .host = action->other, .line = "CLUSTER COUNTKEYSINSLOT "};
+        action_append_command(out, &count, facts);
+        append_slot(out, action);
+        text_append(out, " | grep -qx 0 && ");
+    }
+    action_append_command(out, action, facts);
+}

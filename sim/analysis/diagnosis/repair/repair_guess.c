@@ -1,0 +1,116 @@
+/* repair_guess.c -- the likely repairs, where no branch can test them. */
+#include "sim/analysis/diagnosis/repair/repair.h"
+
+/* An outage ends either with its failed nodes or without them, so a guess does not mix the two. */
+static bool suits(const Diagnosis *diagnosis, const Plan *plan, const Remedy *remedy)
+{
+    if (!is_lasting_outage(diagnosis)) return remedy->harm < HARM_FORCE;
+    const Cause *cause = &diagnosis->causes.items[remedy->cause];
+    if (!cause->is_decisive || remedy_starts_node(remedy)) return false;
+    return !plan_starts_node(plan) ||
+           (remedy->harm < HARM_FORCE && cause->kind != CAUSE_NO_FAILOVER);
+}
+
+/* Adds the least harmful remedy of each cause for which the plan has none. */
+static void cover_causes(const Diagnosis *diagnosis, Plan *plan, const Remedies *offered)
+{
+    for (uint32_t cause = 0; cause < diagnosis->causes.count; cause++) {
+        const Remedy *best = NULL;
+        bool is_covered = plan->remedies.count == REMEDIES_MOST;
+        for (uint32_t i = 0; i < offered->count; i++) {
+            const Remedy *remedy = &offered->items[i];
+            if (remedy->cause != cause) continue;
+            is_covered = is_covered || remedies_have(&plan->remedies, remedy);
+            if (suits(diagnosis, plan, remedy) && (!best || remedy->harm < best->harm))
+                best = remedy;
+        }
+        if (best && !is_covered) remedies_push_copy(&plan->remedies, best);
+    }
+}
+
+/* Each remedy gets a second to take effect. */
+static void guess_times(Plan *plan)
+{
+    SimSpan after = 0;
+    for (uint32_t i = 0; i < plan->remedies.count; i++, after += SIM_SEC - STEP_GAP) {
+        for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
+            Action *action = &plan->remedies.items[i].actions.items[k];
+            action->after = after;
+            after += action->kind == ACTION_WAIT ? action->number * SIM_MS : STEP_GAP;
+        }
+    }
+}
+
+/* The host that a remedy gives the slots of `owner` to; HOST_NONE. */
+static HostId successor_by(const Diagnosis *diagnosis, const Survey *survey, const Remedy *remedy,
+                           NodeId owner)
+{
+    const Cause *cause = &diagnosis->causes.items[remedy->cause];
+    HostId host = remedy->actions.items[0].host;
+    if (remedy->harm == HARM_ABANDON_DATA)
+        return cause->kind == CAUSE_NO_REPLICA && cause->hosts.items[0] == survey->nodes[owner].host
+                   ? host
+                   : HOST_NONE;
+    if (remedy->harm < HARM_FORCE) return HOST_NONE;
+    return survey->nodes[facts_host(survey->facts, host)->node].primary == owner ? host : HOST_NONE;
+}
+
+/* The first remedy that restarts or replaces an owner decides who has its slots. */
+static HostId guess_successor(const Diagnosis *diagnosis, const Survey *survey, const Plan *plan,
+                              NodeId owner)
+{
+    const Member *member = &survey->nodes[owner];
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        const Remedy *remedy = &plan->remedies.items[i];
+        HostId successor = successor_by(diagnosis, survey, remedy, owner);
+        if (successor != HOST_NONE) return successor;
+        for (uint32_t k = 0; k < remedy->actions.count; k++) {
+            const Action *action = &remedy->actions.items[k];
+            if (action->host != member->host) continue;
+            if (action->kind == ACTION_START) return member->host;
+            if (action->kind == ACTION_POWER_OFF) return HOST_NONE;
+        }
+    }
+    return member->has_process ? member->host : HOST_NONE;
+}
+
+static void guess_risks(const Diagnosis *diagnosis, const Survey *survey, Plan *plan)
+{
+    Outcome *outcome = mem_alloc(NULL, sizeof(*outcome));
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        NodeId owner = survey->newest[slot];
+        if (owner == NODE_NONE) outcome->owner[slot] = HOST_NONE;
+        else if (slot > 0 && owner == survey->newest[slot - 1])
+            outcome->owner[slot] = outcome->owner[slot - 1];
+        else outcome->owner[slot] = guess_successor(diagnosis, survey, plan, owner);
+    }
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        if (!member->has_process && guess_successor(diagnosis, survey, plan, node) == member->host)
+            bitset_add(outcome->restarted_owners, member->host);
+    }
+    plan->loss.risks = risks_judge(survey, outcome);
+    mem_free(NULL, outcome, sizeof(*outcome));
+}
+
+/* A plan begins with a remedy of the first cause that has any, or with a restart. */
+void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *hosts)
+{
+    Plans plans = {0};
+    Remedies offered = {0};
+    remedies_list(&offered, diagnosis, survey->facts, hosts);
+    for (uint32_t i = 0; i < offered.count; i++) {
+        const Remedy *first = &offered.items[i];
+        bool is_decisive = diagnosis->causes.items[first->cause].is_decisive;
+        if (first->cause != offered.items[0].cause && !(is_decisive && remedy_starts_node(first)))
+            continue;
+        Plan plan = {0};
+        remedies_push_copy(&plan.remedies, first);
+        cover_causes(diagnosis, &plan, &offered);
+        guess_times(&plan);
+        guess_risks(diagnosis, survey, &plan);
+        plans_keep(&plans, &plan);
+    }
+    plans_offer(diagnosis, &plans, survey, false);
+    remedies_deinit(&offered);
+}

@@ -1,0 +1,301 @@
+/* repair_loss.c -- what a repair loses: keys that any node had before and no client finds after, and
+ * acknowledged writes by the ledger (protocol.md §10.5). Earlier losses do not count. */
+#include "sim/analysis/diagnosis/repair/repair.h"
+
+#include "sim/analysis/branch/losses.h"
+#include "sim/base/bitset.h"
+#include "sim/base/hash/hash.h"
+#include "sim/world/query/service.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define LEDGER_RECORDS_MOST 500000 /* the ledger reads the whole trace */
+
+static int by_hash(const void *a, const void *b)
+{
+    uint64_t first = ((const KeyMark *)a)->hash, second = ((const KeyMark *)b)->hash;
+    return (first > second) - (first < second);
+}
+
+/* Of the copies of a key, the one that expires last comes first. */
+static int by_hash_expiry(const void *a, const void *b)
+{
+    const KeyMark *first = a, *second = b;
+    if (first->hash != second->hash) return by_hash(a, b);
+    return (first->expire_s < second->expire_s) - (first->expire_s > second->expire_s);
+}
+
+static void sort_keys(KeyMarks *keys)
+{
+    if (keys->count > 1) qsort(keys->items, keys->count, sizeof(*keys->items), by_hash_expiry);
+}
+
+static bool has_outdated_claim(const Survey *survey, NodeId node)
+{
+    const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
+    uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
+    while (slot < SLOT_COUNT && survey->newest[slot] == node)
+        slot = bitset_next(slots, SLOT_COUNT, slot + 1);
+    return slot < SLOT_COUNT;
+}
+
+static bool is_migration_target(const Survey *survey, NodeId target)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        const OpenSlotStates *marks = survey_marks(survey, node);
+        for (uint32_t i = 0; i < marks->count; i++) {
+            if (!marks->items[i].importing && marks->items[i].peer == target) return true;
+        }
+    }
+    return false;
+}
+
+/* Removes the keys from `first` on that have a tombstone. */
+static void remove_deleted(KeyMarks *keys, uint32_t first, const Sim *sim)
+{
+    uint32_t kept = first;
+    for (uint32_t i = first; i < keys->count; i++) {
+        if (!tombstones_have(sim_tombstones(sim), keys->items[i].hash))
+            keys->items[kept++] = keys->items[i];
+    }
+    keys->count = kept;
+}
+
+/* The memory of a node that has crashed counts as long as clients are sent there. */
+static void read_node(Holdings *holdings, NodeId node)
+{
+    const Survey *survey = holdings->survey;
+    const Member *member = &survey->nodes[node];
+    const Sim *sim = survey->facts->sim;
+    uint32_t first = holdings->keys.count;
+    bool is_stale = has_outdated_claim(survey, node);
+    bool is_needed = member->owned > 0 || survey->witness == NODE_NONE ||
+                     (!member->has_process && is_migration_target(survey, node));
+    if (member->has_process || is_needed) sim_mark_keys(sim, member->host, NULL, &holdings->keys);
+    /* An owner can have a key that a client has deleted at an outdated primary. */
+    if (member->owned > 0 && !is_stale) first = holdings->keys.count;
+    if (!member->has_process) sim_mark_saved_keys(sim, member->host, NULL, &holdings->keys);
+    remove_deleted(&holdings->keys, first, sim);
+    if (!member->has_process && is_needed) bitset_add(holdings->down, member->host);
+    if (is_stale && (member->has_process || is_needed)) bitset_add(holdings->stale, member->host);
+}
+
+void holdings_read(Holdings *holdings, const Survey *survey)
+{
+    *holdings = (Holdings){.survey = survey};
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->nodes[node].is_replaced) read_node(holdings, node);
+    }
+    sort_keys(&holdings->keys);
+}
+
+static bool has_mark(const KeyMarks *keys, uint64_t hash)
+{
+    KeyMark mark = {.hash = hash};
+    return keys->count > 0 && bsearch(&mark, keys->items, keys->count, sizeof(mark), by_hash);
+}
+
+static void read_created(const Trial *trial, HostId host, KeyMarks *created)
+{
+    const Tombstones *tombstones = sim_tombstones(trial->sim);
+    array_clear(created);
+    for (uint32_t i = 0; i < tombstones->creations.count; i++) {
+        const KeyCreation *creation = &tombstones->creations.items[i];
+        if (creation->host == host) array_push(NULL, created, (KeyMark){.hash = creation->key});
+    }
+    sort_keys(created);
+}
+
+/* The keys that clients find: at the owner of their slot, or by ASK. A request that was pending can
+ * create a lost key again, so keys that were created on the branch are left out. */
+static void read_served(const Trial *trial, const Service *service, KeyMarks *served)
+{
+    KeyMarks keys = {0}, created = {0};
+    for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
+        array_clear(&keys);
+        sim_mark_keys(trial->sim, (HostId)i, NULL, &keys);
+        read_created(trial, (HostId)i, &created);
+        for (uint32_t k = 0; k < keys.count; k++) {
+            uint16_t slot = keys.items[k].slot;
+            if ((service->owner[slot] == i || service->target[slot] == i) &&
+                !has_mark(&created, keys.items[k].hash))
+                array_push(NULL, served, keys.items[k]);
+        }
+    }
+    sort_keys(served);
+    array_deinit(NULL, &created);
+    array_deinit(NULL, &keys);
+}
+
+/* The node whose data the slot has now. An owner that restarts can be copied, and then replaced. */
+static HostId source_of(const Trial *trial, const Holdings *holdings, const Service *service,
+                        uint16_t slot)
+{
+    NodeId former = holdings->survey->newest[slot];
+    HostId host = former == NODE_NONE ? HOST_NONE : holdings->survey->nodes[former].host;
+    return host != HOST_NONE && bitset_has(trial->restarted_owners, host) ? host
+                                                                          : service->owner[slot];
+}
+
+/* A replica of the node, or the one that has replaced it. */
+static HostId find_replica(const Trial *trial, HostId primary)
+{
+    Belief own;
+    if (sim_belief(trial->sim, primary, sim_host_node(trial->sim, primary), &own) &&
+        own.primary != NODE_NONE)
+        return sim_node_host(trial->sim, own.primary);
+    for (uint32_t i = 0; i < sim_host_count(trial->sim); i++) {
+        Belief self;
+        if (bitset_has(trial->hosts, i) &&
+            sim_belief(trial->sim, (HostId)i, sim_host_node(trial->sim, (HostId)i), &self) &&
+            self.primary == sim_host_node(trial->sim, primary))
+            return (HostId)i;
+    }
+    return HOST_NONE;
+}
+
+/* Sets `keys`, and what a restart has to do with them; and the slots of the outcome. */
+static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss, Outcome *outcome)
+{
+    const KeyMarks *before = &holdings->keys;
+    uint64_t losing[BITSET_WORDS_HOSTS] = {0}, keeping[BITSET_WORDS_HOSTS] = {0};
+    KeyMarks after = {0};
+    uint32_t at = 0;
+    bool is_replaced = false;
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(trial->sim, trial->hosts, service);
+    uint64_t base_ms = trace_header(sim_trace(trial->sim))->unix_base_ms;
+    uint64_t now_s = (base_ms + sim_now(trial->sim) / SIM_MS) / 1000;
+    read_served(trial, service, &after);
+    memcpy(outcome->owner, service->owner, sizeof(outcome->owner));
+    for (uint32_t i = 0; i < before->count; i++) {
+        const KeyMark *key = &before->items[i];
+        if (key->expire_s <= now_s || (i > 0 && key->hash == before->items[i - 1].hash)) continue;
+        while (at < after.count && after.items[at].hash < key->hash) at++;
+        bool is_lost = at == after.count || after.items[at].hash != key->hash;
+        HostId owner = source_of(trial, holdings, service, key->slot);
+        loss->keys += is_lost;
+        is_replaced |= is_lost && owner != service->owner[key->slot];
+        bitset_add(outcome->had_keys, key->slot);
+        if (!is_lost) bitset_add(outcome->keeps_keys, key->slot);
+        if (owner != HOST_NONE) bitset_add(is_lost ? losing : keeping, owner);
+    }
+    HostId owner = (HostId)bitset_next(losing, HOSTS_MAX, 0);
+    /* If its successor has some of the keys, that node may just have been behind. */
+    if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner) &&
+        !(is_replaced && bitset_has(keeping, owner))) {
+        loss->restarted = owner;
+        loss->replica = find_replica(trial, owner);
+        loss->is_empty = !bitset_has(keeping, owner);
+    }
+    mem_free(NULL, service, sizeof(*service));
+    array_deinit(NULL, &after);
+}
+
+static bool has_key(const KeyMarks *keys, const char *name)
+{
+    return has_mark(keys, hash_bytes(HASH_START, name, strlen(name)));
+}
+
+static uint32_t count_writes(const Trial *trial, const Holdings *before)
+{
+    uint64_t clients[BITSET_WORDS_HOSTS] = {0};
+    uint32_t lost = 0;
+    if (trace_count(sim_trace(trial->sim)) > LEDGER_RECORDS_MOST) return 0;
+    for (uint32_t i = 1; i <= trial->workloads; i++) {
+        if (sim_workload_weight(trial->sim, i) == 1 && trial_has_client(trial, i))
+            bitset_add(clients, sim_workload_host(trial->sim, i));
+    }
+    if (bitset_count(clients, BITSET_WORDS_HOSTS) == 0) return 0;
+    Ledger *ledger = ledger_create(NULL, LOSSES_MARGIN);
+    ledger_limit(ledger, clients);
+    losses_judge(ledger, trial->sim, trial->hosts);
+    for (uint32_t i = 0; i < ledger_lost_count(ledger); i++) {
+        const LostWrite *write = ledger_lost(ledger, i);
+        bool was_held = write->by != HOST_NONE && bitset_has(before->stale, write->by) &&
+                        has_key(&before->keys, ledger_key(ledger, write->key));
+        lost += write->step >= trial->start || was_held;
+    }
+    ledger_destroy(ledger);
+    return lost;
+}
+
+uint64_t loss_owners(const Trial *trial)
+{
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(trial->sim, trial->hosts, service);
+    uint64_t hash = hash_bytes(HASH_START, service->owner, sizeof(service->owner));
+    mem_free(NULL, service, sizeof(*service));
+    return hash;
+}
+
+Loss loss_measure(const Trial *trial, const Holdings *before)
+{
+    Loss loss = {.restarted = HOST_NONE, .replica = HOST_NONE};
+    Outcome *outcome = mem_alloc(NULL, sizeof(*outcome));
+    memcpy(outcome->restarted_owners, trial->restarted_owners, sizeof(trial->restarted_owners));
+    count_keys(trial, before, &loss, outcome);
+    loss.risks = risks_judge(before->survey, outcome);
+    mem_free(NULL, outcome, sizeof(*outcome));
+    loss.writes = count_writes(trial, before);
+    loss.overwritten = trial->overwritten;
+    loss.had_keys = before->keys.count > 0;
+    loss.owners = loss_owners(trial);
+    return loss;
+}
+
+/* Erased shards count first, then lost keys and writes, then outdated copies that are kept. A claim
+ * that is overruled has lost before the repair. */
+int loss_compare(const Loss *a, const Loss *b)
+{
+    uint64_t sizes[2][3];
+    for (int i = 0; i < 2; i++) {
+        const Loss *loss = i == 0 ? a : b;
+        sizes[i][0] = bitset_count(loss->risks.erased, BITSET_WORDS_HOSTS);
+        sizes[i][1] = (uint64_t)loss->keys + loss->writes + loss->overwritten;
+        sizes[i][2] = bitset_count(loss->risks.hosts[RISK_SNAPSHOT], BITSET_WORDS_HOSTS) +
+                      bitset_count(loss->risks.hosts[RISK_BEHIND], BITSET_WORDS_HOSTS);
+    }
+    for (size_t i = 0; i < ARRAY_LENGTH(sizes[0]); i++) {
+        if (sizes[0][i] != sizes[1][i]) return sizes[0][i] < sizes[1][i] ? -1 : 1;
+    }
+    return 0;
+}
+
+bool loss_is_none(const Loss *loss)
+{
+    return loss_compare(loss, &(Loss){0}) == 0;
+}
+
+static void append_counts(const Loss *loss, const TraceState *state, Text *out)
+{
+    if (loss->keys + loss->writes == 0) return;
+    text_append(out, "This loses ");
+    if (loss->keys > 0) text_append(out, "%u key%s", loss->keys, loss->keys == 1 ? "" : "s");
+    if (loss->keys > 0 && loss->writes > 0) text_append(out, " and ");
+    if (loss->writes > 0)
+        text_append(out, "%u acknowledged write%s", loss->writes, loss->writes == 1 ? "" : "s");
+    if (loss->restarted != HOST_NONE) {
+        text_append(out, ": *%s* restarts %s", state->hosts.items[loss->restarted].name,
+                    loss->is_empty ? "empty" : "without the keys");
+    }
+    if (loss->replica != HOST_NONE)
+        text_append(out, ", and *%s* copies it", state->hosts.items[loss->replica].name);
+    text_append(out, ".");
+}
+
+void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
+{
+    Risks risks = loss->risks;
+    repair->had_keys = loss->had_keys;
+    append_counts(loss, &survey->facts->state, &repair->loss);
+    if (loss->overwritten > 0)
+        text_append(&repair->loss,
+                    "%sThis loses the target's value of %u key%s, which may be the newer one.",
+                    repair->loss.size > 0 ? " " : "", loss->overwritten,
+                    loss->overwritten == 1 ? "" : "s");
+    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the counts have named it */
+        bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
+    risks_describe(&risks, survey, repair);
+}

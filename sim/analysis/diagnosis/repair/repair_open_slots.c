@@ -1,0 +1,283 @@
+/* repair_open_slots.c -- remedies that finish or cancel the migration of a slot (protocol.md §9).
+ *
+ * They do not use `--cluster fix`. It makes the node with the most keys the owner, so outdated copies can win, and it
+ * refuses to work while a primary is down (§9.14). */
+#include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/analysis/diagnosis/repair/repair_remedies.h"
+#include "sim/rdb/rdb_version.h"
+
+/* The peer of a mark whose other end the input does not name is the node itself. */
+static const OpenSlotState *find_mark(const Planner *planner, HostId host, uint16_t slot)
+{
+    const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
+    if (!is_primary(planner, host)) return NULL;
+    for (uint32_t i = 0; i < marks->count; i++) {
+        if (marks->items[i].slot == slot) return &marks->items[i];
+    }
+    marks = planner->facts->lists ? &planner->facts->lists->lone_marks : NULL;
+    for (uint32_t i = 0; marks && i < marks->count; i++) {
+        if (marks->items[i].slot == slot && marks->items[i].peer == host) return &marks->items[i];
+    }
+    return NULL;
+}
+
+static Action *set_slot(Planner *planner, HostId host, uint16_t slot, const char *state,
+                        HostId other)
+{
+    if (other == HOST_NONE) remedy_call(planner, host, "CLUSTER SETSLOT %u %s", slot, state);
+    else
+        remedy_call(planner, host, "CLUSTER SETSLOT %u %s %.40s", slot, state,
+                    id_of(planner, other));
+    last_action(planner)->number = slot;
+    last_action(planner)->slot_step = SLOT_STEP_PLAIN;
+    return last_action(planner);
+}
+
+static HostId find_importer(const Planner *planner, uint16_t slot, HostId source)
+{
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        const OpenSlotState *mark = find_mark(planner, planner->members.items[i], slot);
+        if (mark && mark->importing && planner->members.items[i] != source)
+            return planner->members.items[i];
+    }
+    return HOST_NONE;
+}
+
+/* No table records who has replaced a primary that is down. The last promotion has the highest epoch; the script
+ * checks that this node has the keys. */
+static HostId guess_successor(const Planner *planner, HostId source, NodeId node)
+{
+    const Belief *former = state_belief(planner->state, source, node);
+    HostId best = HOST_NONE;
+    uint64_t epoch = former->epoch;
+    if (former->slots != SLOTS_EMPTY || epoch == 0) return HOST_NONE;
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (runs(planner, host) && self_of(planner, host)->primary == node) return HOST_NONE;
+        if (host == source || !is_primary(planner, host) || self_of(planner, host)->epoch <= epoch)
+            continue;
+        best = host;
+        epoch = self_of(planner, host)->epoch;
+    }
+    return best;
+}
+
+/* The primary that has the keys which have moved; HOST_NONE. */
+static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
+{
+    const OpenSlotState *mark = find_mark(planner, source, slot);
+    HostId importer = find_importer(planner, slot, source);
+    if (!mark || mark->importing || mark->peer == host_of(planner, source)->node) return importer;
+    HostId named = planner->state->nodes.items[mark->peer].host;
+    if (primary_of(planner, named) != HOST_NONE) named = primary_of(planner, named);
+    if (is_primary(planner, named)) return named == source ? HOST_NONE : named;
+    if (importer != HOST_NONE) return importer;
+    HostId successor = guess_successor(planner, source, mark->peer);
+    if (!planner->brings_back || host_of(planner, named)->addr == ADDR_NONE) return successor;
+    /* Once it is back, a replaced node shows which primary it follows. */
+    return successor == HOST_NONE ? named : HOST_NONE;
+}
+
+static bool has_version(const Facts *facts, HostId host)
+{
+    Slice version;
+    return lists_field(facts->lists, host, "redis_version", &version);
+}
+
+static bool can_restore(const Facts *facts, HostId from, HostId to)
+{
+    return !facts->lists || !has_version(facts, from) || !has_version(facts, to) ||
+           rdb_version_reads(rdb_version_of(&facts->details[to].rules),
+                             rdb_version_of(&facts->details[from].rules));
+}
+
+/* A primary other than the owner that imports the slot, or to which the owner sends clients. */
+static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, HostId owner,
+                          HostId target)
+{
+    const OpenSlotState *mark = find_mark(planner, host, slot);
+    return host != owner && is_primary(planner, host) &&
+           (host == target || (mark && mark->importing));
+}
+
+/* A node that imports a slot ignores a change of its owner (§9.8), and may refuse all requests until it is
+ * corrected. */
+static void correct_owners(Planner *planner, uint16_t slot)
+{
+    HostId owner = claimant_of(planner, slot);
+    if (owner == HOST_NONE) return;
+    HostId target = find_target(planner, slot, owner);
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (!may_have_keys(planner, host, slot, owner, target)) continue;
+        const Belief *listed = state_belief(planner->state, host, host_of(planner, owner)->node);
+        const OpenSlotState *mark = find_mark(planner, host, slot);
+        bool is_unsure =
+            planner->facts->lists && mark && mark->peer != host_of(planner, owner)->node;
+        if (is_unsure || !bitset_has(slots_of(planner, listed), slot))
+            set_slot(planner, host, slot, "NODE", owner)->slot_step = SLOT_STEP_CORRECTION;
+    }
+}
+
+static void move_keys(Planner *planner, uint16_t slot, HostId from, HostId to, SlotStep step)
+{
+    remedy_add(planner, (Action){.kind = ACTION_MIGRATE_KEYS,
+                                 .host = from,
+                                 .other = to,
+                                 .number = slot,
+                                 .slot_step = step});
+}
+
+/* What becomes of the keys that other primaries than the owner have in an open slot. */
+typedef struct Closing {
+    uint16_t slot;
+    HostId owner, target; /* each may be HOST_NONE */
+    HostId keeper; /* the one of the two that gets all keys; HOST_NONE: they stay where they are */
+} Closing;
+
+/* A scenario has no step that leaves a differing value alone, so only a real cluster gathers stray keys. An outdated
+ * owner is left out: it loses the slot when it hears of the newer claim. */
+static void close_at(Planner *planner, Closing closing, HostId host)
+{
+    uint16_t slot = closing.slot;
+    bool has_mark = find_mark(planner, host, slot) != NULL;
+    bool is_gathered = planner->facts->lists && closing.keeper != HOST_NONE &&
+                       may_have_keys(planner, host, slot, closing.owner, closing.target);
+    if (host == closing.owner || host == closing.keeper || (!has_mark && !is_gathered) ||
+        bitset_has(slots_of(planner, self_of(planner, host)), slot))
+        return;
+    if (is_gathered && !has_mark)
+        set_slot(planner, host, slot, "IMPORTING", closing.owner)->slot_step = SLOT_STEP_GATHERING;
+    if (is_gathered) move_keys(planner, slot, host, closing.keeper, SLOT_STEP_GATHERING);
+    Action *stable = set_slot(planner, host, slot, "STABLE", HOST_NONE);
+    if (closing.keeper == HOST_NONE) stable->slot_step = SLOT_STEP_ABANDON;
+    if (!is_gathered) return;
+    stable->slot_step = SLOT_STEP_RELEASE;
+    stable->other = host;
+}
+
+/* The target comes first, because clients read its copies. */
+static void close_at_others(Planner *planner, Closing closing)
+{
+    if (closing.target != HOST_NONE) close_at(planner, closing, closing.target);
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        if (planner->members.items[i] != closing.target)
+            close_at(planner, closing, planner->members.items[i]);
+    }
+}
+
+static bool can_gather(const Planner *planner, Closing closing)
+{
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (may_have_keys(planner, host, closing.slot, closing.owner, closing.target) &&
+            !can_restore(planner->facts, host, closing.keeper))
+            return false;
+    }
+    return true;
+}
+
+/* The owner comes first: while it has its mark, it refuses keys that come back (§9.4). */
+static void close_at_all(Planner *planner, Closing closing)
+{
+    if (closing.keeper != HOST_NONE && !can_gather(planner, closing)) closing.keeper = HOST_NONE;
+    if (closing.owner != HOST_NONE && find_mark(planner, closing.owner, closing.slot))
+        set_slot(planner, closing.owner, closing.slot, "STABLE", HOST_NONE)->slot_step =
+            closing.keeper == HOST_NONE ? SLOT_STEP_ABANDON : SLOT_STEP_PLAIN;
+    close_at_others(planner, closing);
+}
+
+static Closing find_closing(const Planner *planner, uint16_t slot)
+{
+    HostId owner = claimant_of(planner, slot);
+    HostId target = owner == HOST_NONE ? HOST_NONE : find_target(planner, slot, owner);
+    return (Closing){.slot = slot, .owner = owner, .target = target, .keeper = target};
+}
+
+HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot)
+{
+    Closing closing = find_closing(planner, slot);
+    bool is_compatible =
+        closing.target == HOST_NONE || can_restore(planner->facts, closing.owner, closing.target);
+    return is_compatible ? HOST_NONE : closing.target;
+}
+
+static bool can_finish(const Planner *planner, uint16_t slot)
+{
+    Closing closing = find_closing(planner, slot);
+    if (closing.owner == HOST_NONE) return false;
+    if (closing.target != HOST_NONE)
+        return remedies_find_incompatible_target(planner, slot) == HOST_NONE &&
+               can_gather(planner, closing);
+    /* The handover is done, and has left a mark at the former owner or at the new one. */
+    const OpenSlotState *leaving = find_mark(planner, closing.owner, slot);
+    return !leaving || leaving->importing;
+}
+
+/* Sets the marks that are missing or outdated, moves the keys, and hands the slot over. */
+static void finish(Planner *planner, uint16_t slot)
+{
+    Closing closing = find_closing(planner, slot);
+    HostId source = closing.owner, target = closing.target;
+    const OpenSlotState *leaving = find_mark(planner, source, slot);
+    if (target == HOST_NONE) {
+        closing.keeper = source;
+        close_at_all(planner, closing);
+        return;
+    }
+    bool is_unsure = planner->facts->lists != NULL; /* a mark may only be assumed */
+    if (is_unsure || !find_mark(planner, target, slot))
+        set_slot(planner, target, slot, "IMPORTING", source);
+    if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
+        set_slot(planner, source, slot, "MIGRATING", target);
+    move_keys(planner, slot, source, target, SLOT_STEP_PLAIN);
+    close_at_others(planner, closing);
+    for (int is_source = 0; is_source <= 1; is_source++) {
+        Action *handover = set_slot(planner, is_source ? source : target, slot, "NODE", target);
+        handover->slot_step = SLOT_STEP_HANDOVER;
+        handover->other = source;
+    }
+}
+
+/* In a real cluster, the keys that have moved come back. A target that returns has its mark in its nodes.conf. */
+static void cancel(Planner *planner, uint16_t slot)
+{
+    Closing closing = find_closing(planner, slot);
+    if (closing.owner == HOST_NONE && planner->brings_back)
+        return; /* its own mark is not known yet */
+    closing.keeper = planner->facts->lists ? closing.owner : HOST_NONE;
+    close_at_all(planner, closing);
+    if (closing.target != HOST_NONE && !runs(planner, closing.target))
+        set_slot(planner, closing.target, slot, "STABLE", HOST_NONE);
+}
+
+void remedies_finish(Planner *planner, const uint64_t *slots)
+{
+    uint64_t possible[SLOT_WORDS] = {0};
+    for (EACH_SLOT(slot, slots)) {
+        if (can_finish(planner, slot)) bitset_add(possible, slot);
+    }
+    remedy_begin(planner, HARM_SETTING, "finish migrating %s", words_slots(possible).chars);
+    for (EACH_SLOT(slot, possible)) correct_owners(planner, slot);
+    for (EACH_SLOT(slot, possible)) finish(planner, slot);
+}
+
+void remedies_cancel(Planner *planner, const uint64_t *slots)
+{
+    remedy_begin(planner, HARM_ABANDON_DATA, "cancel migrating %s", words_slots(slots).chars);
+    for (EACH_SLOT(slot, slots)) {
+        if (planner->facts->lists) correct_owners(planner, slot);
+    }
+    for (EACH_SLOT(slot, slots)) cancel(planner, slot);
+}
+
+/* Either finishes each migration of the node, or cancels it, which strands the keys that have moved. */
+void remedies_close_slots(Planner *planner, HostId host)
+{
+    const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
+    uint64_t slots[SLOT_WORDS] = {0};
+    if (!is_primary(planner, host) || marks->count == 0) return;
+    for (uint32_t i = 0; i < marks->count; i++) bitset_add(slots, marks->items[i].slot);
+    remedies_finish(planner, slots);
+    remedies_cancel(planner, slots);
+}

@@ -1,0 +1,196 @@
+/* repair_overwrites.c -- see repair_overwrites.h. */
+#include "sim/analysis/diagnosis/repair/repair_overwrites.h"
+
+#include "sim/analysis/diagnosis/lists/list_problems.h"
+
+#include <string.h>
+
+typedef struct Walk {
+    const Survey *survey;
+    Overwrites out;
+    uint64_t started[BITSET_WORDS(NODES_MAX)];
+    NodeId
+        *promoted; /* by NodeId: the replica that an earlier step has put in its place; NODE_NONE */
+} Walk;
+
+static bool answers(const Walk *walk, NodeId node)
+{
+    return walk->survey->nodes[node].runs || bitset_has(walk->started, node);
+}
+
+static void add(Walk *walk, const Action *action, NodeId kept, NodeId erased)
+{
+    for (uint32_t i = 0; i < walk->out.count; i++) {
+        CopyComparison earlier = walk->out.items[i].copies;
+        if (earlier.kept == kept && earlier.erased == erased) return;
+    }
+    array_push(NULL, &walk->out,
+               ((Overwrite){action, shard_copy_compare(walk->survey, kept, erased)}));
+}
+
+NodeId overwrites_operand(const Survey *survey, const Action *action)
+{
+    const char *id = strrchr(action->line, ' ') + 1;
+    for (NodeId node = 0; node < survey->node_count; node++) {
+        if (strncmp(survey->facts->state.nodes.items[node].id, id, NODE_ID_SIZE) == 0) return node;
+    }
+    return NODE_NONE;
+}
+
+static bool may_reconnect(const Plan *plan)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        const Action *first = &plan->remedies.items[i].actions.items[0];
+        if (first->kind == ACTION_HEAL || first->kind == ACTION_SET_MASTERAUTH ||
+            first->kind == ACTION_FREE_DISK || action_sends(first, "CLUSTER MEET") ||
+            action_sends(first, "CONFIG SET cluster-announce-ip"))
+            return true;
+    }
+    return false;
+}
+
+static void add_reconnection(Walk *walk, NodeId node)
+{
+    const Survey *survey = walk->survey;
+    NodeId source = survey->nodes[node].runs ? shard_copy_source(survey, node) : NODE_NONE;
+    if (source == NODE_NONE || !survey->nodes[source].runs) return;
+    if (survey->nodes[node].primary != source || !matrix_has(&survey->links, node, source) ||
+        survey_sync_problem(survey, node, source) != SYNC_WORKS)
+        add(walk, NULL, source, node);
+}
+
+/* The node copies its source, or else its replicas copy it. */
+static void add_return(Walk *walk, const Action *action, NodeId node)
+{
+    const Survey *survey = walk->survey;
+    NodeId source = shard_copy_source(survey, node);
+    bitset_add(walk->started, node);
+    if (walk->promoted[node] != NODE_NONE) return;
+    if (source != NODE_NONE && walk->promoted[source] != NODE_NONE) source = walk->promoted[source];
+    if (source != NODE_NONE &&
+        (answers(walk, source) ||
+         shard_copy_compare(survey, source, node).verdict == COPY_OF_STRANGER))
+        add(walk, action, source, node);
+    for (EACH_REPLICA(replica, survey, node)) {
+        if (action->kind == ACTION_START && answers(walk, replica))
+            add(walk, action, node, replica);
+    }
+}
+
+/* Every other node of the shard will copy the replica (protocol.md §6.10). */
+static void add_promotion(Walk *walk, const Action *action, NodeId replica)
+{
+    NodeId primary = walk->survey->nodes[replica].primary;
+    if (primary == NODE_NONE) return;
+    walk->promoted[primary] = replica;
+    add(walk, action, replica, primary);
+    for (EACH_REPLICA(other, walk->survey, primary)) {
+        if (other != replica && answers(walk, other)) add(walk, action, replica, other);
+    }
+}
+
+/* A primary refuses REPLICATE and RESET unless it is empty, but a replica discards its keys. */
+static void add_action(Walk *walk, const Action *action)
+{
+    const Survey *survey = walk->survey;
+    NodeId node =
+        action->host == HOST_NONE ? NODE_NONE : facts_host(survey->facts, action->host)->node;
+    if (node == NODE_NONE) return;
+    NodeId kept = NODE_NONE;
+    if (action_brings_back(action)) add_return(walk, action, node);
+    if (action_sends(action, "CLUSTER FAILOVER")) add_promotion(walk, action, node);
+    if (action_sends(action, "CLUSTER REPLICATE")) kept = overwrites_operand(survey, action);
+    if (action_sends(action, "CLUSTER RESET")) kept = survey->nodes[node].primary;
+    if (kept != NODE_NONE && !survey->nodes[node].is_primary && answers(walk, kept))
+        add(walk, action, kept, node);
+}
+
+/* Once an open slot is closed, the promotion of a replica that has the only copy of its keys may not bring them
+ * back. */
+static void add_closing(Walk *walk, const Remedy *remedy)
+{
+    const Survey *survey = walk->survey;
+    uint64_t involved[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < remedy->actions.count; i++) {
+        const Action *action = &remedy->actions.items[i];
+        NodeId owner = survey->newest[action->number];
+        bitset_add(involved, action->host);
+        if (owner != NODE_NONE) bitset_add(involved, survey->nodes[owner].host);
+    }
+    for (EACH_NODE(replica, &survey->members)) {
+        NodeId primary = survey->nodes[replica].primary;
+        if (primary != NODE_NONE && bitset_has(involved, survey->nodes[primary].host) &&
+            shard_copy_is_isolated(survey, replica))
+            add(walk, remedy->actions.items, primary, replica);
+    }
+}
+
+void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out)
+{
+    if (!overwrite->action || overwrite->action->slot_step == SLOT_STEP_NONE) {
+        shard_copy_append_loss(survey, overwrite->copies, out);
+        return;
+    }
+    text_append(out,
+                "Keys of the open slots that only the replica %s has stay behind, so promote it or "
+                "back up its data first.",
+                NAME(survey, overwrite->copies.erased));
+}
+
+static bool brings_back(const Plan *plan, HostId host)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
+            const Action *action = &plan->remedies.items[i].actions.items[k];
+            if (action->host == host && action_brings_back(action)) return true;
+        }
+    }
+    return false;
+}
+
+/* As after the FORGET of a primary that was down. */
+static bool has_unlisted_node(const Lists *lists)
+{
+    for (EACH_PROBLEM(problem, lists->twin)) {
+        if (problem->is_probe && list_problems_node(lists, problem) == NODE_NONE) return true;
+    }
+    return false;
+}
+
+/* A replica matters only if its shard has no slots, or if it has a unique copy. */
+void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out)
+{
+    Nodes nodes = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        const Member *member = &survey->nodes[node];
+        const Member *top = member->primary == NODE_NONE ? member : &survey->nodes[member->primary];
+        if (((!member->runs && top->owned == 0) || shard_copy_is_isolated(survey, node)) &&
+            !brings_back(plan, member->host))
+            array_push(NULL, &nodes, node);
+    }
+    if (nodes.count > 0)
+        text_append(out, "Clients lose any keys that only %s %s in the assigned slots.",
+                    LIST(survey, &nodes), VERB(&nodes, "has", "have"));
+    else if (survey->facts->lists && has_unlisted_node(survey->facts->lists))
+        text_append(out, "A node that is in no list does not answer, and clients lose any keys "
+                         "that it has in the assigned slots.");
+    array_deinit(NULL, &nodes);
+}
+
+Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey)
+{
+    size_t size = (survey->node_count + 1) * sizeof(NodeId);
+    Walk walk = {.survey = survey, .promoted = mem_alloc(NULL, size)};
+    for (uint32_t node = 0; node < survey->node_count; node++) walk.promoted[node] = NODE_NONE;
+    if (may_reconnect(plan)) {
+        for (EACH_NODE(node, &survey->members)) add_reconnection(&walk, node);
+    }
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        const Remedy *remedy = &plan->remedies.items[i];
+        if (remedy->actions.items[0].slot_step != SLOT_STEP_NONE) add_closing(&walk, remedy);
+        for (uint32_t k = 0; k < remedy->actions.count; k++)
+            add_action(&walk, &remedy->actions.items[k]);
+    }
+    mem_free(NULL, walk.promoted, size);
+    return walk.out;
+}

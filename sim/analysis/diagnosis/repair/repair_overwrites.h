@@ -1,0 +1,27 @@
+/* repair_overwrites.h -- the copies of data that a plan replaces with others, or makes useless.
+ *
+ * The warnings of a repair and the checks of its script are both written from this list, so that a copy cannot be
+ * mentioned in one and be forgotten in the other. */
+#ifndef DIAGNOSIS_REPAIR_OVERWRITES_H
+#define DIAGNOSIS_REPAIR_OVERWRITES_H
+
+#include "sim/analysis/diagnosis/repair/repair.h"
+#include "sim/analysis/diagnosis/repair/shard_copies.h"
+
+typedef struct Overwrite {
+    /* The step that leads to it. NULL: a step reconnects the nodes, and it is not known which one. */
+    const Action *action;
+    CopyComparison copies; /* as they were before the plan */
+} Overwrite;
+typedef ARRAY_OF(Overwrite) Overwrites;
+
+/* The result borrows from the plan, and the caller frees the array. */
+Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey);
+/* Appends one sentence about the loss, or nothing if the evidence shows none. */
+void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out);
+/* Appends a sentence if a node that the plan cannot search may have keys of uncovered slots. */
+void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out);
+/* The node whose ID ends the command; NODE_NONE. */
+NodeId overwrites_operand(const Survey *survey, const Action *action);
+
+#endif

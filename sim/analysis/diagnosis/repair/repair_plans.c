@@ -1,0 +1,177 @@
+/* repair_plans.c -- orders plans by their loss and risk, and turns the best ones into repairs. */
+#include "sim/analysis/diagnosis/repair/repair_overwrites.h"
+
+#include <ctype.h>
+#include <string.h>
+
+bool remedy_stands_for(const Remedy *remedy, const Remedy *other)
+{
+    return strcmp(remedy->title, other->title) == 0 ||
+           (remedy->harm == HARM_TAKEOVER && other->harm == HARM_FORCE &&
+            remedy->actions.items[0].host == other->actions.items[0].host);
+}
+
+static bool includes(const Plan *plan, const Plan *part)
+{
+    for (uint32_t i = 0; i < part->remedies.count; i++) {
+        const Remedy *remedy = &part->remedies.items[i];
+        bool is_included = remedies_have(&plan->remedies, remedy);
+        for (uint32_t k = 0; k < plan->remedies.count; k++)
+            is_included = is_included || remedy_stands_for(&plan->remedies.items[k], remedy);
+        if (!is_included) return false;
+    }
+    return true;
+}
+
+static Harm harm_of(const Plan *plan)
+{
+    Harm harm = HARM_NONE;
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (plan->remedies.items[i].harm > harm) harm = plan->remedies.items[i].harm;
+    }
+    return harm;
+}
+
+static uint32_t action_count(const Plan *plan)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < plan->remedies.count; i++)
+        count += plan->remedies.items[i].actions.count;
+    return count;
+}
+
+static bool is_better(const Plan *a, const Plan *b)
+{
+    int order = loss_compare(&a->loss, &b->loss);
+    if (order != 0) return order < 0;
+    if (harm_of(a) != harm_of(b)) return harm_of(a) < harm_of(b);
+    if (action_count(a) != action_count(b)) return action_count(a) < action_count(b);
+    return a->remedies.count < b->remedies.count;
+}
+
+/* More remedies than another plan are only worth it if they lose less. */
+static bool is_redundant(const Plan *plan, const Plan *other)
+{
+    return includes(plan, other) && !is_better(plan, other);
+}
+
+bool plans_cover(const Plans *plans, const Plan *plan)
+{
+    for (uint32_t i = 0; i < plans->count; i++) {
+        if (is_redundant(plan, &plans->items[i])) return true;
+    }
+    return false;
+}
+
+void plans_keep(Plans *plans, Plan *plan)
+{
+    if (plans_cover(plans, plan)) {
+        remedies_deinit(&plan->remedies);
+        return;
+    }
+    for (uint32_t i = plans->count; i-- > 0;) {
+        if (!is_redundant(&plans->items[i], plan)) continue;
+        remedies_deinit(&plans->items[i].remedies);
+        array_remove(plans, i);
+    }
+    uint32_t at = plans->count;
+    array_push(NULL, plans, *plan);
+    for (; at > 0 && is_better(plan, &plans->items[at - 1]); at--)
+        plans->items[at] = plans->items[at - 1];
+    plans->items[at] = *plan;
+}
+
+bool plan_starts_node(const Plan *plan)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (remedy_starts_node(&plan->remedies.items[i])) return true;
+    }
+    return false;
+}
+
+/* --- as repairs --- */
+
+/* The length of "restart " in "restart *n1*", if the next title differs only in that name; else 0. */
+static size_t shared_verb(const Remedies *remedies, uint32_t index)
+{
+    if (index + 1 >= remedies->count) return 0;
+    const char *title = remedies->items[index].title, *next = remedies->items[index + 1].title;
+    if (strcmp(title, next) == 0) return 0;
+    size_t size = strcspn(title, "*");
+    if (title[size] == '\0' || strncmp(title, next, size + 1) != 0) return 0;
+    const char *end = strchr(title + size + 1, '*'), *next_end = strchr(next + size + 1, '*');
+    return end && next_end && strcmp(end, next_end) == 0 ? size : 0;
+}
+
+/* "Restart *n1* and *n2*, then heal the partition" */
+void plan_append_title(const Plan *plan, Text *out)
+{
+    const Remedies *remedies = &plan->remedies;
+    for (uint32_t i = 0; i < remedies->count; i++) {
+        if (i > 0 && strcmp(remedies->items[i].title, remedies->items[i - 1].title) == 0) continue;
+        size_t verb = i > 0 ? shared_verb(remedies, i - 1) : 0;
+        const char *joint = i == 0                     ? ""
+                            : verb == 0                ? ", then "
+                            : shared_verb(remedies, i) ? ", "
+                                                       : " and ";
+        const char *title = remedies->items[i].title;
+        size_t end = strlen(title), name = shared_verb(remedies, i);
+        /* The words after the name follow the last name only. */
+        if (name > 0) end = name + strcspn(title + name + 1, "*") + 2;
+        text_append(out, "%s%.*s", joint, (int)(end - verb), title + verb);
+    }
+    if (out->size > 0) out->chars[0] = (char)toupper((unsigned char)out->chars[0]);
+}
+
+bool plan_has_harm(const Plan *plan, Harm harm)
+{
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (plan->remedies.items[i].harm == harm) return true;
+    }
+    return false;
+}
+
+/* A count of lost keys does not show that a replica had newer values. */
+static void warn_of_unique_copies(const Plan *plan, const Survey *survey, Text *warning)
+{
+    Overwrites overwrites = overwrites_of_plan(plan, survey);
+    for (uint32_t i = 0; i < overwrites.count; i++) {
+        CopyComparison copies = overwrites.items[i].copies;
+        if (survey->nodes[copies.erased].primary != copies.kept ||
+            !shard_copy_is_isolated(survey, copies.erased))
+            continue;
+        if (warning->size > 0) text_append(warning, " ");
+        overwrites_append_loss(survey, &overwrites.items[i], warning);
+    }
+    array_deinit(NULL, &overwrites);
+}
+
+static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *survey, bool is_tested)
+{
+    Repair repair = {.is_tested = is_tested, .takes = plan->takes};
+    plan_append_title(plan, &repair.title);
+    plan_write_steps(plan, survey, &repair);
+    if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
+    loss_describe(&plan->loss, survey, &repair);
+    if (plan->loss.keys == 0) warn_of_unique_copies(plan, survey, &repair.warning);
+    if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
+        text_append(&repair.warning,
+                    "%sThis repair abandons data. A real cluster that has keys there loses them.",
+                    repair.warning.size > 0 ? " " : "");
+    array_push(NULL, &diagnosis->repairs, repair);
+}
+
+/* A failed machine may not come back, so the last place goes to a plan that needs none, if the
+ * others all do. */
+void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested)
+{
+    uint32_t independent = 0;
+    while (independent < plans->count && plan_starts_node(&plans->items[independent]))
+        independent++;
+    for (uint32_t i = 0; i < plans->count && i < REPAIRS_MOST; i++) {
+        bool yields = i == REPAIRS_MOST - 1 && independent > i && independent < plans->count;
+        add_repair(diagnosis, &plans->items[yields ? independent : i], survey, is_tested);
+    }
+    for (uint32_t i = 0; i < plans->count; i++) remedies_deinit(&plans->items[i].remedies);
+    array_deinit(NULL, plans);
+}

@@ -1,0 +1,113 @@
+/* repair_remedies.h -- writing remedies; shared by the files that do so. */
+#ifndef DIAGNOSIS_REPAIR_REMEDIES_H
+#define DIAGNOSIS_REPAIR_REMEDIES_H
+
+#include "sim/analysis/diagnosis/repair/repair.h"
+#include "sim/base/bitset.h"
+
+typedef struct Planner {
+    Remedies *out;
+    const Diagnosis *diagnosis;
+    const Facts *facts;
+    const TraceState *state;
+    const uint64_t *hosts;
+    Hosts members;
+    bool brings_back; /* the plan has started the nodes that are down */
+    uint32_t cause;   /* whose remedies are written */
+} Planner;
+
+/* A remedy that gets no action is dropped. */
+void remedy_begin(Planner *planner, Harm harm, const char *title, ...)
+    __attribute__((format(printf, 3, 4)));
+void remedy_add(Planner *planner, Action action);
+void remedy_call(Planner *planner, HostId host, const char *line, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* repair_topology.c */
+void remedies_meet(Planner *planner, const Hosts *lost);
+void remedies_announce(Planner *planner, HostId host);
+void remedies_forget(Planner *planner, HostId host);
+void remedies_replace_identity(Planner *planner, HostId host);
+void remedies_forget_absent(Planner *planner, HostId host);
+void remedies_cover(Planner *planner, const Hosts *former_owners);
+void remedies_unassign_replicas(Planner *planner, HostId host);
+void remedies_abandon(Planner *planner, HostId primary);
+
+/* repair_open_slots.c */
+void remedies_close_slots(Planner *planner, HostId host);
+void remedies_finish(Planner *planner,
+                     const uint64_t *slots); /* those with an owner and a target */
+void remedies_cancel(Planner *planner, const uint64_t *slots);
+/* The target of the open slot, if its version cannot restore the keys of the owner; else HOST_NONE. */
+HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot);
+
+static inline Action *last_action(const Planner *planner)
+{
+    const Remedy *remedy = &planner->out->items[planner->out->count - 1];
+    return &remedy->actions.items[remedy->actions.count - 1];
+}
+
+static inline const HostState *host_of(const Planner *planner, HostId host)
+{
+    return &planner->state->hosts.items[host];
+}
+
+static inline const char *name_of(const Planner *planner, HostId host)
+{
+    return host_of(planner, host)->name;
+}
+
+/* NODE_ID_SIZE digits without a NUL. */
+static inline const char *id_of(const Planner *planner, HostId host)
+{
+    return planner->state->nodes.items[host_of(planner, host)->node].id;
+}
+
+static inline bool is_member(const Planner *planner, HostId host)
+{
+    return bitset_has(planner->hosts, host);
+}
+
+static inline bool runs(const Planner *planner, HostId host)
+{
+    return is_member(planner, host) && host_of(planner, host)->status == PROCESS_RUNNING;
+}
+
+/* What a node that runs believes of itself. */
+static inline const Belief *self_of(const Planner *planner, HostId host)
+{
+    return state_belief(planner->state, host, host_of(planner, host)->node);
+}
+
+/* HOST_NONE unless it is a replica that runs. */
+static inline HostId primary_of(const Planner *planner, HostId host)
+{
+    NodeId primary = runs(planner, host) ? self_of(planner, host)->primary : NODE_NONE;
+    return primary == NODE_NONE ? HOST_NONE : planner->state->nodes.items[primary].host;
+}
+
+static inline bool is_primary(const Planner *planner, HostId host)
+{
+    return runs(planner, host) && self_of(planner, host)->flags & FLAG_PRIMARY;
+}
+
+static inline const uint64_t *slots_of(const Planner *planner, const Belief *belief)
+{
+    return facts_slots(planner->facts, belief->slots);
+}
+
+/* The running primary with the newest claim; HOST_NONE. */
+static inline HostId claimant_of(const Planner *planner, uint32_t slot)
+{
+    HostId best = HOST_NONE;
+    for (uint32_t i = 0; i < planner->members.count && slot < SLOT_COUNT; i++) {
+        HostId host = planner->members.items[i];
+        if (is_primary(planner, host) &&
+            bitset_has(slots_of(planner, self_of(planner, host)), slot) &&
+            (best == HOST_NONE || self_of(planner, host)->epoch > self_of(planner, best)->epoch))
+            best = host;
+    }
+    return best;
+}
+
+#endif

@@ -1,0 +1,229 @@
+/* repair_run.c -- carries out one plan on a branch, and decides whether it has repaired the cluster.
+ *
+ * The trial runs on after each remedy; whenever the diagnosis of the branch says that it will not recover, it
+ * applies the next one. The clients of the run are stopped meanwhile, so that no new write hides a loss. */
+#include "sim/analysis/diagnosis/repair/repair.h"
+
+#include "sim/world/query/service.h"
+
+#define RELAPSES_MOST 3
+/* A node that restarts too early keeps its slots, and an election can come later than in a trial. */
+#define FAILOVER_MARGIN (2 * SIM_SEC)
+#define LOOK_EVERY      (500 * SIM_MS)
+#define LOOKS_MOST      40 /* while the cluster recovers */
+
+static SimTime next_step_time(const Trial *trial)
+{
+    SimSpan elapsed = sim_now(trial->sim) - trial->start;
+    return trial->start + (elapsed + STEP_GAP - 1) / STEP_GAP * STEP_GAP;
+}
+
+/* A node in cluster_state:fail refuses MIGRATE and RESTORE. */
+static bool await_service(Trial *trial, const Action *action)
+{
+    SimTime end = sim_now(trial->sim) + 3 * trial->node_timeout + 6 * SIM_SEC;
+    while (!sim_is_ready(trial->sim, action->host) || !sim_is_ready(trial->sim, action->other)) {
+        SimTime next = sim_now(trial->sim) + LOOK_EVERY;
+        if (next > end || !trial_run_until(trial, next)) return false;
+    }
+    return true;
+}
+
+/* A node with a newer epoch runs with the slots that the host had in the run. */
+static bool is_replaced(const Search *search, HostId host)
+{
+    const Survey *survey = search->holdings.survey;
+    NodeId node = facts_host(survey->facts, host)->node;
+    uint16_t slot = 0;
+    while (slot < SLOT_COUNT && survey->newest[slot] != node) slot++;
+    if (node == NODE_NONE || slot == SLOT_COUNT) return false;
+    Service *service = mem_alloc(NULL, sizeof(*service));
+    sim_service(search->trial.sim, search->trial.hosts, service);
+    HostId owner = service->owner[slot];
+    mem_free(NULL, service, sizeof(*service));
+    Belief self;
+    return owner != HOST_NONE &&
+           sim_belief(search->trial.sim, owner, sim_host_node(search->trial.sim, owner), &self) &&
+           self.epoch > survey->nodes[node].epoch;
+}
+
+static bool perform(Search *search, const Action *action)
+{
+    if (action->kind == ACTION_START && !is_replaced(search, action->host))
+        bitset_add(search->trial.restarted_owners, action->host);
+    return action_perform(&search->trial, action);
+}
+
+/* Performs the actions one after the other, and notes their times. */
+static bool apply(Search *search, Remedy *remedy)
+{
+    Trial *trial = &search->trial;
+    for (uint32_t i = 0; i < remedy->actions.count; i++) {
+        Action *action = &remedy->actions.items[i];
+        if (!trial_run_until(trial, next_step_time(trial))) return false;
+        if (action->kind == ACTION_MIGRATE_KEYS && !await_service(trial, action)) return false;
+        action->after = sim_now(trial->sim) - trial->start;
+        if (!perform(search, action)) return false;
+    }
+    return true;
+}
+
+static bool is_served(const Diagnosis *diagnosis)
+{
+    return diagnosis->outlook == OUTLOOK_HEALTHY ||
+           (diagnosis->outlook == OUTLOOK_RECOVERS && diagnosis->recovers_in == 0);
+}
+
+static bool looks_repaired(Search *search)
+{
+    diagnose_sim(&search->now, search->trial.sim, search->trial.hosts);
+    if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
+    return is_served(&search->now) && !search->now.is_at_risk && !search->now.has_misleading_owner;
+}
+
+/* Requests succeed now, and again when late failure reports have expired. */
+static bool is_repaired(Search *search)
+{
+    Trial *trial = &search->trial;
+    return trial_would_serve(trial) &&
+           trial_stays_up(trial, 4 * trial->node_timeout + 5 * SIM_SEC) && looks_repaired(search) &&
+           trial_serves(trial);
+}
+
+/* A repair must not rely on the chance failover of a primary with a wrong address. And to simulate a
+ * script that does not end takes far longer than its events suggest. */
+static bool needs_next_remedy(const Diagnosis *diagnosis)
+{
+    if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
+    return diagnosis->is_at_risk || diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) ||
+           diagnosis_has(diagnosis, CAUSE_BUSY);
+}
+
+typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGET } Progress;
+
+/* Runs while the branch may recover. That can take a second election, and a full synchronisation. */
+static Progress run_on(Search *search, SimSpan *takes)
+{
+    Trial *trial = &search->trial;
+    SimSpan timeout = 10 * trial->node_timeout + 20 * SIM_SEC, pause = LOOK_EVERY;
+    SimTime end = next_step_time(trial) + timeout;
+    uint32_t relapses = 0;
+    while (sim_now(trial->sim) < end) {
+        if (!trial_run_until(trial, next_step_time(trial) + pause)) return PROGRESS_OUT_OF_BUDGET;
+        *takes = sim_now(trial->sim) - trial->start;
+        if (looks_repaired(search)) {
+            if (is_repaired(search)) return PROGRESS_REPAIRED;
+            if (++relapses == RELAPSES_MOST) break;
+            continue;
+        }
+        if (needs_next_remedy(&search->now)) break;
+        if (is_served(&search->now) && search->now.needs_repair) break;
+        pause = search->now.outlook == OUTLOOK_RECOVERS ? search->now.recovers_in / 2
+                                                        : timeout / LOOKS_MOST;
+        pause = pause < LOOK_EVERY ? LOOK_EVERY : pause / STEP_GAP * STEP_GAP;
+        if (pause > timeout) break;
+    }
+    return PROGRESS_STUCK;
+}
+
+static bool starts_owner(const Search *search, const Remedy *remedy)
+{
+    const Survey *survey = search->holdings.survey;
+    for (uint32_t i = 0; i < remedy->actions.count && remedy_starts_node(remedy); i++) {
+        NodeId node = facts_host(survey->facts, remedy->actions.items[i].host)->node;
+        if (node != NODE_NONE && survey->nodes[node].owned > 0) return true;
+    }
+    return false;
+}
+
+/* Lower comes first. A migration needs a cluster that is up. An outage whose repair begins without the failed nodes
+ * goes on without them, if it can. So does one that begins with a replica, whose disk can have the only copy. */
+static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
+{
+    const Cause *cause = &search->now.causes.items[remedy->cause];
+    uint32_t rank = 2 * remedy->harm, last = 2 * HARM_ABANDON_DATA + 1;
+    if (cause->kind == CAUSE_OPEN_SLOT && remedy->harm < HARM_TAKEOVER)
+        rank = 2 * HARM_TAKEOVER + 1;
+    if (remedy->actions.items[0].kind == ACTION_POWER_OFF)
+        return UINT32_MAX; /* only as the first */
+    if (search->must_be_healthy && !search->has_fenced) return rank;
+    if (remedy_starts_node(remedy) && !remedy_starts_node(first)) rank = last;
+    if (starts_owner(search, remedy) && !starts_owner(search, first)) rank = last;
+    return cause->is_decisive ? rank : last + 1 + rank;
+}
+
+/* The first in rank that is not yet used; of equals, that of the most important cause. */
+static const Remedy *choose_next(const Search *search, const Remedies *offered,
+                                 const Remedies *used)
+{
+    const Remedy *best = NULL;
+    uint32_t best_rank = UINT32_MAX;
+    for (uint32_t i = 0; i < offered->count; i++) {
+        uint32_t rank = rank_of(search, &offered->items[i], &used->items[0]);
+        if (rank >= best_rank || remedies_have(used, &offered->items[i])) continue;
+        best = &offered->items[i];
+        best_rank = rank;
+    }
+    return best;
+}
+
+static bool push_next(Search *search, Plan *plan)
+{
+    Remedies offered = {0};
+    Facts facts;
+    facts_of_sim(&facts, search->trial.sim);
+    remedies_list(&offered, &search->now, &facts, search->trial.hosts);
+    facts_deinit(&facts);
+    const Remedy *next = choose_next(search, &offered, &plan->remedies);
+    bool found = next != NULL;
+    if (found) remedies_push_copy(&plan->remedies, next);
+    remedies_deinit(&offered);
+    return found;
+}
+
+/* FORCE is accepted, and does nothing, while the replica waits to repeat an election (§6.14). */
+static bool is_promoted(Trial *trial, HostId replica)
+{
+    Belief self = {0};
+    SimTime end = sim_now(trial->sim) + 2 * SIM_SEC;
+    while (!(self.flags & FLAG_PRIMARY) && sim_now(trial->sim) < end &&
+           trial_run_until(trial, sim_now(trial->sim) + STEP_GAP))
+        sim_belief(trial->sim, replica, sim_host_node(trial->sim, replica), &self);
+    return self.flags & FLAG_PRIMARY;
+}
+
+bool plan_complete(Search *search, Plan *plan)
+{
+    Trial *trial = &search->trial;
+    trial_rewind(trial, CLIENTS_STOP);
+    for (;;) {
+        Remedy *last = &plan->remedies.items[plan->remedies.count - 1];
+        if (!apply(search, last)) return false;
+        if (plan->remedies.count == 1 && last->harm == HARM_FORCE &&
+            !is_promoted(trial, last->actions.items[0].host))
+            return false;
+        Progress progress = run_on(search, &plan->takes);
+        if (progress != PROGRESS_STUCK) return progress == PROGRESS_REPAIRED;
+        if (plan->remedies.count == REMEDIES_MOST || !push_next(search, plan)) return false;
+        const Remedy *next = &plan->remedies.items[plan->remedies.count - 1];
+        if (is_served(&search->now) && remedy_starts_node(next))
+            trial_run_until(trial, sim_now(trial->sim) + FAILOVER_MARGIN);
+        if (next->harm == HARM_FORCE) trial_await_voters(trial, next->actions.items[0].host);
+    }
+}
+
+bool plan_replay(Search *search, Plan *plan, TrialClients clients)
+{
+    Trial *trial = &search->trial;
+    trial_rewind(trial, clients);
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        const Remedy *remedy = &plan->remedies.items[i];
+        for (uint32_t k = 0; k < remedy->actions.count; k++) {
+            const Action *action = &remedy->actions.items[k];
+            SimTime time = trial->start + action->after;
+            if (sim_now(trial->sim) > time || !trial_run_until(trial, time)) return false;
+            if (!perform(search, action)) return false;
+        }
+    }
+    return run_on(search, &plan->takes) == PROGRESS_REPAIRED;
+}

@@ -1,0 +1,226 @@
+/* repair_silent.c -- what a plan for a real cluster does about the nodes that do not answer (repair_proposal.h). */
+#include "sim/analysis/diagnosis/repair/repair_proposal.h"
+#include "sim/analysis/diagnosis/repair/shard_copies.h"
+
+static bool can_return(const Proposal *proposal, NodeId node)
+{
+    return !proposal->survey->nodes[node].runs && !proposal->lists->nodes[node].is_replaced;
+}
+
+/* Primaries come first, so that their data can be checked before a replica copies it. */
+static void bring_back(Proposal *proposal, const Nodes *nodes)
+{
+    remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(proposal->survey, nodes));
+    for (int is_replica = 0; is_replica <= 1; is_replica++) {
+        for (EACH_NODE(node, nodes)) {
+            if ((proposal->survey->nodes[node].owned == 0) != is_replica) continue;
+            remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
+            /* No later step could check it. */
+            proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
+        }
+    }
+}
+
+static bool has_returning_replica(const Proposal *proposal, NodeId primary)
+{
+    for (EACH_REPLICA(replica, proposal->survey, primary)) {
+        if (proposal->planner.brings_back && can_return(proposal, replica)) return true;
+    }
+    return false;
+}
+
+/* --- the choice of a replica --- */
+
+static uint32_t fitness_of(const Survey *survey, NodeId replica)
+{
+    uint8_t bars = survey->nodes[replica].bars;
+    return 8u - (bars & BAR_NEVER_SYNCED ? 4 : 0) - (bars & BAR_STALE ? 2 : 0) -
+           (bars & BAR_NO_FAILOVER ? 1 : 0);
+}
+
+static bool has_better_copy(const Survey *survey, NodeId replica, NodeId other)
+{
+    bool is_tie, is_newer = shard_copy_is_newer(survey, replica, other, &is_tie);
+    return is_tie ? fitness_of(survey, replica) > fitness_of(survey, other) : is_newer;
+}
+
+static NodeId best_replica(const Survey *survey, NodeId primary)
+{
+    NodeId best = NODE_NONE;
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey_is_on_main_side(survey, replica) &&
+            (best == NODE_NONE || has_better_copy(survey, replica, best)))
+            best = replica;
+    }
+    return best;
+}
+
+/* --- replacing a primary --- */
+
+/* A node votes only for the replica of a primary that it knows (protocol.md §6.6). */
+static bool can_get_votes(const Survey *survey, NodeId replica)
+{
+    uint32_t votes = 0;
+    for (EACH_NODE(voter, &survey->voters))
+        votes += matrix_has(&survey->links, replica, voter) &&
+                 matrix_has(&survey->links, voter, replica) &&
+                 survey_belief(survey, voter, replica)->primary == survey->nodes[replica].primary;
+    return votes >= survey->quorum;
+}
+
+bool survey_has_running_replica(const Survey *survey, NodeId primary)
+{
+    for (EACH_REPLICA(replica, survey, primary)) {
+        if (survey->nodes[replica].runs) return true;
+    }
+    return false;
+}
+
+/* A node that reaches no other one may be cut off from a working cluster, or have an old table. */
+static bool may_take_over(const Proposal *proposal, NodeId replica)
+{
+    const Matrix *links = &proposal->survey->links;
+    return proposal->sees_all || bitset_count(matrix_row(links, replica), links->words) > 0;
+}
+
+/* A primary that is known to run is never replaced without a vote. */
+static bool promote(Proposal *proposal, NodeId primary)
+{
+    const Survey *survey = proposal->survey;
+    Planner *planner = &proposal->planner;
+    NodeId replica = best_replica(survey, primary);
+    if (replica == NODE_NONE) return false;
+    if (proposal->approach == APPROACH_PROMOTE && shard_copy_is_empty(survey, replica) &&
+        can_return(proposal, primary))
+        return false;
+    if (can_get_votes(survey, replica)) {
+        remedy_begin(planner, HARM_FORCE, "force a failover to %s", NAME(survey, replica));
+        remedy_call(planner, replica, "CLUSTER FAILOVER FORCE");
+    } else if (!survey->nodes[primary].runs && may_take_over(proposal, replica)) {
+        remedy_begin(planner, HARM_TAKEOVER, "promote %s without a vote", NAME(survey, replica));
+        remedy_call(planner, replica, "CLUSTER FAILOVER TAKEOVER");
+    } else {
+        return false;
+    }
+    proposal->promoted = replica;
+    return true;
+}
+
+/* A node that lists an owner without an address cannot have tried to reach it, as after a start with an old nodes.conf.
+ * Unless another list confirms the loss, that owner may well be running. */
+static bool offer_meeting(Proposal *proposal, NodeId primary)
+{
+    Planner *planner = &proposal->planner;
+    const Lists *lists = proposal->lists;
+    if (lists->items.count > 1 ||
+        lists->items.items[0].entries[primary].contact != CONTACT_NO_ADDRESS)
+        return false;
+    bool is_begun = planner->out->count > 0 &&
+                    planner->out->items[planner->out->count - 1].actions.count > 0 &&
+                    last_action(planner)->kind == ACTION_FIND_ADDRESS;
+    if (!is_begun) remedy_begin(planner, HARM_SETTING, "meet the primaries that have no address");
+    remedy_add(
+        planner,
+        (Action){.kind = ACTION_FIND_ADDRESS, .host = primary, .other = proposal->survey->witness});
+    proposal->is_partial = true;
+    return true;
+}
+
+/* No copy that runs is abandoned. */
+static void abandon(Proposal *proposal, NodeId primary)
+{
+    uint32_t before = proposal->planner.out->count;
+    if (proposal->sees_all && !proposal->survey->nodes[primary].runs &&
+        !survey_has_running_replica(proposal->survey, primary))
+        remedies_abandon(&proposal->planner, primary);
+    proposal->is_incomplete |= proposal->planner.out->count == before;
+    bitset_add(proposal->abandoned, primary);
+}
+
+/* --- forgetting --- */
+
+/* FORGET would clear the mark, and so strand the keys that have moved (protocol.md §4.6). */
+static bool is_in_migration(const Survey *survey, NodeId node)
+{
+    for (EACH_NODE(other, &survey->members)) {
+        const OpenSlotStates *marks = &survey_state(survey, other)->open_slots;
+        for (uint32_t i = 0; i < marks->count; i++) {
+            if (marks->items[i].peer == node) return true;
+        }
+    }
+    return false;
+}
+
+/* Also at its replicas, which have another primary by then. A node that may have the only copy of some data stays. */
+static void forget(Proposal *proposal, NodeId node)
+{
+    const Survey *survey = proposal->survey;
+    NodeId source = shard_copy_source(survey, node);
+    if (!proposal->sees_all || proposal->is_partial || is_in_migration(survey, node)) return;
+    if (can_return(proposal, node) && source != NODE_NONE &&
+        shard_copy_is_unique(shard_copy_compare(survey, source, node)))
+        return;
+    remedy_begin(&proposal->planner, HARM_SETTING, "forget %s", NAME(survey, node));
+    for (EACH_NODE(other, &survey->members)) {
+        bool still_follows = survey->nodes[other].primary == node && survey->nodes[node].owned == 0;
+        if (survey->nodes[other].runs && survey_belief(survey, other, node)->known &&
+            !still_follows)
+            remedy_call(&proposal->planner, other, "CLUSTER FORGET %.40s",
+                        id_of(&proposal->planner, node));
+    }
+}
+
+/* --- the interface --- */
+
+void proposal_rescue_replica(Proposal *proposal, NodeId replica)
+{
+    const Survey *survey = proposal->survey;
+    NodeId primary = survey->nodes[replica].primary;
+    bool is_wanted = shard_copy_is_empty(survey, primary) || proposal->approach == APPROACH_PROMOTE;
+    if (!is_wanted || !shard_copy_is_isolated(survey, replica) ||
+        best_replica(survey, primary) != replica)
+        return;
+    /* The reason for the broken link may keep the former primary from replicating, too. */
+    proposal->is_partial |= promote(proposal, primary);
+}
+
+bool survey_has_lost_owner(const Survey *survey)
+{
+    for (EACH_NODE(primary, &survey->voters)) {
+        if (survey->nodes[primary].is_lost) return true;
+    }
+    return false;
+}
+
+/* During an outage, nodes that may return are not forgotten: they can hold the only copy of the data. */
+void proposal_treat_silent_nodes(Proposal *proposal)
+{
+    const Survey *survey = proposal->survey;
+    Approach approach = proposal->approach;
+    bool is_outage = survey_has_lost_owner(survey);
+    bool restores = approach == APPROACH_RESTORE || (approach == APPROACH_DISCARD && is_outage);
+    Nodes returning = {0};
+    for (EACH_NODE(node, &survey->members)) {
+        if (restores && can_return(proposal, node)) array_push(NULL, &returning, node);
+    }
+    bring_back(proposal, &returning);
+    proposal->planner.brings_back = restores;
+    array_clear(&returning);
+    for (EACH_NODE(primary, &survey->voters)) {
+        if (!survey->nodes[primary].is_lost ||
+            (restores && !proposal->lists->nodes[primary].is_replaced) ||
+            promote(proposal, primary))
+            continue;
+        if (approach == APPROACH_PROMOTE && can_return(proposal, primary))
+            array_push(NULL, &returning, primary);
+        else if (has_returning_replica(proposal, primary)) proposal->is_partial = true;
+        else if (!offer_meeting(proposal, primary)) abandon(proposal, primary);
+    }
+    bring_back(proposal, &returning);
+    array_deinit(NULL, &returning);
+    for (EACH_NODE(node, &survey->members)) {
+        if (proposal->lists->nodes[node].is_replaced ||
+            (can_return(proposal, node) && approach == APPROACH_REPLACE && !is_outage))
+            forget(proposal, node);
+    }
+}

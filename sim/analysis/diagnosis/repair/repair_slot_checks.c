@@ -1,0 +1,169 @@
+/* repair_slot_checks.c -- the checks around commands that assign slots (repair_checks.h). */
+#include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/analysis/diagnosis/repair/repair_checks.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* A replica is searched only if it may have replaced its primary. */
+static bool may_be_primary(const RepairScript *script, NodeId node)
+{
+    NodeId primary = script->survey->nodes[node].primary;
+    return primary == NODE_NONE || !script->survey->nodes[primary].runs || script->has_promoted;
+}
+
+void slot_checks_find_strays(RepairScript *script)
+{
+    const Survey *survey = script->survey;
+    for (EACH_NODE(node, &survey->members)) {
+        if (bitset_has(script->started, survey->nodes[node].host) && may_be_primary(script, node))
+            checks_identify(script, survey->nodes[node].host);
+    }
+    shell_call(&script->shell, SHELL_FIND_STRAYS);
+    for (EACH_NODE(node, &survey->members)) {
+        if (checks_answers(script, node) && may_be_primary(script, node))
+            text_append(shell_word(&script->shell), "%s", AT(script, node));
+    }
+}
+
+static void append_ranges(Shell *shell, const uint64_t *slots)
+{
+    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
+        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
+        text_append(shell_word(shell), "%u %u", first, end - 1);
+        first = bitset_next(slots, SLOT_COUNT, end);
+    }
+}
+
+void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, HostId keeper)
+{
+    text_append(shell_call(&script->shell, SHELL_CHECK_STRANDED), "%s ",
+                keeper == HOST_NONE ? "none" : HOST(script, keeper));
+    append_ranges(&script->shell, slots);
+}
+
+/* No primary has the keys of a replica whose own primary is gone. */
+static void begin_assignment(RepairScript *script)
+{
+    const Survey *survey = script->survey;
+    Text unsearched = {0};
+    if (!script->has_assigned && survey->assigned < SLOT_COUNT)
+        overwrites_append_unsearched(script->plan, survey, &unsearched);
+    if (unsearched.size > 0)
+        checks_append_sentence(shell_call(&script->shell, SHELL_ASK_OPERATOR), unsearched.chars);
+    text_deinit(&unsearched);
+    script->has_changed_owners = script->has_assigned = true;
+    for (EACH_NODE(node, &survey->members)) {
+        NodeId primary = survey->nodes[node].primary;
+        if (!checks_answers(script, node) || survey->nodes[node].is_primary ||
+            (primary != NODE_NONE &&
+             (checks_answers(script, primary) || survey->nodes[primary].owned > 0)))
+            continue;
+        text_append(shell_call(&script->shell, SHELL_CHECK_REPLICA),
+                    "%s 'Its primary is gone, so clients will lose those in the assigned slots'",
+                    AT(script, node));
+    }
+    slot_checks_find_strays(script);
+}
+
+/* The operator must give up the keys of an owner that is down, and no copy of them may be running. */
+static void check_owners_down(RepairScript *script, const Action *action, const uint64_t *slots)
+{
+    const Survey *survey = script->survey;
+    uint64_t seen[BITSET_WORDS(NODES_MAX)] = {0};
+    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+        NodeId owner = survey->owner[slot];
+        if (owner == NODE_NONE || checks_answers(script, owner) || bitset_has(seen, owner))
+            continue;
+        bitset_add(seen, owner);
+        checks_confirm_down(script, owner, action->host);
+        for (EACH_REPLICA(replica, survey, owner))
+            checks_confirm_down(script, replica, action->host);
+        text_append(shell_call(&script->shell, SHELL_ASK_OPERATOR),
+                    "'Node %.8s will lose all its keys, also those on its disk. If it may run at "
+                    "another address, try CLUSTER MEET first'",
+                    checks_id_of(script, owner));
+    }
+}
+
+static void read_assigned(const Remedy *remedy, HostId host, uint64_t *slots)
+{
+    static const char command[] = "CLUSTER ADDSLOTSRANGE";
+    for (uint32_t i = 0; i < remedy->actions.count; i++) {
+        const Action *action = &remedy->actions.items[i];
+        if (action->host != host || !action_sends(action, command)) continue;
+        char *end;
+        for (const char *at = action->line + strlen(command); *at != '\0'; at = end) {
+            uint32_t first = (uint32_t)strtoul(at, &end, 10);
+            bitset_add_range(slots, first, (uint32_t)strtoul(end, &end, 10) + 1);
+        }
+    }
+}
+
+void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, const Action *action)
+{
+    uint64_t slots[SLOT_WORDS] = {0};
+    for (const Action *earlier = remedy->actions.items; earlier < action; earlier++) {
+        if (earlier->host == action->host) return;
+    }
+    read_assigned(remedy, action->host, slots);
+    if (bitset_count(slots, SLOT_WORDS) == 0) return;
+    check_owners_down(script, action, slots);
+    begin_assignment(script);
+    slot_checks_write_stranded(script, slots, action->host);
+}
+
+/* fix would move the keys of a slot with several holders without any check. It does not see the keys that Redis 8.6
+ * hides, and would give their slots to a random primary. */
+static void check_uncovered_keys(RepairScript *script)
+{
+    const Survey *survey = script->survey;
+    uint64_t slots[SLOT_WORDS] = {0};
+    bool may_hide = false;
+    Slice version;
+    for (EACH_NODE(node, &survey->voters))
+        may_hide |= !lists_field(survey->facts->lists, node, "redis_version", &version) ||
+                    rules_version(&survey_details(survey, node)->rules) == PROFILE_REDIS_8_6;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
+    }
+    begin_assignment(script);
+    shell_call(&script->shell, SHELL_CHECK_HOLDERS);
+    append_ranges(&script->shell, slots);
+    if (may_hide)
+        text_append(shell_line(&script->shell), "%s", shell_use(&script->shell, SHELL_CLAIM_SLOTS));
+}
+
+static void begin_coverage_check(RepairScript *script, const Action *action)
+{
+    Shell *shell = &script->shell;
+    text_append(shell_line(shell), "case $(%s %s%s --cluster check %s 2>&1) in",
+                shell_use(shell, SHELL_WITH_OPTIONS), shell->program,
+                action_needs_tls(action, script->survey->facts) ? " --tls" : "",
+                HOST(script, action->host));
+}
+
+/* If the claims have covered all slots, fix would fail until every node has heard of them. */
+void slot_checks_write_fix(RepairScript *script, const Action *action)
+{
+    Shell *shell = &script->shell;
+    begin_coverage_check(script, action);
+    text_append(shell_line(shell), "  *WARNING*) abort_repair '--cluster check has a warning' ;;");
+    text_append(shell_line(shell), "  *'Not all 16384 slots'*) ;;");
+    text_append(shell_line(shell),
+                "  *) abort_repair '--cluster check reports no uncovered slot' ;;");
+    text_append(shell_line(shell), "esac");
+    check_uncovered_keys(script);
+    begin_coverage_check(script, action);
+    text_append(shell_line(shell), "  *'Not all 16384 slots'*) printf 'yes\\nyes\\nyes\\n' |");
+    shell->depth += 2;
+    checks_write_command(script, action);
+    shell->depth -= 2;
+    text_append(&shell->body, " ;;");
+    text_append(shell_line(shell), "  *'All 16384 slots covered'*) ;;");
+    text_append(shell_line(shell), "  *) abort_repair ;;");
+    text_append(shell_line(shell), "esac");
+    Text *out = shell_call(shell, SHELL_WAIT_FOR);
+    text_append(out, "%s %s", shell_use(shell, SHELL_NODE_SERVES), HOST(script, action->host));
+}

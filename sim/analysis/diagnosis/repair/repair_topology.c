@@ -1,0 +1,327 @@
+/* repair_topology.c -- remedies that change node tables and the owners of slots (protocol.md §4, §9). */
+#include "sim/analysis/diagnosis/causes/defects.h"
+#include "sim/analysis/diagnosis/repair/repair_remedies.h"
+#include "sim/config/rule.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define RANGES_BYTES 80 /* of one command, so that it fits Action.line */
+
+static AddrState address_of(const Planner *planner, HostId host)
+{
+    return planner->state->addrs.items[host_of(planner, host)->addr];
+}
+
+/* --- membership --- */
+
+static void meet(Planner *planner, HostId from, HostId to)
+{
+    AddrState address = address_of(planner, to);
+    char bus_port[8] = "";
+    if (address.bus_port != address.port + 10000)
+        snprintf(bus_port, sizeof(bus_port), " %u", address.bus_port);
+    remedy_call(planner, from, "CLUSTER MEET %s %u%s", addr_ip(&address).chars, address.port,
+                bus_port);
+    last_action(planner)->other = to;
+}
+
+/* A node that can reach the first of these and is not among them; else one of them. */
+static HostId find_anchor(const Planner *planner, const Hosts *lost)
+{
+    uint64_t is_lost[BITSET_WORDS_HOSTS] = {0};
+    HostId anchor = HOST_NONE;
+    for (uint32_t i = 0; i < lost->count; i++) bitset_add(is_lost, lost->items[i]);
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (!runs(planner, host)) continue;
+        bool is_reached = lost->count == 0 || host == lost->items[0] ||
+                          state_reachable(planner->state, host, lost->items[0]);
+        if (!is_reached) continue;
+        if (!bitset_has(is_lost, host)) return host;
+        if (anchor == HOST_NONE) anchor = host;
+    }
+    return anchor;
+}
+
+/* A node learns its own address only from a MEET that it receives, so the last one that can goes back. */
+void remedies_meet(Planner *planner, const Hosts *lost)
+{
+    HostId anchor = find_anchor(planner, lost), last = HOST_NONE;
+    if (anchor == HOST_NONE) return;
+    if (lost->count == 1)
+        remedy_begin(planner, HARM_SETTING, "meet *%s*", name_of(planner, lost->items[0]));
+    else remedy_begin(planner, HARM_SETTING, "let the nodes meet");
+    for (uint32_t i = 0; i < lost->count; i++) {
+        if (lost->items[i] == anchor || !runs(planner, lost->items[i])) continue;
+        meet(planner, anchor, lost->items[i]);
+        if (state_reachable_both_ways(planner->state, anchor, lost->items[i]))
+            last = lost->items[i];
+    }
+    if (last != HOST_NONE) meet(planner, last, anchor);
+}
+
+void remedies_announce(Planner *planner, HostId host)
+{
+    const PublishedHosts *published = &planner->facts->published;
+    AddrState address = address_of(planner, host);
+    for (uint32_t i = 0; i < published->count; i++) {
+        if (published->items[i].host == host) address = published->items[i].addr;
+    }
+    remedy_begin(planner, HARM_SETTING, "correct the address of *%s*", name_of(planner, host));
+    remedy_call(planner, host,
+                "CONFIG SET cluster-announce-ip %s cluster-announce-port %u "
+                "cluster-announce-bus-port %u",
+                addr_ip(&address).chars, address.port, address.bus_port);
+}
+
+/* At every node that may: not at the node itself, nor at its replicas. */
+static void forget(Planner *planner, NodeId node)
+{
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (!runs(planner, host) || host_of(planner, host)->node == node) continue;
+        if (state_belief(planner->state, host, node)->known &&
+            self_of(planner, host)->primary != node)
+            remedy_call(planner, host, "CLUSTER FORGET %.40s",
+                        planner->state->nodes.items[node].id);
+    }
+}
+
+/* Only a MEET of its own gets a forgotten node past the blacklist of a node (§4.6). */
+void remedies_forget(Planner *planner, HostId host)
+{
+    NodeId node = host_of(planner, host)->node;
+    remedy_begin(planner, HARM_SETTING, "add *%s* again", name_of(planner, host));
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId other = planner->members.items[i];
+        if (runs(planner, other) && !state_belief(planner->state, other, node)->known)
+            meet(planner, other, host);
+    }
+    remedy_begin(planner, HARM_ABANDON_DATA, "remove *%s*", name_of(planner, host));
+    forget(planner, node);
+    remedy_call(planner, host, "CLUSTER RESET");
+}
+
+static uint32_t replica_count(const Planner *planner, HostId primary)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < planner->members.count; i++)
+        count += primary_of(planner, planner->members.items[i]) == primary;
+    return count;
+}
+
+/* The primary with slots that has the fewest replicas. */
+static HostId find_orphan(const Planner *planner)
+{
+    HostId best = HOST_NONE;
+    uint32_t fewest = UINT32_MAX;
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (!is_primary(planner, host) || self_of(planner, host)->slots == SLOTS_EMPTY) continue;
+        uint32_t count = replica_count(planner, host);
+        if (count >= fewest) continue;
+        best = host;
+        fewest = count;
+    }
+    return best;
+}
+
+/* The old node ID is forgotten, once it has no slots, and the new one becomes a replica. */
+void remedies_replace_identity(Planner *planner, HostId host)
+{
+    const TraceState *state = planner->state;
+    HostId orphan = find_orphan(planner);
+    if (orphan == HOST_NONE || !runs(planner, host)) return;
+    remedy_begin(planner, HARM_SETTING, "add *%s* again", name_of(planner, host));
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        if (state->nodes.items[node].host != host || node == host_of(planner, host)->node) continue;
+        if (state_belief(state, orphan, (NodeId)node)->slots != SLOTS_EMPTY) return;
+        forget(planner, (NodeId)node);
+    }
+    meet(planner, host, orphan);
+    remedy_add(planner, (Action){.kind = ACTION_WAIT, .host = HOST_NONE, .number = 2000});
+    remedy_call(planner, host, "CLUSTER REPLICATE %.40s", id_of(planner, orphan));
+}
+
+/* --- owners of slots --- */
+
+/* Adds the command with these slots as ranges. */
+static void add_ranges(Planner *planner, HostId host, const char *command, const uint64_t *slots)
+{
+    Text ranges = {0};
+    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
+        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
+        text_append(&ranges, " %u %u", first, end - 1);
+        first = bitset_next(slots, SLOT_COUNT, end);
+        if (first < SLOT_COUNT && ranges.size < RANGES_BYTES) continue;
+        remedy_call(planner, host, "CLUSTER %s%s", command, text_chars(&ranges));
+        text_clear(&ranges);
+    }
+    text_deinit(&ranges);
+}
+
+/* If the slots have an owner in any table, the claim needs a higher epoch (§6.13). */
+static void assign(Planner *planner, HostId host, const uint64_t *slots)
+{
+    uint64_t bound[SLOT_WORDS] = {0};
+    for (uint32_t node = 0; node < planner->state->nodes.count; node++) {
+        const uint64_t *owned = slots_of(planner, state_belief(planner->state, host, (NodeId)node));
+        for (uint32_t i = 0; i < SLOT_WORDS; i++) bound[i] |= owned[i] & slots[i];
+    }
+    add_ranges(planner, host, "DELSLOTSRANGE", bound);
+    add_ranges(planner, host, "ADDSLOTSRANGE", slots);
+    if (bitset_count(bound, SLOT_WORDS) > 0) remedy_call(planner, host, "CLUSTER BUMPEPOCH");
+}
+
+/* The primary that runs and has the fewest slots, but for one. */
+static HostId find_heir(const Planner *planner, HostId except)
+{
+    HostId best = HOST_NONE;
+    uint32_t fewest = UINT32_MAX;
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (host == except || !is_primary(planner, host)) continue;
+        uint32_t count = bitpool_members(planner->facts->slots, self_of(planner, host)->slots);
+        if (count == 0) count = SLOT_COUNT; /* it may be outside the cluster */
+        if (count >= fewest) continue;
+        best = host;
+        fewest = count;
+    }
+    return best;
+}
+
+/* Slots that no running primary claims, and that nobody attributes to a node that does not run. */
+static void find_uncovered(const Planner *planner, uint64_t *uncovered)
+{
+    const TraceState *state = planner->state;
+    bitset_add_range(uncovered, 0, SLOT_COUNT);
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        HostId owner = state->nodes.items[node].host;
+        bool speaks = runs(planner, owner) && host_of(planner, owner)->node == node;
+        SlotsId last = SLOTS_EMPTY;
+        for (uint32_t i = 0; i < planner->members.count; i++) {
+            HostId host = planner->members.items[i];
+            const Belief *belief = state_belief(state, host, (NodeId)node);
+            if ((speaks && host != owner) || belief->slots == last) continue;
+            last = belief->slots;
+            for (uint32_t k = 0; k < SLOT_WORDS; k++) uncovered[k] &= ~slots_of(planner, belief)[k];
+        }
+    }
+}
+
+/* A new cluster: each primary gets an equal share. */
+static void share_all(Planner *planner)
+{
+    uint32_t count = 0, done = 0;
+    for (uint32_t i = 0; i < planner->members.count; i++)
+        count += is_primary(planner, planner->members.items[i]);
+    remedy_begin(planner, HARM_SETTING, "assign the slots");
+    for (uint32_t i = 0; i < planner->members.count && done < count; i++) {
+        if (!is_primary(planner, planner->members.items[i])) continue;
+        remedy_call(planner, planner->members.items[i], "CLUSTER ADDSLOTSRANGE %u %u",
+                    SLOT_COUNT * done / count, SLOT_COUNT * (done + 1) / count - 1);
+        done++;
+    }
+}
+
+/* The primary that still has keys in these slots, if the simulator can say. */
+static HostId find_holder(const Planner *planner, const uint64_t *slots)
+{
+    KeyMarks keys = {0};
+    HostId holder = HOST_NONE;
+    for (uint32_t i = 0; planner->facts->sim && i < planner->members.count && holder == HOST_NONE;
+         i++) {
+        HostId host = planner->members.items[i];
+        array_clear(&keys);
+        if (is_primary(planner, host)) sim_mark_keys(planner->facts->sim, host, NULL, &keys);
+        for (uint32_t k = 0; k < keys.count; k++) {
+            if (bitset_has(slots, keys.items[k].slot)) holder = host;
+        }
+    }
+    array_deinit(NULL, &keys);
+    return holder;
+}
+
+/* A replica that lists the slots for its primary has their not-claiming bits set. Redis 7.0 would keep these, and
+ * lose the slots after the next failover (protocol.md §6.10). A claim for an unassigned slot clears its bit. */
+static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_t *slots)
+{
+    for (uint32_t i = 0; i < planner->members.count; i++) {
+        HostId host = planner->members.items[i];
+        if (!runs(planner, host) || primary_of(planner, host) != primary ||
+            rule_on(&planner->facts->details[host].rules, RULE_ASSIGNING_CLEARS_BIT))
+            continue;
+        uint64_t marked[SLOT_WORDS];
+        const uint64_t *listed =
+            slots_of(planner, state_belief(planner->state, host, host_of(planner, primary)->node));
+        for (uint32_t k = 0; k < SLOT_WORDS; k++) marked[k] = listed[k] & slots[k];
+        add_ranges(planner, host, "DELSLOTSRANGE", marked);
+    }
+}
+
+/* Any claim wins an unassigned slot. */
+void remedies_unassign_replicas(Planner *planner, HostId host)
+{
+    remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));
+    for (uint32_t node = 0; node < planner->state->nodes.count; node++) {
+        uint64_t slots[SLOT_WORDS];
+        if (defect_list_replica_slots(planner->facts, host, (NodeId)node, slots))
+            add_ranges(planner, host, "DELSLOTSRANGE", slots);
+    }
+}
+
+/* The first range goes back to where its keys are, or to a neighbour, with all that has no better owner. */
+void remedies_cover(Planner *planner, const Hosts *former_owners)
+{
+    uint64_t uncovered[SLOT_WORDS] = {0};
+    find_uncovered(planner, uncovered);
+    uint32_t count = bitset_count(uncovered, SLOT_WORDS);
+    if (count == SLOT_COUNT) share_all(planner);
+    if (count == 0 || count == SLOT_COUNT) return;
+    uint32_t first = bitset_next(uncovered, SLOT_COUNT, 0);
+    HostId heir = find_holder(planner, uncovered);
+    if (heir == HOST_NONE && former_owners->count > 0 &&
+        is_primary(planner, former_owners->items[0]))
+        heir = former_owners->items[0];
+    if (heir == HOST_NONE && first > 0) heir = claimant_of(planner, first - 1);
+    if (heir == HOST_NONE) heir = find_heir(planner, HOST_NONE);
+    if (heir == HOST_NONE) return;
+    remedy_begin(planner, HARM_SETTING, "assign the uncovered slot%s to *%s*", count > 1 ? "s" : "",
+                 name_of(planner, heir));
+    assign(planner, heir, uncovered);
+    unassign_on_replicas(planner, heir, uncovered);
+}
+
+void remedies_abandon(Planner *planner, HostId primary)
+{
+    uint64_t slots[SLOT_WORDS] = {0};
+    HostId heir = find_heir(planner, primary);
+    for (uint32_t node = 0; heir != HOST_NONE && node < planner->state->nodes.count; node++) {
+        if (planner->state->nodes.items[node].host != primary) continue;
+        slots_add(slots, slots_of(planner, state_belief(planner->state, heir, (NodeId)node)));
+    }
+    if (bitset_count(slots, SLOT_WORDS) == 0) return;
+    remedy_begin(planner, HARM_ABANDON_DATA, "give the slots of *%s* to *%s*",
+                 name_of(planner, primary), name_of(planner, heir));
+    assign(planner, heir, slots);
+}
+
+/* The host takes over the slots of the absent nodes in its table, without their data. */
+void remedies_forget_absent(Planner *planner, HostId host)
+{
+    uint64_t slots[SLOT_WORDS] = {0};
+    const TraceState *state = planner->state;
+    if (!runs(planner, host)) return;
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        if (state->nodes.items[node].origin == NODE_ABSENT)
+            slots_add(slots, slots_of(planner, state_belief(state, host, (NodeId)node)));
+    }
+    bool has_slots = bitset_count(slots, SLOT_WORDS) > 0;
+    remedy_begin(planner, has_slots ? HARM_ABANDON_DATA : HARM_SETTING,
+                 "forget the absent nodes that *%s* lists", name_of(planner, host));
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        if (state->nodes.items[node].origin == NODE_ABSENT) forget(planner, (NodeId)node);
+    }
+    if (has_slots) add_ranges(planner, host, "ADDSLOTSRANGE", slots);
+}

@@ -1,0 +1,183 @@
+/* repairs.c -- finds repairs that work (diagnosis.h).
+ *
+ * Each remedy for the present causes begins a trial on a branch (repair_run.c). A combination that works is reduced
+ * to the remedies that it needs, and replayed with fixed times and running clients, as a caller would apply it. */
+#include "sim/analysis/diagnosis/repair/repair.h"
+
+#define TRIALS_MOST 6 /* for each kind of harm */
+
+/* --- the search --- */
+
+/* A copy without one remedy, whose first action is at once. */
+static Plan plan_without(const Plan *plan, uint32_t dropped)
+{
+    Plan rest = {0};
+    SimSpan first = plan->remedies.items[dropped == 0].actions.items[0].after;
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        if (i == dropped) continue;
+        remedies_push_copy(&rest.remedies, &plan->remedies.items[i]);
+        Remedy *remedy = &rest.remedies.items[rest.remedies.count - 1];
+        for (uint32_t k = 0; k < remedy->actions.count; k++)
+            remedy->actions.items[k].after -= first;
+    }
+    return rest;
+}
+
+/* Drops the remedies that the plan does not need, unless it loses more without them. The last one is
+ * needed, because the trial was stuck before it. */
+static void reduce(Search *search, Plan *plan)
+{
+    for (uint32_t i = plan->remedies.count - 1; i-- > 0;) {
+        Plan rest = plan_without(plan, i);
+        bool works = plan_replay(search, &rest, CLIENTS_STOP);
+        if (works) rest.loss = loss_measure(&search->trial, &search->holdings);
+        works = works && loss_compare(&rest.loss, &plan->loss) <= 0;
+        remedies_deinit(works ? &plan->remedies : &rest.remedies);
+        if (works) *plan = rest;
+    }
+}
+
+static bool is_worth_keeping(Search *search, const Plans *plans, Plan *plan)
+{
+    if (!plan_complete(search, plan) || plans_cover(plans, plan)) return false;
+    const Remedy *first = &plan->remedies.items[0];
+    bool only_waits = first->actions.count == 1 && first->actions.items[0].kind == ACTION_WAIT;
+    if (plan->remedies.count == 1 && only_waits) return false;
+    plan->loss = loss_measure(&search->trial, &search->holdings);
+    reduce(search, plan);
+    if (plans_cover(plans, plan) || !plan_replay(search, plan, CLIENTS_GO_ON)) return false;
+    /* The clients change the timing, and so perhaps which node ends up with the slots. */
+    if (loss_owners(&search->trial) == plan->loss.owners) return true;
+    Loss loss = loss_measure(&search->trial, &search->holdings);
+    if (loss_compare(&loss, &plan->loss) > 0) plan->loss = loss;
+    return true;
+}
+
+static bool best_loses_data(const Plans *plans)
+{
+    return plans->count > 0 && !loss_is_none(&plans->items[0].loss);
+}
+
+/* A remedy begins no trial if a plan has it already, or begins with FORCE in its place. Nor does it in an outage
+ * that its cause has no part in. But while the best plan loses data, any other beginning may keep it. */
+static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
+                         const Remedy *first)
+{
+    if (best_loses_data(plans)) return true;
+    if (!search->must_be_healthy && !diagnosis->causes.items[first->cause].is_decisive)
+        return false;
+    for (uint32_t i = 0; i < plans->count; i++) {
+        const Remedies *used = &plans->items[i].remedies;
+        if (remedies_have(used, first) || remedy_stands_for(first, &used->items[0])) return false;
+    }
+    return true;
+}
+
+/* No riskier plan could take the place of one of them. */
+static bool has_enough(const Plans *plans)
+{
+    uint32_t lossless = 0, independent = 0;
+    for (uint32_t i = 0; i < plans->count; i++) {
+        if (!loss_is_none(&plans->items[i].loss)) continue;
+        lossless++;
+        independent += !plan_starts_node(&plans->items[i]);
+    }
+    return lossless >= REPAIRS_MOST && independent > 0;
+}
+
+static void try_remedies(Search *search, const Diagnosis *diagnosis, const Remedies *offered,
+                         Remedies *tried, Plans *plans)
+{
+    for (Harm harm = HARM_NONE; harm <= HARM_ABANDON_DATA; harm++) {
+        uint32_t trials = 0;
+        for (uint32_t i = 0; i < offered->count && trials < TRIALS_MOST; i++) {
+            const Remedy *first = &offered->items[i];
+            if (first->harm != harm || remedies_have(tried, first) || search->trial.budget == 0 ||
+                has_enough(plans) || !begins_trial(search, diagnosis, plans, first))
+                continue;
+            Plan plan = {0};
+            trials++;
+            search->has_fenced = first->actions.items[0].kind == ACTION_POWER_OFF;
+            remedies_push_copy(tried, first);
+            remedies_push_copy(&plan.remedies, first);
+            if (is_worth_keeping(search, plans, &plan)) plans_keep(plans, &plan);
+            else remedies_deinit(&plan.remedies);
+        }
+    }
+}
+
+static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedies *offered,
+                       Plans *plans)
+{
+    Remedies tried = {0};
+    try_remedies(search, diagnosis, offered, &tried, plans);
+    /* Remedies were skipped before the loss was known. */
+    if (best_loses_data(plans)) try_remedies(search, diagnosis, offered, &tried, plans);
+    remedies_deinit(&tried);
+}
+
+/* --- the interface --- */
+
+bool diagnosis_wants_repair(const Diagnosis *diagnosis)
+{
+    return is_lasting_outage(diagnosis) || diagnosis->needs_repair;
+}
+
+/* A node that restarts before its replica has taken over may bring back less data than that has. */
+static void offer_waiting(Remedies *offered, const Diagnosis *diagnosis)
+{
+    Remedy wait = {.title = "wait for the recovery"};
+    if (diagnosis->outlook != OUTLOOK_RECOVERS || diagnosis->recovers_in == 0) return;
+    array_push(NULL, &wait.actions, ((Action){.kind = ACTION_WAIT, .host = HOST_NONE}));
+    array_push(NULL, offered, wait);
+}
+
+static void list_members(const Survey *survey, uint64_t *hosts)
+{
+    for (EACH_NODE(node, &survey->members)) bitset_add(hosts, survey->nodes[node].host);
+    for (EACH_NODE(node, &survey->outsiders)) bitset_add(hosts, survey->nodes[node].host);
+}
+
+void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_t seq,
+                               const uint64_t *hosts)
+{
+    Facts facts;
+    Survey survey;
+    uint64_t members[BITSET_WORDS_HOSTS] = {0};
+    if (!diagnosis_wants_repair(diagnosis)) return;
+    facts_of_trace(&facts, trace, seq, diagnosis->time);
+    survey_init(&survey, &facts, hosts);
+    list_members(&survey, members);
+    repairs_guess(diagnosis, &survey, members);
+    survey_deinit(&survey);
+    facts_deinit(&facts);
+}
+
+/* While the run is on a branch, only the copied facts and the slot sets, which never change, are read. */
+void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts)
+{
+    Search search = {.must_be_healthy = !is_lasting_outage(diagnosis)};
+    uint64_t members[BITSET_WORDS_HOSTS] = {0};
+    Remedies offered = {0};
+    Plans plans = {0};
+    Facts facts;
+    Survey survey;
+    if (!diagnosis_wants_repair(diagnosis)) return;
+    facts_of_sim(&facts, sim);
+    survey_init(&survey, &facts, hosts);
+    list_members(&survey, members);
+    remedies_list(&offered, diagnosis, &facts, members);
+    if (offered.count > 0 && trial_open(&search.trial, sim, members)) {
+        offer_waiting(&offered, diagnosis);
+        holdings_read(&search.holdings, &survey);
+        find_plans(&search, diagnosis, &offered, &plans);
+        trial_close(&search.trial);
+    }
+    if (plans.count == 0 && search.trial.budget == 0) repairs_guess(diagnosis, &survey, members);
+    plans_offer(diagnosis, &plans, &survey, true);
+    remedies_deinit(&offered);
+    array_deinit(NULL, &search.holdings.keys);
+    diagnosis_deinit(&search.now);
+    survey_deinit(&survey);
+    facts_deinit(&facts);
+}

@@ -1,0 +1,322 @@
+/* drill.c -- see drill.h: the runs of a drill summed up by failure, and by weak place. */
+#include "sim/analysis/drill/drill.h"
+
+#include "sim/analysis/export/json.h"
+
+#include <cjson/cJSON.h>
+
+#include <stdio.h>
+#include <string.h>
+
+#define WORD(name, word) word,
+static const char *const cause_words[PLACE_KINDS] = {PLACE_KINDS_TABLE(WORD)};
+#undef WORD
+
+const char *place_kind_word(PlaceKind kind)
+{
+    return cause_words[kind];
+}
+
+/* --- the places --- */
+
+static uint32_t voters_of(const DrillCluster *cluster)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < cluster->nodes.count; i++)
+        count += cluster->nodes.items[i].is_primary && cluster->nodes.items[i].slots > 0;
+    return count;
+}
+
+/* The cause "alone n6 n36" as a place. */
+static WeakPlace read_cause(const Drill *drill, const DrillFault *fault, const char *cause,
+                            size_t size)
+{
+    WeakPlace place = {.kind = PLACE_OPERATOR, .nodes = {DRILL_NONE, DRILL_NONE}};
+    size_t word = strcspn(cause, " ;");
+    for (uint32_t kind = 0; kind < PLACE_KINDS; kind++) {
+        if (strlen(cause_words[kind]) == word && memcmp(cause_words[kind], cause, word) == 0)
+            place.kind = (PlaceKind)kind;
+    }
+    if (word < size)
+        snprintf(place.words, sizeof(place.words), "%.*s", (int)(size - word - 1),
+                 cause + word + 1);
+    /* Any two of three primaries are a majority: that says nothing about these two. */
+    if (place.kind == PLACE_MAJORITY && fault->kind == DRILL_PAIRS &&
+        voters_of(drill->cluster) <= 4) {
+        place.kind = PLACE_HALF;
+        place.words[0] = '\0';
+    }
+    const char *at = place.words;
+    if (place.kind == PLACE_SHARD || place.kind == PLACE_DOWN)
+        place.words[0] = '\0'; /* all of them are one place */
+    if (place.kind == PLACE_MAJORITY && fault->kind != DRILL_PAIRS && fault->kind != DRILL_NODES)
+        return place; /* its words are not nodes */
+    if (place.kind == PLACE_OPEN) at += strcspn(at, " ") + (strchr(at, ' ') != NULL);
+    for (int i = 0; i < 2 && *at != '\0'; i++) {
+        size_t length = strcspn(at, " ");
+        place.nodes[i] = cluster_find_node(drill->cluster, at, length);
+        at += length + (at[length] == ' ');
+    }
+    return place;
+}
+
+static uint32_t find_place(Drill *drill, const WeakPlace *wanted)
+{
+    for (uint32_t i = 0; i < drill->places.count; i++) {
+        const WeakPlace *place = &drill->places.items[i];
+        if (place->kind == wanted->kind && strcmp(place->words, wanted->words) == 0) return i;
+    }
+    array_push(NULL, &drill->places, *wanted);
+    return drill->places.count - 1;
+}
+
+static uint32_t larger(uint32_t a, double b)
+{
+    return b > a && b < 4e9 ? (uint32_t)b : a;
+}
+
+static double number_in(const cJSON *reports, const char *name)
+{
+    const cJSON *item = cJSON_GetObjectItemCaseSensitive(reports, name);
+    return cJSON_IsNumber(item) ? item->valuedouble : 0;
+}
+
+static const char *text_in(const cJSON *object, const char *name)
+{
+    const char *text = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(object, name));
+    return text ? text : "";
+}
+
+/* The example of a weak place is the failure that does the least else: the one with the lowest rank. */
+static uint32_t example_rank(const DrillFault *fault)
+{
+    if (fault->kind == DRILL_NODES) return 0;
+    if (fault->kind == DRILL_MACHINES) return 1;
+    return 2 + (uint32_t)fault->kind;
+}
+
+static void link_place(Drill *drill, uint32_t number, uint32_t index)
+{
+    DrillFault *fault = &drill->faults.items[number];
+    WeakPlace *place = &drill->places.items[index];
+    for (uint32_t i = 0; i < fault->places.count; i++)
+        if (fault->places.items[i] == index) return;
+    array_push(NULL, &fault->places, index);
+    if (place->faults == 0 ||
+        example_rank(fault) < example_rank(&drill->faults.items[place->fault])) {
+        place->fault = number;
+        place->slots = place->keys = place->refused = 0;
+    }
+    place->is_inferred = fault->is_inferred && (place->faults == 0 || place->is_inferred);
+    place->faults++;
+    place->single += fault->kind != DRILL_PAIRS;
+    place->kinds |= 1u << fault->kind;
+}
+
+static void add_cause(Drill *drill, uint32_t number, const char *cause, size_t size,
+                      const cJSON *reports)
+{
+    WeakPlace wanted = read_cause(drill, &drill->faults.items[number], cause, size);
+    uint32_t index = find_place(drill, &wanted);
+    link_place(drill, number, index);
+    WeakPlace *place = &drill->places.items[index];
+    if (place->fault != number) return;
+    place->slots = larger(place->slots, number_in(reports, "slots lost"));
+    place->keys = larger(place->keys, number_in(reports, "keys lost"));
+    place->refused = larger(place->refused, number_in(reports, "slots refused"));
+}
+
+/* Every failed run gets a weak place, even if it names no cause. */
+static void add_causes(Drill *drill, uint32_t number, const cJSON *root, bool has_failed)
+{
+    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
+    const char *at = text_in(reports, "causes");
+    if (has_failed && *at == '\0') {
+        Text cause = {0};
+        if (strcmp(text_in(reports, "back"), "yes") == 0)
+            text_append(&cause, "expect %s", text_in(root, "why"));
+        else text_append(&cause, "other Some slots are unavailable for more than 60 s");
+        add_cause(drill, number, text_chars(&cause), cause.size, reports);
+        text_deinit(&cause);
+    }
+    while (*at != '\0') {
+        size_t size = strcspn(at, ";");
+        add_cause(drill, number, at, size, reports);
+        at += size + strspn(at + size, "; ");
+    }
+}
+
+/* What the check before the first failure has found. An open slot that the runs have exposed is not listed twice. */
+static void add_initial_state(Drill *drill)
+{
+    const DrillCluster *cluster = drill->cluster;
+    if (cluster->state < DRILL_DEGRADED) return;
+    bool is_open =
+        cluster->findings.count > 0 && strcmp(cluster->findings.items[0].id, "open-slot") == 0;
+    for (uint32_t i = 0; i < drill->places.count; i++) {
+        PlaceKind kind = drill->places.items[i].kind;
+        if (kind == PLACE_DOWN || (kind == PLACE_OPEN && is_open)) return;
+    }
+    WeakPlace place = {.kind = cluster->state == DRILL_DOWN ? PLACE_DOWN : PLACE_DEGRADED,
+                       .nodes = {DRILL_NONE, DRILL_NONE},
+                       .fault = DRILL_NONE,
+                       .single = 1};
+    array_push(NULL, &drill->places, place);
+}
+
+/* --- one run --- */
+
+static void raise_impact(DrillImpact *highest, DrillImpact impact)
+{
+    if (impact.outage > highest->outage) highest->outage = impact.outage;
+    if (impact.failed > highest->failed) highest->failed = impact.failed;
+    if (impact.discarded > highest->discarded) highest->discarded = impact.discarded;
+    highest->is_known |= impact.is_known;
+    highest->is_open |= impact.is_open;
+}
+
+static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, bool has_failed)
+{
+    DrillFault *fault = &drill->faults.items[line->group];
+    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
+    const cJSON *measures = cJSON_GetObjectItemCaseSensitive(root, "measures");
+    double longest = number_in(reports, "without service");
+    if (!has_failed && number_in(measures, "operations_pending") > 0) {
+        double waited = number_in(measures, "without_service_s");
+        if (waited > longest) longest = waited;
+        drill->pending++;
+    }
+    if (fault->runs == 0 || (has_failed && fault->failed == 0)) {
+        fault->seed = line->seed;
+        fault->at = number_in(root, "at");
+    }
+    fault->runs++;
+    fault->failed += has_failed;
+    if (longest > fault->longest) fault->longest = longest;
+    bool is_known = cJSON_HasObjectItem(measures, "outage_s");
+    raise_impact(
+        &fault->impact,
+        (DrillImpact){is_known ? number_in(measures, "outage_s") : longest,
+                      number_in(measures, "operations_failed"), number_in(measures, "discarded"),
+                      is_known,
+                      cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(measures, "outage_open"))});
+    fault->is_back = fault->is_back && strcmp(text_in(reports, "back"), "yes") == 0;
+    fault->slots = larger(fault->slots, number_in(reports, "slots lost"));
+    drill->last_writes += !fault->is_inferred && number_in(reports, "last writes lost") > 0;
+    add_causes(drill, line->group, root, has_failed);
+}
+
+void drill_add_run(Drill *drill, const SweepLine *line)
+{
+    DrillFault *fault = &drill->faults.items[line->group];
+    cJSON *root = json_parse(line->chars);
+    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
+    const char *end = text_in(root, "end"), *why = text_in(root, "why");
+    bool has_failed = strcmp(end, "failed") == 0;
+    fault->is_inferred = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "inferred"));
+    snprintf(fault->model, sizeof(fault->model), "%s", text_in(reports, "inferred from"));
+    drill->runs += !fault->is_inferred;
+    if ((has_failed || strcmp(end, "held") == 0) && text_in(reports, "back")[0] != '\0') {
+        add_result(drill, line, root, has_failed);
+    } else {
+        fault->broken++;
+        if (!fault->is_inferred && drill->broken++ == 0) {
+            drill->has_timed_out = strcmp(end, "endless") == 0;
+            snprintf(drill->broken_why, sizeof(drill->broken_why), "%s",
+                     why[0] != '\0' ? why : "the failure was not injected");
+        }
+    }
+    cJSON_Delete(root);
+}
+
+/* --- in order --- */
+
+/* Those that one failure alone brings out come first, then those behind many pairs. */
+static bool is_worse(const WeakPlace *a, const WeakPlace *b)
+{
+    if (place_is_usual(a) != place_is_usual(b)) return place_is_usual(b);
+    if ((a->single > 0) != (b->single > 0)) return a->single > 0;
+    if (a->kind != b->kind) return a->kind < b->kind;
+    return a->faults > b->faults;
+}
+
+static void sort_places(Drill *drill)
+{
+    uint32_t count = drill->places.count;
+    if (count == 0) return;
+    WeakPlace *places = drill->places.items, *found = mem_alloc(NULL, count * sizeof(*found));
+    uint32_t *ranks = mem_alloc(NULL, count * sizeof(*ranks));
+    memcpy(found, places, count * sizeof(*found));
+    for (uint32_t i = 0; i < count; i++) {
+        ranks[i] = 0;
+        for (uint32_t k = 0; k < count; k++)
+            ranks[i] += k < i ? !is_worse(&found[i], &found[k]) : is_worse(&found[k], &found[i]);
+        places[ranks[i]] = found[i];
+        drill->weak += !place_is_usual(&found[i]);
+    }
+    for (uint32_t i = 0; i < drill->faults.count; i++) {
+        DrillFault *fault = &drill->faults.items[i];
+        for (uint32_t k = 0; k < fault->places.count; k++)
+            fault->places.items[k] = ranks[fault->places.items[k]];
+    }
+    mem_free(NULL, ranks, count * sizeof(*ranks));
+    mem_free(NULL, found, count * sizeof(*found));
+}
+
+static void add_to_row(DrillRow *row, const DrillFault *fault)
+{
+    row->tried++;
+    row->inferred += fault->is_inferred;
+    if (!fault_is_survived(fault)) return;
+    row->survived++;
+    raise_impact(&row->impact, fault->impact);
+}
+
+static void sum_up(Drill *drill)
+{
+    uint32_t begun = 0;
+    for (uint32_t i = 0; i < drill->faults.count; i++) {
+        const DrillFault *fault = &drill->faults.items[i];
+        begun += fault->runs + fault->broken > 0;
+        if (fault->runs == 0) continue;
+        add_to_row(&drill->rows[fault->kind], fault);
+        add_to_row(&drill->total, fault);
+    }
+    drill->is_finished = drill->cluster->state == DRILL_DOWN ||
+                         (drill->runs >= drill->runs_wanted && begun == drill->faults.count);
+    bool is_complete =
+        drill->is_finished && drill->broken == 0 && drill->cluster->other_primaries == 0;
+    drill->verdict = drill->places.count > 0 ? VERDICT_FAILS
+                     : is_complete           ? VERDICT_SURVIVES
+                                             : VERDICT_INCOMPLETE;
+}
+
+void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan)
+{
+    *drill = (Drill){.cluster = cluster};
+    for (uint32_t i = 0; i < plan->groups.count; i++)
+        array_push(NULL, &drill->faults,
+                   drill_fault_of(cluster, drill_fault_value(&plan->groups.items[i])));
+    if (cluster->state == DRILL_DOWN) return;
+    uint64_t all = (plan->last - plan->first + 1) * plan->groups.count;
+    drill->runs_wanted = cluster->runs > 0 ? cluster->runs : all;
+}
+
+void drill_read(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan,
+                const SweepResults *results)
+{
+    drill_begin(drill, cluster, plan);
+    for (uint32_t i = 0; i < results->lines.count; i++)
+        drill_add_run(drill, &results->lines.items[i]);
+    add_initial_state(drill);
+    sort_places(drill);
+    sum_up(drill);
+}
+
+void drill_deinit(Drill *drill)
+{
+    for (uint32_t i = 0; i < drill->faults.count; i++)
+        array_deinit(NULL, &drill->faults.items[i].places);
+    array_deinit(NULL, &drill->faults);
+    array_deinit(NULL, &drill->places);
+}

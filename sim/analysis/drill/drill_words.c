@@ -1,0 +1,299 @@
+/* drill_words.c -- weak places in words for people, on the command line and in the view (drill.h). */
+#include "sim/analysis/drill/drill.h"
+
+#include <string.h>
+
+static const char *name_of(const Drill *drill, uint32_t node)
+{
+    return node == DRILL_NONE ? "a node" : drill->cluster->nodes.items[node].name;
+}
+
+static const char *zone_of(const Drill *drill, uint32_t node)
+{
+    return node == DRILL_NONE ? "?" : drill->cluster->nodes.items[node].zone;
+}
+
+static const char *machine_of(const Drill *drill, uint32_t node)
+{
+    return node == DRILL_NONE ? "?" : drill->cluster->nodes.items[node].machine;
+}
+
+void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out)
+{
+    uint32_t first = fault->nodes[0], second = fault->nodes[1];
+    if (first == DRILL_NONE) text_append(out, "%s", drill_kind_title(fault->kind));
+    else if (fault->kind == DRILL_ZONES) text_append(out, "Zone %s is lost", zone_of(drill, first));
+    else if (fault->kind == DRILL_MACHINES)
+        text_append(out, "Machine %s is lost", machine_of(drill, first));
+    else if (second == DRILL_NONE) text_append(out, "%s crashes", name_of(drill, first));
+    else text_append(out, "%s and %s crash at once", name_of(drill, first), name_of(drill, second));
+}
+
+void drill_verdict_text(const Drill *drill, Text *out)
+{
+    uint32_t failed = 0;
+    for (uint32_t i = 0; i < drill->faults.count; i++) failed += drill->faults.items[i].failed > 0;
+    if (drill->cluster->state == DRILL_DOWN)
+        text_append(out, "The cluster is down before any failure, so none was tried.");
+    else if (failed > 0)
+        text_append(out, "The cluster does not survive %u of %u failures%s.", failed,
+                    drill->total.tried, drill->is_finished ? "" : " so far");
+    else if (drill->verdict == VERDICT_FAILS)
+        text_append(out, "Some requests fail before any failure.");
+    else if (!drill->is_finished) text_append(out, "Incomplete: the drill has not finished.");
+    else if (drill->broken > 0) text_append(out, "Incomplete: some runs have no result.");
+    else if (drill->verdict == VERDICT_INCOMPLETE)
+        text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");
+    else text_append(out, "The cluster survives the failures that were tried.");
+}
+
+static bool is_of_machine(const Drill *drill, const WeakPlace *place)
+{
+    return drill->faults.items[place->fault].kind == DRILL_MACHINES;
+}
+
+/* The main finding of the check before the first failure, which sees only the first seed. */
+static const char *main_finding(const Drill *drill)
+{
+    const DrillCluster *cluster = drill->cluster;
+    return cluster->state >= DRILL_DEGRADED && cluster->findings.count > 0
+               ? cluster->findings.items[0].text
+               : "With some seeds, the scenario ends with slots that are not served.";
+}
+
+/* "zone c", "n6 and n7", or what else was played. */
+static void append_fault(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const DrillFault *fault = &drill->faults.items[place->fault];
+    if (fault->kind == DRILL_ZONES) text_append(out, "zone %s", zone_of(drill, fault->nodes[0]));
+    else if (fault->kind == DRILL_MACHINES)
+        text_append(out, "machine %s", machine_of(drill, fault->nodes[0]));
+    else if (fault->nodes[0] == DRILL_NONE) text_append(out, "the cluster");
+    else if (fault->nodes[1] == DRILL_NONE) text_append(out, "%s", name_of(drill, fault->nodes[0]));
+    else
+        text_append(out, "%s and %s", name_of(drill, fault->nodes[0]),
+                    name_of(drill, fault->nodes[1]));
+}
+
+/* How many primaries with slots the lost nodes are, and how many there are. */
+static uint32_t count_primaries(const Drill *drill, const DrillFault *fault, uint32_t *all)
+{
+    uint32_t lost = 0;
+    *all = 0;
+    for (uint32_t i = 0; i < drill->cluster->nodes.count; i++) {
+        const DrillNode *node = &drill->cluster->nodes.items[i];
+        if (!node->is_primary || node->slots == 0) continue;
+        ++*all;
+        lost += drill_fault_hits(drill->cluster, fault, i);
+    }
+    return lost;
+}
+
+static void append_slot(const WeakPlace *place, Text *out)
+{
+    text_append_bytes(out, place->words, (uint32_t)strcspn(place->words, " "));
+}
+
+void place_title(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
+    uint32_t all;
+    switch (place->kind) {
+    case PLACE_DOWN:
+        text_append(out, "%s down before any failure",
+                    drill->cluster->state == DRILL_DOWN ? "The cluster is" : "Some slots are");
+        break;
+    case PLACE_DEGRADED: text_append(out, "The cluster is degraded before any failure"); break;
+    case PLACE_EXPECT: text_append(out, "An expectation of the scenario fails"); break;
+    case PLACE_REFUSES: text_append(out, "Requests to %s fail after a failure", first); break;
+    case PLACE_MACHINE:
+        text_append(out, "%s and its replicas are on machine %s", first,
+                    machine_of(drill, place->nodes[0]));
+        break;
+    case PLACE_MAJORITY:
+        text_append(out, "%u", count_primaries(drill, &drill->faults.items[place->fault], &all));
+        text_append(out, " of %u primaries are %s ", all,
+                    is_of_machine(drill, place) ? "on" : "in");
+        append_fault(drill, place, out);
+        break;
+    case PLACE_ZONE:
+        text_append(out, "%s and its replicas are in zone %s", first,
+                    zone_of(drill, place->nodes[0]));
+        break;
+    case PLACE_ALONE: text_append(out, "%s has no working replica", first); break;
+    case PLACE_OPEN:
+        text_append(out, "Slot ");
+        append_slot(place, out);
+        text_append(out, " is partly migrated");
+        break;
+    case PLACE_STUCK: text_append(out, "%s does not take over from %s", second, first); break;
+    case PLACE_KEYS: text_append(out, "The replica of %s is missing keys", first); break;
+    case PLACE_WRITES: text_append(out, "Acknowledged writes are lost"); break;
+    case PLACE_OPERATOR: text_append(out, "The operation fails"); break;
+    case PLACE_ADDRESSES: text_append(out, "Nodes with new addresses cannot reconnect"); break;
+    case PLACE_ELECTION: text_append(out, "A lost election prolongs the outage"); break;
+    case PLACE_OTHER: text_append(out, "The cluster does not recover in time"); break;
+    case PLACE_UNSAVED: text_append(out, "The newest keys are not persisted"); break;
+    case PLACE_SHARD: text_append(out, "A primary and all its replicas crash"); break;
+    case PLACE_HALF: text_append(out, "A majority of the primaries crashes"); break;
+    case PLACE_KINDS: break;
+    }
+}
+
+static void append_loss(const WeakPlace *place, Text *out)
+{
+    text_append(out, "%u slots have no owner", place->slots);
+    if (place->keys > 0) text_append(out, " and %u keys are lost", place->keys);
+    text_append(out, ".");
+    if (place->refused > 0) text_append(out, " The other nodes then reject requests too.");
+}
+
+void place_what(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
+    switch (place->kind) {
+    case PLACE_DOWN:
+    case PLACE_DEGRADED: text_append(out, "%s", main_finding(drill)); break;
+    case PLACE_REFUSES:
+        drill_fault_text(drill, &drill->faults.items[place->fault], out);
+        text_append(out, ", and then%s.", place->words + strcspn(place->words, " "));
+        break;
+    case PLACE_MACHINE:
+        text_append(out, "If machine %s is lost, ", machine_of(drill, place->nodes[0]));
+        append_loss(place, out);
+        break;
+    case PLACE_MAJORITY:
+        text_append(out, "If ");
+        append_fault(drill, place, out);
+        text_append(out,
+                    " is lost, the other primaries have no quorum, so no replica is promoted.");
+        break;
+    case PLACE_ZONE:
+        text_append(out, "If zone %s is lost, ", zone_of(drill, place->nodes[0]));
+        append_loss(place, out);
+        break;
+    case PLACE_ALONE:
+        text_append(out, "If %s crashes, ", first);
+        append_loss(place, out);
+        if (place->nodes[1] != DRILL_NONE)
+            text_append(out, " Its replica %s is not running.", second);
+        break;
+    case PLACE_OPEN:
+        text_append(out, "Its migration from %s to %s was interrupted. ", first, second);
+        if (place->keys > 0)
+            text_append(out, "If either crashes, %u keys become unreachable.", place->keys);
+        else text_append(out, "If %s crashes, %s rejects all requests.", first, second);
+        break;
+    case PLACE_STUCK: {
+        const char *why = strchr(place->words, ' ');
+        why = why ? strchr(why + 1, ' ') : NULL;
+        text_append(out, "If %s crashes, ", first);
+        append_loss(place, out);
+        if (why) text_append(out, " Reason:%s.", why);
+        break;
+    }
+    case PLACE_KEYS: text_append(out, "When it is promoted, %u keys are lost.", place->keys); break;
+    case PLACE_WRITES:
+        text_append(out, "Cause: %s. See section 10.5 of the protocol description.", place->words);
+        break;
+    case PLACE_EXPECT:
+    case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
+    case PLACE_ELECTION:
+        text_append(out, "A replica that gets too few votes tries again after four node timeouts.");
+        break;
+    case PLACE_OTHER: text_append(out, "%s.", place->words); break;
+    case PLACE_ADDRESSES:
+        text_append(out, "Each nodes.conf has only the old addresses of the other nodes.");
+        break;
+    case PLACE_UNSAVED:
+        text_append(out, "%u keys were written after the last save and are lost.", place->keys);
+        break;
+    case PLACE_SHARD:
+        text_append(out,
+                    "No cluster survives this. One more replica per primary makes it less likely.");
+        break;
+    case PLACE_HALF:
+        text_append(
+            out, "Without a quorum no replica is promoted. Five primaries tolerate two crashes.");
+        break;
+    case PLACE_KINDS: break;
+    }
+}
+
+void place_help(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
+    switch (place->kind) {
+    case PLACE_DOWN:
+    case PLACE_DEGRADED:
+        text_append(out, "Repair it first. If it recovers by itself, let the scenario wait.");
+        break;
+    case PLACE_MAJORITY:
+        text_append(out, "Spread the primaries over three %s.",
+                    is_of_machine(drill, place) ? "machines" : "zones");
+        break;
+    case PLACE_MACHINE: text_append(out, "Move a replica of %s to another machine.", first); break;
+    case PLACE_REFUSES: text_append(out, "Reproduce the run and inspect %s.", first); break;
+    case PLACE_EXPECT: text_append(out, "Reproduce the run and check the expectation."); break;
+    case PLACE_ZONE: text_append(out, "Move a replica of %s to another zone.", first); break;
+    case PLACE_ALONE:
+        if (place->nodes[1] != DRILL_NONE) text_append(out, "Forget %s. ", second);
+        text_append(out, "Give %s a new replica.", first);
+        break;
+    case PLACE_OPEN:
+        text_append(out, "Complete the migration first, with the commands of the diagnosis.");
+        break;
+    case PLACE_STUCK: text_append(out, "Reproduce the run and inspect %s.", second); break;
+    case PLACE_ELECTION: text_append(out, "Lower the node timeout."); break;
+    case PLACE_OTHER: text_append(out, "Reproduce the run and read its diagnosis."); break;
+    case PLACE_KEYS: text_append(out, "Wait until the replica is in sync."); break;
+    case PLACE_WRITES:
+        text_append(out, "Use WAIT against failovers, and appendfsync always against restarts.");
+        break;
+    case PLACE_OPERATOR: text_append(out, "Repair the cluster first."); break;
+    case PLACE_ADDRESSES:
+        text_append(out, "Introduce the nodes to each other at their new addresses.");
+        break;
+    case PLACE_UNSAVED:
+        text_append(out, "Enable the append-only file, then run CONFIG REWRITE.");
+        break;
+    case PLACE_SHARD:
+    case PLACE_HALF:
+    case PLACE_KINDS: break;
+    }
+}
+
+void place_command(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    switch (place->kind) {
+    case PLACE_MAJORITY:
+        text_append(out, "%s",
+                    is_of_machine(drill, place) ? "CLUSTER FAILOVER" : "c:spread_zones()");
+        break;
+    case PLACE_MACHINE:
+        text_append(out, "CLUSTER REPLICATE <%s>", name_of(drill, place->nodes[0]));
+        break;
+    case PLACE_ZONE: text_append(out, "c:spread_zones()"); break;
+    case PLACE_ALONE:
+        if (place->nodes[1] != DRILL_NONE)
+            text_append(out, "CLUSTER FORGET <%s>", name_of(drill, place->nodes[1]));
+        else text_append(out, "redis-cli --cluster add-node");
+        break;
+    case PLACE_OPEN: text_append(out, "slotscope explain"); break;
+    case PLACE_WRITES: text_append(out, "WAIT 1 100"); break;
+    case PLACE_ADDRESSES: text_append(out, "CLUSTER MEET <ip> <port>"); break;
+    case PLACE_ELECTION: text_append(out, "cluster-node-timeout"); break;
+    case PLACE_UNSAVED: text_append(out, "CONFIG SET appendonly yes"); break;
+    case PLACE_DOWN:
+    case PLACE_DEGRADED:
+    case PLACE_REFUSES:
+    case PLACE_EXPECT:
+    case PLACE_STUCK:
+    case PLACE_OTHER:
+    case PLACE_KEYS:
+    case PLACE_OPERATOR:
+    case PLACE_SHARD:
+    case PLACE_HALF:
+    case PLACE_KINDS: break;
+    }
+}

@@ -1,0 +1,11 @@
+/* xxh3.c -- xxHash, built into the program from its header, so that the browser's player has it too. */
+#include "sim/base/hash/xxh3.h"
+
+#define XXH_INLINE_ALL
+#define XXH_VECTOR 0 /* the portable code, which every target compiles */
+#include <xxhash.h>
+
+uint64_t xxh3_of(Slice bytes)
+{
+    return XXH3_64bits(bytes.chars, bytes.size);
+}

@@ -1,0 +1,50 @@
+/* quote.h -- a user's text inside Lua, a shell command, CSV, JSON or terminal output.
+ *
+ * Each function appends any bytes so that the reader of that language takes them as data, never as
+ * code, and can recover them exactly (tests/unit/base/test_quote.c). Every writer uses these functions;
+ * documents built with cJSON go through sim/analysis/export/json.h. */
+#ifndef BASE_QUOTE_H
+#define BASE_QUOTE_H
+
+#include "sim/base/slice.h"
+#include "sim/base/text/text.h"
+
+/* A Lua string literal on one line, with its quotation marks. */
+void quote_lua(Text *out, Slice text);
+/* The same, but as a [[long string]] if the text has several lines and can be written that way. */
+void quote_lua_lines(Text *out, Slice text);
+/* A key in a Lua table constructor: `name` if the text is an identifier, else `["text"]`. */
+void quote_lua_key(Text *out, Slice text);
+
+/* One word of a POSIX shell command; a plain word gets no quotation marks. The text has no NUL. */
+void quote_shell(Text *out, Slice text);
+/* The same, but this control character is not escaped: the caller replaces it later. */
+void quote_shell_keeping(Text *out, Slice text, char kept);
+/* The same for a file name as an operand: a leading "-" cannot be taken for an option. */
+void quote_shell_path(Text *out, const char *path);
+/* " --set name=value", for a command that repeats a run. */
+void quote_shell_setting(Text *out, const char *name, const char *value);
+
+/* One field of a CSV record (RFC 4180), safe with comma, semicolon and tab as the separator.
+ * A text that a spreadsheet would evaluate as a formula gets a leading apostrophe. So does one that
+ * already has apostrophes before such a formula, which keeps the rule reversible. */
+void quote_csv(Text *out, Slice text);
+
+/* A byte that is not valid UTF-8 is written to JSON as this private-use code point plus its value. */
+#define QUOTE_JSON_BYTE 0xEF00u
+/* A JSON string, with its quotation marks. The result is always valid UTF-8. */
+void quote_json(Text *out, Slice text);
+/* The same without the quotation marks, for a string that is written in pieces. */
+void quote_json_contents(Text *out, Slice text);
+
+typedef enum TerminalText {
+    TERMINAL_VALUE, /* a key or value: one line, and a backslash is doubled, so it is reversible */
+    TERMINAL_LINE,  /* a name or a message, on one line; also safe in a Lua comment after "-- " */
+    TERMINAL_LINES, /* a text whose line feeds and tabs stay */
+} TerminalText;
+
+/* Text for a terminal: control characters, bidirectional overrides and invalid UTF-8 become \n or
+ * \xNN. */
+void quote_terminal(Text *out, Slice text, TerminalText kind);
+
+#endif

@@ -1,0 +1,272 @@
+/* redact.c -- see redact.h. */
+#include "sim/base/text/redact.h"
+
+#include "sim/base/text/redact_typed.h"
+#include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
+
+#define NAME       SCAN_ALNUM "_.-"
+#define BLANKS     " \t\r"
+#define QUOTES     "'\""
+#define SEPARATORS ";|&\n" /* of shell commands */
+#define LOOKBACK   32u     /* words before an argument in which its Redis command may begin */
+
+static Slice part(Slice text, uint32_t from, uint32_t to)
+{
+    return from < to ? (Slice){text.chars + from, to - from} : slice_of("");
+}
+
+/* In either case, unlike scan_ends. */
+static bool ends_with(Slice text, const char *lower)
+{
+    uint32_t size = (uint32_t)strlen(lower);
+    return text.size >= size && slice_is(part(text, text.size - size, text.size), lower);
+}
+
+bool redact_is_secret_name(Slice name)
+{
+    static const char *const suffixes[] = {"password",   "passwd",      "passphrase", "requirepass",
+                                           "masterauth", "primaryauth", "secret",     "token"};
+    static const char *const last_words[] = {"pass", "pwd", "pw", "auth", "authenticate"};
+    uint32_t last = name.size;
+    while (last > 0 && scan_at(name, last - 1, SCAN_LOWER SCAN_UPPER)) last--;
+    for (size_t i = 0; i < ARRAY_LENGTH(suffixes); i++)
+        if (ends_with(name, suffixes[i])) return true;
+    for (size_t i = 0; i < ARRAY_LENGTH(last_words); i++)
+        if (slice_is(part(name, last, name.size), last_words[i])) return true;
+    return false;
+}
+
+/* --- Redis requests --- */
+
+bool redact_is_sensitive(const Slice *argv, uint32_t at)
+{
+    if (slice_is(argv[0], "auth")) return at > 0;
+    if (slice_is(argv[0], "acl")) return at >= 2 && slice_is(argv[1], "setuser");
+    if (slice_is(argv[0], "config"))
+        return at >= 3 && at % 2 == 1 && slice_is(argv[1], "set") &&
+               (redact_is_secret_name(argv[at - 1]) || slice_is(argv[at - 1], "masteruser"));
+    bool migrates = slice_is(argv[0], "migrate");
+    if (!migrates && !slice_is(argv[0], "hello")) return false;
+    uint32_t first = migrates ? 6 : 2; /* option */
+    const char *pair = migrates ? "auth2" : "auth";
+    if (at > first && (slice_is(argv[at - 1], "auth") || slice_is(argv[at - 1], pair))) return true;
+    return at > first + 1 && slice_is(argv[at - 2], pair);
+}
+
+/* Anything but a permission or a keyword, so also a password that lacks its ">". */
+static bool is_secret_rule(Slice rule)
+{
+    return !scan_at(rule, 0, "+-~&%(") && scan_over(rule, 0, SCAN_LOWER "-") < rule.size &&
+           scan_over(rule, 0, SCAN_UPPER "-") < rule.size;
+}
+
+bool redact_is_credential(const Slice *argv, uint32_t at)
+{
+    if (argv[at].size == 0 || !redact_is_sensitive(argv, at)) return false;
+    if (slice_is(argv[0], "acl")) return at > 2 && is_secret_rule(argv[at]);
+    return !slice_is(argv[0], "config") || redact_is_secret_name(argv[at - 1]);
+}
+
+bool redact_request(Text *out, Slice line)
+{
+    Slices words = {0};
+    Text scratch = {0};
+    bool found = false, is_split = resp_split_line(line, &words, &scratch, NULL);
+    for (uint32_t i = 0; is_split && i < words.count; i++)
+        found = found || redact_is_credential(words.items, i);
+    if (!found) text_append_bytes(out, line.chars, line.size);
+    for (uint32_t i = 0; found && i < words.count; i++) {
+        Slice word = words.items[i];
+        if (i > 0) text_append(out, " ");
+        if (redact_is_credential(words.items, i)) text_append(out, REDACTED);
+        else if (word.size == 0 || scan_over(word, 0, NAME "+~&%*@:|{}") < word.size)
+            resp_append_quoted(out, word);
+        else text_append_bytes(out, word.chars, word.size);
+    }
+    array_deinit(NULL, &words);
+    text_deinit(&scratch);
+    return found;
+}
+
+/* --- the words of a shell command --- */
+
+static bool takes_secret(Slice word)
+{
+    if (scan_over(word, 0, NAME) < word.size) return false;
+    if (scan_at(word, 0, "-"))
+        return slice_equal(word, slice_of("-a")) || redact_is_secret_name(word);
+    /* A directive. The bare words are more often the name of a test or a target. */
+    return redact_is_secret_name(word) && scan_over(word, 0, SCAN_LOWER) == word.size &&
+           !slice_is(word, "auth") && !slice_is(word, "pass");
+}
+
+/* A Redis command counts in capitals or after redis-cli, but not in `pytest -k auth tests`. */
+static bool is_secret_word(const Slice *words, uint32_t at)
+{
+    bool follows_cli = false;
+    if (at == 0 || words[at].size == 0 || slice_is(words[at], "--")) return false;
+    if (takes_secret(words[at - 1])) return true;
+    for (uint32_t i = at > LOOKBACK ? at - LOOKBACK : 0; i < at; i++) {
+        if ((follows_cli || scan_at(words[i], 0, SCAN_UPPER)) &&
+            redact_is_credential(words + i, at - i))
+            return true;
+        bool is_acl_line = slice_is(words[i], "user") || slice_is(words[i], "--user");
+        if (is_acl_line && words[at].size > 1 && scan_at(words[at], 0, "<>#")) return true;
+        follows_cli = follows_cli || ends_with(words[i], "-cli");
+    }
+    return false;
+}
+
+/* --- text: a message or a script --- */
+
+typedef struct Scanner {
+    Slice text;
+    bool is_script;
+    uint32_t at;
+    char quote;   /* the quotation mark that is open at `at`, or NUL */
+    Slices words; /* of the current shell command */
+} Scanner;
+
+/* The end of the shell word at the cursor, or of the quotation that encloses the cursor. */
+static uint32_t value_end(const Scanner *scanner, const char *stops)
+{
+    Slice text = scanner->text;
+    char open = '\0';
+    for (uint32_t at = scanner->at; at < text.size; at++) {
+        char c = text.chars[at];
+        if (c == '\\' && open != '\'') at++;
+        else if (open) open = (char)(c == open ? '\0' : open);
+        else if (c == scanner->quote ? !scan_at(text, at + 1, NAME) : scan_at(text, at, stops))
+            return at;
+        else if (scan_at(text, at, QUOTES)) open = c;
+    }
+    return text.size;
+}
+
+/* Whether NAME= precedes the cursor. A script also has NAME = "..." and "NAME": "...". */
+static bool follows_secret_name(const Scanner *scanner)
+{
+    Slice text = scanner->text;
+    bool is_literal = scanner->is_script && scan_at(text, scanner->at, QUOTES);
+    uint32_t end = scanner->at;
+    while (is_literal && end > 0 && scan_at(text, end - 1, BLANKS)) end--;
+    if (end == 0 || !scan_at(text, --end, is_literal ? "=:" : "=")) return false;
+    while (is_literal && end > 0 && scan_at(text, end - 1, BLANKS QUOTES)) end--;
+    return redact_is_secret_name(part(text, 0, end));
+}
+
+/* The end of "user:password" in a URL. An unescaped password may contain "@" and "/". */
+static uint32_t userinfo_end(Slice text, uint32_t from)
+{
+    uint32_t end = from;
+    for (uint32_t at = from; at < text.size && !scan_at(text, at, BLANKS "\n"); at++) {
+        if (ends_with(part(text, from, at), "://")) break;
+        if (text.chars[at] == '@') end = at;
+    }
+    return end;
+}
+
+/* Adds the word that begins at the cursor, if one does. Returns its end if it is a secret. */
+static uint32_t take_word(Scanner *scanner)
+{
+    Slice text = scanner->text;
+    uint32_t at = scanner->at;
+    if (at > 0 && ends_with(part(text, 0, at + 1), "\\\n")) return at;
+    if (scan_at(text, at, SEPARATORS) && !scanner->quote) scanner->words.count = 0;
+    bool begins = at == 0 || scan_at(text, at - 1, BLANKS "\n=,[") ||
+                  (!scanner->quote && scan_at(text, at - 1, SEPARATORS));
+    if (!begins || scan_at(text, scan_over(text, at, "\\"), BLANKS SEPARATORS)) return at;
+    uint32_t first = scan_over(text, at, QUOTES "\\");
+    bool is_empty = first == at + 2 && text.chars[at] == text.chars[at + 1];
+    uint32_t last = is_empty ? first : scan_until(text, first + (first < text.size), BLANKS QUOTES);
+    array_push(NULL, &scanner->words, part(text, first, last));
+    bool is_secret = is_secret_word(scanner->words.items, scanner->words.count - 1);
+    return is_secret ? value_end(scanner, BLANKS SEPARATORS) : at;
+}
+
+/* The end of the secret that begins at the cursor; the cursor if none does. */
+static uint32_t secret_end(Scanner *scanner)
+{
+    Slice text = scanner->text, before = part(text, 0, scanner->at);
+    if (ends_with(before, "://")) return userinfo_end(text, scanner->at);
+    if (follows_secret_name(scanner)) {
+        const char *stops = scanner->is_script ? BLANKS SEPARATORS : BLANKS "\n";
+        scanner->words.count = 0; /* the name does not also take the next word */
+        return value_end(scanner, scanner->quote ? "" : stops);
+    }
+    if (scanner->is_script) return take_word(scanner);
+    /* Two error replies of Redis repeat arguments. */
+    if (ends_with(before, "with args beginning with: ")) return text.size;
+    if (!ends_with(before, "setuser modifier '")) return scanner->at;
+    uint32_t end = value_end(scanner, "");
+    return is_secret_rule(part(text, scanner->at, end)) ? end : scanner->at;
+}
+
+/* "$PASSWORD" reveals nothing, and the command still works with it. */
+static bool is_variable(Slice value)
+{
+    uint32_t at = scan_over(value, 0, "\"");
+    return scan_at(value, at, "$") && scan_over(value, at + 1, SCAN_UPPER "_{}\"") == value.size;
+}
+
+static void redact_text(Text *out, Scanner scanner)
+{
+    Slice text = scanner.text;
+    while (scanner.at < text.size) {
+        uint32_t end = secret_end(&scanner);
+        if (end > scanner.at && !is_variable(part(text, scanner.at, end))) {
+            text_append(out, REDACTED);
+            scanner.at = end;
+            continue;
+        }
+        char c = text.chars[scanner.at];
+        if (c == scanner.quote) scanner.quote = '\0';
+        else if (!scanner.quote && scan_at(text, scanner.at, QUOTES)) scanner.quote = c;
+        text_append_bytes(out, &c, 1);
+        scanner.at++;
+    }
+    array_deinit(NULL, &scanner.words);
+}
+
+void redact_message(Text *out, Slice message)
+{
+    redact_text(out, (Scanner){.text = message});
+}
+
+void redact_argument(Text *out, const Slice *argv, uint32_t at)
+{
+    Slice word = argv[at];
+    if (is_secret_word(argv, at)) {
+        text_append(out, REDACTED);
+        return;
+    }
+    /* Except after `sh -c`, the value of NAME= or --set=NAME= is the whole rest, with any blanks. */
+    bool is_script = at > 0 && scan_over(argv[at - 1], 0, "-") == 1 && ends_with(argv[at - 1], "c");
+    for (uint32_t end = scan_over(word, 0, NAME); !is_script && scan_at(word, end, "=");
+         end = scan_over(word, end + 1, NAME)) {
+        if (end + 1 == word.size || !redact_is_secret_name(part(word, 0, end))) continue;
+        text_append(out, "%.*s=" REDACTED, (int)end, word.chars);
+        return;
+    }
+    redact_text(out, (Scanner){.text = word, .is_script = true});
+}
+
+bool redact_typed(Text *out, Slice before, Slice line)
+{
+    Text command = {0}, shown = {0};
+    /* At the prompt of redis-cli, every line is a Redis command. `grep auth FILE` is none. */
+    text_append(&command, before.size == 0 && scan_starts(line, "grep ") ? " " : "redis-cli ");
+    if (before.size > 0) text_append_bytes(&command, before.chars, before.size);
+    redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
+    uint32_t start = shown.size;
+    text_clear(&shown);
+    text_append_bytes(&command, line.chars, line.size);
+    redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
+    Slice result = part((Slice){shown.chars, shown.size}, start, shown.size);
+    bool has_password = !slice_equal(line, result);
+    text_append_bytes(out, result.chars, result.size);
+    text_deinit(&command);
+    text_deinit(&shown);
+    return has_password;
+}

@@ -1,0 +1,29 @@
+/* redact.h -- decides what is a password, and keeps it out of outputs (docs/reference/cli.md, "Passwords").
+ *
+ * A password is recognised by its place: after a name, in a URL, or as an argument of a Redis command. */
+#ifndef BASE_REDACT_H
+#define BASE_REDACT_H
+
+#include "sim/base/slice.h"
+#include "sim/base/text/text.h"
+
+#define REDACTED "(redacted)"
+
+/* Whether the value of this option, variable, setting or directive is a secret. */
+bool redact_is_secret_name(Slice name);
+/* Whether MONITOR and SLOWLOG hide argv[at] of a request: passwords, user names and ACL rules.
+ * Redis: redactClientCommandArgument(). */
+bool redact_is_sensitive(const Slice *argv, uint32_t at);
+/* The subset of those arguments with which a client could log in. */
+bool redact_is_credential(const Slice *argv, uint32_t at);
+
+/* Each of these appends its input, with REDACTED in place of every secret. */
+
+/* A Redis request on one line. Returns whether it has a credential. */
+bool redact_request(Text *out, Slice line);
+/* An error message or an error reply that may quote an argument. */
+void redact_message(Text *out, Slice message);
+/* argv[at] of a program. The argument may be a script, as after `sh -c`. */
+void redact_argument(Text *out, const Slice *argv, uint32_t at);
+
+#endif

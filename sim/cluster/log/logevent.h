@@ -1,0 +1,31 @@
+/* logevent.h -- log lines whose wording or level depends on the version: the rows of log_lines.def. */
+#ifndef CLUSTER_LOGEVENT_H
+#define CLUSTER_LOGEVENT_H
+
+#include "sim/cluster/log/serverlog.h"
+
+typedef enum LogEvent {
+#define LINE(NAME, levels, text) LOG_##NAME,
+#define ALSO(levels, text)
+#include "sim/cluster/log/log_lines.def"
+#undef LINE
+#undef ALSO
+    LOG_EVENT_COUNT
+} LogEvent;
+
+/* What the placeholders of a row stand for. */
+typedef struct LogFacts {
+    LogEvent event;
+    NodeId node, other;
+    AddrId addr;
+    int64_t numbers[4];
+    const char *texts[3];
+} LogFacts;
+
+/* LOG_EVENT(env, LOG_VOTE_GRANTED, .node = candidate, .numbers = {epoch}). The facts are evaluated only if the run
+ * keeps logs. */
+#define LOG_EVENT(env, ...)                                                                        \
+    ((env)->log ? logevent_write(env, &(LogFacts){.event = __VA_ARGS__}) : (void)0)
+void logevent_write(const NodeEnv *env, const LogFacts *facts);
+
+#endif

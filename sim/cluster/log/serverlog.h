@@ -1,0 +1,86 @@
+/* serverlog.h -- the log of a virtual server, in the format of redis-server (docs/reference/log.md).
+ *
+ * A run keeps logs only if somebody reads them (sim/world/observe/logs.h). Otherwise NodeEnv.log is NULL, and SERVER_LOG does
+ * not even evaluate its arguments. So the arguments must have no side effects, and no rule may read the log.
+ * logevent.h has the lines whose wording or level depends on the version. */
+#ifndef CLUSTER_SERVERLOG_H
+#define CLUSTER_SERVERLOG_H
+
+#include "sim/base/slice.h"
+#include "sim/base/text/text.h"
+#include "sim/cluster/effect.h"
+#include "sim/trace/state/state.h"
+
+#define SERVERLOG_BYTES_MAX (512u << 10) /* of one log: beyond it, the older half is dropped */
+#define SERVERLOG_NAME_SIZE 128
+
+/* The values of `loglevel`. */
+typedef enum LogLevel { LL_DEBUG, LL_VERBOSE, LL_NOTICE, LL_WARNING, LL_NOTHING } LogLevel;
+#define SERVERLOG_MARKS ".-*#" /* by LogLevel */
+
+typedef struct LogEntry {
+    SimTime time;
+    uint32_t start, size; /* in ServerLog.text, without the newline that follows */
+    uint32_t message;     /* offset of the message in the line */
+    LogLevel level;
+    char role; /* M, S or C; a blank: written by the signal handler */
+} LogEntry;
+
+/* What the logs of one run share. */
+typedef struct LogContext {
+    const AddrState *(*addrs)(void *world);
+    void *world;
+    uint64_t unix_base_ms;
+    Mem *mem;
+} LogContext;
+
+/* The log of one host. It outlives a process, as a file does. */
+typedef struct ServerLog {
+    const LogContext *context;
+    const struct Node *node; /* of the running process; NULL if there is none */
+    LogLevel level;
+    uint32_t pid;
+    bool is_replica;      /* the letter of the role: S, or M */
+    bool is_child;        /* C in their place */
+    char client[256];     /* who has sent the last CLUSTER command, as Valkey describes a client */
+    bool is_from_primary; /* it came with the replication stream */
+    uint8_t refusal;      /* the last "Currently unable to failover", as ElectRefusal */
+    uint32_t refusal_s;   /* and its time */
+    uint8_t down_reason;  /* the last "Cluster is currently down", as DownReason */
+    uint64_t dropped;     /* lines before entries.items[0] */
+    ARRAY_OF(LogEntry) entries;
+    Text text;
+} ServerLog;
+
+static inline bool serverlog_wants(const NodeEnv *env, LogLevel level)
+{
+    return env->log && level >= env->log->level;
+}
+
+/* Writes a line: SERVER_LOG(env, LL_NOTICE, "Migrating slot %u to node %s", slot, serverlog_node(env,
+ * target).chars). */
+#define SERVER_LOG(env, level, ...)                                                                \
+    (serverlog_wants(env, level) ? serverlog_write(env, level, __VA_ARGS__) : (void)0)
+void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* A warning in the format of the signal handler, which has neither role nor date. */
+void serverlog_write_signal(const NodeEnv *env, const char *message);
+
+/* Parts of a line. Valid only in the arguments of SERVER_LOG. */
+typedef struct LogWords {
+    char chars[NODE_ID_SIZE + SERVERLOG_NAME_SIZE + 4];
+} LogWords;
+/* The ID, and after Redis 7.0 the name in parentheses: "07c3...d2a1 (10.0.0.2:6379)". */
+LogWords serverlog_node(const NodeEnv *env, NodeId node);
+LogWords serverlog_shard(const NodeEnv *env, NodeId node); /* the ID of its shard */
+LogWords serverlog_addr(const NodeEnv *env, AddrId addr);  /* "10.0.0.2:6379" */
+
+/* Takes over the value of loglevel. `log` may be NULL. */
+void serverlog_set_level(ServerLog *log, Slice word);
+
+/* Lines since the beginning of the run, including the dropped ones. */
+uint64_t serverlog_count(const ServerLog *log);
+/* The lines from this number on, each with its newline; those that were dropped are left out. */
+Slice serverlog_since(const ServerLog *log, uint64_t number);
+
+#endif

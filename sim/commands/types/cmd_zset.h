@@ -1,0 +1,30 @@
+/* cmd_zset.h -- shared by the files of commands on sorted sets: cmd_zset.c (members), cmd_zrange.c
+ * (ranges by rank, score, bytes), cmd_zcombine.c (several sorted sets), cmd_geo.c and cmd_geosearch.c
+ * (places). */
+#ifndef COMMANDS_CMD_ZSET_H
+#define COMMANDS_CMD_ZSET_H
+
+#include "sim/commands/command.h"
+#include "sim/store/types/geohash.h"
+#include "sim/store/types/zset.h"
+
+Key *zset_find_key(Cmd *cmd, Slice name, bool *wrong);
+void zset_reply_score(Cmd *cmd, double score);
+bool zset_read_score(Cmd *cmd, Slice text, double *score); /* false after an error reply */
+
+/* cmd_zrange.c */
+void cmd_zrange(Cmd *cmd);    /* ZRANGE and its older forms, ZRANGESTORE */
+void cmd_zremrange(Cmd *cmd); /* ZREMRANGEBYRANK, BYSCORE, BYLEX */
+void cmd_zcount(Cmd *cmd);    /* ZCOUNT, ZLEXCOUNT */
+/* cmd_zcombine.c */
+void cmd_zcombine(Cmd *cmd);       /* ZUNION, ZINTER, ZDIFF */
+void cmd_zcombine_store(Cmd *cmd); /* the same into a key */
+void cmd_zintercard(Cmd *cmd);
+/* cmd_geo.c; what reads is false after an error reply */
+bool geo_read_place(Cmd *cmd, uint32_t arg, Place *place); /* two arguments */
+bool geo_read_unit(Cmd *cmd, Slice word, double *metres);
+bool geo_find_place(const Key *key, Slice member, Place *place); /* the key may be NULL */
+void geo_reply_place(Cmd *cmd, Place place);
+void geo_reply_distance(Cmd *cmd, double distance);
+
+#endif

@@ -1,0 +1,38 @@
+/* price.h -- the CPU time of commands that report on the server or the cluster. It grows with the server's state, not
+ * with the request, and differs between versions. prices.def has the measured times. */
+#ifndef SERVER_PRICE_H
+#define SERVER_PRICE_H
+
+#include "sim/server/server_internal.h"
+
+typedef enum Price {
+#define PRICE(NAME, redis_7_0, redis_8_6, valkey_9_1, what) PRICE_##NAME,
+#include "sim/server/cost/prices.def"
+#undef PRICE
+} Price;
+
+/* Adds `count` times the price to the service time of the request. */
+void price_add(const Request *request, Price price, uint64_t count);
+
+/* Where the reply to a request begins in the client's buffer. */
+typedef struct ReplyStart {
+    uint32_t size, bulks;
+} ReplyStart;
+
+static inline ReplyStart price_reply_start(const Request *request)
+{
+    return (ReplyStart){request->client->reply.out.size, request->client->reply.bulks};
+}
+
+/* The reply was copied from a cache, so its texts cost nothing. */
+static inline void price_reply_as_block(const Request *request, ReplyStart start)
+{
+    request->client->reply.bulks = start.bulks;
+}
+
+/* After a command of the server: the texts of a reply that lists something. */
+void price_add_texts(const Request *request, ReplyStart start);
+/* After a subcommand of CLUSTER: what it has walked to describe the cluster. */
+void price_add_topology(const Request *request, ReplyStart start);
+
+#endif

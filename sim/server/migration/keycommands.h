@@ -1,0 +1,13 @@
+/* keycommands.h -- the commands that recreate a key on another server, as the snapshot of an atomic slot
+ * migration sends them (protocol.md §13.4, §13.6; Valkey: rewriteObjectRio). */
+#ifndef SERVER_KEYCOMMANDS_H
+#define SERVER_KEYCOMMANDS_H
+
+#include "sim/base/text/text.h"
+#include "sim/store/keyspace.h"
+
+/* Appends the commands in RESP. A collection of up to `restore_max` elements is sent as one RESTORE; a larger
+ * one as RPUSH, SADD, ZADD, HMSET or XADD commands. PEXPIREAT follows if the key expires. */
+void keycommands_append(const Key *key, uint32_t restore_max, Text *out);
+
+#endif

@@ -1,0 +1,273 @@
+/* provenance_compact.c -- merges the writes of a key that every copy of the data has together or lacks together.
+ *
+ * Every future copy descends from one that exists, so such writes share their fate for good. A key that is created and
+ * removed within such a series leaves nothing to lose, and those writes are forgotten unless they were missing
+ * before the removal. */
+#include "sim/store/provenance/provenance.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define WRITES_PER_ROUND 1024u
+#define MOVES            (WRITE_DROPS | WRITE_IMPORTS)
+
+typedef struct Compaction {
+    Provenance *provenance;
+    const Lineages *copies;
+    Lineages cuts;    /* where a copy, or an ancestor of one, ends on a branch; sorted */
+    Lineages exports; /* further copies of the present key: those that it migrated from */
+} Compaction;
+
+bool provenance_wants_compaction(const Provenance *provenance)
+{
+    return provenance->write_count - provenance->compacted_count >= WRITES_PER_ROUND;
+}
+
+/* --- which writes belong together --- */
+
+static int compare_lineages(const void *first, const void *second)
+{
+    Lineage a = *(const Lineage *)first, b = *(const Lineage *)second;
+    return (a > b) - (a < b);
+}
+
+static void sort_unique(Lineages *list)
+{
+    uint32_t kept = 0;
+    if (list->count > 1) qsort(list->items, list->count, sizeof(Lineage), compare_lineages);
+    for (uint32_t i = 0; i < list->count; i++)
+        if (kept == 0 || list->items[i] != list->items[kept - 1])
+            list->items[kept++] = list->items[i];
+    list->count = kept;
+}
+
+/* Every fork is a cut: that costs a few needless ones, and saves a walk to the root for each copy. */
+static void list_cuts(Compaction *compaction)
+{
+    const Provenance *provenance = compaction->provenance;
+    for (uint32_t i = 0; i < compaction->copies->count; i++)
+        array_push(NULL, &compaction->cuts, compaction->copies->items[i]);
+    for (uint32_t i = 1; i < provenance->branches.count; i++)
+        array_push(NULL, &compaction->cuts, provenance->branches.items[i].parent);
+    sort_unique(&compaction->cuts);
+}
+
+static bool separates(const Provenance *provenance, const Lineages *copies, Lineage a, Lineage b)
+{
+    for (uint32_t i = 0; i < copies->count; i++) {
+        Lineage copy = copies->items[i];
+        if (provenance_contains(provenance, copy, a) && !provenance_contains(provenance, copy, b))
+            return true;
+    }
+    return false;
+}
+
+static bool is_in_a_copy(const Compaction *compaction, Lineage write)
+{
+    for (uint32_t i = 0; i < compaction->copies->count; i++)
+        if (provenance_contains(compaction->provenance, compaction->copies->items[i], write))
+            return true;
+    return false;
+}
+
+/* `a` is the earlier one. Lost writes of different branches stay apart, since their causes differ. */
+static bool share_fate(const Compaction *compaction, Lineage a, Lineage b)
+{
+    const Provenance *provenance = compaction->provenance;
+    const Lineages *cuts = &compaction->cuts;
+    if (separates(provenance, &compaction->exports, a, b)) return false;
+    if (lineage_branch(a) == lineage_branch(b)) {
+        uint32_t at;
+        array_search(at, 0, cuts->count, cuts->items[at] < a);
+        return at == cuts->count || cuts->items[at] >= b;
+    }
+    return provenance_contains(provenance, b, a) &&
+           !separates(provenance, compaction->copies, a, b) && is_in_a_copy(compaction, b);
+}
+
+/* --- one key --- */
+
+/* An atomic migration imports each change of a key; the last import includes the earlier ones. */
+static bool is_superseded_import(const Compaction *compaction, const KeyHistory *history,
+                                 uint32_t index)
+{
+    const WriteRun *run = &history->runs[index];
+    if (!(run->flags & WRITE_IMPORTS)) return false;
+    for (uint32_t i = index + 1; i < history->count; i++) {
+        const WriteRun *next = &history->runs[i];
+        if (lineage_branch(next->last) == lineage_branch(run->last))
+            return next->flags & WRITE_IMPORTS && share_fate(compaction, run->last, next->last);
+    }
+    return false;
+}
+
+static void list_exports(Compaction *compaction, KeyHistory *history)
+{
+    uint32_t kept = 0;
+    array_clear(&compaction->exports);
+    if (history->exported == 0) return;
+    for (uint32_t i = 0; i < history->count; i++)
+        if (!is_superseded_import(compaction, history, i)) history->runs[kept++] = history->runs[i];
+    history->count = kept;
+    array_push(NULL, &compaction->exports, history->exported);
+    for (uint32_t i = 0; i < history->count; i++)
+        if (history->runs[i].flags & WRITE_IMPORTS)
+            array_push(NULL, &compaction->exports, history->runs[i].source);
+}
+
+static bool continues(const Compaction *compaction, const WriteRun *earlier, const WriteRun *run)
+{
+    if (earlier->flags & (MOVES | WRITE_REMOVES) || run->flags & (MOVES | WRITE_CREATES))
+        return false;
+    return share_fate(compaction, earlier->last, run->last);
+}
+
+/* Appends `run` to a series, which has one run for each program. Returns the new length. */
+static inline uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
+{
+    uint8_t creates = count > 0 ? series[0].flags & WRITE_CREATES : 0;
+    uint32_t at = 0;
+    while (at < count && series[at].program != run.program) at++;
+    if (at < count) {
+        run.first = series[at].first;
+        run.first_time = series[at].first_time;
+        run.acked += series[at].acked;
+        run.discarded += series[at].discarded;
+        run.is_missing |= series[at].is_missing;
+        run.unacked += series[at].unacked;
+        run.unconfirmed += series[at].unconfirmed;
+        run.flags |= series[at].flags & (WRITE_REPLACES | WRITE_COPIED);
+        for (count--; at < count; at++) series[at] = series[at + 1];
+    }
+    series[count] = run;
+    series[0].flags |= creates;
+    return count + 1;
+}
+
+static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t number = lineage_write(series[i].last);
+        if (series[i].flags & WRITE_REPLACES && number > history->replaced)
+            history->replaced = number;
+    }
+}
+
+/* The discarded writes of real clients stay for their report. */
+static bool has_missing_write(const WriteRun *series, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (series[i].is_missing &&
+            (series[i].acked > series[i].discarded || series[i].program != PROGRAM_NONE))
+            return true;
+    return false;
+}
+
+/* Joins two adjacent series that each create and remove the key, as those of a lock do. Returns the new length. */
+static uint32_t join_lives(WriteRun *series, uint32_t count, uint32_t more)
+{
+    uint32_t length = count;
+    series[count - 1].flags &= (uint8_t)~WRITE_REMOVES;
+    series[count].flags &= (uint8_t)~WRITE_CREATES;
+    for (uint32_t i = 0; i < more; i++) length = join(series, length, series[count + i]);
+    return length;
+}
+
+static bool is_all_missing(const WriteRun *series, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (!series[i].is_missing) return false;
+    return true;
+}
+
+static void merge_runs(const Compaction *compaction, KeyHistory *history)
+{
+    WriteRun *runs = history->runs;
+    uint32_t start = 0, length = 0; /* of the last series */
+    uint32_t life = 0,
+             life_end = 0; /* the last one that creates and removes the key, and is missing */
+    for (uint32_t i = 0; i < history->count; i++) {
+        if (length > 0 && !continues(compaction, &runs[start + length - 1], &runs[i])) {
+            start += length;
+            length = 0;
+        }
+        length = join(runs + start, length, runs[i]);
+        if (!(runs[start].flags & WRITE_CREATES && runs[start + length - 1].flags & WRITE_REMOVES))
+            continue;
+        if (!has_missing_write(runs + start, length)) {
+            forget_series(history, runs + start, length);
+            length = 0;
+        } else if (is_all_missing(runs + start, length)) {
+            if (start > 0 && life_end == start &&
+                share_fate(compaction, runs[start - 1].last, runs[start].last)) {
+                length = join_lives(runs + life, start - life, length);
+                start = life;
+            }
+            life = start;
+            life_end = start + length;
+        }
+    }
+    history->count = start + length;
+}
+
+static void shrink(Mem *mem, KeyHistory *history)
+{
+    uint32_t capacity = history->count + 1;
+    if (history->capacity <= 2 * capacity) return;
+    WriteRun *runs = mem_alloc(mem, capacity * sizeof(*runs));
+    memcpy(runs, history->runs, history->count * sizeof(*runs));
+    mem_free(mem, history->runs, history->capacity * sizeof(*runs));
+    history->runs = runs;
+    history->capacity = capacity;
+}
+
+static void remove_key(Provenance *provenance, KeyHistory *history)
+{
+    KeyHistory **place = &provenance->table[history->hash & (provenance->places - 1)];
+    while (*place != history) place = &(*place)->next;
+    *place = history->next;
+    provenance->key_count--;
+    mem_free(provenance->mem, history->runs, history->capacity * sizeof(WriteRun));
+    mem_free(provenance->mem, history, sizeof(*history) + history->size);
+}
+
+/* False: the key takes no part in the next round. */
+static bool compact_key(Compaction *compaction, KeyHistory *history)
+{
+    list_exports(compaction, history);
+    merge_runs(compaction, history);
+    if (history->count == 0) {
+        remove_key(compaction->provenance, history);
+        return false;
+    }
+    if (--history->rounds > 0) return true;
+    shrink(compaction->provenance->mem, history);
+    return false;
+}
+
+/* The keys of a round have left the cache since they were written. */
+__attribute__((always_inline)) static inline void prefetch_keys(const Provenance *provenance,
+                                                                uint32_t index)
+{
+    if (index + 2 * KEYS_AHEAD >= provenance->changed.count) return;
+    const KeyHistory *near = provenance->changed.items[index + KEYS_AHEAD];
+    __builtin_prefetch(provenance->changed.items[index + 2 * KEYS_AHEAD]);
+    __builtin_prefetch(near->runs);
+    if (near->count > 1) __builtin_prefetch(&near->runs[near->count - 1]);
+}
+
+void provenance_compact(Provenance *provenance, const Lineages *copies)
+{
+    Compaction compaction = {.provenance = provenance, .copies = copies};
+    uint32_t kept = 0;
+    list_cuts(&compaction);
+    for (uint32_t i = 0; i < provenance->changed.count; i++) {
+        KeyHistory *history = provenance->changed.items[i];
+        prefetch_keys(provenance, i);
+        if (compact_key(&compaction, history)) provenance->changed.items[kept++] = history;
+    }
+    provenance->changed.count = kept;
+    provenance->compacted_count = provenance->write_count;
+    array_deinit(NULL, &compaction.cuts);
+    array_deinit(NULL, &compaction.exports);
+}

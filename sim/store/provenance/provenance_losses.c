@@ -1,0 +1,165 @@
+/* provenance_losses.c -- see provenance_losses.h. */
+#include "sim/store/provenance/provenance_losses.h"
+
+#include "sim/base/hash/hash.h"
+
+/* For each branch, the copies that contain a part of it. A key is then judged by a few copies instead of all. */
+typedef struct BranchCopies {
+    Lineage reach; /* the last write of the branch that one of them has */
+    Lineages copies;
+    const KeyHistory *chosen_for; /* the last key that they were chosen for */
+} BranchCopies;
+
+typedef struct LossCount {
+    const Provenance *provenance;
+    const DataCopies *copies;
+    BranchCopies *current, *outdated; /* by branch */
+    Lineages chosen;
+    ARRAY_OF(uint8_t) fates, fates_of_all;
+} LossCount;
+
+static BranchCopies *index_copies(const Provenance *provenance, const Lineages *copies)
+{
+    BranchCopies *index = mem_alloc(NULL, provenance->branches.count * sizeof(*index));
+    for (uint32_t i = 0; i < copies->count; i++) {
+        for (Lineage at = copies->items[i]; lineage_branch(at) > 0;
+             at = provenance->branches.items[lineage_branch(at)].parent) {
+            BranchCopies *branch = &index[lineage_branch(at)];
+            if (at > branch->reach) branch->reach = at;
+            array_push(NULL, &branch->copies, copies->items[i]);
+        }
+    }
+    return index;
+}
+
+static void free_index(const Provenance *provenance, BranchCopies *index)
+{
+    for (uint32_t i = 0; i < provenance->branches.count; i++) array_deinit(NULL, &index[i].copies);
+    mem_free(NULL, index, provenance->branches.count * sizeof(*index));
+}
+
+uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *copies)
+{
+    uint64_t hash = 0;
+    BranchCopies *current = index_copies(provenance, &copies->current);
+    BranchCopies *outdated = index_copies(provenance, &copies->outdated);
+    for (uint32_t i = 1; i < provenance->branches.count; i++) {
+        Lineage tip = provenance->branches.items[i].tip;
+        Lineage dropped = provenance->branches.items[i].dropped;
+        if (dropped != 0) hash = hash_u64(hash, dropped);
+        for (uint32_t k = 0; dropped != 0 && k < outdated[i].copies.count; k++)
+            hash = hash_u64(hash,
+                            provenance_contains(provenance, outdated[i].copies.items[k], dropped));
+        if (current[i].reach < tip)
+            hash = hash_u64(hash_u64(hash_u64(hash, tip), current[i].reach), outdated[i].reach);
+    }
+    free_index(provenance, current);
+    free_index(provenance, outdated);
+    return hash;
+}
+
+/* --- one key --- */
+
+static bool is_held(const LossCount *count, const WriteRun *run)
+{
+    return run->last <= count->current[lineage_branch(run->last)].reach;
+}
+
+static bool is_plainly_kept(const LossCount *count, const KeyHistory *history)
+{
+    for (uint32_t i = 0; i < history->count; i++)
+        if (history->runs[i].flags & WRITE_DROPS || !is_held(count, &history->runs[i]))
+            return false;
+    return true;
+}
+
+/* provenance_judge excuses the writes of a key that has been deleted or has expired. Those that were at risk before
+ * that still count, since clients of the other copies have missed them. */
+static void keep_risks(LossCount *count, const KeyHistory *history)
+{
+    for (uint32_t i = 0; i < history->count; i++) {
+        const WriteRun *run = &history->runs[i];
+        if (!run->is_missing || is_held(count, run)) continue;
+        bool is_gone = run->last > count->outdated[lineage_branch(run->last)].reach;
+        bool is_excused = count->fates.items[i] == FATE_KEPT ||
+                          (is_gone && count->fates_of_all.items[i] == FATE_KEPT);
+        if (!is_excused || provenance_is_exported(count->provenance, history, run->last)) continue;
+        count->fates.items[i] = FATE_LOST;
+        if (is_gone) count->fates_of_all.items[i] = FATE_LOST;
+    }
+}
+
+/* Each branch once, since the writes of two primaries can alternate thousands of times. */
+static void choose_copies(LossCount *count, const KeyHistory *history, BranchCopies *index)
+{
+    for (uint32_t i = 0; i < history->count; i++) {
+        BranchCopies *branch = &index[lineage_branch(history->runs[i].last)];
+        for (uint32_t k = 0; branch->chosen_for != history && k < branch->copies.count; k++)
+            array_push(NULL, &count->chosen, branch->copies.items[k]);
+        branch->chosen_for = history;
+    }
+}
+
+/* A key from before the first recorded write comes back if its deletion is lost. NULL in all other cases. */
+static const Key *find_original(const LossCount *count, const KeyHistory *history)
+{
+    const Key *key = NULL;
+    bool lacks_deletion = false;
+    if (history->runs[0].flags & WRITE_CREATES) return NULL;
+    for (uint32_t i = 0; i < history->count; i++)
+        lacks_deletion |=
+            history->runs[i].flags & WRITE_REMOVES && !is_held(count, &history->runs[i]);
+    for (uint32_t i = 0; lacks_deletion && !key && i < count->copies->keyspaces.count; i++) {
+        const Keyspace *keys =
+            keyspace_find_database(count->copies->keyspaces.items[i], history->database);
+        if (keys) key = keyspace_find(keys, (Slice){history->name, history->size});
+    }
+    return key;
+}
+
+static void count_key(LossCount *count, const KeyHistory *history, WriterLosses *losses)
+{
+    Holding holding = {&count->chosen, find_original(count, history), count->copies->now_ms};
+    array_reserve(NULL, &count->fates, history->count);
+    array_reserve(NULL, &count->fates_of_all, history->count);
+    array_clear(&count->chosen);
+    choose_copies(count, history, count->current);
+    provenance_judge(count->provenance, history, &holding, count->fates.items);
+    choose_copies(count, history, count->outdated);
+    provenance_judge(count->provenance, history, &holding, count->fates_of_all.items);
+    keep_risks(count, history);
+    for (uint32_t i = 0; i < history->count; i++) {
+        WriteRun *run = &history->runs[i];
+        if (run->flags & (WRITE_DROPS | WRITE_IMPORTS)) continue;
+        bool has_expired = run->expire_ms != 0 && run->expire_ms <= holding.now_ms;
+        run->is_missing = count->fates.items[i] != FATE_KEPT && (run->is_missing || !has_expired);
+        if (!run->is_missing) continue;
+        WriterLosses *writer = &losses[provenance_writer(count->provenance, run->last)];
+        if (count->fates_of_all.items[i] == FATE_KEPT) {
+            writer->at_risk += run->acked - run->discarded;
+            continue;
+        }
+        writer->discarded += run->acked - run->discarded;
+        run->discarded = run->acked;
+    }
+}
+
+void provenance_count_losses(Provenance *provenance, const DataCopies *copies, WriterLosses *losses)
+{
+    LossCount count = {.provenance = provenance,
+                       .copies = copies,
+                       .current = index_copies(provenance, &copies->current),
+                       .outdated = index_copies(provenance, &copies->outdated)};
+    for (uint32_t i = 0; i < provenance->places; i++) {
+        for (const KeyHistory *history = provenance->table[i]; history; history = history->next) {
+            if (!is_plainly_kept(&count, history)) count_key(&count, history, losses);
+            else
+                for (uint32_t k = 0; k < history->count; k++) history->runs[k].is_missing = false;
+        }
+    }
+    free_index(provenance, count.current);
+    free_index(provenance, count.outdated);
+    array_deinit(NULL, &count.chosen);
+    array_deinit(NULL, &count.fates);
+    array_deinit(NULL, &count.fates_of_all);
+}

@@ -1,0 +1,148 @@
+/* file_check.c -- see file_check.h. */
+#include "sim/trace/file/file_check.h"
+
+#include "sim/base/assert.h"
+#include "sim/base/hash/hash.h"
+#include "sim/trace/state/fold.h"
+#include "sim/trace/record.h"
+#include "sim/trace/report_change.h"
+#include "sim/trace/trace_internal.h"
+
+#include <inttypes.h>
+
+void file_check_init(FileCheck *check, Trace *trace, FileCheckDepth depth)
+{
+    *check = (FileCheck){.trace = trace, .depth = depth};
+    state_init(&check->folded, NULL);
+    state_init(&check->decoded, NULL);
+}
+
+void file_check_deinit(FileCheck *check)
+{
+    state_deinit(&check->folded);
+    state_deinit(&check->decoded);
+}
+
+/* --- records --- */
+
+static bool has_process(const HostState *host)
+{
+    return host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN;
+}
+
+/* Passes over a well-formed record of failure reports. state_apply gives the reason for a malformed one. */
+static bool skip_reports(TraceState *state, const TraceRecord *record)
+{
+    ReportChange change;
+    if (!report_change_is(record) || record->host >= state->hosts.count ||
+        !has_process(&state->hosts.items[record->host]) ||
+        !report_change_read(record, state->nodes.count, &change))
+        return false;
+    state->seq = record->seq;
+    state->time = record->time;
+    return true;
+}
+
+/* Of a belief at time 0 about the node of another host, the outline needs only that it exists. state_apply gives the
+ * reason for an invalid record. */
+static bool skip_belief(TraceState *state, const TraceRecord *record)
+{
+    static const Belief known = {.known = true, .primary = NODE_NONE};
+    NodeId peer = peer_runs_subject(record);
+    if (record->time > 0 || peer >= state->nodes.count || record->host >= state->hosts.count)
+        return false;
+    const HostState *host = &state->hosts.items[record->host];
+    bool adds = record->type == TRACE_PEER_ADDED;
+    if (!has_process(host) || peer == host->node || state->nodes.items[peer].host == record->host ||
+        state_belief(state, record->host, peer)->known == adds ||
+        !fold_fields_defined(state, record, NULL))
+        return false;
+    if (adds) state_set_belief(state, record->host, peer, &known);
+    state->seq = record->seq;
+    return true;
+}
+
+bool file_check_record(FileCheck *check, CodecReader *reader, Error *err)
+{
+    Log *log = &check->trace->log;
+    const uint8_t *start = reader->at;
+    TraceRecord record;
+    if (!codec_decode(reader, log->count + 1, log->time, &record))
+        return error_set(err, "record %" PRIu64 " is malformed: %s", log->count + 1,
+                         reader->problem);
+    bool skipped = check->depth == FILE_CHECK_OUTLINE &&
+                   (skip_belief(&check->folded, &record) || skip_reports(&check->folded, &record));
+    if (!skipped && !state_apply(&check->folded, &record, err)) return false;
+    log_append_encoded(log, &record, start, (size_t)(reader->at - start));
+    return true;
+}
+
+/* --- keyframes --- */
+
+static bool decode(const Trace *trace, uint64_t seq, const uint8_t *bytes, size_t size,
+                   TraceState *state, Error *err)
+{
+    Error reason = {{0}};
+    return keyframe_decode(bytes, size, &trace->definitions, state, &reason) ||
+           error_set(err, "keyframe after record %" PRIu64 ": %s", seq, reason.text);
+}
+
+static bool refuse_mismatch(uint64_t seq, const char *difference, Error *err)
+{
+    return error_set(err, "the keyframe after record %" PRIu64 " does not match the records: %s",
+                     seq, difference);
+}
+
+bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Error *err)
+{
+    SIM_ASSERT(check->depth == FILE_CHECK_ALL);
+    const TraceState *folded = &check->folded;
+    if (!decode(check->trace, folded->seq, bytes, size, &check->decoded, err)) return false;
+    Text why = {0};
+    bool equal = state_equal(folded, &check->decoded, &why) ||
+                 refuse_mismatch(folded->seq, text_chars(&why), err);
+    text_deinit(&why);
+    if (!equal) return false;
+
+    DefinitionCounts counts = {folded->addrs.count, folded->nodes.count,
+                               bitpool_count(folded->slots)};
+    trace_push_keyframe(check->trace, folded->seq, check->trace->log.size, counts, bytes, size);
+    return true;
+}
+
+uint64_t file_check_outline(const TraceState *state)
+{
+    ByteWriter bytes = {0};
+    keyframe_encode_outline(state, &bytes);
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        NodeId node = state->hosts.items[host].node;
+        if (node >= state->nodes.count) continue;
+        const Belief *self = state_belief(state, (HostId)host, node);
+        const uint64_t fields[] = {self->known, self->flags, self->epoch, self->slots,
+                                   self->primary};
+        for (size_t i = 0; i < ARRAY_LENGTH(fields); i++) bytes_put_varint(&bytes, fields[i]);
+    }
+    uint64_t hash = hash_bytes(HASH_START, bytes.bytes, bytes.size);
+    bytes_deinit(&bytes);
+    return hash;
+}
+
+/* Only a process has beliefs and reports. Their decoders have refused ids that are not defined. */
+static bool beliefs_are_possible(const TraceState *state, HostId host)
+{
+    if (has_process(&state->hosts.items[host])) return true;
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        if (state_belief(state, host, (NodeId)node)->known) return false;
+    }
+    return state->hosts.items[host].reports.count == 0;
+}
+
+bool file_check_lone_keyframe(const Trace *trace, uint64_t seq, uint64_t outline,
+                              const ByteWriter *bytes, TraceState *state, Error *err)
+{
+    if (!decode(trace, seq, bytes->bytes, bytes->size, state, err)) return false;
+    bool matches = file_check_outline(state) == outline;
+    for (uint32_t host = 0; host < state->hosts.count && matches; host++)
+        matches = beliefs_are_possible(state, (HostId)host);
+    return matches || refuse_mismatch(seq, "`slotscope check` names the difference", err);
+}

@@ -1,0 +1,74 @@
+/* turn.h -- the rows of a TURN record: a knob, a challenge or an exercise of a lesson
+ * (docs/reference/trace.md). lua/api/turns.lua writes them. */
+#ifndef TRACE_TURN_H
+#define TRACE_TURN_H
+
+#include "sim/base/array.h"
+#include "sim/base/text/text.h"
+#include "sim/trace/trace.h"
+
+#define TURN_MOVES_MAX     12u
+#define TURN_CARDS_MAX     32u
+#define TURN_MEASURES_MAX  2u
+#define TURN_FORECASTS_MAX 5u
+
+typedef enum TurnKind {
+    TURN_SLIDER,
+    TURN_MENU,
+    TURN_TEXT, /* these three are knobs */
+    TURN_CHALLENGE,
+    TURN_EXERCISE, /* with a text field */
+    TURN_CARDS     /* an exercise with one card for each letter */
+} TurnKind;
+
+typedef struct TurnChoice { /* a value of a knob, a move, or an answer to a card */
+    TraceText value, label;
+} TurnChoice;
+
+typedef struct TurnCard {
+    TraceText text, answer, reason;
+} TurnCard;
+
+typedef struct TurnMeasure { /* a curve over a slider */
+    TraceText title, note;
+    TraceText unit;     /* follows a number, with its space */
+    TraceText relation; /* to the goal, in words; empty: there is no goal */
+    uint64_t max, goal; /* in thousandths of the unit */
+} TurnMeasure;
+
+typedef struct MeasuredValue {
+    uint64_t number; /* in thousandths */
+    bool meets_goal;
+} MeasuredValue;
+
+typedef struct TurnTry { /* the field `value` of a VERDICT record */
+    TraceText value;
+    uint32_t forecast; /* from 1; 0: none was made */
+    uint32_t value_count;
+    MeasuredValue values[TURN_MEASURES_MAX];
+} TurnTry;
+
+/* Texts that the record lacks are empty. */
+typedef struct Turn {
+    Text copy; /* of the record's texts, since a live trace moves them */
+    TurnKind kind;
+    TraceText name, goal, label, hint, solution;
+    uint32_t limit; /* of the moves in one try */
+    bool can_play;  /* a card */
+    ARRAY_OF(TurnChoice) choices;
+    ARRAY_OF(TurnCard) cards;
+    TraceText first_hint; /* of an exercise, whose `hint` gives the answer away */
+    TraceText question, forecasts[TURN_FORECASTS_MAX];
+    uint32_t forecast_count, measure_count;
+    TurnMeasure measures[TURN_MEASURES_MAX];
+    ARRAY_OF(TraceText) examples; /* the values that slides try */
+} Turn;
+
+/* Replaces *turn, which is zeroed or holds an earlier result. */
+void turn_read(Turn *turn, const Trace *trace, uint64_t seq);
+void turn_deinit(Turn *turn);
+/* The index of the choice with this value; UINT32_MAX if there is none. */
+uint32_t turn_find_choice(const Turn *turn, TraceText value);
+TurnTry turn_read_try(TraceText rows);
+
+#endif

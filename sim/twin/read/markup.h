@@ -1,0 +1,15 @@
+/* markup.h -- the encodings and markup that mail, chat, tickets and terminals put into a line. */
+#ifndef TWIN_MARKUP_H
+#define TWIN_MARKUP_H
+
+#include "sim/base/slice.h"
+#include "sim/base/text/text.h"
+
+bool markup_is_quoted_printable(Slice text);
+/* Appends a line of quoted-printable. Returns true if it ends with a soft line break. */
+bool markup_decode_printable(Slice line, Text *out);
+/* Sets *out to the plain text of a line. Escaped line ends and <br> become line feeds; no other control character but
+ * the tab is left. */
+void markup_remove(Slice line, Text *out);
+
+#endif

@@ -1,0 +1,53 @@
+/* paste.h -- a pasted text as lines, without what terminals, mail, logs and chat programs add (markup.h, prefix.h).
+ * Node lines that have lost the line break between them are separate again. */
+#ifndef TWIN_PASTE_H
+#define TWIN_PASTE_H
+
+#include "sim/base/array.h"
+#include "sim/base/slice.h"
+#include "sim/base/text/text.h"
+
+typedef struct PasteLine {
+    uint32_t number, last_number; /* the lines of the file that it stands for, from 1 */
+    uint32_t start, size;
+    uint32_t prefix_start;        /* where it began, before its prefixes were removed */
+    uint32_t width;               /* in the file, before anything was taken away */
+    uint32_t origin, origin_size; /* the pod, host or file that its prefix names */
+    bool begins_blank, ends_blank;
+} PasteLine;
+
+typedef ARRAY_OF(PasteLine) PasteLines;
+
+typedef struct Paste {
+    Text text;
+    PasteLines lines; /* blank ones are kept, with size 0 */
+} Paste;
+
+void paste_read(Slice text, Paste *paste);
+void paste_deinit(Paste *paste);
+
+/* Empty past the last line. */
+static inline Slice paste_line(const Paste *paste, uint32_t i)
+{
+    if (i >= paste->lines.count) return (Slice){"", 0};
+    return (Slice){text_chars(&paste->text) + paste->lines.items[i].start,
+                   paste->lines.items[i].size};
+}
+
+/* All that was removed from the start of a line. The line follows it in memory. */
+static inline Slice paste_prefix(const Paste *paste, uint32_t i)
+{
+    const PasteLine *line = &paste->lines.items[i];
+    return (Slice){text_chars(&paste->text) + line->prefix_start, line->start - line->prefix_start};
+}
+
+static inline Slice paste_origin(const Paste *paste, uint32_t i)
+{
+    return (Slice){text_chars(&paste->text) + paste->lines.items[i].origin,
+                   paste->lines.items[i].origin_size};
+}
+
+/* Removes the first `size` characters of a line, and the blanks behind them. */
+void paste_skip(Paste *paste, uint32_t i, uint32_t size);
+
+#endif

@@ -1,0 +1,77 @@
+/* read_errors.c -- errors in place of replies (reading.h). */
+#include "sim/base/text/scan.h"
+#include "sim/twin/read/reading.h"
+
+#include <string.h>
+
+static const char *const asked_names[] = {[ASKED_UNKNOWN] = "commands",
+                                          [ASKED_NODES] = "CLUSTER NODES",
+                                          [ASKED_SHARDS] = "CLUSTER SHARDS",
+                                          [ASKED_SLOTS] = "CLUSTER SLOTS",
+                                          [ASKED_CLUSTER_INFO] = "CLUSTER INFO",
+                                          [ASKED_INFO] = "INFO",
+                                          [ASKED_CONFIG] = "CONFIG GET",
+                                          [ASKED_DBSIZE] = "DBSIZE",
+                                          [ASKED_OTHER] = "commands"};
+
+/* The reply to a command can repeat its arguments, so only the kind of error is shown. NULL if the line has none. */
+static const char *find_error(Slice line)
+{
+    static const char *const kinds[] = {
+        "ERR unknown command", "ERR",     "NOPERM", "NOAUTH", "WRONGPASS",
+        "AUTH failed",         "LOADING", "BUSY",   "DENIED", "MASTERDOWN",
+        "CLUSTERDOWN"};
+    line = scan_from(line, scan_starts(line, "(error) ") ? 8 : scan_starts(line, "-"));
+    for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
+        if (scan_starts(line, kinds[i]) && scan_at(line, (uint32_t)strlen(kinds[i]), " :"))
+            return kinds[i];
+    }
+    return NULL;
+}
+
+/* "Could not connect to Redis at 10.0.0.2:6379: Connection refused", "Error: no answer within 5 s" */
+static bool append_silence(Reading *reading, Slice line, Text *out)
+{
+    TwinView *view = reading_view(reading);
+    if (!scan_starts(line, "Could not connect") && !scan_starts(line, "Error: ") &&
+        !scan_starts(line, "I/O error"))
+        return false;
+    if (reading->asked == ASKED_UNKNOWN) { /* not a reply, so it may be any text */
+        text_append(out, "no answer");
+        return true;
+    }
+    while (scan_has(line, ": ")) line = scan_from(line, scan_find(line, 0, ": ") + 2);
+    view->is_silent = true;
+    text_append(out, TWIN_PRIVATE("%s: %.*s"), view->address,
+                line.size < 100 ? (int)line.size : 100, line.chars);
+    return true;
+}
+
+/* Managed services disable CONFIG, and old versions lack CLUSTER SHARDS. Neither is a fault. */
+static bool is_optional_command_refused(const Reading *reading, Slice line)
+{
+    return (reading->asked == ASKED_CONFIG || reading->asked == ASKED_SHARDS) &&
+           (scan_has(line, "ERR unknown") || scan_has(line, "ERR Unknown") ||
+            scan_has(line, "NOPERM"));
+}
+
+bool reading_error(Reading *reading)
+{
+    Slice line = paste_line(&reading->paste, reading->at);
+    Text topic = {0}, cause = {0};
+    if (find_error(line)) text_append(&cause, "%s", find_error(line));
+    else if (!append_silence(reading, line, &cause)) return false;
+    TwinPlace place = reading_place(reading, reading->at, reading->at);
+    if (reading->asked != ASKED_UNKNOWN) place.view = reading->view;
+    reading_view(reading)->has_data = true;
+    text_append(&topic, reading_view(reading)->is_silent ? "unanswered %s" : "failed %s",
+                asked_names[reading->asked]);
+    if (!is_optional_command_refused(reading, line) &&
+        reading_find_problem(reading, line, SEVERITY_ERROR, 0))
+        account_cite_diagnostic(reading->twin, place, text_chars(&topic), text_chars(&cause));
+    else account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), text_chars(&cause));
+    text_deinit(&topic);
+    text_deinit(&cause);
+    reading->is_understood = true;
+    return true;
+}

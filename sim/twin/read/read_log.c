@@ -1,0 +1,75 @@
+/* read_log.c -- lines of the log of a Redis or Valkey server (reading.h). */
+#include "sim/base/text/scan.h"
+#include "sim/twin/logs.h"
+#include "sim/twin/read/reading.h"
+
+#include <stdio.h>
+
+#define PARENT_DISTANCE 64 /* lines; a server prints its logo while it starts */
+
+typedef bool LogReader(const Paste *paste, uint32_t i, LogLine *out);
+
+/* Whether line `i` has the phrase, and is from the same heading or container as the current line. */
+static bool read_nearby(const Reading *reading, LogReader *read, uint32_t i, const char *phrase,
+                        LogLine *out)
+{
+    const Paste *paste = &reading->paste;
+    if (i >= paste->lines.count) return false;
+    Slice line = paste_line(paste, i);
+    uint32_t at = scan_find(line, 0, phrase);
+    return at < line.size && !scan_at(line, at + (uint32_t)strlen(phrase), SCAN_DIGITS) &&
+           slice_equal(paste_origin(paste, i), paste_origin(paste, reading->at)) &&
+           read(paste, i, out) && !out->is_child;
+}
+
+/* A child has a process ID of its own, and so has a server before it becomes a daemon. Their lines are attributed to
+ * the server that names the child, that reports its failure, or that completes its start. */
+static void find_parent(const Reading *reading, LogReader *read, LogLine *line)
+{
+    LogLine parent;
+    char started[32];
+    snprintf(started, sizeof(started), "started by pid %u", line->pid);
+    const char *result = reading_is_warning(line->message) ? "Ready to accept connections"
+                                                           : "Background saving error";
+    for (uint32_t step = 1; step <= PARENT_DISTANCE; step++) {
+        if (!read_nearby(reading, read, reading->at - step, started, &parent) &&
+            !read_nearby(reading, read, reading->at + step, started, &parent) &&
+            !read_nearby(reading, read, reading->at + step, result, &parent))
+            continue;
+        line->pid = parent.pid;
+        line->is_child = false;
+        return;
+    }
+}
+
+static bool read_log_line(Reading *reading, LogReader *read)
+{
+    LogLine line;
+    if (!read(&reading->paste, reading->at, &line) || slice_is(reading->words.items[0], "$"))
+        return false;
+    /* A node line behind the prefix of a log */
+    if (line_node_start(&reading->words) < reading->words.count &&
+        scan_has(line.message, "connected"))
+        return false;
+    /* Syslog does not mark the lines of children. */
+    bool is_syslog = read == log_line_read_syslog;
+    if (is_syslog ? scan_has(line.message, "DB") : line.is_child && !line.is_notice)
+        find_parent(reading, read, &line);
+    Slice names = slice_of(text_chars(&reading_view(reading)->names));
+    reading_find_problem(reading, line.message, line.is_notice ? SEVERITY_NOTICE : SEVERITY_UNKNOWN,
+                         logs_add_line(reading->twin, reading->file, names, &line));
+    account_cite_diagnostic(reading->twin, reading_place(reading, reading->at, reading->at),
+                            "server logs", NULL);
+    reading->is_understood = true;
+    return true;
+}
+
+bool reading_log(Reading *reading)
+{
+    return read_log_line(reading, log_line_read);
+}
+
+bool reading_syslog(Reading *reading)
+{
+    return read_log_line(reading, log_line_read_syslog);
+}

@@ -1,0 +1,173 @@
+/* sections.c -- divides a text into sections, each about one node (reading.h).
+ *
+ * A text can hold the replies of many nodes. A section ends at a prompt, command line, heading or prefix that names
+ * another node, and where something is said a second time. */
+#include "sim/base/text/scan.h"
+#include "sim/trace/state/state.h"
+#include "sim/twin/read/reading.h"
+
+#include <string.h>
+
+static const char *const list_names[] = {[LIST_NODES] = "CLUSTER NODES",
+                                         [LIST_NODES_CONF] = "nodes.conf",
+                                         [LIST_CHECK] = "redis-cli --cluster check",
+                                         [LIST_SHARDS] = "CLUSTER SHARDS",
+                                         [LIST_SLOTS] = "CLUSTER SLOTS"};
+
+void reading_section_begin(Reading *reading)
+{
+    const PasteLines *lines = &reading->paste.lines;
+    TwinView view = {.file = reading->file, .node = TWIN_NO_NODE};
+    if (reading->at < lines->count) view.line = lines->items[reading->at].number;
+    reading->view = reading->twin->views.count;
+    array_push(NULL, &reading->twin->views, view);
+    reading->asked = ASKED_UNKNOWN;
+    reading->epoch = 0;
+    array_clear(&reading->nodes);
+    array_clear(&reading->list_places);
+}
+
+/* Whether the port of the prompt or of INFO is not that of `myself`, but that of another node. */
+static bool has_foreign_list(const Reading *reading)
+{
+    const TwinView *view = reading_view(reading);
+    bool is_other = false;
+    for (uint32_t i = 0; view->id[0] && view->port && i < reading->nodes.count; i++) {
+        const TwinNode *node = &reading->nodes.items[i];
+        if (node->port != view->port) continue;
+        if (node->flags & FLAG_MYSELF) return false;
+        is_other = true;
+    }
+    return is_other && view->has_data && reading->asked != ASKED_NODES;
+}
+
+/* Moves the node list into a view of its own, which becomes the current one. */
+static void separate_list(Reading *reading)
+{
+    TwinView *rest = reading_view(reading), list = *rest;
+    *rest = (TwinView){.file = list.file,
+                       .line = list.line,
+                       .node = TWIN_NO_NODE,
+                       .port = list.port,
+                       .names = list.names,
+                       .hosts = list.hosts,
+                       .fields = list.fields,
+                       .has_data = true,
+                       .keys = list.keys,
+                       .other_keys = list.other_keys,
+                       .keys_line = list.keys_line};
+    memcpy(rest->address, list.address, sizeof(rest->address));
+    list.names = list.hosts = list.fields = (Text){0};
+    list.address[0] = '\0';
+    list.port = 0;
+    list.keys_line = 0;
+    reading->view = reading->twin->views.count;
+    array_push(NULL, &reading->twin->views, list);
+}
+
+static void find_stray_loopback(Reading *reading)
+{
+    const TwinNode *local = NULL;
+    bool has_remote = false;
+    /* `--cluster check` shows its first node at the address that it was given. */
+    for (uint32_t i = reading_view(reading)->list == LIST_CHECK; i < reading->nodes.count; i++) {
+        const TwinNode *node = &reading->nodes.items[i];
+        if (!node->ip[0] || node->flags & FLAG_HANDSHAKE || twin_is_dead(node)) continue;
+        if (ip_is_loopback(node->ip)) local = node;
+        else has_remote = true;
+    }
+    if (local && has_remote)
+        twin_add_problem(reading->twin,
+                         &(TwinProblem){.kind = PROBLEM_LOOPBACK,
+                                        .place = place_of_line(local->file, local->line)});
+}
+
+/* A diagnosis cannot be based on a partial list, but must not lose the faults in it. */
+static void add_partial_list(Twin *twin, const TwinView *view)
+{
+    TwinPlace place = place_of_line(view->file, view->rows.items[0].line);
+    twin_add_problem(twin, &(TwinProblem){.kind = PROBLEM_PARTIAL_LIST, .place = place});
+    if (view->moves.count > 0)
+        twin_add_problem(twin, &(TwinProblem){.kind = PROBLEM_OPEN_SLOTS, .place = place});
+    for (uint32_t i = 0; i < view->rows.count; i++) {
+        const TwinRow *row = &view->rows.items[i];
+        TwinProblem problem = {.kind = PROBLEM_FLAGGED,
+                               .place = place_of_line(view->file, row->line)};
+        memcpy(problem.id, row->id, sizeof(problem.id));
+        if (row->flags & (FLAG_PFAIL | FLAG_FAIL | FLAG_NOADDR)) twin_add_problem(twin, &problem);
+    }
+}
+
+void reading_section_end(Reading *reading)
+{
+    Twin *twin = reading->twin;
+    merge_text(twin, &reading->nodes, reading->epoch);
+    if (reading_view(reading)->fields.size > 0) twin_find_info_problems(twin, reading->view);
+    find_stray_loopback(reading);
+    if (has_foreign_list(reading)) separate_list(reading);
+    TwinView *view = reading_view(reading);
+    if (view->is_partial) add_partial_list(twin, view);
+    if (view->rows.count > 0) view->line = view->rows.items[0].line;
+    for (uint32_t i = 0; i < reading->list_places.count; i++) {
+        TwinPlace place = reading->list_places.items[i];
+        place.view = reading->view;
+        account_cite(twin, TWIN_TAKEN, place, list_names[view->list], NULL);
+    }
+    if (view->rows.count > 0 || view->has_data || reading->view + 1 < twin->views.count) return;
+    twin_view_deinit(view);
+    twin->views.count--;
+}
+
+void reading_section_next(Reading *reading)
+{
+    reading_section_end(reading);
+    reading_section_begin(reading);
+}
+
+void reading_section_continue(Reading *reading)
+{
+    TwinView old = *reading_view(reading);
+    Asked asked = reading->asked;
+    Text names = {0};
+    text_append(&names, "%s", text_chars(&old.names));
+    reading_section_next(reading);
+    TwinView *view = reading_view(reading);
+    memcpy(view->id, old.id, sizeof(view->id));
+    memcpy(view->address, old.address, sizeof(view->address));
+    view->port = old.port;
+    view->is_over_tls = old.is_over_tls;
+    view->names = names;
+    reading->asked = asked;
+}
+
+static bool has_node(const Reading *reading, const char *id)
+{
+    for (uint32_t i = 0; i < reading->nodes.count; i++) {
+        if (memcmp(reading->nodes.items[i].id, id, NODE_ID_SIZE) == 0) return true;
+    }
+    return false;
+}
+
+TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node, Slice address,
+                          uint32_t first, uint32_t last)
+{
+    const TwinView *old = reading_view(reading);
+    bool is_second_myself = node->flags & FLAG_MYSELF && old->id[0] && old->list == list;
+    bool is_complete = old->list == LIST_NODES_CONF;
+    if (!is_complete && old->list != LIST_NONE && old->list != list)
+        reading_section_continue(reading);
+    else if (is_complete || is_second_myself || has_node(reading, node->id))
+        reading_section_next(reading);
+    TwinView *view = reading_view(reading);
+    view->list = list;
+    view->is_partial |= reading->is_filtered;
+    if (!node->ip[0] && !node->host_name[0] && address.size > 0 && !scan_at(address, 0, ":?"))
+        twin_add_problem(reading->twin,
+                         &(TwinProblem){.kind = PROBLEM_UNREAD_ADDRESS,
+                                        .place = place_of_line(node->file, node->line)});
+    if (node->flags & FLAG_MYSELF) memcpy(view->id, node->id, sizeof(view->id));
+    array_push(NULL, &reading->nodes, *node);
+    array_push(NULL, &reading->list_places, reading_place(reading, first, last));
+    reading->is_understood = true;
+    return twin_view_add(view, node, address);
+}

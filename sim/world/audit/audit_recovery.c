@@ -1,0 +1,117 @@
+/* audit_recovery.c -- see audit_recovery.h. */
+#include "sim/world/audit/audit_recovery.h"
+
+#include "sim/world/audit/audit_internal.h"
+
+#include <string.h>
+
+#define SLOW_RECOVERY (5 * SIM_SEC) /* a shorter delay is a usual timeout or backoff */
+
+/* --- stalls --- */
+
+/* A library may read the topology on a connection with another name, as ioredis does. */
+static bool has_read_topology(const Audit *audit, uint8_t number, SimTime since)
+{
+    for (uint32_t i = 0; i < audit->programs.count; i++) {
+        const Program *program = &audit->programs.items[i];
+        if ((i == number || !program->recovery.uses_keys) && program->polling.last_round >= since)
+            return true;
+    }
+    return false;
+}
+
+/* A client that sends one request at a time cannot return to this node while it waits for another one. */
+static bool waits_elsewhere(const Audit *audit, uint8_t program)
+{
+    for (uint32_t i = 0; i < audit->dealings.count; i++) {
+        const Dealings *each = audit->dealings.items[i];
+        if (each->program == program && each->outage && each->outage->is_steady &&
+            each->outage->is_unserved)
+            return true;
+    }
+    return false;
+}
+
+void recovery_on_served_tick(Sim *sim, const Dealings *dealings)
+{
+    Outage *outage = dealings->outage;
+    HostId owner =
+        outage->slot < SLOT_COUNT ? sim_owner(sim, (uint16_t)outage->slot) : dealings->host;
+    SimSpan delay = waits_elsewhere(sim->audit, dealings->program) ? 0 : AUDIT_TICK;
+    outage->served_for += delay;
+    if (owner == dealings->host) return;
+    if (outage->moved_at == 0) {
+        outage->moved_at = sim->now;
+        outage->successor = owner;
+    }
+    if (!has_read_topology(sim->audit, dealings->program, outage->moved_at - AUDIT_TICK))
+        outage->stale_for += delay;
+}
+
+/* A reason must account for most of the stall. */
+static StallReason reason_of(const Outage *outage)
+{
+    if (outage->ignores_moved) return STALL_IGNORES_MOVED;
+    if (outage->longest_wait > outage->served_for * 3 / 4) return STALL_WAITS;
+    return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
+}
+
+/* A client that is stuck at one node may stall at the others too, with no reason of their own. */
+static bool is_worse(const Stall *stall, const Stall *other)
+{
+    bool has_reason = stall->reason != STALL_UNKNOWN;
+    if (other->excess == 0) return true;
+    if (stall->has_recovered != other->has_recovered) return !stall->has_recovered;
+    if (has_reason != (other->reason != STALL_UNKNOWN)) return has_reason;
+    return stall->excess > other->excess;
+}
+
+void recovery_on_outage_end(Sim *sim, const Dealings *dealings, OutageEnd end)
+{
+    const Outage *outage = dealings->outage;
+    Stall *worst = &sim->audit->programs.items[dealings->program].recovery.stall;
+    Stall stall = {.excess = outage->served_for,
+                   .began = outage->began,
+                   .node = dealings->host,
+                   .owner = outage->moved_at > 0 ? outage->successor : dealings->host,
+                   .reason = reason_of(outage),
+                   .has_recovered = end == OUTAGE_RECOVERED};
+    if (stall.excess > (stall.has_recovered ? SLOW_RECOVERY : AUDIT_GRACE) &&
+        is_worse(&stall, worst))
+        *worst = stall;
+}
+
+/* --- abandoned requests --- */
+
+/* The program may yet retry, or be retrying at a node where attempts are invisible. */
+static bool may_be_retried(Sim *sim, const Program *program, const FailedRequest *request)
+{
+    const Dealings *dealings = audit_dealings(sim, program->name, request->node);
+    return sim->now - request->time <= AUDIT_GRACE ||
+           (outage_lasts(sim, dealings) && dealings->outage->began <= request->time);
+}
+
+void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest *request)
+{
+    Abandoned *abandoned =
+        request->is_repeated ? &program->recovery.given_up : &program->recovery.not_retried;
+    if (may_be_retried(sim, program, request)) return;
+    if (abandoned->count++ > 0 && abandoned->time <= request->time) return;
+    abandoned->time = request->time;
+    abandoned->node = request->node;
+}
+
+/* --- results --- */
+
+Recovery sim_audit_recovery(const Sim *sim, const char *program)
+{
+    for (uint32_t i = 0; sim->audit && i < sim->audit->programs.count; i++)
+        if (strcmp(sim->audit->programs.items[i].name, program) == 0)
+            return sim->audit->programs.items[i].recovery;
+    return (Recovery){0};
+}
+
+SimTime sim_audit_ended(const Sim *sim)
+{
+    return sim->audit && sim->audit->has_ended ? sim->audit->ended : SIM_TIME_NEVER;
+}

@@ -1,0 +1,247 @@
+/* copies.c -- see copies.h. */
+#include "sim/world/observe/copies.h"
+
+#include "sim/cluster/table/peers.h"
+#include "sim/server/persistence/persist.h"
+#include "sim/trace/record.h"
+#include "sim/world/world.h"
+
+/* --- which primaries are replaced --- */
+
+/* As the process knows them, or else its nodes.conf. */
+static SlotsId own_slots(const Host *host)
+{
+    if (host->node) return host->node->peers[host->node->self].slots;
+    const NodeDisk *disk = &host->disk;
+    return disk->self < disk->peers.count ? disk->peers.items[disk->self].slots : SLOTS_EMPTY;
+}
+
+static uint64_t own_epoch(const Host *host)
+{
+    return host->node ? host->node->peers[host->node->self].epoch
+                      : host->disk.peers.items[host->disk.self].epoch;
+}
+
+/* NULL unless the host is a replica. */
+static const Host *primary_of(const Sim *sim, const Host *host)
+{
+    NodeId primary = NODE_NONE;
+    if (host->node) primary = host->node->peers[host->node->self].primary;
+    else if (host->disk.self < host->disk.peers.count)
+        primary = host->disk.peers.items[host->disk.self].primary;
+    HostId number = primary == NODE_NONE ? HOST_NONE : sim_node_host(sim, primary);
+    return number == HOST_NONE ? NULL : &sim->hosts.items[number];
+}
+
+/* A primary is replaced once another process has given its slots to a node with a higher epoch, or has forgotten it. */
+static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *change)
+{
+    HostId number = sim_node_host(sim, change->peer);
+    if (change->slots != SLOTS_EMPTY || number == HOST_NONE) return;
+    Host *host = world_host(sim, number);
+    SlotsId slots = own_slots(host);
+    if (host->is_replaced || host->identity != change->peer || slots == SLOTS_EMPTY) return;
+    uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
+    NodeId owner = observer->node->owner[slot];
+    bool is_forgotten = !host_has_process(host) && own_slots(observer) != SLOTS_EMPTY;
+    if (owner == NODE_NONE ? !is_forgotten : observer->node->peers[owner].epoch <= own_epoch(host))
+        return;
+    host->is_replaced = sim->observer.copies_changed = true;
+}
+
+/* It is an owner again if it has no rival: the promotion may never have become known. */
+static bool has_rival(const Sim *sim, const Host *host)
+{
+    SlotsId slots = own_slots(host);
+    if (slots == SLOTS_EMPTY) return false;
+    if (!host->node) return true;
+    uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Node *other = sim->hosts.items[i].node;
+        if (other && other != host->node && other->owner[slot] == other->self &&
+            other->peers[other->self].epoch >= own_epoch(host))
+            return true;
+    }
+    return false;
+}
+
+static void note_role(Host *host, bool is_replica)
+{
+    host->has_old_history = is_replica && (host->is_replaced || host->has_old_history);
+    host->is_replaced = false;
+}
+
+bool copies_ends_unique_keys(const TraceRecord *record)
+{
+    return record->type == TRACE_REPL_SYNCED || record->type == TRACE_ROLE_CHANGED ||
+           record->type == TRACE_PROCESS_EXITED;
+}
+
+void copies_note_record(Sim *sim, const TraceRecord *record)
+{
+    if (copies_ends_unique_keys(record)) world_host(sim, record->host)->unique_keys = 0;
+    switch ((unsigned)record->type) {
+    case TRACE_PEER_SLOTS:
+        note_slots(sim, world_host(sim, record->host), &record->u.PEER_SLOTS);
+        return;
+    case TRACE_ATOMIC_MIGRATION:
+        if (record->u.ATOMIC_MIGRATION.step < ATOMIC_DONE) return;
+        break;
+    case TRACE_ROLE_CHANGED:
+        note_role(world_host(sim, record->host), record->u.ROLE_CHANGED.primary != NODE_NONE);
+        break;
+    case TRACE_IDENTIFIED: note_role(world_host(sim, record->host), false); break;
+    case TRACE_REPL_SYNCED: world_host(sim, record->host)->has_old_history = false; break;
+    case TRACE_DATA_DROPPED:
+    case TRACE_PROCESS_EXITED:
+    case TRACE_PROCESS_FROZEN:
+    case TRACE_PROCESS_THAWED:
+    case TRACE_NET_RULE_ADDED:
+    case TRACE_NET_RULE_REMOVED:
+    case TRACE_SELF_REPL:
+    case TRACE_COPY_REFUSED: break;
+    default: return;
+    }
+    sim->observer.copies_changed = true;
+}
+
+/* --- the copies --- */
+
+static bool has_data_in_memory(const Host *host)
+{
+    return host_has_process(host) && !host->loading;
+}
+
+/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. A cut from only
+ * its predecessor does not count, because the writes that this has kept would then seem safe. */
+void copies_find_detached(Sim *sim)
+{
+    if (!sim->observer.is_detached_stale) return;
+    sim->observer.is_detached_stale = false;
+    uint64_t followed[BITSET_WORDS_HOSTS] = {0}, connected[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        NetProfile path;
+        const Host *primary = primary_of(sim, &sim->hosts.items[i]);
+        if (!primary || !has_data_in_memory(&sim->hosts.items[i])) continue;
+        HostId number = (HostId)(primary - sim->hosts.items);
+        if (!sim->hosts.items[i].has_old_history || primary->status != PROCESS_RUNNING)
+            bitset_add(followed, number);
+        if (primary->status == PROCESS_RUNNING && net_path(sim->net, number, (HostId)i, &path) &&
+            path.loss_ppm < RULE_LOSS_OF_ALL_PPM)
+            bitset_add(connected, number);
+    }
+    for (uint32_t i = 0; i < sim->hosts.count; i++)
+        sim->hosts.items[i].is_detached = bitset_has(followed, i) && !bitset_has(connected, i);
+}
+
+bool copies_is_outdated_primary(Sim *sim, HostId host)
+{
+    copies_find_detached(sim);
+    return world_host(sim, host)->is_replaced || world_host(sim, host)->is_detached;
+}
+
+static bool is_current(const Sim *sim, const Host *host)
+{
+    const Host *primary = primary_of(sim, host);
+    if (!primary) return !host->is_detached && !(host->is_replaced && has_rival(sim, host));
+    /* A host that came back as another node no longer stands for the primary. */
+    bool is_gone =
+        primary->is_detached || !has_data_in_memory(primary) || own_slots(primary) == SLOTS_EMPTY;
+    if (!is_gone || primary_of(sim, primary)) return false;
+    return !primary->is_replaced || (own_slots(primary) != SLOTS_EMPTY && !has_rival(sim, primary));
+}
+
+static void list_files(const Host *host, Lineages *copies)
+{
+    if (!host->data) return;
+    array_push(NULL, copies, host->data->rdb.lineage);
+    array_push(NULL, copies, host->data->aof.lineage);
+    array_push(NULL, copies, host->data->aof.safe_lineage);
+}
+
+void copies_list_all(const Sim *sim, Lineages *copies)
+{
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *host = &sim->hosts.items[i];
+        list_files(host, copies);
+        if (!host_has_process(host)) continue;
+        array_push(NULL, copies, keyspace_origin(host->keys)->lineage);
+        repl_list_copies(host->repl, copies);
+        persist_list_copies(host->server, copies);
+    }
+    replpool_list_copies(sim->repl_msgs, copies);
+}
+
+/* What a primary sent before it crashed may still reach a replica. */
+static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *copies)
+{
+    Lineages messages = {0};
+    replpool_list_copies(sim->repl_msgs, &messages);
+    for (uint32_t i = 0; i < messages.count; i++) {
+        HostId writer = provenance_writer(sim->observer.provenance, messages.items[i]);
+        if (writer != HOST_NONE && bitset_has(awaited, writer))
+            array_push(NULL, copies, messages.items[i]);
+    }
+    array_deinit(NULL, &messages);
+}
+
+/* A node that has been reset and stopped is no part of a cluster, whatever its disk still has. */
+static bool is_removed(const Host *host)
+{
+    if (host->node || !host->config.cluster_enabled || own_slots(host) != SLOTS_EMPTY) return false;
+    for (uint32_t i = 0; i < host->disk.peers.count; i++)
+        if (i != host->disk.self && host->disk.peers.items[i].known) return false;
+    return true;
+}
+
+/* The files of a running server do not count: it overwrites them. */
+void copies_classify(const Sim *sim, DataCopies *copies)
+{
+    uint64_t awaited[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *host = &sim->hosts.items[i], *primary = primary_of(sim, host);
+        bool counts = is_current(sim, host);
+        Lineages *list = counts ? &copies->current : &copies->outdated;
+        if (!has_data_in_memory(host)) {
+            if (!is_removed(host)) list_files(host, list);
+            continue;
+        }
+        array_push(NULL, list, keyspace_origin(host->keys)->lineage);
+        if (counts) array_push(NULL, &copies->keyspaces, host->keys);
+        repl_list_copies(host->repl, &copies->outdated);
+        if (primary && repl_state(host->repl) >= REPL_CONNECTING)
+            bitset_add(awaited, (uint32_t)(primary - sim->hosts.items));
+    }
+    list_messages(sim, awaited, &copies->outdated);
+}
+
+void copies_list_current(const Sim *sim, Lineages *copies)
+{
+    DataCopies all = {.current = *copies};
+    copies_classify(sim, &all);
+    *copies = all.current;
+    array_deinit(NULL, &all.outdated);
+    array_deinit(NULL, &all.keyspaces);
+}
+
+void copies_note_loaded(Sim *sim, HostId host)
+{
+    Host *primary = world_host(sim, host);
+    TraceRESTARTED_EMPTY empty = {.keys = primary->last_key_count, .replica = HOST_NONE};
+    primary->last_key_count = 0;
+    if (empty.keys == 0 || keyspace_total_count(primary->keys) > 0 || primary->is_replaced ||
+        own_slots(primary) == SLOTS_EMPTY)
+        return;
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *replica = &sim->hosts.items[i];
+        if (!has_data_in_memory(replica) || primary_of(sim, replica) != primary ||
+            keyspace_total_count(replica->keys) <= empty.replica_keys)
+            continue;
+        empty.replica = (HostId)i;
+        empty.replica_keys = keyspace_total_count(replica->keys);
+    }
+    if (empty.replica != HOST_NONE)
+        world_host(sim, empty.replica)->unique_keys = empty.replica_keys;
+    world_note(sim, host,
+               &(TraceRecord){.type = TRACE_RESTARTED_EMPTY, .u.RESTARTED_EMPTY = empty});
+}

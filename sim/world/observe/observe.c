@@ -1,0 +1,86 @@
+/* observe.c -- the condition of servers, and the requests for which clients wait (observe.h). */
+#include "sim/world/observe/observe.h"
+
+#include "sim/client/pending.h"
+#include "sim/server/condition.h"
+#include "sim/trace/record.h"
+#include "sim/world/world.h"
+
+#define SAMPLE_PERIOD (100 * SIM_MS)
+
+void observe_want_sample(Sim *sim)
+{
+    if (sim->observer.sample_due == SIM_TIME_NEVER)
+        sim->observer.sample_due = (sim->now / SAMPLE_PERIOD + 1) * SAMPLE_PERIOD;
+}
+
+/* --- servers --- */
+
+static uint16_t condition_without_process(const Host *host)
+{
+    const DataDisk *disk = host->data;
+    bool has_file = disk && (disk->aof.exists || disk->rdb.exists);
+    return (uint16_t)((host->powered ? 0 : CONDITION_NO_POWER) |
+                      (has_file ? CONDITION_DATA_ON_DISK : 0));
+}
+
+/* The duration of most commands is known when they start. That of a script or MIGRATE shows only as time passes. */
+static bool is_blocked(Sim *sim, Host *host, uint16_t condition)
+{
+    if (host->served > 0 && host->busy_until >= sim->now + BLOCKED_MIN)
+        host->blocked_until = host->busy_until;
+    bool is_held = !(condition & (CONDITION_LOADING | CONDITION_BUSY)) && process_is_away(host);
+    if (!is_held) host->held_since = SIM_TIME_NEVER;
+    else if (host->held_since == SIM_TIME_NEVER) host->held_since = sim->now;
+    if (is_held) observe_want_sample(sim);
+    return sim->now < host->blocked_until ||
+           (is_held && sim->now - host->held_since >= BLOCKED_MIN);
+}
+
+static uint16_t condition_of(Sim *sim, Host *host)
+{
+    if (!host_has_process(host)) {
+        host->blocked_until = 0;
+        return condition_without_process(host);
+    }
+    uint16_t condition = server_condition_flags(host->server, sim->now);
+    return is_blocked(sim, host, condition) ? condition | CONDITION_BLOCKED : condition;
+}
+
+void observe_condition(Sim *sim, HostId number)
+{
+    Host *host = world_host(sim, number);
+    uint16_t condition = condition_of(sim, host);
+    if (condition == host->observed.condition) return;
+    host->observed.condition = condition;
+    TraceRecord record = {.type = TRACE_SERVER_CONDITION, .u.SERVER_CONDITION.flags = condition};
+    world_note(sim, number, &record);
+}
+
+/* --- clients --- */
+
+static void sample_client(Sim *sim, const WorkloadHost *client)
+{
+    if (!client->rests) observe_want_sample(sim);
+    uint32_t count = workload_count_waiting(client->workload, sim->now);
+    if (count == world_host(sim, client->host)->observed.waiting) return;
+    world_host(sim, client->host)->observed.waiting = count;
+    TraceRecord record = {.type = TRACE_REQUESTS_WAITING, .u.REQUESTS_WAITING.count = count};
+    world_note(sim, client->host, &record);
+}
+
+void observe_sample(Sim *sim)
+{
+    sim->observer.sample_due = SIM_TIME_NEVER;
+    sim->cause = 0;
+    for (uint32_t i = 1; i < sim->workloads.count; i++)
+        sample_client(sim, &sim->workloads.items[i]);
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const Host *host = &sim->hosts.items[i];
+        if (host_has_process(host) && host->held_since != SIM_TIME_NEVER)
+            observe_condition(sim, (HostId)i);
+    }
+    if (!sim->observer.has_risk && !sim->observer.has_late_ack) return;
+    if (sim->now < sim->observer.next_count) observe_want_sample(sim);
+    else observe_losses(sim);
+}

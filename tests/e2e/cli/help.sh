@@ -1,0 +1,66 @@
+#!/bin/sh
+# Every command's help has an example that works, the reference and the man pages match the help,
+# and `list` shows names that work.
+#   tests/e2e/cli/help.sh BUILD
+set -u
+suite=help
+root=$PWD
+. tests/e2e/wants.sh
+
+wants 0 --help
+sed -n 's/^  slotscope \([a-z][a-z]*\) .*  .*/\1/p' out | grep -vx help >commands
+holds "the help lists no commands" test -s commands
+while read -r command; do
+    wants 0 "$command" --help
+    sed -n '/^Example:$/,$s/^  slotscope //p' out >examples
+    holds "the help of $command has no example" grep -q "^$command\\b" examples
+    # The options are parsed before any work begins. The extra one is the last, so it must be the
+    # one that is refused.
+    while read -r example; do
+        eval "wants 2 ${example%% -- *} --no-such-option"
+        holds "slotscope $example: $(cat err)" grep -q '"--no-such-option" is unknown' err
+    done <examples
+done <commands
+
+# --patience is the older name of --timeout.
+for command in sweep drill odds shrink; do
+    wants 2 "$command" 9 --timeout 5 --patience 5
+    holds "$command: $(cat err)" grep -q 'option --patience is given twice' err
+done
+
+if available "$program-view" "the generated reference"; then
+    (cd "$root" && .ci/cli_docs.py "$1" --check) >stale 2>&1
+    holds "$(cat stale)" test ! -s stale
+fi
+if available groff "the syntax of the man pages"; then
+    groff -man -Tutf8 -ww -z "$root"/docs/man/*.1 >warnings 2>&1
+    holds "groff: $(cat warnings)" test ! -s warnings
+fi
+
+for word in help --help -h; do
+    wants 0 help "$word"
+    holds "help $word does not describe help" grep -q 'slotscope help COMMAND' out
+done
+
+mkdir scenarios
+echo 'title "My own"' >"scenarios/my own.lua"
+wants 0 list
+cp out listed
+holds "list does not begin with the lessons" test "$(head -n 1 listed)" = lessons:
+holds "list is wider than a terminal" test "$(wc -L <listed)" -le 80
+holds "list lacks a scenario of this folder" grep -q '^  my-own  *My own$' listed
+sed -n 's/^  //p' listed >rows
+while read -r name title; do
+    folder=lessons
+    case $title in "Lab: "*) folder=labs title=${title#Lab: } ;; esac
+    case $title in
+    *".lua)")
+        file=${title##*  (} title=${title%  (*}
+        holds "$name has another file" grep -qF "title \"$title\"" "$root/scenarios/$folder/${file%)}"
+        ;;
+    esac
+    wants 0 run "$name" --until 0s --story
+    holds "$name is not \"$title\"" grep -qxF "$title" out
+done <rows
+
+verdict "help and list"

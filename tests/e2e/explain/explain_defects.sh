@@ -1,0 +1,226 @@
+#!/bin/sh
+# `slotscope explain` names the known defects of the servers where there is evidence, and nowhere else.
+#   tests/e2e/explain/explain_defects.sh BUILD
+set -u
+suite=explain_defects
+root=$PWD
+recorded=$root/tests/real/broken/recorded
+. tests/e2e/explain/explain_text.sh
+. tests/e2e/wants.sh
+
+sed -n 's/^DEFECT([A-Z_]*, *"\([^"]*\)".*/\1/p' "$root/sim/analysis/diagnosis/causes/defects.def" | tr - . >headings
+while read -r heading; do
+    holds "the manual lacks the defect $heading" grep -qix "## $heading" "$root/docs/reference/known-defects.md"
+done <headings
+
+# A synchronization that erases the last copy is no harmless state, in the run and in its trace.
+echo 'local c = cluster { replicas = 1, keys = 3000, formed = true } c.n1:restart() wait "9s" c.n5:restart { delete_data = true } wait "9s"' >empty.lua
+wants 0 run empty.lua --trace empty.trace
+for run in empty.lua empty.trace; do
+    for row in 1s:1 3s:1 12s:0; do
+        "$program" explain $run --at "${row%:*}" | tr -s '\n ' ' ' >out
+        holds "$run, $row: no synchronization" grep -q 'n5 is synchronizing' out
+        holds "$run, $row: wrong warning" test "$(grep -c 'erases the 999 keys on.*about to be lost' out)" = "${row#*:}"
+    done
+done
+
+# lost REPLICAS LUA: a heartbeat is overtaken during a migration, and the target is replaced.
+lost() {
+    cat >lost.lua <<END
+local c = cluster { primaries = 3, replicas = $1, node_timeout = "1s", formed = true }
+local successor, spare = table.unpack(c:replicas_of(c.n2))
+local function crash(node) node:kill() wait "6s" node:restart() wait "9s" end
+local function repair()
+  for _, step in ipairs(c:explain().repairs[1].steps) do step.node:call(step.command:match "CLUSTER.*") end
+  wait "3s"
+end
+local is_delayed
+on("msg_fault", function() is_delayed = true end)
+c:set("cart:mia", "tea")
+delay_message { from = c.n2, to = successor, kind = "PONG", by = "100ms" }
+wait_until(function() return is_delayed end, "5s")
+c:move_slot(1191, c.n2)
+if spare then spare:call "CONFIG SET cluster-replica-no-failover yes" end
+wait "2s"
+crash(c.n2)
+$2
+END
+}
+lost 1 'expect(c:explain().causes[1].defect == "lost-slot")'
+wants 0 run lost.lua --trace lost.trace
+diagnoses 'degraded uncovered-slots' lost.trace --json lost.json
+says 'refuses all requests. This is the known defect .lost-slot.' 'n6 gave up slot 1191 for a claim of n2 with a lower epoch'
+holds "the JSON lacks the defect" test "$(grep -c '"\(defect\|id\)":.*"lost-slot"' lost.json)" = 2
+diagnoses healthy lost.trace --at 2s
+lacks defect
+lost 1 ''
+for profile in redis-8.6 valkey-9.1; do
+    diagnoses healthy lost.lua --profile $profile
+    lacks defect
+done
+
+# ADDSLOTS alone leaves the bit on the replica; the repair does not. A second replica still has the keys.
+lost 1 'successor:addslots(1191) wait "3s" crash(successor)'
+diagnoses 'degraded uncovered-slots' lost.lua
+says '7\.2\.3\. n2 gave up slot 1191'
+lost 1 'repair() crash(successor)'
+diagnoses healthy lost.lua
+says 'Known defects in this run - At [0-9.]* s, n6 gave up'
+lost 2 'repair() local reader = spare:connect() reader:call "READONLY"
+    successor:call("RESTORE", "cart:mia", 0, reader:call "DUMP cart:mia", "REPLACE") wait "1s"
+    crash(successor) expect(c:get "cart:mia" == "tea" and c:converged())'
+wants 0 run lost.lua
+
+# The same gap, made by an operator.
+lost 1 'repair() successor:delslots(1191) wait "2s" local cause = c:explain().causes[1] expect(cause.id == "uncovered-slots" and not cause.defect)'
+wants 0 run lost.lua
+
+# with_version RECORDING FIELD: the lists of real servers, with INFO of the first node.
+with_version() {
+    grep -v '^#\|_version:' "$recorded/$1".*.txt >lists.txt
+    prompt=$(sed 's/> .*/>/;q' lists.txt)
+    [ -z "$2" ] || printf '\n%s INFO server\n# Server\n%s\n' "$prompt" "$2" >>lists.txt
+    wants 1 explain lists.txt
+}
+with_version slot-lost-after-failover ''
+says 'consistent with the known defect .lost-slot.' 'does not show the version' 'ADDSLOTSRANGE 7365 7365.*DELSLOTSRANGE 7365 7365'
+for version in 7.0.13 7.2.3; do
+    with_version slot-lost-after-failover redis_version:$version
+    says 'consistent with the known defect .lost-slot. of Redis 7.0.13 to 7.2.3. After'
+done
+for field in redis_version:7.0.12 redis_version:7.2.4 redis_version:8.6.2 valkey_version:9.1.0; do
+    with_version slot-lost-after-failover $field
+    lacks defect
+done
+with_version slot-deleted ''
+lacks defect
+
+# split MOVED LUA: so many of five keys have moved.
+split() {
+    cat >split.lua <<END
+local c = cluster { primaries = 3, replicas = 1, formed = true }
+for i = 1, 5 do c:set("{bar}" .. i, "paid") end
+c.n2:setslot(5061, "importing", c.n1)
+c.n1:setslot(5061, "migrating", c.n2)
+for i = 1, $1 do c.n1:migrate(c.n2, "{bar}" .. i) end
+$2
+wait "20s"
+END
+}
+for profile in redis-8.6 valkey-9.1; do
+    split 3 ''
+    diagnoses 'degraded open-slot' split.lua --profile $profile
+    says 'Do not run .--cluster fix., because of the known defect .fix-deletes-keys.'
+    split 3 'c:fix()'
+    diagnoses healthy split.lua --profile $profile
+    says 'n1 gave up slot 5061 for a claim of n2, and deleted the keys' fix-deletes-keys
+    split 1 ''
+    diagnoses 'degraded open-slot' split.lua --profile $profile
+    lacks defect
+    split 1 'c:fix()'
+    diagnoses healthy split.lua --profile $profile
+    lacks defect
+done
+split 3 'c.n2:setslot(5061, "node", c.n2) wait "1s" c:fix()'
+diagnoses healthy split.lua --profile redis-8.6
+lacks defect
+with_version open-slot redis_version:8.6.2
+says fix-deletes-keys
+with_version open-slot redis_version:7.0.15
+lacks defect
+
+# The scenario of each defect reports its damage, which it finds by commands.
+for file in "$root"/scenarios/defects/*.lua; do
+    id=$(basename "$file" .lua) named=0
+    sed -n "s/^slotscope \(explain $id\)/\1/p" "$root/docs/reference/known-defects.md" | xargs "$program" >out
+    holds "the manual's command does not show $id" grep -q "#$id" out
+    for seed in $(seq 40); do
+        [ $named = 0 ] || break
+        for profile in redis-7.0 redis-8.6 valkey-9.1; do
+            wants 0 run "$file" --profile $profile --seed "$seed"
+            damage=$(grep -c -m 1 '^  report .* = [1-9]' out)
+            "$program" explain "$file" --profile $profile --seed "$seed" >out
+            holds "$id, $profile, seed $seed: damage $damage, but $(cat out)" test "$(grep -c -m 1 "#$id" out)" = "$damage"
+            named=$((named + damage))
+        done
+    done
+    holds "no run has $id" test $named -gt 0
+done
+
+# unrepaired ID PROFILE FIELD: a run that ends before its repair, and its lists with that version and with Redis 7.0.
+unrepaired() {
+    sed '/^-- The repair/,$d' "$root/scenarios/defects/$1.lua" >state.lua
+    echo 'for _, n in ipairs(c.nodes) do print(n.ip .. ":6379> CLUSTER NODES") print(n:nodes()) end' >>state.lua
+    for seed in $(seq 40); do
+        wants 0 run state.lua --profile "$2" --seed "$seed"
+        ! grep -q '^  report .* = 1' out || break
+    done
+    { grep -E '^([0-9a-f]{40} |[0-9.]*:6379>)' out; printf '10.0.0.1:6379> INFO server\n%s\n' "$3"; } >lists.txt
+    sed '$s/.*/redis_version:7.0.15/' lists.txt >older.txt
+}
+# remains ID PROFILE FIELD CAUSE COMMAND
+remains() {
+    unrepaired "$1" "$2" "$3"
+    diagnoses "none $4" state.lua --profile "$2" --seed "$seed"
+    says "This is the known defect .$1.*Cause:" "Tested.*$5"
+    lacks abandons
+    diagnoses "none $4" lists.txt
+    says "consistent with the known defect .$1" "$5"
+    diagnoses "none $4" older.txt
+    lacks defect
+}
+remains sub-replica redis-8.6 redis_version:8.6.2 replica-disconnected 'CLUSTER REPLICATE'
+remains stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
+remains slot-on-replica redis-8.6 redis_version:8.6.2 wrong-owner 'CLUSTER DELSLOTS'
+for id in stale-role unelected-primary; do
+    unrepaired $id redis-8.6 redis_version:8.6.2
+    diagnoses 'none replica-disconnected' state.lua --profile redis-8.6 --seed "$seed"
+    says "This is the known defect .$id.*Cause:"
+done
+
+# No table has a gap, so the requests are redirected instead of refused.
+unrepaired abandoned-slot redis-7.0 redis_version:7.0.15
+echo 'for _, n in ipairs(c.nodes) do expect(n:cli("GET {06S}order"):match "MOVED") end' >>state.lua
+wants 0 run state.lua
+diagnoses 'degraded uncovered-slots' state.lua
+says 'slot 0 fail (.MOVED.)' 'Each node redirects'
+lacks CLUSTERDOWN
+diagnoses 'degraded uncovered-slots' lost-slot --set staged=true --set repair=false
+lacks abandoned-slot
+
+# Redis trims a returning slot only if it has left by an atomic migration, and has not arrived yet.
+"$program" explain dropped-import --profile redis-8.6 --set returning=true >out
+says 'n7 was promoted, repeated the cleanup.* slot 0' '#dropped-import'
+"$program" explain dropped-import --profile redis-8.6 --set returning=true --set careful=true >out
+says 'Every request succeeds'
+lacks dropped-import
+
+wants 1 explain emptied-replica --set repair=false
+says 'is not healthy.*n1 lacks keys of its shard.*#emptied-replica.*the fault remains'
+wants 0 explain emptied-replica
+
+# named SCENARIO CAUSE PATTERN: `explain` and the search name the defect of Redis 8.6, unless it is prevented.
+named() {
+    "$program" explain "$1" --profile redis-8.6 >out
+    says "$3"
+    "$program" explain "$1" --profile redis-8.6 --set careful=true >out
+    says 'What clients experience'
+    lacks 'Known defects in this run'
+    sed -e '/^local promoted/s/$/ local guarantees = c:guarantees()/' -e '$s/$/ guarantees:check()/' "$1" >checked.lua
+    wants 1 run checked.lua --profile redis-8.6
+    says "$2 = 1"
+}
+restarted=$root/tests/real/defects/foreign-keys-deleted.lua
+sed '/accepts a write/s/$/ c.n4:call("CLUSTER", "REPLICATE", promoted:id()) wait "2s"/' "$root/scenarios/defects/late-takeover.lua" >confirmed.lua
+named confirmed.lua late-takeover 'n5 gave up slot 3300 for a claim of n2.*#late-takeover'
+named "$restarted" foreign-keys-deleted 'n6 restarted after a promotion.*#dropped-import'
+sed 's/^promoted:restart()/c.n1:kill() & wait "1s" c.n1:restart()/' "$restarted" >source-down.lua
+named source-down.lua foreign-keys-deleted '#dropped-import'
+
+unrepaired lowered-epoch redis-8.6 redis_version:8.6.2
+"$program" explain lists.txt >out
+says 'consistent with the known defect .lowered-epoch'
+"$program" explain older.txt >out
+says 'at epoch'
+lacks defect
+verdict "known defects"

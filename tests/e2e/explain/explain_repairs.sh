@@ -1,0 +1,143 @@
+#!/bin/sh
+# What `slotscope explain` says about the repairs of a real cluster. repair_states.py runs their scripts.
+#   tests/e2e/explain/explain_repairs.sh BUILD
+set -u
+suite=explain_repairs
+. tests/e2e/explain/explain_text.sh
+. tests/e2e/wants.sh
+
+id() { printf "%040d" 0 | tr 0 "$1"; }
+
+# node N [MARKS]: the list of node N. Nodes 1 to 3 are primaries, and 4 is the replica of 1.
+node() {
+    echo "10.7.0.$1:6379> cluster nodes"
+    sed "$1s/ \(master\|slave\) \(.*\)/ myself,\1 \2${2-}/" <<END
+$(id 1) 10.7.0.1:6379@16379 master - 0 1700000000000 1 connected 0-5460
+$(id 2) 10.7.0.2:6379@16379 master - 0 1700000000000 2 connected 5461-10922
+$(id 3) 10.7.0.3:6379@16379 master - 0 1700000000000 3 connected 10923-16383
+$(id 4) 10.7.0.4:6379@16379 slave $(id 1) 0 1700000000000 1 connected
+END
+}
+# info N FIELD...
+info() {
+    echo "10.7.0.$1:6379> info"
+    shift
+    printf '%s\n' "$@"
+}
+
+# --- a replica whose link is down ---
+
+# copies KEYS ID OFFSET PREVIOUS_ID NEXT_OFFSET: the primary; its replica has 500 keys, at offset 900 of stream a.
+copies() {
+    for n in 1 2 3 4; do node $n; done
+    info 1 role:master "master_replid:$(id "$2")" "master_replid2:$(id "$4")" "master_repl_offset:$3" "second_repl_offset:$5" '# Keyspace'
+    [ "$1" = 0 ] || echo "db0:keys=$1,expires=0"
+    info 4 role:slave master_link_status:down "master_replid:$(id a)" "master_replid2:$(id 0)" master_repl_offset:900 second_repl_offset:-1 \
+        '# Keyspace' db0:keys=500,expires=0
+}
+# The primary has gone on, with or without deletions, has restarted from a snapshot of everything, or has freed its backlog.
+for primary in '500 a 950 0 -1' '490 a 950 0 -1' '500 b 950 a 901' '500 b 950 0 -1'; do
+    # shellcheck disable=SC2086 # the words are the arguments
+    copies $primary >state.txt
+    diagnoses 'none replica-disconnected' state.txt
+    lacks 'only copy'
+done
+copies 500 b 950 a 801 >state.txt
+diagnoses 'none replica-disconnected' state.txt
+says '1\. 10.7.0.4:6379 may have the only copy of some data: it is ahead of its primary 10.7.0.1:6379'
+says '1\. Force a failover to 10.7.0.4:6379 Untested. This can lose keys. 10.7.0.1:6379 will copy 10.7.0.4:6379'
+copies 0 b 0 0 -1 >state.txt
+diagnoses 'none replica-disconnected' state.txt
+says '1\. 10.7.0.4:6379 may have the only copy of some data: it would replace its 500 keys with the 0 of'
+says '1\. Force a failover to 10.7.0.4:6379'
+
+# A frozen replica of an empty primary is not forgotten, and is not resumed without a question.
+{
+    for n in 1 2 3; do node $n | sed '5s/slave \([^ ]*\) 0/slave,fail \1 1699999990000/'; done
+    printf '10.7.0.4:6379> cluster nodes\nError: no answer in 5 s\n'
+    info 1 role:master '# Keyspace'
+    info 2 role:master '# Keyspace' db0:keys=500,expires=0
+} >state.txt
+wants 1 explain state.txt
+says '10.7.0.4:6379 may have the only copy of some data: its primary 10.7.0.1:6379 is empty' 'check_return 10.7.0.1:6379 '
+lacks FORGET
+
+# --- min-replicas-to-write ---
+
+# Only the repair that promotes the replica lifts the setting there.
+{
+    for n in 2 3 4; do
+        node $n | sed -e '2s/master - 0 \(.*\) connected/master,fail - 1699999990000 \1 disconnected/' -e '5s/slave/slave,nofailover/'
+        printf '10.7.0.%s:6379> config get min-replicas-*\nmin-replicas-to-write\n%s\n' $n $((n / 4))
+    done
+} >state.txt
+wants 1 explain state.txt
+says '1\. Force a failover to 10.7.0.4:6379, then lift .min-replicas-to-write. on 10.7.0.4:6379' '2\. Bring back 10.7.0.1:6379 Untested'
+
+# --- open slots ---
+
+# open COUNT: so many slots are open from node 1 to node 2.
+open() {
+    node 1 "$(seq -f " [%g->-$(id 2)]" "$1" | tr -d '\n')"
+    node 2 "$(seq -f " [%g-<-$(id 1)]" "$1" | tr -d '\n')"
+    node 3
+    node 4
+}
+open 2 >open.txt
+wants 1 explain open.txt
+few=$(sed -n '/^What would help/,$p' out | wc -l)
+holds "the commands do not come between the diagnosis and the scripts" \
+    test "$(grep -o '^Why\|^What would help\|^Checked script for repair .' out | tr '\n' /)" = \
+    'Why/What would help/Checked script for repair 1/Checked script for repair 2/'
+holds "a bare command overwrites keys" test "$(sed '/^Checked script/,$d' out | grep -c REPLACE)" = 0
+says 'asks before it overwrites a differing value'
+lacks evicts
+open 300 >many.txt
+wants 1 explain many.txt
+holds "the repairs grow with the number of slots" test "$(sed -n '/^What would help/,$p' out | wc -l)" = "$few"
+says 'for slot in .(seq 1 300); do'
+
+# The warning about eviction needs a limit that the keys of the source could reach.
+while read -r limit policy check; do
+    { info 1 role:master used_memory:5000000; info 2 role:master used_memory:3000000 "maxmemory:$limit" "maxmemory_policy:$policy"; } >memory.txt
+    wants 1 explain open.txt memory.txt
+    "$check" '10.7.0.2:6379 evicts keys'
+done <<END
+4000000 allkeys-lru says
+4000000 noeviction lacks
+9000000 allkeys-lru lacks
+0 allkeys-lru lacks
+END
+
+# An older target cannot restore the keys, but its own can come back.
+{ info 1 redis_version:8.6.2 role:master; info 2 redis_version:7.0.15 role:master; } >versions.txt
+wants 1 explain open.txt versions.txt
+says '1\. Cancel migrating' '10.7.0.2:6379 (Redis 7.0.15) cannot restore the keys of 10.7.0.1:6379 (Redis 8.6.2)' 'MIGRATE 10.7.0.1 6379'
+lacks 'Finish migrating'
+{ info 1 redis_version:7.0.15 role:master; info 2 redis_version:8.6.2 role:master; } >versions.txt
+wants 1 explain open.txt versions.txt
+says '1\. Finish migrating' '2\. Cancel migrating slots 1-2 Untested. This can lose keys' check_stranded
+
+# --- uncovered slots ---
+
+# Their keys can be on a primary that all have forgotten while it was down. No script can search that.
+for n in 1 2 4; do node $n | sed 4d; done >gap.txt
+wants 1 explain gap.txt
+says '1\. Assign the uncovered slots Untested. The script looks for keys'
+printf '10.7.0.3:6379> cluster nodes\nError: no answer in 5 s\n' >>gap.txt
+wants 1 explain gap.txt
+says 'This can lose keys. A node that is in no list' "ask_operator 'A node that is in no list"
+
+# Or on a replica that has the only copy of its shard.
+copies 100 b 0 0 -1 | sed 's/ 0-5460/ 10-5460/' >gap.txt
+wants 1 explain gap.txt
+says "ask_operator 'Clients lose any keys that only 10.7.0.4:6379 has in the assigned slots'"
+
+# --- one list without addresses ---
+
+node 1 | sed -e '3,4s/10.7.0..:6379@16379 master \(.*\) connected/:0@0 master,noaddr \1 disconnected/' -e 5d >alone.txt
+wants 1 explain alone.txt
+says 'send CLUSTER MEET with it to 10.7.0.1:6379'
+lacks ADDSLOTS
+
+verdict "the repairs of explain"

@@ -1,0 +1,155 @@
+/* assignment.c -- see assignment.h. */
+#include "viz/cli/classroom/assignment.h"
+
+#include "lua/host/judge.h"
+#include "lua/host/lab.h"
+#include "viz/cli/classroom/grading.h"
+#include "viz/os/course_file.h"
+#include "viz/os/scenarios.h"
+
+#include <unistd.h>
+
+#define LOCAL_COURSE "course.txt"
+
+/* --- playing --- */
+
+static bool play(Assigned *scenario, const OptionValue *until, Error *err)
+{
+    RunGoal goal = {.until = until->given ? until->number : SIM_TIME_MAX,
+                    .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_LESSON,
+                    .remedy = RUN_REMEDY_UNTIL};
+    if (!script_has_end_card(scenario->script)) return true;
+    return work_questions_play(&scenario->questions, scenario->script, goal, err) &&
+           script_check_solvable(scenario->script, err);
+}
+
+bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err)
+{
+    ScriptOptions options = cli_run_options(assignment->line);
+    Slice text = {(const char *)source->bytes, (uint32_t)source->size};
+    clock_t begun = clock();
+    if (!assignment->line->values[OPTION_SEED].given) options.seed = 1;
+    array_push(NULL, &assignment->scenarios, (Assigned){0});
+    Assigned *added = &assignment->scenarios.items[assignment->scenarios.count - 1];
+    text_append(&added->path, "%s", path);
+    bytes_put_raw(&added->source, source->bytes, source->size);
+    work_init(&added->blank, path, text, options.seed, options.settings, options.setting_count);
+    added->script = runner_open(text_chars(&added->path), text, RUN_MEASURED, options, err);
+    if (!added->script || !play(added, &assignment->line->values[OPTION_UNTIL], err)) return false;
+    added->cpu_seconds = grading_cpu_seconds(begun);
+    grading_append_title(added->script, path, &added->blank.title);
+    text_clear(&assignment->title);
+    text_append(&assignment->title, "%s",
+                assignment->scenarios.count == 1 ? text_chars(&added->blank.title) : "Homework");
+    return true;
+}
+
+void assignment_deinit(Assignment *assignment)
+{
+    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
+        Assigned *each = &assignment->scenarios.items[i];
+        work_questions_deinit(&each->questions);
+        script_destroy(each->script);
+        work_deinit(&each->blank);
+        bytes_deinit(&each->source);
+        text_deinit(&each->path);
+    }
+    array_deinit(NULL, &assignment->scenarios);
+    text_deinit(&assignment->title);
+}
+
+/* --- files --- */
+
+static bool add_file(Assignment *assignment, const char *path, Error *err)
+{
+    ByteWriter source = {0};
+    bool ok =
+        file_read_scenario(path, &source, err) && assignment_add(assignment, path, &source, err);
+    bytes_deinit(&source);
+    return ok;
+}
+
+static bool add_course(Assignment *assignment, const char *path, Error *err)
+{
+    CourseFile course;
+    bool ok = course_file_read(&course, path, err);
+    for (uint32_t i = 0; ok && i < course.scenarios.count; i++) {
+        const CourseScenario *each = &course.scenarios.items[i];
+        ok = assignment_add(assignment, text_chars(&each->path), &each->source, err);
+    }
+    if (ok && course.syllabus.title[0]) {
+        text_clear(&assignment->title);
+        text_append(&assignment->title, "%s", course.syllabus.title);
+    }
+    course_file_deinit(&course);
+    return ok;
+}
+
+bool assignment_read(Assignment *assignment, const char *path, Error *err)
+{
+    bool is_scenario = work_scenario_name(path).size < strlen(text_file_name(path));
+    if (!(is_scenario ? add_file : add_course)(assignment, path, err)) return false;
+    return assignment_maximum(assignment) > 0 ||
+           error_set(err, "%s has nothing to grade; expected a lesson with questions, or a lab",
+                     path);
+}
+
+/* The name comes from a student's file, so it is never taken as a path. */
+static bool find_path(const char *name, const CourseFile *course, bool searches_here, Text *path)
+{
+    if (strchr(name, '/')) return false;
+    for (uint32_t i = 0; i < course->scenarios.count; i++) {
+        if (strcmp(text_chars(&course->scenarios.items[i].name), name) != 0) continue;
+        text_append(path, "%s", text_chars(&course->scenarios.items[i].path));
+        return true;
+    }
+    text_append(path, "%s.lua", name);
+    if (searches_here && access(text_chars(path), F_OK) == 0) return true;
+    text_clear(path);
+    return scenario_find_shipped(name, path, NULL) &&
+           slice_equal(work_scenario_name(text_chars(path)), slice_of(name));
+}
+
+bool assignment_search(Assignment *assignment, const char *const *names, uint32_t count,
+                       bool searches_here, Error *err)
+{
+    CourseFile course = {0};
+    bool ok = !searches_here || access(LOCAL_COURSE, F_OK) != 0 ||
+              course_file_read(&course, LOCAL_COURSE, err);
+    for (uint32_t i = 0; ok && i < count; i++) {
+        Text path = {0};
+        if (find_path(names[i], &course, searches_here, &path))
+            ok = add_file(assignment, text_chars(&path), err);
+        text_deinit(&path);
+    }
+    course_file_deinit(&course);
+    return ok;
+}
+
+/* --- records --- */
+
+uint32_t assignment_find(const Assignment *assignment, const WorkRecord *record)
+{
+    uint32_t found = ASSIGNED_NONE, best = 0;
+    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
+        const WorkRecord *blank = &assignment->scenarios.items[i].blank;
+        uint32_t likeness =
+            4U * (blank->edition == record->edition) +
+            2U * (strcmp(text_chars(&blank->scenario), text_chars(&record->scenario)) == 0) +
+            (strcmp(text_chars(&blank->title), text_chars(&record->title)) == 0);
+        if (likeness <= best) continue;
+        best = likeness;
+        found = i;
+    }
+    return found;
+}
+
+uint32_t assignment_maximum(const Assignment *assignment)
+{
+    uint32_t sum = 0;
+    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
+        const Assigned *each = &assignment->scenarios.items[i];
+        sum += work_score(&each->blank, &each->questions).maximum;
+    }
+    return sum;
+}

@@ -1,0 +1,41 @@
+/* grade_staging.h -- replaces the files in a folder of grades, so that the process may be killed at any moment.
+ *
+ * 1. All new files are written to a staging folder. A full disk thus changes nothing.
+ * 2. Their list of checksums is staged last, and serves as the journal.
+ * 3. Each file is installed by a rename. So a file that is still staged has its old checksum, and any other its new
+ *    one, even if the teacher has edited it since.
+ * 4. The files that describe marks.csv follow, and then the list.
+ *
+ * After an interruption, the next run completes only step 4, for the files that were installed. It then compares and
+ * merges as usual. All names are relative to the folder of grades. */
+#ifndef CLI_GRADE_STAGING_H
+#define CLI_GRADE_STAGING_H
+
+#include "viz/cli/classroom/result_files.h"
+#include "viz/os/file_lock.h"
+
+#define GRADE_STAGING_NAME ".slotscope-staging"
+/* These two describe marks.csv. */
+#define GRADE_BASE_NAME     ".slotscope-table"    /* it as it would be without edits */
+#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* about its edits, until they are printed */
+
+typedef struct Staging {
+    const char *folder;
+    FileLock lock;
+    Text path;           /* of the staging folder */
+    Text staged, target; /* scratch */
+} Staging;
+
+/* Creates and locks the folder, and recovers from an interrupted run. Call staging_close even after a failure. */
+bool staging_open(Staging *staging, const char *folder, Error *err);
+bool staging_add(Staging *staging, const char *name, Slice contents, Error *err);
+/* Step 2, after all files are added. */
+bool staging_begin(Staging *staging, const ResultFiles *files, Error *err);
+/* Step 3. Does nothing if the file is not staged. */
+bool staging_install(Staging *staging, const char *name, Error *err);
+/* Step 4. */
+bool staging_finish(Staging *staging, Error *err);
+/* Releases the lock. A journal stays for the next run. */
+void staging_close(Staging *staging);
+
+#endif

@@ -1,0 +1,44 @@
+/* grading.h -- a scenario that has been played, and grades the answers of a whole class. */
+#ifndef CLI_GRADING_H
+#define CLI_GRADING_H
+
+#include "lua/classroom/grading/answers.h"
+#include "viz/cli/classroom/answer_keys.h"
+
+#include <time.h>
+
+typedef struct Grading {
+    Origin origin; /* filled by the caller */
+    AnswerKeys keys;
+    Text title;
+    uint32_t cpu_seconds; /* that grading one student may take */
+} Grading;
+
+bool grading_play(Grading *grading, Error *err);
+/* If the answers are for the questions of version 1.0, those replace the questions of the run, and *notice says so. */
+void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice);
+void grading_fit_text(Grading *grading, const char *text, Text *notice);
+void grading_deinit(Grading *grading);
+const Questions *grading_questions(const Grading *grading);
+ColumnQuiz grading_quiz(Grading *grading);
+/* False and *err if one answer must serve several exercises of a name, and none solves them all. `sheet` is NULL for
+ * submitted texts. */
+bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
+/* " lost=... stop=...": the lines of a submitted text. */
+void grading_append_lines(const Grading *grading, Text *out);
+
+/* Gives the paper its title, and a mark of 0 points for each question that counts. */
+void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);
+/* Gives these marks their points. False and *err if the scenario's keys turn out to depend on the answers. */
+bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err);
+
+/* The title of a run, or else the name of its file. */
+void grading_append_title(Script *script, const char *path, Text *out);
+/* Without the signs that mark words for the window. */
+void grading_append_plain(Text *out, const char *prose);
+/* The limit for one more run of a scenario whose first run, begun at this clock(), has just ended. */
+uint32_t grading_cpu_seconds(clock_t begun);
+/* Warns of each exercise of a finished run whose key could be a word or a series of letters. */
+void grading_report_guessed_types(Script *script, const char *path);
+
+#endif

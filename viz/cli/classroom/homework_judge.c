@@ -1,0 +1,269 @@
+/* homework_judge.c -- replaces the points in the students' records with those of the teacher's copy (homework.h).
+ *
+ * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. A try costs
+ * a run of the lesson, so a lost one, which claims no point, is played only if it could win now: the record is of
+ * another edition, and has no confirmed win. */
+#include "lua/host/judge.h"
+#include "lua/host/try.h"
+#include "lua/classroom/work/verify.h"
+#include "viz/cli/classroom/homework.h"
+#include "viz/os/address_space.h"
+
+#define TRIES_MAX                                                                                  \
+    200u /* that are checked for one question of one student, besides the first claimed win */
+
+typedef struct Check {
+    const Assigned *scenario;
+    const WorkQuestion *question; /* NULL: the goals of `record` */
+    const char *text;
+    WorkRecord *record;
+    GoalSet *confirmed; /* in shared memory, so that a limit does not erase the earlier goals */
+} Check;
+
+/* An entry that waits for a check. */
+typedef struct Claim {
+    WorkEntry *entry;
+    uint32_t points; /* as claimed */
+    uint32_t check;
+    const WorkQuestion *question;
+    StudentWork *work;
+    GradeReport *paper, *differences;
+} Claim;
+
+typedef struct Judge {
+    ARRAY_OF(Check) checks;
+    ARRAY_OF(GradeReport) results; /* one for each check */
+    uint32_t done;                 /* checks of earlier rounds */
+    ARRAY_OF(Claim) claims;        /* of this round */
+    GoalSet *unused_sets;          /* for the next checks of goals */
+} Judge;
+
+/* --- in another process --- */
+
+static void check_goals(const Check *check, GradeReport *result)
+{
+    Error why;
+    bool is_same = work_same_edition(check->record, &check->scenario->blank);
+    if (!work_replay_goals(check->record, check->scenario->script,
+                           is_same ? REPLAY_EXACT : REPLAY_TOLERANT, check->confirmed, &why))
+        grade_report_add_error(result, "the replay failed: %s", why.text);
+}
+
+static bool is_complete_try(const WorkQuestion *question, const char *text)
+{
+    size_t size = strlen(text);
+    if (!question->needs_forecast) return size <= TRY_TEXT_MAX;
+    return size > 2 && size <= TRY_TEXT_MAX + 2 && text[size - 2] == '@';
+}
+
+static void check_answer(const Check *check, GradeReport *result)
+{
+    AnswerGrade grade = {0};
+    Error why = {"the try is too long, or lacks its forecast"};
+    if ((check->question->kind != WORK_ASKS_TRY || is_complete_try(check->question, check->text)) &&
+        script_judge(check->scenario->script, check->question->index, check->text, &grade, &why))
+        array_push(NULL, &result->marks, (QuestionGrade){.points = grade.points});
+    else grade_report_add_error(result, "%s", why.text);
+    answer_grade_deinit(&grade);
+}
+
+static bool run_check(void *checks, uint32_t number, GradeReport *result, Error *err)
+{
+    const Check *check = (Check *)checks + number;
+    (void)err;
+    (check->question ? check_answer : check_goals)(check, result);
+    return true;
+}
+
+static uint32_t cpu_seconds(void *checks, uint32_t number)
+{
+    const Check *check = (Check *)checks + number;
+    return check->scenario->cpu_seconds *
+           (1 + (check->question ? 1 : check->scenario->questions.list.count));
+}
+
+/* --- what is checked --- */
+
+static uint32_t find_check(Judge *judge, Check wanted)
+{
+    for (uint32_t i = 0; i < judge->checks.count; i++) {
+        const Check *check = &judge->checks.items[i];
+        if (check->question == wanted.question && check->record == wanted.record &&
+            strcmp(check->text, wanted.text) == 0)
+            return i;
+    }
+    if (!wanted.question) wanted.confirmed = judge->unused_sets++;
+    array_push(NULL, &judge->checks, wanted);
+    array_push(NULL, &judge->results, (GradeReport){0});
+    return judge->checks.count - 1;
+}
+
+static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkEntry *entry)
+{
+    bool is_goal = entry->kind == WORK_GOAL;
+    claim.entry = entry;
+    claim.points = entry->points;
+    claim.check =
+        find_check(judge, is_goal ? (Check){scenario, NULL, "", claim.work->record, NULL}
+                                  : (Check){scenario, claim.question, entry->text, NULL, NULL});
+    array_push(NULL, &judge->claims, claim);
+}
+
+/* The first answer, and the first claim to all points. No unchecked entry keeps any. */
+static void claim_decisive(Judge *judge, const Assigned *scenario, Claim claim)
+{
+    const WorkRecord *record = claim.work->record;
+    bool needs_first = claim.question->kind != WORK_ASKS_TRY, has_win = false;
+    if (claim.question->kind == WORK_ASKS_PREDICTION || claim.question->kind == WORK_ASKS_CARD)
+        return;
+    for (uint32_t i = 0; i < record->entries.count; i++) {
+        WorkEntry *entry = &record->entries.items[i];
+        if (!work_answers(entry, claim.question)) continue;
+        bool is_win = entry->points >= claim.question->maximum;
+        if (needs_first || (is_win && !has_win)) add_claim(judge, scenario, claim, entry);
+        has_win |= is_win;
+        needs_first = false;
+        entry->points = 0;
+    }
+}
+
+static void claim_other_tries(Judge *judge, const Assigned *scenario, Claim claim)
+{
+    const WorkRecord *record = claim.work->record;
+    WorkMark mark = work_mark(record, claim.question);
+    if (claim.question->kind != WORK_ASKS_TRY || mark.state != WORK_WRONG ||
+        work_same_edition(record, &scenario->blank))
+        return;
+    if (mark.tries > TRIES_MAX) {
+        grade_report_add_error(claim.differences,
+                               "%s: only the first %u of %u lost tries were replayed",
+                               text_chars(&claim.question->name), TRIES_MAX, mark.tries);
+        mark.tries = TRIES_MAX;
+    }
+    for (WorkEntry *entry = record->entries.items; mark.tries > 0; entry++) {
+        if (!work_answers(entry, claim.question)) continue;
+        add_claim(judge, scenario, claim, entry);
+        mark.tries--;
+    }
+}
+
+/* --- rounds --- */
+
+GradeReport *homework_differences(const Homework *homework, Student *student)
+{
+    return homework->is_one_student ? &student->withheld : &student->paper;
+}
+
+static bool has_other_version(const WorkRecord *record, const Assigned *scenario)
+{
+    return strcmp(text_chars(&record->version), text_chars(&scenario->blank.version)) != 0;
+}
+
+/* Can a true claim fail on this edition? A try is judged by the teacher's text, which may have corrected its rules. */
+static bool depends_on_edition(const Claim *claim, const Assigned *scenario)
+{
+    const WorkRecord *record = claim->work->record;
+    if (claim->question->kind == WORK_ASKS_GOAL)
+        return !work_same_edition(record, &scenario->blank);
+    return claim->question->kind == WORK_ASKS_TRY && has_other_version(record, scenario);
+}
+
+static void leave_open(const Claim *claim, const Assigned *scenario, const GradeReport *result)
+{
+    const WorkRecord *record = claim->work->record;
+    const char *cause = result->errors.size > 0
+                            ? text_chars(&result->errors)
+                            : "the replay on this edition does not reach the recorded result";
+    Text remedy = {0};
+    if (depends_on_edition(claim, scenario))
+        text_append(&remedy, "Slotscope %s%s, or ", text_chars(&record->version),
+                    record->edition == scenario->blank.edition
+                        ? ""
+                        : " with the text of the scenario that the student had");
+    array_push(NULL, &claim->work->open, claim->question);
+    homework_error(claim->question->kind == WORK_ASKS_GOAL || result->is_ungraded
+                       ? claim->paper
+                       : claim->differences,
+                   text_chars(&claim->work->file->path),
+                   "%s, %s: %s; the grade stays open, and needs %sthe teacher's decision",
+                   text_chars(&record->scenario), text_chars(&claim->question->name), cause,
+                   text_chars(&remedy));
+    text_deinit(&remedy);
+}
+
+static void settle(const Judge *judge, const Claim *claim)
+{
+    const Check *check = &judge->checks.items[claim->check];
+    const GradeReport *result = &judge->results.items[claim->check];
+    uint32_t points = result->marks.count > 0 ? result->marks.items[0].points : 0;
+    if (!check->question) points = (*check->confirmed & goal_set_of(claim->entry->number)) != 0;
+    claim->entry->points = points;
+    if (points == claim->points && (points > 0 || !result->is_ungraded)) return;
+    if (points < claim->points &&
+        (result->is_ungraded || depends_on_edition(claim, check->scenario))) {
+        leave_open(claim, check->scenario, result);
+        return;
+    }
+    homework_error(result->is_ungraded ? claim->paper : claim->differences,
+                   text_chars(&claim->work->file->path), "%s, %s: %s",
+                   text_chars(&claim->work->record->scenario), text_chars(&claim->question->name),
+                   result->errors.size > 0
+                       ? text_chars(&result->errors)
+                       : "the replay, which counts, differs from the recorded result; "
+                         "check whether the scenario or the file was changed");
+}
+
+bool homework_is_open(const StudentWork *work, const WorkQuestion *question)
+{
+    for (uint32_t i = 0; i < work->open.count; i++) {
+        const WorkQuestion *open = work->open.items[i];
+        /* Another try may have won since. */
+        if ((!question || open == question) && work_mark(work->record, open).state != WORK_RIGHT)
+            return true;
+    }
+    return false;
+}
+
+static bool run_round(Judge *judge, Homework *homework,
+                      void (*collect)(Judge *, const Assigned *, Claim), Error *err)
+{
+    array_clear(&judge->claims);
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        Student *student = &homework->students.items[i];
+        for (uint32_t k = 0; k < student->work.count; k++) {
+            const Assigned *scenario = &homework->assignment.scenarios.items[k];
+            Claim claim = {.work = &student->work.items[k],
+                           .paper = &student->paper,
+                           .differences = homework_differences(homework, student)};
+            for (uint32_t q = 0; claim.work->record && q < scenario->questions.list.count; q++) {
+                claim.question = &scenario->questions.list.items[q];
+                collect(judge, scenario, claim);
+            }
+        }
+    }
+    if (judge->checks.count > judge->done) {
+        GradeJobs jobs = {judge->results.items + judge->done, judge->checks.count - judge->done,
+                          judge->checks.items + judge->done, cpu_seconds, run_check};
+        if (!grade_jobs_run(&jobs, err)) return false;
+        judge->done = judge->checks.count;
+    }
+    for (uint32_t i = 0; i < judge->claims.count; i++) settle(judge, &judge->claims.items[i]);
+    return true;
+}
+
+bool homework_judge(Homework *homework, Error *err)
+{
+    size_t size = sizeof(GoalSet) *
+                  (1 + (size_t)homework->students.count * homework->assignment.scenarios.count);
+    GoalSet *sets = address_space_share(size);
+    if (!sets) return error_set(err, "there is not enough memory to grade the class");
+    Judge judge = {.unused_sets = sets};
+    bool ok = run_round(&judge, homework, claim_decisive, err) &&
+              run_round(&judge, homework, claim_other_tries, err);
+    for (uint32_t i = 0; i < judge.results.count; i++) grade_report_deinit(&judge.results.items[i]);
+    array_deinit(NULL, &judge.results);
+    array_deinit(NULL, &judge.checks);
+    array_deinit(NULL, &judge.claims);
+    address_space_unshare(sets, size);
+    return ok;
+}

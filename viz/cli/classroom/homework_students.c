@@ -1,0 +1,314 @@
+/* homework_students.c -- assigns the records of all files to students and scenarios (homework.h).
+ *
+ * Files with one name and account are one student's, unless they have different work on one scenario. */
+#include "lua/classroom/grading/students.h"
+#include "sim/base/text/quote.h"
+#include "viz/cli/classroom/homework.h"
+
+#include <inttypes.h>
+
+/* --- one record --- */
+
+static void append_options(const WorkRecord *record, Text *out)
+{
+    text_append(out, "--seed %" PRIu64, record->seed);
+    for (uint32_t i = 0; i < record->settings.count; i++)
+        quote_shell_setting(out, record->settings.items[i].name, record->settings.items[i].value);
+}
+
+/* The seed and settings of a record, with the default profile if they name none. */
+static WorkRecord explicit_options(const WorkRecord *record)
+{
+    WorkRecord options = {.seed = record->seed};
+    work_set(&options, (RunSetting){"profile", PROFILE_DEFAULT});
+    for (uint32_t i = 0; i < record->settings.count; i++)
+        work_set(&options, record->settings.items[i]);
+    return options;
+}
+
+static bool has_same_options(const Assigned *scenario, const WorkRecord *record)
+{
+    if (strcmp(trace_header(sim_trace(script_sim(scenario->script)))->profile, PROFILE_DEFAULT) !=
+        0)
+        return work_same_options(record, &scenario->blank);
+    WorkRecord given = explicit_options(record), expected = explicit_options(&scenario->blank);
+    bool is_same = work_same_options(&given, &expected);
+    work_deinit(&given);
+    work_deinit(&expected);
+    return is_same;
+}
+
+static bool check_options(const Assigned *scenario, const WorkRecord *record, Error *err)
+{
+    Text given = {0}, expected = {0};
+    if (has_same_options(scenario, record)) return true;
+    append_options(record, &given);
+    append_options(&scenario->blank, &expected);
+    error_set(err,
+              "it was done with %s instead of %s; it must be done again, or graded separately with "
+              "its options",
+              text_chars(&given), text_chars(&expected));
+    text_deinit(&given);
+    text_deinit(&expected);
+    return false;
+}
+
+static bool check_record(const Assigned *scenario, const WorkRecord *record, Error *err)
+{
+    if (!check_options(scenario, record, err)) return false;
+    return work_same_edition(record, &scenario->blank) ||
+           record->summary.questions == scenario->questions.hash ||
+           error_set(err,
+                     "it is from another edition, whose questions may differ; it must be done "
+                     "again, or graded "
+                     "separately with that text of the scenario and Slotscope %s",
+                     text_chars(&record->version));
+}
+
+/* The start screen also hands in practice with other options. */
+static bool has_usable(const Assignment *assignment, uint32_t index, const HandIn *file)
+{
+    for (uint32_t i = 0; i < file->records.count; i++) {
+        const WorkRecord *record = &file->records.items[i];
+        if (assignment_find(assignment, record) == index &&
+            check_record(&assignment->scenarios.items[index], record, NULL))
+            return true;
+    }
+    return false;
+}
+
+static bool conflicts(const StudentWork *work, const WorkRecord *record)
+{
+    return work->record && !work_continues(record, work->record) &&
+           !work_continues(work->record, record);
+}
+
+/* Of equal records, that in the fuller file counts, and then that in "a.json" rather than "a (1).json". */
+static bool replaces(const WorkRecord *record, const HomeworkFile *file, const StudentWork *work)
+{
+    if (record->entries.count != work->record->entries.count)
+        return record->entries.count > work->record->entries.count;
+    if (file->contents.records.count != work->file->contents.records.count)
+        return file->contents.records.count > work->file->contents.records.count;
+    return file->path.size < work->file->path.size;
+}
+
+static void keep_later(GradeReport *paper, StudentWork *work, WorkRecord *record,
+                       HomeworkFile *file)
+{
+    if (conflicts(work, record)) {
+        work->is_ambiguous = true;
+        grade_report_add_error(
+            paper, "%s is not graded: %s and %s have different work on it; hand in only one",
+            text_chars(&record->scenario), text_file_name(text_chars(&work->file->path)),
+            text_file_name(text_chars(&file->path)));
+        return;
+    }
+    if (work->record) {
+        bool counts = replaces(record, file, work);
+        HomeworkFile *dropped = counts ? work->file : file;
+        dropped->replaced++;
+        dropped->is_outdated |= record->entries.count != work->record->entries.count;
+        if (!counts) return;
+    }
+    work->record = record;
+    work->file = file;
+}
+
+static void add_record(const Homework *homework, Student *student, HomeworkFile *file,
+                       WorkRecord *record)
+{
+    const char *path = text_chars(&file->path), *name = text_chars(&record->scenario);
+    uint32_t index = assignment_find(&homework->assignment, record);
+    GradeReport *paper = &student->paper;
+    Error why;
+    if (index == ASSIGNED_NONE) {
+        if (homework->is_assigned)
+            homework_note(student, path, "%s is not part of the assignment", name);
+        else
+            homework_error(
+                paper, path,
+                "%s is not graded: %s; name your copy or its course file with --course", name,
+                homework->is_here ? "scenarios are not taken from a folder with students' files"
+                                  : "that scenario was not found");
+        return;
+    }
+    const Assigned *scenario = &homework->assignment.scenarios.items[index];
+    student->work.items[index].is_handed_in = true;
+    if (!check_record(scenario, record, &why)) {
+        if (has_usable(&homework->assignment, index, &file->contents))
+            homework_note(
+                student, path,
+                "a second record of %s, with other options or of another edition, is ignored",
+                name);
+        else homework_error(paper, path, "%s is not graded: %s", name, why.text);
+        return;
+    }
+    if (!work_same_edition(record, &scenario->blank))
+        homework_note(student, path,
+                      "%s is from another edition with the same questions, and is "
+                      "graded on the present one",
+                      name);
+    keep_later(paper, &student->work.items[index], record, file);
+}
+
+/* --- one file --- */
+
+static bool fits(const Assignment *assignment, const Student *student, const HomeworkFile *file)
+{
+    for (uint32_t i = 0; i < file->contents.records.count; i++) {
+        const WorkRecord *record = &file->contents.records.items[i];
+        uint32_t index = assignment_find(assignment, record);
+        if (index != ASSIGNED_NONE &&
+            check_record(&assignment->scenarios.items[index], record, NULL) &&
+            conflicts(&student->work.items[index], record))
+            return false;
+    }
+    return true;
+}
+
+static Student *add_student(Homework *homework, const char *name, const char *account)
+{
+    Student student = {.account = account};
+    text_append(&student.paper.student, "%s", name);
+    student_key(name, &student.key);
+    for (uint32_t i = 0; i < homework->assignment.scenarios.count; i++)
+        array_push(NULL, &student.work, (StudentWork){0});
+    array_push(NULL, &homework->students, student);
+    return &homework->students.items[homework->students.count - 1];
+}
+
+static Student *student_of(Homework *homework, const HomeworkFile *file, const char *name)
+{
+    const char *account = text_chars(&file->account);
+    if (homework->is_one_student) return &homework->students.items[0];
+    Text key = {0};
+    Student *found = NULL;
+    student_key(name, &key);
+    for (uint32_t i = 0; !found && i < homework->students.count; i++) {
+        Student *student = &homework->students.items[i];
+        if (strcmp(student->account, account) == 0 &&
+            strcmp(text_chars(&student->key), text_chars(&key)) == 0 &&
+            fits(&homework->assignment, student, file))
+            found = student;
+    }
+    text_deinit(&key);
+    return found ? found : add_student(homework, name, account);
+}
+
+static void append_name(const Homework *homework, uint32_t index, Text *name)
+{
+    ARRAY_OF(const char *) paths = {0};
+    text_append(name, "%s", text_chars(&homework->files.items[index].contents.student));
+    if (name->size > 0) return;
+    for (uint32_t i = 0; i < homework->files.count; i++)
+        array_push(NULL, &paths, text_chars(&homework->files.items[i].path));
+    student_of_path(paths.items, paths.count, index, name);
+    array_deinit(NULL, &paths);
+}
+
+static void add_file(Homework *homework, uint32_t index)
+{
+    HomeworkFile *file = &homework->files.items[index];
+    const char *path = text_chars(&file->path);
+    Text name = {0};
+    append_name(homework, index, &name);
+    Student *student = student_of(homework, file, text_chars(&name));
+    text_append(&student->files, "%s%s", student->files.size > 0 ? ", " : "", path);
+    if (file->status != HAND_IN_OK)
+        homework_error(&student->paper, path, "problem with %s: %s",
+                       homework->is_one_student ? text_file_name(path) : "a file",
+                       file->problem.text);
+    else if (file->contents.student.size == 0)
+        homework_note(student, path, "the file has no student's name");
+    else if (homework->is_one_student)
+        homework_note(student, path, "handed in by %s", text_chars(&name));
+    for (uint32_t i = 0; i < file->contents.records.count; i++)
+        add_record(homework, student, file, &file->contents.records.items[i]);
+    text_deinit(&name);
+}
+
+/* A student who has uploaded only the wrong file still gets a row. */
+static void add_foreign(Homework *homework, uint32_t index)
+{
+    const HomeworkFile *file = &homework->files.items[index];
+    bool needs_row = file->account.size > 0;
+    for (uint32_t i = 0; i < homework->students.count; i++)
+        needs_row &= strcmp(homework->students.items[i].account, text_chars(&file->account)) != 0;
+    if (homework->is_one_student)
+        grade_report_add_note(&homework->students.items[0].paper, "%s is skipped: %s",
+                              text_file_name(text_chars(&file->path)), file->problem.text);
+    else if (needs_row) add_file(homework, index);
+    else report_line("%s is skipped: %s", text_chars(&file->path), file->problem.text);
+}
+
+/* --- one student --- */
+
+static void settle(const Homework *homework, Student *student)
+{
+    const HomeworkFile *first = NULL;
+    for (uint32_t i = 0; i < student->work.count; i++) {
+        StudentWork *work = &student->work.items[i];
+        if (work->is_ambiguous) work->record = NULL;
+        if (work->record && !first) first = work->file;
+        student->is_merged |= work->record && work->file != first;
+    }
+    if (first) homework_note_missing(homework, student);
+    student->paper.is_ungraded = !first;
+    if (!first && student->paper.errors.size == 0)
+        grade_report_add_error(
+            &student->paper, "no work on %s was handed in; the button Hand in saves it as a file",
+            homework->is_assigned ? text_chars(&homework->assignment.title) : "any lesson");
+}
+
+static bool has_same_name(const Student *a, const Student *b)
+{
+    return strcmp(text_chars(&a->key), text_chars(&b->key)) == 0;
+}
+
+static void note_namesake(const Homework *homework, Student *student)
+{
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        const Student *other = &homework->students.items[i];
+        if (other == student || !has_same_name(other, student)) continue;
+        homework_error(
+            &student->paper, text_chars(&other->files),
+            "a second submission has the same name but %s, and a row of its own; for one student, "
+            "keep one version, and for two, edit \"student\" in their files",
+            strcmp(other->account, student->account) == 0 ? "different work" : "another account");
+        return;
+    }
+}
+
+/* The rows are not merged: the other name may be that of a partner. */
+static void note_shared_account(const Homework *homework, Student *student)
+{
+    for (uint32_t i = 0; student->account[0] && i < homework->students.count; i++) {
+        const Student *other = &homework->students.items[i];
+        if (strcmp(other->account, student->account) != 0 || has_same_name(other, student))
+            continue;
+        homework_error(&student->paper, text_chars(&other->files),
+                       "a second submission has the same account but another name, and a row of "
+                       "its own; to merge them, edit \"student\" in one file");
+        return;
+    }
+}
+
+void homework_find_students(Homework *homework)
+{
+    if (homework->is_one_student) {
+        Student *student = add_student(homework, "", "");
+        text_append(&student->paper.note, "%s", text_chars(&homework->unread.errors));
+    }
+    for (uint32_t i = 0; i < homework->files.count; i++) {
+        if (homework->files.items[i].status != HAND_IN_FOREIGN) add_file(homework, i);
+    }
+    for (uint32_t i = 0; i < homework->files.count; i++) {
+        if (homework->files.items[i].status == HAND_IN_FOREIGN) add_foreign(homework, i);
+    }
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        settle(homework, &homework->students.items[i]);
+        note_namesake(homework, &homework->students.items[i]);
+        note_shared_account(homework, &homework->students.items[i]);
+    }
+}

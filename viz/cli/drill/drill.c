@@ -1,0 +1,315 @@
+/* drill.c -- `slotscope drill`: one failure after the other at the end of a scenario, each with many seeds.
+ *
+ * The scenario is run once for each seed. The failures of that seed go on from there, each in a process of its own that
+ * begins as a copy of this one. So a run is the same as `slotscope run FILE --seed N --set fault=...`, and needs a
+ * part of the time. */
+#include "sim/analysis/sweep/line.h"
+#include "sim/base/text/quote.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/drill/drill_print.h"
+#include "viz/cli/drill/drill_report.h"
+#include "viz/cli/drill/drill_scope.h"
+#include "viz/cli/drill/drill_survey.h"
+#include "viz/cli/sweep/runs.h"
+#include "viz/cli/sweep/sweep_folder.h"
+#include "viz/os/child.h"
+
+#include <string.h>
+
+/* Ends the line of a run whose seed has given the cluster another layout than the one that was grouped. */
+#define OTHER_LAYOUT    ",\"layout\":\"other\"}"
+#define SMALL_NODES_MAX 32 /* a failure of so few nodes allocates much less than a huge page */
+
+typedef struct Drilling {
+    Runs runs;
+    DrillSubject subject;
+    DrillCluster cluster; /* with the first seed */
+    DrillScope scope;
+    Drill live; /* the runs of this process so far */
+    OutFile json, junit;
+    bool is_quiet;  /* one of those is standard output */
+    bool has_found; /* a weak place was printed during the runs */
+
+    /* The scenario at its end, with this seed; NULL: none was run yet. */
+    Script *script;
+    uint64_t seed;
+    bool has_other_layout;
+    Error mistake;                            /* "" when it came to its end */
+    ScriptSetting settings[RUN_SETTINGS_MAX]; /* perhaps `repair`; the last one is the fault */
+    uint32_t setting_count;
+} Drilling;
+
+/* --- the scenario up to its end --- */
+
+static bool has_other_layout(const Drilling *drilling)
+{
+    DrillCluster cluster;
+    drill_survey(drilling->script, &cluster);
+    bool differs = drill_layout(&cluster) != drill_layout(&drilling->cluster);
+    cluster_deinit(&cluster);
+    return differs;
+}
+
+static void prepare(Drilling *drilling, uint64_t seed)
+{
+    if (drilling->script && drilling->seed == seed) return;
+    script_destroy(drilling->script);
+    drilling->seed = seed;
+    drilling->mistake = (Error){{0}};
+    drilling->settings[drilling->setting_count - 1].value = NULL; /* it waits for its fault */
+    ScriptOptions options = {.seed = seed,
+                             .has_level = true,
+                             .level = 1,
+                             .settings = drilling->settings,
+                             .setting_count = drilling->setting_count};
+    RunGoal goal = {
+        .until = SIM_TIME_MAX, .limit = RUN_LIMIT_ANALYSIS, .remedy = "a drill begins at its end"};
+    drilling->script = cli_open_run(drilling->runs.path, &drilling->runs.source, RUN_STREAMED,
+                                    options, &drilling->mistake);
+    if (!drilling->script) return;
+    runner_advance(drilling->script, &goal, &drilling->mistake);
+    drilling->has_other_layout = drilling->scope.is_grouped && drilling->mistake.text[0] == '\0' &&
+                                 has_other_layout(drilling);
+}
+
+/* --- one failure --- */
+
+typedef struct Failure {
+    Drilling *drilling;
+    const SweepGroup *group;
+    uint64_t seed;
+} Failure;
+
+static void play(void *state, Text *line)
+{
+    const Failure *failure = state;
+    Drilling *drilling = failure->drilling;
+    Error err = {{0}};
+    drilling->settings[drilling->setting_count - 1].value = failure->group->items[0].value;
+    if (drilling->cluster.nodes.count <= SMALL_NODES_MAX) child_avoid_huge_pages();
+    SimTime until = 2 * runner_limit_time(RUN_LIMIT_ANALYSIS); /* the scenario, and the failure */
+    if (runner_advance_to(drilling->script, until, &err) == RUN_STOPPED)
+        error_set(&err, "the failure is not over after an hour");
+    line_write_drill(failure->group, failure->seed, sim_trace(script_sim(drilling->script)),
+                     err.text, line);
+}
+
+static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *line)
+{
+    Drilling *drilling = state;
+    Failure failure = {drilling, group, seed};
+    int signal_number = 0;
+    prepare(drilling, seed);
+    if (drilling->mistake.text[0] != '\0') {
+        line_write_end(group, seed, "mistake", drilling->mistake.text, line);
+        return;
+    }
+    script_warm_up_drill(drilling->script);
+    unsigned timeout = (unsigned)drilling->runs.timeout + 1; /* nobody waits for it any longer */
+    ChildEnd end = run_in_child(play, &failure, timeout, line, &signal_number);
+    if (end == CHILD_DONE && drilling->has_other_layout && drilling->scope.is_grouped) {
+        text_cut(line, line->size - 1);
+        text_append(line, OTHER_LAYOUT);
+    }
+    if (end == CHILD_DONE) return;
+    text_clear(line);
+    line_write_end(group, seed, "crashed",
+                   end == CHILD_CRASHED ? strsignal(signal_number) : "no process can be started",
+                   line);
+}
+
+static bool wants_run(void *state, uint32_t group, uint64_t seed)
+{
+    const Drilling *drilling = state;
+    return drilling->cluster.state != DRILL_DOWN &&
+           drill_scope_has(&drilling->scope, &drilling->runs.plan, group, seed);
+}
+
+static void print_new_places(void *state, const SweepLine *line)
+{
+    Drilling *drilling = state;
+    Drill *live = &drilling->live;
+    uint32_t known = live->places.count;
+    drill_add_run(live, line);
+    for (uint32_t i = known; i < live->places.count; i++) {
+        if (place_is_usual(&live->places.items[i])) continue;
+        progress_clear(&drilling->runs.progress);
+        drill_print_found(live, &live->places.items[i]);
+        drilling->has_found = true;
+    }
+}
+
+/* --- what is asked for --- */
+
+static bool take_settings(Drilling *drilling, const CommandLine *line, Error *err)
+{
+    if (line->settings.count > RUN_SETTINGS_MAX - 2)
+        return error_set(err, "too many settings; the limit is %u", RUN_SETTINGS_MAX - 2);
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        drilling->settings[i] = line->settings.items[i];
+        if (strcmp(drilling->settings[i].name, "fault") == 0)
+            return error_set(err, "--set fault: the drill sets this itself; use --faults");
+    }
+    uint32_t count = line->settings.count;
+    if (line->values[OPTION_REPAIR].given) {
+        drilling->settings[count++] = (ScriptSetting){"repair", "yes"};
+        plan_set(&drilling->runs.plan.fixed, "repair", "yes", 3);
+    }
+    drilling->settings[count++] = (ScriptSetting){"fault", NULL};
+    drilling->setting_count = count;
+    return true;
+}
+
+static bool open_reports(Drilling *drilling, const OptionValue *values, Error *err)
+{
+    const char *json = values[OPTION_JSON].text, *junit = values[OPTION_JUNIT].text;
+    const char *folder = drilling->runs.folder; /* the reports may be in it */
+    if ((json || junit) && folder && !output_make_folder(folder, err)) return false;
+    if ((json && !outfile_open(&drilling->json, json, err)) ||
+        (junit && !outfile_open(&drilling->junit, junit, err)))
+        return false;
+    drilling->is_quiet = drilling->json.stream == stdout || drilling->junit.stream == stdout;
+    return true;
+}
+
+/* A misspelt setting would have the drill test another cluster than the intended one. */
+static bool check_settings(const Drilling *drilling, Error *err)
+{
+    uint32_t fault = drilling->setting_count - 1;
+    if (fault < 64 &&
+        script_uses_setting(drilling->script, fault)) /* later ones always count as used */
+        return error_set(err, "%s has its own setting \"fault\", which the drill needs; rename it",
+                         drilling->runs.path);
+    return cli_check_settings(drilling->script, RUN_FINISHED, err);
+}
+
+/* Runs the scenario once to learn which failures its cluster can have, and its state before them. */
+static bool plan_faults(Drilling *drilling, const CommandLine *line, Error *err)
+{
+    DrillCluster *cluster = &drilling->cluster;
+    uint32_t kinds;
+    if (!drill_read_kinds(line->values[OPTION_FAULTS].text, &kinds, err)) return false;
+    prepare(drilling, drilling->runs.plan.first);
+    if (drilling->mistake.text[0] != '\0') return error_set(err, "%s", drilling->mistake.text);
+    if (!check_settings(drilling, err)) return false;
+    drill_survey(drilling->script, cluster);
+    if (cluster->nodes.count == 0 || cluster->shards == 0)
+        return error_set(
+            err, "%s does not end with a cluster that has slots, so there is nothing to test",
+            line->operands.items[0]);
+    script_warm_up_drill(drilling->script);
+    drill_check(drilling->script, cluster);
+    return drill_scope_choose(&drilling->scope, line, cluster, &drilling->runs.plan, err);
+}
+
+/* --- all failures --- */
+
+static bool play_scope(Drilling *drilling, Error *err)
+{
+    Runs *runs = &drilling->runs;
+    return (!runs->folder || folder_write_cluster(runs->folder, &drilling->cluster, err)) &&
+           runs_play(runs, err);
+}
+
+static bool layouts_differ(const SweepResults *results)
+{
+    for (uint32_t i = 0; i < results->lines.count; i++)
+        if (strstr(results->lines.items[i].chars, OTHER_LAYOUT)) return true;
+    return false;
+}
+
+/* A resumed drill infers anew, and repeats the runs that were cut off. */
+static bool is_provisional(const SweepLine *line)
+{
+    return drill_line_is_inferred(line) || strstr(line->chars, "\"end\":\"endless\"") ||
+           strstr(line->chars, "\"end\":\"crashed\"");
+}
+
+static bool play_all(Drilling *drilling, bool resume, Error *err)
+{
+    Runs *runs = &drilling->runs;
+    if (!runs_open(runs, resume, err)) return false;
+    results_remove(&runs->results, is_provisional);
+    if (!drilling->is_quiet) {
+        const Text *account = &drilling->subject.account;
+        if (account->size > 0) printf("%s\n", text_chars(account));
+        drill_print_cluster(&drilling->cluster);
+        drill_begin(&drilling->live, &drilling->cluster, &runs->plan);
+        runs->ended = print_new_places;
+    }
+    if (!play_scope(drilling, err)) return false;
+    if (drilling->scope.is_grouped && layouts_differ(&runs->results)) {
+        report_error("slotscope", "the layout of the cluster depends on the seed, so no failure "
+                                  "can be inferred; all are played");
+        drill_scope_widen(&drilling->scope, &drilling->cluster);
+        if (!play_scope(drilling, err)) return false;
+    }
+    if (drilling->scope.is_grouped)
+        drill_infer(&drilling->cluster, &runs->plan, &drilling->scope.models, &runs->results);
+    return runs_close(runs, err);
+}
+
+/* --- the verdict --- */
+
+static bool write_report(OutFile *file, DrillWriter *write, const DrillReport *report, Error *err)
+{
+    if (!file->stream) return true;
+    Text document = {0};
+    write(report, &document);
+    bool fine = outfile_write(file, text_chars(&document), document.size, err);
+    text_deinit(&document);
+    return fine;
+}
+
+static void print_folder(const char *folder)
+{
+    Text word = {0};
+    quote_shell_path(&word, folder);
+    report_line("slotscope view %s", text_chars(&word));
+    text_deinit(&word);
+}
+
+static int conclude(Drilling *drilling)
+{
+    Drill drill;
+    Error err = {{0}};
+    const Runs *runs = &drilling->runs;
+    DrillReport report = {&drill, &runs->plan, &drilling->subject};
+    drill_read(&drill, &drilling->cluster, &runs->plan, &runs->results);
+    if (drilling->has_found) printf("\n");
+    if (!drilling->is_quiet) drill_print(&drill, &runs->plan, &drilling->subject);
+    if (!drilling->is_quiet && runs->folder) print_folder(runs->folder);
+    int status = drill.verdict == VERDICT_SURVIVES ? EXIT_FINE : EXIT_NOT_HELD;
+    if (interrupt_signal) status = 128 + interrupt_signal;
+    if (!write_report(&drilling->json, drill_write_json, &report, &err) ||
+        !write_report(&drilling->junit, drill_write_junit, &report, &err))
+        status = cli_refuse("%s", err.text);
+    drill_deinit(&drill);
+    return status;
+}
+
+int cmd_drill(const CommandLine *line)
+{
+    Error err = {{0}};
+    Drilling drilling = {.runs = {.by_seed = true, .run = run_one, .wants = wants_run}};
+    Runs *runs = &drilling.runs;
+    int status = EXIT_BAD_INPUT;
+    runs->state = &drilling;
+    if (drill_subject_read(&drilling.subject, line, &runs->source)) {
+        runs->path = text_chars(&drilling.subject.name);
+        bool fine = runs_init(runs, line, &err) && take_settings(&drilling, line, &err) &&
+                    plan_faults(&drilling, line, &err) &&
+                    open_reports(&drilling, line->values, &err) &&
+                    play_all(&drilling, line->values[OPTION_RESUME].given, &err);
+        status = fine ? conclude(&drilling) : cli_refuse("%s", err.text);
+    }
+    outfile_abandon(&drilling.json);
+    outfile_abandon(&drilling.junit);
+    script_destroy(drilling.script);
+    drill_deinit(&drilling.live);
+    drill_scope_deinit(&drilling.scope);
+    cluster_deinit(&drilling.cluster);
+    drill_subject_deinit(&drilling.subject);
+    runs_deinit(runs);
+    return status;
+}

@@ -1,0 +1,12 @@
+/* drill_print.h -- a drill on standard output: before its runs, while they end, and afterwards. */
+#ifndef CLI_DRILL_PRINT_H
+#define CLI_DRILL_PRINT_H
+
+#include "viz/cli/drill/drill_subject.h"
+
+void drill_print_cluster(const DrillCluster *cluster);
+/* One line for a weak place that has just been found. */
+void drill_print_found(const Drill *drill, const WeakPlace *place);
+void drill_print(const Drill *drill, const SweepPlan *plan, const DrillSubject *subject);
+
+#endif

@@ -1,0 +1,197 @@
+/* drill_report.c -- see drill_report.h. */
+#include "viz/cli/drill/drill_report.h"
+
+#include "sim/analysis/export/json.h"
+#include "sim/analysis/export/junit.h"
+
+#include <inttypes.h>
+
+typedef enum Result { RESULT_SURVIVED, RESULT_FAILED, RESULT_UNKNOWN } Result;
+
+/* A failure that has been survived so far is unknown until the drill has finished. */
+static Result result_of(const Drill *drill, const DrillFault *fault)
+{
+    if (fault->failed > 0) return RESULT_FAILED;
+    return fault_is_survived(fault) && drill->is_finished ? RESULT_SURVIVED : RESULT_UNKNOWN;
+}
+
+/* --- JSON --- */
+
+static cJSON *add_object(cJSON *list)
+{
+    cJSON *item = cJSON_CreateObject();
+    cJSON_AddItemToArray(list, item);
+    return item;
+}
+
+/* Releases the text. */
+static void give_text(cJSON *object, const char *name, Text *text)
+{
+    cJSON_AddStringToObject(object, name, text_chars(text));
+    text_deinit(text);
+    *text = (Text){0};
+}
+
+static void add_place(const DrillReport *report, uint32_t index, cJSON *item)
+{
+    static const struct {
+        const char *name;
+        PlaceWords *write;
+    } parts[] = {{"title", place_title},
+                 {"effect", place_what},
+                 {"remedy", place_help},
+                 {"command", place_command}};
+    const Drill *drill = report->drill;
+    const WeakPlace *place = &drill->places.items[index];
+    Text text = {0};
+    cJSON_AddNumberToObject(item, "number", index + 1);
+    cJSON_AddStringToObject(item, "kind", place_kind_word(place->kind));
+    for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) {
+        parts[i].write(drill, place, &text);
+        give_text(item, parts[i].name, &text);
+    }
+    cJSON *nodes = cJSON_AddArrayToObject(item, "nodes");
+    for (size_t i = 0; i < ARRAY_LENGTH(place->nodes); i++) {
+        if (place->nodes[i] == DRILL_NONE) continue;
+        const char *name = drill->cluster->nodes.items[place->nodes[i]].name;
+        cJSON_AddItemToArray(nodes, cJSON_CreateString(name));
+    }
+    cJSON_AddNumberToObject(item, "failures", place->faults);
+    cJSON_AddBoolToObject(item, "inferred", place->is_inferred);
+    drill_subject_command(report->subject, report->plan, drill, place->fault, &text);
+    give_text(item, "reproduce", &text);
+}
+
+static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
+{
+    static const char *const results[] = {"survived", "failed", "unknown"};
+    const DrillFault *fault = &report->drill->faults.items[index];
+    cJSON_AddStringToObject(item, "fault", drill_fault_value(&report->plan->groups.items[index]));
+    cJSON_AddStringToObject(item, "kind", drill_kind_word(fault->kind));
+    cJSON_AddStringToObject(item, "result", results[result_of(report->drill, fault)]);
+    cJSON_AddBoolToObject(item, "inferred", fault->is_inferred);
+    if (fault->is_inferred) cJSON_AddStringToObject(item, "inferred_from", fault->model);
+    cJSON_AddNumberToObject(item, "runs", fault->is_inferred ? 0 : fault->runs);
+    cJSON_AddNumberToObject(item, "failed_runs", fault->is_inferred ? 0 : fault->failed);
+    cJSON_AddNumberToObject(item, "longest_outage_s", fault->longest);
+    if (fault->impact.is_known) {
+        cJSON_AddNumberToObject(item, "outage_s", fault->impact.outage);
+        cJSON_AddBoolToObject(item, "outage_open", fault->impact.is_open);
+        cJSON_AddNumberToObject(item, "operations_failed", fault->impact.failed);
+        cJSON_AddNumberToObject(item, "discarded", fault->impact.discarded);
+    }
+    cJSON *places = cJSON_AddArrayToObject(item, "places");
+    for (uint32_t i = 0; i < fault->places.count; i++)
+        cJSON_AddItemToArray(places, cJSON_CreateNumber(fault->places.items[i] + 1));
+}
+
+void drill_write_json(const DrillReport *report, Text *out)
+{
+    static const char *const verdicts[] = {"survives", "fails", "incomplete"};
+    const Drill *drill = report->drill;
+    cJSON *root = cJSON_CreateObject();
+    Text text = {0};
+    cJSON_AddStringToObject(root, "format", "slotscope-drill");
+    cJSON_AddNumberToObject(root, "version", 1);
+    cJSON_AddStringToObject(root, "scenario", report->plan->scenario);
+    text_append(&text, "%" PRIu64 "..%" PRIu64, report->plan->first, report->plan->last);
+    give_text(root, "seeds", &text);
+    cJSON_AddStringToObject(root, "verdict", verdicts[drill->verdict]);
+    drill_verdict_text(drill, &text);
+    give_text(root, "summary", &text);
+    if (report->subject->account.size > 0)
+        cJSON_AddStringToObject(root, "twin", text_chars(&report->subject->account));
+    cluster_add_scope(drill->cluster, root);
+    cJSON_AddBoolToObject(root, "finished", drill->is_finished);
+    cJSON_AddNumberToObject(root, "runs", (double)drill->runs);
+    cJSON_AddNumberToObject(root, "runs_without_result", drill->broken);
+    cJSON *weak = cJSON_AddArrayToObject(root, "weak_places");
+    cJSON *usual = cJSON_AddArrayToObject(root, "unavoidable");
+    for (uint32_t i = 0; i < drill->places.count; i++)
+        add_place(report, i, add_object(i < drill->weak ? weak : usual));
+    cJSON *failures = cJSON_AddArrayToObject(root, "failures");
+    for (uint32_t i = 0; i < drill->faults.count; i++) add_failure(report, i, add_object(failures));
+    json_print(root, JSON_INDENTED, out);
+    text_append(out, "\n");
+    cJSON_Delete(root);
+}
+
+/* --- JUnit --- */
+
+static void add_check_case(const DrillCluster *cluster, JunitSuite *suite)
+{
+    Text details = {0};
+    for (uint32_t i = 0; i < cluster->findings.count; i++)
+        text_append(&details, "%s\n", cluster->findings.items[i].text);
+    junit_add(suite,
+              &(JunitCase){.group = "check",
+                           .name = "Every request succeeds before the first failure",
+                           .result = cluster->state >= DRILL_DEGRADED ? JUNIT_FAILED : JUNIT_PASSED,
+                           .message = cluster->state == DRILL_DOWN ? "The cluster is down"
+                                                                   : "The cluster is degraded",
+                           .details = text_chars(&details)});
+    text_deinit(&details);
+}
+
+static void describe_failed(const DrillReport *report, uint32_t index, Text *message, Text *details)
+{
+    const Drill *drill = report->drill;
+    const DrillFault *fault = &drill->faults.items[index];
+    for (uint32_t i = 0; i < fault->places.count; i++) {
+        const WeakPlace *place = &drill->places.items[fault->places.items[i]];
+        if (i > 0) text_append(message, "; ");
+        place_title(drill, place, message);
+        place_what(drill, place, details);
+        text_append(details, " ");
+        place_help(drill, place, details);
+        text_append(details, "\n");
+    }
+    text_append(details, "Reproduce: ");
+    drill_subject_command(report->subject, report->plan, drill, index, details);
+    text_append(details, "\n");
+}
+
+static void add_failure_case(const DrillReport *report, uint32_t index, JunitSuite *suite)
+{
+    static const JunitResult results[] = {JUNIT_PASSED, JUNIT_FAILED, JUNIT_ERROR};
+    const Drill *drill = report->drill;
+    const DrillFault *fault = &drill->faults.items[index];
+    Result result = result_of(drill, fault);
+    Text name = {0}, message = {0}, details = {0};
+    drill_fault_text(drill, fault, &name);
+    if (fault->is_inferred) text_append(&details, "Not played; inferred from %s.\n", fault->model);
+    if (result == RESULT_FAILED) describe_failed(report, index, &message, &details);
+    if (result == RESULT_UNKNOWN)
+        text_append(&message, "%s",
+                    fault->broken > 0 ? "A run has no result" : "The drill has not finished");
+    junit_add(suite, &(JunitCase){.group = drill_kind_word(fault->kind),
+                                  .name = text_chars(&name),
+                                  .result = results[result],
+                                  .message = text_chars(&message),
+                                  .details = text_chars(&details)});
+    text_deinit(&name);
+    text_deinit(&message);
+    text_deinit(&details);
+}
+
+void drill_write_junit(const DrillReport *report, Text *out)
+{
+    const DrillCluster *cluster = report->drill->cluster;
+    JunitSuite suite = {0};
+    Text name = {0};
+    add_check_case(cluster, &suite);
+    for (uint32_t i = 0; i < report->drill->faults.count && cluster->state != DRILL_DOWN; i++)
+        add_failure_case(report, i, &suite);
+    for (uint32_t i = 0; i < cluster->untried.count; i++) {
+        const DrillNote *note = &cluster->untried.items[i];
+        bool is_error = strcmp(note->id, "clusters") == 0; /* it makes the verdict incomplete */
+        junit_add(&suite, &(JunitCase){.group = note->id,
+                                       .name = "Not tried",
+                                       .result = is_error ? JUNIT_ERROR : JUNIT_SKIPPED,
+                                       .message = note->text});
+    }
+    text_append(&name, "slotscope drill %s", report->plan->scenario);
+    junit_write(&suite, text_chars(&name), out);
+    text_deinit(&name);
+    junit_deinit(&suite);
+}

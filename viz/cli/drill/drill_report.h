@@ -1,0 +1,16 @@
+/* drill_report.h -- the verdict of a drill for a CI, as JSON and as JUnit XML (docs/howto/drill.md). */
+#ifndef CLI_DRILL_REPORT_H
+#define CLI_DRILL_REPORT_H
+
+#include "viz/cli/drill/drill_subject.h"
+
+typedef struct DrillReport {
+    const Drill *drill;
+    const SweepPlan *plan;
+    const DrillSubject *subject;
+} DrillReport;
+
+typedef void DrillWriter(const DrillReport *report, Text *out);
+DrillWriter drill_write_json, drill_write_junit;
+
+#endif

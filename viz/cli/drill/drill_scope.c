@@ -1,0 +1,147 @@
+/* drill_scope.c -- see drill_scope.h. */
+#include "viz/cli/drill/drill_scope.h"
+
+#include "viz/cli/sweep/sweep_folder.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define UNGROUPED_NODES_MAX 12u
+/* Without --faults and --all, pairs are tried only within these limits. */
+#define PAIRS_NODES_MAX  300u
+#define PAIRS_PLAYED_MAX 5000u
+/* A rolling restart of more nodes gets proportionally fewer seeds, and so restarts as many nodes in all. Its cost grows
+ * with the third power of their number. */
+#define ROLLING_NODES_MAX 20u
+#define ROLLING_SEEDS_MIN 2u
+
+typedef struct Choice {
+    DrillScope *scope;
+    DrillCluster *cluster;
+    SweepPlan *plan;
+    uint32_t kinds; /* a bit each */
+} Choice;
+
+static void omit(Choice *choice, DrillKind kind, const char *why)
+{
+    choice->kinds &= ~(1u << kind);
+    drill_note(&choice->cluster->untried, drill_kind_word(kind), "%s; --faults %s tests it", why,
+               drill_kind_word(kind));
+}
+
+/* Returns how many failures are played. */
+static uint32_t make_plan(const Choice *choice)
+{
+    drill_plan(choice->cluster, choice->kinds, choice->plan);
+    if (!choice->scope->is_grouped) return choice->plan->groups.count;
+    return choice->plan->groups.count -
+           drill_find_models(choice->cluster, choice->plan, &choice->scope->models);
+}
+
+/* A resumed drill is grouped only if it was before. Returns the kinds in its plan; 0 if there is none. */
+static uint32_t follow_folder(DrillScope *scope, const char *folder)
+{
+    DrillCluster before;
+    SweepPlan plan;
+    uint32_t kinds = 0;
+    if (!folder_read_cluster(folder, &before, NULL)) return 0;
+    if (before.runs == 0) scope->is_grouped = false;
+    if (folder_read_plan(folder, &plan, NULL)) {
+        for (uint32_t i = 0; i < plan.groups.count; i++)
+            kinds |= 1u << drill_fault_of(&before, drill_fault_value(&plan.groups.items[i])).kind;
+        plan_deinit(&plan);
+    }
+    cluster_deinit(&before);
+    return kinds;
+}
+
+/* It may have begun with other defaults. */
+static void keep_kinds(Choice *choice, uint32_t before)
+{
+    static const char why[] = "the resumed drill began without it";
+    if (!(before >> DRILL_MACHINES & 1) && drill_has_shared_machine(choice->cluster))
+        omit(choice, DRILL_MACHINES, why);
+    if (!(before >> DRILL_PAIRS & 1)) omit(choice, DRILL_PAIRS, why);
+}
+
+static void limit_pairs(Choice *choice)
+{
+    Choice pairs = *choice;
+    pairs.kinds = 1u << DRILL_PAIRS;
+    if (choice->cluster->nodes.count > PAIRS_NODES_MAX)
+        omit(choice, DRILL_PAIRS, "the cluster has too many pairs");
+    else if (make_plan(&pairs) > PAIRS_PLAYED_MAX)
+        omit(choice, DRILL_PAIRS, "too many pairs differ from each other");
+}
+
+static void limit_rolling(Choice *choice, uint32_t played)
+{
+    DrillCluster *cluster = choice->cluster;
+    uint64_t seeds = choice->plan->last - choice->plan->first + 1, nodes = cluster->nodes.count;
+    uint64_t enough = (seeds * ROLLING_NODES_MAX + nodes - 1) / nodes;
+    if (enough < ROLLING_SEEDS_MIN) enough = ROLLING_SEEDS_MIN;
+    choice->scope->rolling_seeds = enough;
+    cluster->runs = seeds * played;
+    if (enough >= seeds || !(choice->kinds >> DRILL_ROLLING & 1)) return;
+    cluster->runs -= seeds - enough;
+    drill_note(&cluster->untried, drill_kind_word(DRILL_ROLLING),
+               "only %" PRIu64 " of %" PRIu64 " seeds were played, because each run restarts %u "
+               "shards; --all plays the others",
+               enough, seeds, cluster->shards);
+}
+
+bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster *cluster,
+                        SweepPlan *plan, Error *err)
+{
+    const OptionValue *values = line->values;
+    const char *asked = values[OPTION_FAULTS].text, *folder = values[OPTION_OUTPUT].text;
+    bool wants_all = values[OPTION_ALL].given;
+    Choice choice = {.scope = scope, .cluster = cluster, .plan = plan};
+    if (!drill_read_kinds(asked, &choice.kinds, err)) return false;
+    uint32_t selected = choice.kinds;
+    scope->is_grouped = !wants_all && cluster->nodes.count > UNGROUPED_NODES_MAX;
+    uint32_t before = folder && values[OPTION_RESUME].given ? follow_folder(scope, folder) : 0;
+    if (!asked && before != 0) keep_kinds(&choice, before);
+    else if (!asked && !wants_all) limit_pairs(&choice);
+    drill_note_inapplicable(cluster, choice.kinds);
+    uint32_t played = make_plan(&choice);
+    if (played == 0)
+        return error_set(err, "--faults %s: none of these failures applies to this cluster: %s",
+                         asked ? asked : "",
+                         cluster->untried.count > 0 ? cluster->untried.items[0].text
+                                                    : "no node is running");
+    if (scope->is_grouped) limit_rolling(&choice, played);
+    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
+        if (!(selected >> kind & 1))
+            drill_note(&cluster->untried, drill_kind_word((DrillKind)kind), "%s",
+                       asked ? "not named in --faults" : "tested only if named in --faults");
+    return true;
+}
+
+static bool is_rolling(const char *word)
+{
+    return strcmp(word, drill_kind_word(DRILL_ROLLING)) == 0;
+}
+
+void drill_scope_widen(DrillScope *scope, DrillCluster *cluster)
+{
+    scope->is_grouped = false;
+    cluster->runs = 0;
+    for (uint32_t i = 0; i < cluster->untried.count; i++) {
+        const DrillNote *note = &cluster->untried.items[i];
+        if (is_rolling(note->id) && strstr(note->text, "--all")) array_remove(&cluster->untried, i);
+    }
+}
+
+bool drill_scope_has(const DrillScope *scope, const SweepPlan *plan, uint32_t group, uint64_t seed)
+{
+    if (!scope->is_grouped) return true;
+    if (is_rolling(drill_fault_value(&plan->groups.items[group])))
+        return seed - plan->first < scope->rolling_seeds;
+    return scope->models.items[group] == group;
+}
+
+void drill_scope_deinit(DrillScope *scope)
+{
+    array_deinit(NULL, &scope->models);
+}

@@ -1,0 +1,22 @@
+/* drill_scope.h -- which runs a drill plays: the kinds of failure, the models of those that are alike, the seeds. */
+#ifndef CLI_DRILL_SCOPE_H
+#define CLI_DRILL_SCOPE_H
+
+#include "sim/analysis/drill/drill_alike.h"
+#include "viz/os/options.h"
+
+typedef struct DrillScope {
+    bool is_grouped; /* otherwise every failure is played with every seed */
+    DrillModels models;
+    uint64_t rolling_seeds;
+} DrillScope;
+
+/* Fills the groups of the plan, and notes in the cluster what is not tried. */
+bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster *cluster,
+                        SweepPlan *plan, Error *err);
+/* From now on, every failure is played with every seed. */
+void drill_scope_widen(DrillScope *scope, DrillCluster *cluster);
+bool drill_scope_has(const DrillScope *scope, const SweepPlan *plan, uint32_t group, uint64_t seed);
+void drill_scope_deinit(DrillScope *scope);
+
+#endif

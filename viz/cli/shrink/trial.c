@@ -1,0 +1,196 @@
+/* trial.c -- see trial.h. */
+#include "viz/cli/shrink/trial.h"
+
+#include "lua/shrink/shrink.h"
+#include "sim/analysis/branch/condition.h"
+#include "sim/analysis/branch/ending.h"
+#include "sim/trace/record.h"
+#include "sim/trace/state/state.h"
+
+#include <string.h>
+
+void trial_forget(Failure *failure)
+{
+    text_deinit(&failure->what);
+    text_deinit(&failure->kind);
+}
+
+/* --- ways to fail --- */
+
+/* Of an invariant its name; of another expect its text, with # for each number: "n5 took 12.3 s" is "n# took #.# s". */
+static void read_kind(Failure *failure)
+{
+    static const char mark[] = "invariant \"";
+    const char *text = text_chars(&failure->what);
+    const char *end =
+        strncmp(text, mark, sizeof(mark) - 1) == 0 ? strchr(text + sizeof(mark) - 1, '"') : NULL;
+    failure->is_rule = end != NULL;
+    if (end) {
+        text_append_bytes(&failure->kind, text, (uint32_t)(end - text) + 1);
+        return;
+    }
+    for (const char *c = text; *c; c++) {
+        bool is_digit = *c >= '0' && *c <= '9', follows = c > text && c[-1] >= '0' && c[-1] <= '9';
+        if (!is_digit) text_append_bytes(&failure->kind, c, 1);
+        else if (!follows) text_append(&failure->kind, "#");
+    }
+}
+
+/* Nodes that are down or impaired, and faults of the network. */
+static uint32_t count_standing(const Trace *trace, uint64_t seq)
+{
+    TraceState state;
+    state_init(&state, NULL);
+    trace_state_at(trace, seq, &state);
+    uint32_t count = state.rules.count;
+    for (uint32_t i = 0; i < state.hosts.count; i++) {
+        const HostState *host = &state.hosts.items[i];
+        count += host->status == PROCESS_DEAD || host->status == PROCESS_IS_FROZEN;
+        count += host->disk_full;
+        count += host->disk_factor > 0;
+        count += host->clock_ms != 0;
+        count += host->slow_permille != 1000;
+    }
+    state_deinit(&state);
+    return count;
+}
+
+/* The first expect behind `seq` that has failed so. */
+static bool find_expect(const Trace *trace, uint64_t *seq, const Failure *wanted, Failure *failure)
+{
+    for (; *seq <= trace_count(trace); ++*seq) {
+        TraceRecord record;
+        trace_get(trace, *seq, &record);
+        if (record.type != TRACE_EXPECT || record.u.EXPECT.held) continue;
+        Failure found = {.is_there = true, .at = record.time};
+        text_append_bytes(&found.what, record.u.EXPECT.text.chars, record.u.EXPECT.text.size);
+        read_kind(&found);
+        if (!wanted || strcmp(text_chars(&found.kind), text_chars(&wanted->kind)) == 0) {
+            found.standing = count_standing(trace, *seq);
+            *failure = found;
+            return true;
+        }
+        trial_forget(&found);
+    }
+    return false;
+}
+
+static void judge_end(const Trial *trial, const Sim *sim, Failure *failure)
+{
+    RunNumbers numbers = {0};
+    ending_numbers(sim, &numbers);
+    failure->is_there = condition_holds(trial->condition, &numbers);
+    text_append(&failure->what, "%s", trial->condition);
+    text_append(&failure->kind, "%s", trial->condition);
+    failure->at = sim_now(sim);
+    failure->standing = count_standing(sim_trace(sim), trace_count(sim_trace(sim)));
+    numbers_deinit(&numbers);
+}
+
+/* --- runs --- */
+
+typedef struct Watch {
+    const Sim *sim;
+    uint64_t seq;
+    const Failure *wanted;
+    Failure *failure;
+} Watch;
+
+static bool has_not_failed(void *state)
+{
+    Watch *watch = state;
+    return !find_expect(sim_trace(watch->sim), &watch->seq, watch->wanted, watch->failure);
+}
+
+Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
+                   Failure *failure, Error *err)
+{
+    Origin origin = *trial->origin;
+    origin.seed = seed;
+    origin.source = (ByteWriter){0};
+    bytes_put_raw(&origin.source, text_chars(text), text->size + 1);
+    origin.source.size--; /* the NUL is not counted */
+    Script *script = origin_begin_search(&origin, err);
+    bytes_deinit(&origin.source);
+    if (!script) return NULL;
+    const Sim *sim = script_sim(script);
+    Watch watch = {sim, 1, wanted, failure};
+    RunGoal goal = trial->goal;
+    goal.observe = trial->condition ? NULL : has_not_failed;
+    goal.state = &watch;
+    failure->end = runner_advance(script, &goal, err);
+    if (trial->condition && failure->end != RUN_FAILED) judge_end(trial, sim, failure);
+    return script;
+}
+
+static bool fails_so(const Trial *trial, const Text *text, uint64_t seed)
+{
+    Error err;
+    Failure failure = {0};
+    Script *script = trial_play(trial, text, seed, &trial->wanted, &failure, &err);
+    /* An expect may be wrong because something was not healed, which the run that is known had healed. */
+    bool fails = script && failure.is_there &&
+                 (trial->wanted.is_rule || failure.standing <= trial->wanted.standing);
+    script_destroy(script);
+    trial_forget(&failure);
+    return fails;
+}
+
+/* --- why it fails --- */
+
+/* Has an expect of this kind held? */
+static bool has_held(const Trace *trace, const Failure *wanted)
+{
+    bool found = false;
+    for (uint64_t seq = 1; seq <= trace_count(trace) && !found; seq++) {
+        TraceRecord record;
+        Failure other = {0};
+        trace_get(trace, seq, &record);
+        if (record.type != TRACE_EXPECT || !record.u.EXPECT.held) continue;
+        text_append_bytes(&other.what, record.u.EXPECT.text.chars, record.u.EXPECT.text.size);
+        read_kind(&other);
+        found = strcmp(text_chars(&other.kind), text_chars(&wanted->kind)) == 0;
+        trial_forget(&other);
+    }
+    return found;
+}
+
+/* A script that ends with a mistake shows nothing, unless its expect has held before. */
+static bool holds(const Trial *trial, const Text *text, uint64_t seed)
+{
+    Error err;
+    Failure failure = {0};
+    Script *script = trial_play(trial, text, seed, &trial->wanted, &failure, &err);
+    bool needs_expect = !trial->condition && !trial->wanted.is_rule;
+    bool is_good = script && !failure.is_there;
+    if (is_good && needs_expect) is_good = has_held(sim_trace(script_sim(script)), &trial->wanted);
+    else if (is_good) is_good = failure.end != RUN_FAILED;
+    script_destroy(script);
+    trial_forget(&failure);
+    return is_good;
+}
+
+static bool is_proved(const Trial *trial, Proof proof, const Text *text, uint64_t seed)
+{
+    bool found = proof == PROOF_NONE, is_there = true;
+    for (uint32_t i = 0; !found && is_there; i++) {
+        Text good = {0};
+        if (proof == PROOF_CALM) shrink_calm(text, &good);
+        else is_there = shrink_without_fault(text, i, &good);
+        found = is_there && good.size < text->size && holds(trial, &good, seed);
+        is_there = is_there && proof == PROOF_ONE;
+        text_deinit(&good);
+    }
+    return found;
+}
+
+Proof trial_find_proof(const Trial *trial, const Text *text, uint64_t seed)
+{
+    if (is_proved(trial, PROOF_CALM, text, seed)) return PROOF_CALM;
+    return is_proved(trial, PROOF_ONE, text, seed) ? PROOF_ONE : PROOF_NONE;
+}
+
+bool trial_fails(const Trial *trial, const Text *text, uint64_t seed)
+{
+    return fails_so(trial, text, seed) && is_proved(trial, trial->proof, text, seed);
+}

@@ -1,0 +1,327 @@
+/* page.c -- `slotscope page`: write a scenario or a trace as one HTML file, which plays in any browser.
+ *
+ * The page holds the run as JSON and the player (viz/web), which `make web` builds. Texts of the
+ * scenario stand in JSON or are escaped, so that they stay texts. */
+#include "viz/cli/site/page.h"
+
+#include "lua/syntax/source_text.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/site/html.h"
+#include "viz/course/syllabus.h"
+#include "viz/os/files.h"
+#include "viz/os/program.h"
+
+#include "sim/trace/narration/beat_scan.h"
+#include "sim/trace/file/file.h"
+#include "sim/trace/record.h"
+#include "sim/world/query/recorded_credentials.h"
+#include "viz/os/unused_options.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define PLAYER_SIZE_MAX ((size_t)64 << 20)
+#define TRACE_PAGE_MAX  ((size_t)64 << 20) /* a browser reads no more in reasonable time */
+
+typedef struct Page {
+    const char *path;
+    ByteWriter file;
+    bool is_trace, has_beats, has_credentials;
+    Text title;
+    cJSON *run;
+    Script *script; /* while it is checked */
+    uint32_t beat;  /* of --beat, or 0 */
+    BeatScan beats;
+    uint64_t scanned; /* the last record that `beats` has taken */
+} Page;
+
+/* --- the player --- */
+
+/* The player is installed beside the program, or built. */
+bool page_read_asset(const char *name, Text *out, Error *err)
+{
+    static const char *const places[] = {"../share/slotscope/player", "web"};
+    Text path = {0};
+    ByteWriter bytes = {0};
+    bool found = false;
+    for (size_t i = 0; i < ARRAY_LENGTH(places) && !found; i++) {
+        text_clear(&path);
+        if (!program_folder(&path)) break;
+        text_append(&path, "/%s/%s", places[i], name);
+        found = access(text_chars(&path), R_OK) == 0;
+    }
+    bool ok = found ? file_read(text_chars(&path), PLAYER_SIZE_MAX, &bytes, err)
+                    : error_set(err, "the browser player is missing; `make web` builds it");
+    if (ok) text_append_bytes(out, bytes.bytes, (uint32_t)bytes.size);
+    bytes_deinit(&bytes);
+    text_deinit(&path);
+    return ok;
+}
+
+/* --- the run --- */
+
+static void take_title(const Trace *trace, Text *title)
+{
+    TraceRecord record;
+    for (uint64_t seq = 1; seq <= trace_count(trace) && title->size == 0; seq++) {
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_TITLE)
+            text_append_bytes(title, record.u.TITLE.text.chars, record.u.TITLE.text.size);
+    }
+}
+
+static bool records_beats(const Trace *trace)
+{
+    TraceRecord record;
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        trace_get(trace, seq, &record);
+        if (record.type == TRACE_BEAT) return true;
+    }
+    return false;
+}
+
+static bool lacks_beat(Page *page, const Trace *trace)
+{
+    if (!page->has_beats) return false; /* the player checks the beat of a walkthrough */
+    while (page->beats.count < page->beat && page->scanned < trace_count(trace)) {
+        TraceRecord record;
+        trace_get(trace, ++page->scanned, &record);
+        beat_scan_take(&page->beats, trace, &record);
+    }
+    return page->beats.count < page->beat;
+}
+
+static void warn_of_beat(Page *page, const Trace *trace)
+{
+    Error warning;
+    if (!lacks_beat(page, trace)) return;
+    cli_describe_missing_beat(page->path, page->beat, page->beats.count, &warning);
+    report_warning(warning.text);
+}
+
+static void append_base64(Text *out, const uint8_t *bytes, size_t size)
+{
+    static const char letters[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    for (size_t i = 0; i < size; i += 3) {
+        uint32_t left = (uint32_t)(size - i);
+        uint32_t group = (uint32_t)bytes[i] << 16 | (left > 1 ? (uint32_t)bytes[i + 1] << 8 : 0) |
+                         (left > 2 ? bytes[i + 2] : 0);
+        char four[4] = {letters[group >> 18], letters[group >> 12 & 63],
+                        left > 1 ? letters[group >> 6 & 63] : '=',
+                        left > 2 ? letters[group & 63] : '='};
+        text_append_bytes(out, four, 4);
+    }
+}
+
+/* The player has no decompressor, so the page gets the trace with stored blocks. */
+static bool add_trace(Page *page, const CommandLine *line, Error *err)
+{
+    Trace *trace = trace_read(page->file.bytes, page->file.size, err);
+    if (!trace) return false;
+    take_title(trace, &page->title);
+    page->has_beats = records_beats(trace);
+    page->has_credentials |= recorded_credentials_exist(trace);
+    unused_options_warn(line, UNUSED_TRACE, page->path);
+    warn_of_beat(page, trace);
+    Error warning;
+    SimTime from = line->values[OPTION_FROM].number;
+    if (from != SIM_TIME_MAX && !runner_check_time("--from", from, trace_end(trace), &warning))
+        report_warning(warning.text);
+    page->file.size = 0;
+    trace_write_as(trace, TRACE_STORED, &page->file);
+    trace_destroy(trace);
+    if (page->file.size > TRACE_PAGE_MAX)
+        return error_set(err,
+                         "%s has %zu bytes uncompressed, but the limit for a page is %zu; record "
+                         "it with --level 1",
+                         page->path, page->file.size, TRACE_PAGE_MAX);
+    Text base64 = {0};
+    append_base64(&base64, page->file.bytes, page->file.size);
+    cJSON_AddStringToObject(page->run, "trace", text_chars(&base64));
+    text_deinit(&base64);
+    return true;
+}
+
+static bool has_unchecked_options(void *state)
+{
+    Page *page = state;
+    const Sim *sim = script_sim(page->script);
+    return lacks_beat(page, sim_trace(sim)) || script_unused_setting(page->script) ||
+           script_overridden_profile(page->script) ||
+           (script_setting(page->script, 0) && sim_host_count(sim) == 0);
+}
+
+/* Runs the scenario only as far as --set, --profile and --beat require. */
+static void check_options(Page *page)
+{
+    Error problem;
+    RunGoal goal = {.until = SIM_TIME_MAX,
+                    .limit = RUN_LIMIT_ANALYSIS,
+                    .remedy = "the options were checked only that far",
+                    .observe = has_unchecked_options,
+                    .state = page};
+    if (!has_unchecked_options(page)) return;
+    RunStatus status = runner_advance(page->script, &goal, &problem);
+    if (!runner_is_ok(status)) report_warning(problem.text);
+    if (status == RUN_FINISHED) warn_of_beat(page, sim_trace(script_sim(page->script)));
+    cli_warn_of_settings(page->script, status);
+}
+
+/* The page is UTF-8, whatever the encoding of the file. */
+static bool add_text(Page *page, Error *err)
+{
+    Text text = {0};
+    SourceProblem problem;
+    Slice bytes = {(const char *)page->file.bytes, (uint32_t)page->file.size};
+    bool ok = source_text_read(bytes, &text, &problem) ||
+              error_set(err, "%s: %s", page->path, problem.what.text);
+    cJSON_AddStringToObject(page->run, "text", text_chars(&text));
+    text_deinit(&text);
+    return ok;
+}
+
+/* Runs its first moment: a mistake is told now, and not by the page. */
+static bool add_script(Page *page, const CommandLine *line, Error *err)
+{
+    Script *script = page->script =
+        cli_open_run(page->path, &page->file, RUN_STREAMED, cli_run_options(line), err);
+    if (!script) return false;
+    bool fine = runner_advance_to(script, 0, err) != RUN_FAILED;
+    if (fine) take_title(sim_trace(script_sim(script)), &page->title);
+    page->has_beats = script_has_beats(script);
+    page->has_credentials |= recorded_credentials_exist(sim_trace(script_sim(script)));
+    if (fine) check_options(page);
+    script_destroy(script);
+    return fine && add_text(page, err);
+}
+
+/* Without "beat", the page opens in the dashboard. */
+static bool add_beat(Page *page, const CommandLine *line, Error *err)
+{
+    uint32_t beat = page->beat;
+    bool has_from = line->values[OPTION_FROM].given;
+    if (beat > 0 && has_from)
+        return error_set(err, "--beat cannot be combined with --from, which shows the dashboard");
+    if (!has_from) cJSON_AddNumberToObject(page->run, "beat", beat > 0 ? beat : 1);
+    return true;
+}
+
+static bool add_run(Page *page, const CommandLine *line, Error *err)
+{
+    const OptionValue *values = line->values;
+    uint64_t seed = values[OPTION_SEED].number;
+    const char *name = text_file_name(page->path);
+    char number[24];
+    if (!cli_beat(line, false, &page->beat, err)) return false;
+    page->run = cJSON_CreateObject();
+    snprintf(number, sizeof(number), "%" PRIu64, seed);
+    cJSON_AddStringToObject(page->run, "name", name);
+    cJSON_AddStringToObject(page->run, "seed", number); /* a number of JSON is too small for it */
+    cJSON_AddNumberToObject(page->run, "from", (double)values[OPTION_FROM].number / 1e9);
+    if (values[OPTION_GUIDE].given)
+        cJSON_AddStringToObject(page->run, "guide", values[OPTION_GUIDE].text);
+    cJSON *settings = cJSON_AddObjectToObject(page->run, "settings");
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        RunSetting setting = line->settings.items[i];
+        Text shown = {0};
+        cJSON_AddStringToObject(settings, setting.name, setting.value);
+        page->has_credentials |= run_setting_redact(&shown, setting);
+        text_deinit(&shown);
+    }
+    bool fine = page->is_trace ? add_trace(page, line, err) : add_script(page, line, err);
+    if (page->title.size == 0) text_append(&page->title, "%s", name);
+    cJSON_AddStringToObject(page->run, "title", text_chars(&page->title));
+    return fine && add_beat(page, line, err);
+}
+
+cJSON *page_create_run(const char *path, const ByteWriter *source, bool *has_credentials,
+                       Error *err)
+{
+    Page page = {.path = path, .file = *source};
+    CommandLine defaults = {.values[OPTION_SEED].number = 1};
+    bool ok = add_run(&page, &defaults, err);
+    *has_credentials = page.has_credentials;
+    text_deinit(&page.title);
+    if (!ok) cJSON_Delete(page.run);
+    return ok ? page.run : NULL;
+}
+
+/* --- the page --- */
+
+static bool embed(Text *html, const char *tag, const char *asset, Error *err)
+{
+    text_append(html, "<%s>", tag);
+    bool ok = page_read_asset(asset, html, err);
+    text_append(html, "</%s>\n", tag);
+    return ok;
+}
+
+static bool build_page(const Page *page, const CommandLine *line, Text *html, Error *err)
+{
+    const char *player = line->values[OPTION_PLAYER].text;
+    const char *language = line->values[OPTION_LANGUAGE].text;
+    html_begin(html, language, NULL, text_chars(&page->title));
+    if (player) html_link_style(html, player, "player.css");
+    else if (!embed(html, "style", "player.css", err)) return false;
+    html_begin_body(html, language, NULL);
+    html_append_run(html, page->run);
+    if (player) html_link_script(html, player, "player.js");
+    else if (!embed(html, "script", "player.js", err)) return false;
+    html_end(html);
+    return true;
+}
+
+/* "lessons/09-x.lua" is written to 09-x.html, here. */
+static void name_output(const char *path, Text *output)
+{
+    const char *base = text_file_name(path);
+    const char *dot = strrchr(base, '.');
+    text_append_bytes(output, base,
+                      (uint32_t)(dot && dot > base ? (size_t)(dot - base) : strlen(base)));
+    text_append(output, ".html");
+}
+
+static bool is_page(const char *head)
+{
+    return strncmp(head, "<!doctype html>\n", 16) == 0 && strstr(head, " - Slotscope</title>\n");
+}
+
+static int make_page(Page *page, const CommandLine *line)
+{
+    Error err = {{0}};
+    Text html = {0}, output = {0};
+    bool is_named = line->values[OPTION_OUTPUT].given;
+    if (is_named) text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
+    else name_output(page->path, &output);
+    bool fine = syllabus_check_language(line->values[OPTION_LANGUAGE].text, &err) &&
+                file_read(page->path, TRACE_SIZE_MAX, &page->file, &err);
+    page->is_trace = fine && file_is_trace(&page->file);
+    fine = fine && add_run(page, line, &err) && build_page(page, line, &html, &err) &&
+           (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
+           file_write(text_chars(&output), html.chars, html.size, &err);
+    if (fine && page->has_credentials) report_credentials(text_chars(&output));
+    if (fine && strcmp(text_chars(&output), "-") != 0)
+        report_print(stdout, "%s\n", text_chars(&output));
+    text_deinit(&html);
+    text_deinit(&output);
+    return fine ? EXIT_FINE : cli_refuse("%s", err.text);
+}
+
+int cmd_page(const CommandLine *line)
+{
+    Text path = {0};
+    Page page = {0};
+    int status = EXIT_BAD_INPUT;
+    if (cli_find_file(line, "a scenario (.lua) or a trace", &path)) {
+        page.path = text_chars(&path);
+        status = make_page(&page, line);
+    }
+    cJSON_Delete(page.run);
+    bytes_deinit(&page.file);
+    text_deinit(&page.title);
+    text_deinit(&path);
+    return status;
+}

@@ -1,0 +1,332 @@
+/* site.c -- `slotscope site`: write a course as a folder of pages; see site.h. */
+#include "viz/cli/site/site.h"
+
+#include "lua/host/judge.h"
+#include "lua/host/lab.h"
+#include "lua/syntax/beats.h"
+#include "lua/classroom/work/score.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/classroom/grading.h"
+#include "viz/cli/site/page.h"
+#include "viz/os/files.h"
+#include "viz/os/scenarios.h"
+
+#include <string.h>
+#include <strings.h>
+
+#define COUNTED_MAX 8 /* shipped scenarios that are played only to count their points */
+
+static const char *const free_play[] = {"free-play", "empty-nodes"};
+
+const SiteRun *site_find_run(const Site *site, const char *name)
+{
+    for (uint32_t i = 0; i < site->runs.count; i++) {
+        if (strcmp(site->runs.items[i].name, name) == 0) return &site->runs.items[i];
+    }
+    return NULL;
+}
+
+const char *site_run_language(const Site *site, const SiteRun *run)
+{
+    return run->is_shipped ? HTML_ENGLISH : site->language;
+}
+
+/* --- the runs --- */
+
+static bool add_run(Site *site, SiteRun run)
+{
+    if (!run.json) return false;
+    run.is_lab = beats_has_goals(slice_of(site_string(run.json, "text")));
+    text_append(&run.title, "%s%s", run.is_lab && run.is_shipped ? "Lab: " : "",
+                site_string(run.json, "title"));
+    if (!site->is_standard) cJSON_AddFalseToObject(run.json, "numbered");
+    array_push(NULL, &site->runs, run);
+    return true;
+}
+
+static bool check_name(const Site *site, const char *name, Error *err)
+{
+    bool is_taken = strcasecmp(name, "index") == 0 || strcasecmp(name, "playground") == 0 ||
+                    site_manual_has(site, name);
+    for (size_t i = 0; i < ARRAY_LENGTH(free_play); i++)
+        is_taken |= strcasecmp(name, free_play[i]) == 0;
+    return !is_taken ||
+           error_set(err, "the site needs the name %s.html for another page; rename the file",
+                     name);
+}
+
+static void count_points(SiteRun *run, const WorkQuestions *questions)
+{
+    run->points = work_score(&(WorkRecord){0}, questions).maximum;
+    run->questions = questions->hash;
+    run->is_counted = true;
+}
+
+/* Students must not be the first to reach an error in a late beat. Other scenarios may be endless. */
+static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *err)
+{
+    Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_STREAMED,
+                                  (ScriptOptions){.seed = 1}, err);
+    if (!script) return false;
+    RunGoal goal = {.until = SIM_TIME_MAX,
+                    .limit = RUN_LIMIT_ANALYSIS,
+                    .remedy = "it was checked only that far"};
+    bool has_end_card = script_has_end_card(script);
+    RunStatus status = has_end_card ? runner_advance(script, &goal, err) : RUN_STOPPED;
+    if (!has_end_card)
+        error_set(err, "%s has no beat or goal, so it gives no points and is never marked as done",
+                  text_chars(&scenario->path));
+    if (!has_end_card || status == RUN_LIMITED) report_warning(err->text);
+    bool ok = status == RUN_FINISHED ? script_check_solvable(script, err) : status != RUN_FAILED;
+    WorkQuestions questions = {0};
+    if (ok && has_end_card) work_questions_read(&questions, script);
+    if (ok && status == RUN_FINISHED)
+        grading_report_guessed_types(script, text_chars(&scenario->path));
+    if (status != RUN_LIMITED) count_points(run, &questions);
+    work_questions_deinit(&questions);
+    script_destroy(script);
+    return ok;
+}
+
+static bool count_shipped(const CourseScenario *scenario, SiteRun *run, Error *err)
+{
+    Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_MEASURED,
+                                  (ScriptOptions){.seed = 1}, err);
+    if (!script) return false;
+    WorkQuestions questions = {0};
+    RunGoal goal = {.until = SIM_TIME_MAX, .limit = RUN_LIMIT_NONE};
+    bool ok = !script_has_end_card(script) || work_questions_play(&questions, script, goal, err);
+    count_points(run, &questions);
+    work_questions_deinit(&questions);
+    script_destroy(script);
+    return ok;
+}
+
+static bool is_cheap_to_count(const CourseFile *course)
+{
+    uint32_t shipped = 0;
+    for (uint32_t i = 0; i < course->scenarios.count; i++)
+        shipped += course->scenarios.items[i].is_shipped;
+    return shipped <= COUNTED_MAX;
+}
+
+static bool add_entry(Site *site, const CourseScenario *scenario, Error *err)
+{
+    SiteRun run = {.name = text_chars(&scenario->name), .is_shipped = scenario->is_shipped};
+    if (!run.is_shipped && !(check_name(site, run.name, err) && check_lesson(scenario, &run, err)))
+        return false;
+    if (run.is_shipped && is_cheap_to_count(&site->course) && !count_shipped(scenario, &run, err))
+        return false;
+    run.json =
+        page_create_run(text_chars(&scenario->path), &scenario->source, &run.has_credentials, err);
+    return add_run(site, run);
+}
+
+static cJSON *create_shipped_run(const char *name, Error *err)
+{
+    Text path = {0};
+    ByteWriter source = {0};
+    bool has_credentials;
+    bool found = scenario_find_shipped(name, &path, err) &&
+                 file_read_scenario(text_chars(&path), &source, err);
+    cJSON *run = found ? page_create_run(text_chars(&path), &source, &has_credentials, err) : NULL;
+    bytes_deinit(&source);
+    text_deinit(&path);
+    return run;
+}
+
+static bool add_shipped(Site *site, const char *name, Error *err)
+{
+    return site_find_run(site, name) ||
+           add_run(
+               site,
+               (SiteRun){.name = name, .json = create_shipped_run(name, err), .is_shipped = true});
+}
+
+/* It opens with the first example. */
+static bool add_playground(Site *site, Error *err)
+{
+    static const char *const names[] = {"partition", "crash",  "reshard",  "add-shards",
+                                        "rack-cut",  "outage", "zones-60", "library"};
+    cJSON *run = create_shipped_run(names[0], err);
+    if (!add_run(site, (SiteRun){.name = "playground", .json = run, .is_shipped = true}))
+        return false;
+    cJSON_ReplaceItemInObject(run, "title", cJSON_CreateString("Playground"));
+    cJSON_AddStringToObject(run, "guide", "howto-playground.html");
+    cJSON *examples = cJSON_AddArrayToObject(run, "examples");
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        static const char *const keys[] = {"title", "name", "text"};
+        cJSON *whole = create_shipped_run(names[i], err);
+        if (!whole) return false;
+        cJSON *example = cJSON_CreateObject();
+        for (size_t k = 0; k < ARRAY_LENGTH(keys); k++)
+            cJSON_AddStringToObject(example, keys[k], site_string(whole, keys[k]));
+        cJSON_AddItemToArray(examples, example);
+        cJSON_Delete(whole);
+    }
+    return true;
+}
+
+static bool add_runs(Site *site, const char *path, Error *err)
+{
+    for (uint32_t i = 0; i < site->course.scenarios.count; i++) {
+        Error problem;
+        if (!add_entry(site, &site->course.scenarios.items[i], &problem))
+            return error_set(err, "%s:%u: %s", path, site->course.syllabus.entries.items[i].line,
+                             problem.text);
+    }
+    const cJSON *incidents =
+        site->is_standard ? cJSON_GetObjectItem(site->manual, "incidents") : NULL;
+    for (const cJSON *each = incidents ? incidents->child : NULL; each; each = each->next) {
+        if (!add_shipped(site, each->valuestring, err)) return false;
+        site->incident_count++;
+    }
+    for (size_t i = 0; i < ARRAY_LENGTH(free_play); i++) {
+        if (!add_shipped(site, free_play[i], err)) return false;
+        const SiteRun *run = site_find_run(site, free_play[i]);
+        SIM_ASSERT(run != NULL);
+        cJSON_AddStringToObject(run->json, "guide", "howto-free-play.html");
+    }
+    return add_playground(site, err);
+}
+
+/* --- the files --- */
+
+static bool add_guide(Site *site, const SiteRun *run, Error *err)
+{
+    Text guide = {0};
+    text_append(&guide, "%s-guide", run->name);
+    bool is_published = site_publishes(site, text_chars(&guide));
+    bool ok = site_add_manual(site, text_chars(&guide), err);
+    text_append(&guide, ".html");
+    if (is_published) cJSON_AddStringToObject(run->json, "guide", text_chars(&guide));
+    text_deinit(&guide);
+    return ok;
+}
+
+/* The links in its head make it a page of the site (viz/web/player/session.ts). */
+static void add_run_page(Site *site, uint32_t index)
+{
+    const SiteRun *run = &site->runs.items[index];
+    const char *language = site_run_language(site, run);
+    uint32_t entry_count = site->course.scenarios.count;
+    Text *out = site_files_add(&site->files, run->name, ".html");
+    SIM_ASSERT(out != NULL);
+    html_begin(out, language, NULL, site_string(run->json, "title"));
+    html_link_style(out, "", "player.css");
+    text_append(out, "<link rel=\"index\" href=\"index.html\"%s>\n",
+                index < entry_count ? " data-in-course" : "");
+    if (index + 1 < entry_count) {
+        text_append(out, "<link rel=\"next\"");
+        html_append_href(out, run[1].name);
+        html_append_attribute(out, "title", text_chars(&run[1].title));
+        html_append_attribute(out, "data-name", run[1].name);
+        text_append(out, ">\n");
+    }
+    text_append(out, SITE_NO_ICON);
+    html_begin_body(out, language, NULL);
+    html_append_run(out, run->json);
+    html_link_script(out, "", "player.js");
+    html_end(out);
+}
+
+static bool add_files(Site *site, Error *err)
+{
+    static const char *const assets[] = {"editor.js", "player.css", "site.js", "site.css",
+                                         "notices.txt"};
+    static const char *const pages[] = {
+        "guide",           "teaching",        "paper-exam", "exam", "reference-glossary",
+        "howto-free-play", "howto-playground"};
+    bool ok = page_read_asset("site-player.js", site_files_add(&site->files, "player.js", ""), err);
+    for (size_t i = 0; ok && i < ARRAY_LENGTH(assets); i++)
+        ok = page_read_asset(assets[i], site_files_add(&site->files, assets[i], ""), err);
+    for (size_t i = 0; ok && i < ARRAY_LENGTH(pages); i++)
+        ok = site_add_manual(site, pages[i], err);
+    for (uint32_t i = 0; ok && i < site->runs.count; i++) {
+        ok = add_guide(site, &site->runs.items[i], err);
+        add_run_page(site, i);
+    }
+    if (ok) site_add_index(site);
+    return ok;
+}
+
+/* --- the command --- */
+
+static bool is_standard(const CourseFile *course)
+{
+    const Course *standard = course_get();
+    bool is_same = course->scenarios.count == standard->count;
+    for (uint32_t i = 0; is_same && i < standard->count; i++) {
+        const CourseScenario *scenario = &course->scenarios.items[i];
+        is_same = scenario->is_shipped &&
+                  course_number(text_chars(&scenario->path)) == standard->lessons[i].number &&
+                  course->syllabus.entries.items[i].chapter == standard->lessons[i].chapter;
+    }
+    return is_same;
+}
+
+static bool build(Site *site, const char *path, Error *err)
+{
+    if (!course_file_read(&site->course, path, err)) return false;
+    const char *language = site->course.syllabus.language;
+    site->language = *language != '\0' ? language : HTML_ENGLISH;
+    site->is_standard = is_standard(&site->course);
+    return site_read_manual(site, err) && add_runs(site, path, err) && add_files(site, err);
+}
+
+static void print_points(const Site *site)
+{
+    uint32_t total = 0;
+    bool is_complete = true;
+    for (uint32_t i = 0; i < site->course.scenarios.count; i++) {
+        const SiteRun *run = &site->runs.items[i];
+        if (run->is_counted)
+            report_print(stderr, "%s: %u point%s\n", run->name, run->points,
+                         run->points == 1 ? "" : "s");
+        total += run->points;
+        is_complete &= run->is_counted;
+    }
+    if (is_complete) report_print(stderr, "Total: %u point%s\n", total, total == 1 ? "" : "s");
+}
+
+static void print_result(const Site *site, const char *folder)
+{
+    const char *slash = *text_file_name(folder) == '\0' ? "" : "/";
+    for (uint32_t i = 0; i < site->runs.count; i++) {
+        Text path = {0};
+        text_append(&path, "%s%s%s.html", folder, slash, site->runs.items[i].name);
+        if (site->runs.items[i].has_credentials) report_credentials(text_chars(&path));
+        text_deinit(&path);
+    }
+    print_points(site);
+    report_line("%s%sindex.html", folder, slash);
+}
+
+static void site_deinit(Site *site)
+{
+    for (uint32_t i = 0; i < site->runs.count; i++) {
+        text_deinit(&site->runs.items[i].title);
+        cJSON_Delete(site->runs.items[i].json);
+    }
+    array_deinit(NULL, &site->runs);
+    site_files_deinit(&site->files);
+    cJSON_Delete(site->manual);
+    course_file_deinit(&site->course);
+}
+
+int cmd_site(const CommandLine *line)
+{
+    const char *folder = line->values[OPTION_OUTPUT].text;
+    if (line->operands.count != 1)
+        return cli_refuse("site takes one course file; `slotscope help site` shows its format");
+    if (strcmp(folder, "-") == 0)
+        return cli_refuse("a site cannot go to standard output; give -o a folder");
+    Error err = {{0}};
+    Site site = {.has_answers = line->values[OPTION_ANSWERS].given};
+    bool ok =
+        build(&site, line->operands.items[0], &err) && site_files_write(&site.files, folder, &err);
+    if (ok) print_result(&site, folder);
+    site_deinit(&site);
+    if (ok) return EXIT_FINE;
+    return interrupt_signal ? EXIT_INTERRUPTED : cli_refuse("%s", err.text);
+}

@@ -1,0 +1,69 @@
+/* site.h -- the parts of `slotscope site` (docs/howto/site.md). The whole site is built in memory, and then written.
+ *
+ *   site.c         the command, and the pages that play a scenario
+ *   site_index.c   the start page
+ *   site_manual.c  the pages that `make web` has rendered: which are published, and their links
+ *   site_folder.c  replaces the files of the previous site */
+#ifndef CLI_SITE_H
+#define CLI_SITE_H
+
+#include "viz/cli/site/html.h"
+#include "viz/os/course_file.h"
+
+/* Without it, a browser asks the root of the host for an icon. */
+#define SITE_NO_ICON "<link rel=\"icon\" href=\"data:,\">\n"
+
+typedef struct SiteFile {
+    Text name, contents;
+} SiteFile;
+
+typedef ARRAY_OF(SiteFile) SiteFiles;
+
+/* A page that plays a scenario. */
+typedef struct SiteRun {
+    const char *name; /* without .html */
+    Text title;
+    cJSON *json;
+    bool is_shipped, is_lab, has_credentials;
+    bool is_counted; /* its points are known */
+    uint32_t points;
+    uint64_t questions; /* their hash */
+} SiteRun;
+
+typedef struct Site {
+    CourseFile course;
+    const char *language;
+    bool is_standard; /* it has the lessons and chapters of scenarios/course.txt */
+    bool has_answers;
+    cJSON *manual;          /* as viz/web/player/site.ts writes it */
+    ARRAY_OF(SiteRun) runs; /* the entries of the course, the incidents, and the rest */
+    uint32_t incident_count;
+    SiteFiles files;
+} Site;
+
+/* site.c */
+/* "" if the object has no such string. */
+const char *site_string(const cJSON *object, const char *key);
+const SiteRun *site_find_run(const Site *site, const char *name);
+const char *site_run_language(const Site *site, const SiteRun *run);
+
+/* site_index.c */
+void site_add_index(Site *site);
+
+/* site_manual.c; pages are named without .html */
+bool site_read_manual(Site *site, Error *err);
+bool site_manual_has(const Site *site, const char *page); /* regardless of case */
+bool site_publishes(const Site *site, const char *page);
+/* Adds the page if it is published, and all pages and pictures that it leads to. */
+bool site_add_manual(Site *site, const char *page, Error *err);
+/* Begins a page in the style of the site, up to its body. */
+void site_begin_page(Text *out, const char *language, const char *title, const char *kind);
+
+/* site_folder.c */
+/* Adds the empty file `stem` + `suffix`; NULL if there is one. The result is valid until the next call. */
+Text *site_files_add(SiteFiles *files, const char *stem, const char *suffix);
+/* Replaces or removes only files that an earlier call wrote and that are unchanged. A failure changes nothing. */
+bool site_files_write(SiteFiles *files, const char *folder, Error *err);
+void site_files_deinit(SiteFiles *files);
+
+#endif

@@ -1,0 +1,111 @@
+/* site_manual.c -- the rendered pages of the manual and the exam; see site.h.
+ *
+ * viz/web/player/site_html.ts describes a page. Its parts say which page they need, so no HTML is parsed here. */
+#include "viz/cli/site/site.h"
+
+#include "viz/cli/site/page.h"
+
+#include <string.h>
+
+const char *site_string(const cJSON *object, const char *key)
+{
+    const char *value = cJSON_GetStringValue(cJSON_GetObjectItem(object, key));
+    return value ? value : "";
+}
+
+static const cJSON *first_of(const cJSON *object, const char *key)
+{
+    const cJSON *list = cJSON_GetObjectItem(object, key);
+    return list ? list->child : NULL;
+}
+
+static const cJSON *find_page(const Site *site, const char *name)
+{
+    return cJSON_GetObjectItem(cJSON_GetObjectItem(site->manual, "pages"), name);
+}
+
+bool site_read_manual(Site *site, Error *err)
+{
+    Text json = {0};
+    bool found = page_read_asset("manual/pages.json", &json, err);
+    if (found) site->manual = cJSON_Parse(text_chars(&json));
+    text_deinit(&json);
+    return found &&
+           (site->manual ||
+            error_set(err, "the player's manual/pages.json is damaged; install Slotscope again"));
+}
+
+bool site_manual_has(const Site *site, const char *page)
+{
+    return find_page(site, page) != NULL;
+}
+
+static bool plays_shipped(const Site *site, const char *name)
+{
+    const SiteRun *run = site_find_run(site, name);
+    return run && run->is_shipped;
+}
+
+/* A guide explains the outcomes that its lesson asks students to predict, so an assignment omits it. */
+bool site_publishes(const Site *site, const char *page)
+{
+    if (!site_manual_has(site, page)) return false;
+    if (strcmp(page, "paper-exam") == 0) return site->has_answers;
+    if (site->is_standard) return true;
+    const char *scenario = site_string(find_page(site, page), "guideOf");
+    if (*scenario != '\0') return site->has_answers && plays_shipped(site, scenario);
+    return strcmp(page, "guide") != 0 && strcmp(page, "teaching") != 0;
+}
+
+void site_begin_page(Text *out, const char *language, const char *title, const char *kind)
+{
+    html_begin(out, language, "site", title);
+    html_link_style(out, "", "player.css");
+    html_link_style(out, "", "site.css");
+    text_append(out, "<link rel=\"index\" href=\"index.html\">\n" SITE_NO_ICON);
+    html_begin_body(out, language, kind);
+}
+
+static void append_parts(Text *out, const Site *site, const cJSON *first)
+{
+    for (const cJSON *part = first; part; part = part->next) {
+        const char *needs = site_string(part, "needs");
+        if (*needs == '\0' || site_publishes(site, needs) || plays_shipped(site, needs))
+            text_append(out, "%s", site_string(part, "text"));
+    }
+}
+
+static void append_page(Text *out, const Site *site, const cJSON *page)
+{
+    Text title = {0};
+    append_parts(&title, site, first_of(page, "title"));
+    site_begin_page(out, HTML_ENGLISH, text_chars(&title), site_string(page, "kind"));
+    append_parts(out, site, first_of(page, "body"));
+    html_link_script(out, "", site_string(page, "script"));
+    html_end(out);
+    text_deinit(&title);
+}
+
+static bool add_attachment(Site *site, const char *name, Error *err)
+{
+    Text path = {0}, *out = site_files_add(&site->files, name, "");
+    text_append(&path, "manual/%s", name);
+    bool ok = !out || page_read_asset(text_chars(&path), out, err);
+    text_deinit(&path);
+    return ok;
+}
+
+bool site_add_manual(Site *site, const char *page, Error *err)
+{
+    Text *out = site_publishes(site, page) ? site_files_add(&site->files, page, ".html") : NULL;
+    if (!out) return true;
+    const cJSON *json = find_page(site, page);
+    append_page(out, site, json);
+    for (const cJSON *file = first_of(json, "files"); file; file = file->next) {
+        if (!add_attachment(site, file->valuestring, err)) return false;
+    }
+    for (const cJSON *part = first_of(json, "body"); part; part = part->next) {
+        if (!site_add_manual(site, site_string(part, "needs"), err)) return false;
+    }
+    return true;
+}

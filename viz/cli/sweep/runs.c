@@ -1,0 +1,191 @@
+/* runs.c -- see runs.h. */
+#include "viz/cli/sweep/runs.h"
+
+#include "sim/analysis/sweep/line.h"
+#include "viz/cli/cli.h"
+#include "viz/cli/sweep/sweep_folder.h"
+#include "viz/os/pool.h"
+
+#include "sim/base/hash/hash.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define COUNT_MOST 100000000u
+
+static uint64_t seed_count(const Runs *runs)
+{
+    return runs->plan.last - runs->plan.first + 1;
+}
+
+static uint64_t runs_count(const Runs *runs)
+{
+    return seed_count(runs) * runs->plan.groups.count;
+}
+
+static const SweepGroup *group_and_seed(const Runs *runs, uint32_t task, uint64_t *seed)
+{
+    uint64_t number = runs->todo.items[task];
+    *seed = runs->plan.first + number % seed_count(runs);
+    return &runs->plan.groups.items[number / seed_count(runs)];
+}
+
+/* --- one run, in a process of its own --- */
+
+static void run_one(void *state, uint32_t task, Text *result)
+{
+    const Runs *runs = state;
+    uint64_t seed;
+    const SweepGroup *group = group_and_seed(runs, task, &seed);
+    runs->run(runs->state, group, seed, result);
+}
+
+/* --- what comes back --- */
+
+static void take(void *state, uint32_t task, PoolEnd end, int signal_number, const char *result)
+{
+    Runs *runs = state;
+    uint64_t seed;
+    Text line = {0}, why = {0};
+    const SweepGroup *group = group_and_seed(runs, task, &seed);
+    if (end == POOL_DONE) text_append(&line, "%s", result);
+    if (end == POOL_CRASHED) text_append(&why, "signal %d", signal_number);
+    if (end == POOL_TOO_SLOW) text_append(&why, "no end within %.0f s", runs->timeout);
+    if (end != POOL_DONE)
+        line_write_end(group, seed, end == POOL_CRASHED ? "crashed" : "endless", text_chars(&why),
+                       &line);
+    if (runs->journal) {
+        fprintf(runs->journal, "%s\n", text_chars(&line));
+        fflush(runs->journal);
+    }
+    if (results_add(&runs->results, text_chars(&line), runs->plan.groups.items,
+                    runs->plan.groups.count) &&
+        runs->ended)
+        runs->ended(runs->state, &runs->results.lines.items[runs->results.lines.count - 1]);
+    runs->done++;
+    runs->bad += strstr(text_chars(&line), "\"end\":\"held\"") == NULL;
+    text_deinit(&line);
+    text_deinit(&why);
+}
+
+static void show_progress(void *state)
+{
+    Runs *runs = state;
+    char failed[32];
+    snprintf(failed, sizeof(failed), "%u failed", runs->bad);
+    progress_count(&runs->progress, runs->done, runs->todo.count, "runs", runs->bad ? failed : "");
+}
+
+/* --- what is asked for --- */
+
+static bool read_seeds(Runs *runs, const char *text, Error *err)
+{
+    char first[32];
+    const char *dots = strstr(text, "..");
+    size_t size = dots ? (size_t)(dots - text) : 0;
+    bool fine = size < sizeof(first);
+    if (fine) memcpy(first, text, size);
+    if (fine) first[size] = '\0';
+    runs->plan.first = 1;
+    fine = fine && (!dots || options_number(first, UINT64_MAX, &runs->plan.first)) &&
+           options_number(dots ? dots + 2 : text, UINT64_MAX, &runs->plan.last);
+    if (fine && runs->plan.first <= runs->plan.last &&
+        runs->plan.last - runs->plan.first < COUNT_MOST)
+        return true;
+    return error_set(err, "--seeds %s: expected a range, as in 1..1000", text);
+}
+
+bool runs_init(Runs *runs, const CommandLine *line, Error *err)
+{
+    const OptionValue *values = line->values;
+    runs->folder = values[OPTION_OUTPUT].text;
+    runs->jobs = (uint32_t)values[OPTION_JOBS].number;
+    runs->timeout = (double)values[OPTION_TIMEOUT].number;
+    plan_init(&runs->plan, text_file_name(runs->path));
+    for (uint32_t i = 0; i < line->settings.count; i++) {
+        const RunSetting *setting = &line->settings.items[i];
+        plan_set(&runs->plan.fixed, setting->name, setting->value, strlen(setting->value));
+    }
+    if (!read_seeds(runs, values[OPTION_SEEDS].text, err) ||
+        (runs->source.size == 0 && !file_read_scenario(runs->path, &runs->source, err)))
+        return false;
+    runs->plan.hash = hash_bytes(HASH_START, runs->source.bytes, (uint32_t)runs->source.size);
+    return true;
+}
+
+/* --- the whole --- */
+
+static void list_runs(Runs *runs)
+{
+    uint64_t seeds = seed_count(runs), groups = runs->plan.groups.count;
+    results_sort(&runs->results);
+    array_clear(&runs->todo);
+    runs->done = runs->bad = 0;
+    for (uint64_t i = runs->part - 1; i < seeds * groups; i += runs->parts) {
+        uint64_t group = runs->by_seed ? i % groups : i / seeds;
+        uint64_t seed = runs->by_seed ? i / groups : i % seeds;
+        if (runs->wants && !runs->wants(runs->state, (uint32_t)group, runs->plan.first + seed))
+            continue;
+        if (!results_have(&runs->results, (uint32_t)group, runs->plan.first + seed))
+            array_push(NULL, &runs->todo, group * seeds + seed);
+    }
+}
+
+static bool open_folder(Runs *runs, bool resume, Error *err)
+{
+    return folder_open(runs->folder, &runs->plan, &runs->source, resume, err) &&
+           folder_read_results(runs->folder, &runs->plan, &runs->results, err) &&
+           (runs->journal = folder_journal(runs->folder, err)) != NULL;
+}
+
+bool runs_play(Runs *runs, Error *err)
+{
+    list_runs(runs);
+    Pool pool = {.jobs = cli_jobs(runs->jobs),
+                 .count = runs->todo.count,
+                 .limit = runs->timeout,
+                 .state = runs,
+                 .work = run_one,
+                 .take = take,
+                 .tick = show_progress,
+                 .stop = &interrupt_signal};
+    interrupt_catch();
+    runs->progress = progress_begin();
+    bool ok = runs->todo.count == 0 || pool_run(&pool, err);
+    progress_clear(&runs->progress);
+    results_sort(&runs->results);
+    return ok;
+}
+
+bool runs_open(Runs *runs, bool resume, Error *err)
+{
+    if (runs->parts == 0) runs->part = runs->parts = 1;
+    if (resume && !runs->folder)
+        return error_set(err, "--resume requires the folder of the earlier results: -o DIR");
+    if (runs_count(runs) > COUNT_MOST)
+        return error_set(err, "%" PRIu64 " runs are too many; the limit is %u", runs_count(runs),
+                         COUNT_MOST);
+    return !runs->folder || open_folder(runs, resume, err);
+}
+
+bool runs_close(Runs *runs, Error *err)
+{
+    if (runs->journal) fclose(runs->journal);
+    runs->journal = NULL;
+    return !runs->folder || folder_write_results(runs->folder, &runs->plan, &runs->results, err);
+}
+
+bool runs_carry_out(Runs *runs, bool resume, Error *err)
+{
+    return runs_open(runs, resume, err) && runs_play(runs, err) && runs_close(runs, err);
+}
+
+void runs_deinit(Runs *runs)
+{
+    if (runs->journal) fclose(runs->journal);
+    plan_deinit(&runs->plan);
+    array_deinit(NULL, &runs->todo);
+    results_deinit(&runs->results);
+    bytes_deinit(&runs->source);
+}

@@ -1,0 +1,173 @@
+/* sweep_folder.c -- see sweep_folder.h. */
+#include "viz/cli/sweep/sweep_folder.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+static void name_in(const char *folder, const char *name, Text *out)
+{
+    text_clear(out);
+    text_append(out, "%s/%s", folder, name);
+}
+
+static bool is_there(const char *path)
+{
+    struct stat about;
+    return stat(path, &about) == 0 && about.st_size > 0;
+}
+
+/* The whole file with a NUL behind it. */
+static bool read_text(const char *folder, const char *name, ByteWriter *bytes, Error *err)
+{
+    Text path = {0};
+    name_in(folder, name, &path);
+    bool fine = file_load(text_chars(&path), TRACE_SIZE_MAX, bytes, err);
+    text_deinit(&path);
+    return fine;
+}
+
+bool folder_read_plan(const char *folder, SweepPlan *plan, Error *err)
+{
+    ByteWriter bytes = {0};
+    Error why = {{0}};
+    bool fine = read_text(folder, "sweep.json", &bytes, &why) &&
+                plan_read(plan, (const char *)bytes.bytes, &why);
+    bytes_deinit(&bytes);
+    return fine || error_set(err, "%s is not the folder of a sweep: %s", folder, why.text);
+}
+
+/* --- the files that a sweep may replace --- */
+
+static bool is_results_lines(const char *head)
+{
+    static const char start[] = "{\"set\":";
+    head += strspn(head, "\n");
+    return strncmp(head, start, strnlen(head, sizeof(start) - 1)) == 0; /* a line may be cut off */
+}
+
+static bool is_results_table(const char *head)
+{
+    return strstr(head, "seed,end,why") != NULL;
+}
+
+static bool is_cluster(const char *head)
+{
+    return head[0] == '{' && strstr(head, "\"nodes\"") != NULL;
+}
+
+static bool has_scenario(const char *folder, const ByteWriter *source)
+{
+    ByteWriter bytes = {0};
+    bool same = read_text(folder, "scenario.lua", &bytes, NULL) && bytes.size == source->size &&
+                memcmp(bytes.bytes, source->bytes, bytes.size) == 0;
+    bytes_deinit(&bytes);
+    return same;
+}
+
+/* Without a sweep.json, none of the files in the folder belongs to a sweep. The scenario itself may
+ * be there already, as in `sweep scenario.lua -o .`. */
+static bool create(const char *folder, const Text *wanted, const ByteWriter *source, Error *err)
+{
+    static const char *const later[] = {"results.jsonl", "results.csv", "cluster.json"};
+    for (size_t i = 0; i < ARRAY_LENGTH(later); i++)
+        if (!output_check_in(folder, later[i], NULL, err)) return false;
+    return (has_scenario(folder, source) ||
+            file_write_in(folder, "scenario.lua", NULL, source->bytes, source->size, err)) &&
+           file_write_in(folder, "sweep.json", NULL, text_chars(wanted), wanted->size, err);
+}
+
+static bool reopen(const char *folder, const Text *wanted, bool resume, Error *err)
+{
+    SweepPlan plan;
+    Text found = {0};
+    if (!folder_read_plan(folder, &plan, NULL))
+        return output_check_in(folder, "sweep.json", NULL, err);
+    plan_write(&plan, &found);
+    bool same = strcmp(text_chars(&found), text_chars(wanted)) == 0;
+    plan_deinit(&plan);
+    text_deinit(&found);
+    if (!resume)
+        return error_set(err, "%s already contains a sweep; --resume continues it", folder);
+    if (!same)
+        return error_set(err,
+                         "%s contains a sweep with a different scenario, seeds or settings; choose "
+                         "another folder",
+                         folder);
+    return output_check_in(folder, "results.csv", is_results_table, err);
+}
+
+bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *source, bool resume,
+                 Error *err)
+{
+    Text path = {0}, wanted = {0};
+    plan_write(plan, &wanted);
+    name_in(folder, "sweep.json", &path);
+    bool ok = output_make_folder(folder, err) &&
+              (is_there(text_chars(&path)) ? reopen(folder, &wanted, resume, err)
+                                           : create(folder, &wanted, source, err));
+    if (ok && resume) output_remove_orphans(folder);
+    text_deinit(&path);
+    text_deinit(&wanted);
+    return ok;
+}
+
+bool folder_read_results(const char *folder, const SweepPlan *plan, SweepResults *results,
+                         Error *err)
+{
+    Text path = {0};
+    ByteWriter bytes = {0};
+    name_in(folder, "results.jsonl", &path);
+    bool any = is_there(text_chars(&path));
+    bool fine = !any || read_text(folder, "results.jsonl", &bytes, err);
+    if (fine && any)
+        results_read(results, (char *)bytes.bytes, plan->groups.items, plan->groups.count);
+    bytes_deinit(&bytes);
+    text_deinit(&path);
+    return fine;
+}
+
+FILE *folder_journal(const char *folder, Error *err)
+{
+    Text path = {0};
+    name_in(folder, "results.jsonl", &path);
+    bool any = is_there(text_chars(&path));
+    FILE *journal = output_append_in(folder, "results.jsonl", is_results_lines, err);
+    if (journal && any) fputc('\n', journal); /* the last line may be half a one */
+    text_deinit(&path);
+    return journal;
+}
+
+bool folder_read_cluster(const char *folder, DrillCluster *cluster, Error *err)
+{
+    ByteWriter bytes = {0};
+    bool fine = read_text(folder, "cluster.json", &bytes, err) &&
+                cluster_read(cluster, (const char *)bytes.bytes, err);
+    bytes_deinit(&bytes);
+    return fine;
+}
+
+bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error *err)
+{
+    Text text = {0};
+    cluster_write(cluster, &text);
+    bool fine =
+        file_write_in(folder, "cluster.json", is_cluster, text_chars(&text), text.size, err);
+    text_deinit(&text);
+    return fine;
+}
+
+bool folder_write_results(const char *folder, const SweepPlan *plan, const SweepResults *sorted,
+                          Error *err)
+{
+    Text lines = {0}, table = {0};
+    for (uint32_t i = 0; i < sorted->lines.count; i++)
+        text_append(&lines, "%s\n", sorted->lines.items[i].chars);
+    results_csv(sorted, plan->groups.items, &table);
+    bool fine =
+        file_write_in(folder, "results.jsonl", is_results_lines, text_chars(&lines), lines.size,
+                      err) &&
+        file_write_in(folder, "results.csv", is_results_table, text_chars(&table), table.size, err);
+    text_deinit(&lines);
+    text_deinit(&table);
+    return fine;
+}

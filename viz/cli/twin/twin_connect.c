@@ -1,0 +1,224 @@
+/* twin_connect.c -- see twin_connect.h.
+ *
+ * Each round asks the nodes that the lists of the previous round named for the first time. So a node is also found if
+ * the first node has forgotten it. */
+#include "viz/cli/twin/twin_connect.h"
+
+#include "sim/trace/state/state.h"
+#include "sim/twin/view.h"
+#include "viz/os/interrupt.h"
+#include "viz/os/progress.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* All that is ever sent; the help of `twin` lists them. */
+static const char *const list_command[REQUEST_WORDS] = {"CLUSTER", "NODES"};
+static const char *const detail_commands[][REQUEST_WORDS] = {
+    {"CLUSTER", "INFO"}, {"INFO"}, {"CONFIG", "GET", "*"}};
+#define DETAILS ARRAY_LENGTH(detail_commands)
+
+typedef struct Member {
+    char id[NODE_ID_SIZE + 1];          /* "" for the first node, until it has answered */
+    char host_name[ENDPOINT_HOST_SIZE]; /* to try if its IP address fails; "" if there is none */
+    CliRequest list;
+    bool has_list;
+} Member;
+
+typedef ARRAY_OF(Member) Members;
+
+static bool is_member(const Members *members, const char *id)
+{
+    for (uint32_t i = 0; i < members->count; i++) {
+        if (strcmp(members->items[i].id, id) == 0) return true;
+    }
+    return false;
+}
+
+/* --- node lists --- */
+
+static void add_member(Members *members, const Twin *twin, const TwinRow *row)
+{
+    char address[TWIN_NAME_SIZE];
+    Member member = {.list.words = list_command};
+    if (row->flags & (FLAG_HANDSHAKE | FLAG_NOADDR) || is_member(members, row->id)) return;
+    snprintf(address, sizeof(address), "%.*s", (int)strcspn(row->address, "@"), row->address);
+    if (!endpoint_parse(address, &member.list.endpoint)) return;
+    snprintf(member.id, sizeof(member.id), "%s", row->id);
+    uint32_t node = twin_find(twin, row->id);
+    if (node != TWIN_NO_NODE && twin->nodes.items[node].host_name[0] != '-')
+        snprintf(member.host_name, sizeof(member.host_name), "%s",
+                 twin->nodes.items[node].host_name);
+    array_push(NULL, members, member);
+}
+
+/* The view of a reply to CLUSTER NODES; NULL if the reply is something else. */
+static const TwinView *read_list(Twin *twin, const Text *reply)
+{
+    Error err;
+    if (!twin_read(twin, "reply", (Slice){text_chars(reply), reply->size}, &err)) return NULL;
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        const TwinView *view = &twin->views.items[i];
+        if (view->rows.count > 0 && view->id[0] != '\0') return view;
+    }
+    return NULL;
+}
+
+/* An address can belong to another node by now, even to one of another cluster. Its list is not followed. */
+static void take_list(Members *members, uint32_t index)
+{
+    Member *member = &members->items[index];
+    Twin *twin = twin_create();
+    const TwinView *view = member->list.has_reply ? read_list(twin, &member->list.reply) : NULL;
+    if (view && index == 0) snprintf(member->id, sizeof(member->id), "%s", view->id);
+    member->has_list = view && strcmp(view->id, member->id) == 0;
+    if (member->has_list) {
+        for (uint32_t i = 0; i < view->rows.count; i++)
+            add_member(members, twin, &view->rows.items[i]);
+    } else if (view) {
+        member->list.has_reply = false;
+        text_clear(&member->list.reply);
+        text_append(&member->list.reply, "another node answers at this address");
+    }
+    twin_destroy(twin);
+}
+
+/* Asks the members from `first` to before `end` that have not replied, at their addresses or by their host names. */
+static bool ask_lists(RedisCli *cli, Members *members, uint32_t first, uint32_t end, bool by_name,
+                      Error *err)
+{
+    ARRAY_OF(CliRequest) requests = {0};
+    ARRAY_OF(uint32_t) asked = {0};
+    for (uint32_t i = first; i < end; i++) {
+        const Member *member = &members->items[i];
+        CliRequest request = {.endpoint = member->list.endpoint, .words = list_command};
+        if (member->list.has_reply || (by_name && member->host_name[0] == '\0')) continue;
+        if (by_name) memcpy(request.endpoint.host, member->host_name, ENDPOINT_HOST_SIZE);
+        array_push(NULL, &requests, request);
+        array_push(NULL, &asked, i);
+    }
+    bool fine = redis_cli_send(cli, requests.items, requests.count, err);
+    for (uint32_t i = 0; i < asked.count; i++) {
+        text_deinit(&members->items[asked.items[i]].list.reply);
+        members->items[asked.items[i]].list = requests.items[i];
+        take_list(members, asked.items[i]);
+    }
+    array_deinit(NULL, &requests);
+    array_deinit(NULL, &asked);
+    return fine;
+}
+
+/* --- the first node --- */
+
+static const char *remedy_for(const char *cause)
+{
+    static const char password[] = "set REDISCLI_AUTH, and name the user after --: -- --user NAME";
+    static const char tls[] =
+        "if the cluster uses TLS, add its options after --: -- --tls --cacert FILE";
+    static const char certificates[] =
+        "check --cacert, --cert and --key, and that the port uses TLS";
+    static const struct {
+        const char *part, *remedy;
+    } remedies[] = {
+        {"NOAUTH", password},
+        {"WRONGPASS", password},
+        {"NOPERM", "allow this user +cluster|nodes +cluster|info +info +config|get"},
+        {"cluster support disabled", "give the address of a cluster node"},
+        {"Unrecognized option", "remove that option after --, or name a newer client with --cli"},
+        {"SSL", certificates},
+        {"TLS", certificates},
+        {"reset by peer", tls},
+        {"I/O error", tls},
+        {"closed the connection", tls},
+        {"no answer", "check the address and whether the port uses TLS, or raise --timeout"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(remedies); i++) {
+        if (strstr(cause, remedies[i].part)) return remedies[i].remedy;
+    }
+    return "check the address, or give that of another node";
+}
+
+static bool refuse_first(const char *address, const Text *reply, Error *err)
+{
+    const char *cause = text_chars(reply);
+    if (strncmp(cause, "Error: ", strlen("Error: ")) == 0) cause += strlen("Error: ");
+    size_t size = strcspn(cause, "\r\n");
+    if (size > 0 && cause[size - 1] == '.') size--;
+    return error_set(err, "CLUSTER NODES failed at %s (%.*s); %s", address,
+                     (int)(size < 160 ? size : 160), cause, remedy_for(cause));
+}
+
+/* --- the transcript --- */
+
+static void append_request(const CliRequest *request, Text *out)
+{
+    endpoint_append(&request->endpoint, out);
+    text_append(out, ">");
+    for (uint32_t i = 0; i < REQUEST_WORDS && request->words[i]; i++)
+        text_append(out, " %s", request->words[i]);
+    const char *reply = text_chars(&request->reply);
+    bool is_marked = request->has_reply || strncmp(reply, "Error: ", strlen("Error: ")) == 0;
+    text_append(out, "\n%s%s\n", is_marked ? "" : "Error: ", reply);
+}
+
+static bool ask_details(RedisCli *cli, const Members *members, Text *transcript, Error *err)
+{
+    ARRAY_OF(CliRequest) requests = {0};
+    for (uint32_t i = 0; i < members->count; i++) {
+        CliRequest request = {.endpoint = members->items[i].list.endpoint};
+        for (size_t k = 0; k < DETAILS && members->items[i].has_list; k++) {
+            request.words = detail_commands[k];
+            array_push(NULL, &requests, request);
+        }
+    }
+    bool fine = redis_cli_send(cli, requests.items, requests.count, err);
+    uint32_t next = 0;
+    for (uint32_t i = 0; i < members->count; i++) {
+        append_request(&members->items[i].list, transcript);
+        for (size_t k = 0; k < DETAILS && members->items[i].has_list; k++, next++) {
+            append_request(&requests.items[next], transcript);
+            text_deinit(&requests.items[next].reply);
+        }
+    }
+    array_deinit(NULL, &requests);
+    return fine;
+}
+
+static bool find_members(RedisCli *cli, Members *members, Error *err)
+{
+    Progress progress = progress_begin();
+    bool fine = true;
+    for (uint32_t first = 0, end; fine && first < members->count; first = end) {
+        end = members->count;
+        if (end > TWIN_NODES_MAX) {
+            fine = error_set(err, "the cluster has %" PRIu32 " nodes; the limit of a twin is %d",
+                             end, TWIN_NODES_MAX);
+            break;
+        }
+        progress_count(&progress, first, end, "nodes", "");
+        fine = ask_lists(cli, members, first, end, false, err) &&
+               ask_lists(cli, members, first, end, true, err);
+    }
+    progress_clear(&progress);
+    return fine;
+}
+
+bool twin_connect(RedisCli *cli, const char *address, Text *transcript, Error *err)
+{
+    Members members = {0};
+    Member first = {.list.words = list_command};
+    /* A URL is not repeated: it may contain a password. */
+    if (!endpoint_parse(address, &first.list.endpoint))
+        return error_set(err, "--connect expects HOST:PORT, as in 10.0.0.1:6379 or [::1]:6379");
+    if (!redis_cli_check_options(cli, err)) return false;
+    array_push(NULL, &members, first);
+    interrupt_catch();
+    bool fine = find_members(cli, &members, err);
+    if (fine && !members.items[0].has_list)
+        fine = refuse_first(address, &members.items[0].list.reply, err);
+    fine = fine && ask_details(cli, &members, transcript, err);
+    for (uint32_t i = 0; i < members.count; i++) text_deinit(&members.items[i].list.reply);
+    array_deinit(NULL, &members);
+    return fine && !interrupt_signal;
+}
