@@ -1,7 +1,7 @@
 /* grade.h -- the answer keys of a run, for grading a whole class (docs/reference/grading.md).
  *
- * A run that has ended grades any number of answers against its keys. viz/cli/classroom/answer_keys.h makes sure that these
- * keys do not depend on the answers. */
+ * A run that has ended grades any number of answers against its keys. lua/classroom/keys/answer_keys.h makes sure that
+ * these keys do not depend on the answers. */
 #ifndef HOST_GRADE_H
 #define HOST_GRADE_H
 

@@ -66,4 +66,16 @@ bool grade_report_is_results(const char *head);
 void grade_report_pack(const GradeReport *paper, Text *out);
 bool grade_report_unpack(GradeReport *paper, const char *packed);
 
+/* Papers that are each graded in a process of its own, with a limit of CPU time. The program provides the processes. */
+typedef struct GradeJobs {
+    /* Each paper has its marks at 0 points. A paper that has is_ungraded set is not graded. */
+    GradeReport *papers;
+    uint32_t count;
+    void *state;
+    uint32_t (*cpu_seconds)(void *state, uint32_t paper);
+    /* Runs in another process. False and *err if nobody can be graded. */
+    bool (*grade)(void *state, uint32_t number, GradeReport *paper, Error *err);
+} GradeJobs;
+typedef bool GradeJobsRunner(const GradeJobs *jobs, Error *err);
+
 #endif

@@ -1,8 +1,6 @@
 /* assignment.c -- see assignment.h. */
 #include "viz/cli/classroom/assignment.h"
 
-#include "lua/host/judge.h"
-#include "lua/host/lab.h"
 #include "viz/cli/classroom/grading.h"
 #include "viz/os/course_file.h"
 #include "viz/os/scenarios.h"
@@ -13,29 +11,19 @@
 
 /* --- playing --- */
 
-static bool play(Assigned *scenario, const OptionValue *until, Error *err)
+bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err)
 {
+    const OptionValue *until = &assignment->line->values[OPTION_UNTIL];
     RunGoal goal = {.until = until->given ? until->number : SIM_TIME_MAX,
                     .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_LESSON,
                     .remedy = RUN_REMEDY_UNTIL};
-    if (!script_has_end_card(scenario->script)) return true;
-    return work_questions_play(&scenario->questions, scenario->script, goal, err) &&
-           script_check_solvable(scenario->script, err);
-}
-
-bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err)
-{
     ScriptOptions options = cli_run_options(assignment->line);
     Slice text = {(const char *)source->bytes, (uint32_t)source->size};
     clock_t begun = clock();
     if (!assignment->line->values[OPTION_SEED].given) options.seed = 1;
-    array_push(NULL, &assignment->scenarios, (Assigned){0});
+    array_push(NULL, &assignment->scenarios, (Assigned){.append_plain = grading_append_plain});
     Assigned *added = &assignment->scenarios.items[assignment->scenarios.count - 1];
-    text_append(&added->path, "%s", path);
-    bytes_put_raw(&added->source, source->bytes, source->size);
-    work_init(&added->blank, path, text, options.seed, options.settings, options.setting_count);
-    added->script = runner_open(text_chars(&added->path), text, RUN_MEASURED, options, err);
-    if (!added->script || !play(added, &assignment->line->values[OPTION_UNTIL], err)) return false;
+    if (!assigned_play(added, path, text, options, goal, err)) return false;
     added->cpu_seconds = grading_cpu_seconds(begun);
     grading_append_title(added->script, path, &added->blank.title);
     text_clear(&assignment->title);
@@ -46,15 +34,7 @@ bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *
 
 void assignment_deinit(Assignment *assignment)
 {
-    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
-        Assigned *each = &assignment->scenarios.items[i];
-        work_questions_deinit(&each->questions);
-        script_destroy(each->script);
-        work_deinit(&each->blank);
-        bytes_deinit(&each->source);
-        text_deinit(&each->path);
-    }
-    array_deinit(NULL, &assignment->scenarios);
+    assigned_deinit(&assignment->scenarios);
     text_deinit(&assignment->title);
 }
 
@@ -126,30 +106,7 @@ bool assignment_search(Assignment *assignment, const char *const *names, uint32_
     return ok;
 }
 
-/* --- records --- */
-
-uint32_t assignment_find(const Assignment *assignment, const WorkRecord *record)
-{
-    uint32_t found = ASSIGNED_NONE, best = 0;
-    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
-        const WorkRecord *blank = &assignment->scenarios.items[i].blank;
-        uint32_t likeness =
-            4U * (blank->edition == record->edition) +
-            2U * (strcmp(text_chars(&blank->scenario), text_chars(&record->scenario)) == 0) +
-            (strcmp(text_chars(&blank->title), text_chars(&record->title)) == 0);
-        if (likeness <= best) continue;
-        best = likeness;
-        found = i;
-    }
-    return found;
-}
-
 uint32_t assignment_maximum(const Assignment *assignment)
 {
-    uint32_t sum = 0;
-    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
-        const Assigned *each = &assignment->scenarios.items[i];
-        sum += work_score(&each->blank, &each->questions).maximum;
-    }
-    return sum;
+    return assigned_maximum(&assignment->scenarios);
 }

@@ -2,24 +2,13 @@
 #ifndef CLI_ASSIGNMENT_H
 #define CLI_ASSIGNMENT_H
 
-#include "lua/classroom/work/score.h"
+#include "lua/classroom/homework/assigned.h"
 #include "viz/cli/cli.h"
-
-#define ASSIGNED_NONE UINT32_MAX
-
-typedef struct Assigned {
-    Text path;
-    ByteWriter source;
-    WorkRecord blank; /* has the name, title, edition, seed and settings that are expected */
-    Script *script;   /* a lesson has ended; a lab has listed its goals */
-    WorkQuestions questions;
-    uint32_t cpu_seconds; /* for one try or goal */
-} Assigned;
 
 typedef struct Assignment {
     const CommandLine *line; /* set by the caller */
     Text title;
-    ARRAY_OF(Assigned) scenarios;
+    AssignedList scenarios;
 } Assignment;
 
 /* Copies the scenario and plays it. After an error, only assignment_deinit may follow. */
@@ -32,8 +21,6 @@ bool assignment_search(Assignment *assignment, const char *const *names, uint32_
                        bool searches_here, Error *err);
 void assignment_deinit(Assignment *assignment);
 
-/* The scenario that a record is about, also if its file was renamed; or ASSIGNED_NONE. */
-uint32_t assignment_find(const Assignment *assignment, const WorkRecord *record);
 uint32_t assignment_maximum(const Assignment *assignment);
 
 #endif

@@ -1,16 +1,6 @@
-/* grade.h -- the inside of `slotscope grade` (docs/reference/grading.md).
- *
- * - grade.c          chooses the form of the command, and reads files
- * - grade_table.c    answers to a scenario, in a class table
- * - grade_submission.c  answers to a scenario, in the folder of one student
- * - grade_exams.c    recorded exams, of a class or of one student
- * - homework.h       hand-in files
- * - grade_jobs.c     runs each submission in a process of its own
- * - grade_output.c   writes and prints the grades
- * - grade_folder.c   keeps the edits in a folder of results
- * - grade_staging.c  replaces its files safely
- * - result_files.c   lists the files of that folder, with their checksums
- * - grade_zip.c      makes an autograder */
+/* grade.h -- This header connects the files of `slotscope grade` (docs/reference/grading.md), which grades a class
+ * table, one student's answers, recorded exams or hand-in files. These files handle the options, input, output and
+ * processes, and call lua/classroom to do the grading. */
 #ifndef CLI_GRADE_H
 #define CLI_GRADE_H
 
@@ -34,16 +24,6 @@ bool grade_read_text(const char *path, Text *text, Error *err);
 bool grade_read_table(const char *path, Text *text, Error *err);
 
 /* --- processes --- */
-
-typedef struct GradeJobs {
-    GradeReport *
-        papers; /* each with its marks at 0 points; one that is already is_ungraded is left alone */
-    uint32_t count;
-    void *state;
-    uint32_t (*cpu_seconds)(void *state, uint32_t paper);
-    /* Runs in another process. False and *err if nobody can be graded. */
-    bool (*grade)(void *state, uint32_t number, GradeReport *paper, Error *err);
-} GradeJobs;
 
 /* A submission that exceeds a limit becomes is_ungraded, with an error that says so. */
 bool grade_jobs_run(const GradeJobs *jobs, Error *err);

@@ -3,7 +3,8 @@
 #define CLI_GRADING_H
 
 #include "lua/classroom/grading/answers.h"
-#include "viz/cli/classroom/answer_keys.h"
+#include "lua/classroom/keys/answer_keys.h"
+#include "viz/cli/origin.h"
 
 #include <time.h>
 
@@ -13,6 +14,11 @@ typedef struct Grading {
     Text title;
     uint32_t cpu_seconds; /* that grading one student may take */
 } Grading;
+
+/* These call answer_keys_play and answer_keys_check for the scenario of the command line. */
+bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
+bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Text *answers,
+                         Error *err);
 
 bool grading_play(Grading *grading, Error *err);
 /* If the answers are for the questions of version 1.0, those replace the questions of the run, and *notice says so. */

@@ -1,29 +1,54 @@
-/* homework.c -- grades the hand-in files of a class, or of one student for an autograder (homework.h). */
-#include "viz/cli/classroom/homework.h"
+/* homework.c -- grades the hand-in files of a class, or of one student for an autograder (grade.h). */
+#include "lua/classroom/homework/homework.h"
+#include "viz/cli/classroom/assignment.h"
+#include "viz/cli/classroom/grade.h"
+#include "viz/cli/classroom/submission_files.h"
+#include "viz/os/address_space.h"
 
+#include <errno.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
-static void homework_deinit(Homework *homework)
+/* --- files --- */
+
+static bool is_in_current_folder(const char *path)
 {
-    for (uint32_t i = 0; i < homework->students.count; i++) {
-        grade_report_deinit(&homework->students.items[i].paper);
-        grade_report_deinit(&homework->students.items[i].withheld);
-        text_deinit(&homework->students.items[i].key);
-        text_deinit(&homework->students.items[i].files);
-        text_deinit(&homework->students.items[i].notices);
-        for (uint32_t k = 0; k < homework->students.items[i].work.count; k++)
-            array_deinit(NULL, &homework->students.items[i].work.items[k].open);
-        array_deinit(NULL, &homework->students.items[i].work);
+    Text folder = {0};
+    struct stat here, there;
+    text_append(&folder, "%.*s.", (int)(text_file_name(path) - path), path);
+    bool is_same = stat(".", &here) == 0 && stat(text_chars(&folder), &there) == 0 &&
+                   here.st_dev == there.st_dev && here.st_ino == there.st_ino;
+    text_deinit(&folder);
+    return is_same;
+}
+
+static void add_file(Homework *homework, const char *path)
+{
+    Text bytes = {0};
+    output_protect(path);
+    bool is_read = file_read_head(path, HAND_IN_SIZE_MAX + 1, &bytes);
+    homework_add_file(homework, path, &bytes, is_read);
+    homework->is_here |= is_in_current_folder(path);
+    text_deinit(&bytes);
+}
+
+/* Adds a file, or all files of a folder. */
+static bool read_path(Homework *homework, const char *path, Error *err)
+{
+    struct stat about;
+    SubmissionFiles files = {0};
+    if (stat(path, &about) != 0)
+        return error_set(err, "%s cannot be read: %s", path, strerror(errno));
+    if (!S_ISDIR(about.st_mode)) add_file(homework, path);
+    bool ok = !S_ISDIR(about.st_mode) || submission_files_list(&files, path, err);
+    for (uint32_t i = 0; i < files.count; i++) {
+        Error why;
+        if (submission_file_check(text_chars(&files.items[i]), &why))
+            add_file(homework, text_chars(&files.items[i]));
+        else grade_report_add_error(&homework->unread, "%s", why.text);
     }
-    for (uint32_t i = 0; i < homework->files.count; i++) {
-        hand_in_deinit(&homework->files.items[i].contents);
-        text_deinit(&homework->files.items[i].path);
-        text_deinit(&homework->files.items[i].account);
-    }
-    array_deinit(NULL, &homework->students);
-    array_deinit(NULL, &homework->files);
-    grade_report_deinit(&homework->unread);
-    assignment_deinit(&homework->assignment);
+    submission_files_deinit(&files);
+    return ok;
 }
 
 /* Reads all that it can, even after an error. */
@@ -31,9 +56,9 @@ static bool read_files(Homework *homework, const CommandLine *line, Error *err)
 {
     bool ok = true;
     if (line->values[OPTION_SUBMISSION].given)
-        return homework_read(homework, line->values[OPTION_SUBMISSION].text, err);
+        return read_path(homework, line->values[OPTION_SUBMISSION].text, err);
     for (uint32_t i = 0; i < line->operands.count; i++)
-        ok &= homework_read(homework, line->operands.items[i], err);
+        ok &= read_path(homework, line->operands.items[i], err);
     return ok;
 }
 
@@ -57,7 +82,7 @@ static int compare_names(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-static bool search_scenarios(Homework *homework, Error *err)
+static bool search_scenarios(const Homework *homework, Assignment *assignment, Error *err)
 {
     ARRAY_OF(const char *) names = {0};
     uint32_t count = 0;
@@ -71,28 +96,28 @@ static bool search_scenarios(Homework *homework, Error *err)
         if (count == 0 || strcmp(names.items[i], names.items[count - 1]) != 0)
             names.items[count++] = names.items[i];
     }
-    bool ok = assignment_search(&homework->assignment, names.items, count, !homework->is_here, err);
+    bool ok = assignment_search(assignment, names.items, count, !homework->is_here, err);
     array_deinit(NULL, &names);
     return ok;
 }
 
-static bool read_assignment(Homework *homework, const Origin *origin, Error *err)
+static bool read_assignment(Homework *homework, Assignment *assignment, const Origin *origin,
+                            Error *err)
 {
-    Assignment *assignment = &homework->assignment;
     const OptionValue *course = &assignment->line->values[OPTION_COURSE];
     homework->is_assigned = origin || course->given;
     if (origin) return assignment_add(assignment, text_chars(&origin->path), &origin->source, err);
     return course->given ? assignment_read(assignment, course->text, err)
-                         : search_scenarios(homework, err);
+                         : search_scenarios(homework, assignment, err);
 }
 
 /* --- a class --- */
 
 static void print_scenarios(const Homework *homework)
 {
-    uint32_t scenarios = homework->assignment.scenarios.count;
+    uint32_t scenarios = homework->scenarios->count;
     for (uint32_t i = 0; i < scenarios; i++) {
-        const Assigned *scenario = &homework->assignment.scenarios.items[i];
+        const Assigned *scenario = &homework->scenarios->items[i];
         uint32_t count = 0;
         for (uint32_t k = 0; k < homework->students.count; k++)
             count += homework->students.items[k].work.items[i].record != NULL;
@@ -105,47 +130,63 @@ static void print_scenarios(const Homework *homework)
                     scenarios);
 }
 
-/* Adds a cell to the last row; the first row also adds its heading. */
-static void add_cell(Gradebook *book, const char *heading, const char *value)
+static void print_copies(const Homework *homework)
 {
-    Text cell = {0}, title = {0};
-    text_append(&cell, "%s", value);
-    array_push(NULL, &book->papers.items[book->papers.count - 1].about, cell);
-    if (book->papers.count > 1) return;
-    text_append(&title, "%s", heading);
-    array_push(NULL, &book->headings, title);
-}
-
-/* The book takes the student's paper. */
-static void add_row(Gradebook *book, const Assignment *assignment, Student *student)
-{
-    array_push(NULL, &book->papers, student->paper);
-    add_cell(book, "student", text_chars(&student->paper.student));
-    add_cell(book, "files", text_chars(&student->files));
-    student->paper = (GradeReport){0};
-    for (uint32_t i = 0; student->work.count > 1 && i < student->work.count; i++) {
-        const Assigned *scenario = &assignment->scenarios.items[i];
-        const WorkRecord *record = student->work.items[i].record;
-        char points[16] = "";
-        if (record && !homework_is_open(&student->work.items[i], NULL))
-            snprintf(points, sizeof(points), "%u", work_score(record, &scenario->questions).points);
-        add_cell(book, text_chars(&scenario->blank.scenario), points);
+    for (uint32_t i = 0; i < homework->files.count; i++) {
+        const HomeworkFile *file = &homework->files.items[i];
+        if (file->replaced == 0) continue;
+        report_line("%s is %s%s", text_chars(&file->path),
+                    file->replaced < file->contents.records.count ? "partly " : "",
+                    file->is_outdated ? "an earlier state; the latest counts" : "a duplicate");
     }
 }
 
-static bool write_class(Homework *homework, bool *has_error, Error *err)
+static void print_notices(const Student *student)
+{
+    const char *name = text_chars(&student->paper.student);
+    if (student->is_merged) report_line("%s: merged from several files", name);
+    for (const char *at = text_chars(&student->notices); *at;) {
+        size_t size = strcspn(at, "\n");
+        report_line("%s: %.*s", name, (int)size, at);
+        at += size + (at[size] == '\n');
+    }
+}
+
+static bool write_class(Homework *homework, const CommandLine *line, bool *has_error, Error *err)
 {
     Gradebook book = {0};
-    homework_print_copies(homework);
+    print_copies(homework);
     for (uint32_t i = 0; i < homework->students.count; i++) {
         Student *student = &homework->students.items[i];
-        homework_print_notices(student);
+        print_notices(student);
         *has_error |= grade_print_errors(text_chars(&student->paper.student), &student->paper);
-        add_row(&book, &homework->assignment, student);
+        homework_add_row(homework, student, &book);
     }
     print_scenarios(homework);
-    bool ok = grade_write_book(homework->assignment.line, &book, err);
+    bool ok = grade_write_book(line, &book, err);
     gradebook_deinit(&book);
+    return ok;
+}
+
+/* --- the command --- */
+
+static bool grade_students(Homework *homework, Error *err)
+{
+    homework_find_accounts(homework);
+    homework_find_students(homework);
+    for (uint32_t i = 0; i < homework->files.count; i++) {
+        const HomeworkFile *file = &homework->files.items[i];
+        if (file->is_skipped)
+            report_line("%s is skipped: %s", text_chars(&file->path), file->problem.text);
+    }
+    size_t size =
+        sizeof(GoalSet) * (1 + (size_t)homework->students.count * homework->scenarios->count);
+    GoalSet *shared = address_space_share(size);
+    if (!shared) return error_set(err, "there is not enough memory to grade the class");
+    bool ok = homework_judge(homework, grade_jobs_run, shared, err);
+    address_space_unshare(shared, size);
+    for (uint32_t i = 0; ok && i < homework->students.count; i++)
+        homework_report(homework, &homework->students.items[i]);
     return ok;
 }
 
@@ -153,25 +194,25 @@ int grade_homework(const CommandLine *line, const Origin *origin)
 {
     Error err = {{0}};
     const OptionValue *submission = &line->values[OPTION_SUBMISSION];
-    Homework homework = {.assignment.line = line, .is_one_student = submission->given};
+    Assignment assignment = {.line = line};
+    Homework homework = {.scenarios = &assignment.scenarios, .is_one_student = submission->given};
     double begun = progress_clock();
     bool has_error = false;
-    bool ok = read_files(&homework, line, &err) && read_assignment(&homework, origin, &err);
-    if (ok) homework_find_accounts(&homework);
-    if (ok) homework_find_students(&homework);
-    ok = ok && homework_judge(&homework, &err);
-    for (uint32_t i = 0; ok && i < homework.students.count; i++)
-        homework_report(&homework, &homework.students.items[i]);
+    bool ok =
+        read_files(&homework, line, &err) && read_assignment(&homework, &assignment, origin, &err);
+    homework.title = text_chars(&assignment.title);
+    ok = ok && grade_students(&homework, &err);
     if (ok && submission->given) {
         ok = grade_write_results(line, &homework.students.items[0].paper, begun, &err);
         grade_print_errors(submission->text, &homework.students.items[0].paper);
         grade_print_errors(submission->text, &homework.students.items[0].withheld);
     } else if (ok) {
-        ok = write_class(&homework, &has_error, &err);
+        ok = write_class(&homework, line, &has_error, &err);
     }
     bool has_unread = grade_print_errors("not graded", &homework.unread);
     has_error |= has_unread && !submission->given;
     homework_deinit(&homework);
+    assignment_deinit(&assignment);
     if (!ok) return cli_refuse("%s", err.text);
     return has_error ? EXIT_BAD_INPUT : EXIT_FINE;
 }

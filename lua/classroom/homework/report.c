@@ -1,12 +1,16 @@
-/* homework_report.c -- the marks of one student, and the log of the work behind them (homework.h). */
+/* report.c -- the marks of one student, and the log of the work behind them (homework.h). */
+#include "lua/classroom/homework/homework.h"
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
 #include "sim/base/text/quote.h"
-#include "viz/cli/classroom/homework.h"
+
+#include <stdio.h>
+#include <string.h>
 
 /* --- answers --- */
 
-static void append_choice(const WorkQuestion *question, uint32_t choice, Text *out)
+static void append_choice(const Assigned *scenario, const WorkQuestion *question, uint32_t choice,
+                          Text *out)
 {
     const char *at = text_chars(&question->choices);
     Text label = {0};
@@ -16,7 +20,7 @@ static void append_choice(const WorkQuestion *question, uint32_t choice, Text *o
     }
     if (choice > 0 && *at) text_append_bytes(&label, at, (uint32_t)strcspn(at, "\n"));
     else text_append(&label, "choice %u", choice);
-    grading_append_plain(out, text_chars(&label));
+    scenario->append_plain(out, text_chars(&label));
     text_deinit(&label);
 }
 
@@ -42,11 +46,11 @@ static void append_answer(const Assigned *scenario, const WorkQuestion *question
     if (entry->kind == WORK_GOAL)
         text_append(out, entry->points > 0 ? "met" : "not met in the replay");
     else if (entry->kind == WORK_PREDICTION || entry->kind == WORK_CARD)
-        append_choice(question, entry->choice, out);
+        append_choice(scenario, question, entry->choice, out);
     else if (strlen(entry->text) > TRY_TEXT_MAX ||
              !script_read_answer(scenario->script, question->index, entry->text, &grade, &ignored))
         quote_terminal(out, slice_of(entry->text), TERMINAL_LINE);
-    else if (question->choices.size > 0) grading_append_plain(out, text_chars(&grade.readable));
+    else if (question->choices.size > 0) scenario->append_plain(out, text_chars(&grade.readable));
     else quote_terminal(out, slice_of(text_chars(&grade.readable)), TERMINAL_LINE);
     answer_grade_deinit(&grade);
 }
@@ -65,7 +69,7 @@ static void append_reason(const Assigned *scenario, const WorkQuestion *question
         script_judge(scenario->script, question->index, entry->text, &grade, &ignored);
     if (grade.why.size > 0) {
         text_append(out, "Explanation: ");
-        grading_append_plain(out, text_chars(&grade.why));
+        scenario->append_plain(out, text_chars(&grade.why));
         text_append(out, "\n");
     }
     answer_grade_deinit(&grade);
@@ -94,7 +98,7 @@ static void begin_mark(const Assigned *scenario, const WorkQuestion *question, b
         asked = script_question(scenario->script, question->index);
     if (has_prefix) text_append(&grade.name, "%s: ", text_chars(&scenario->blank.scenario));
     text_append(&grade.name, "%s", asked.name);
-    grading_append_plain(&grade.question, asked.text);
+    scenario->append_plain(&grade.question, asked.text);
     array_push(NULL, &paper->marks, grade);
 }
 
@@ -117,7 +121,7 @@ static void fill_mark(const Assigned *scenario, const WorkQuestion *question, Wo
     const char *counted = mark.tries > 0 ? text_chars(&answer) : "";
     text_append(&grade->readable, "%s%s", grade->readable.size > 0 ? "; " : "", counted);
     if (is_card) {
-        grading_append_plain(&card, text_chars(&question->text));
+        scenario->append_plain(&card, text_chars(&question->text));
         question_grade_add_card(grade, text_chars(&card), counted, mark.state == WORK_RIGHT);
         if (mark.state == WORK_WRONG)
             text_append(&grade->why, "Card %u is wrong: %s\n", question->part, text_chars(&card));
@@ -194,17 +198,16 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
 
 void homework_report(const Homework *homework, Student *student)
 {
-    const Assignment *assignment = &homework->assignment;
     GradeReport *paper = &student->paper;
-    text_append(&paper->title, "%s", text_chars(&assignment->title));
-    for (uint32_t i = 0; i < assignment->scenarios.count; i++) {
-        const Assigned *scenario = &assignment->scenarios.items[i];
+    text_append(&paper->title, "%s", homework->title);
+    for (uint32_t i = 0; i < homework->scenarios->count; i++) {
+        const Assigned *scenario = &homework->scenarios->items[i];
         const StudentWork *work = &student->work.items[i];
         for (uint32_t k = 0; k < scenario->questions.list.count; k++) {
             const WorkQuestion *question = &scenario->questions.list.items[k];
             if (question->kind == WORK_ASKS_PREDICTION && question->maximum == 0) continue;
             if (question->part <= 1)
-                begin_mark(scenario, question, assignment->scenarios.count > 1, paper);
+                begin_mark(scenario, question, homework->scenarios->count > 1, paper);
             QuestionGrade *grade = &paper->marks.items[paper->marks.count - 1];
             grade->is_open = homework_is_open(work, question);
             fill_mark(scenario, question,
@@ -212,5 +215,34 @@ void homework_report(const Homework *homework, Student *student)
         }
         if (work->record)
             report_work(scenario, work, paper, homework_differences(homework, student));
+    }
+}
+
+/* --- the table of the class --- */
+
+/* Adds a cell to the last row; the first row also adds its heading. */
+static void add_cell(Gradebook *book, const char *heading, const char *value)
+{
+    Text cell = {0}, title = {0};
+    text_append(&cell, "%s", value);
+    array_push(NULL, &book->papers.items[book->papers.count - 1].about, cell);
+    if (book->papers.count > 1) return;
+    text_append(&title, "%s", heading);
+    array_push(NULL, &book->headings, title);
+}
+
+void homework_add_row(const Homework *homework, Student *student, Gradebook *book)
+{
+    array_push(NULL, &book->papers, student->paper);
+    add_cell(book, "student", text_chars(&student->paper.student));
+    add_cell(book, "files", text_chars(&student->files));
+    student->paper = (GradeReport){0};
+    for (uint32_t i = 0; student->work.count > 1 && i < student->work.count; i++) {
+        const Assigned *scenario = &homework->scenarios->items[i];
+        const WorkRecord *record = student->work.items[i].record;
+        char points[16] = "";
+        if (record && !homework_is_open(&student->work.items[i], NULL))
+            snprintf(points, sizeof(points), "%u", work_score(record, &scenario->questions).points);
+        add_cell(book, text_chars(&scenario->blank.scenario), points);
     }
 }

@@ -1,18 +1,13 @@
-/* homework.h -- how `slotscope grade` grades hand-in files (docs/reference/grading.md#hand-in-files).
- *
- * - homework.c           the command, for a class or an autograder
- * - homework_files.c     reads what was handed in
- * - homework_accounts.c  finds the accounts of learning platforms in the paths
- * - homework_students.c  decides whose work each record is, and whether it counts
- * - homework_judge.c     replaces the points that the records claim
- * - homework_notes.c     notes and errors about the files
- * - homework_report.c    turns records into marks */
-#ifndef CLI_HOMEWORK_H
-#define CLI_HOMEWORK_H
+/* homework.h -- This module grades hand-in files (docs/reference/grading.md#hand-in-files). It assigns their records to
+ * students, verifies the points that the records claim, and turns them into marks. It reads no files and prints
+ * nothing; `slotscope grade` does both. */
+#ifndef HOMEWORK_HOMEWORK_H
+#define HOMEWORK_HOMEWORK_H
 
+#include "lua/classroom/grading/gradebook.h"
+#include "lua/classroom/homework/assigned.h"
 #include "lua/classroom/work/hand_in.h"
-#include "viz/cli/classroom/assignment.h"
-#include "viz/cli/classroom/grade.h"
+#include "lua/classroom/work/verify.h"
 
 typedef struct HomeworkFile {
     Text path;
@@ -21,6 +16,7 @@ typedef struct HomeworkFile {
     HandInStatus status;
     Error problem; /* unless the status is HAND_IN_OK */
     bool is_exam;
+    bool is_skipped;   /* it is no hand-in file, and no report mentions it */
     uint32_t replaced; /* records for which a copy or a later state counts */
     bool is_outdated;  /* one of them has a later state */
 } HomeworkFile;
@@ -45,7 +41,8 @@ typedef struct Student {
 } Student;
 
 typedef struct Homework {
-    Assignment assignment;
+    const AssignedList *scenarios; /* borrowed, like the title */
+    const char *title;
     bool is_assigned; /* the teacher has named the scenarios */
     bool is_one_student;
     bool is_here; /* the current folder has students' files */
@@ -54,15 +51,19 @@ typedef struct Homework {
     ARRAY_OF(Student) students;
 } Homework;
 
-/* Adds a file, or all files of a folder. */
-bool homework_read(Homework *homework, const char *path, Error *err);
+/* `bytes` holds the first HAND_IN_SIZE_MAX + 1 bytes of the file; `is_read` is false if reading failed. */
+void homework_add_file(Homework *homework, const char *path, const Text *bytes, bool is_read);
+void homework_deinit(Homework *homework);
 void homework_find_accounts(Homework *homework);
 void homework_find_students(Homework *homework);
-/* False and *err if no student can be graded. */
-bool homework_judge(Homework *homework, Error *err);
+/* Replaces the claimed points with verified ones. `shared` is zeroed memory that the processes of the jobs share, with
+ * a GoalSet for each pair of student and scenario. Returns false and sets *err if no student can be graded. */
+bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared, Error *err);
 /* Does the student claim points for this question that the replay could neither confirm nor refute? NULL: for any. */
 bool homework_is_open(const StudentWork *work, const WorkQuestion *question);
 void homework_report(const Homework *homework, Student *student);
+/* Moves the student's paper into the book, as its last row. */
+void homework_add_row(const Homework *homework, Student *student, Gradebook *book);
 /* The report that takes errors about differences between the replay and the record. */
 GradeReport *homework_differences(const Homework *homework, Student *student);
 
@@ -72,7 +73,5 @@ void homework_note(Student *student, const char *path, const char *format, ...)
 void homework_error(GradeReport *paper, const char *path, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void homework_note_missing(const Homework *homework, Student *student);
-void homework_print_copies(const Homework *homework);
-void homework_print_notices(const Student *student);
 
 #endif

@@ -1,6 +1,8 @@
-/* homework_notes.c -- notes and errors about a student's files (homework.h). */
+/* notes.c -- notes and errors about a student's files (homework.h). */
+#include "lua/classroom/homework/homework.h"
 #include "sim/base/text/quote.h"
-#include "viz/cli/classroom/homework.h"
+
+#include <string.h>
 
 static void append_once(Text *lines, const char *place, const char *message)
 {
@@ -44,7 +46,7 @@ void homework_note_missing(const Homework *homework, Student *student)
 {
     Text line = {0};
     for (uint32_t i = 0; i < student->work.count; i++) {
-        const Assigned *scenario = &homework->assignment.scenarios.items[i];
+        const Assigned *scenario = &homework->scenarios->items[i];
         if (student->work.items[i].is_handed_in ||
             work_score(&scenario->blank, &scenario->questions).maximum == 0)
             continue;
@@ -56,26 +58,4 @@ void homework_note_missing(const Homework *homework, Student *student)
         append_once(&student->notices, "", text_chars(&line));
     }
     text_deinit(&line);
-}
-
-void homework_print_copies(const Homework *homework)
-{
-    for (uint32_t i = 0; i < homework->files.count; i++) {
-        const HomeworkFile *file = &homework->files.items[i];
-        if (file->replaced == 0) continue;
-        report_line("%s is %s%s", text_chars(&file->path),
-                    file->replaced < file->contents.records.count ? "partly " : "",
-                    file->is_outdated ? "an earlier state; the latest counts" : "a duplicate");
-    }
-}
-
-void homework_print_notices(const Student *student)
-{
-    const char *name = text_chars(&student->paper.student);
-    if (student->is_merged) report_line("%s: merged from several files", name);
-    for (const char *at = text_chars(&student->notices); *at;) {
-        size_t size = strcspn(at, "\n");
-        report_line("%s: %.*s", name, (int)size, at);
-        at += size + (at[size] == '\n');
-    }
 }

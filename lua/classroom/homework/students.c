@@ -1,11 +1,12 @@
-/* homework_students.c -- assigns the records of all files to students and scenarios (homework.h).
+/* students.c -- assigns the records of all files to students and scenarios (homework.h).
  *
  * Files with one name and account are one student's, unless they have different work on one scenario. */
 #include "lua/classroom/grading/students.h"
 #include "sim/base/text/quote.h"
-#include "viz/cli/classroom/homework.h"
+#include "lua/classroom/homework/homework.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* --- one record --- */
 
@@ -66,12 +67,12 @@ static bool check_record(const Assigned *scenario, const WorkRecord *record, Err
 }
 
 /* The start screen also hands in practice with other options. */
-static bool has_usable(const Assignment *assignment, uint32_t index, const HandIn *file)
+static bool has_usable(const AssignedList *scenarios, uint32_t index, const HandIn *file)
 {
     for (uint32_t i = 0; i < file->records.count; i++) {
         const WorkRecord *record = &file->records.items[i];
-        if (assignment_find(assignment, record) == index &&
-            check_record(&assignment->scenarios.items[index], record, NULL))
+        if (assigned_find(scenarios, record) == index &&
+            check_record(&scenarios->items[index], record, NULL))
             return true;
     }
     return false;
@@ -119,7 +120,7 @@ static void add_record(const Homework *homework, Student *student, HomeworkFile 
                        WorkRecord *record)
 {
     const char *path = text_chars(&file->path), *name = text_chars(&record->scenario);
-    uint32_t index = assignment_find(&homework->assignment, record);
+    uint32_t index = assigned_find(homework->scenarios, record);
     GradeReport *paper = &student->paper;
     Error why;
     if (index == ASSIGNED_NONE) {
@@ -133,10 +134,10 @@ static void add_record(const Homework *homework, Student *student, HomeworkFile 
                                   : "that scenario was not found");
         return;
     }
-    const Assigned *scenario = &homework->assignment.scenarios.items[index];
+    const Assigned *scenario = &homework->scenarios->items[index];
     student->work.items[index].is_handed_in = true;
     if (!check_record(scenario, record, &why)) {
-        if (has_usable(&homework->assignment, index, &file->contents))
+        if (has_usable(homework->scenarios, index, &file->contents))
             homework_note(
                 student, path,
                 "a second record of %s, with other options or of another edition, is ignored",
@@ -154,13 +155,12 @@ static void add_record(const Homework *homework, Student *student, HomeworkFile 
 
 /* --- one file --- */
 
-static bool fits(const Assignment *assignment, const Student *student, const HomeworkFile *file)
+static bool fits(const AssignedList *scenarios, const Student *student, const HomeworkFile *file)
 {
     for (uint32_t i = 0; i < file->contents.records.count; i++) {
         const WorkRecord *record = &file->contents.records.items[i];
-        uint32_t index = assignment_find(assignment, record);
-        if (index != ASSIGNED_NONE &&
-            check_record(&assignment->scenarios.items[index], record, NULL) &&
+        uint32_t index = assigned_find(scenarios, record);
+        if (index != ASSIGNED_NONE && check_record(&scenarios->items[index], record, NULL) &&
             conflicts(&student->work.items[index], record))
             return false;
     }
@@ -172,7 +172,7 @@ static Student *add_student(Homework *homework, const char *name, const char *ac
     Student student = {.account = account};
     text_append(&student.paper.student, "%s", name);
     student_key(name, &student.key);
-    for (uint32_t i = 0; i < homework->assignment.scenarios.count; i++)
+    for (uint32_t i = 0; i < homework->scenarios->count; i++)
         array_push(NULL, &student.work, (StudentWork){0});
     array_push(NULL, &homework->students, student);
     return &homework->students.items[homework->students.count - 1];
@@ -189,7 +189,7 @@ static Student *student_of(Homework *homework, const HomeworkFile *file, const c
         Student *student = &homework->students.items[i];
         if (strcmp(student->account, account) == 0 &&
             strcmp(text_chars(&student->key), text_chars(&key)) == 0 &&
-            fits(&homework->assignment, student, file))
+            fits(homework->scenarios, student, file))
             found = student;
     }
     text_deinit(&key);
@@ -231,7 +231,7 @@ static void add_file(Homework *homework, uint32_t index)
 /* A student who has uploaded only the wrong file still gets a row. */
 static void add_foreign(Homework *homework, uint32_t index)
 {
-    const HomeworkFile *file = &homework->files.items[index];
+    HomeworkFile *file = &homework->files.items[index];
     bool needs_row = file->account.size > 0;
     for (uint32_t i = 0; i < homework->students.count; i++)
         needs_row &= strcmp(homework->students.items[i].account, text_chars(&file->account)) != 0;
@@ -239,7 +239,7 @@ static void add_foreign(Homework *homework, uint32_t index)
         grade_report_add_note(&homework->students.items[0].paper, "%s is skipped: %s",
                               text_file_name(text_chars(&file->path)), file->problem.text);
     else if (needs_row) add_file(homework, index);
-    else report_line("%s is skipped: %s", text_chars(&file->path), file->problem.text);
+    else file->is_skipped = true;
 }
 
 /* --- one student --- */
@@ -256,9 +256,9 @@ static void settle(const Homework *homework, Student *student)
     if (first) homework_note_missing(homework, student);
     student->paper.is_ungraded = !first;
     if (!first && student->paper.errors.size == 0)
-        grade_report_add_error(
-            &student->paper, "no work on %s was handed in; the button Hand in saves it as a file",
-            homework->is_assigned ? text_chars(&homework->assignment.title) : "any lesson");
+        grade_report_add_error(&student->paper,
+                               "no work on %s was handed in; the button Hand in saves it as a file",
+                               homework->is_assigned ? homework->title : "any lesson");
 }
 
 static bool has_same_name(const Student *a, const Student *b)

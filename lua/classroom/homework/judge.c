@@ -1,13 +1,13 @@
-/* homework_judge.c -- replaces the points in the students' records with those of the teacher's copy (homework.h).
+/* judge.c -- replaces the points in the students' records with those of the teacher's copy (homework.h).
  *
  * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. A try costs
  * a run of the lesson, so a lost one, which claims no point, is played only if it could win now: the record is of
  * another edition, and has no confirmed win. */
+#include "lua/classroom/homework/homework.h"
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
-#include "lua/classroom/work/verify.h"
-#include "viz/cli/classroom/homework.h"
-#include "viz/os/address_space.h"
+
+#include <string.h>
 
 #define TRIES_MAX                                                                                  \
     200u /* that are checked for one question of one student, besides the first claimed win */
@@ -36,6 +36,7 @@ typedef struct Judge {
     uint32_t done;                 /* checks of earlier rounds */
     ARRAY_OF(Claim) claims;        /* of this round */
     GoalSet *unused_sets;          /* for the next checks of goals */
+    GradeJobsRunner *run_jobs;
 } Judge;
 
 /* --- in another process --- */
@@ -231,7 +232,7 @@ static bool run_round(Judge *judge, Homework *homework,
     for (uint32_t i = 0; i < homework->students.count; i++) {
         Student *student = &homework->students.items[i];
         for (uint32_t k = 0; k < student->work.count; k++) {
-            const Assigned *scenario = &homework->assignment.scenarios.items[k];
+            const Assigned *scenario = &homework->scenarios->items[k];
             Claim claim = {.work = &student->work.items[k],
                            .paper = &student->paper,
                            .differences = homework_differences(homework, student)};
@@ -244,26 +245,21 @@ static bool run_round(Judge *judge, Homework *homework,
     if (judge->checks.count > judge->done) {
         GradeJobs jobs = {judge->results.items + judge->done, judge->checks.count - judge->done,
                           judge->checks.items + judge->done, cpu_seconds, run_check};
-        if (!grade_jobs_run(&jobs, err)) return false;
+        if (!judge->run_jobs(&jobs, err)) return false;
         judge->done = judge->checks.count;
     }
     for (uint32_t i = 0; i < judge->claims.count; i++) settle(judge, &judge->claims.items[i]);
     return true;
 }
 
-bool homework_judge(Homework *homework, Error *err)
+bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared, Error *err)
 {
-    size_t size = sizeof(GoalSet) *
-                  (1 + (size_t)homework->students.count * homework->assignment.scenarios.count);
-    GoalSet *sets = address_space_share(size);
-    if (!sets) return error_set(err, "there is not enough memory to grade the class");
-    Judge judge = {.unused_sets = sets};
+    Judge judge = {.run_jobs = run_jobs, .unused_sets = shared};
     bool ok = run_round(&judge, homework, claim_decisive, err) &&
               run_round(&judge, homework, claim_other_tries, err);
     for (uint32_t i = 0; i < judge.results.count; i++) grade_report_deinit(&judge.results.items[i]);
     array_deinit(NULL, &judge.results);
     array_deinit(NULL, &judge.checks);
     array_deinit(NULL, &judge.claims);
-    address_space_unshare(sets, size);
     return ok;
 }

@@ -1,5 +1,5 @@
 /* answer_keys.c -- see answer_keys.h. */
-#include "viz/cli/classroom/answer_keys.h"
+#include "lua/classroom/keys/answer_keys.h"
 
 #include "lua/classroom/grading/words.h"
 
@@ -17,16 +17,19 @@ static void run_destroy(KeyRun *run)
     questions_deinit(&run->questions);
     questions_deinit(&run->challenges);
     for (uint32_t i = 0; i < run->keys.count; i++) answer_key_deinit(&run->keys.items[i]);
-    for (uint32_t i = 0; i < run->settings.count; i++) text_deinit(&run->settings.items[i]);
+    for (uint32_t i = 0; i < run->texts.count; i++) text_deinit(&run->texts.items[i]);
     array_deinit(NULL, &run->keys);
-    array_deinit(NULL, &run->settings);
+    array_deinit(NULL, &run->texts);
     mem_free(NULL, run, sizeof(*run));
 }
 
-static KeyRun *run_create(const Origin *origin)
+static KeyRun *run_create(const KeyScenario *scenario)
 {
     KeyRun *run = mem_alloc(NULL, sizeof(*run));
-    *run = (KeyRun){.origin = *origin};
+    *run = (KeyRun){.scenario = *scenario};
+    for (uint32_t i = 0; i < scenario->options.setting_count; i++)
+        run->settings[i] = scenario->options.settings[i];
+    run->scenario.options.settings = run->settings;
     return run;
 }
 
@@ -34,7 +37,7 @@ static const char *keep(KeyRun *run, const Text *text)
 {
     Text copy = {0};
     text_append(&copy, "%s", text_chars(text));
-    array_push(NULL, &run->settings, copy);
+    array_push(NULL, &run->texts, copy);
     return text_chars(&copy);
 }
 
@@ -42,20 +45,20 @@ static const char *keep(KeyRun *run, const Text *text)
 static bool set_answer(KeyRun *run, const Questions *questions, uint32_t exercise,
                        const Text *answer, Error *err)
 {
-    Origin *origin = &run->origin;
+    ScriptOptions *options = &run->scenario.options;
     const Text *name = &questions->items[exercise].name;
     for (uint32_t i = 0; i < exercise; i++) {
         if (strcmp(text_chars(&questions->items[i].name), text_chars(name)) == 0) return true;
     }
     uint32_t at = 0;
-    while (at < origin->setting_count && strcmp(origin->settings[at].name, text_chars(name)) != 0)
+    while (at < options->setting_count && strcmp(run->settings[at].name, text_chars(name)) != 0)
         at++;
     if (at == RUN_SETTINGS_MAX)
-        return error_set(err, "%s has more than %u exercises and settings",
-                         text_chars(&origin->path), RUN_SETTINGS_MAX);
-    origin->setting_count += at == origin->setting_count;
-    origin->settings[at].name = keep(run, name);
-    origin->settings[at].value = keep(run, answer);
+        return error_set(err, "%s has more than %u exercises and settings", run->scenario.path,
+                         RUN_SETTINGS_MAX);
+    options->setting_count += at == options->setting_count;
+    run->settings[at].name = keep(run, name);
+    run->settings[at].value = keep(run, answer);
     return true;
 }
 
@@ -81,10 +84,12 @@ static void add_questions(Questions *questions, Script *script, QuestionKind kin
 
 static bool run_play(KeyRun *run, Error *err)
 {
-    run->script = origin_begin_search(&run->origin, err);
+    const KeyScenario *scenario = &run->scenario;
+    run->script =
+        runner_open(scenario->path, scenario->source, RUN_MEASURED, scenario->options, err);
     if (!run->script) return false;
     script_begin_grading(run->script, run->asks_retired);
-    if (!runner_is_ok(runner_advance(run->script, &run->origin.goal, err))) return false;
+    if (!runner_is_ok(runner_advance(run->script, &scenario->goal, err))) return false;
     add_questions(&run->questions, run->script, QUESTION_EXERCISE);
     add_questions(&run->questions, run->script, QUESTION_PREDICTION);
     add_questions(&run->challenges, run->script, QUESTION_CHALLENGE);
@@ -134,7 +139,7 @@ static bool refuse(const KeyRun *run, uint32_t question, Error *err)
         err,
         "%s: the answer key of \"%s\" depends on what a student answers, so no class can be "
         "graded with it; compute every key before the scenario reads an answer",
-        text_chars(&run->origin.path), text_chars(&run->questions.items[question].name));
+        run->scenario.path, text_chars(&run->questions.items[question].name));
 }
 
 /* --- finding the keys --- */
@@ -167,9 +172,10 @@ static bool may_use_result(const char *source)
 
 /* The first trial avoids the answers that the run without answers calls right: they may be placeholders, such as 0,
  * that the scenario takes for no answer. */
-static KeyRun *play_trial(const Origin *origin, const KeyRun *last, uint32_t trial, Error *err)
+static KeyRun *play_trial(const KeyScenario *scenario, const KeyRun *last, uint32_t trial,
+                          Error *err)
 {
-    KeyRun *run = run_create(origin);
+    KeyRun *run = run_create(scenario);
     bool ok = true;
     for (uint32_t i = 0; ok && i < questions_exercise_count(&last->questions); i++) {
         const AnswerKey *key = &last->keys.items[i];
@@ -180,18 +186,17 @@ static KeyRun *play_trial(const Origin *origin, const KeyRun *last, uint32_t tri
     return NULL;
 }
 
-static bool find_stable_keys(AnswerKeys *keys, const Origin *origin, Error *err)
+static bool find_stable_keys(AnswerKeys *keys, const KeyScenario *scenario, Error *err)
 {
-    *keys = (AnswerKeys){.run = run_create(origin)};
+    *keys = (AnswerKeys){.run = run_create(scenario)};
     if (!run_play(keys->run, err)) return false;
-    if (!cli_check_settings(keys->run->script, RUN_FINISHED, err)) return false;
-    if (!script_reads_answers(keys->run->script) &&
-        !may_use_result((const char *)origin->source.bytes))
+    if (!scenario->check_settings(keys->run->script, RUN_FINISHED, err)) return false;
+    if (!script_reads_answers(keys->run->script) && !may_use_result(scenario->source.chars))
         return true;
     keys->unanswered = keys->run;
     uint32_t differs = 0;
     for (uint32_t trial = 0; trial < TRIALS_MAX; trial++) {
-        KeyRun *next = play_trial(origin, keys->run, trial, err);
+        KeyRun *next = play_trial(scenario, keys->run, trial, err);
         if (!next && trial == 0)
             continue; /* the scenario may end with an error on a wrong answer */
         if (!next) return false;
@@ -203,27 +208,25 @@ static bool find_stable_keys(AnswerKeys *keys, const Origin *origin, Error *err)
     return refuse(keys->run, differs, err);
 }
 
-bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err)
+bool answer_keys_play(AnswerKeys *keys, const KeyScenario *scenario, Error *err)
 {
-    return find_stable_keys(keys, origin, err) && script_check_solvable(keys->run->script, err);
+    return find_stable_keys(keys, scenario, err) && script_check_solvable(keys->run->script, err);
 }
 
-bool answer_keys_find_retired(AnswerKeys *keys, const Origin *origin, Error *err)
+bool answer_keys_play_retired(AnswerKeys *keys, const KeyScenario *scenario, Error *err)
 {
-    static uint8_t no_source[1];
-    *keys = (AnswerKeys){.run = run_create(origin)};
-    keys->run->origin.source = (ByteWriter){.bytes = no_source};
-    keys->run->origin.setting_count = 0;
+    *keys = (AnswerKeys){.run = run_create(scenario)};
+    keys->run->scenario.source = slice_of("");
+    keys->run->scenario.options.setting_count = 0;
     keys->run->asks_retired = true;
     return run_play(keys->run, err);
 }
 
-bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Text *answers,
-                         Error *err)
+bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err)
 {
     if (!keys->unanswered) return true;
     const KeyRun *reference = keys->run;
-    KeyRun *run = run_create(origin);
+    KeyRun *run = run_create(&keys->unanswered->scenario);
     bool ok = true, is_new = false;
     for (uint32_t i = 0; ok && i < questions_exercise_count(&reference->questions); i++) {
         const Text *right = &reference->keys.items[i].right,

@@ -1,5 +1,5 @@
-/* grading_retired.c -- decides whether answers are for the questions that a lesson had in version 1.0 (grading.h). */
-#include "viz/cli/classroom/grading.h"
+/* retired.c -- see retired.h. */
+#include "lua/classroom/keys/retired.h"
 
 #include <string.h>
 
@@ -30,18 +30,17 @@ static bool has_letters(const AnswerColumns *sheet, uint32_t column, const Quest
     return false;
 }
 
-static TableFit fit_table(Grading *grading, const CsvTable *cells)
+static TableFit fit_table(const ColumnQuiz *quiz, const CsvTable *cells)
 {
     AnswerColumns sheet = {0};
-    ColumnQuiz quiz = grading_quiz(grading);
     Error ignored;
-    TableFit fit = {.has_errors = !columns_read(&sheet, cells, &quiz, &ignored)};
+    TableFit fit = {.has_errors = !columns_read(&sheet, cells, quiz, &ignored)};
     for (uint32_t i = 0; i < sheet.remarks.count; i++)
         fit.has_errors |= sheet.remarks.items[i].is_error;
     for (uint32_t i = 0; i < sheet.columns.count; i++) {
         const Column *column = &sheet.columns.items[i];
         const Questions *list =
-            column->kind == COLUMN_CHALLENGE ? &quiz.challenges : quiz.questions;
+            column->kind == COLUMN_CHALLENGE ? &quiz->challenges : quiz->questions;
         if (column->kind < COLUMN_ANSWER) continue;
         HeadingMatch match =
             column->kind == COLUMN_PREDICTIONS
@@ -49,9 +48,9 @@ static TableFit fit_table(Grading *grading, const CsvTable *cells)
                 : heading_match(columns_heading(&sheet, i), &list->items[column->question]);
         fit.match += match;
         if (column->kind == COLUMN_ANSWER)
-            fit.unknown_choices += count_unknown_choices(&sheet, i, &quiz);
+            fit.unknown_choices += count_unknown_choices(&sheet, i, quiz);
         if (column->kind == COLUMN_PREDICTIONS)
-            fit.has_letters |= has_letters(&sheet, i, quiz.questions);
+            fit.has_letters |= has_letters(&sheet, i, quiz->questions);
         fit.uses_positions |= match == MATCH_NONE;
     }
     columns_deinit(&sheet);
@@ -59,13 +58,12 @@ static TableFit fit_table(Grading *grading, const CsvTable *cells)
 }
 
 /* Too few letters for the predictions are an error, and suggest the other version. */
-static uint32_t count_answers(Grading *grading, const char *text)
+static uint32_t count_answers(const ColumnQuiz *quiz, const char *text)
 {
     Answers answers = {0};
     GradeReport paper = {0};
-    ColumnQuiz quiz = grading_quiz(grading);
     uint32_t count = 0;
-    answers_from_text(&answers, &quiz, text, &paper);
+    answers_from_text(&answers, quiz, text, &paper);
     for (uint32_t i = 0; i < answers.count; i++)
         count += answers.items[i].text.size > 0 &&
                  !(answers.items[i].is_letter && paper.errors.size > 0);
@@ -85,49 +83,40 @@ static bool are_same(const Questions *a, const Questions *b)
     return a->count == b->count;
 }
 
-/* False unless the scenario is a lesson whose questions have changed. Earlier versions name no predictions. */
-static bool open_retired(Grading *retired, const Grading *grading)
+/* Only the present lessons name their predictions, so a scenario that names none has no retired questions. */
+bool retired_open(AnswerKeys *retired, const AnswerKeys *present)
 {
     Error ignored;
-    if (!script_names_predictions(grading->keys.run->script) ||
-        !answer_keys_find_retired(&retired->keys, &grading->origin, &ignored))
+    if (!script_names_predictions(present->run->script) ||
+        !answer_keys_play_retired(retired, &present->run->scenario, &ignored))
         return false;
-    return grading_questions(retired)->count > 0 &&
-           !(are_same(grading_questions(retired), grading_questions(grading)) &&
-             are_same(&retired->keys.run->challenges, &grading->keys.run->challenges));
+    return retired->run->questions.count > 0 &&
+           !(are_same(&retired->run->questions, &present->run->questions) &&
+             are_same(&retired->run->challenges, &present->run->challenges));
 }
 
-static void switch_to(Grading *retired, Grading *grading, Text *notice)
+bool retired_fits_table(ColumnQuiz retired, ColumnQuiz present, const CsvTable *cells)
 {
-    Grading present = *grading;
+    TableFit before = fit_table(&retired, cells), now = fit_table(&present, cells);
+    bool wins_tie = !before.has_errors && (before.has_letters || !now.has_letters) &&
+                    (before.uses_positions || before.unknown_choices < now.unknown_choices);
+    return before.match > now.match || (before.match == now.match && wins_tie);
+}
+
+bool retired_fits_text(ColumnQuiz retired, ColumnQuiz present, const char *text)
+{
+    return count_answers(&retired, text) > count_answers(&present, text);
+}
+
+void retired_swap(AnswerKeys *retired, AnswerKeys *present, Text *notice)
+{
+    AnswerKeys replaced = *present;
     text_append(notice,
                 "The answers are graded as those to version 1.0 of %s, with its default seed and "
                 "settings. For today's questions, use these names: ",
-                text_file_name(text_chars(&grading->origin.path)));
-    questions_append_names(grading_questions(grading), ", ", notice);
+                text_file_name(present->run->scenario.path));
+    questions_append_names(&present->run->questions, ", ", notice);
     text_append(notice, ".");
-    grading->keys = retired->keys;
-    retired->keys = present.keys;
-}
-
-void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice)
-{
-    Grading retired = {0};
-    if (open_retired(&retired, grading)) {
-        TableFit before = fit_table(&retired, cells), now = fit_table(grading, cells);
-        bool wins_tie = !before.has_errors && (before.has_letters || !now.has_letters) &&
-                        (before.uses_positions || before.unknown_choices < now.unknown_choices);
-        if (before.match > now.match || (before.match == now.match && wins_tie))
-            switch_to(&retired, grading, notice);
-    }
-    grading_deinit(&retired);
-}
-
-void grading_fit_text(Grading *grading, const char *text, Text *notice)
-{
-    Grading retired = {0};
-    if (open_retired(&retired, grading) &&
-        count_answers(&retired, text) > count_answers(grading, text))
-        switch_to(&retired, grading, notice);
-    grading_deinit(&retired);
+    *present = *retired;
+    *retired = replaced;
 }

@@ -1,4 +1,4 @@
-/* homework_accounts.c -- finds the accounts that learning platforms put into the paths of their downloads (homework.h).
+/* accounts.c -- finds the accounts that learning platforms put into the paths of their downloads (homework.h).
  *
  *   Moodle   Anna Berg_4711_assignsubmission_file/NAME
  *   Canvas   berganna_4711_98765_NAME or berganna_LATE_4711_98765_NAME: the name, the user and the upload
@@ -6,7 +6,10 @@
  * Students name their own files like those of Canvas, as in db2_3_20261234_Yara.json. So that pattern counts only if
  * the contents of the files confirm it. */
 #include "lua/classroom/grading/students.h"
-#include "viz/cli/classroom/homework.h"
+#include "lua/classroom/homework/homework.h"
+
+#include <stdio.h>
+#include <string.h>
 
 #define ID_SIZE       24
 #define WORD_SIZE_MIN 2

@@ -1,0 +1,60 @@
+/* assigned.c -- see assigned.h. */
+#include "lua/classroom/homework/assigned.h"
+
+#include "lua/host/judge.h"
+#include "lua/host/lab.h"
+
+#include <string.h>
+
+bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
+                   RunGoal goal, Error *err)
+{
+    text_append(&scenario->path, "%s", path);
+    bytes_put_raw(&scenario->source, source.chars, source.size);
+    work_init(&scenario->blank, path, source, options.seed, options.settings,
+              options.setting_count);
+    scenario->script = runner_open(text_chars(&scenario->path), source, RUN_MEASURED, options, err);
+    if (!scenario->script) return false;
+    if (!script_has_end_card(scenario->script)) return true;
+    return work_questions_play(&scenario->questions, scenario->script, goal, err) &&
+           script_check_solvable(scenario->script, err);
+}
+
+void assigned_deinit(AssignedList *scenarios)
+{
+    for (uint32_t i = 0; i < scenarios->count; i++) {
+        Assigned *each = &scenarios->items[i];
+        work_questions_deinit(&each->questions);
+        script_destroy(each->script);
+        work_deinit(&each->blank);
+        bytes_deinit(&each->source);
+        text_deinit(&each->path);
+    }
+    array_deinit(NULL, scenarios);
+}
+
+uint32_t assigned_find(const AssignedList *scenarios, const WorkRecord *record)
+{
+    uint32_t found = ASSIGNED_NONE, best = 0;
+    for (uint32_t i = 0; i < scenarios->count; i++) {
+        const WorkRecord *blank = &scenarios->items[i].blank;
+        uint32_t likeness =
+            4U * (blank->edition == record->edition) +
+            2U * (strcmp(text_chars(&blank->scenario), text_chars(&record->scenario)) == 0) +
+            (strcmp(text_chars(&blank->title), text_chars(&record->title)) == 0);
+        if (likeness <= best) continue;
+        best = likeness;
+        found = i;
+    }
+    return found;
+}
+
+uint32_t assigned_maximum(const AssignedList *scenarios)
+{
+    uint32_t sum = 0;
+    for (uint32_t i = 0; i < scenarios->count; i++) {
+        const Assigned *each = &scenarios->items[i];
+        sum += work_score(&each->blank, &each->questions).maximum;
+    }
+    return sum;
+}

@@ -1,0 +1,31 @@
+/* assigned.h -- An Assigned is the teacher's copy of a scenario. Hand-in files are graded against this copy, because a
+ * student could have edited both the scenario and the points in the file. */
+#ifndef HOMEWORK_ASSIGNED_H
+#define HOMEWORK_ASSIGNED_H
+
+#include "lua/classroom/work/score.h"
+#include "sim/base/bytes.h"
+
+#define ASSIGNED_NONE UINT32_MAX
+
+typedef struct Assigned {
+    Text path;
+    ByteWriter source;
+    WorkRecord blank; /* has the name, title, edition, seed and settings that are expected */
+    Script *script;   /* a lesson has ended; a lab has listed its goals */
+    WorkQuestions questions;
+    uint32_t cpu_seconds; /* for one try or goal */
+    /* Appends a text of the scenario without its markup. */
+    void (*append_plain)(Text *out, const char *prose);
+} Assigned;
+typedef ARRAY_OF(Assigned) AssignedList;
+
+/* Copies the scenario and plays it. The caller sets cpu_seconds, append_plain and the title of `blank`. */
+bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
+                   RunGoal goal, Error *err);
+void assigned_deinit(AssignedList *scenarios);
+/* Returns the index of the scenario that a record belongs to, even if its file was renamed, or ASSIGNED_NONE. */
+uint32_t assigned_find(const AssignedList *scenarios, const WorkRecord *record);
+uint32_t assigned_maximum(const AssignedList *scenarios);
+
+#endif

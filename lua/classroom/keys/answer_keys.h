@@ -1,0 +1,50 @@
+/* answer_keys.h -- the answer keys of a scenario, which are the same for every student.
+ *
+ * A scenario can see an answer before it has fixed its keys: through setting(), or through what exercise returns. Such
+ * a scenario may compute a key only when there is an answer. It is therefore played with trial answers until two
+ * different sets of them give the same keys, and again with each student's answers, to confirm them. If the keys
+ * differ, nobody is graded. All other scenarios are played once. */
+#ifndef KEYS_ANSWER_KEYS_H
+#define KEYS_ANSWER_KEYS_H
+
+#include "lua/classroom/grading/questions.h"
+#include "lua/host/grade.h"
+#include "lua/run/runner.h"
+
+/* The scenario whose keys are wanted. The caller owns everything that it points to. */
+typedef struct KeyScenario {
+    const char *path;
+    Slice source; /* followed by a NUL */
+    ScriptOptions options;
+    RunGoal goal;
+    /* Called after the first run. Returns false and sets *err to refuse settings that the scenario has not read. */
+    bool (*check_settings)(Script *script, RunStatus status, Error *err);
+} KeyScenario;
+
+/* A finished run of the scenario, with its questions and their keys. */
+typedef struct KeyRun {
+    KeyScenario scenario;                     /* its options point to `settings` */
+    ScriptSetting settings[RUN_SETTINGS_MAX]; /* the caller's settings, and the answers */
+    ARRAY_OF(Text) texts;                     /* owns the names and values of the answers */
+    Script *script;
+    Questions questions;
+    ARRAY_OF(AnswerKey) keys; /* one for each question */
+    Questions challenges;     /* and knobs */
+    bool asks_retired;
+} KeyRun;
+
+typedef struct AnswerKeys {
+    KeyRun *run;        /* grades all answers */
+    KeyRun *unanswered; /* NULL if the scenario cannot see answers in time */
+} AnswerKeys;
+
+/* Finds the keys. Returns false and sets *err if they depend on the answers, or if no answer solves an exercise. */
+bool answer_keys_play(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
+/* Finds the keys that a lesson of the course had in version 1.0. The scenario's source is not run. */
+bool answer_keys_play_retired(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
+/* Returns false and sets *err if these answers change a key. answers[i] is the canonical form of the answer to
+ * exercise i (AnswerGrade.plainest), or empty. */
+bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err);
+void answer_keys_deinit(AnswerKeys *keys);
+
+#endif
