@@ -1,4 +1,5 @@
-/* causes.h -- the full list of causes under rules 2, and which of them a seed selects (docs/howto/exam.md).
+/* causes.h -- This module lists the causes that a student can diagnose under version 2 of the exam's rules, and selects
+ * the true one for a seed (docs/howto/exam.md).
  *
  * A choice is a cause with a node: cause * EXAM_HOSTS + host. faults_2.lua injects the faults. */
 #ifndef EXAM_CAUSES_H
@@ -7,9 +8,9 @@
 #include "lua/classroom/exam/exam.h"
 
 typedef struct ExamCause {
-    const char *word;     /* in a record */
-    const char *sentence; /* @ is the node */
-    const char *lesson;   /* that teaches it, with its title in quotes */
+    const char *word;     /* names the cause in a recorded exam */
+    const char *sentence; /* describes the cause; @ stands for the node */
+    const char *lesson;   /* the lesson that teaches the cause, with its title in quotes */
 } ExamCause;
 
 extern const ExamCause exam_causes[EXAM_CAUSES];

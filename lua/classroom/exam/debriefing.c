@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* The repairs of the diagnosis, as `advise` in night.lua writes them. */
+/* Reads the repair scripts that `advise` in night.lua proposes. Form feeds separate them. */
 static void list_repairs(const Exam *exam, Text *scripts)
 {
     Error err;
@@ -15,7 +15,7 @@ static void list_repairs(const Exam *exam, Text *scripts)
     script_destroy(copy);
 }
 
-/* Each is judged as a repair of the student would be. */
+/* Runs the proposed repairs on copies of the exam, and keeps the best one if it beats the student's. */
 static void find_better_repair(Debriefing *debriefing, const Exam *exam)
 {
     Text scripts = {0}, script = {0};
@@ -38,7 +38,7 @@ static void find_better_repair(Debriefing *debriefing, const Exam *exam)
     text_deinit(&script);
 }
 
-/* The diagnosis of the cluster as the repair has left it. */
+/* Explains why requests still fail after the student's repair. */
 static void find_reason(Debriefing *debriefing, const Exam *exam)
 {
     Text *reason = &debriefing->reason;

@@ -1,74 +1,75 @@
-/* exam.h -- the exam "3 a.m.": rules, prices and marks, for every form of it (docs/howto/exam.md).
+/* exam.h -- This module implements the exam "3 a.m.", in which a student diagnoses and repairs a broken cluster
+ * (docs/howto/exam.md). The terminal, the window and the grader all use it, so they share its rules and points.
  *
  *     Exam *exam = exam_create(7, EXAM_RULES_2, &err);
- *     exam_look(exam, 2, EXAM_NODES, &reply, &err);        what n3 says of the others: costs points and half a minute
- *     exam_choose_cause(exam, choice, &err);               the diagnosis: once
- *     exam_try(exam, script, &outcome, &err);              on a copy
- *     exam_repair(exam, script, &outcome, &err);           once; then it is over, and exam_truth tells what was broken
+ *     exam_look(exam, 2, EXAM_NODES, &reply, &err);        n3's CLUSTER NODES; costs points and 30 s
+ *     exam_choose_cause(exam, choice, &err);               submits the diagnosis, only once
+ *     exam_try(exam, script, &outcome, &err);              tests a repair on a copy of the cluster
+ *     exam_repair(exam, script, &outcome, &err);           ends the exam; exam_truth then names the fault
  *
- * night.lua has the cluster and its faults. The same seed and the same steps give the same exam. Whatever is read here
- * before the end is known to the student, but for nothing else: a form of the exam must not look into the simulator. */
+ * night.lua has the cluster and its faults. The same seed and the same steps give the same exam. A user interface may
+ * show the student what these functions return, but must not inspect the simulator, which would reveal the fault. */
 #ifndef EXAM_EXAM_H
 #define EXAM_EXAM_H
 
 #include "lua/host/script.h"
 
 #define EXAM_HOSTS   6  /* n1 to n6 */
-#define EXAM_CAUSES  10 /* causes.h */
+#define EXAM_CAUSES  10 /* listed in causes.h */
 #define EXAM_CHOICES 60 /* diagnoses: each cause on each node */
 #define EXAM_OFFERED 4  /* the choices under rules 1 */
 #define EXAM_PASS    60
 #define EXAM_MOST    100
 
-/* A record is replayed under the rules that it was taken with. */
+/* The versions of the exam's rules. A recorded exam is replayed under the version that it was taken with. */
 typedef enum ExamRules {
     EXAM_RULES_1 = 1, /* up to version 1.0: four choices, and a repair alone can pass */
     EXAM_RULES_2      /* passing needs the right cause and node */
 } ExamRules;
 
-/* Prices: here and in marks.c, for every form of the exam. */
+/* The points that each step costs or earns. The cost of lost writes is in marks.c. */
 enum {
     EXAM_PRICE_INFO = 1,
     EXAM_PRICE_NODES = 2,
     EXAM_PRICE_LOG = 3,
     EXAM_PRICE_TRY = 5,
-    EXAM_PRICE_MINUTE = 1, /* of errors */
+    EXAM_PRICE_MINUTE = 1, /* for each minute in which requests fail */
     EXAM_PRICE_ACTION = 2,
     EXAM_PRICE_NEEDLESS = 15, /* in addition, for an action on a healthy node */
     EXAM_PRICE_UNREPAIRED = 40,
     EXAM_CAUSE_RIGHT = 10,
-    EXAM_CAUSE_WRONG = 50, /* or missing */
+    EXAM_CAUSE_WRONG = 50, /* deducted for a wrong or missing diagnosis */
     EXAM_OFFERED_WRONG = 5
 };
 
-/* The night in virtual time. */
+/* The moments of the exam's simulated night, in virtual time. */
 #define EXAM_NIGHT   ((SimTime)180 * SIM_SEC)   /* 03:00: the errors begin */
 #define EXAM_REPLAY  (EXAM_NIGHT - 5 * SIM_SEC) /* a replay begins */
-#define EXAM_ARRIVAL ((SimTime)300 * SIM_SEC)   /* 03:02: the student comes */
-#define EXAM_MORNING ((SimTime)1980 * SIM_SEC)  /* 03:30: it is over */
+#define EXAM_ARRIVAL ((SimTime)300 * SIM_SEC)   /* 03:02: the student starts to work */
+#define EXAM_MORNING ((SimTime)1980 * SIM_SEC)  /* 03:30: the exam ends */
 
 typedef enum ExamLook { EXAM_INFO, EXAM_NODES, EXAM_LOG, EXAM_LOOKS } ExamLook;
 
-/* What points are taken away or given for. */
+/* The items for which points are deducted or added. */
 typedef enum ExamItem {
     EXAM_LOOKED,
     EXAM_TRIED,
-    EXAM_MINUTES, /* of errors */
-    EXAM_LOST,    /* writes */
+    EXAM_MINUTES, /* minutes in which requests failed */
+    EXAM_LOST,    /* lost writes */
     EXAM_ACTIONS,
-    EXAM_NEEDLESS, /* those on healthy nodes; from here on, an item is shown only if it applies */
+    EXAM_NEEDLESS, /* actions on healthy nodes; this and later items are shown only if they apply */
     EXAM_UNREPAIRED,
     EXAM_CAUSE,
     EXAM_ITEMS
 } ExamItem;
 
-/* What a repair has come to. */
+/* The result of running a repair script. */
 typedef struct ExamOutcome {
-    bool is_served; /* no errors any more */
-    SimSpan after;  /* so long after its begin the errors ended */
+    bool is_served; /* requests no longer fail */
+    SimSpan after;  /* time from the start of the repair to the end of the errors */
     uint32_t lost, actions;
-    uint32_t needless; /* of these actions, on healthy nodes */
-    Error trouble;     /* the script has ended with this mistake; "" it has not */
+    uint32_t needless; /* how many of the actions were on healthy nodes */
+    Error trouble;     /* the error that ended the script; "" if there was none */
 } ExamOutcome;
 
 typedef struct Exam Exam; /* opaque; exam.c */
@@ -78,42 +79,46 @@ void exam_destroy(Exam *exam);
 uint64_t exam_seed(const Exam *exam);
 ExamRules exam_rules(const Exam *exam);
 
-/* --- what can be done; false and *err for what is not possible, which costs nothing --- */
+/* --- the student's steps; an impossible step returns false, sets *err and costs nothing --- */
 
-/* `host` from 0 on. */
+/* Inspects a node, which costs points and 30 s, and gives its reply. `host` counts from 0. */
 bool exam_look(Exam *exam, uint32_t host, ExamLook look, Text *reply, Error *err);
 bool exam_choose_cause(Exam *exam, uint32_t choice, Error *err); /* once, before the repair */
-/* False if the diagnosis is still due. Trials require it, because their results would reveal the fault. */
+/* Returns false and sets *err if the student must still submit a diagnosis. Trial repairs require one, because their
+ * results would reveal the fault. */
 bool exam_check_diagnosed(const Exam *exam, Error *err);
 bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
 bool exam_repair(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
-void exam_give_up(Exam *exam); /* the errors go on until the morning */
+void exam_give_up(Exam *exam); /* ends the exam; the errors count until EXAM_MORNING */
 
-/* --- what is known --- */
+/* --- what the student may see --- */
 
 SimTime exam_now(const Exam *exam);
 void exam_clock_text(SimTime time, Text *out); /* "03:04:30" */
-bool exam_is_failing(const Exam *exam);        /* in the last ten seconds */
+bool exam_is_failing(const Exam *exam);        /* whether requests failed in the last ten seconds */
 /* The share of failures and the errors of the clients narrow down the cause, so they are withheld while
  * the diagnosis is due. */
 void exam_alarm_text(const Exam *exam, Text *out); /* "20% of requests fail" */
-const char *exam_errors(const Exam *exam);         /* a line each */
+const char *exam_errors(const Exam *exam);         /* the clients' recent errors, one per line */
 const char *exam_cause(const Exam *exam, uint32_t choice);
-uint32_t exam_chosen(const Exam *exam); /* EXAM_CHOICES: none */
+uint32_t exam_chosen(const Exam *exam); /* the student's diagnosis; EXAM_CHOICES if there is none */
 bool exam_is_over(const Exam *exam);
 const ExamOutcome *exam_outcome(const Exam *exam); /* of the repair */
-const char *exam_truth(const Exam *exam);          /* its diagnosis; only when it is over */
-const Trace *exam_trace(const Exam *exam);         /* the night; only when it is over */
-/* The right choice and where the course teaches it; only when it is over. Nothing under rules 1. */
+/* Returns the description of the real fault. The exam must be over. */
+const char *exam_truth(const Exam *exam);
+/* Returns the trace of the whole night. The exam must be over. */
+const Trace *exam_trace(const Exam *exam);
+/* Appends the correct diagnosis and the lesson that teaches it, or nothing under rules 1. The exam must be over. */
 void exam_answer_text(const Exam *exam, Text *out);
 
 /* --- marks --- */
 
 uint32_t exam_price(ExamLook look);
-int exam_wrong_price(const Exam *exam);                          /* of a wrong diagnosis */
-int exam_item(const Exam *exam, ExamItem item, uint32_t *count); /* points, and for how many */
-uint32_t exam_points(const Exam *exam);                          /* of EXAM_MOST */
-/* "4 looks" */
+int exam_wrong_price(const Exam *exam); /* the cost of a wrong diagnosis */
+/* Returns the points for an item, negative for a deduction, and sets *count to how often the item occurred. */
+int exam_item(const Exam *exam, ExamItem item, uint32_t *count);
+uint32_t exam_points(const Exam *exam); /* from 0 to EXAM_MOST */
+/* Appends the label of an item, such as "4 inspections". */
 void exam_item_text(const Exam *exam, ExamItem item, Text *out);
 
 #endif

@@ -8,7 +8,7 @@
 
 #define HEAD_SIZE     4096
 #define NAME_SIZE_MAX 200
-#define PREAMBLE_MAX  5 /* lines before the seed that are no comments */
+#define PREAMBLE_MAX  5 /* lines that may precede the seed, not counting comments */
 
 /* --- a line --- */
 
@@ -21,7 +21,7 @@ static const char *skip_spaces(const char *at)
     }
 }
 
-/* A whole number, and nothing after it. */
+/* Parses an unsigned integer. Returns false if it overflows or if anything but spaces follows it. */
 static bool read_number(const char *at, uint64_t *number)
 {
     const char *start = at;
@@ -41,7 +41,7 @@ static const char *split(const char *at, Text *word)
     return skip_spaces(at);
 }
 
-/* EXAM_CAUSES: none. */
+/* Returns the index of the cause with this name, or EXAM_CAUSES. */
 static uint32_t find_cause(const char *word)
 {
     uint32_t cause = 0;
@@ -80,7 +80,7 @@ static bool read_host(const char *at, uint64_t *host)
     return --*host < EXAM_HOSTS;
 }
 
-/* "frozen n2", or "3" under rules 1. */
+/* Parses a diagnosis: "frozen n2", or "3" under rules 1. */
 static bool read_choice(const char *rest, ExamLine *line, Error *err)
 {
     line->rules = EXAM_RULES_1;

@@ -1,4 +1,5 @@
-/* record.h -- the syntax of the exam: one line as a student types it, and a whole recorded exam (docs/howto/exam.md).
+/* record.h -- These functions parse one line of the exam as a student types it, and a whole recorded exam
+ * (docs/howto/exam.md). They run no simulation, so a file can be recognised without playing it.
  *
  * Records come back from mail programs and editors, so spaces around a line and the case of a command do not count. */
 #ifndef EXAM_RECORD_H
@@ -20,7 +21,8 @@ typedef enum ExamLineKind {
     EXAM_LINE_QUIT
 } ExamLineKind;
 
-/* The first line. Under rules 1 it is only "seed 7", so version 1.0 refuses what it would grade wrongly. */
+/* The first line of a recorded exam. Under rules 1 it is only "seed 7", so version 1.0 refuses the newer records, which
+ * it would grade wrongly. */
 #define EXAM_HEADER_EXAMPLE "seed 7 rules 2 attempt 1"
 typedef struct ExamHeader {
     uint64_t seed;
@@ -33,11 +35,11 @@ void exam_header_write(const ExamHeader *header, Text *out);
 typedef struct ExamLine {
     ExamLineKind kind;
     ExamLook look;
-    uint64_t number; /* the host from 0 on; the choice from 1 on, or 0 for none */
-    ExamRules rules; /* that have this form of a choice */
+    uint64_t number; /* the host, counted from 0; or the choice, counted from 1, with 0 for none */
+    ExamRules rules; /* the version of the rules whose syntax the choice uses */
     ExamHeader header;
-    const char *script; /* in the line; "" if the script follows in the next lines */
-    Slice name;         /* of the student; in the line */
+    const char *script; /* points into the line; "" if the script follows in the next lines */
+    Slice name;         /* the student's name; points into the line */
 } ExamLine;
 
 bool exam_line_read(const char *text, ExamLine *line, Error *err);
@@ -54,15 +56,17 @@ typedef struct RecordLine {
 typedef struct ExamRecord {
     ExamHeader header;
     Text name;                  /* the last one given; "": none */
-    uint32_t seed_line;         /* 0: the text is no recorded exam */
+    uint32_t seed_line;         /* 0 if the text is not a recorded exam */
     ARRAY_OF(RecordLine) lines; /* after the seed, up to "quit"; all lines if there is no seed */
-    uint32_t scripts;           /* tries and repairs */
+    uint32_t scripts;           /* the number of trial and final repairs */
 } ExamRecord;
 
-/* The seed comes before the first command. A few other lines, such as the student's name, may come before it. */
+/* Parses a recorded exam. Its seed must precede the first command, but may follow a few other lines, such as the
+ * student's name. */
 void exam_record_read(ExamRecord *record, const char *text);
 void exam_record_deinit(ExamRecord *record);
-/* The attempt of an exam that replaces a file. `earlier` is its start, and may be any text. */
+/* Returns the attempt number for a new exam whose record overwrites a file. `earlier` is the beginning of that file,
+ * and may be any text. */
 uint64_t exam_next_attempt(const char *earlier, uint64_t seed);
 /* The header of a new exam that is recorded in `path`, which may be NULL. */
 ExamHeader exam_new_header(uint64_t seed, ExamRules rules, const char *path,

@@ -1,7 +1,8 @@
-/* session.h -- the exam as lines of text: typed in a terminal, or recorded in a file (docs/howto/exam.md).
+/* session.h -- A Session runs the exam from lines of text, whether they are typed in a terminal or read from a recorded
+ * exam (docs/howto/exam.md).
  *
- *     info n3        nodes n3       log n3         looks
- *     cause frozen n2                              what is broken
+ *     info n3        nodes n3       log n3         inspect a node
+ *     cause frozen n2                              submits the diagnosis
  *     try LINE       repair LINE                   a repair in one line, or in the lines up to a dot */
 #ifndef EXAM_SESSION_H
 #define EXAM_SESSION_H
@@ -11,7 +12,7 @@
 
 typedef enum SessionScript { SESSION_NONE, SESSION_TRY, SESSION_REPAIR } SessionScript;
 
-/* What was done so far: for a form of the exam that shows it again. */
+/* The session keeps past inspections and repairs, so that a user interface can show them again. */
 typedef struct SessionLook {
     uint32_t host;
     ExamLook look;
@@ -26,26 +27,26 @@ typedef struct SessionRepair {
 } SessionRepair;
 
 typedef struct Session {
-    Exam *exam;          /* of the caller */
-    SessionScript reads; /* the lines that come belong to this script */
+    Exam *exam;          /* owned by the caller */
+    SessionScript reads; /* the kind of script that the next lines belong to, if any */
     Text script;
     Text name; /* of the student */
     ARRAY_OF(SessionLook) looks;
     ARRAY_OF(SessionRepair) repairs;
 } Session;
 
-/* What the student finds at the beginning. */
+/* Appends the introduction that the student sees at the start of the exam. */
 void session_greet(const Session *session, Text *out);
-/* Carries out one line, and appends what is to be shown. False and *err when it cannot be done; nothing has happened
- * then. */
+/* Executes one line, and appends its output. Returns false and sets *err, without any effect, if the line cannot be
+ * executed. */
 bool session_line(Session *session, const char *line, Text *out, Error *err);
-/* Nothing more comes: the errors go on if they were not repaired. Appends truth and marks. */
+/* Ends the exam, even if the cluster was not repaired. Appends the real cause and the points. */
 void session_end(Session *session, Text *out);
 /* Appends the debriefing (debriefing.h) of an exam that is over. */
 void session_debrief(const Session *session, Text *out);
 void session_deinit(Session *session);
 
-/* "Points: 75 of 100" and a line for each item. */
+/* Appends "Points: 75 of 100" and a line for each item. */
 void session_points(const Exam *exam, Text *out);
 
 #endif

@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-#define NOTES_MAX                                                                                  \
-    2000 /* bytes; a submission may contain a long text that is not meant as answers */
+/* No notes are added beyond this many bytes: a submission may contain a long text that is not meant as answers. */
+#define NOTES_MAX 2000
 
 void answers_deinit(Answers *answers)
 {
@@ -22,7 +22,8 @@ static void begin(Answers *answers, uint32_t count)
     while (answers->count < count) array_push(NULL, answers, (Answer){.is_asked = false});
 }
 
-/* "bab-c" has a letter for each prediction. Missing ones are blanks. False if it has none, or too many. */
+/* Reads a series such as "bab-c", with a letter for each prediction, and pads a short one with blanks. Returns false if
+ * the text is blank or has too many letters. */
 static bool read_letters(const Questions *questions, const char *text, Text *letters,
                          GradeReport *paper)
 {
@@ -146,7 +147,7 @@ static void take_letters(Reader *reader, const char *text)
     text_deinit(&letters);
 }
 
-/* False if the name is that of no question that counts. */
+/* Stores the answer to the question with this name. Returns false if no graded question has the name. */
 static bool take_named(Reader *reader, const char *name, const char *text)
 {
     const Questions *questions = reader->quiz->questions;
@@ -176,7 +177,8 @@ static void note_unknown(Reader *reader, const char *name)
     else grade_report_add_note(reader->paper, "\"%s\" is not an exercise.", name);
 }
 
-/* Where only one answer is wanted, it needs no name. A greeting beside it must not replace it. */
+/* Handles a line without a name, which is allowed if only one answer is expected. A malformed line, such as a greeting,
+ * does not replace an earlier one. */
 static void take_bare(Reader *reader, const char *text)
 {
     const ColumnQuiz *quiz = reader->quiz;
@@ -201,7 +203,7 @@ static char *trim(char *start)
     return start;
 }
 
-/* "lost = 33" and "lost: 33". A question that serves as the name may itself contain a colon. */
+/* Reads "lost = 33" or "lost: 33". The name may be the text of a question, which can itself contain a colon. */
 static void read_assignment(Reader *reader, char *line)
 {
     line = trim(line);

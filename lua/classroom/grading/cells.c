@@ -8,7 +8,7 @@
 
 /* --- cards --- */
 
-/* "3", "Card 3", "Row 3" */
+/* Returns the number in a label such as "3", "Card 3" or "Row 3"; 0 if it is not the number of a card. */
 static uint32_t card_number(const char *words, uint32_t card_count)
 {
     int64_t number = 0;
@@ -141,7 +141,7 @@ uint32_t cells_read_list(const char *cell, uint32_t card_count, Text *cards)
     return count;
 }
 
-/* `choices` has a text for each card. */
+/* Parses the pairs of a matching question into `choices`, which has a Text for each card. */
 static bool read_pairs(const char *cell, const Question *question, Text *choices)
 {
     Text item = {0};

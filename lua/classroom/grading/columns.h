@@ -1,4 +1,5 @@
-/* columns.h -- what the rows and columns of a class table are: who the student is, and which question a column answers.
+/* columns.h -- This module interprets a class table, such as the export of a quiz: it finds the rows of the students,
+ * the columns that identify them, and the question that each other column answers.
  *
  *     name;answers             Anna;nnyyyynn            headings name the exercises of the scenario
  *     Anna;nnyyyynn                                     without: the student, then the exercises in their order
@@ -19,9 +20,9 @@
 
 typedef enum ColumnKind {
     COLUMN_ABOUT,       /* about the student; copied to the table of grades */
-    COLUMN_NAME,        /* the same, and it names the student */
-    COLUMN_ANSWER,      /* to one question */
-    COLUMN_PREDICTIONS, /* to all predictions, a letter each */
+    COLUMN_NAME,        /* like COLUMN_ABOUT, and it names the student */
+    COLUMN_ANSWER,      /* answers one question */
+    COLUMN_PREDICTIONS, /* answers all predictions, with a letter for each */
     COLUMN_CHALLENGE    /* the moves for one challenge */
 } ColumnKind;
 
@@ -32,25 +33,25 @@ typedef struct Column {
     HeadingRole role;
     uint32_t number;     /* of "Response 2" */
     bool is_companion;   /* the points or feedback for another column */
-    bool is_in_grid;     /* it answers one card, until the grid is joined */
+    bool is_in_grid;     /* it answers one card, until columns_join_grids merges it */
     uint32_t card;       /* from 1 on */
     bool is_by_position; /* its label names no card */
 } Column;
 
-/* What the teacher must know about the table. */
+/* A message to the teacher about the table. */
 typedef struct ColumnRemark {
     uint32_t line;
-    bool is_error; /* answers were not graded; else it only says how the table was read */
+    bool is_error; /* some answers were not graded; otherwise it only says how the table was read */
     Error text;
 } ColumnRemark;
 
 typedef struct AnswerColumns {
     const CsvTable *cells; /* the caller's, or `rewritten` */
     CsvTable *rewritten;
-    bool is_shuffled;     /* so the position of a question means nothing */
+    bool is_shuffled;     /* the order of the questions varies by row, so positions mean nothing */
     Questions challenges; /* borrowed from the quiz */
     ARRAY_OF(Column) columns;
-    ARRAY_OF(uint32_t) students; /* their rows */
+    ARRAY_OF(uint32_t) students; /* the row of each student */
     bool has_heading;
     uint32_t heading_row;
     ARRAY_OF(ColumnRemark) remarks;
@@ -58,27 +59,28 @@ typedef struct AnswerColumns {
 
 typedef enum AnswerFit { FIT_MALFORMED, FIT_WRONG, FIT_RIGHT } AnswerFit;
 
-/* The questions, and how a cell fits one of them. */
+/* The questions of a scenario, and a function that judges a cell as the answer to one of them. */
 typedef struct ColumnQuiz {
     const Questions *questions;
     AnswerFit (*fit)(void *state, uint32_t question, const char *cell);
     void *state;
-    /* Knobs too. They are found only by their headings, never by their positions. */
+    /* The challenges and knobs. Their columns are found only by heading, never by position. */
     Questions challenges;
 } ColumnQuiz;
 
-/* False and *err, which begins with the line, when the table has no student or no column with answers. */
+/* Classifies the rows and columns. Returns false and sets *err, which begins with the line number, if the table has no
+ * student or no column with answers. */
 bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz, Error *err);
 void columns_deinit(AnswerColumns *sheet);
 const char *columns_heading(const AnswerColumns *sheet, uint32_t column); /* "" without headings */
-/* The name, or else the e-mail address or number; "" when the row has none. */
+/* Appends the student's name, or else the e-mail address or student number; nothing if the row has none. */
 void columns_student(const AnswerColumns *sheet, uint32_t row, Text *out);
-/* The same with the e-mail address and number: equal for two submissions of one student. */
+/* Appends the name, e-mail address and student number, which are equal for two submissions of one student. */
 void columns_identity(const AnswerColumns *sheet, uint32_t row, Text *out);
 bool columns_column_answers(const Column *column, const Questions *questions, uint32_t question);
 /* The challenge that a heading names, or QUESTION_NONE. */
 uint32_t columns_find_challenge(const Questions *challenges, const char *heading);
-/* An empty cell, or the "-" that Moodle writes for it. */
+/* Returns true for an empty cell, and for the "-" that Moodle writes instead. */
 bool columns_is_blank(const char *cell);
 
 /* --- between the files columns*.c --- */
@@ -90,18 +92,21 @@ uint32_t columns_find_question(const AnswerColumns *sheet, const Questions *ques
                                const char *text);
 /* The column "Question 2" for "Response 2", or COLUMN_NONE. */
 uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response);
-/* "4711: Who wins?", followed by its points. */
+/* Returns whether the column has the layout of Canvas: a heading such as "4711: Who wins?", followed by a column of
+ * points. */
 bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column);
-/* Call it before any cell is set. False and *err if the rows have different questions. */
+/* Brings the answers of all rows into the same order of questions. Call it before any cell is set. Returns false and
+ * sets *err if the rows have different questions. */
 bool columns_unshuffle(AnswerColumns *sheet, const Questions *questions, Error *err);
 void columns_match_grids(AnswerColumns *sheet, const Questions *questions);
 /* Moves the answers of each grid into its first column. */
 void columns_join_grids(AnswerColumns *sheet, const Questions *questions);
 void columns_clean_cells(AnswerColumns *sheet, const ColumnQuiz *quiz);
 
-/* Gives columns to the questions that their headings name; returns how many. */
+/* Assigns each column to the question that its heading names, and returns how many were assigned. */
 uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions);
-/* Gives columns to questions by their position, and reports each column that looks like an answer and has none. */
+/* Assigns the remaining columns to questions by position, and reports each one that seems to hold answers but matches
+ * no question. */
 bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *err);
 /* The exercise of which this heading may be a misspelling; NULL if there is none. */
 const char *columns_near_name(const Questions *questions, const char *heading);

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define SAMPLE_STUDENTS 30 /* whose cells decide what a column holds */
+#define SAMPLE_STUDENTS 30 /* the number of rows that are examined to classify a column */
 
 typedef ARRAY_OF(uint32_t) Numbers;
 
@@ -34,8 +34,8 @@ static bool has_column(const AnswerColumns *sheet, const Questions *questions, u
 
 /* --- by heading --- */
 
-/* The question that a heading names at this level. Equal questions get their columns in order; a part of several
- * different questions names none. */
+/* Returns the question that a heading matches at this level. Identical questions get their columns in order. A partial
+ * match with several different questions counts as no match. */
 static uint32_t find_question(const AnswerColumns *sheet, const Questions *questions,
                               const char *heading, HeadingMatch level)
 {
@@ -80,7 +80,8 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     column->question = question;
 }
 
-/* "Time" may be that of the submission, but "Failover time" is the knob with this label. */
+/* Assigns a column to the challenge or knob that its heading names. "Time" may be the time of the submission, but
+ * "Failover time" is the knob with this label. */
 static void match_challenge(AnswerColumns *sheet, uint32_t i)
 {
     Column *column = &sheet->columns.items[i];
@@ -194,7 +195,7 @@ static bool holds_answers(const AnswerColumns *sheet, const ColumnQuiz *quiz, ui
            (quiz->questions->items[question].most > 1 && 2 * content.well_formed > content.filled);
 }
 
-/* The only question without a column that passes the test. */
+/* Returns the unassigned question that passes the test for this column; QUESTION_NONE unless there is exactly one. */
 static uint32_t only_question(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t column,
                               bool (*test)(const AnswerColumns *, const ColumnQuiz *, uint32_t,
                                            uint32_t))
@@ -226,8 +227,8 @@ static void assign(AnswerColumns *sheet, const Questions *questions, uint32_t co
               columns_heading(sheet, column), text_chars(&questions->items[question].name));
 }
 
-/* Moodle can put the text of each question into a column "Question 2" beside "Response 2". If that text is none of the
- * run's, it may be a translation, and the position decides. */
+/* Moodle can put the text of each question into a column "Question 2" beside "Response 2". A text that matches no
+ * question of the run may be a translation, so the position then decides. */
 static void match_by_question_text(AnswerColumns *sheet, const Questions *questions,
                                    uint32_t response)
 {
@@ -246,7 +247,8 @@ static void match_by_question_text(AnswerColumns *sheet, const Questions *questi
         columns_set_cell(sheet, sheet->heading_row, response, text);
 }
 
-/* Is column i the answer to question i, for all of them? It is not if its cells fit another question instead. */
+/* Returns whether columns[i] can answer questions[i] for every i. It cannot if its cells fit another question
+ * instead. */
 static bool fit_in_order(const AnswerColumns *sheet, const ColumnQuiz *quiz, const Numbers *columns,
                          const Numbers *questions)
 {
@@ -262,8 +264,8 @@ static bool fit_in_order(const AnswerColumns *sheet, const ColumnQuiz *quiz, con
     return true;
 }
 
-/* The columns are all open questions, all open exercises or all open predictions, in the order of the run. Otherwise
- * each needs cells that fit only one question. */
+/* Tries to match the columns, in the order of the run, to all unassigned questions, to the exercises among them, or to
+ * the predictions. Otherwise a column is assigned only if its cells fit exactly one question. */
 static void match_by_position(AnswerColumns *sheet, const ColumnQuiz *quiz, const Numbers *columns)
 {
     enum { ALL, EXERCISES, PREDICTIONS, CHOICES };
@@ -321,7 +323,7 @@ static void match_numbered(AnswerColumns *sheet, const ColumnQuiz *quiz)
     for (uint32_t i = 0; i < sheet->columns.count; i++) {
         if (is_numbered(&sheet->columns.items[i])) array_push(NULL, &columns, i);
     }
-    /* "Name,Lösung": where no heading says anything, the table is read as one without headings. */
+    /* If no heading is recognised as an answer, as in "Name,Lösung", the table is read like one without headings. */
     bool is_bare = columns.count == 0 && !has_answers(sheet);
     for (uint32_t i = 0; is_bare && i < sheet->columns.count; i++) {
         const char *heading = columns_heading(sheet, i);
@@ -361,7 +363,7 @@ static bool looks_like_answer(const AnswerColumns *sheet, const ColumnQuiz *quiz
     if (!is_filled(sheet, i)) return false;
     if (!is_unknown(column)) return is_numbered(column);
     if (i > 0 && columns_is_canvas(sheet, i - 1)) return false;
-    /* Canvas heads the points for each question with their maximum: "3.0". */
+    /* In Canvas, the heading of a column of points is their maximum, such as "3.0". */
     if (i > 0 && *heading && heading[strspn(heading, "0123456789.,")] == '\0' &&
         strpbrk(heading, ".,"))
         return false;

@@ -60,7 +60,7 @@ static void clean_cell(AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t ro
         if (!cells_has_card(&cell)) text_clear(&cell);
     }
     cells_unescape_commas(&cell);
-    /* The key itself may look like such a notation. */
+    /* The correct answer may itself look like the notation of Canvas or Moodle. */
     const char *original = csv_at(sheet->cells, row, index);
     bool stays = strcmp(original, text_chars(&cell)) == 0 ||
                  (column->kind == COLUMN_ANSWER &&

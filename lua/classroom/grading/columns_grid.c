@@ -15,7 +15,8 @@ static uint32_t question_with_card(const Questions *questions, const char *label
     return count == 1 ? found : QUESTION_NONE;
 }
 
-/* Title and label may both contain brackets. A split that gives a known card is preferred. */
+/* Splits a heading "Title [label]". Both parts may contain brackets, so the split that gives a known card is
+ * preferred. */
 static void read_heading(const AnswerColumns *sheet, const Questions *questions,
                          const char *heading, Column *column)
 {

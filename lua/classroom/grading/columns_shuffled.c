@@ -11,19 +11,19 @@
 
 typedef struct Pair {
     uint32_t text_column, response_column;
-    const char *text;     /* in the reference row */
-    uint64_t letters;     /* of that text */
-    const char *response; /* to that question in the current row; NULL until it is found */
+    const char *text;     /* the text of the question in the reference row */
+    uint64_t letters;     /* hash_letters of that text */
+    const char *response; /* the current row's answer to that question; NULL until it is found */
     bool is_placed;       /* the current row's cell in this column has found its question */
 } Pair;
 
 typedef struct Ordering {
     AnswerColumns *sheet;
-    const CsvTable *cells; /* as they were read */
+    const CsvTable *cells; /* the table before it was reordered */
     const Questions *questions;
     ARRAY_OF(Pair) pairs;
     uint32_t reference;   /* the first row with the most questions */
-    uint32_t unsure_line; /* has an unknown text, which is read by its position; or 0 */
+    uint32_t unsure_line; /* a line whose unknown question was matched by position; or 0 */
 } Ordering;
 
 uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response)
@@ -37,7 +37,8 @@ uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response)
     return COLUMN_NONE;
 }
 
-/* Independent of order: the text ends with the choices, which may be shuffled, too. */
+/* Hashes the characters regardless of their order, because the text ends with the choices, which may be shuffled
+ * too. */
 static uint64_t hash_letters(const char *text)
 {
     uint64_t sum = 0;
@@ -69,7 +70,8 @@ static void find_pairs(Ordering *ordering)
     }
 }
 
-/* Of several open pairs with these letters, the one whose text begins most alike. */
+/* Returns the unanswered pair whose text has the same characters; of several, the one with the longest common
+ * prefix. */
 static Pair *find_by_letters(Ordering *ordering, Pair *own, const char *text)
 {
     Pair *found = NULL;
@@ -86,7 +88,7 @@ static Pair *find_by_letters(Ordering *ordering, Pair *own, const char *text)
     return found;
 }
 
-/* The teacher may have reworded a question during the quiz. */
+/* Returns the unanswered pair that names the same question, which the teacher may have reworded during the quiz. */
 static Pair *find_by_question(Ordering *ordering, Pair *own, const char *text)
 {
     const AnswerColumns *sheet = ordering->sheet;
@@ -102,7 +104,7 @@ static Pair *find_by_question(Ordering *ordering, Pair *own, const char *text)
     return NULL;
 }
 
-/* A text that names no question may be a translation. */
+/* Keeps the answer in its own column if either text matches no question: the text may be a translation. */
 static Pair *find_by_position(Ordering *ordering, Pair *own, const char *text)
 {
     bool is_unknown =
@@ -111,7 +113,7 @@ static Pair *find_by_position(Ordering *ordering, Pair *own, const char *text)
     return is_unknown && !own->response ? own : NULL;
 }
 
-/* Returns whether it has placed any. */
+/* Uses `find` to assign the remaining answers of a row to their questions. Returns whether it assigned any. */
 static bool place_responses(Ordering *ordering, uint32_t row,
                             Pair *(*find)(Ordering *, Pair *, const char *))
 {

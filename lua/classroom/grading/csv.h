@@ -1,4 +1,5 @@
-/* csv.h -- a table as people bring it: comma, semicolon or tab between the cells, quotes or none.
+/* csv.h -- This module reads a table as spreadsheets and quiz platforms export it: with commas, semicolons or tabs
+ * between the cells, and with or without quotes.
  *
  * The text is UTF-8 with line feeds (lua/syntax/source_text.h makes it so). Lines without anything in them are left
  * out. */
@@ -13,9 +14,9 @@
 
 typedef struct CsvRow {
     uint32_t line;         /* of the file, from 1 on */
-    uint32_t first, count; /* in Cells.cells */
+    uint32_t first, count; /* in CsvTable.cells */
     uint32_t used;         /* cells up to the last one that is not empty */
-    bool has_open_quote;   /* a quotation mark without its second one: it is taken as a letter */
+    bool has_open_quote;   /* an unmatched quotation mark was read as ordinary text */
 } CsvRow;
 
 typedef struct CsvTable {

@@ -1,5 +1,5 @@
-/* grade_report.h -- the marks of one student: as a text to hand out, as a row of a table, and as the results.json that
- * autograders of courses take. */
+/* grade_report.h -- A GradeReport, also called a paper, holds the marks of one student. Every form of grading produces
+ * one. It is written as a text for the student, as a row of a table, or as the results.json of an autograder. */
 #ifndef GRADING_GRADE_REPORT_H
 #define GRADING_GRADE_REPORT_H
 
@@ -13,12 +13,13 @@ typedef struct CardMark {
 } CardMark;
 
 typedef struct QuestionGrade {
-    Text name, question; /* "answers"; what was asked */
-    Text given;          /* as the student wrote it; "" nothing */
+    Text name, question; /* a name such as "answers", and the text of the question */
+    Text given;          /* the answer as the student wrote it; "" if there is none */
     Text sentence;       /* "3 of 5 are correct" */
     Text why;            /* explains what is wrong, or "" */
     uint32_t points, most;
-    bool is_open; /* the teacher must decide it, so its points are no result; not packed */
+    /* The teacher must decide this mark, so its points mean nothing yet. grade_report_pack omits this flag. */
+    bool is_open;
     /* The answer with the labels that the student saw, equal for all spellings; "" if not judged. */
     Text readable;
     ARRAY_OF(CardMark) cards; /* one for each point, if it was judged card by card */
@@ -27,12 +28,12 @@ typedef struct QuestionGrade {
 typedef struct GradeReport {
     Text student;
     Text title;           /* of the scenario */
-    ARRAY_OF(Text) about; /* what the class's file says about the student, as it stands there */
-    Text note;            /* for student and teacher, a sentence a line; "" nothing */
+    ARRAY_OF(Text) about; /* the student's cells that hold no answers, as in the class table */
+    Text note;            /* for the student and the teacher, a sentence per line; may be "" */
     Text errors;          /* the lines of the note that are errors */
-    bool is_ungraded;     /* the submission could not be graded: its 0 points are no result */
+    bool is_ungraded;     /* the submission could not be graded, so its 0 points mean nothing */
     ARRAY_OF(QuestionGrade) marks;
-    Text appendix; /* ends the text of the report; it is not packed */
+    Text appendix; /* ends the text of the report; grade_report_pack omits it */
 } GradeReport;
 
 /* Adds the next card. Both texts are copied. */
@@ -46,23 +47,23 @@ void grade_report_add_error(GradeReport *paper, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 uint32_t grade_report_points(const GradeReport *paper);
 uint32_t grade_report_most(const GradeReport *paper);
-/* Is any of its marks open? Then it has no total yet. */
+/* Returns whether any mark awaits the teacher's decision. Such a paper has no total yet. */
 bool grade_report_is_open(const GradeReport *paper);
 
 /* A student who may submit again could derive the key from the scores of several submissions. */
 typedef enum ScoreVisibility { SCORES_VISIBLE, SCORES_WITHHELD } ScoreVisibility;
 
-/* With the explanations of wrong answers. */
+/* Appends the report as plain text, with the explanations of wrong answers. */
 void grade_report_text(const GradeReport *paper, Text *out);
-/* Without them: a student may hand in again. `seconds`: how long it took to grade; 0: not said. The fields are those of
- * Gradescope's description; each text is declared to be plain. */
+/* Appends the results.json that Gradescope specifies, with each text declared as plain. It omits the explanations,
+ * because the student may submit again. `seconds` is the duration of grading; 0 omits it. */
 void grade_report_results(const GradeReport *paper, ScoreVisibility scores, uint32_t seconds,
                           Text *out);
 /* Is this the start of a file that grade_report_text or grade_report_results wrote, in any release? */
 bool grade_report_is_text(const char *head);
 bool grade_report_is_results(const char *head);
 
-/* Carries grades and notes from the process that computed them; grade_report_unpack replaces those of *paper. */
+/* Serialises the marks and notes, to pass them between processes. grade_report_unpack replaces those of *paper. */
 void grade_report_pack(const GradeReport *paper, Text *out);
 bool grade_report_unpack(GradeReport *paper, const char *packed);
 
@@ -73,7 +74,7 @@ typedef struct GradeJobs {
     uint32_t count;
     void *state;
     uint32_t (*cpu_seconds)(void *state, uint32_t paper);
-    /* Runs in another process. False and *err if nobody can be graded. */
+    /* Grades one paper, in a child process. Returns false and sets *err to abort the grading of all papers. */
     bool (*grade)(void *state, uint32_t number, GradeReport *paper, Error *err);
 } GradeJobs;
 typedef bool GradeJobsRunner(const GradeJobs *jobs, Error *err);

@@ -1,4 +1,5 @@
-/* gradebook.h -- the papers of a whole class, and the table of their marks. */
+/* gradebook.h -- A Gradebook holds the papers (GradeReport) of a whole class. It is written as marks.csv, with a row
+ * for each student. */
 #ifndef GRADING_GRADEBOOK_H
 #define GRADING_GRADEBOOK_H
 
@@ -11,11 +12,10 @@
 /* All papers have the same marks, in the same order. */
 typedef struct Gradebook {
     ARRAY_OF(GradeReport) papers;
-    ARRAY_OF(Text)
-    headings; /* of what the class's file says about each student: Paper.about has as many */
+    ARRAY_OF(Text) headings; /* one for each cell of GradeReport.about */
     /* Which headings identify a student; if none is listed, the first. */
     ARRAY_OF(uint32_t) identity;
-    char separator; /* of the table; the class's file has the same */
+    char separator; /* between the cells; the same as in the class table */
     bool is_exam;   /* its marks are not questions, so none is listed as missed */
 } Gradebook;
 
@@ -23,12 +23,13 @@ void gradebook_deinit(Gradebook *book);
 char gradebook_separator(const Gradebook *book);
 /* Appends a table as a file that spreadsheets read as UTF-8. */
 void gradebook_encode(const Text *table, Text *out);
-/* A row for each student. Every cell is a text or a number for a spreadsheet, never a formula. */
+/* Appends a table with a row for each student. A spreadsheet reads every cell as a text or a number, never as a
+ * formula. */
 void gradebook_table(const Gradebook *book, Text *out);
-/* Is this the start of such a table, of any release? */
+/* Returns whether `head` is the beginning of a table that any release of gradebook_table wrote. */
 bool gradebook_is_table(const char *head);
-/* The name of a folder for each paper, in their order: the student's name, without what a folder's name cannot have. A
- * second one of the same name is "Anna (2)". */
+/* A folder name for each paper, in order: the student's name, without characters that a folder name cannot have. A
+ * repeated name becomes "Anna (2)". */
 typedef ARRAY_OF(Text) FolderNames;
 void gradebook_folders(const Gradebook *book, FolderNames *names);
 void folder_names_deinit(FolderNames *names);

@@ -53,7 +53,7 @@ static const char summaries[] =
 
 static const char digits[] = "0123456789";
 
-/* Passes the label of "4711: Who", "q1 Who" or "question 1 Who"; returns `words` if there is none. */
+/* Skips the label in "4711: Who", "q1 Who" or "question 1 Who". Returns `words` if there is none. */
 static const char *after_label(const char *words, HeadingRole *role, uint32_t *number)
 {
     Text first = {0};
@@ -102,7 +102,7 @@ HeadingRole heading_role(const char *heading, uint32_t *number)
 
 /* --- questions --- */
 
-/* "share (%)", "share: How many?", "share in percent" */
+/* Recognises a name that is followed by a remark: "share (%)", "share: How many?" or "share in percent". */
 static bool is_name_with_remark(const char *heading, const char *bare, const char *name)
 {
     if (words_find(bare, name) != bare) return false;

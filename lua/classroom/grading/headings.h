@@ -1,5 +1,5 @@
-/* headings.h -- what one heading of a class table says, as Google Forms, Microsoft Forms, Moodle, Canvas and people
- * write it. columns.h decides from all headings and the cells what each column is. */
+/* headings.h -- These functions interpret one heading of a class table, as Google Forms, Microsoft Forms, Moodle,
+ * Canvas or a person writes it. columns.h then classifies each column from all headings and the cells. */
 #ifndef GRADING_HEADINGS_H
 #define GRADING_HEADINGS_H
 
@@ -21,7 +21,7 @@ typedef enum HeadingRole {
     ROLE_QUESTION  /* "Question 2": holds answers, unless there is a "Response 2" */
 } HeadingRole;
 
-/* *number becomes the 2 of "Response 2", or 0. */
+/* Classifies a heading. Sets *number to the 2 of "Response 2", or to 0. */
 HeadingRole heading_role(const char *heading, uint32_t *number);
 
 /* How well a heading names a question; a larger value is better. */
@@ -35,7 +35,7 @@ HeadingMatch heading_match(const char *heading, const Question *question);
 
 /* "Points - Who wins?" and "Who wins? [Score]" accompany "Who wins?". */
 bool heading_accompanies(const char *heading, const char *other);
-/* "Overall average": the first cell of a row that is no student. */
+/* Returns whether this first cell, such as "Overall average", marks a summary row instead of a student. */
 bool heading_is_summary(const char *cell);
 
 #endif

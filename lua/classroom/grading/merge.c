@@ -14,9 +14,9 @@ typedef enum Version { EDITED, FRESH, BASE, VERSION_COUNT } Version;
 
 /* One row or column in all versions of the table. */
 typedef struct Match {
-    uint32_t at[VERSION_COUNT]; /* or ABSENT */
+    uint32_t at[VERSION_COUNT]; /* its index in each version, or ABSENT */
     bool is_dropped;
-    bool is_repeated; /* others have its key; they are matched in their order, which may be wrong */
+    bool is_repeated; /* the key is not unique, so matching is by order and may be wrong */
     uint32_t group;   /* equal for equal keys */
 } Match;
 typedef ARRAY_OF(Match) Matches;
@@ -52,7 +52,7 @@ static const char *cell(const Merge *merge, Version version, const Match *row, c
                : "";
 }
 
-/* Without what a spreadsheet adds or removes: a leading apostrophe, and the zeros of 007 or 7,00. */
+/* Strips what a spreadsheet may add or remove: a leading apostrophe, and the zeros of 007 or 7,00. */
 static Slice normalize(const char *text)
 {
     text += strspn(text, "'");
@@ -103,7 +103,7 @@ static const char *heading(const Merge *merge, const Match *column)
     return cell(merge, newest(column), &heading_row, column);
 }
 
-/* Valid until the next call. */
+/* Returns the name of the row's student, which is valid until the next call. */
 static const char *student(Merge *merge, const Match *row)
 {
     text_clear(&merge->name);
@@ -149,7 +149,8 @@ static int compare_positions(const void *first, const void *second)
     return 0;
 }
 
-/* Releases the keys. The matches are in the edited order, followed by the new ones. */
+/* Matches equal keys across the versions, and frees the keys. The matches are in the order of the edited table,
+ * followed by the new ones. */
 static void match_keys(Keys *keys, Matches *matches)
 {
     if (keys->count > 0) qsort(keys->items, keys->count, sizeof(*keys->items), compare_keys);
@@ -266,7 +267,7 @@ static bool settle_column(Merge *merge, Match *column, Error *err)
     if (!is_everywhere && column->is_repeated && *name)
         return error_set(err, "several columns have the heading \"%s\"", name);
     column->is_dropped = has(column, BASE) && !is_everywhere;
-    /* It may have been renamed, and would then keep its old values unnoticed. */
+    /* A column that seems deleted may have been renamed, and would then keep its old values unnoticed. */
     if (is_deleted(column) && has(column, FRESH) && has_added(&merge->columns)) {
         column->is_dropped = false;
         add_conflict(
@@ -336,7 +337,8 @@ static bool settle_row(Merge *merge, Match *row, Error *err)
 
 /* --- files --- */
 
-/* Neither an edit nor a cell that already has an apostrophe gets one. */
+/* quote_csv may prefix an apostrophe against formulas. The teacher's edits and cells that already begin with one are
+ * only quoted. */
 static void append_cell(Text *out, const char *text, bool is_edit)
 {
     if (!is_edit && *text != '\'') {

@@ -1,4 +1,5 @@
-/* merge.h -- a three-way merge of a teacher's edits into a new table of grades (docs/reference/grading.md#results).
+/* merge.h -- This module merges a teacher's edits of marks.csv into a newly computed table (a three-way merge), so that
+ * grading again does not lose them (docs/reference/grading.md#results).
  *
  * Rows are matched by student, and columns by heading. The edited table decides their order and the separator. */
 #ifndef GRADING_MERGE_H
@@ -7,8 +8,9 @@
 #include "lua/classroom/grading/gradebook.h"
 #include "sim/base/slice.h"
 
-/* `base` is what gradebook_table gave before the edits; `edited` is a text for csv_read. Appends the merged file to
- * *out, and a line to *conflicts for each thing to check. False and *err, with nothing appended, if it is unsafe. */
+/* `base` is the output of gradebook_table before the edits, and `edited` is the teacher's version, as csv_read takes
+ * it. Appends the merged file to *out, and a line to *conflicts for each thing to check. Returns false, sets *err and
+ * appends nothing if merging is unsafe. */
 bool gradebook_merge(const Gradebook *book, Slice base, Slice edited, Text *out, Text *conflicts,
                      Error *err);
 

@@ -27,7 +27,7 @@ static void find_most_common(WrongAnswers *answers, MissedQuestion *entry)
     }
 }
 
-/* NULL if this mark of the paper is no result. */
+/* Returns this mark of the paper, or NULL if it is ungraded, undecided or worth no points. */
 static const QuestionGrade *graded_mark(const GradeReport *paper, uint32_t mark)
 {
     if (paper->is_ungraded || mark >= paper->marks.count || paper->marks.items[mark].is_open)
@@ -35,7 +35,7 @@ static const QuestionGrade *graded_mark(const GradeReport *paper, uint32_t mark)
     return paper->marks.items[mark].most > 0 ? &paper->marks.items[mark] : NULL;
 }
 
-/* NULL for a right answer, "" for none. */
+/* Returns the wrong answer to a question or card: "" if there is no answer, and NULL if it is correct. */
 static const char *wrong_answer(const QuestionGrade *mark, uint32_t card)
 {
     if (mark->points == mark->most) return NULL;
@@ -85,7 +85,7 @@ static void add_question(MissedQuestions *list, const Gradebook *book, uint32_t 
     }
 }
 
-/* Among equally missed questions, a shared mistake says more than blanks do. */
+/* Sorts the most missed questions first. Among equals, a common wrong answer ranks before blanks. */
 static int compare_entries(const void *first, const void *second)
 {
     const MissedQuestion *a = first, *b = second;

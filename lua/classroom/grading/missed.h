@@ -1,4 +1,5 @@
-/* missed.h -- the questions and cards that a class has missed, each with its most common wrong answer. */
+/* missed.h -- This module lists the questions and cards that a class has missed, each with its most common wrong
+ * answer, so that the teacher knows what to explain again. */
 #ifndef GRADING_MISSED_H
 #define GRADING_MISSED_H
 
@@ -12,18 +13,19 @@ typedef struct MissedQuestion { /* its texts belong to the gradebook */
     uint32_t card;         /* from 1 on; 0 for a whole question */
     const char *card_text; /* or "" */
     uint32_t graded, missed;
-    uint32_t unanswered; /* of those missed: blank or malformed */
-    uint32_t blank;      /* of those */
-    const char *answer;  /* the most common wrong one; "" if there is none */
+    uint32_t unanswered; /* how many of `missed` are blank or malformed */
+    uint32_t blank;      /* how many of `unanswered` are blank */
+    const char *answer;  /* the most common wrong answer; "" if there is none */
     uint32_t answer_count;
 } MissedQuestion;
 typedef ARRAY_OF(MissedQuestion) MissedQuestions;
 
-/* Those that at least one graded paper has missed, the most missed first. The caller releases the array. */
+/* Returns the questions that at least one graded paper has missed, the most missed first. The caller frees the
+ * array. */
 MissedQuestions missed_find(const Gradebook *book);
-/* One of its texts as the window shows it, without the backticks around code. */
+/* Appends a text of a MissedQuestion as the window shows it, without the backticks around code. */
 void missed_append_text(Text *out, Slice text);
-/* All of them, for a spreadsheet. */
+/* Appends the whole list as a table for a spreadsheet. */
 void missed_table(const MissedQuestions *list, const Gradebook *book, Text *out);
 bool missed_is_table(const char *head);
 

@@ -44,7 +44,7 @@ static bool is_digit(char c)
     return c >= '0' && c <= '9';
 }
 
-/* "exam", "my exam (2)", "Submission attachment(s)", ".": no student is called so. */
+/* Recognises names that cannot be a student's, such as "exam", "my exam (2)", "Submission attachment(s)" and ".". */
 static bool is_generic(Slice name)
 {
     static const char words[] = "exam|exams|record|records|submission|submissions|attachment|"
@@ -70,7 +70,7 @@ static bool is_generic(Slice name)
     return is_all;
 }
 
-/* The file's name without its extension; the "mueller" of "anna.mueller" is none. */
+/* Returns the file's name without its extension. The "mueller" of "anna.mueller" is not an extension. */
 static Slice stem_of(const char *path)
 {
     const char *name = text_file_name(path), *dot = strrchr(name, '.');
@@ -92,7 +92,8 @@ static Slice folder_of(const char *path)
     return (Slice){path, (uint32_t)(end - path)};
 }
 
-/* The last folder of this one; if other files lie in sibling folders with the same last name, the part that differs. */
+/* Returns the last component of the folder's path. If other files lie in folders with the same last component, it
+ * returns the component that differs. */
 static Slice folder_name(const char *const *paths, uint32_t count, Slice folder)
 {
     uint32_t start = folder.size;
@@ -123,7 +124,8 @@ static bool append_moodle_name(const char *path, Text *out)
     return end > start;
 }
 
-/* Has each student a folder? So it is if every folder has one file, and some of their names say nothing or repeat. */
+/* Returns whether each student has a folder. That is assumed if every folder has one file, and some file names are
+ * generic or repeated. */
 static bool has_folder_each(const char *const *paths, uint32_t count)
 {
     bool is_nameless = false;

@@ -1,4 +1,5 @@
-/* students.h -- compares the names of students, and finds whose submission a file is by the paths of all files.
+/* students.h -- These functions compare the names of students, and derive a student's name from the path of a file if
+ * the file does not contain it. The result depends on the paths of all files:
  *
  *     exams/Anna.txt                                    Anna
  *     exams/Anna/exam.txt                               Anna: the file's name says nothing

@@ -1,4 +1,5 @@
-/* words.h -- compares headings and choices as people write them: case, punctuation and markup do not count. */
+/* words.h -- These functions compare headings and choices as people write them, ignoring case, punctuation and
+ * markup. */
 #ifndef GRADING_WORDS_H
 #define GRADING_WORDS_H
 
@@ -8,11 +9,11 @@
 uint32_t words_count(const char *words);
 /* Where `part` stands in `words` as whole words; NULL if it does not. */
 const char *words_find(const char *words, const char *part);
-/* `list` is "first name|vorname". Is `words` one of its entries; does it contain one? */
+/* `list` has the form "first name|vorname". These return whether `words` equals, or contains, one of its entries. */
 bool words_are_any(const char *words, const char *list);
 bool words_contain_any(const char *words, const char *list);
 
-/* Takes texts that are not folded: equal but for ASCII case, spaces and markup. Punctuation counts. */
+/* Compares two unfolded texts, ignoring ASCII case, spaces and markup, but not punctuation. */
 bool words_same(const char *a, const char *b);
 
 #endif

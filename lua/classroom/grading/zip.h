@@ -1,4 +1,5 @@
-/* zip.h -- a zip archive without compression: the same files give the same bytes. */
+/* zip.h -- This module writes the uncompressed zip archive of an autograder. The same files always give the same
+ * bytes. */
 #ifndef GRADING_ZIP_H
 #define GRADING_ZIP_H
 
@@ -9,7 +10,7 @@
 typedef struct ZipEntry {
     Text name;
     uint32_t crc, size, offset;
-    bool runs; /* a program: whoever unpacks it may run it */
+    bool runs; /* the file is executable */
 } ZipEntry;
 
 typedef struct Zip {
@@ -17,9 +18,9 @@ typedef struct Zip {
     ARRAY_OF(ZipEntry) entries;
 } Zip;
 
-/* `name` may have folders: "lib/libc.so.6". At most 4 GiB in all. */
+/* Adds a file. `name` may include folders, as in "lib/libc.so.6". The archive is limited to 4 GiB. */
 void zip_add(Zip *zip, const char *name, const void *bytes, uint32_t size, bool runs);
-/* Writes the list of files; zip->bytes is the archive then. */
+/* Appends the central directory, after which zip->bytes is the complete archive. */
 void zip_finish(Zip *zip);
 void zip_deinit(Zip *zip);
 

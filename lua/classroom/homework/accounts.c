@@ -18,7 +18,8 @@ typedef struct CanvasFile {
     HomeworkFile *file;
     Text name; /* student_key of the part before the numbers */
     char user[ID_SIZE], upload[ID_SIZE];
-    int vote; /* 1 if it has the name of the student in the file, -1 if another; 0 if the file names nobody */
+    /* 1 if the path names the student in the file, -1 if it names another, and 0 if the file has no name. */
+    int vote;
 } CanvasFile;
 typedef ARRAY_OF(CanvasFile) CanvasFiles;
 
@@ -34,7 +35,8 @@ static bool find_moodle_account(HomeworkFile *file)
     return true;
 }
 
-/* Canvas joins the last and the first name, so one of them begins or ends it. */
+/* Returns whether a word of the student's name begins or ends `joined`, in which Canvas joins the last and first
+ * names. */
 static bool has_word_of(const Text *joined, const char *student)
 {
     Text key = {0};
@@ -70,8 +72,9 @@ static void add_if_like_canvas(CanvasFiles *files, HomeworkFile *file)
     text_deinit(&name);
 }
 
-/* The files with the same beginning decide. If none of them names a student, any confirmed file of the class does.
- * An upload has only one user, unlike the student number in yara_3_20261234_a.json and yara_4_20261234_b.json. */
+/* Decides whether a file's name was made by Canvas. The files with the same name prefix vote; if none of them names a
+ * student, one confirmed file in the class suffices. An upload ID belongs to one user only, unlike the student number
+ * in yara_3_20261234_a.json and yara_4_20261234_b.json. */
 static bool is_from_canvas(const CanvasFiles *files, const CanvasFile *file)
 {
     int votes = 0;

@@ -11,10 +11,10 @@
 typedef struct Assigned {
     Text path;
     ByteWriter source;
-    WorkRecord blank; /* has the name, title, edition, seed and settings that are expected */
-    Script *script;   /* a lesson has ended; a lab has listed its goals */
+    WorkRecord blank; /* an empty record with the expected name, title, edition and options */
+    Script *script;   /* run to the end of a lesson, or until a lab has listed its goals */
     WorkQuestions questions;
-    uint32_t cpu_seconds; /* for one try or goal */
+    uint32_t cpu_seconds; /* the CPU time limit for checking one try or goal */
     /* Appends a text of the scenario without its markup. */
     void (*append_plain)(Text *out, const char *prose);
 } Assigned;

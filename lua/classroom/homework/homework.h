@@ -14,29 +14,29 @@ typedef struct HomeworkFile {
     Text account; /* the student's ID, if a learning platform has put it into the path */
     HandIn contents;
     HandInStatus status;
-    Error problem; /* unless the status is HAND_IN_OK */
+    Error problem; /* set unless the status is HAND_IN_OK */
     bool is_exam;
     bool is_skipped;   /* it is no hand-in file, and no report mentions it */
-    uint32_t replaced; /* records for which a copy or a later state counts */
-    bool is_outdated;  /* one of them has a later state */
+    uint32_t replaced; /* how many of its records are superseded by a copy or a later state */
+    bool is_outdated;  /* one of those records is superseded by a later state */
 } HomeworkFile;
 
 typedef struct StudentWork {
-    WorkRecord *record; /* in its file; NULL: none */
+    WorkRecord *record; /* owned by `file`; NULL if there is none */
     HomeworkFile *file;
     bool is_handed_in; /* even if it cannot be graded */
-    bool is_ambiguous; /* an autograder has got different versions, so none counts */
+    bool is_ambiguous; /* the student submitted conflicting versions, so none counts */
     ARRAY_OF(const WorkQuestion *) open; /* see homework_is_open */
 } StudentWork;
 
 typedef struct Student {
     GradeReport paper;
     GradeReport withheld; /* errors that would show an autograder's user which answers are right */
-    Text key;             /* of the name: student_key */
+    Text key;             /* student_key of the name */
     const char *account;
     Text files;
     Text notices;               /* lines for the teacher */
-    bool is_merged;             /* from several files */
+    bool is_merged;             /* the graded records come from several files */
     ARRAY_OF(StudentWork) work; /* one for each scenario of the assignment */
 } Student;
 
@@ -59,15 +59,17 @@ void homework_find_students(Homework *homework);
 /* Replaces the claimed points with verified ones. `shared` is zeroed memory that the processes of the jobs share, with
  * a GoalSet for each pair of student and scenario. Returns false and sets *err if no student can be graded. */
 bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared, Error *err);
-/* Does the student claim points for this question that the replay could neither confirm nor refute? NULL: for any. */
+/* Returns whether the student claims points for this question that the replay could neither confirm nor refute. If
+ * `question` is NULL, any question counts. */
 bool homework_is_open(const StudentWork *work, const WorkQuestion *question);
 void homework_report(const Homework *homework, Student *student);
 /* Moves the student's paper into the book, as its last row. */
 void homework_add_row(const Homework *homework, Student *student, Gradebook *book);
-/* The report that takes errors about differences between the replay and the record. */
+/* Returns the report that receives errors about differences between the replay and the record. */
 GradeReport *homework_differences(const Homework *homework, Student *student);
 
-/* Only the teacher sees `path`. A report has each sentence once, so a copy of a file does not change it. */
+/* These add a note or an error about a file; only the teacher sees `path`. A report has each sentence only once, so a
+ * duplicate file does not change it. */
 void homework_note(Student *student, const char *path, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void homework_error(GradeReport *paper, const char *path, const char *format, ...)

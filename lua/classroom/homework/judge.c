@@ -9,21 +9,22 @@
 
 #include <string.h>
 
-#define TRIES_MAX                                                                                  \
-    200u /* that are checked for one question of one student, besides the first claimed win */
+/* The maximum number of tries that are checked for one question of one student, besides the first claimed win. */
+#define TRIES_MAX 200u
 
 typedef struct Check {
     const Assigned *scenario;
-    const WorkQuestion *question; /* NULL: the goals of `record` */
+    const WorkQuestion *question; /* NULL to check the goals of `record` */
     const char *text;
     WorkRecord *record;
-    GoalSet *confirmed; /* in shared memory, so that a limit does not erase the earlier goals */
+    /* In shared memory, so that the goals confirmed so far survive if the process exceeds a limit. */
+    GoalSet *confirmed;
 } Check;
 
 /* An entry that waits for a check. */
 typedef struct Claim {
     WorkEntry *entry;
-    uint32_t points; /* as claimed */
+    uint32_t points; /* the points that the record claims */
     uint32_t check;
     const WorkQuestion *question;
     StudentWork *work;
@@ -33,7 +34,7 @@ typedef struct Claim {
 typedef struct Judge {
     ARRAY_OF(Check) checks;
     ARRAY_OF(GradeReport) results; /* one for each check */
-    uint32_t done;                 /* checks of earlier rounds */
+    uint32_t done;                 /* the number of checks run in earlier rounds */
     ARRAY_OF(Claim) claims;        /* of this round */
     GoalSet *unused_sets;          /* for the next checks of goals */
     GradeJobsRunner *run_jobs;
@@ -110,7 +111,8 @@ static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkE
     array_push(NULL, &judge->claims, claim);
 }
 
-/* The first answer, and the first claim to all points. No unchecked entry keeps any. */
+/* Queues checks of the entries that decide the mark: the first answer, and the first entry that claims full points. All
+ * entries of the question lose their points until a check restores them. */
 static void claim_decisive(Judge *judge, const Assigned *scenario, Claim claim)
 {
     const WorkRecord *record = claim.work->record;
@@ -160,7 +162,8 @@ static bool has_other_version(const WorkRecord *record, const Assigned *scenario
     return strcmp(text_chars(&record->version), text_chars(&scenario->blank.version)) != 0;
 }
 
-/* Can a true claim fail on this edition? A try is judged by the teacher's text, which may have corrected its rules. */
+/* Returns whether an honest claim could fail because the student had another edition. For a try, only the program's
+ * version matters: the teacher's text decides, since it may have corrected the rules. */
 static bool depends_on_edition(const Claim *claim, const Assigned *scenario)
 {
     const WorkRecord *record = claim->work->record;

@@ -37,7 +37,8 @@ static void spell_out_forecast(Text *answer)
     *answer = spelled;
 }
 
-/* With the labels that the student saw. This process has no limits, so it parses only short texts. */
+/* Appends an answer with the labels that the student saw. This process has no resource limits, so it parses only short
+ * texts. */
 static void append_answer(const Assigned *scenario, const WorkQuestion *question,
                           const WorkEntry *entry, Text *out)
 {

@@ -66,7 +66,8 @@ static bool check_record(const Assigned *scenario, const WorkRecord *record, Err
                      text_chars(&record->version));
 }
 
-/* The start screen also hands in practice with other options. */
+/* Returns whether the file has a gradable record of this scenario. The start screen also hands in practice runs with
+ * other options, so a file can have several. */
 static bool has_usable(const AssignedList *scenarios, uint32_t index, const HandIn *file)
 {
     for (uint32_t i = 0; i < file->records.count; i++) {
@@ -84,7 +85,8 @@ static bool conflicts(const StudentWork *work, const WorkRecord *record)
            !work_continues(work->record, record);
 }
 
-/* Of equal records, that in the fuller file counts, and then that in "a.json" rather than "a (1).json". */
+/* Returns whether `record` supersedes the current one. The longer record wins, then the one in the file with more
+ * records, and then the shorter path ("a.json" rather than "a (1).json"). */
 static bool replaces(const WorkRecord *record, const HomeworkFile *file, const StudentWork *work)
 {
     if (record->entries.count != work->record->entries.count)

@@ -41,7 +41,8 @@ static const char *keep(KeyRun *run, const Text *text)
     return text_chars(&copy);
 }
 
-/* It takes the place of a --set of that name. Of exercises with the same name, the first one decides. */
+/* Passes an answer to the run as a setting, which replaces a --set of that name. If several exercises share a name,
+ * only the answer to the first is used. */
 static bool set_answer(KeyRun *run, const Questions *questions, uint32_t exercise,
                        const Text *answer, Error *err)
 {
@@ -119,8 +120,8 @@ static const char *key_in(const KeyRun *other, const KeyRun *run, uint32_t quest
     return NULL;
 }
 
-/* The first question of `run` with another key in `other`. The key of `excused`, if given, is no difference, and
- * neither is a question that was not asked then. */
+/* Returns the first question of `run` that has a different key in `other`. If `excused` is given, a question is skipped
+ * if `other` did not ask it or has the same key as `excused`. */
 static uint32_t first_difference(const KeyRun *run, const KeyRun *other, const KeyRun *excused)
 {
     for (uint32_t i = 0; i < run->questions.count; i++) {
@@ -149,7 +150,8 @@ static bool is_name_character(char c)
     return isalnum((unsigned char)c) || c == '_';
 }
 
-/* Does "exercise" occur where an expression stands? A wrong yes, as for a comment, only costs some runs. */
+/* Returns whether the source may use the result of `exercise` in an expression. A false positive, as in a comment, only
+ * costs some extra runs. */
 static bool may_use_result(const char *source)
 {
     static const char name[] = "exercise";
@@ -170,8 +172,8 @@ static bool may_use_result(const char *source)
     return false;
 }
 
-/* The first trial avoids the answers that the run without answers calls right: they may be placeholders, such as 0,
- * that the scenario takes for no answer. */
+/* Plays the scenario with trial answers. The first trial avoids the keys of the run without answers: they may be
+ * placeholders, such as 0, that the scenario treats as no answer. */
 static KeyRun *play_trial(const KeyScenario *scenario, const KeyRun *last, uint32_t trial,
                           Error *err)
 {
@@ -234,7 +236,7 @@ bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err)
         is_new |= strcmp(text_chars(answer), text_chars(right)) != 0;
         ok = set_answer(run, &reference->questions, i, answer, err);
     }
-    /* A run that ends with an error has no keys that could contradict. */
+    /* If the run ends with an error, it has no keys to compare, and the answers are accepted. */
     Error ignored;
     if (ok && is_new && run_play(run, &ignored)) {
         uint32_t differs = first_difference(reference, run, keys->unanswered);

@@ -1,4 +1,5 @@
-/* answer_keys.h -- the answer keys of a scenario, which are the same for every student.
+/* answer_keys.h -- This module finds the answer keys (the correct answers) of a scenario, and makes sure that they are
+ * the same for every student.
  *
  * A scenario can see an answer before it has fixed its keys: through setting(), or through what exercise returns. Such
  * a scenario may compute a key only when there is an answer. It is therefore played with trial answers until two
@@ -29,13 +30,13 @@ typedef struct KeyRun {
     Script *script;
     Questions questions;
     ARRAY_OF(AnswerKey) keys; /* one for each question */
-    Questions challenges;     /* and knobs */
+    Questions challenges;     /* the challenges and knobs */
     bool asks_retired;
 } KeyRun;
 
 typedef struct AnswerKeys {
-    KeyRun *run;        /* grades all answers */
-    KeyRun *unanswered; /* NULL if the scenario cannot see answers in time */
+    KeyRun *run;        /* the run that grades all answers */
+    KeyRun *unanswered; /* the run without answers; NULL if no answer can affect a key */
 } AnswerKeys;
 
 /* Finds the keys. Returns false and sets *err if they depend on the answers, or if no answer solves an exercise. */

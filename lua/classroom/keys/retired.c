@@ -6,7 +6,7 @@
 /* How a table fits a list of questions. */
 typedef struct TableFit {
     uint32_t match;           /* the sum of HeadingMatch over its columns */
-    uint32_t unknown_choices; /* cells; the choices of a question may have been reworded */
+    uint32_t unknown_choices; /* cells that match no choice, which may have been reworded */
     bool uses_positions, has_errors;
     bool has_letters; /* a row has one letter for each prediction */
 } TableFit;
@@ -57,7 +57,8 @@ static TableFit fit_table(const ColumnQuiz *quiz, const CsvTable *cells)
     return fit;
 }
 
-/* Too few letters for the predictions are an error, and suggest the other version. */
+/* Counts the answers that the text gives to this quiz. Letters do not count if the text has an error: too few letters
+ * for the predictions suggest the other version. */
 static uint32_t count_answers(const ColumnQuiz *quiz, const char *text)
 {
     Answers answers = {0};

@@ -47,7 +47,8 @@ static const char *read_literal(const char *at, Text *value)
     return *at ? at + 1 : at;
 }
 
-/* The action from which work_action_line builds exactly this line. It borrows the line or the two texts. */
+/* Returns the action from which work_action_line builds exactly this line, or else a WORK_LUA. The result points into
+ * `line`, or into `text` and `node`. */
 static WorkEntry action_of_line(const char *line, Text *text, Text *node)
 {
     Text built = {0};
@@ -136,7 +137,7 @@ void work_actions(const WorkRecord *record, uint32_t entry_count, WorkActions *a
     }
 }
 
-/* Has the lab typed its own solution of the goal with these times? */
+/* Returns whether the learner skipped the goal that was active between these times. */
 static bool has_skip(const WorkActions *actions, SimTime begun_at, SimTime met_at)
 {
     for (uint32_t i = 0; i < actions->count; i++) {

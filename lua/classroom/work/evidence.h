@@ -1,4 +1,5 @@
-/* evidence.h -- finds a line that a learner has selected as evidence in the output of another run.
+/* evidence.h -- This module finds the line that a learner selected as evidence in the output of another run, so that a
+ * replay can select it again.
  *
  * Lines of a log and of CLUSTER NODES contain times, so they change with the timing of a run. */
 #ifndef WORK_EVIDENCE_H

@@ -1,4 +1,4 @@
-/* hand_in.c -- the file around work records; see hand_in.h. */
+/* hand_in.c -- the JSON file that wraps a student's work records; see hand_in.h. */
 #include "lua/classroom/work/record_json.h"
 #include "sim/base/text/quote.h"
 #include "sim/base/text/utf8.h"
@@ -77,7 +77,7 @@ static const char *find_value(const char *json, const char *quoted_name)
     return "";
 }
 
-/* The text after the next mark of a hand-in, or NULL. */
+/* Finds the next member "slotscope". Returns its value if that is "hand-in", and otherwise NULL. */
 static const char *find_mark(const char *json)
 {
     static const char mark[] = "\"hand-in\"";

@@ -1,4 +1,5 @@
-/* hand_in.h -- work records as JSON, alone for storage or in a hand-in file (docs/reference/grading.md):
+/* hand_in.h -- These functions write and read work records as JSON, either singly for storage or together in the
+ * hand-in file that a student submits (docs/reference/grading.md):
  *
  *     {"slotscope":"hand-in","format":1,"student":"Mia Berg","records":[RECORD, ...]}
  *
@@ -13,9 +14,9 @@
 #define HAND_IN_SIZE_MAX (8u << 20)
 #define HAND_IN_NAME_MAX 200u /* bytes of a student's name; the reader cuts a longer one */
 
-/* Appends one line, without a line feed. */
+/* Appends the record as one line of JSON, without a line feed. */
 void work_write(const WorkRecord *record, Text *out);
-/* Overwrites *record; it is zeroed on failure. */
+/* Parses the output of work_write into *record, which is zeroed on failure. */
 bool work_parse(WorkRecord *record, const char *json, Error *err);
 
 typedef struct HandIn {
@@ -31,7 +32,8 @@ typedef enum HandInStatus {
 } HandInStatus;
 
 void hand_in_write(const char *student, const WorkRecord *records, uint32_t count, Text *out);
-/* Overwrites *file. On failure, *err has cause and remedy, and *file has the name and the records that are intact. */
+/* Parses a hand-in file into *file. On failure, *err gives the cause and a remedy, and *file still has the student's
+ * name and the intact records. */
 HandInStatus hand_in_read(HandIn *file, const char *json, Error *err);
 void hand_in_deinit(HandIn *file);
 /* Appends "Mia-Berg-13-one-slot.slotscope.json". The subject is a scenario's name or an assignment's title. Of each

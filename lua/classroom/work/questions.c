@@ -7,7 +7,7 @@
 #include "sim/trace/record.h"
 #include "sim/trace/narration/turn.h"
 
-/* The judge knows which button is right. */
+/* Adds a multiple-choice question. It finds the correct choice by judging each one in turn. */
 static void add_choice(WorkQuestions *questions, Script *script, WorkQuestion question,
                        const char *choices)
 {
@@ -77,7 +77,7 @@ static void add_questions(WorkQuestions *questions, Script *script)
     }
 }
 
-/* The first LAB record lists them. */
+/* Adds a question for each goal that the first LAB record of the trace lists. */
 static void add_goals(WorkQuestions *questions, const Trace *trace)
 {
     TraceRecord record = {0};

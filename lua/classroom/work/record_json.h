@@ -1,4 +1,5 @@
-/* record_json.h -- what hand_in.c needs of record_json.c. */
+/* record_json.h -- These functions convert parsed JSON into a work record. They are private to this folder: hand_in.c
+ * uses them for the records in a hand-in file. */
 #ifndef WORK_RECORD_JSON_H
 #define WORK_RECORD_JSON_H
 
@@ -7,7 +8,7 @@
 
 /* Checks the member "format" of a record or a hand-in. *err is set only for HAND_IN_NEWER. */
 HandInStatus work_check_format(const cJSON *object, Error *err);
-/* The same for a whole record, which is zeroed on failure. */
+/* Checks the format and reads a whole record. *record is zeroed on failure. */
 HandInStatus work_from_json(WorkRecord *record, const cJSON *object, Error *err);
 
 #endif

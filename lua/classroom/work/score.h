@@ -1,4 +1,5 @@
-/* score.h -- the points of a work record, for the end card and for `slotscope grade`. */
+/* score.h -- This module computes the points of a work record. The end card of a lesson and `slotscope grade` both use
+ * it, so the learner and the teacher see the same score. */
 #ifndef WORK_SCORE_H
 #define WORK_SCORE_H
 
@@ -15,7 +16,7 @@ typedef enum WorkQuestionKind {
 
 typedef struct WorkQuestion {
     WorkQuestionKind kind;
-    uint32_t number, part; /* as in its entries */
+    uint32_t number, part; /* as in the WorkEntry of an answer to it */
     uint64_t seq;          /* of its PREDICT or TURN record */
     uint32_t maximum;      /* 0 for a prediction without an outcome */
     uint32_t answer;       /* of a prediction or a card: the right choice, from 1 */
@@ -31,10 +32,10 @@ typedef struct WorkQuestions {
     uint64_t hash; /* equal for editions that ask the same and offer the same choices */
 } WorkQuestions;
 
-/* Replaces *questions, which is zeroed or holds an earlier result, with those that the run has asked so far. That is
- * all of them once a lesson has ended without user actions, or a lab has listed its goals. */
+/* Replaces *questions, which is zeroed or holds an earlier result, with the questions that the run has asked so far.
+ * The list is complete once a lesson has ended without user actions, or a lab has listed its goals. */
 void work_questions_read(WorkQuestions *questions, Script *script);
-/* The same after running a new script that far. */
+/* Runs a new script until all its questions are known, and then calls work_questions_read. */
 bool work_questions_play(WorkQuestions *questions, Script *script, RunGoal goal, Error *err);
 void work_questions_deinit(WorkQuestions *questions);
 
@@ -42,7 +43,7 @@ typedef enum WorkState {
     WORK_OPEN, /* no answer or try; a goal that the learner has not met */
     WORK_LATE, /* answered or tried only after the solution was shown */
     WORK_WRONG,
-    WORK_RIGHT /* all its points */
+    WORK_RIGHT /* it has earned all points of the question */
 } WorkState;
 
 typedef struct WorkMark {
@@ -51,11 +52,12 @@ typedef struct WorkMark {
     uint32_t tries; /* different answers or tries, up to the first right one or the solution */
     uint32_t hints;
     bool saw_solution;
-    const WorkEntry *first; /* answer or try; NULL if it is open. Valid until the record changes. */
+    /* The first answer or try; NULL if there is none. It is valid until the record changes. */
+    const WorkEntry *first;
 } WorkMark;
 
 WorkMark work_mark(const WorkRecord *record, const WorkQuestion *question);
-/* The sum of the marks. The work is done if no question is open. */
+/* Sums the marks of all questions. The work is done if none of them is WORK_OPEN. */
 WorkSummary work_score(const WorkRecord *record, const WorkQuestions *questions);
 /* Is the entry an answer to the question, a try at it, or its met goal? */
 bool work_answers(const WorkEntry *entry, const WorkQuestion *question);

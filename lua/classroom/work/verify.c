@@ -16,7 +16,7 @@ typedef struct Pace {
     SimSpan added;
 } Pace;
 
-/* A tolerant replay tries them in this order. */
+/* A tolerant replay tries these paces in order. */
 static const Pace paces[] = {{100, 0}, {125, SIM_SEC}, {80, 0}, {200, 5 * SIM_SEC}};
 
 typedef enum LabPhase { LAB_PREPARING, LAB_WORKING, LAB_MET, LAB_OVER } LabPhase;
@@ -25,12 +25,12 @@ typedef struct Replay {
     ReplayTiming timing;
     const Pace *pace;
     Script *script;
-    uint32_t done;         /* actions */
-    const WorkEntry *last; /* of them */
+    uint32_t done;         /* the number of actions replayed */
+    const WorkEntry *last; /* the last action replayed */
     SimTime recorded, now; /* the present moment, in the record and in this run */
-    uint64_t read;         /* trace records */
+    uint64_t read;         /* the number of trace records read */
     LabPhase phase;
-    uint32_t goal; /* the last one that has begun */
+    uint32_t goal; /* the last goal that has begun */
     GoalSet met, skipped;
     Text output; /* of the terminal, during that goal */
 } Replay;
@@ -117,8 +117,8 @@ static bool wait_for(Replay *replay, LabPhase phase, Error *err)
 
 /* --- the actions --- */
 
-/* A learner may type before a goal begins. At the first pace that is kept, so that a run whose timing has not changed
- * is reproduced exactly. */
+/* Returns the phase of the lab that the replay waits for before an action. A learner may type before a goal begins. The
+ * first pace allows that too, so that a run whose timing has not changed is reproduced exactly. */
 static LabPhase phase_for(const Replay *replay, const WorkEntry *action)
 {
     if (action->kind == WORK_CONTINUE) return LAB_MET;

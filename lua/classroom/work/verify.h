@@ -1,4 +1,5 @@
-/* verify.h -- checks the goals of a work record by replaying its actions.
+/* verify.h -- This module verifies the goals that a work record claims by replaying its actions, because a student
+ * could have edited the record.
  *
  * A goal is confirmed if the actions before it meet it in a new run of the lab, without the lab's own solution.
  * WORK_LUA and WORK_COMMAND are left out. */
@@ -16,14 +17,14 @@ typedef enum ReplayTiming {
 } ReplayTiming;
 
 typedef uint32_t GoalSet;
-/* Empty for a number that no lab has. */
+/* Returns the set that holds only this goal, or the empty set if the number is out of range. */
 GoalSet goal_set_of(uint32_t number);
 
-/* Adds each goal to *confirmed as soon as it is met, so that it is there if the process is ended later.
- * False and *err if the lab fails. */
+/* Replays the record. Each goal is added to *confirmed as soon as it is met, so that it survives if the process is
+ * killed later. Returns false and sets *err if the lab fails. */
 bool work_replay_goals(const WorkRecord *record, const Script *lab, ReplayTiming timing,
                        GoalSet *confirmed, Error *err);
-/* The same with REPLAY_EXACT; it sets the points of each WORK_GOAL to 1 or 0. */
+/* Calls work_replay_goals with REPLAY_EXACT, and sets the points of each WORK_GOAL to 1 or 0. */
 bool work_verify_goals(WorkRecord *record, const Script *lab, Error *err);
 
 #endif

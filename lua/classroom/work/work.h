@@ -1,4 +1,5 @@
-/* work.h -- the record of a learner's work on one scenario (docs/reference/grading.md).
+/* work.h -- A WorkRecord logs what a learner did in one scenario: answers, tries, hints and actions. The view saves it
+ * as progress, and the teacher grades it (docs/reference/grading.md).
  *
  * Entries are only appended, so a later state of a record begins with every earlier one. */
 #ifndef WORK_WORK_H
@@ -13,15 +14,15 @@
 typedef enum WorkEntryKind {
     /* `number` counts the PREDICT records of the run, from 1. */
     WORK_PREDICTION, /* `choice` */
-    WORK_OUTCOME,    /* its right answer was shown */
+    WORK_OUTCOME,    /* the correct answer to the prediction was shown */
     /* `number` counts the TURN records, from 1. */
     WORK_ANSWER,   /* to an exercise: `text` as script_judge has accepted it, and `points` */
     WORK_CARD,     /* `part` is the card; `choice` */
     WORK_TRY,      /* `text` as in ScriptTry; `points` is 1 for a win */
-    WORK_SOLUTION, /* was shown; of cards, that of card `part`, or of all if it is 0 */
+    WORK_SOLUTION, /* the solution was shown; for cards, of card `part`, or of all if that is 0 */
     /* `number` is a goal of a lab, from 1. */
     WORK_HINT, /* hint `part` was shown; in a lesson, `number` is a turn */
-    WORK_GOAL, /* was met at `time`; see work_add_goal */
+    WORK_GOAL, /* the goal was met at `time`; see work_add_goal */
     /* Actions at `time`; see actions.h. */
     WORK_TYPED,    /* `text`, in the terminal of `node` if that is not empty */
     WORK_EVIDENCE, /* `text` */
@@ -58,9 +59,9 @@ typedef struct WorkRecord {
     WorkSummary summary;
 } WorkRecord;
 
-/* "13-one-slot" for "scenarios/13-one-slot.lua". */
+/* Returns "13-one-slot" for "scenarios/13-one-slot.lua". */
 Slice work_scenario_name(const char *path);
-/* An empty record of a run of this scenario. The caller adds the title. */
+/* Initialises an empty record for a run of this scenario. The caller adds the title. */
 void work_init(WorkRecord *record, const char *path, Slice source, uint64_t seed,
                const RunSetting *settings, uint32_t setting_count);
 void work_deinit(WorkRecord *record);
@@ -72,12 +73,12 @@ bool work_same_options(const WorkRecord *a, const WorkRecord *b); /* seed and se
 /* Does `later` begin with the entries of `earlier`? The edition may have changed in between. */
 bool work_continues(const WorkRecord *later, const WorkRecord *earlier);
 
-/* Appends a copy, in which NULL is "". False if the record is full. */
+/* Appends a copy of the entry, with "" for each NULL string. Returns false if the record is full. */
 bool work_append(WorkRecord *record, WorkEntry entry);
-/* The same for the kinds up to WORK_HINT, but also false if the entry adds nothing: it is already there, or its
- * prediction or card has an answer. */
+/* Like work_append, for the kinds up to WORK_HINT. It also returns false if the entry adds nothing: it is already
+ * recorded, or its prediction or card already has an answer. */
 bool work_add_once(WorkRecord *record, WorkEntry entry);
-/* The first such entry, or NULL. */
+/* Returns the first entry with this kind, number and part, or NULL. */
 const WorkEntry *work_find(const WorkRecord *record, WorkEntryKind kind, uint32_t number,
                            uint32_t part);
 
