@@ -1,5 +1,5 @@
-/* cli.h -- the commands of `slotscope`, one file each; viz/os/commands.def has their names and
- * options. A command gets its parsed command line and returns the exit status. */
+/* cli.h -- This header declares the commands of `slotscope` and the helpers that they share. viz/os/commands.def lists
+ * their names and options. A command takes its parsed command line and returns the exit status. */
 #ifndef CLI_CLI_H
 #define CLI_CLI_H
 
@@ -23,15 +23,15 @@ int cli_start_view(const CommandLine *line);
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* The seed, the level and the settings of the command line. */
 ScriptOptions cli_run_options(const CommandLine *line);
-/* runner_open and replay_is_same, with a temporary file for the old parts of the trace. */
+/* These call runner_open and replay_is_same, with a temporary file for the old parts of the trace. */
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,
                      Error *err);
 bool cli_reproduces(const Trace *recorded);
 /* Warns of each --set and --profile that has had no effect. */
 void cli_warn_of_settings(Script *script, RunStatus status);
-/* The same, but false and *err if a scenario that has ended has not read a setting. */
+/* Like cli_warn_of_settings, but returns false and sets *err if a scenario has ended without reading a setting. */
 bool cli_check_settings(Script *script, RunStatus status, Error *err);
-/* --rdb: the files' keys are there when the script waits for the first time. False and *err. */
+/* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */
 bool cli_import(const CommandLine *line, Script *script, Error *err);
 /* Resolves the only operand into `path` (viz/os/scenarios.h). On failure it prints the error;
  * `what` describes the expected file. */
@@ -42,10 +42,10 @@ uint32_t cli_jobs(uint32_t asked);
 
 /* Colour is for terminals only, and not with NO_COLOR or TERM=dumb. */
 bool cli_wants_colour(void);
-/* Columns of the terminal on standard output, from 40 to 120; 80 when it is none. */
+/* Returns the width of the terminal on standard output, clamped to 40 to 120 columns; 80 if it is not a terminal. */
 uint32_t cli_width(void);
-/* Ends the output on standard output: EXIT_BAD_INPUT and a sentence if not all could be written
- * (a reader that has gone away is no mistake), else `status`. */
+/* Flushes standard output and returns `status`. After a write error other than a broken pipe, it prints the error and
+ * returns EXIT_BAD_INPUT. */
 int cli_close_output(int status);
 
 #endif

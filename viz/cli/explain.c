@@ -16,12 +16,12 @@
 
 /* The run at the chosen moment. */
 typedef struct Subject {
-    SimTime time; /* SIM_TIME_MAX: its end, which is not known yet */
+    SimTime time; /* SIM_TIME_MAX for the end of the run, until that is known */
     Origin origin;
     Script *script;
     Trace *recorded;
     Sim *replayed;
-    Sim *sim; /* of the script, or the replayed one; NULL: there are only the records */
+    Sim *sim; /* the script's or the replay's simulator; NULL if there are only trace records */
 } Subject;
 
 static void subject_deinit(Subject *subject)

@@ -1,5 +1,5 @@
-/* origin.h -- a scenario as the command line asks for it, ready to be run any number of times: for commands that look
- * at several futures of one run. A trace is read, too: what came into its run becomes the scenario. */
+/* origin.h -- An Origin is a scenario with the seed and settings of the command line, for commands that run it several
+ * times. If the operand is a trace, the inputs of its run are converted into a scenario. */
 #ifndef CLI_ORIGIN_H
 #define CLI_ORIGIN_H
 
@@ -8,26 +8,27 @@
 
 typedef struct Origin {
     Text path;
-    Text reproduce;    /* the command line that does the same once */
+    Text reproduce;    /* the `slotscope run` command that reproduces one run */
     ByteWriter source; /* followed by a NUL */
     ScriptSetting settings[RUN_SETTINGS_MAX];
     uint32_t setting_count;
     uint64_t seed;
-    RunGoal goal; /* --until, or else the end within a limit */
-    bool
-        is_retold; /* from a trace, which has no conditions: its expects hold or fail as they did */
+    RunGoal goal; /* run to --until, or else to the end, within a time limit */
+    /* The source was generated from a trace. A trace has no conditions, so its expects hold or fail as they did. */
+    bool is_retold;
 } Origin;
 
-/* False after telling why. */
+/* Reads the file that the command line names. On failure it prints the error and returns false. */
 bool origin_read(Origin *origin, const CommandLine *line);
-/* The same for a text that need not be a scenario. If it is one, the caller checks SCRIPT_SIZE_MAX. */
+/* Like origin_read, for a text that need not be a scenario. If it is one, the caller checks SCRIPT_SIZE_MAX. */
 bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size_max);
-void origin_set_seed(Origin *origin, uint64_t seed); /* another one than the command line says */
+void origin_set_seed(Origin *origin, uint64_t seed); /* overrides the seed of the command line */
 void origin_deinit(Origin *origin);
-/* At time 0, with a trace of that level. NULL and *err for a mistake in it. */
-#define ORIGIN_ALL 3 /* messages, too, unless the cluster is so large that nobody wants them */
+/* origin_begin creates a run at time 0 with a trace of this level. It returns NULL and sets *err if the scenario has an
+ * error. */
+#define ORIGIN_ALL 3 /* the level that includes bus messages, unless the cluster is large */
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
-/* The same for a run whose trace is neither written nor shown: level 1, without keyframes. */
+/* Like origin_begin, for a run whose trace is neither written nor shown: level 1, without keyframes. */
 Script *origin_begin_search(const Origin *origin, Error *err);
 
 #endif

@@ -1,4 +1,4 @@
-/* prompt.h -- asks the reader of a lesson for a prediction, on the terminal. */
+/* prompt.h -- These functions ask the reader of a lesson for a prediction when the lesson runs in a terminal. */
 #ifndef CLI_PROMPT_H
 #define CLI_PROMPT_H
 

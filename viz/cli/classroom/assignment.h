@@ -1,4 +1,5 @@
-/* assignment.h -- the teacher's copies of the scenarios on which hand-in files are graded. */
+/* assignment.h -- An Assignment is the set of scenarios on which hand-in files are graded. These functions find and
+ * read the teacher's files, and play them with the options of the command line. */
 #ifndef CLI_ASSIGNMENT_H
 #define CLI_ASSIGNMENT_H
 
@@ -13,10 +14,10 @@ typedef struct Assignment {
 
 /* Copies the scenario and plays it. After an error, only assignment_deinit may follow. */
 bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err);
-/* The same for all of a course file, or for one file NAME.lua. */
+/* Adds all scenarios of a course file, or the one scenario of a file NAME.lua. */
 bool assignment_read(Assignment *assignment, const char *path, Error *err);
-/* The same for those of these names that exist: with `searches_here`, in the current folder's course.txt or in that
- * folder; else among ours. */
+/* Adds the scenarios with these names, skipping those that are not found. With `searches_here`, the current folder's
+ * course.txt and the folder itself are searched before the shipped scenarios. */
 bool assignment_search(Assignment *assignment, const char *const *names, uint32_t count,
                        bool searches_here, Error *err);
 void assignment_deinit(Assignment *assignment);

@@ -17,11 +17,11 @@
 #define WARNINGS_SIZE_MAX (1u << 20)
 
 typedef enum FileState {
-    FILE_CURRENT,     /* it has the new contents */
+    FILE_CURRENT,     /* already has the new contents */
     FILE_REPLACEABLE, /* absent, or as it was written */
-    FILE_EDITED,      /* and its result is the same as before */
+    FILE_EDITED,      /* edited, and its result is the same as before */
     FILE_CONFLICTING, /* edited, and its result has changed */
-    FILE_MERGED,      /* likewise, but the new file has the edits */
+    FILE_MERGED,      /* like FILE_CONFLICTING, but the edits were merged into the new file */
     FILE_UNVERIFIED,  /* it differs from the new contents, and has no checksum */
     FILE_OBSOLETE,    /* it has grades of a student who is no longer graded */
     FILE_STATE_COUNT
@@ -38,19 +38,19 @@ typedef struct Folder {
     Text *warnings;
     ResultFiles before, now;
     ARRAY_OF(Step) steps;     /* one for each new file */
-    ARRAY_OF(ino_t) obsolete; /* the files that move out */
+    ARRAY_OF(ino_t) obsolete; /* the inodes of the FILE_OBSOLETE files */
     Staging staging;
     Text earlier; /* "earlier/2", once a file is to move there */
-    Text
-        displaced; /* "earlier/1/marks.csv", if an interrupted run of 1.1 has left the table there */
+    /* "earlier/1/marks.csv", if an interrupted run of version 1.1 has left the table there. */
+    Text displaced;
     Text scratch;
     uint32_t counts[FILE_STATE_COUNT];
-    Text names[FILE_STATE_COUNT]; /* the first of them */
+    Text names[FILE_STATE_COUNT]; /* the names of the first files in each state */
 } Folder;
 
 /* --- the new files and their states --- */
 
-/* Valid until the next call. */
+/* Returns the path of a file in the folder, which is valid until the next call. */
 static const char *path_of(Folder *folder, const char *name)
 {
     text_clear(&folder->scratch);
@@ -70,7 +70,7 @@ static void render_files(Folder *folder, const Gradebook *book, const MissedQues
     gradebook_folders(book, &names);
     gradebook_table(
         book, &result_files_add(files, "", GRADEBOOK_TABLE_NAME, gradebook_is_table)->contents);
-    /* An existing list is emptied if nothing is missed any more. */
+    /* An existing missed.csv is emptied if no question is missed any more. */
     if (missed->count > 0 ||
         (!book->is_exam && result_file_exists(path_of(folder, GRADEBOOK_MISSED_NAME))))
         missed_table(
@@ -93,7 +93,7 @@ static void render_files(Folder *folder, const Gradebook *book, const MissedQues
     folder_names_deinit(&names);
 }
 
-/* CHECKSUM_UNKNOWN if it cannot be read. */
+/* Returns the checksum of a file in the folder, or CHECKSUM_UNKNOWN if it cannot be read. */
 static uint64_t checksum_of(Folder *folder, const char *name)
 {
     ByteWriter bytes = {0};
@@ -229,7 +229,7 @@ static Slice slice_of_bytes(const ByteWriter *bytes)
     return (Slice){(const char *)bytes->bytes, (uint32_t)bytes->size};
 }
 
-/* `kept` is the name of the copy of the edited table. */
+/* Merges the teacher's edits in `table` into the new marks.csv. `kept` names the backup of the edited table. */
 static bool merge_table(Folder *folder, const ResultFile *file, Slice table, const char *kept,
                         Text *merged)
 {

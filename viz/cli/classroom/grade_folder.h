@@ -1,4 +1,5 @@
-/* grade_folder.h -- writes the folder of results without losing a teacher's edits (docs/reference/grading.md).
+/* grade_folder.h -- This module writes the folder of grades, so that a teacher can grade again without losing manual
+ * edits (docs/reference/grading.md).
  *
  * The folder lists a checksum of each file as it was written. Only a file that still matches is replaced. Any other
  * stays if its result is the same as before, and otherwise moves to a new folder earlier/N. So do the reports of
@@ -8,15 +9,16 @@
 
 #include "lua/classroom/grading/missed.h"
 
-/* Prints what it has kept or moved. Changes nothing if a foreign file is in the way.
- * Appends lines to *warnings about edits that need a check, for the end of the output. Later runs repeat them
- * until grade_folder_forget_warnings is called. */
+/* Writes the grades, and prints which files were kept or moved. It changes nothing if it would overwrite a file that it
+ * did not create. It appends lines to *warnings about edits that need a check, for the end of the output. Later runs
+ * repeat them until grade_folder_forget_warnings is called. */
 bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
                         Text *warnings, Error *err);
 void grade_folder_forget_warnings(const char *path);
 
 /* Have grades been written to this folder? It may hold submissions, too. */
 bool grade_folder_exists(const char *path);
-bool grade_folder_uses_name(const char *name); /* for a file in it or in a subfolder */
+/* Returns whether grading gives this name to a file in the folder or in a subfolder. */
+bool grade_folder_uses_name(const char *name);
 
 #endif

@@ -11,7 +11,7 @@
 
 #define MEMORY_MIB 512 /* an exam needs about 20 */
 #define JOBS_MAX   8   /* so that their memory limits add up to no more than a laptop has */
-#define REFUSAL    '!' /* begins a result that is an error instead of a paper */
+#define REFUSAL    '!' /* marks a result that is an error message instead of a paper */
 
 typedef struct Batch {
     const GradeJobs *jobs;

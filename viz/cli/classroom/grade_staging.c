@@ -15,7 +15,7 @@
 
 #define LOCK_NAME ".slotscope-lock"
 
-/* Both paths are valid until the next call of their function. */
+/* The results of staged_path and target_path are valid until the next call of the same function. */
 static const char *staged_path(Staging *staging, const char *name)
 {
     text_clear(&staging->staged);
@@ -47,7 +47,7 @@ bool staging_add(Staging *staging, const char *name, Slice contents, Error *err)
     bool replaces = stat(file.name, &old) == 0;
     if (replaces) fchmod(fileno(file.stream), old.st_mode & 0777);
     if (!outfile_append(&file, contents.chars, contents.size, err)) return false;
-    /* It must be on disk before the old file is gone. EINVAL: this file system has no fsync. */
+    /* The new file must be on disk before the old one is replaced. EINVAL means that the file system has no fsync. */
     if (fflush(file.stream) != 0 ||
         (replaces && fsync(fileno(file.stream)) != 0 && errno != EINVAL))
         return outfile_fail(&file, err);
@@ -63,7 +63,7 @@ bool staging_begin(Staging *staging, const ResultFiles *files, Error *err)
     return ok;
 }
 
-/* For a target that is a link, or on another file system. */
+/* Installs a file by copying, for a target that is a link or is on another file system. */
 static bool install_copy(const char *staged, const char *target, Error *err)
 {
     ByteWriter bytes = {0};
@@ -136,7 +136,8 @@ static bool recover_checksums(Staging *staging, Error *err)
     return ok;
 }
 
-/* Each step can be repeated. The journal is removed before the files that it lists. */
+/* Cleans up after an interrupted run. Each step can safely be repeated, and the journal is removed before the files
+ * that it lists. */
 static bool recover(Staging *staging, Error *err)
 {
     if (!is_staged(staging, GRADE_CHECKSUMS_NAME)) return true;

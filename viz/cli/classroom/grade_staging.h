@@ -1,4 +1,5 @@
-/* grade_staging.h -- replaces the files in a folder of grades, so that the process may be killed at any moment.
+/* grade_staging.h -- This module replaces the files in a folder of grades, in such a way that the process may be killed
+ * at any moment without losing data:
  *
  * 1. All new files are written to a staging folder. A full disk thus changes nothing.
  * 2. Their list of checksums is staged last, and serves as the journal.
@@ -15,9 +16,9 @@
 #include "viz/os/file_lock.h"
 
 #define GRADE_STAGING_NAME ".slotscope-staging"
-/* These two describe marks.csv. */
-#define GRADE_BASE_NAME     ".slotscope-table"    /* it as it would be without edits */
-#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* about its edits, until they are printed */
+/* These two files describe marks.csv. */
+#define GRADE_BASE_NAME     ".slotscope-table"    /* marks.csv without the teacher's edits */
+#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* warnings about edits, until printed */
 
 typedef struct Staging {
     const char *folder;
@@ -29,11 +30,11 @@ typedef struct Staging {
 /* Creates and locks the folder, and recovers from an interrupted run. Call staging_close even after a failure. */
 bool staging_open(Staging *staging, const char *folder, Error *err);
 bool staging_add(Staging *staging, const char *name, Slice contents, Error *err);
-/* Step 2, after all files are added. */
+/* Stages the list of checksums (step 2), after all files have been added. */
 bool staging_begin(Staging *staging, const ResultFiles *files, Error *err);
-/* Step 3. Does nothing if the file is not staged. */
+/* Renames a staged file into place (step 3). Does nothing if the file is not staged. */
 bool staging_install(Staging *staging, const char *name, Error *err);
-/* Step 4. */
+/* Installs the files that describe marks.csv, and then the list of checksums (step 4). */
 bool staging_finish(Staging *staging, Error *err);
 /* Releases the lock. A journal stays for the next run. */
 void staging_close(Staging *staging);

@@ -7,7 +7,7 @@ typedef struct Table {
     CsvTable cells;
     AnswerColumns sheet;
     Gradebook book;
-    /* One for each student: */
+    /* The following arrays have an element for each student. */
     ARRAY_OF(Answers) answers;
     ARRAY_OF(Text) identities, places; /* "class.csv:7: Anna" */
 } Table;
@@ -140,7 +140,7 @@ static void print_missing(const Table *table)
     text_deinit(&names);
 }
 
-/* Such a column may have the answers to a question of another edition. */
+/* Prints the columns that match no question. They may hold the answers to a question of another edition. */
 static void print_unknown(const Table *table)
 {
     Text names = {0};

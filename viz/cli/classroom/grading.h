@@ -1,4 +1,5 @@
-/* grading.h -- a scenario that has been played, and grades the answers of a whole class. */
+/* grading.h -- A Grading is a scenario that has been played to find its answer keys. It then grades the answers of any
+ * number of students, from a class table or from submitted texts. */
 #ifndef CLI_GRADING_H
 #define CLI_GRADING_H
 
@@ -12,7 +13,7 @@ typedef struct Grading {
     Origin origin; /* filled by the caller */
     AnswerKeys keys;
     Text title;
-    uint32_t cpu_seconds; /* that grading one student may take */
+    uint32_t cpu_seconds; /* the CPU time limit for grading one student */
 } Grading;
 
 /* These call answer_keys_play and answer_keys_check for the scenario of the command line. */
@@ -21,28 +22,29 @@ bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Tex
                          Error *err);
 
 bool grading_play(Grading *grading, Error *err);
-/* If the answers are for the questions of version 1.0, those replace the questions of the run, and *notice says so. */
+/* If the answers are meant for the questions of version 1.0, these switch to those questions and say so in *notice. */
 void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice);
 void grading_fit_text(Grading *grading, const char *text, Text *notice);
 void grading_deinit(Grading *grading);
 const Questions *grading_questions(const Grading *grading);
 ColumnQuiz grading_quiz(Grading *grading);
-/* False and *err if one answer must serve several exercises of a name, and none solves them all. `sheet` is NULL for
- * submitted texts. */
+/* Returns false and sets *err if one answer must serve several exercises with the same name, and no answer solves them
+ * all. `sheet` is NULL for submitted texts. */
 bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
-/* " lost=... stop=...": the lines of a submitted text. */
+/* Appends the lines that a submitted text should have, as in " lost=... stop=...". */
 void grading_append_lines(const Grading *grading, Text *out);
 
 /* Gives the paper its title, and a mark of 0 points for each question that counts. */
 void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);
-/* Gives these marks their points. False and *err if the scenario's keys turn out to depend on the answers. */
+/* Sets the points of the marks that grading_begin_paper has added. Returns false and sets *err if the scenario's keys
+ * turn out to depend on the answers. */
 bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err);
 
-/* The title of a run, or else the name of its file. */
+/* Appends the title of a run, or else the name of its file. */
 void grading_append_title(Script *script, const char *path, Text *out);
-/* Without the signs that mark words for the window. */
+/* Appends a text of a scenario without its markup for emphasis. */
 void grading_append_plain(Text *out, const char *prose);
-/* The limit for one more run of a scenario whose first run, begun at this clock(), has just ended. */
+/* Returns the CPU time limit for another run of a scenario whose first run began at this clock() and has just ended. */
 uint32_t grading_cpu_seconds(clock_t begun);
 /* Warns of each exercise of a finished run whose key could be a word or a series of letters. */
 void grading_report_guessed_types(Script *script, const char *path);

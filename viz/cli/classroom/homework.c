@@ -51,7 +51,7 @@ static bool read_path(Homework *homework, const char *path, Error *err)
     return ok;
 }
 
-/* Reads all that it can, even after an error. */
+/* Reads the folder of --hand-in, or else all operands. An error in one operand does not stop the others. */
 static bool read_files(Homework *homework, const CommandLine *line, Error *err)
 {
     bool ok = true;

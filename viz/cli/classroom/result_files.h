@@ -1,4 +1,5 @@
-/* result_files.h -- the files of a folder of grades, and the list of their checksums; see grade_folder.h. */
+/* result_files.h -- This module lists the files in a folder of grades with their checksums, by which grade_folder.h
+ * detects a teacher's edits. */
 #ifndef CLI_RESULT_FILES_H
 #define CLI_RESULT_FILES_H
 
@@ -14,8 +15,8 @@
 typedef struct ResultFile {
     Text name; /* within the folder: "Anna/marks.txt" */
     uint64_t checksum;
-    Text contents;            /* only of a new file */
-    OutputRecognizer *is_own; /* likewise */
+    Text contents;            /* set only for a file that is to be written */
+    OutputRecognizer *is_own; /* set only for a file that is to be written */
 } ResultFile;
 typedef ARRAY_OF(ResultFile) ResultFiles; /* sorted by name */
 
@@ -27,7 +28,7 @@ ResultFile *result_files_add(ResultFiles *files, const char *student, const char
 void result_files_sort(ResultFiles *files);
 void result_files_deinit(ResultFiles *files);
 
-/* Both search for the name of `file`. If it is absent, they return NULL and CHECKSUM_UNKNOWN. */
+/* These look up the name of `file`. If it is absent, they return NULL and CHECKSUM_UNKNOWN respectively. */
 ResultFile *result_files_find(const ResultFiles *files, const ResultFile *file);
 uint64_t result_files_checksum(const ResultFiles *files, const ResultFile *file);
 

@@ -1,4 +1,5 @@
-/* submission_files.h -- the files in a folder of submissions. */
+/* submission_files.h -- This module lists the files in a folder of submissions, for every form of `slotscope grade`
+ * that reads one. */
 #ifndef CLI_SUBMISSION_FILES_H
 #define CLI_SUBMISSION_FILES_H
 
@@ -8,12 +9,12 @@
 
 typedef ARRAY_OF(Text) SubmissionFiles; /* paths */
 
-/* Adds everything in a folder and its subfolders, in the order of the paths, except earlier grades and what file
- * managers, editors and version control leave behind. A subfolder is itself added only if it cannot be entered.
- * No output can replace the files afterwards. False and *err when the folder cannot be read. */
+/* Adds the files of a folder and its subfolders, sorted by path, except earlier grades and the auxiliary files of file
+ * managers, editors and version control. A subfolder is itself added only if it cannot be entered. The files are
+ * protected from being overwritten by output. Returns false and sets *err if the folder cannot be read. */
 bool submission_files_list(SubmissionFiles *files, const char *folder, Error *err);
-/* False if a listed path cannot be read, and so may hide a student's work. *err then names it, with cause and
- * remedy. */
+/* Returns false if a listed path cannot be read, and so may hide a student's work. *err then gives the path, the cause
+ * and a remedy. */
 bool submission_file_check(const char *path, Error *err);
 void submission_files_deinit(SubmissionFiles *files);
 

@@ -1,4 +1,5 @@
-/* drill_print.h -- a drill on standard output: before its runs, while they end, and afterwards. */
+/* drill_print.h -- These functions print a drill to standard output: the cluster before the runs, each weak place as it
+ * is found, and the summary. */
 #ifndef CLI_DRILL_PRINT_H
 #define CLI_DRILL_PRINT_H
 

@@ -24,7 +24,7 @@ static cJSON *add_object(cJSON *list)
     return item;
 }
 
-/* Releases the text. */
+/* Adds the text to the object as a string member, and frees the text. */
 static void give_text(cJSON *object, const char *name, Text *text)
 {
     cJSON_AddStringToObject(object, name, text_chars(text));
@@ -184,7 +184,8 @@ void drill_write_junit(const DrillReport *report, Text *out)
         add_failure_case(report, i, &suite);
     for (uint32_t i = 0; i < cluster->untried.count; i++) {
         const DrillNote *note = &cluster->untried.items[i];
-        bool is_error = strcmp(note->id, "clusters") == 0; /* it makes the verdict incomplete */
+        /* this note means that the result is incomplete */
+        bool is_error = strcmp(note->id, "clusters") == 0;
         junit_add(&suite, &(JunitCase){.group = note->id,
                                        .name = "Not tried",
                                        .result = is_error ? JUNIT_ERROR : JUNIT_SKIPPED,

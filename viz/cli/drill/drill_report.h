@@ -1,4 +1,5 @@
-/* drill_report.h -- the verdict of a drill for a CI, as JSON and as JUnit XML (docs/howto/drill.md). */
+/* drill_report.h -- These functions write the result of a drill as JSON or JUnit XML, for continuous integration
+ * (docs/howto/drill.md). */
 #ifndef CLI_DRILL_REPORT_H
 #define CLI_DRILL_REPORT_H
 

@@ -19,7 +19,7 @@ typedef struct Choice {
     DrillScope *scope;
     DrillCluster *cluster;
     SweepPlan *plan;
-    uint32_t kinds; /* a bit each */
+    uint32_t kinds; /* a bit for each kind of failure */
 } Choice;
 
 static void omit(Choice *choice, DrillKind kind, const char *why)
@@ -38,7 +38,8 @@ static uint32_t make_plan(const Choice *choice)
            drill_find_models(choice->cluster, choice->plan, &choice->scope->models);
 }
 
-/* A resumed drill is grouped only if it was before. Returns the kinds in its plan; 0 if there is none. */
+/* Reads the folder of a resumed drill, which groups similar failures only if it did before. Returns the kinds of
+ * failure in its plan, or 0 if there is no plan. */
 static uint32_t follow_folder(DrillScope *scope, const char *folder)
 {
     DrillCluster before;
@@ -55,7 +56,7 @@ static uint32_t follow_folder(DrillScope *scope, const char *folder)
     return kinds;
 }
 
-/* It may have begun with other defaults. */
+/* Omits the kinds of failure that a resumed drill began without; its defaults may have been different. */
 static void keep_kinds(Choice *choice, uint32_t before)
 {
     static const char why[] = "the resumed drill began without it";

@@ -1,4 +1,5 @@
-/* drill_scope.h -- which runs a drill plays: the kinds of failure, the models of those that are alike, the seeds. */
+/* drill_scope.h -- A DrillScope decides which runs a drill plays: the kinds of failure, and the seeds. To save time,
+ * one failure (the model) can stand for all that are alike. */
 #ifndef CLI_DRILL_SCOPE_H
 #define CLI_DRILL_SCOPE_H
 
@@ -11,7 +12,7 @@ typedef struct DrillScope {
     uint64_t rolling_seeds;
 } DrillScope;
 
-/* Fills the groups of the plan, and notes in the cluster what is not tried. */
+/* Adds a group of runs to the plan for each failure, and records in the cluster which failures are not tried. */
 bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster *cluster,
                         SweepPlan *plan, Error *err);
 /* From now on, every failure is played with every seed. */

@@ -31,7 +31,7 @@ static void locate_twin(DrillSubject *subject, const CommandLine *line)
     text_append(&subject->pipe, "| ");
 }
 
-/* Replaces `source`, which `input` may point into. */
+/* Replaces `source` with the scenario of the twin. `input` may point into `source`. */
 static bool make_twin(DrillSubject *subject, const CommandLine *line, const TwinInput *input,
                       ByteWriter *source, Error *err)
 {
@@ -49,7 +49,7 @@ static bool make_twin(DrillSubject *subject, const CommandLine *line, const Twin
     return output_check_stdout(err);
 }
 
-/* What a pipe contains is known only after it has been read. */
+/* Reads the only operand, and then decides whether it is a scenario: a pipe cannot be examined before it is read. */
 static bool read_one(DrillSubject *subject, const CommandLine *line, ByteWriter *source, Error *err)
 {
     const char *name = text_chars(&subject->name);
@@ -65,17 +65,17 @@ bool drill_subject_read(DrillSubject *subject, const CommandLine *line, ByteWrit
 {
     Error err = {{0}};
     TwinInput input = {.paths = line->operands.items, .path_count = line->operands.count};
-    bool fine;
+    bool ok;
     *subject = (DrillSubject){0};
     if (twin_input_recognise(input.paths, input.path_count) ||
         (input.path_count > 1 && !file_is_named_lua(input.paths[0])))
-        fine = make_twin(subject, line, &input, source, &err);
+        ok = make_twin(subject, line, &input, source, &err);
     else if (cli_find_file(line, "a scenario (.lua) or the output of CLUSTER NODES",
                            &subject->name))
-        fine = read_one(subject, line, source, &err);
+        ok = read_one(subject, line, source, &err);
     else return false;
-    if (!fine) cli_refuse("%s", err.text);
-    return fine;
+    if (!ok) cli_refuse("%s", err.text);
+    return ok;
 }
 
 void drill_subject_deinit(DrillSubject *subject)

@@ -1,4 +1,5 @@
-/* drill_subject.h -- what a drill tests: a scenario, or the twin of the real cluster that its operands describe. */
+/* drill_subject.h -- A DrillSubject is what a drill tests: a scenario, or the twin of the real cluster that the
+ * operands describe. Messages use it to give the command that reproduces a failure. */
 #ifndef CLI_DRILL_SUBJECT_H
 #define CLI_DRILL_SUBJECT_H
 
@@ -8,9 +9,9 @@
 
 typedef struct DrillSubject {
     Text name;    /* of the scenario, in messages */
-    Text path;    /* where other commands find it; "-" after `pipe` */
+    Text path;    /* the scenario's path for other commands; "-" if `pipe` is set */
     Text pipe;    /* "slotscope twin nodes.txt | " for a twin that is not saved; else empty */
-    Text account; /* of a twin: what it took, assumed and could not use */
+    Text account; /* for a twin: which input was used, what was assumed, and what was ignored */
 } DrillSubject;
 
 /* Puts the scenario into `source`. On failure it prints the error. Call drill_subject_deinit in either case. */

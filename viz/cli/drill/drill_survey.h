@@ -1,4 +1,5 @@
-/* drill_survey.h -- the cluster at the end of a scenario, as a drill finds it: its nodes, and its health. */
+/* drill_survey.h -- These functions describe the cluster at the end of a scenario, where a drill begins: its nodes and
+ * its health. */
 #ifndef CLI_DRILL_SURVEY_H
 #define CLI_DRILL_SURVEY_H
 
@@ -7,7 +8,7 @@
 
 /* Fills *cluster with the nodes of the script's first cluster: zones, machines, shards, keys and traits. */
 void drill_survey(Script *script, DrillCluster *cluster);
-/* Adds the state and the findings of the present moment, which is that of the failures. */
+/* Adds the cluster's current state and findings. The failures are injected at this moment. */
 void drill_check(Script *script, DrillCluster *cluster);
 
 #endif

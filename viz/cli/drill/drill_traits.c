@@ -13,7 +13,7 @@ typedef struct Reading {
     const TraceState *state;
     DrillCluster *cluster;
     HostId hosts[HOSTS_MAX];   /* by node */
-    uint32_t nodes[HOSTS_MAX]; /* by host; DRILL_NONE */
+    uint32_t nodes[HOSTS_MAX]; /* by host; DRILL_NONE for a host outside the cluster */
 } Reading;
 
 static uint64_t hash_all(uint64_t hash, const uint64_t *values, size_t count)
@@ -22,7 +22,7 @@ static uint64_t hash_all(uint64_t hash, const uint64_t *values, size_t count)
     return hash;
 }
 
-/* No other node is like it. */
+/* Makes the node's traits unique, so that it is grouped with no other node. */
 static void set_apart(DrillNode *node)
 {
     node->traits = hash_bytes(node->traits, node->name, strlen(node->name));
@@ -71,7 +71,7 @@ static uint64_t hash_machine(uint64_t hash, Machine machine)
     return hash_all(hash, values, ARRAY_LENGTH(values));
 }
 
-/* The faults of the network that it is part of, and the longest delay to another node. */
+/* Hashes the network faults that involve the host, and its longest latency to another node. */
 static uint64_t hash_network(uint64_t hash, const Reading *reading, HostId host)
 {
     SimSpan longest = 0;
@@ -106,7 +106,7 @@ static void read_own_traits(const Reading *reading)
 
 /* --- its relations to other shards --- */
 
-/* Causes that are passing, or that the traits of the shard's own nodes describe in full. */
+/* Returns true for causes that are transient, or that the traits of the shard's own nodes describe in full. */
 static bool is_covered(CauseKind kind)
 {
     return kind == CAUSE_CRASHED || kind == CAUSE_LOST_REPLICA || kind == CAUSE_REPLICA_SYNCING ||

@@ -18,7 +18,7 @@ static bool is_anything(const char *head)
     return true;
 }
 
-/* Before the first lines, the file must be a log or empty. */
+/* Appends lines to a node's log. On the first call, an existing file must be a log or empty. */
 static bool append(const char *folder, const char *node, Slice lines, bool is_first, Error *err)
 {
     char name[64];

@@ -1,4 +1,5 @@
-/* serve.h -- what the files of `slotscope serve` share. serve.c calls the others in the order of this header. */
+/* serve.h -- This header connects the files of `slotscope serve`, which runs a simulated cluster behind real ports.
+ * serve.c calls the other files in the order of the sections below. */
 #ifndef CLI_SERVE_H
 #define CLI_SERVE_H
 
@@ -33,17 +34,17 @@ typedef struct ServeOutcome {
     bool has_started; /* the cluster became ready */
     bool has_command;
     int command_status; /* 0 if the command was never started */
-    int status;         /* of this program */
+    int status;         /* the exit status of this program */
     Error problem;      /* why the scenario or the start failed; "" if neither did */
 } ServeOutcome;
 
 typedef struct ServeScenario {
     Text path; /* "" if the options describe the cluster */
     bool is_over;
-    Error error; /* a mistake that has ended it */
+    Error error; /* the error that ended the scenario, if any */
     bool has_printed_error;
     uint32_t warnings_printed;
-    Text idle_settings; /* as printed last */
+    Text idle_settings; /* the directives without effect, as last printed */
 } ServeScenario;
 
 typedef struct ServeControl ServeControl; /* opaque; serve_control.c */
@@ -58,7 +59,7 @@ typedef struct Serving {
     ServeScenario scenario;
     Script *script;
     Gateway *gateway;
-    uint16_t control_port; /* the one that listens; 0: none */
+    uint16_t control_port; /* the port that is actually in use; 0 if none */
     FILE *out;             /* stdout, or stderr if there is a command */
     Printer printer;       /* serve_flush writes it to `out` */
     Narrator *narrator;
@@ -73,7 +74,7 @@ void serve_flush(Serving *serving);
 
 /* --- serve_plan.c: the options --- */
 
-/* False and *err for a bad value or combination. */
+/* Fills *plan from the options. Returns false and sets *err for an invalid value or combination. */
 bool serve_plan(const CommandLine *line, ServePlan *plan, Error *err);
 void serve_command_line(const CommandLine *line, uint64_t seed, Text *out);
 
@@ -82,7 +83,7 @@ void serve_command_line(const CommandLine *line, uint64_t seed, Text *out);
 /* Creates the script and runs it until its first wait. */
 bool serve_scenario_start(Serving *serving, Error *err);
 void serve_scenario_run(void *serving, SimTime until); /* for GatewayConfig.run */
-/* Prints its new warnings, and its error. */
+/* Prints the scenario's new warnings, and its error if it has one. */
 void serve_scenario_warn(Serving *serving);
 /* Prints the directives that have no effect, if there are new ones. */
 void serve_scenario_print_idle(Serving *serving);
@@ -92,7 +93,8 @@ void serve_scenario_judge(Serving *serving);
 /* --- serve_ready.c: when clients may start, and the addresses for them --- */
 
 bool serve_ready_open(Serving *serving, Error *err);
-/* Sets *is_ready. False and *err if it never will be, or `seconds` of waiting exceed the limit. */
+/* Sets *is_ready to whether clients may start. Returns false and sets *err if the cluster will never be ready, or if
+ * `seconds` of waiting exceed the timeout. */
 bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, Error *err);
 /* Writes the ready file and the ready line, and sets the command's variables. */
 bool serve_ready_publish(Serving *serving, Error *err);
@@ -103,16 +105,17 @@ void serve_control_configure(Serving *serving, GatewayConfig *config);
 void serve_control_begin(Serving *serving); /* just before the command starts */
 bool serve_control_turn(Serving *serving, Error *err);
 void serve_control_end(Serving *serving);   /* after the command, or Ctrl-C */
-void serve_control_judge(Serving *serving); /* a failed cluster, in serving->outcome */
+void serve_control_judge(Serving *serving); /* records in serving->outcome if the cluster failed */
 void serve_control_close(Serving *serving); /* also if it was never opened */
 /* NULL without --chaos; complete after serve_control_end. */
 const ChaosOutcome *serve_control_outcome(const Serving *serving);
 
 /* --- serve_report.c: the report on the clients --- */
 
-bool serve_report_open(Serving *serving, Error *err);  /* before the script exists */
-void serve_report_end(Serving *serving);               /* after the command, or Ctrl-C */
-bool serve_report_write(Serving *serving, Error *err); /* it may still fail serving->outcome */
-void serve_report_close(Serving *serving);             /* also if it was never opened */
+bool serve_report_open(Serving *serving, Error *err); /* before the script exists */
+void serve_report_end(Serving *serving);              /* after the command, or Ctrl-C */
+/* Writes the report. With --fail-on-loss, it may turn serving->outcome into a failure. */
+bool serve_report_write(Serving *serving, Error *err);
+void serve_report_close(Serving *serving); /* also if it was never opened */
 
 #endif

@@ -14,8 +14,8 @@
 #define LOOPBACK         0x7F000001u
 #define PICKED_SEED_MAX  999999u
 #define NODE_TIMEOUT_MAX (3600 * SIM_SEC)
-#define BARE_SECONDS_MAX                                                                           \
-    (99 * SIM_SEC) /* a larger number without a unit probably means milliseconds */
+/* A larger number without a unit probably means milliseconds. */
+#define BARE_SECONDS_MAX (99 * SIM_SEC)
 
 static const OptionId shape_options[] = {OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT};
 static const OptionId windowless_options[] = {

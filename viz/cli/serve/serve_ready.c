@@ -50,7 +50,8 @@ static bool is_up(Sim *sim, HostId host)
     return !sim_host_config(sim, host)->cluster_enabled || sim_self(sim, host)->state == STATE_OK;
 }
 
-/* Spare nodes do not count, provided that there is a cluster beside them. */
+/* Returns whether the running nodes serve requests. Spare nodes are ignored, provided that other nodes form a
+ * cluster. */
 static bool serves(Sim *sim, Error *why)
 {
     bool has_seed = false, has_spare = false, has_cluster = false;
@@ -94,7 +95,8 @@ static bool are_in_sync(Sim *sim, Error *why)
     return true;
 }
 
-/* While the scenario runs, waiting for replicas could make the command miss its faults. */
+/* Replicas must be in sync only once the scenario is over: waiting for them earlier could make the command miss the
+ * scenario's faults. */
 static bool may_start_command(const Serving *serving, Error *why)
 {
     Sim *sim = script_sim(serving->script);
@@ -128,7 +130,7 @@ bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, E
 /* --- the addresses --- */
 
 typedef struct Addresses {
-    ARRAY_OF(uint16_t) ports; /* of the nodes that a client can start from; if none can, of all */
+    ARRAY_OF(uint16_t) ports; /* of the usable seed nodes, or of all nodes if there is none */
     Text nodes, url, control;
 } Addresses;
 
@@ -180,7 +182,7 @@ static void append_ready_line(const Addresses *addresses, Text *out)
     text_append(out, "\n");
 }
 
-/* Without a command, a person may be reading. */
+/* Appends instructions for a person, who may be reading the output if there is no command. */
 static void append_greeting(const Serving *serving, const Addresses *addresses, Text *out)
 {
     const ServePlan *plan = &serving->plan;
@@ -206,7 +208,7 @@ static void append_greeting(const Serving *serving, const Addresses *addresses, 
     text_deinit(&cli);
 }
 
-/* The file of an earlier run would give a waiting script the wrong addresses. */
+/* Opens the ready file, and deletes that of an earlier run, which would give a waiting script the wrong addresses. */
 bool serve_ready_open(Serving *serving, Error *err)
 {
     const char *name = serving->line->values[OPTION_READY_FILE].text;

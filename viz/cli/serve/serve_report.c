@@ -9,7 +9,7 @@
 
 #define EVENTS_SHOWN   8u
 #define DETAILS_SHOWN  2u
-#define CLIENTS_SHOWN  3u /* in full */
+#define CLIENTS_SHOWN  3u /* clients that are reported in full */
 #define CLIENTS_LISTED 9u
 #define LABEL_WIDTH    15
 
@@ -48,7 +48,7 @@ void serve_report_close(Serving *serving)
 
 /* --- text --- */
 
-/* Prints the lines beside the label, and empties them. Only the first has the style. */
+/* Prints the lines beside the label, and clears `lines`. Only the first line gets the style. */
 static void print_section(Printer *printer, const char *label, Text *lines, Style style)
 {
     char first[LABEL_WIDTH + 1];

@@ -69,7 +69,7 @@ bool serve_scenario_start(Serving *serving, Error *err)
     serving->script = create_script(serving, &options, err);
     if (!serving->script) return false;
     warnings_check_source(serving->script);
-    serve_scenario_run(serving, 1); /* its first nodes exist */
+    serve_scenario_run(serving, 1); /* afterwards, the scenario's first nodes exist */
     return cli_import(line, serving->script, err);
 }
 
@@ -133,7 +133,8 @@ static void print_unfinished(const Serving *serving, const char *consequence)
     text_deinit(&place);
 }
 
-/* A command that has passed must not hide an expectation that would have failed a moment later. */
+/* Runs the rest of the scenario, so that a successful command cannot hide an expectation that would have failed a
+ * moment later. */
 static void play_rest(Serving *serving)
 {
     const Sim *sim = script_sim(serving->script);
@@ -153,7 +154,7 @@ static void print_failures(Serving *serving)
     serve_flush(serving);
 }
 
-/* The status that the scenario alone gives, with a sentence unless it is 0. */
+/* Returns the exit status that the scenario alone gives, and sets *problem unless it is 0. */
 static int verdict(Serving *serving, bool must_end, Error *problem)
 {
     const ServeScenario *scenario = &serving->scenario;

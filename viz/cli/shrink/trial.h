@@ -1,4 +1,5 @@
-/* trial.h -- does a text fail in the same way as a run that is known? `slotscope shrink` asks that of thousands. */
+/* trial.h -- These functions test whether an edited scenario fails in the same way as the original. `slotscope shrink`
+ * calls them for each of its candidates. */
 #ifndef CLI_TRIAL_H
 #define CLI_TRIAL_H
 
@@ -7,36 +8,39 @@
 /* How a run has failed. */
 typedef struct Failure {
     bool is_there;
-    RunStatus end; /* after an error or a limit, *err says so */
-    Text what;     /* the sentence of the expect; or the condition */
-    Text kind; /* the same without its numbers: two runs that fail in the same way have the same */
-    bool is_rule; /* an invariant: it needs no cluster in order to be true */
+    RunStatus end; /* why the run stopped; after an error or a limit, *err has the message */
+    Text what;     /* the message of the failed expect, or the condition of --when */
+    Text kind;     /* `what` without its numbers; equal for runs that fail in the same way */
+    bool is_rule;  /* the failed expect is an invariant, which holds even without a cluster */
     SimTime at;
-    uint32_t standing; /* faults that were not healed by then */
+    uint32_t standing; /* the number of faults that were still active at that time */
 } Failure;
 
-/* What shows that a failure comes from faults. An expect may fail for other reasons: there is no cluster any more. */
+/* The evidence that a failure is caused by the injected faults. An expect can also fail for other reasons, for example
+ * because shrinking has removed the cluster. */
 typedef enum Proof {
     PROOF_NONE,
-    PROOF_CALM, /* without any fault, and with the rules of Redis, it holds */
-    PROOF_ONE /* it holds without one of its faults: "another node takes over" needs a fault in order to hold */
+    PROOF_CALM, /* the expect holds without any fault, under the rules of Redis */
+    /* The expect holds if one fault is removed. Some, such as "another node takes over", need a fault in order to
+     * hold. */
+    PROOF_ONE
 } Proof;
 
 typedef struct Trial {
-    const Origin *origin;  /* settings, path */
-    const char *condition; /* --when; NULL: an expect or an invariant */
+    const Origin *origin;  /* provides the settings and the path */
+    const char *condition; /* the value of --when; NULL to look for a failed expect or invariant */
     Failure wanted;
-    RunGoal goal; /* no run goes further */
+    RunGoal goal; /* the limit of every run */
     Proof proof;
 } Trial;
 
-/* Plays the text up to its first failure of this kind, or to the end. The script is for the caller to destroy. NULL and
- * *err for a mistake in it. `wanted` NULL: any failure. */
+/* Plays the scenario `text` up to its first failure of the kind `wanted` (any kind if NULL), or to its end. The caller
+ * destroys the script. Returns NULL and sets *err if the scenario does not compile. */
 Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
                    Failure *failure, Error *err);
-/* The strictest one that this text can give. */
+/* Returns the strongest Proof that this scenario satisfies. */
 Proof trial_find_proof(const Trial *trial, const Text *text, uint64_t seed);
-/* Does it fail in the same way, and because of its faults? */
+/* Returns whether the scenario fails like trial->wanted, and satisfies trial->proof. */
 bool trial_fails(const Trial *trial, const Text *text, uint64_t seed);
 void trial_forget(Failure *failure);
 

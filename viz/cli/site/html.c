@@ -66,7 +66,7 @@ void html_begin_body(Text *out, const char *language, const char *body_class)
     text_append(out, ">\n");
 }
 
-/* Nothing in it can end the element: a "<" is written by its number, which JSON allows. */
+/* Each "<" is written as a JSON escape, so that no text in the run can end the <script> element. */
 void html_append_run(Text *out, const cJSON *run)
 {
     Text json = {0};

@@ -1,4 +1,5 @@
-/* page.h -- what `site` shares with `page`. */
+/* page.h -- These functions of `slotscope page` are also used by `slotscope site`, whose pages play scenarios in the
+ * same way. */
 #ifndef CLI_PAGE_H
 #define CLI_PAGE_H
 
@@ -8,8 +9,8 @@
 /* Appends a file that `make web` builds, such as "player.js". */
 bool page_read_asset(const char *name, Text *out, Error *err);
 
-/* The run of a scenario with default options, for html_append_run; the caller deletes it. NULL and *err if the scenario
- * fails in its first moment. */
+/* Returns the JSON for html_append_run of a scenario with default options; the caller deletes it. Returns NULL and sets
+ * *err if the scenario fails at its start. */
 cJSON *page_create_run(const char *path, const ByteWriter *source, bool *has_credentials,
                        Error *err);
 

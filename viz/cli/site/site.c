@@ -62,7 +62,8 @@ static void count_points(SiteRun *run, const WorkQuestions *questions)
     run->is_counted = true;
 }
 
-/* Students must not be the first to reach an error in a late beat. Other scenarios may be endless. */
+/* Plays a lesson to its end, so that the teacher sees a late error before the students do. Other scenarios are not
+ * played, because they may be endless. */
 static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *err)
 {
     Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_STREAMED,
@@ -143,7 +144,7 @@ static bool add_shipped(Site *site, const char *name, Error *err)
                (SiteRun){.name = name, .json = create_shipped_run(name, err), .is_shipped = true});
 }
 
-/* It opens with the first example. */
+/* Adds the playground page, which opens with the first of the examples. */
 static bool add_playground(Site *site, Error *err)
 {
     static const char *const names[] = {"partition", "crash",  "reshard",  "add-shards",
@@ -204,7 +205,8 @@ static bool add_guide(Site *site, const SiteRun *run, Error *err)
     return ok;
 }
 
-/* The links in its head make it a page of the site (viz/web/player/session.ts). */
+/* Adds the page that plays a scenario. From the links in its <head>, the player learns that it is part of a site
+ * (viz/web/player/session.ts). */
 static void add_run_page(Site *site, uint32_t index)
 {
     const SiteRun *run = &site->runs.items[index];

@@ -1,16 +1,12 @@
-/* site.h -- the parts of `slotscope site` (docs/howto/site.md). The whole site is built in memory, and then written.
- *
- *   site.c         the command, and the pages that play a scenario
- *   site_index.c   the start page
- *   site_manual.c  the pages that `make web` has rendered: which are published, and their links
- *   site_folder.c  replaces the files of the previous site */
+/* site.h -- This header connects the files of `slotscope site`, which publishes a course as static web pages
+ * (docs/howto/site.md). The whole site is built in memory, and then written. */
 #ifndef CLI_SITE_H
 #define CLI_SITE_H
 
 #include "viz/cli/site/html.h"
 #include "viz/os/course_file.h"
 
-/* Without it, a browser asks the root of the host for an icon. */
+/* Without this link, a browser requests an icon from the root of the host. */
 #define SITE_NO_ICON "<link rel=\"icon\" href=\"data:,\">\n"
 
 typedef struct SiteFile {
@@ -27,7 +23,7 @@ typedef struct SiteRun {
     bool is_shipped, is_lab, has_credentials;
     bool is_counted; /* its points are known */
     uint32_t points;
-    uint64_t questions; /* their hash */
+    uint64_t questions; /* the hash of its questions */
 } SiteRun;
 
 typedef struct Site {
@@ -42,7 +38,7 @@ typedef struct Site {
 } Site;
 
 /* site.c */
-/* "" if the object has no such string. */
+/* Returns the string member `key` of the object, or "" if there is none. */
 const char *site_string(const cJSON *object, const char *key);
 const SiteRun *site_find_run(const Site *site, const char *name);
 const char *site_run_language(const Site *site, const SiteRun *run);
@@ -60,7 +56,8 @@ bool site_add_manual(Site *site, const char *page, Error *err);
 void site_begin_page(Text *out, const char *language, const char *title, const char *kind);
 
 /* site_folder.c */
-/* Adds the empty file `stem` + `suffix`; NULL if there is one. The result is valid until the next call. */
+/* Adds an empty file named `stem` + `suffix`. Returns its contents, which are valid until the next call, or NULL if the
+ * name is taken. */
 Text *site_files_add(SiteFiles *files, const char *stem, const char *suffix);
 /* Replaces or removes only files that an earlier call wrote and that are unchanged. A failure changes nothing. */
 bool site_files_write(SiteFiles *files, const char *folder, Error *err);

@@ -134,7 +134,8 @@ static bool plan_removals(Update *update, const SiteFiles *files, Error *err)
     return ok;
 }
 
-/* The inode identifies an old file also where names ignore case. */
+/* Plans to install a new file, unless its name is taken by a file that this command did not write. The inode identifies
+ * an old file even on file systems that ignore case. */
 static bool plan_addition(Update *update, const SiteFile *file, Error *err)
 {
     struct stat about;
@@ -217,7 +218,8 @@ bool site_files_write(SiteFiles *files, const char *folder, Error *err)
     add_manifest(files);
     interrupt_catch();
     bool ok = output_make_folder(folder, err) && plan_removals(&update, files, err);
-    /* The manifest leaves last and enters first, so that it is right even if the process is killed. */
+    /* The old manifest is moved out last and the new one in first, so that it is correct even if the process is
+     * killed. */
     for (uint32_t i = files->count; ok && i > 0; i--)
         ok = plan_addition(&update, &files->items[i - 1], err);
     ok = ok && stage(&update, err) && commit(&update, err);

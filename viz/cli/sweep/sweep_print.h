@@ -1,11 +1,11 @@
-/* sweep_print.h -- the results of a sweep on standard output. */
+/* sweep_print.h -- This module prints the results of a sweep to standard output. */
 #ifndef CLI_SWEEP_PRINT_H
 #define CLI_SWEEP_PRINT_H
 
 #include "sim/analysis/sweep/plan.h"
 
-/* The table, and each run that did not hold with the command that plays it again: `path` is the scenario.
- * Returns how many did not hold. */
+/* Prints the table of results, and each failed run with the command that reproduces it. `path` is that of the scenario.
+ * Returns the number of failed runs. */
 uint32_t sweep_print(const SweepPlan *plan, const char *path, const SweepResults *sorted,
                      const char *measure);
 

@@ -11,7 +11,7 @@
 
 /* --- endpoints --- */
 
-/* Label by label, because a DNS name can be longer than an IpText. It must not look like an option. */
+/* Checks a DNS name label by label, because it can be longer than an IpText. The name must not look like an option. */
 static bool is_name(Slice name)
 {
     IpText parsed;
@@ -84,7 +84,8 @@ static bool is_among(const char *word, const char *const *words)
     return *words != NULL;
 }
 
-/* A word that is not an option is not repeated: it may be a password. */
+/* Sets *err for a forbidden argument. One that is not an option is left out of the message, because it may be a
+ * password. */
 static bool refuse_option(const char *word, uint32_t position, Error *err)
 {
     if (is_among(word, addresses))
@@ -116,7 +117,7 @@ bool redis_cli_check_options(const RedisCli *cli, Error *err)
 
 static void write_arguments(const RedisCli *cli, const CliRequest *request, Capture *capture)
 {
-    /* In the raw form, an empty value and an error reply cannot be recognised. */
+    /* Without --no-raw, an empty value and an error reply could not be recognised. */
     const char *first[] = {cli->program,           "--no-raw", "-h",
                            request->endpoint.host, "-p",       request->endpoint.port};
     for (size_t i = 0; i < ARRAY_LENGTH(first); i++)

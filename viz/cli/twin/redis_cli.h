@@ -1,5 +1,5 @@
-/* redis_cli.h -- sends commands to real servers through the installed valkey-cli or redis-cli, so that users, passwords
- * and TLS work as they do there. */
+/* redis_cli.h -- This module sends commands to real servers through the installed valkey-cli or redis-cli, so that
+ * users, passwords and TLS work as they do in those programs. */
 #ifndef CLI_REDIS_CLI_H
 #define CLI_REDIS_CLI_H
 
@@ -14,7 +14,7 @@ typedef struct Endpoint {
 } Endpoint;
 
 typedef struct RedisCli {
-    const char *program; /* NULL: the first that is installed */
+    const char *program; /* NULL for valkey-cli if it is installed, and otherwise redis-cli */
     const char *const *options;
     uint32_t option_count;
     uint32_t timeout_s; /* for each command */
@@ -26,7 +26,7 @@ typedef struct CliRequest {
     Endpoint endpoint;
     const char *const *words; /* REQUEST_WORDS, of which the last ones may be NULL */
     Text reply;               /* as the program printed it, or the cause of the failure */
-    bool has_reply;           /* an error reply is a reply */
+    bool has_reply;           /* true also for an error reply */
 } CliRequest;
 
 /* Reads "host:port" or "[::1]:port"; the brackets are optional. */
@@ -35,7 +35,7 @@ void endpoint_append(const Endpoint *endpoint, Text *out);
 
 /* Refuses all options except those that describe a connection, because others can make the program write data. */
 bool redis_cli_check_options(const RedisCli *cli, Error *err);
-/* Fills in the replies. False and *err if the program cannot be started. */
+/* Sends the requests and fills in their replies. Returns false and sets *err if the program cannot be started. */
 bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);
 
 #endif

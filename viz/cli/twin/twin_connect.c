@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* All that is ever sent; the help of `twin` lists them. */
+/* These are the only commands that are sent. The help of `twin` lists them. */
 static const char *const list_command[REQUEST_WORDS] = {"CLUSTER", "NODES"};
 static const char *const detail_commands[][REQUEST_WORDS] = {
     {"CLUSTER", "INFO"}, {"INFO"}, {"CONFIG", "GET", "*"}};
@@ -65,7 +65,8 @@ static const TwinView *read_list(Twin *twin, const Text *reply)
     return NULL;
 }
 
-/* An address can belong to another node by now, even to one of another cluster. Its list is not followed. */
+/* Adds the nodes in a member's reply to CLUSTER NODES. The reply is discarded if another node answers at that address,
+ * since it may belong to another cluster. */
 static void take_list(Members *members, uint32_t index)
 {
     Member *member = &members->items[index];
@@ -98,7 +99,7 @@ static bool ask_lists(RedisCli *cli, Members *members, uint32_t first, uint32_t 
         array_push(NULL, &requests, request);
         array_push(NULL, &asked, i);
     }
-    bool fine = redis_cli_send(cli, requests.items, requests.count, err);
+    bool ok = redis_cli_send(cli, requests.items, requests.count, err);
     for (uint32_t i = 0; i < asked.count; i++) {
         text_deinit(&members->items[asked.items[i]].list.reply);
         members->items[asked.items[i]].list = requests.items[i];
@@ -106,7 +107,7 @@ static bool ask_lists(RedisCli *cli, Members *members, uint32_t first, uint32_t 
     }
     array_deinit(NULL, &requests);
     array_deinit(NULL, &asked);
-    return fine;
+    return ok;
 }
 
 /* --- the first node --- */
@@ -172,7 +173,7 @@ static bool ask_details(RedisCli *cli, const Members *members, Text *transcript,
             array_push(NULL, &requests, request);
         }
     }
-    bool fine = redis_cli_send(cli, requests.items, requests.count, err);
+    bool ok = redis_cli_send(cli, requests.items, requests.count, err);
     uint32_t next = 0;
     for (uint32_t i = 0; i < members->count; i++) {
         append_request(&members->items[i].list, transcript);
@@ -182,43 +183,43 @@ static bool ask_details(RedisCli *cli, const Members *members, Text *transcript,
         }
     }
     array_deinit(NULL, &requests);
-    return fine;
+    return ok;
 }
 
 static bool find_members(RedisCli *cli, Members *members, Error *err)
 {
     Progress progress = progress_begin();
-    bool fine = true;
-    for (uint32_t first = 0, end; fine && first < members->count; first = end) {
+    bool ok = true;
+    for (uint32_t first = 0, end; ok && first < members->count; first = end) {
         end = members->count;
         if (end > TWIN_NODES_MAX) {
-            fine = error_set(err, "the cluster has %" PRIu32 " nodes; the limit of a twin is %d",
-                             end, TWIN_NODES_MAX);
+            ok = error_set(err, "the cluster has %" PRIu32 " nodes; the limit of a twin is %d", end,
+                           TWIN_NODES_MAX);
             break;
         }
         progress_count(&progress, first, end, "nodes", "");
-        fine = ask_lists(cli, members, first, end, false, err) &&
-               ask_lists(cli, members, first, end, true, err);
+        ok = ask_lists(cli, members, first, end, false, err) &&
+             ask_lists(cli, members, first, end, true, err);
     }
     progress_clear(&progress);
-    return fine;
+    return ok;
 }
 
 bool twin_connect(RedisCli *cli, const char *address, Text *transcript, Error *err)
 {
     Members members = {0};
     Member first = {.list.words = list_command};
-    /* A URL is not repeated: it may contain a password. */
+    /* The error message must not repeat a URL, which may contain a password. */
     if (!endpoint_parse(address, &first.list.endpoint))
         return error_set(err, "--connect expects HOST:PORT, as in 10.0.0.1:6379 or [::1]:6379");
     if (!redis_cli_check_options(cli, err)) return false;
     array_push(NULL, &members, first);
     interrupt_catch();
-    bool fine = find_members(cli, &members, err);
-    if (fine && !members.items[0].has_list)
-        fine = refuse_first(address, &members.items[0].list.reply, err);
-    fine = fine && ask_details(cli, &members, transcript, err);
+    bool ok = find_members(cli, &members, err);
+    if (ok && !members.items[0].has_list)
+        ok = refuse_first(address, &members.items[0].list.reply, err);
+    ok = ok && ask_details(cli, &members, transcript, err);
     for (uint32_t i = 0; i < members.count; i++) text_deinit(&members.items[i].list.reply);
     array_deinit(NULL, &members);
-    return fine && !interrupt_signal;
+    return ok && !interrupt_signal;
 }

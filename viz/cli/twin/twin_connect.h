@@ -1,11 +1,12 @@
-/* twin_connect.h -- `twin --connect`: collects the input of a twin from the nodes of a live cluster. */
+/* twin_connect.h -- This module implements `twin --connect`: it collects the input of a twin from the nodes of a live
+ * cluster. */
 #ifndef CLI_TWIN_CONNECT_H
 #define CLI_TWIN_CONNECT_H
 
 #include "viz/cli/twin/redis_cli.h"
 
-/* Appends each node's replies, after prompts such as "10.0.0.1:6379> INFO". A node that does not answer gets a line
- * with the cause. False and *err if the node at `address` gives no node list. */
+/* Appends each node's replies, after prompts such as "10.0.0.1:6379> INFO". A node that does not reply gets a line with
+ * the cause. Returns false and sets *err if the node at `address` gives no node list. */
 bool twin_connect(RedisCli *cli, const char *address, Text *transcript, Error *err);
 
 #endif

@@ -37,22 +37,21 @@ static bool read_bytes(Twin *twin, const char *name, Slice bytes, Error *err)
 {
     Text text = {0};
     SourceProblem problem = {0};
-    bool fine = source_text_read_pasted(bytes, &text, &problem) ||
-                error_set(err, "%s: %s", name, problem.what.text);
-    fine = fine && twin_read(twin, name, (Slice){text_chars(&text), text.size}, err);
+    bool ok = source_text_read_pasted(bytes, &text, &problem) ||
+              error_set(err, "%s: %s", name, problem.what.text);
+    ok = ok && twin_read(twin, name, (Slice){text_chars(&text), text.size}, err);
     text_deinit(&text);
-    return fine;
+    return ok;
 }
 
 static bool read_file(Twin *twin, const char *path, Error *err)
 {
     ByteWriter bytes = {0};
     const char *name = strcmp(path, "-") == 0 ? "standard input" : path;
-    bool fine =
-        file_read(path, TWIN_INPUT_SIZE_MAX, &bytes, err) &&
-        read_bytes(twin, name, (Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, err);
+    bool ok = file_read(path, TWIN_INPUT_SIZE_MAX, &bytes, err) &&
+              read_bytes(twin, name, (Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, err);
     bytes_deinit(&bytes);
-    return fine;
+    return ok;
 }
 
 Twin *twin_input_read_texts(const TwinInput *input, Error *err)
@@ -60,10 +59,10 @@ Twin *twin_input_read_texts(const TwinInput *input, Error *err)
     Twin *twin = twin_create();
     twin->is_collected = input->is_collected;
     twin->is_live = input->name != NULL;
-    bool fine = !input->name || read_bytes(twin, input->name, input->text, err);
-    for (uint32_t i = 0; fine && i < input->path_count; i++)
-        fine = read_file(twin, input->paths[i], err);
-    if (fine) return twin;
+    bool ok = !input->name || read_bytes(twin, input->name, input->text, err);
+    for (uint32_t i = 0; ok && i < input->path_count; i++)
+        ok = read_file(twin, input->paths[i], err);
+    if (ok) return twin;
     twin_destroy(twin);
     return NULL;
 }

@@ -1,4 +1,5 @@
-/* twin_input.h -- the texts of a real cluster as the operands of `twin`, `explain` and `drill`. */
+/* twin_input.h -- These functions read the output of a real cluster, such as CLUSTER NODES and INFO, into a Twin.
+ * `twin`, `explain` and `drill` all accept such output as operands. */
 #ifndef CLI_TWIN_INPUT_H
 #define CLI_TWIN_INPUT_H
 
@@ -9,7 +10,7 @@
 typedef struct TwinInput {
     const char *const *paths; /* "-" is standard input */
     uint32_t path_count;
-    const char *name; /* of `text` in the account; NULL if there are only files */
+    const char *name; /* names `text` in the twin's report; NULL if there are only files */
     Slice text;
     bool is_collected; /* `text` is from --connect */
     bool is_anonymous;
@@ -22,7 +23,7 @@ bool twin_input_recognise(const char *const *paths, uint32_t count);
 bool twin_input_is_pasted(const char *path, const TwinInput *input);
 /* Returns the finished twin, which the caller must twin_destroy(), or NULL and *err. */
 Twin *twin_input_read(const TwinInput *input, Error *err);
-/* The same before twin_finish. */
+/* Like twin_input_read, but without calling twin_finish. */
 Twin *twin_input_read_texts(const TwinInput *input, Error *err);
 
 #endif
