@@ -1,11 +1,12 @@
-/* announce.h -- where a node says that it is: cluster-announce-ip, -port, -bus-port (protocol.md
- * §4.5). It stands in the header of its packets and in its own record; others look for it there. */
+/* announce.h -- This module computes the address that a node announces, from cluster-announce-ip, -port and -bus-port
+ * (protocol.md §4.5). That address appears in the node's packet headers and in its own record, and other nodes connect
+ * to it. */
 #ifndef CLUSTER_ANNOUNCE_H
 #define CLUSTER_ANNOUNCE_H
 
 #include "sim/cluster/node.h"
 
-/* The values of the directives; empty or "0": not set. */
+/* The values of the cluster-announce-* directives. An empty value or "0" means that the directive is not set. */
 typedef struct AnnounceWords {
     Slice ip, port, bus_port, tls_port;
     bool is_tls; /* tls-cluster */
@@ -15,11 +16,11 @@ typedef struct AnnounceWords {
  * cut to the field of a packet, as redis-server cuts it. */
 bool announce_ip(Slice word, AddrState *addr);
 
-/* What a server announces that listens at this address. */
+/* Returns the address that a server announces if it listens at `listens`. */
 AddrState announce_addr(AddrState listens, const AnnounceWords *words, const Rules *rules);
 
-/* The directives have changed. `told`: the new address; `own`: what the node's own record says from
- * now on; knows_ip: whether that has an IP (clusterUpdateMyselfIp,
+/* Applies changed cluster-announce-* directives. `told` is the new announced address, `own` the address for the node's
+ * own record, and `knows_ip` whether that record has an IP (clusterUpdateMyselfIp,
  * clusterUpdateMyselfAnnouncedPorts). */
 void announce_change(Node *self, AddrId told, AddrId own, bool knows_ip, NodeEnv *env);
 

@@ -1,11 +1,13 @@
-/* clusterstate.h -- cluster_state: ok or fail, as this node sees it (protocol.md §5.6, §5.7). */
+/* clusterstate.h -- This module decides whether a node considers the cluster ok or failed: cluster_state (protocol.md
+ * §5.6, §5.7). While the state is fail, the server answers with CLUSTERDOWN. */
 #ifndef CLUSTER_CLUSTERSTATE_H
 #define CLUSTER_CLUSTERSTATE_H
 
 #include "sim/cluster/node.h"
 
 void clusterstate_update(Node *self, NodeEnv *env); /* clusterUpdateState */
-/* More than half of the primaries that own slots. A dead one counts until another node has its slots (§5.9). */
+/* Returns the majority of the primaries that own slots. A failed primary counts until its slots are taken over
+ * (§5.9). */
 uint16_t clusterstate_quorum(const Node *self);
 uint16_t clusterstate_quorum_of(uint32_t size);
 

@@ -130,8 +130,8 @@ void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules
     table->understood = understood_under(rules);
 }
 
-/* Since 7.2 a change is saved; in 7.0 a host name waits for the next save.
- * Simplified: the labels are those that the sender announces now, not when the packet left. */
+/* Since Redis 7.2, a change is saved at once; in 7.0, a host name waits for the next save.
+ * Simplified: the labels are those that the sender announces now, not those at the time of sending. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env)
 {
     LabelTable *table = &self->labels;
@@ -180,7 +180,7 @@ AddrState labels_client_addr(const Node *self, PeerRef ref, const AddrState *add
         labels_get(&self->labels, ref, client.is_v6 ? LABEL_CLIENT_IPV6 : LABEL_CLIENT_IPV4);
     const char *port_text =
         labels_get(&self->labels, ref, is_tls ? LABEL_CLIENT_TLS_PORT : LABEL_CLIENT_PORT);
-    /* A node that has announced only one port is listed with that. */
+    /* A node that has announced only one port is listed with that port for both kinds of connection. */
     AddrState shown =
         client.uses_other_port && addr->other_port != 0 ? addr_swap_ports(addr) : *addr;
     if (ip_text) addr_set_ip(&shown, slice_of(ip_text));

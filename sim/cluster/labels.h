@@ -1,7 +1,7 @@
-/* labels.h -- what a node announces about itself in the extensions of its heartbeats: host name, node name, address for
- * clients and availability zone (protocol.md §3.4, §13.1, §13.5, §13.6).
+/* labels.h -- Labels are the values that a node announces in the extensions of its heartbeats: host name, node name,
+ * address for clients and availability zone (protocol.md §3.4, §13.1, §13.5, §13.6).
  *
- * A node learns the labels of another one from its PINGs and PONGs, and forgets those that they no longer have. Few
+ * A node learns the labels of another node from its PINGs and PONGs, and forgets a label that they no longer carry. Few
  * clusters use labels, so a node that has learned none keeps no table. */
 #ifndef CLUSTER_LABELS_H
 #define CLUSTER_LABELS_H
@@ -28,19 +28,19 @@ struct Labels {
 const char *label_directive(Label label);
 const char *
 label_field(Label label); /* in nodes.conf; NULL for the host name, which has no field name */
-/* The set with these values of the directives (LABEL_COUNT of them): NULL if none is set, and `old` if it is equal. */
+/* Returns a set of labels with these LABEL_COUNT values: NULL if none is set, and `old` if it has the same values. */
 const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
 
-/* NULL if the node has not announced it, or if the owner of the table does not understand that extension. */
+/* Returns a label of a node; NULL if the node has not announced it, or if the table's owner does not understand it. */
 const char *labels_get(const LabelTable *table, PeerRef ref, Label label);
-/* Enters what a line of nodes.conf says of a node: LABEL_COUNT values, as for labels_make. */
+/* Stores the labels of a node that were read from nodes.conf: LABEL_COUNT values, as for labels_make. */
 void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules *rules, Mem *mem);
 void labels_forget(LabelTable *table, NodeId node);
 void labels_copy(LabelTable *to, const LabelTable *from, Mem *mem);
 void labels_deinit(LabelTable *table, Mem *mem);
 
-/* A PING, PONG or MEET of a known node has arrived (clusterProcessPingExtensions), or the node's own labels have
- * changed. */
+/* Updates the labels of `sender` when its PING, PONG or MEET arrives (clusterProcessPingExtensions). Also called when
+ * this node's own labels change. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env);
 /* The size of the extensions in each heartbeat of this node. */
 uint32_t labels_bytes(const Node *self);
@@ -51,8 +51,8 @@ void labels_append_fields(const LabelTable *table, NodeId node, uint16_t tls_por
  * node announces another IP or port for such clients. */
 AddrState labels_client_addr(const Node *self, PeerRef ref, const AddrState *addr,
                              ClientSide client);
-/* Where clients are sent to find a node, by cluster-preferred-endpoint-type (§9.3): its IP, its host name or "?", or
- * "" for "where you are". */
+/* Returns the endpoint that clients are given for a node, by cluster-preferred-endpoint-type (§9.3): its IP, its host
+ * name ("?" if it has none), or "", which means the host that the client is already connected to. */
 const char *labels_endpoint(const Node *self, NodeId node, const char *ip);
 
 #endif

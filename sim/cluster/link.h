@@ -1,37 +1,37 @@
-/* link.h -- building and sending bus messages, and the life of links (protocol.md §3.1-3.3, §3.10).
- */
+/* link.h -- These functions build and send the messages of the cluster bus, and open and close the links that carry
+ * them (protocol.md §3.1-3.3, §3.10). The other rules send their messages through them. */
 #ifndef CLUSTER_LINK_H
 #define CLUSTER_LINK_H
 
 #include "sim/cluster/node.h"
 
-/* A message with all header fields filled in (clusterBuildMessageHdr), without gossip. */
+/* Returns a new message with all header fields filled in (clusterBuildMessageHdr), without gossip. */
 MsgId link_build(Node *self, MsgKind kind, uint16_t gossip_capacity, NodeEnv *env);
-/* Sends on the record's outbound link, or drops it when there is none; counts it. Takes the
- * reference. */
+/* Sends and counts a message on the record's outbound link, or drops it if there is no link. Takes over the caller's
+ * reference to the message. */
 void link_send(Node *self, PeerRef ref, MsgId msg, NodeEnv *env);
-/* To every record with an outbound link, except myself and handshakes (clusterBroadcastMessage). */
+/* Sends a message to every record with an outbound link, except for myself and handshakes (clusterBroadcastMessage). */
 void link_broadcast(Node *self, MsgId msg, NodeEnv *env);
-/* PING, PONG or MEET with a gossip section (clusterSendPing): on the outbound link of ref, or as an
- * answer on `link` when ref is PEER_NONE. A PING on an outbound link sets ping_sent. */
+/* Sends a PING, PONG or MEET with a gossip section (clusterSendPing): on the outbound link of `ref`, or as a reply on
+ * `link` if `ref` is PEER_NONE. A PING on an outbound link sets ping_sent. */
 void link_send_ping(Node *self, PeerRef ref, LinkId link, MsgKind kind, NodeEnv *env);
-/* A message of a channel (§1.8): MSG_PUBLISH to everybody, MSG_PUBLISHSHARD to the nodes of the own
- * shard (clusterPropagatePublish). */
+/* Propagates a Pub/Sub message (§1.8): MSG_PUBLISH to all nodes, MSG_PUBLISHSHARD to the nodes of this node's shard
+ * (clusterPropagatePublish). */
 void link_publish(Node *self, MsgKind kind, Slice channel, Slice message, NodeEnv *env);
 typedef enum PongTarget { PONG_TO_ALL, PONG_TO_LOCAL_REPLICAS } PongTarget;
 void link_broadcast_pong(Node *self, PongTarget target, NodeEnv *env); /* clusterBroadcastPong */
 /* Asks the world to open the outbound link of a record that has none. */
 void link_open(Node *self, PeerRef ref, NodeEnv *env);
-/* The record whose outbound link this is; `hint` is the likely one or NODE_NONE. PEER_NONE: none
- * any more. */
+/* Returns the record that has this outbound link, or PEER_NONE. `hint` is the node to try first, or NODE_NONE. */
 PeerRef link_find_outbound(const Node *self, LinkId link, NodeId hint);
 /* The identity an inbound link is bound to, or NODE_NONE. */
 NodeId link_find_inbound(const Node *self, LinkId link, NodeId hint);
-/* The outbound link of a record is gone: refused, closed by the other end, or given up. */
+/* Notes that the outbound link of a record is gone: it was refused, closed by the other end, or abandoned. */
 void link_lose(Node *self, PeerRef ref, NodeEnv *env);
-/* The world has made a connection for a placeholder, which the record may have closed since. */
+/* Replaces the record's placeholder link by a real connection, unless the record has closed the placeholder
+ * meanwhile. */
 void link_replace(Node *self, PeerRef ref, LinkId link);
-/* Is there an outbound link, be it still connecting. */
+/* Returns true if the record has an outbound link, even one that is still connecting. */
 static inline bool link_exists(const Node *self, PeerRef ref)
 {
     if (ref & PEER_HANDSHAKE) return self->handshakes.items[ref & 0x7FFF].link_state != PLINK_NONE;

@@ -17,7 +17,8 @@ PeerRef meet_handshake_of(const Node *self, LinkId link)
     return PEER_NONE;
 }
 
-/* The sender has no link from this node, although the handshake ended long ago. A new link introduces it again. */
+/* Handles a MEET from a node that has been known for longer than a handshake takes. The sender evidently has no link
+ * from this node, so the outbound link is closed and will be opened again. */
 static void reconnect(Node *self, NodeId sender, NodeEnv *env)
 {
     NodeMs age_ms = (NodeMs)clock_since(env->now_ms, self->peers[sender].created_ms);
@@ -61,7 +62,8 @@ void meet_reserve(Node *self, NodeEnv *env)
     }
 }
 
-/* Only a node of Valkey gets one: others would start a second handshake. They are those that read short headers. */
+/* Only Valkey nodes get a repeated MEET, because others would start a second handshake. They are recognized by their
+ * support for short headers (Peer.reads_light). */
 void meet_again(Node *self, NodeId node, NodeEnv *env)
 {
     if (node >= self->unlinked_size || self->in_links[node] != LINK_NONE) return;

@@ -1,20 +1,20 @@
-/* meet.h -- receiving MEET, and how Valkey repairs a membership that only one side knows (protocol.md §4.2,
- * §13.8). */
+/* meet.h -- This module handles a received MEET. It also repeats MEET as Valkey does, to repair a membership that only
+ * one side knows (protocol.md §4.2, §13.8). */
 #ifndef CLUSTER_MEET_H
 #define CLUSTER_MEET_H
 
 #include "sim/cluster/node.h"
 
-/* A MEET arrived on the inbound `link`. `sender` is NODE_NONE if it is not in the table. */
+/* Handles a MEET that has arrived on the inbound `link`. `sender` is NODE_NONE if the sender is not in the table. */
 void meet_receive(Node *self, NodeId sender, LinkId link, const Msg *msg, NodeEnv *env);
-/* A node that was sent MEET has sent a heartbeat, so it needs no further one. */
+/* Clears FLAG_MEET of a node that has answered with a heartbeat, so that it gets no further MEET. */
 void meet_confirm(Node *self, NodeId sender, NodeEnv *env);
 /* The handshake that a MEET on this inbound link has started; PEER_NONE if there is none. */
 PeerRef meet_handshake_of(const Node *self, LinkId link);
 
-/* Makes room for the times of meet_again, if the node has the rule meet-repeated. Called at the start of a tick. */
+/* Grows Node.unlinked_ms for meet_again, if the node has the rule meet-repeated. Called at the start of a tick. */
 void meet_reserve(Node *self, NodeEnv *env);
-/* Sends MEET to a node that has had no link to this one for a handshake timeout: it does not know this node. */
+/* Sends MEET to a node that has had no link to this node for a handshake timeout, and so does not seem to know it. */
 void meet_again(Node *self, NodeId node, NodeEnv *env);
 
 /* Whether each tick must call meet_again for this record. */

@@ -1,4 +1,5 @@
-/* packet.h -- receiving a packet of the cluster bus (protocol.md §3.8, clusterProcessPacket). */
+/* packet.h -- This module receives a packet of the cluster bus, and applies the other modules' rules to it in the order
+ * of the real server (protocol.md §3.8, clusterProcessPacket). */
 #ifndef CLUSTER_PACKET_H
 #define CLUSTER_PACKET_H
 

@@ -20,7 +20,8 @@ static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     else slots_on_header(self, sender, msg, env);
 }
 
-/* A primary says that it follows `primary` of its own shard. Returns false if a later failover is known. */
+/* Handles a primary that announces that it now replicates `primary`, of its own shard. Returns false if the
+ * announcement is stale, because a later failover is known. */
 static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t epoch, NodeEnv *env)
 {
     const Peer *peer = &self->peers[sender];
@@ -57,7 +58,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     }
     peer_make_replica(self, sender, primary, env);
     if (is_new) LOG_EVENT(env, LOG_NOW_REPLICA, .node = sender, .other = primary);
-    /* This compares the shard IDs from before the change, so it comes first. */
+    /* slots_follow_chain compares the shard IDs from before the change, so it must precede shard_hear. */
     if (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)) slots_follow_chain(self, env);
     if (is_new && rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT))
         shard_hear(self, sender, shard_of(self, primary), env);

@@ -1,5 +1,5 @@
-/* role.h -- the role that a heartbeat announces, and the slots that go with it (protocol.md §3.8 step 6, §13.2,
- * §13.8). */
+/* role.h -- This module applies the role that a heartbeat announces, and the slots that go with it (protocol.md §3.8
+ * step 6, §13.2, §13.8). This is how a node learns of a failover among other nodes. */
 #ifndef CLUSTER_ROLE_H
 #define CLUSTER_ROLE_H
 

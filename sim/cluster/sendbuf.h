@@ -1,7 +1,8 @@
-/* sendbuf.h -- the send buffers of links, and cluster-link-sendbuf-limit (protocol.md §3.6 step 2, §3.10).
+/* sendbuf.h -- This module computes the memory of the send buffers of links, which INFO and CLUSTER LINKS report, and
+ * enforces cluster-link-sendbuf-limit (protocol.md §3.6 step 2, §3.10).
  *
- * The kernels of both machines take what a link carries until their own buffers are full. The rest waits in the
- * process of the sender: only that counts. */
+ * The kernels of both machines buffer a link's data until they are full. Only the rest, which waits in the sender's
+ * process, counts as its send buffer. */
 #ifndef CLUSTER_SENDBUF_H
 #define CLUSTER_SENDBUF_H
 
@@ -19,7 +20,8 @@ typedef struct LinkMemory {
     uint64_t queued; /* of messages that wait for a slow peer */
 } LinkMemory;
 
-/* mem_cluster_links of INFO is the sum of these, and of the messages that this turn has yet to write. */
+/* mem_cluster_links of INFO is the sum of both parts of sendbuf_memory and of sendbuf_fresh_bytes, the size of the
+ * messages that this turn has yet to write. */
 LinkMemory sendbuf_memory(const Node *self, const NodeEnv *env);
 uint64_t sendbuf_fresh_bytes(const NodeEnv *env);
 /* Closes the links, in both directions, whose buffers take more memory than the limit allows. */

@@ -1,47 +1,42 @@
-/* admin.h -- what the CLUSTER subcommands that change a node do, with Redis's own refusals (§9.1,
- * §11.1).
+/* admin.h -- These functions execute the CLUSTER subcommands for the server around a node (protocol.md §9.1, §11.1).
  *
- * Arguments are validated completely before anything changes; errors are the exact texts of
- * Redis 7.0.15, with their prefix "ERR". Work is left in Node.before_sleep for node_before_sleep.
- *
- *   admin.c        dispatch, arity, small ones     admin_slots.c   ADDSLOTS ... FLUSHSLOTS
- *   admin_nodes.c  MEET, REPLICATE, FAILOVER, ...  admin_report.c  NODES, SLOTS, LINKS, ...
- *   admin_shards.c SHARDS, MYSHARDID               admin_setslot.c SETSLOT
- */
+ * Arguments are validated completely before anything changes. Errors are the exact texts of Redis 7.0.15, with their
+ * prefix "ERR". A command leaves deferred work, such as a save, in Node.before_sleep for node_before_sleep. */
 #ifndef CLUSTER_ADMIN_H
 #define CLUSTER_ADMIN_H
 
 #include "sim/base/resp/resp.h"
 #include "sim/cluster/node.h"
 
-/* What only the world around the nodes can tell. `resolve` turns an ip and port into the AddrId of
- * the run, defining it if it is new; `identify` draws a new identity for the process of a host. */
+/* The callbacks through which commands ask the world what a node cannot know. `resolve` returns the AddrId of an IP and
+ * port, and defines it if it is new. `identify` draws a new identity for the process of a host. */
 typedef struct AdminResolver {
     void *state;
     NodeId (*identify)(void *state, HostId host);
     AddrId (*resolve)(void *state, const AddrState *addr);
-    /* The IP at which a host finds this address or name (sim/world/routes.h); 0: the name is unknown. */
+    /* Returns the IP to which `host` resolves this address or name (sim/world/routes.h), or 0 for an unknown name. */
     uint32_t (*look_up)(void *state, HostId host, Slice text, uint16_t port);
-    /* The name resolves to this host from now on. */
+    /* Makes the name resolve to this host from now on. */
     void (*claim_name)(void *state, HostId host, Slice name);
-    NodeId (*listener)(void *state, AddrId addr); /* the node that listens there; NODE_NONE */
-    /* The process of this host listens at another port for clients; ADDR_NONE: somebody has it. */
+    /* Returns the node that listens at the address, or NODE_NONE. */
+    NodeId (*listener)(void *state, AddrId addr);
+    /* Moves the process of this host to another client port. Returns ADDR_NONE if that port is in use. */
     AddrId (*listen)(void *state, HostId host, uint16_t port);
-    /* The process of this host announces these labels: LABEL_COUNT values of directives (labels.h). */
+    /* Sets the labels that this host's process announces: LABEL_COUNT values of directives (labels.h). */
     void (*set_labels)(void *state, HostId host, const Slice *values);
-    const AddrState *(*table)(void *state); /* by AddrId; `resolve` may have moved it */
+    /* Returns all addresses, by AddrId. A call of `resolve` may move the array. */
+    const AddrState *(*table)(void *state);
     uint64_t
         unix_base_ms; /* Unix time of virtual time 0, for the times of CLUSTER NODES and LINKS */
 } AdminResolver;
 
-/* Executes one CLUSTER subcommand (argv[0] is "CLUSTER"; the arity is checked already),
- * case-insensitive, and writes its reply. False: the answer is known by the server around the node
- * (COUNTKEYSINSLOT, GETKEYSINSLOT, HELP). */
+/* Executes one CLUSTER subcommand and writes its reply. argv[0] is "CLUSTER", and the arity is already checked. Returns
+ * false for the subcommands that the server must answer instead: COUNTKEYSINSLOT, GETKEYSINSLOT and HELP. */
 bool admin_cluster_command(Node *self, uint32_t argc, const Slice *argv,
                            const AdminResolver *resolver, const AddrState *addrs, Reply *reply,
                            NodeEnv *env);
 
-/* SETSLOT with replicas (§13.5): may the node carry it out? False after an error reply. */
+/* Checks a SETSLOT before it is replicated (§13.5). Writes an error reply and returns false if it is refused. */
 bool admin_setslot_allows(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env,
                           uint64_t *timeout_ms);
 /* A replica carries out the SETSLOT of its primary. */

@@ -1,4 +1,5 @@
-/* admin_call.h -- one CLUSTER command being executed; shared by the admin_*.c files only. */
+/* admin_call.h -- An AdminCall is one CLUSTER command that is being executed. Only the admin*.c files include this
+ * header; it lets them share the parsing of arguments and the common replies. */
 #ifndef CLUSTER_ADMIN_CALL_H
 #define CLUSTER_ADMIN_CALL_H
 
@@ -12,30 +13,32 @@ typedef struct AdminCall {
     const AddrState *addrs;
     Reply *reply;
     NodeEnv *env;
-    bool obeys; /* it comes from my primary */
+    bool obeys; /* the command was sent by this node's primary */
 } AdminCall;
 
-/* Replies beyond those of resp.h. An error gets the prefix "ERR". */
+/* These write the replies that resp.h lacks. An error gets the prefix "ERR". */
 void admin_error(AdminCall *call, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void admin_ok(AdminCall *call);
 void admin_arity(AdminCall *call);      /* wrong number of arguments */
 void admin_wrong_form(AdminCall *call); /* "... Try CLUSTER HELP." */
 
-/* Arguments. */
-bool admin_read_slot(AdminCall *call, Slice argument, uint32_t *slot); /* replies when it is none */
-/* The record with this 40-digit ID, or PEER_NONE; handshakes go by their temporary one. */
+/* Parses a slot number. Writes an error reply and returns false if the argument is not one. */
+bool admin_read_slot(AdminCall *call, Slice argument, uint32_t *slot);
+/* Returns the record with this 40-digit ID, or PEER_NONE. A handshake is found by its temporary ID. */
 PeerRef admin_find(const AdminCall *call, Slice id);
-/* The same for commands that need a real identity; replies "Unknown node". */
+/* Like admin_find, but excludes handshakes. Replies "Unknown node" and returns false if there is no such node. */
 bool admin_find_node(AdminCall *call, Slice id, NodeId *node);
 
-/* What is told of a node. */
-IpText admin_ip(const AdminCall *call, NodeId node); /* "" for my own while I have not learned it */
+/* Returns the IP that replies show for a node; "" for this node itself until it has learned its own IP. */
+IpText admin_ip(const AdminCall *call, NodeId node);
 uint16_t admin_port(const AdminCall *call,
                     NodeId node); /* for the kind of connection that the client has */
-uint16_t admin_port_of_kind(const AdminCall *call, NodeId node, bool is_tls); /* 0: it has none */
-uint64_t admin_offset(const AdminCall *call, NodeId node); /* no node keeps its own in its record */
+/* Returns 0 if the node has no such port. */
+uint16_t admin_port_of_kind(const AdminCall *call, NodeId node, bool is_tls);
+/* Returns the replication offset of a node. This node's own offset comes from NodeFacts, not from its record. */
+uint64_t admin_offset(const AdminCall *call, NodeId node);
 
-/* The sub-commands, by file. */
+/* The subcommands, grouped by the file that implements them. */
 void admin_addslots(AdminCall *call);
 void admin_delslots(AdminCall *call);
 void admin_addslotsrange(AdminCall *call);

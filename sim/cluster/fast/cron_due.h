@@ -1,17 +1,14 @@
-/* cron_due.h -- what a tick can leave out, as it would find nothing to do.
+/* cron_due.h -- This module lets a tick skip the work that would have no result, so that large clusters run fast. The
+ * rules of a tick are in cron.c (protocol.md §3.6).
  *
- * The rules of a tick are in cron.c (protocol.md §3.6).
+ * Due records (cron_due.c): each record has a due slice, a 100 ms interval of the node clock before which no tick has
+ * work for the record. Gossip only advances pong times, which at worst makes the slice too early. Any change that makes
+ * a record due sooner sets its slice to now (peer_touch). SIM_SLOW_CHECKS verifies every skipped record.
  *
- * Due records (cron_due.c): each record has a due slice, that is a slice of 100 ms of the node
- * clock before which no tick can find anything to do about it. Gossip moves pong times on, which
- * only makes the slice too early. Whatever makes something due sooner sets it to now (peer_touch).
- * SIM_SLOW_CHECKS asks about every record that a tick leaves out.
+ * Idle ticks (cron_idle.c): if no record is due and there is no other work, the world only counts the tick
+ * (sim/world/fast/quiet.c). In a cluster of 10 nodes, nine ticks in ten are idle, and the run is an eighth faster.
  *
- * Idle ticks (cron_idle.c): if no record is due and nothing else is to be done, the world only
- * counts the tick (sim/world/fast/quiet.c). In a cluster of 10 nodes that is so in nine ticks of ten,
- * and the simulation runs an eighth faster.
- *
- * With NodeEnv.long_way each tick looks at everybody. test_cron and test_long_way compare. */
+ * With NodeEnv.long_way, each tick examines every record. test_cron and test_long_way compare the two ways. */
 #ifndef CLUSTER_CRON_DUE_H
 #define CLUSTER_CRON_DUE_H
 
@@ -39,22 +36,22 @@ static inline NodeMs cron_later(NodeMs a, NodeMs b)
     return a > b ? a : b;
 }
 
-/* 4d: the replica that asked for a manual failover is pinged in each tick: it learns the
- * offset of its paused primary. */
+/* Returns true for the replica that has requested a manual failover. Its primary pings it in each tick (§3.6 step 4d),
+ * so that the replica learns the offset at which the primary has paused. */
 static inline bool cron_is_failover_replica(const Node *self, PeerRef ref)
 {
     return self->election.mf_end_ms != 0 && node_is_primary(self) &&
            self->election.mf_replica == ref;
 }
 
-/* Fills self->derived.looks with the records that this tick must look at, in the order of known. */
+/* Fills Derived.looks with the records that this tick must examine, in the order of Node.known. */
 void cron_list_looks(Node *self, NodeEnv *env);
 
-/* The end of a tick: finds out until when the next ones have nothing to do. */
+/* Called at the end of a tick: computes how long the following ticks will be idle. */
 void cron_look_forward(Node *self, NodeEnv *env);
 
-/* Has the last tick of this replica decided nothing about elections and replica migration, and
- * nothing changed since that they depend on? */
+/* Returns true if this tick can skip the replica's election and migration steps: the last tick had nothing to decide
+ * there, and nothing that they depend on has changed since. */
 static inline bool cron_replica_rests(const Node *self, const NodeEnv *env)
 {
     return self->derived.replica_rests && self->election.mf_end_ms == 0 && !env->long_way;

@@ -1,8 +1,8 @@
-/* gossip_batch.c -- a short way to read a gossip section while the node holds failure reports (gossip_brief.h).
+/* gossip_batch.c -- The fast path for reading a gossip section while the node holds failure reports (gossip_brief.h).
  *
- * After a partition, the processor cannot predict what an entry leads to. So a pass without branches selects the
- * few entries that need the rules. This is possible because a section names each node once, and an entry changes
- * nothing about other nodes as long as no report expires. */
+ * After a partition, the processor cannot predict the branches that an entry takes. So a pass without branches selects
+ * the few entries that need the full rules. This is possible because a section names each node once, and an entry
+ * changes nothing about other nodes as long as no report expires. */
 #include "sim/base/cache.h"
 #include "sim/cluster/clusterstate.h"
 #include "sim/cluster/failure.h"
@@ -13,28 +13,30 @@
 #include "sim/cluster/table/sample.h"
 
 #define FLAGS_FAILING (FLAG_FAIL | FLAG_PFAIL)
-#define PASS_MAX      256 /* entries: an index is a byte */
+#define PASS_MAX      256 /* entries in one pass, so that an index fits into a byte */
 
 typedef struct Reading {
     const Section *section;
     Section without_reports; /* for gossip_take_entry */
     uint16_t quorum;
-    uint16_t unreported_flags; /* a node with one of them gets no report */
-    uint16_t address_traits;   /* a failing node with one of them may have another address */
+    uint16_t unreported_flags; /* a node with one of these flags gets no failure report */
+    /* A failing node with one of these traits may have changed its address. */
+    uint16_t address_traits;
     ReportBatch batch;
 } Reading;
 
-/* --- the pass: it takes the pong times of undoubted nodes, and lists the entries that may change more --- */
+/* --- the pass: stores the pong times of healthy nodes, and selects the entries that may change more --- */
 
 typedef struct Tables {
     uint16_t *heard;
     const uint16_t *traits, *column_of;
     const uint64_t *held;
     uint32_t address_traits;
-    uint32_t second_end; /* seconds from here on are not believed; at most HEARD_PINGED */
+    uint32_t second_end; /* pong times from this second on are ignored; at most HEARD_PINGED */
 } Tables;
 
-/* Returns 0 if a healthy entry needs nothing more. A second before Derived.heard_base_s wraps around. */
+/* Stores the pong time of an entry. Returns 0 if an entry about a healthy node needs no further work. A time before
+ * Derived.heard_base_s wraps around to a large value, and is ignored. */
 static inline uint32_t take_second(const Tables *tables, uint32_t node, uint32_t second)
 {
     _Static_assert(HEARD_CLOSED == UINT16_MAX && REPORT_COLUMN_NONE == UINT16_MAX, "all bits");
@@ -57,21 +59,22 @@ static uint32_t select_brief(Tables tables, const BriefEntry *entries, uint32_t 
     return count;
 }
 
-/* Entries with one of `flags` are selected, too. */
+/* Like select_brief, for full entries. Entries that have one of `flags` are selected, too. */
 static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t size,
                              uint32_t base_s, uint32_t flags, uint8_t *selected)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < size; i++) {
         uint32_t failing = entries[i].flags & FLAGS_FAILING;
-        uint32_t second = (entries[i].pong_s - base_s) | failing << 16; /* then not believed */
+        /* A failing entry gets a time that is out of range, and so is ignored. */
+        uint32_t second = (entries[i].pong_s - base_s) | failing << 16;
         selected[count] = (uint8_t)i;
         count += (take_second(&tables, entries[i].node, second) | (failing & flags)) != 0;
     }
     return count;
 }
 
-/* The indexes count from `first`. */
+/* Fills `selected` with indexes relative to the entry `first`, and returns their number. */
 static uint32_t select_entries(Node *self, const Msg *msg, uint32_t first, const Reading *reading,
                                uint8_t *selected)
 {
@@ -121,7 +124,7 @@ static inline void take_failing(Node *self, const GossipEntry *entry, Reading *r
         failure_mark_if_needed(self, node, env);
 }
 
-/* For an entry that calls a doubted node healthy: may it be discovered, or its pong time or its address be taken? */
+/* An entry calls a suspected node healthy. Returns true if it may add the node, or update its pong time or address. */
 static bool may_refresh(const Node *self, NodeId node, const Reading *reading)
 {
     uint16_t traits = self->derived.traits[node];
@@ -153,7 +156,7 @@ static void begin(const Node *self, const Section *section, Reading *reading, co
     reading->without_reports.counts = false;
     reading->quorum = clusterstate_quorum(self);
     reading->unreported_flags = rule_on(env->rules, RULE_FAILED_UNREPORTED) ? FLAG_FAIL : 0;
-    /* A record with a link has an address, and without rows both nodes know that of the directory. */
+    /* A record with a link has an address. If neither node has an AddrRow, both use the directory's address. */
     reading->address_traits =
         section->addr_row || self->derived.addr_row ? TRAIT_KNOWN : TRAIT_NO_LINK;
     failure_batch_begin(

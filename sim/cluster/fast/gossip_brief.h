@@ -1,19 +1,17 @@
-/* gossip_brief.h -- short ways to write and to read a gossip section.
+/* gossip_brief.h -- These functions are fast paths for writing and reading a gossip section.
  *
- * The rules are in gossip.c (protocol.md §3.5, §3.9). With NodeEnv.long_way only these are used,
- * and test_long_way and test_cron compare whole runs.
+ * The rules are in gossip.c (protocol.md §3.5, §3.9). With NodeEnv.long_way the fast paths are off; test_long_way and
+ * test_cron compare whole runs with and without them.
  *
- * Brief sections: a healthy entry is a node and the second in which it was heard of, 4 bytes
- * instead of 8. Its flags are needed only by a reader who does not know the node or doubts it. That
- * reader finds them in the sender's row of flags (BriefEntry). With 700 nodes this made a message a
- * sixth cheaper.
+ * Brief sections: an entry about a healthy node holds only the node and the second of its last pong, 4 bytes instead of
+ * 8. A receiver needs the flags only if it does not know the node or suspects it, and then finds them in the sender's
+ * row of flags (BriefEntry). With 700 nodes, this makes a message a sixth cheaper.
  *
- * A reader who knows the node as healthy compares one word (Derived.heard). One that holds failure reports uses
- * gossip_batch.c.
+ * A receiver that knows the node as healthy compares one word (Derived.heard). A receiver that holds failure reports
+ * uses gossip_batch.c.
  *
- * PFAIL records: in a partition they are hundreds. What is said of them is written once, and shared
- * until their flags or pongs change.
- */
+ * PFAIL records: in a partition there are hundreds. Their entries are written once, and messages share them until a
+ * flag or a pong time changes. */
 #ifndef CLUSTER_GOSSIP_BRIEF_H
 #define CLUSTER_GOSSIP_BRIEF_H
 
@@ -23,18 +21,19 @@
 
 /* --- shared with gossip.c --- */
 
-/* What holds for all entries of one packet. */
+/* The values that apply to all entries of one gossip section. */
 typedef struct Section {
-    NodeId sender;      /* NODE_NONE: not in the table */
-    bool reports;       /* its word on failures counts: it is a primary (§5.2) */
-    bool counts;        /* its entries withdraw its reports, and make this node count the others */
+    NodeId sender; /* NODE_NONE: not in the table */
+    bool reports;  /* the sender is a primary, so its entries can add failure reports (§5.2) */
+    /* The entries can withdraw the sender's reports, and trigger a count of the reports. */
+    bool counts;
     bool introduces;    /* unknown nodes in it are added to the table (§4.4) */
-    NodeMs pong_max;    /* no later pong is believed; 0: none is (the rule is off) */
-    int32_t second_max; /* for the short ways: pong_max, as Derived.heard counts */
+    NodeMs pong_max;    /* later pong times are ignored; 0 if the rule is off and all are ignored */
+    int32_t second_max; /* pong_max in the units of Derived.heard, for the fast paths */
     const AddrRow *addr_row; /* Msg.addr_row */
 } Section;
 
-/* Takes in one entry by the full rules. */
+/* Processes one entry by the full rules. */
 void gossip_take_entry(Node *self, const GossipEntry *entry, const Section *section, NodeEnv *env);
 
 static inline GossipEntry gossip_about(const Node *self, NodeId node)
@@ -46,16 +45,16 @@ static inline GossipEntry gossip_about(const Node *self, NodeId node)
     };
 }
 
-#define GOSSIP_TRIES 3 /* draws for each entry that is wanted */
+#define GOSSIP_TRIES 3 /* random draws allowed for each wanted entry */
 
-/* Returns a number that none of out->stamps has: a section stamps the identities that it names.
- * Makes room for `count` of them. */
+/* Returns a value that no element of out->stamps has, and grows that array to `count` identities. A section marks the
+ * nodes that it names with this value. */
 uint8_t gossip_stamp(EffectList *out, uint32_t count);
 
-/* --- the short ways --- */
+/* --- the fast paths --- */
 
-/* Writes the random part (§3.5 step 2) and returns the number of entries. GOSSIP_LONG_WAY: it has
- * done nothing, the rules must do it. */
+/* gossip_fill_quickly writes the random entries of a section (§3.5 step 2) and returns their number. It returns
+ * GOSSIP_LONG_WAY if it has done nothing; the caller must then apply the full rules. */
 #define GOSSIP_LONG_WAY UINT32_MAX
 uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId receiver, NodeEnv *env);
 /* Writes the entries about these nodes, in the brief form if possible. */
@@ -65,9 +64,9 @@ void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t coun
 uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
                            const NodeEnv *env);
 
-#define GOSSIP_SHARED_MIN 8 /* entries: fewer are copied, since they fit into a cache line */
+#define GOSSIP_SHARED_MIN 8 /* fewer PFAIL entries are copied, since they fit into a cache line */
 
-/* Are so many PFAIL records shared between messages, instead of being copied into each? */
+/* Returns true if this many PFAIL entries are shared between messages, instead of being copied into each. */
 static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
 {
     return pfails >= GOSSIP_SHARED_MIN && !env->long_way;
@@ -80,7 +79,8 @@ static inline bool gossip_may_withdraw(const Node *self, const Section *section)
 }
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);
-/* gossip_batch.c: the entries from `first` on. Only below trace level 2, and if failure_batch_is_possible. */
+/* Processes the entries from `first` on (gossip_batch.c). Requires a trace level below 2 and
+ * failure_batch_is_possible. */
 void gossip_take_batch(Node *self, const Msg *msg, uint32_t first, const Section *section,
                        NodeEnv *env);
 

@@ -6,11 +6,12 @@
 
 #define WORD_SIZE    sizeof(uint32_t)
 #define HEADER_WORDS (sizeof(Msg) / WORD_SIZE)
-#define PACKED_FLAGS 0x0F0Fu /* all that a node with an address has after its handshake */
+/* The flags that a node with an address can have after its handshake. */
+#define PACKED_FLAGS 0x0F0Fu
 
 _Static_assert(HEADER_WORDS <= 56 && sizeof(Msg) % WORD_SIZE == 0, "a bit for each word");
 
-/* Without the flags of a brief entry. */
+/* Returns an entry that the message itself stores. A brief entry is returned without flags. */
 static inline GossipEntry own_entry(const Msg *msg, uint32_t index)
 {
     if (!msg->flag_row) return msg->gossip[index];
@@ -18,7 +19,7 @@ static inline GossipEntry own_entry(const Msg *msg, uint32_t index)
                          .pong_s = msg->base_s + msg->brief[index].second};
 }
 
-/* Returns the end. */
+/* Writes the nonzero words of the header, and returns a pointer past the last one. */
 static uint8_t *pack_header(Msg header, uint32_t base_s, PackedMsg *packed)
 {
     uint8_t *at = packed->bytes;

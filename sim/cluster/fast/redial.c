@@ -7,7 +7,8 @@
 
 #include <string.h>
 
-/* Where the entry of a record is, or belongs: the list is in the order of Node.known. */
+/* Returns the index in Derived.redials at which the node's entry is or belongs. The list has the order of
+ * Node.known. */
 static uint32_t place_of(const Node *self, NodeId node)
 {
     uint32_t at, order = self->peers[node].order;
@@ -15,13 +16,14 @@ static uint32_t place_of(const Node *self, NodeId node)
     return at;
 }
 
-/* Would step 2 do nothing but open the link? */
+/* Returns true if step 2 of a tick (§3.6) would do nothing for this record but open its link. */
 static bool may_park(const Node *self, NodeId node)
 {
     const Peer *peer = &self->peers[node];
     if (peer->flags & FLAG_NOADDR || peer->addr == ADDR_NONE) return false;
     if (self->in_links[node] != LINK_NONE) return false;
-    return node >= self->unlinked_size || self->unlinked_ms[node] != 0; /* meet_again */
+    /* meet_again has already noted the missing link. */
+    return node >= self->unlinked_size || self->unlinked_ms[node] != 0;
 }
 
 static void park(Node *self, NodeId node, NodeEnv *env)

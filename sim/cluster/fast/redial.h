@@ -1,9 +1,9 @@
-/* redial.h -- records of crashed nodes, to which each tick opens a link that is refused.
+/* redial.h -- This module speeds up the attempts to connect to crashed nodes, which every tick repeats in vain.
  *
- * Such a record is *parked* in Derived.redials, a compact list that has all that step 2 of a tick needs (cron.c), so
- * that an attempt does not touch the record itself. Meanwhile only Derived.traits says whether the link exists, and
- * the link is a placeholder (sim/world/fast/refusals.h). Whatever else concerns the link ends the parking first. The outcome
- * is the same; test_long_way compares. */
+ * The record of such a node is *parked* in Derived.redials, a compact list with all that step 2 of a tick needs
+ * (cron.c), so that an attempt does not touch the record itself. Meanwhile only Derived.traits says whether the link
+ * exists, and the link is a placeholder (sim/world/fast/refusals.h). Any other operation on the link first unparks the
+ * record. The outcome is the same as without parking; test_long_way compares the two. */
 #ifndef CLUSTER_REDIAL_H
 #define CLUSTER_REDIAL_H
 
@@ -19,13 +19,14 @@ static inline LinkId redial_placeholder(NodeId node)
     return LINK_PLACEHOLDER | (LinkId)node << 1;
 }
 
-/* The world has foreseen the refusal of this record's link. The link is gone, and the record is parked if it can be. */
+/* Handles a refusal that the world has predicted for this record's link: drops the link, and parks the record if
+ * possible. */
 void redial_on_refusal(Node *self, NodeId node, NodeEnv *env);
-/* Opens the link of an entry of the list, as link_open does. */
+/* Opens the link of a parked record, as link_open does for other records. */
 void redial_open(Node *self, Redial *redial, NodeEnv *env);
-/* The record is up to date again, and leaves the list. Does nothing if it is not parked. */
+/* Brings a parked record up to date, and removes it from Derived.redials. Does nothing if it is not parked. */
 void redial_unpark(Node *self, PeerRef ref);
-/* The record with this place in Node.known has been removed. */
+/* Adjusts Derived.redials after the record at index `order` was removed from Node.known. */
 void redial_shift(Node *self, uint32_t order);
 
 #endif

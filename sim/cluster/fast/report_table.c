@@ -1,7 +1,7 @@
 /* report_table.c -- see report_table.h.
  *
- * Columns, rows and the table each know a time before which none of their reports lies, so that counting seldom has to
- * look at the reports themselves. */
+ * Each column, each row and the whole table keep a lower bound for the times of their reports, so that counting seldom
+ * has to read the reports themselves. */
 #include "sim/cluster/fast/report_table.h"
 
 #include "sim/cluster/fast/large.h"
@@ -48,7 +48,7 @@ void failure_deinit(Node *self, Mem *mem)
     *table = (ReportTable){0};
 }
 
-/* No column before `at` is free. */
+/* Assigns the first free column to `peer`. The search begins at `at`, because all earlier columns are in use. */
 static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -60,7 +60,7 @@ static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
     }
     table->columns.items[at] = (ReportColumn){.peer = peer, .oldest_ms = env->now_ms};
     table->column_of[peer] = at;
-    peer_refresh(self, peer); /* gossip about it now needs the full rules */
+    peer_refresh(self, peer); /* gossip about this peer now needs the full rules */
     return at;
 }
 
@@ -83,14 +83,14 @@ static NodeMs report_time(const NodeEnv *env)
                                                      : env->now_ms;
 }
 
-/* The column for a report that is made now. */
+/* Returns the column for a new report about `peer`, and assigns one if necessary. */
 static inline uint16_t column_for(Node *self, NodeId peer, uint16_t *used_before, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
     uint16_t column = table->column_of[peer];
     if (column == REPORT_COLUMN_NONE)
         column = *used_before = take_column(self, peer, *used_before, env);
-    /* The clock may have been put back. */
+    /* The clock may have been set back, so the new report can be the oldest. */
     report_lower_oldest(&table->columns.items[column].oldest_ms, env->now_ms);
     report_lower_oldest(&table->oldest_ms, env->now_ms);
     return column;
@@ -103,7 +103,7 @@ static inline void count_added(Node *self, uint32_t column, Report report, NodeE
     report_notes_add(self, true, report, env);
 }
 
-/* The column is given up with its last report. */
+/* Counts and records the removal of a report. Frees the column if the report was its last. */
 static inline void count_removed(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -145,7 +145,7 @@ static bool is_expired(const Node *self, NodeMs time_ms, const NodeEnv *env)
     return clock_since(env->now_ms, time_ms) > self->cfg.node_timeout_ms * REPORT_VALIDITY_MULT;
 }
 
-/* Drops the report if it has expired; otherwise it counts for *oldest_ms. */
+/* Drops the report if it has expired; otherwise lowers *oldest_ms to its time. */
 static void expire_cell(Node *self, uint32_t column, uint32_t reporter, NodeMs *oldest_ms,
                         NodeEnv *env)
 {
@@ -179,7 +179,8 @@ static void expire_tile(Node *self, uint32_t first_column, uint32_t reporter, No
 
 #define ROW_BLOCK 16 /* Node.capacity is a multiple of it */
 
-/* Without a branch, so that compilers use vector instructions. 0, which is no time, wraps around. */
+/* Returns the least nonzero time, or 0. Subtracting 1 turns 0 into the largest value, so the loop needs no branch and
+ * can be vectorized. */
 static NodeMs oldest_of_block(const NodeMs *times_ms)
 {
     NodeMs least = UINT32_MAX;
@@ -220,7 +221,7 @@ bool failure_reports_may_expire(const Node *self, const NodeEnv *env)
     return self->report_table.count > 0 && is_expired(self, self->report_table.oldest_ms, env);
 }
 
-/* Afterwards the column has no expired report. */
+/* Drops the expired reports of this column; in a large cluster, those of all columns. */
 static void expire(Node *self, uint16_t column, NodeEnv *env)
 {
     const ReportTable *table = &self->report_table;
@@ -325,9 +326,9 @@ void failure_batch_end(Node *self, const ReportBatch *batch, NodeEnv *env)
     }
 }
 
-/* --- all of them --- */
+/* --- listing all reports --- */
 
-/* Returns whether the reporter has any. */
+/* Adds the subjects of one reporter's reports to the set `peers`. Returns false if it has no reports. */
 static bool list_row(const ReportTable *table, uint32_t reporter, uint64_t *peers)
 {
     bool any = false;

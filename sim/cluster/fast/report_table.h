@@ -1,4 +1,5 @@
-/* report_table.h -- the failure reports that a node holds (protocol.md §5.2). failure.c has what follows from them.
+/* report_table.h -- This module stores the failure reports that a node holds (protocol.md §5.2), compactly enough for
+ * thousands of nodes. failure.c decides what follows from them.
  *
  * The table has a row for each reporter, a column for each subject, and a time in each cell. An expired report stays
  * until the reports are counted. */
@@ -11,7 +12,8 @@
 /* Adds or refreshes a report; true when it is new (clusterNodeAddFailureReport). */
 bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
 bool failure_report_remove(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
-/* Valid reports about the peer, after dropping those older than 2T (clusterNodeFailureReportsCount). */
+/* Drops the reports about the peer that are older than twice the node timeout, and returns the number of the others
+ * (clusterNodeFailureReportsCount). */
 uint32_t failure_report_count(Node *self, NodeId peer, NodeEnv *env);
 /* Forgets reports about a peer, and those it made (clusterDelNode). */
 void failure_forget(Node *self, NodeId node, NodeEnv *env);
@@ -22,7 +24,7 @@ void failure_deinit(Node *self, Mem *mem);
 /* False if it is certain that no report has expired. */
 bool failure_reports_may_expire(const Node *self, const NodeEnv *env);
 
-/* False if it is certain that this node has made none of the reports. */
+/* Returns false if it is certain that the table holds no report by `reporter`. */
 static inline bool failure_may_have_reported(const Node *self, NodeId reporter)
 {
     const ReportTable *table = &self->report_table;
@@ -35,7 +37,7 @@ static inline uint16_t report_column(const Node *self, NodeId peer)
     return peer < table->capacity ? table->column_of[peer] : REPORT_COLUMN_NONE;
 }
 
-/* Is there a report, be it expired? The reporter must be one of whom failure_may_have_reported holds. */
+/* Returns true if the report exists, even if it has expired. Requires failure_may_have_reported(self, reporter). */
 static inline bool failure_has_report(const Node *self, NodeId peer, NodeId reporter)
 {
     uint16_t column = report_column(self, peer);
@@ -44,7 +46,7 @@ static inline bool failure_has_report(const Node *self, NodeId peer, NodeId repo
     return tile_has(tile, column % TILE_COLUMNS);
 }
 
-/* Reports about the peer, expired ones included. */
+/* Returns the number of reports about the peer, including expired ones. */
 static inline uint32_t failure_reports_held(const Node *self, NodeId peer)
 {
     uint16_t column = report_column(self, peer);
@@ -58,19 +60,20 @@ typedef union ColumnSet {
     TileCells tiles[NODES_MAX / TILE_COLUMNS];
 } ColumnSet;
 
-/* While a batch is open, reports may be counted, but not changed in another way. */
+/* The changes to one reporter's reports. While a batch is open, reports may be counted, but changed only through it. */
 typedef struct ReportBatch {
     NodeId reporter; /* NODE_NONE: the batch holds nothing, and takes no changes */
     bool has_renewed;
     uint16_t used_before; /* no column before this one is free */
-    ColumnSet held;       /* may also be read at REPORT_COLUMN_NONE % NODES_MAX */
+    /* The columns in which the reporter has a report; may also be read at REPORT_COLUMN_NONE % NODES_MAX. */
+    ColumnSet held;
     ColumnSet renewed, removed;
 } ReportBatch;
 
-/* Only if the table is in use, and counting drops no report. */
+/* Returns true if a batch may be used: the table holds reports, has its full size, and no report can have expired. */
 bool failure_batch_is_possible(const Node *self, const NodeEnv *env);
 void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch);
-/* As failure_report_add and failure_report_remove. */
+/* These work like failure_report_add and failure_report_remove, for the reporter of the batch. */
 bool failure_batch_add(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env);
 bool failure_batch_remove(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env);
 void failure_batch_end(Node *self, const ReportBatch *batch, NodeEnv *env);

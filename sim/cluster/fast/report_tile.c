@@ -91,7 +91,7 @@ TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *old
 
 /* --- writing --- */
 
-/* Makes an unused code the latest; false if there is none. */
+/* Finds a code that no cell uses, and stores it in tile->latest. Returns false if all codes are in use. */
 static bool reuse_code(ReportTile *tile)
 {
     uint32_t last = last_code(tile->plane_count);
@@ -103,7 +103,7 @@ static bool reuse_code(ReportTile *tile)
     return false;
 }
 
-/* The first new code becomes the latest. */
+/* Returns a copy of the tile with one more plane, and frees the old tile. `latest` is the first of the new codes. */
 static ReportTile *add_plane(ReportTile *old, Mem *mem)
 {
     uint32_t count = old ? old->plane_count : 0;
@@ -117,7 +117,7 @@ static ReportTile *add_plane(ReportTile *old, Mem *mem)
     return tile;
 }
 
-/* Returns the tile, perhaps moved, whose latest code stands for this time. */
+/* Makes the code `latest` stand for this time. Returns the tile, which may have been reallocated. */
 static ReportTile *with_time(ReportTile *tile, NodeMs time_ms, Mem *mem)
 {
     if (tile && times_of(tile)[tile->latest - 1] == time_ms) return tile;

@@ -1,4 +1,5 @@
-/* report_tile.h -- the times of one reporter's failure reports, for a range of columns (report_table.h).
+/* report_tile.h -- A ReportTile compresses the times of one reporter's failure reports, for a range of columns
+ * (report_table.h).
  *
  * When a third of 2,000 nodes crash, the others hold 300 million reports. A reporter names hundreds of nodes in one
  * message, so its reports have few different times. A tile keeps each time once, and a code for each cell: 0 without a
@@ -28,7 +29,7 @@ void tile_free(ReportTile *tile, Mem *mem);
 TileCells tile_cells(const ReportTile *tile);
 /* The time of a report; 0 if there is none. */
 NodeMs tile_time(const ReportTile *tile, uint32_t cell);
-/* The cells with a time before `limit_ms`. The times of the others lower *oldest_ms. */
+/* Returns the cells with a time before `limit_ms`, and lowers *oldest_ms to the oldest time of the other cells. */
 TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *oldest_ms);
 
 void tile_set(ReportTile **place, uint32_t cell, NodeMs time_ms, Mem *mem);
@@ -44,7 +45,7 @@ static inline bool tile_has(const ReportTile *tile, uint32_t cell)
     return word >> cell % 64 & 1;
 }
 
-/* 0 in *oldest_ms means that there is no time yet. */
+/* Lowers *oldest_ms to `time_ms`. A value of 0 in *oldest_ms means that there is no time yet. */
 static inline void report_lower_oldest(NodeMs *oldest_ms, NodeMs time_ms)
 {
     if (*oldest_ms == 0 || *oldest_ms > time_ms) *oldest_ms = time_ms;

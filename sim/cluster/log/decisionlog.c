@@ -5,7 +5,8 @@
 #include "sim/cluster/table/peers.h"
 #include "sim/cluster/shard.h"
 
-#define QUIET_AFTER_FAIL_MS 5000 /* Redis: beyond the node timeout */
+/* Redis logs no refusal until the node timeout plus this time after FAIL. */
+#define QUIET_AFTER_FAIL_MS 5000
 
 void decisionlog_state(const Node *self, ClusterState state, DownReason reason, const NodeEnv *env)
 {
@@ -18,14 +19,14 @@ void decisionlog_state(const Node *self, ClusterState state, DownReason reason, 
 
 /* --- elections --- */
 
-/* After so many seconds the same reason is logged again. */
+/* Returns the number of seconds after which the same reason is logged again. */
 static uint32_t repeat_s(ElectRefusal reason, Profile version)
 {
     if (version == PROFILE_REDIS_7_0) return 300;
     return version == PROFILE_REDIS_8_6 || reason == ELECT_DATA_AGE ? 10 : 1;
 }
 
-/* Redis logs no reason in the usual course of a failover, only when it is overdue. */
+/* Returns true if the failover is not yet overdue. Until then, Redis does not log why a replica cannot fail over. */
 static bool is_too_early(const Node *self, const NodeEnv *env)
 {
     const Peer *primary = &self->peers[self->peers[self->self].primary];

@@ -1,5 +1,6 @@
-/* decisionlog.h -- log lines of the protocol that take more than one LOG_EVENT: their facts must be looked up, or they
- * are written only now and then. Each function returns at once if the run keeps no logs. */
+/* decisionlog.h -- These functions write the log lines that need more than one LOG_EVENT, because their values must be
+ * looked up or repetitions suppressed. They keep that work out of the protocol's rules. Each returns at once if the run
+ * keeps no logs. */
 #ifndef CLUSTER_DECISIONLOG_H
 #define CLUSTER_DECISIONLOG_H
 
@@ -9,18 +10,18 @@
 /* Why cluster_state is fail. */
 typedef enum DownReason { DOWN_NOT, DOWN_UNCOVERED, DOWN_MINORITY } DownReason;
 
-/* Before Node.state changes to `state`, or stays. */
+/* Logs a change of the cluster state, or of the reason for fail. Call it before Node.state is set to `state`. */
 void decisionlog_state(const Node *self, ClusterState state, DownReason reason, const NodeEnv *env);
-/* A replica cannot fail over now. Redis: clusterLogCantFailover(). */
+/* Logs why a replica cannot fail over now. Redis: clusterLogCantFailover(). */
 void decisionlog_refusal(const Node *self, ElectRefusal reason, const NodeEnv *env);
 void decisionlog_vote(const Node *self, const Msg *request, VoteVerdict verdict,
                       const NodeEnv *env);
-/* Before these slots pass to `owner`: the ranges that leave their shard. */
+/* Logs the ranges of these slots that move to another shard. Call it before the slots are assigned to `owner`. */
 void decisionlog_migrated(const Node *self, const uint64_t *slots, NodeId owner,
                           const NodeEnv *env);
-/* Before the keys of these lost slots are deleted. */
+/* Logs each of these lost slots that still has keys. Call it before the keys are deleted. */
 void decisionlog_dirty(const Node *self, const uint64_t *slots, const NodeEnv *env);
-/* Before a primary's heartbeat, which says that it is a replica now, takes effect. */
+/* Logs that a primary has become a replica. Call it before the heartbeat that announces this is applied. */
 void decisionlog_demotion(const Node *self, const Msg *heartbeat, const NodeEnv *env);
 
 #endif

@@ -7,7 +7,7 @@
 #include <string.h>
 
 typedef struct Row {
-    bool is_first; /* of its event */
+    bool is_first; /* this is the first row of its event */
     char levels[PROFILE_COUNT + 1];
     const char *text;
 } Row;
@@ -20,7 +20,7 @@ static const Row rows[] = {
 #undef ALSO
     {true, "", ""}};
 
-/* The words that Valkey has replaced. False if `name` is none of them. */
+/* Appends a word that Valkey has replaced, such as {master}, in the version's form. Returns false for other names. */
 static bool append_term(const NodeEnv *env, Slice name, Text *out)
 {
     static const char *const terms[][2] = {{"master", "primary"},
@@ -51,27 +51,27 @@ static void append_replica(const NodeEnv *env, AddrId addr, Text *out)
     else text_append(out, "%s", addr_socket_text(&context->addrs(context->world)[addr]).chars);
 }
 
-/* A letter for the kind, and a digit for which of the facts. */
-static void append_fact(const NodeEnv *env, const LogFacts *facts, Slice name, Text *out)
+/* Appends the value of a placeholder such as {n1}: the letter selects the format, the digit the field of LogFacts. */
+static void append_value(const NodeEnv *env, const LogFacts *values, Slice name, Text *out)
 {
     SIM_ASSERT(name.size == 2);
     uint32_t index = (uint32_t)(name.chars[1] - '1');
-    NodeId node = index == 0 ? facts->node : facts->other;
+    NodeId node = index == 0 ? values->node : values->other;
     switch (name.chars[0]) {
     case 'n': text_append(out, "%s", serverlog_node(env, node).chars); break;
     case 'i': text_append(out, "%.40s", env->directory->nodes.items[node].id); break;
     case 's': text_append(out, "%s", serverlog_shard(env, node).chars); break;
-    case 'a': text_append(out, "%s", serverlog_addr(env, facts->addr).chars); break;
-    case 'r': append_replica(env, facts->addr, out); break;
+    case 'a': text_append(out, "%s", serverlog_addr(env, values->addr).chars); break;
+    case 'r': append_replica(env, values->addr, out); break;
     case 'b':
-    case 'p': append_ip(env, facts->addr, name.chars[0] == 'b', out); break;
+    case 'p': append_ip(env, values->addr, name.chars[0] == 'b', out); break;
     case 'c': text_append(out, "%s", env->log->client); break;
-    case 'd': text_append(out, "%" PRId64, facts->numbers[index]); break;
-    default: text_append(out, "%s", facts->texts[index]);
+    case 'd': text_append(out, "%" PRId64, values->numbers[index]); break;
+    default: text_append(out, "%s", values->texts[index]);
     }
 }
 
-static void write_row(const NodeEnv *env, const Row *row, const LogFacts *facts)
+static void write_row(const NodeEnv *env, const Row *row, const LogFacts *values)
 {
     static const char marks[] = SERVERLOG_MARKS;
     const char *mark = strchr(marks, row->levels[rules_version(env->rules)]), *at = row->text;
@@ -80,17 +80,17 @@ static void write_row(const NodeEnv *env, const Row *row, const LogFacts *facts)
     for (const char *open = strchr(at, '{'); open; open = strchr(at, '{')) {
         Slice name = {open + 1, (uint32_t)strcspn(open + 1, "}")};
         text_append_bytes(&line, at, (uint32_t)(open - at));
-        if (!append_term(env, name, &line)) append_fact(env, facts, name, &line);
+        if (!append_term(env, name, &line)) append_value(env, values, name, &line);
         at = name.chars + name.size + 1;
     }
     serverlog_write(env, (LogLevel)(mark - marks), "%s%s", text_chars(&line), at);
     text_deinit(&line);
 }
 
-void logevent_write(const NodeEnv *env, const LogFacts *facts)
+void logevent_write(const NodeEnv *env, const LogFacts *values)
 {
     const Row *row = rows;
-    for (uint32_t event = 0; event < facts->event; event += row->is_first) row++;
-    do write_row(env, row++, facts);
+    for (uint32_t event = 0; event < values->event; event += row->is_first) row++;
+    do write_row(env, row++, values);
     while (!row->is_first);
 }

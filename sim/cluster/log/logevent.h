@@ -1,4 +1,5 @@
-/* logevent.h -- log lines whose wording or level depends on the version: the rows of log_lines.def. */
+/* logevent.h -- LOG_EVENT writes the log lines whose wording or level depends on the server version. The texts are rows
+ * of log_lines.def, so the rules of the protocol need only name the event. */
 #ifndef CLUSTER_LOGEVENT_H
 #define CLUSTER_LOGEVENT_H
 
@@ -13,7 +14,7 @@ typedef enum LogEvent {
     LOG_EVENT_COUNT
 } LogEvent;
 
-/* What the placeholders of a row stand for. */
+/* The values for the placeholders of a row of log_lines.def. */
 typedef struct LogFacts {
     LogEvent event;
     NodeId node, other;
@@ -22,10 +23,10 @@ typedef struct LogFacts {
     const char *texts[3];
 } LogFacts;
 
-/* LOG_EVENT(env, LOG_VOTE_GRANTED, .node = candidate, .numbers = {epoch}). The facts are evaluated only if the run
- * keeps logs. */
+/* Logs an event: LOG_EVENT(env, LOG_VOTE_GRANTED, .node = candidate, .numbers = {epoch}). The arguments are evaluated
+ * only if the run keeps logs. */
 #define LOG_EVENT(env, ...)                                                                        \
     ((env)->log ? logevent_write(env, &(LogFacts){.event = __VA_ARGS__}) : (void)0)
-void logevent_write(const NodeEnv *env, const LogFacts *facts);
+void logevent_write(const NodeEnv *env, const LogFacts *values);
 
 #endif

@@ -24,7 +24,7 @@ void report_notes_begin(const Node *self, bool added, Report report, NodeEnv *en
     out->reports.shared = SHARED_NOTHING;
 }
 
-/* Each record of a turn has a buffer of its own, which later turns use again. */
+/* Returns the emptied text buffer of a record. Each record of a turn has its own buffer, which later turns reuse. */
 static Text *next_buffer(EffectList *out, uint32_t record)
 {
     while (out->record_texts.count <= record)

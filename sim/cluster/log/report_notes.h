@@ -1,20 +1,21 @@
-/* report_notes.h -- the trace records of failure reports (docs/reference/trace.md §4).
+/* report_notes.h -- These functions record changes of failure reports in the trace (docs/reference/trace.md §4).
  *
- * Consecutive changes of the same kind that share the reporter, or the peer, become one REPORTS_CHANGED. Small
- * clusters keep one record for each report, because their lessons show each of them. */
+ * To keep the trace small, consecutive changes of the same kind that share the reporter or the peer become one
+ * REPORTS_CHANGED. Small clusters keep one record for each report, because their lessons show each of them. */
 #ifndef CLUSTER_REPORT_NOTES_H
 #define CLUSTER_REPORT_NOTES_H
 
 #include "sim/cluster/node.h"
 
-#define SINGLE_REPORTS_MAX 24 /* records in the node's table */
+#define SINGLE_REPORTS_MAX 24 /* a node with at most this many peer records merges no reports */
 
 /* Ends the open record, and begins another with this report. */
 void report_notes_begin(const Node *self, bool added, Report report, NodeEnv *env);
 /* Completes the open record. It must be called before the effects are carried out. */
 void report_notes_end(NodeEnv *env);
 
-/* May a report of this kind join the open record? Only if no other record has been made since. */
+/* Returns true if a report can be merged into the open record: it has the same kind, and no other record has
+ * followed. */
 static inline bool report_notes_continue(const EffectList *out, bool added)
 {
     return out->reports.end != 0 && out->reports.end == out->records.count &&

@@ -26,7 +26,7 @@ static uint32_t days_of_month(uint32_t month, uint32_t year)
     return month == 1 ? days_of_year(year) - 337 : days[month];
 }
 
-/* "30 Dec 2025 20:13:20.000", in UTC. */
+/* Appends a date in UTC, such as "30 Dec 2025 20:13:20.000". */
 static void append_date(uint64_t unix_ms, Text *out)
 {
     static const char months[][4] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
@@ -60,7 +60,7 @@ static uint64_t unix_ms_of(const NodeEnv *env)
 static LogEntry begin_line(const NodeEnv *env, LogLevel level)
 {
     ServerLog *log = env->log;
-    /* A line that crossed the limit would make the buffer twice as large. */
+    /* Drop old lines early: a line that crossed the limit would double the size of the buffer. */
     if (log->text.size + 2 * MESSAGE_SIZE > SERVERLOG_BYTES_MAX) drop_older_half(log);
     LogEntry entry = {.time = env->now, .start = log->text.size, .level = level};
     text_append(&log->text, "%u:", log->pid);

@@ -1,7 +1,7 @@
-/* serverlog.h -- the log of a virtual server, in the format of redis-server (docs/reference/log.md).
+/* serverlog.h -- A ServerLog is the log of a virtual server, in the format of redis-server (docs/reference/log.md).
  *
- * A run keeps logs only if somebody reads them (sim/world/observe/logs.h). Otherwise NodeEnv.log is NULL, and SERVER_LOG does
- * not even evaluate its arguments. So the arguments must have no side effects, and no rule may read the log.
+ * A run keeps logs only if they are requested (sim/world/observe/logs.h). Otherwise NodeEnv.log is NULL, and SERVER_LOG
+ * does not even evaluate its arguments. So the arguments must have no side effects, and no rule may read the log.
  * logevent.h has the lines whose wording or level depends on the version. */
 #ifndef CLUSTER_SERVERLOG_H
 #define CLUSTER_SERVERLOG_H
@@ -40,12 +40,12 @@ typedef struct ServerLog {
     const struct Node *node; /* of the running process; NULL if there is none */
     LogLevel level;
     uint32_t pid;
-    bool is_replica;      /* the letter of the role: S, or M */
-    bool is_child;        /* C in their place */
-    char client[256];     /* who has sent the last CLUSTER command, as Valkey describes a client */
-    bool is_from_primary; /* it came with the replication stream */
+    bool is_replica;      /* selects the role letter S instead of M */
+    bool is_child;        /* selects the role letter C, for a child process */
+    char client[256];     /* the sender of the last CLUSTER command, as Valkey describes a client */
+    bool is_from_primary; /* that command arrived in the replication stream */
     uint8_t refusal;      /* the last "Currently unable to failover", as ElectRefusal */
-    uint32_t refusal_s;   /* and its time */
+    uint32_t refusal_s;   /* when that refusal was logged */
     uint8_t down_reason;  /* the last "Cluster is currently down", as DownReason */
     uint64_t dropped;     /* lines before entries.items[0] */
     ARRAY_OF(LogEntry) entries;
@@ -63,22 +63,22 @@ static inline bool serverlog_wants(const NodeEnv *env, LogLevel level)
     (serverlog_wants(env, level) ? serverlog_write(env, level, __VA_ARGS__) : (void)0)
 void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* A warning in the format of the signal handler, which has neither role nor date. */
+/* Writes a warning in the format of the signal handler, which has neither role nor date. */
 void serverlog_write_signal(const NodeEnv *env, const char *message);
 
 /* Parts of a line. Valid only in the arguments of SERVER_LOG. */
 typedef struct LogWords {
     char chars[NODE_ID_SIZE + SERVERLOG_NAME_SIZE + 4];
 } LogWords;
-/* The ID, and after Redis 7.0 the name in parentheses: "07c3...d2a1 (10.0.0.2:6379)". */
+/* Returns the node's ID and, after Redis 7.0, its name in parentheses: "07c3...d2a1 (10.0.0.2:6379)". */
 LogWords serverlog_node(const NodeEnv *env, NodeId node);
 LogWords serverlog_shard(const NodeEnv *env, NodeId node); /* the ID of its shard */
 LogWords serverlog_addr(const NodeEnv *env, AddrId addr);  /* "10.0.0.2:6379" */
 
-/* Takes over the value of loglevel. `log` may be NULL. */
+/* Sets the level from a value of the directive loglevel. `log` may be NULL. */
 void serverlog_set_level(ServerLog *log, Slice word);
 
-/* Lines since the beginning of the run, including the dropped ones. */
+/* Returns the number of lines since the beginning of the run, including the dropped ones. */
 uint64_t serverlog_count(const ServerLog *log);
 /* The lines from this number on, each with its newline; those that were dropped are left out. */
 Slice serverlog_since(const ServerLog *log, uint64_t number);

@@ -1,24 +1,23 @@
-/* saved.h -- what the file nodes.conf says while its node runs (protocol.md §2.5, §2.6).
+/* saved.h -- This module remembers what nodes.conf holds while its node runs, without a copy of all records
+ * (protocol.md §2.5, §2.6).
  *
- * The rule is simple: node_save writes what the node believes, and until the next save the file
- * stays as it is. A copy of all records would say so, and cost 27 MiB in a cluster of 1000 nodes.
- * But few records change between two saves. So only these are kept as they were written, in
- * Node.saved; of all others the file says what the node believes now. node_leave_disk puts the file
- * together when somebody reads it.
+ * node_save writes what the node believes, and the file stays unchanged until the next save. Full copies would cost 27
+ * MiB in a cluster of 1000 nodes, but few records change between two saves. So Derived.saved keeps the saved form of
+ * only these; for all other records, the file equals the node's table. node_leave_disk assembles the file on demand.
  *
- * Whoever changes a record must therefore call saved_keep *before* the change. The pump of the unit
- * tests copies all records at each save, and compares when a process ends. */
+ * Code that changes a record must therefore call saved_keep *before* the change. The harness of the unit tests copies
+ * all records at each save, and compares them when a process ends. */
 #ifndef CLUSTER_SAVED_H
 #define CLUSTER_SAVED_H
 
 #include "sim/cluster/node.h"
 
-/* This record is about to change: keeps what the file says of it. */
+/* Preserves the saved form of a record. Call it before the record changes. */
 void saved_keep(Node *self, PeerRef ref, NodeEnv *env);
-/* The record is pinged or heard of, or no longer so. That changes all the time, so two bits of the
- * record keep what the file says of it. */
+/* Like saved_keep, if only the ping or pong time will change. That happens constantly, so two bits of the Peer hold the
+ * saved form instead of a copy. */
 void saved_keep_times(Node *self, PeerRef ref, NodeEnv *env);
-/* The node has just taken its records from this file. */
+/* Initializes the saved state after the node has loaded its records from `disk`. */
 void saved_load(Node *self, const NodeDisk *disk);
 
 #endif

@@ -1,21 +1,21 @@
-/* verify.h -- after loading: do the keys fit the slots (§2.7, verifyClusterConfigWithData)? */
+/* verify.h -- This module reconciles a node's slots with the keys that the server has loaded at its start (protocol.md
+ * §2.7, verifyClusterConfigWithData). The two come from different files, and can disagree. */
 #ifndef CLUSTER_VERIFY_H
 #define CLUSTER_VERIFY_H
 
 #include "sim/cluster/node.h"
 
-typedef struct VerifiedSlot { /* a slot that did not fit */
+typedef struct VerifiedSlot { /* a slot with keys that the node did not own */
     uint16_t slot;
-    bool
-        is_taken; /* it had no owner; else it is importing from its owner now, or its keys are deleted */
+    /* The node took the unowned slot; if false, it imports the slot or deletes the keys. */
+    bool is_taken;
 } VerifiedSlot;
 
 typedef ARRAY_OF(VerifiedSlot) VerifiedSlots;
 
-/* A primary with keys (`slot_keys`, SLOT_COUNT of them) in a slot without owner takes the slot; in
- * a slot of another node it marks the slot as importing from there, or deletes the keys (stray-keys-deleted).
- * Replicas are left alone. What changed is appended to *changed, in the order of the slots, and saved with
- * fsync. */
+/* Examines each slot in which a primary has keys (`slot_keys` has SLOT_COUNT counts). The node takes a slot without an
+ * owner. It marks a slot of another node as importing, or deletes the keys (rule stray-keys-deleted). The affected
+ * slots are appended to *changed in ascending order, and nodes.conf is saved with fsync. Does nothing on a replica. */
 void node_verify_data(Node *self, const uint32_t *slot_keys, VerifiedSlots *changed, NodeEnv *env);
 
 #endif

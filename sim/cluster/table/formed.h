@@ -1,9 +1,9 @@
-/* formed.h -- a node that starts as a member of a cluster which has run for a long time.
+/* formed.h -- This module creates a node as a member of a cluster that has already run for a long time, so that a
+ * scenario can skip the traffic of a join.
  *
- * Nobody meets anybody: the node knows all members, their slots, epochs and roles from its first
- * instant, its links are open, and its cluster state is ok. It is what `redis-cli --cluster create`
- * leads to once everybody agrees (protocol.md §9.11), without the traffic of a join. The world
- * makes the links and the identities first (sim/world/form.c). */
+ * The node knows all members with their slots, epochs and roles from the start, its links are open, and its cluster
+ * state is ok. This is the state that `redis-cli --cluster create` leads to once all nodes agree (protocol.md §9.11).
+ * The world creates the links and the identities first (sim/world/form.c). */
 #ifndef CLUSTER_FORMED_H
 #define CLUSTER_FORMED_H
 
@@ -16,7 +16,7 @@ typedef struct FormedMember {
     SlotsId slots;    /* SLOTS_EMPTY for a replica */
     uint32_t primary; /* of a replica: index of its primary; FORMED_PRIMARY otherwise */
     uint16_t flags;   /* further flags that the others have for it: FAIL, PFAIL, NOADDR, ... */
-    AddrId seen;      /* where the others believe it to be */
+    AddrId seen;      /* the address at which the other members know it */
 } FormedMember;
 
 #define FORMED_PRIMARY UINT32_MAX
@@ -24,18 +24,19 @@ typedef struct FormedMember {
 typedef struct FormedCluster {
     const FormedMember *members;
     uint32_t count;
-    /* The member that started first, whose owners of slots serve for all; NULL. */
+    /* The member that started first, whose table of slot owners all members share; NULL if this node is the first. */
     const Node *first;
-    uint32_t me;            /* index of the node that starts */
-    const LinkId *outbound; /* by index: its open link to that member; LINK_NONE to itself */
-    const LinkId *inbound;  /* by index: its end of the link which that member has opened */
-    uint64_t epoch;         /* the highest that all have heard of, if above those of the members */
-    const OpenSlot *moves;  /* slots that the starting node migrates or imports */
+    uint32_t me; /* index of the node that starts */
+    /* By member index: the starting node's link to that member; LINK_NONE for itself. */
+    const LinkId *outbound;
+    const LinkId *inbound; /* by member index: its end of the link that the member has opened */
+    uint64_t epoch;        /* the current epoch, if it is above the config epochs of all members */
+    const OpenSlot *moves; /* slots that the starting node migrates or imports */
     uint32_t move_count;
 } FormedCluster;
 
-/* The counterpart of node_create. The order in which it knows the others is drawn from env->rng, as
- * a join leaves it to chance, and so is when it last heard of each. */
+/* Like node_create, for a member of a formed cluster. The order of its records and their pong times are drawn from
+ * env->rng, because a real join leaves them to chance. */
 Node *node_create_formed(HostId host, AddrId addr, const NodeConfig *config,
                          const FormedCluster *cluster, NodeEnv *env);
 

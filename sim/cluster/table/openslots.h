@@ -1,24 +1,24 @@
-/* openslots.h -- slots that a node migrates to another one or imports from it (protocol.md §9.2).
+/* openslots.h -- This module keeps a node's open slots: those marked as MIGRATING or IMPORTING (protocol.md §9.2).
  *
- * In Redis only the primary knows them. With the rule setslot-replicated its replicas know them, too
- * (§13.5): a mark survives a failover of either side, and ends when the slot has a new owner. */
+ * In Redis, only the primary has these marks. With the rule setslot-replicated, its replicas have them too (§13.5): a
+ * mark then survives a failover of either side, and ends when the slot has a new owner. */
 #ifndef CLUSTER_OPENSLOTS_H
 #define CLUSTER_OPENSLOTS_H
 
 #include "sim/cluster/node.h"
 
-/* The other side; NODE_NONE: the slot is not open. */
+/* Returns the node to which the slot migrates, or from which it is imported; NODE_NONE if the slot is not open. */
 NodeId openslots_peer(const Node *self, uint32_t slot, bool importing);
 void openslots_open(Node *self, uint32_t slot, NodeId peer, bool importing, NodeEnv *env);
 void openslots_close(Node *self, uint32_t slot, bool importing);
 
-/* Replicated marks: these slots belong to `owner` now. */
+/* Updates the replicated marks of these slots, which now belong to `owner`. */
 void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv *env);
-/* Replicated marks of the slots that are not in a claim: the sender may be the successor of a target, or a source that
- * has released the slot. Then this node takes it. */
+/* Updates the replicated marks of the slots that a claim does not include. The sender may be the successor of a
+ * migration's target, or a source that has released the slot; in the latter case, this node takes the slot. */
 void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, uint64_t epoch,
                             NodeEnv *env);
-/* Replicated marks that name `before` pass to its successor. */
+/* Makes the replicated marks that name `before` name its successor `after`. */
 void openslots_on_failover(Node *self, NodeId before, NodeId after, NodeEnv *env);
 
 #endif

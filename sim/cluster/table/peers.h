@@ -1,8 +1,8 @@
-/* peers.h -- the table of known nodes: look-up, creation, removal, and the setters.
+/* peers.h -- These functions look up, add, remove and change the records in a node's table of known nodes.
  *
- * Every change that a trace shows goes through one of these functions, which notes it (PEER_*,
- * SELF_*). Nobody else writes Peer fields that TraceState's Belief has, so that folding the trace
- * yields the truth. All take a valid PeerRef of this node's table. */
+ * Every change that a trace shows goes through one of them, and is recorded there (PEER_*, SELF_*). No other code
+ * writes the Peer fields that a Belief of TraceState has, so replaying the trace yields the node's true state. A
+ * PeerRef argument must be valid in this node's table. */
 #ifndef CLUSTER_PEERS_H
 #define CLUSTER_PEERS_H
 
@@ -12,7 +12,7 @@
 void peers_reserve(Node *self, uint32_t count, Mem *mem);
 void peers_deinit(Node *self, Mem *mem);
 
-/* Is this identity in the table (handshakes have none). */
+/* Returns true if this identity is in the table. A handshake has no identity yet. */
 static inline bool peer_known(const Node *self, NodeId node)
 {
     return node < self->capacity && (self->derived.traits[node] & TRAIT_KNOWN);
@@ -30,7 +30,7 @@ static inline uint16_t peer_with_link_traits(uint16_t traits, bool has_link)
     return traits | (traits & TRAIT_SLOTS ? TRAIT_NO_LINK : TRAIT_NO_LINK | TRAIT_BARE);
 }
 
-/* Known, not myself, and yet no gossip names it (§3.5 step 2). */
+/* Returns true for a known node, other than myself, that gossip must not mention (§3.5 step 2). */
 static inline bool peer_is_unfit(uint16_t traits)
 {
     return (traits & (TRAIT_KNOWN | FLAG_MYSELF)) == TRAIT_KNOWN &&
@@ -41,31 +41,31 @@ static inline bool peer_is_unfit(uint16_t traits)
 PeerRef peer_add(Node *self, NodeId node, AddrId addr, uint16_t flags, NodeEnv *env);
 /* Adds a handshake record with a random temporary ID; `flags` has HANDSHAKE and perhaps MEET. */
 PeerRef peer_add_handshake(Node *self, AddrId addr, uint16_t flags, NodeEnv *env);
-/* A handshake is over: its record, link and place go on under the real identity, which must be new
- * here (clusterRenameNode). Returns the new ref. */
+/* Ends a handshake: its record keeps its link and position, and gets the real identity, which must not be in the table
+ * yet (clusterRenameNode). Returns the new ref. */
 PeerRef peer_rename_handshake(Node *self, PeerRef ref, NodeId node, uint16_t flags, NodeEnv *env);
 /* Removes a record with its links, reports (about it and by it), slots and references (§4.6). */
 void peer_remove(Node *self, PeerRef ref, NodeEnv *env);
 
 void peer_set_flags(Node *self, PeerRef ref, uint16_t flags, NodeEnv *env);
 void peer_set_epoch(Node *self, PeerRef ref, uint64_t epoch, NodeEnv *env);
-/* Keeps slot_count; does not touch Node.owner (slots.h does both). */
+/* Also updates slot_count, but not Node.owner. The functions of slots.h update both. */
 void peer_set_slots(Node *self, PeerRef ref, SlotsId slots, NodeEnv *env);
 void peer_set_primary(Node *self, PeerRef ref, NodeId primary, NodeEnv *env);
 void peer_set_addr(Node *self, PeerRef ref, AddrId addr, NodeEnv *env);
-/* Gossip tells the address that this record has now. */
+/* Updates Derived.addr_row, so that gossip carries the address that this record has now. */
 void peer_keep_addr(Node *self, NodeId node, const NodeEnv *env);
 void peer_set_link(Node *self, PeerRef ref, LinkId link, PeerLink state, NodeEnv *env);
 void peer_set_ping(Node *self, PeerRef ref, NodeMs ping_ms, NodeEnv *env);
 void peer_set_pong(Node *self, PeerRef ref, NodeMs pong_ms, NodeEnv *env);
 void peer_set_offset(Node *self, PeerRef ref, uint64_t offset, NodeEnv *env);
-/* The number of the outbound link, which node_link tells. */
+/* Stores the ID of the outbound link, which node_link returns. */
 void peer_keep_link(Node *self, PeerRef ref, LinkId link);
-/* The inbound link bound to a known identity; closes nothing. */
+/* Binds an inbound link to a known identity. Does not close the previous link. */
 void peer_set_inbound(Node *self, NodeId node, LinkId link);
 /* Brings Derived.heard and traits up to date with the cold part of a known identity. */
 void peer_refresh(Node *self, NodeId node);
-/* The same for the traits that depend on whether the outbound link exists. For a crashed node they change twice in each
+/* Updates only the traits that depend on whether the outbound link exists. For a crashed node they change twice in each
  * tick. No message and no election depends on them, so the row is written in place. */
 static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
 {
@@ -74,13 +74,13 @@ static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
         (uint16_t)(self->derived.unfit_count + peer_is_unfit(traits) - peer_is_unfit(before));
     self->derived.traits[node] = traits;
 }
-/* Something changed that the cron must look at in its next tick. */
+/* Makes the next tick examine this record, because it has changed. */
 void peer_touch(Node *self, PeerRef ref, const NodeEnv *env);
 /* Enters a record into the list of PFAIL ones, which is in the order of `known`. */
 void peer_list_pfail(Node *self, PeerRef ref, NodeEnv *env);
-/* Notes a whole record as new, for one that was just loaded or renamed. */
+/* Writes a whole record to the trace as new, after it was loaded or renamed. */
 void peer_note_all(Node *self, NodeId node, NodeEnv *env);
-/* Moves Derived.heard_base_s on when it lies hours behind. */
+/* Advances Derived.heard_base_s if it is hours behind the clock. */
 void peers_rebase_heard(Node *self, NodeMs now_ms);
 /* pong_received in whole seconds, without touching the cold part if Derived.heard knows it. */
 static inline uint32_t peer_pong_s(const Node *self, NodeId node)
@@ -91,7 +91,7 @@ static inline uint32_t peer_pong_s(const Node *self, NodeId node)
                                 : self->peers[node].pong_ms / 1000;
 }
 
-/* pong_received, wherever it is kept. */
+/* Returns pong_received, from Peer.pong_ms or from a later second in Derived.heard. */
 static inline NodeMs peer_pong_ms(const Node *self, PeerRef ref)
 {
     if (ref & PEER_HANDSHAKE) return self->handshakes.items[ref & 0x7FFF].pong_ms;
@@ -108,8 +108,7 @@ static inline uint64_t peer_shard_epoch(const Node *self, NodeId node)
     return self->peers[primary == NODE_NONE ? node : primary].epoch;
 }
 
-/* Role changes of a record, with the list of replicas kept by Peer.primary (§3.8 "Role in step 6").
- */
+/* These change the role of a record, and keep Peer.primary up to date (§3.8 "Role in step 6"). */
 void peer_make_primary(Node *self, PeerRef ref, NodeEnv *env);
 void peer_make_replica(Node *self, PeerRef ref, NodeId primary, NodeEnv *env);
 /* How many replicas of `primary` are known, failed ones included. */
@@ -118,10 +117,10 @@ static inline uint32_t peer_replica_count(const Node *self, NodeId primary)
     return self->peers[primary].replica_count;
 }
 
-/* Own epochs and state, noted. */
+/* These set the node's own epochs and cluster state, and record the change in the trace. */
 void self_set_epochs(Node *self, uint64_t current, uint64_t last_vote, NodeEnv *env);
 void self_set_state(Node *self, ClusterState state, uint16_t size, NodeEnv *env);
-/* Notes Node.election as it stands (call after changing it). */
+/* Records Node.election in the trace. Call it after each change. */
 void self_note_election(Node *self, NodeEnv *env);
 
 #endif

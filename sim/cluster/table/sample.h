@@ -1,22 +1,20 @@
-/* sample.h -- a random record of the table, as Redis draws one (protocol.md §3.5, §3.6 step 3).
+/* sample.h -- This module draws a random record with the same bias as Redis (protocol.md §3.5, §3.6 step 3).
  *
- * Redis keeps its records in a hash table of chains. dictGetRandomKey draws a bucket until one is
- * not empty, then one of its chain: a record that shares its bucket with others comes up less often
- * than one that is alone, and it stays so for the life of the process, because the hash is seeded
- * once. Among six nodes in eight buckets one is easily mentioned half as often as the rest, so a
- * join takes twice as long as it would with fair draws. Which bucket a record falls into is drawn
- * from the node's own stream.
+ * Redis keeps its records in a hash table of chains. dictGetRandomKey draws buckets until one is not empty, and then an
+ * element of its chain. A record that shares its bucket is therefore drawn less often, for the life of the process,
+ * because the hash is seeded once. Among six nodes in eight buckets, one is easily mentioned half as often as the rest,
+ * so a join takes twice as long as with fair draws. A record's bucket is drawn from the node's own random stream.
  *
- * Node.buckets says of each bucket in one word what a draw of it gives: a record, nothing, or the
- * place of its chain in Node.chains, where the length stands before the records, the youngest
- * first. So a draw needs no other table. */
+ * Each word of Node.buckets holds a record, SAMPLE_NONE, or the index of a chain in Node.chains. A chain is its length
+ * followed by its records, the youngest first. So a draw needs no other table. */
 #ifndef CLUSTER_SAMPLE_H
 #define CLUSTER_SAMPLE_H
 
 #include "sim/cluster/node.h"
 
-#define SAMPLE_NONE  ((uint16_t)0xFFFF) /* an empty bucket */
-#define SAMPLE_CHAIN ((uint16_t)0x4000) /* SAMPLE_CHAIN + place; a PeerRef has 0 or 2 there */
+#define SAMPLE_NONE ((uint16_t)0xFFFF) /* an empty bucket */
+/* Plus the index of a chain; no PeerRef has these top two bits. */
+#define SAMPLE_CHAIN ((uint16_t)0x4000)
 #define SAMPLE_KIND  ((uint16_t)0xC000)
 
 /* Random bits, 16 at a time, four from one random number. */
@@ -48,7 +46,7 @@ static inline const uint16_t *sample_chain(const Node *self, uint16_t bucket)
     return &self->chains[bucket & (uint16_t)~SAMPLE_KIND];
 }
 
-/* One of a chain of several. */
+/* Draws one record from a chain that has several. */
 PeerRef sample_from_chain(const uint16_t *chain, Draws *draws);
 
 /* Draws a record, myself and handshakes included. */
@@ -62,7 +60,7 @@ static inline PeerRef sample_record(const Node *self, Draws *draws)
     return sample_from_chain(sample_chain(self, bucket), draws);
 }
 
-/* Does the table hold every identity of the run, and nothing else? */
+/* Returns true if the table holds every identity of the run, and no handshake. */
 static inline bool sample_knows_all(const Node *self, const NodeEnv *env)
 {
     return self->known.count == env->directory->nodes.count && self->derived.handshakes_live == 0;
@@ -79,18 +77,18 @@ static inline PeerRef sample_evenly(const Node *self, Draws *draws, const NodeEn
  * how many it has found; a record can occur twice. Valkey: dictGetSomeKeys(). */
 uint32_t sample_adjacent(const Node *self, uint32_t count, Rng *rng, PeerRef *found);
 
-/* The same without regard to buckets (large.h): consecutive records of Node.known. */
+/* Like sample_adjacent, but without regard to buckets (large.h): takes consecutive records of Node.known. */
 uint32_t sample_in_a_row(const Node *self, uint32_t count, Rng *rng, PeerRef *found);
 
-/* The record at the end of Node.known is new. */
+/* Adds the last record of Node.known, which is new, to the hash table. */
 void sample_append(Node *self, Mem *mem);
-/* A record is about to leave Node.known. */
+/* Removes a record from the hash table. Call it before the record leaves Node.known. */
 void sample_remove(Node *self, PeerRef ref);
-/* A record that left with sample_remove is back in its place in Node.known, with another name. */
+/* Adds a record again that was removed with sample_remove and then renamed; its position in Node.known is unchanged. */
 void sample_insert(Node *self, PeerRef ref);
 void sample_rebuild(Node *self);
 void sample_deinit(Node *self, Mem *mem);
-/* Every record is in exactly one bucket, its own, and chains are in order. */
+/* Asserts that every record is in its own bucket and in no other, and that the chains are in order. */
 void sample_check(const Node *self);
 
 #endif
