@@ -47,7 +47,7 @@ static uint64_t limit_of(const Repl *repl)
     return repl->buffer_limit > 0 ? repl->buffer_limit : repl->cfg.output[OUTPUT_REPLICA].hard;
 }
 
-/* The replica stops reading with the first full block above its limit. */
+/* Returns how many bytes the replica buffers: it stops reading after the first full block above its limit. */
 static uint64_t capacity(const Repl *repl)
 {
     if (limit_of(repl) == 0) return UINT64_MAX;
@@ -158,8 +158,8 @@ void channel_on_link_down(Repl *repl, NodeEnv *env)
     if (!repl->is_copy_waiting && !repl->has_copy) retry(repl, env);
 }
 
-/* A replica that has stopped reading, or is loading, notices the end only after the load. It has
- * then what its socket took; the rest was in the output buffer of the primary. */
+/* A replica that has stopped reading, or is loading, notices the loss of the main connection only after the load. It
+ * keeps what its socket has received; the rest was still in the primary's output buffer, and is lost. */
 void channel_on_main_down(Repl *repl, NodeEnv *env)
 {
     repl->link = LINK_NONE;
@@ -190,7 +190,7 @@ static void on_fullresync(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     repl_send(repl, repl->link, psync, env);
 }
 
-/* When all has arrived, the end of the channel ends the child process of the primary. */
+/* Closes the channel once both the file and the stream have arrived, which ends the primary's child process. */
 static void close_if_complete(Repl *repl, NodeEnv *env)
 {
     bool has_file = repl->is_copy_waiting || repl->has_copy;

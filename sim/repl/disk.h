@@ -1,15 +1,14 @@
-/* disk.h -- what the disk of a host holds of its data: dump.rdb and the append-only file.
+/* disk.h -- A DataDisk holds the data files of a host, dump.rdb and the append-only file, and decides what survives a
+ * crash. nodes.conf is kept separately, as a NodeDisk.
  *
- * The files outlive the process. A write lands in the page cache, which outlives kill -9 but not
- * the loss of power: of the append-only file only what was forced to disk is left then. An RDB and
- * the base of an append-only file are forced to disk before they get their names (rdbSave,
- * backgroundRewriteDoneHandler), so they are there whole or not at all. nodes.conf is kept beside
- * them, as a NodeDisk.
+ * The files outlive the process. A write goes to the page cache, which survives kill -9 but not a loss of power: only
+ * the fsynced part of the append-only file is then left. An RDB file and the base of an append-only file are fsynced
+ * before they are renamed (rdbSave, backgroundRewriteDoneHandler), so they exist completely or not at all.
  *
- * A full disk takes no new block. What is written over old bytes, and what still fits into the last
- * block of a file, succeeds: so it is on ext4, xfs and tmpfs, not on a file system that copies on write.
+ * A full disk allocates no new block. Overwriting, and appending within the last block of a file, still succeed, as on
+ * ext4, xfs and tmpfs, but not on a copy-on-write file system.
  *
- * Simplified: the contents are our own form (image.h), of about the size of the real files. */
+ * Simplified: the contents have the simulator's own format (image.h), and about the size of the real files. */
 #ifndef REPL_DISK_H
 #define REPL_DISK_H
 
@@ -21,20 +20,20 @@
 typedef struct DiskRdb {
     bool exists;
     uint8_t version; /* rdb_version.h */
-    Blob image;      /* image_save */
-    uint64_t data;   /* bytes of data without contents (repl_feed) */
+    Blob image;      /* the keyspace, as written by image_save */
+    uint64_t data;   /* bytes of data that have only a size and no contents (repl_feed) */
     ReplPoint point; /* replication ID and offset, if the server had some (§2.8) */
     Lineage lineage;
 } DiskRdb;
 
-/* A base, and the commands since, as redis-server's multi-part files are. */
+/* An append-only file: a base and the commands since, like the multi-part files of redis-server. */
 typedef struct DiskAof {
     bool exists;
     uint8_t version; /* of the base */
-    Blob base;       /* image_save */
+    Blob base;       /* the keyspace, as written by image_save */
     Text tail;       /* commands written since, RESP */
-    uint32_t safe;   /* bytes of `tail` that are on the disk for good */
-    uint64_t data;   /* as above, as of the last write */
+    uint32_t safe;   /* bytes of `tail` that have been fsynced */
+    uint64_t data;   /* like DiskRdb.data, as of the last write */
     uint64_t safe_data;
     Lineage lineage, safe_lineage; /* of the whole file, and up to `safe` */
 } DiskAof;
@@ -43,8 +42,8 @@ struct DataDisk {
     DiskRdb rdb;
     DiskAof aof;
     bool is_full;
-    uint32_t nodes_room;  /* full: nodes.conf may have so many bytes */
-    uint32_t slow_factor; /* it takes so many times as long; 0: normal */
+    uint32_t nodes_room;  /* while the disk is full: the maximum size of nodes.conf */
+    uint32_t slow_factor; /* multiplies the time of disk operations; 0 for a healthy disk */
 };
 
 /* How many bytes a file of this size may grow on a full disk. */
@@ -57,12 +56,12 @@ static inline uint64_t disk_block_rest(uint64_t size)
 SimSpan disk_span(const DataDisk *disk, SimSpan normal);
 
 void disk_deinit(DataDisk *disk, Mem *mem);
-/* The page cache is gone. */
+/* Discards what was only in the page cache. */
 void disk_lose_power(DataDisk *disk);
 
-/* Replaces dump.rdb; takes the image over. */
+/* Replaces dump.rdb, and takes ownership of the image. */
 void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem);
-/* A new base; what was written since `from` bytes of the tail stays. Takes the image over. */
+/* Replaces the base of the append-only file, and takes ownership of the image. The tail is kept from byte `from` on. */
 void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem);
 void disk_append(DataDisk *disk, Slice commands, uint64_t data, Mem *mem);
 void disk_drop_aof(DataDisk *disk, Mem *mem);

@@ -1,8 +1,8 @@
-/* repl_pause.h -- CLIENT PAUSE at a replica (protocol.md §10.6).
+/* repl_pause.h -- This module applies CLIENT PAUSE to the replication stream at a replica (protocol.md §10.6).
  *
- * The primary is one of the replica's clients, so its stream waits: from the first write on, or
- * entirely with PAUSE ALL. If the link ends meanwhile, the replica cannot continue its history.
- * Simplified: the stream goes on in the first tick after the pause, or with its next bytes. */
+ * The primary is one of the replica's clients, so its stream waits: from the first write on, or entirely with PAUSE
+ * ALL. If the link ends meanwhile, the replica cannot resynchronize partially.
+ * Simplified: the stream resumes in the first tick after the pause, or with its next bytes. */
 #ifndef REPL_REPL_PAUSE_H
 #define REPL_REPL_PAUSE_H
 

@@ -1,5 +1,6 @@
-/* stop_points.h -- DEBUG REPL-PAUSE of Redis 8.6: points of a full synchronization or an atomic migration at which
- * the process sends itself SIGSTOP (protocol.md §13.3). Simplified: it stops at the end of that turn. */
+/* stop_points.h -- This module implements DEBUG REPL-PAUSE of Redis 8.6: the process sends itself SIGSTOP at a chosen
+ * point of a full synchronization or an atomic migration (protocol.md §13.3). Simplified: it stops at the end of that
+ * turn. */
 #ifndef REPL_STOP_POINTS_H
 #define REPL_STOP_POINTS_H
 
