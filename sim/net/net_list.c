@@ -1,7 +1,7 @@
 /* net_list.c -- lists of connections, for changes that concern many of them at once.
  *
- * The order of a list decides the order of simultaneous events. Where attempts can be foreseen (net_refusal.c), the
- * numbers of connections depend on that short way, so the order there is by opener and age. */
+ * The order of a list decides the order of simultaneous events. In a network that predicts refusals (net_refusal.c),
+ * the numbers of connections depend on that shortcut, so its lists are ordered by opener and age instead. */
 #include "sim/net/net_internal.h"
 
 #include <stdlib.h>
@@ -30,7 +30,7 @@ static ConnectionList sorted(ConnectionList list)
     return list;
 }
 
-/* Without a branch, so that compilers compare many pairs at a time. */
+/* Returns true if a pair in the block includes the host. The loop has no branch, so that it can be vectorized. */
 static bool block_has(const HostPair *block, HostId host)
 {
     uint16_t found = 0;

@@ -1,13 +1,13 @@
-/* net_segments.c -- the table of segments. After a storm of millions it shrinks again.
+/* net_segments.c -- the table of segments, which shrinks again after a storm of millions.
  *
- * Events and lists name a segment by its place, so none can move. Instead the lowest places are handed out first,
- * until the upper part of the table is free. */
+ * Events and lists refer to a segment by its index, so no segment can move. Instead the lowest indexes are handed out
+ * first, until the upper part of the table is free. */
 #include "sim/net/net_internal.h"
 
 #define SEGMENTS_KEPT 65536 /* a table of this size never shrinks */
-#define TAKES_A_LOOK  65536 /* a larger one is examined after so many segments, if few are in use */
+#define TAKES_A_LOOK  65536 /* allocations between attempts to shrink a large, mostly free table */
 
-/* Gives up the free places at the end, and sorts the others. */
+/* Releases the free entries at the end of the table, and sorts the free list by index. */
 static void shrink(Net *net)
 {
     uint32_t end = 0, uses = 0;
@@ -17,7 +17,7 @@ static void shrink(Net *net)
         uses += segment->on_wire ? 2 : 1;
         end = i + 1;
     }
-    if (uses != net->segment_uses) return; /* a void event still names a place */
+    if (uses != net->segment_uses) return; /* an obsolete event still refers to an entry */
     if (end < SEGMENTS_KEPT) end = SEGMENTS_KEPT;
     if (end <= net->segments.count / 4) {
         net->segments.items =
