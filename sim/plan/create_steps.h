@@ -1,4 +1,5 @@
-/* create_steps.h -- the two steps of plan_create(), for callers that print both (protocol.md §9.11). */
+/* create_steps.h -- This header exposes the two steps of plan_create(), for callers that print the result of each, as
+ * redis-cli does (protocol.md §9.11). */
 #ifndef PLAN_CREATE_STEPS_H
 #define PLAN_CREATE_STEPS_H
 

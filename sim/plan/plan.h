@@ -1,4 +1,5 @@
-/* plan.h -- who gets which slots and replicas: pure tables in and out (protocol.md §9.9-9.11). */
+/* plan.h -- These functions decide which node gets which slots and replicas, as `redis-cli --cluster` does for create,
+ * reshard and rebalance (protocol.md §9.9-9.11). They only read and fill tables, so they need no running cluster. */
 #ifndef PLAN_PLAN_H
 #define PLAN_PLAN_H
 
@@ -20,19 +21,19 @@ typedef struct CreateNode {
     uint32_t epoch;   /* out: SET-CONFIG-EPOCH, 1.. in the order given */
 } CreateNode;
 
-/* Fills the table. `rng` makes the random swaps of the anti-affinity search. False and *err
- * (redis-cli's own sentence) when there are fewer than three primaries. */
+/* Fills in the outputs of `nodes`. `rng` drives the random swaps of the anti-affinity search. Returns false and sets
+ * *err to the message of redis-cli if there would be fewer than three primaries. */
 bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng, Error *err);
 
-/* One slot goes from one node to another one. Nodes are numbers of the caller's own. */
+/* The move of one slot from one node to another. The caller chooses how nodes are numbered. */
 typedef struct SlotMove {
     uint16_t slot;
     uint32_t from, to;
 } SlotMove;
 typedef ARRAY_OF(SlotMove) SlotMoves; /* in the order in which they are moved */
 
-/* `redis-cli --cluster reshard`: so many slots of the sources go to `to`, or a few less (§9.9). `owner`
- * has a node for each slot, or PLAN_NONE, and is brought up to date. */
+/* Plans `redis-cli --cluster reshard`: moves `slots` slots, or slightly fewer, from the sources to `to` (§9.9).
+ * `owner` has the node of each slot, or PLAN_NONE, and is updated. */
 void plan_reshard(uint32_t *owner, const uint32_t *sources, uint32_t source_count, uint32_t to,
                   uint32_t slots, SlotMoves *moves);
 
@@ -43,7 +44,7 @@ typedef struct RebalanceNode { /* a primary that takes part */
 
 typedef struct RebalanceResult {
     bool is_needed; /* some node is further from its share than the threshold, in per cent */
-    float weight;   /* of all together */
+    float weight;   /* the sum of the weights of all nodes */
 } RebalanceResult;
 
 /* `redis-cli --cluster rebalance` (§9.10). */
