@@ -1,8 +1,8 @@
-/* conffile.h -- a redis.conf as a file: reading it as redis-server does, and CONFIG REWRITE
- * (redis-server 7.0: config.c, loadServerConfigFromString and rewriteConfig).
+/* conffile.h -- These functions read a redis.conf as redis-server does, and rewrite it for CONFIG REWRITE (redis-server
+ * 7.0: config.c, loadServerConfigFromString and rewriteConfig).
  *
- * Lines are trimmed; blank ones and those that begin with # say nothing; the others are words,
- * quoted as everywhere in Redis. A virtual host has no file but this one: `include` finds none. */
+ * Lines are trimmed. Blank lines and lines that begin with # are ignored; the others are split into words with Redis's
+ * usual quoting. A virtual host has no other configuration file, so `include` finds none. */
 #ifndef CONFIG_CONFFILE_H
 #define CONFIG_CONFFILE_H
 
@@ -10,11 +10,11 @@
 #include "sim/base/text/text.h"
 #include "sim/config/config.h"
 
-/* How redis-server tells of it. */
+/* The form in which redis-server reports an error in its configuration. */
 typedef enum ConfFault {
-    CONF_LINE,  /* with the line */
-    CONF_FILE,  /* something about the whole file */
-    CONF_START, /* what it says when it cannot go on */
+    CONF_LINE,  /* an error in one line, which is quoted */
+    CONF_FILE,  /* an error of the file as a whole */
+    CONF_START, /* an error at startup, reported without the FATAL CONFIG FILE title */
 } ConfFault;
 
 /* What is wrong with a file, and where. */
@@ -23,36 +23,37 @@ typedef struct ConfProblem {
     Profile version;
     uint32_t line;
     char shown[128]; /* the line, trimmed; cut when it is long */
-    Error reason;    /* in redis-server's words as far as it has some */
-    Error advice;    /* in ours: what is allowed, the nearest name */
+    Error reason;    /* in the words of redis-server, if it has a message for this */
+    Error advice;    /* the simulator's own hint: what is allowed, or the nearest name */
 } ConfProblem;
 
-/* Reads `text` as config->version does. *config is left as it was when a line is wrong. */
+/* Reads `text` as the server version config->version does. If a line is wrong, returns false, sets *problem and leaves
+ * *config unchanged. */
 bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem);
 /* What redis-server prints before it exits. */
 void conf_fatal_text(const ConfProblem *problem, Text *out);
-const char *conf_fatal_title(Profile version); /* its first line */
-/* The same for scripts: one sentence, "line 3: ...". */
+const char *conf_fatal_title(Profile version); /* the first line of that text */
+/* Like conf_read, for scripts: sets *err to one sentence, "line 3: ...". */
 bool config_read(NodeConfig *config, const char *text, Error *err);
 
 /* Gives *config the defaults of another version. What the file `text` sets stays, and so does any
  * other value that is not the old default. */
 void conf_change_version(NodeConfig *config, Profile version, Slice text);
 
-/* The directives of a file that conf_read has taken, one after the other. */
+/* One directive of a file that conf_read has accepted. */
 typedef struct ConfLine {
     char name[64], value[4096]; /* the words of the value, joined */
 } ConfLine;
-bool conf_next(Slice *text, ConfLine *line); /* takes lines off *text; false at the end */
-/* The last line with this directive, which is the one that counts; false when there is none. */
+/* Removes the next directive from the start of *text. Returns false at the end. */
+bool conf_next(Slice *text, ConfLine *line);
+/* Finds the last line with this directive, which is the one that counts. Returns false if there is none. */
 bool conf_find(Slice text, const char *name, ConfLine *line);
 /* A port that the file sets with this directive; 0 when it sets none. */
 uint16_t conf_port(Slice text, const char *name);
 
-/* The file `old` with the values of `config`: lines of directives are replaced in place, doubles
- * go, comments stay, and what differs from the default and has no line is added at the end. So are
- * those that NodeConfig does not have and that were changed: `changed` has a value for each row of
- * settings.def, without chars when it was not; NULL: none was. */
+/* Writes the file `old` with the values of `config`. Directives are replaced in place, duplicates are removed, and
+ * comments stay. A value that differs from the default and has no line is appended. `changed` has the new values of
+ * directives that NodeConfig lacks: one for each row of settings.def, without chars if unchanged. It may be NULL. */
 void conf_rewrite(Slice old, const NodeConfig *config, const Slice *changed, Text *out);
 
 #endif

@@ -1,4 +1,5 @@
-/* config.h -- one node's configuration, by the names of redis.conf. */
+/* config.h -- A NodeConfig holds the values of the redis.conf directives that a node obeys (config.def). These
+ * functions set and print them by name, for configuration files and for CONFIG. */
 #ifndef CONFIG_CONFIG_H
 #define CONFIG_CONFIG_H
 
@@ -12,7 +13,7 @@
 #define CONFIG_TYPE_U64    uint64_t
 #define CONFIG_TYPE_OR_OFF uint64_t
 
-#define CONFIG_OFF         UINT64_MAX /* of a number that "-1" switches off: larger than any other */
+#define CONFIG_OFF         UINT64_MAX /* the value -1 ("off"); larger than any number */
 #define CONFIG_TYPE_BOOL   bool
 #define CONFIG_TYPE_FSYNC  uint32_t
 #define CONFIG_TYPE_POLICY uint32_t
@@ -35,8 +36,8 @@ enum {
     POLICY_VOLATILE_LRM
 };
 
-/* `client-output-buffer-limit`: how much may wait for a client of each class before the server
- * closes its connection: at once (hard), or when it lasts (soft). 0: no limit. */
+/* The classes of `client-output-buffer-limit`. The server closes a connection at once if its unsent output exceeds the
+ * hard limit, and after soft_s seconds above the soft limit. A limit of 0 means none. */
 typedef enum OutputClass { OUTPUT_NORMAL, OUTPUT_REPLICA, OUTPUT_PUBSUB, OUTPUT_COUNT } OutputClass;
 
 typedef struct OutputLimit {
@@ -44,13 +45,13 @@ typedef struct OutputLimit {
     uint64_t soft_s;
 } OutputLimit;
 
-/* What is remembered of one connection. */
+/* Tracks for how long one connection has been above its soft limit. */
 typedef struct OutputExcess {
-    bool is_now; /* more than the soft limit waited when output_is_over was last asked */
+    bool is_now; /* above the soft limit at the last call of output_is_over */
     uint64_t since_s;
 } OutputExcess;
 
-/* `save`: a snapshot is due when so many changes are older than so many seconds. */
+/* The directive `save`: a snapshot is due after `seconds` if there were at least `changes` changes. */
 #define SAVE_POINTS_MAX 8
 
 typedef struct SavePoint {
@@ -68,15 +69,15 @@ typedef struct NodeConfig {
 #undef DIRECTIVE
     SavePoints save;
     OutputLimit output[OUTPUT_COUNT];
-    uint64_t node_timeout_rest_ms; /* of cluster-node-timeout, beyond NODE_TIMEOUT_MAX_MS */
+    uint64_t node_timeout_rest_ms; /* the part of cluster-node-timeout above NODE_TIMEOUT_MAX_MS */
     Profile version; /* whose directives and defaults apply; in a Command always Redis 7.0 */
 } NodeConfig;
 
-/* A longer cluster-node-timeout is told as it was set and acts as this one, 5 days: nodes count
+/* A longer cluster-node-timeout is reported as it was set, but acts as this one (5 days), because nodes count
  * milliseconds in 32 bits and wait for up to 8 timeouts. */
 #define NODE_TIMEOUT_MAX_MS 432000000u
 
-/* As a trace tells it: 0 for a server without cluster mode. */
+/* Returns the node timeout as the trace records it: 0 for a server without cluster mode. */
 static inline uint32_t node_timeout_told(const NodeConfig *config)
 {
     return config->cluster_enabled ? config->node_timeout_ms : 0;
@@ -86,25 +87,25 @@ static inline uint32_t node_timeout_told(const NodeConfig *config)
 
 NodeConfig config_default(void); /* of Redis 7.0 */
 NodeConfig config_default_of(Profile version);
-/* Sets a directive from its redis.conf name and text ("yes"/"no", numbers, "1mb" for sizes); old
- * names are accepted. Directives that a virtual node accepts without effect (port, logfile, ...,
- * see config.c) are checked for form only. False and *err with the nearest name
- * otherwise. */
+/* Sets a directive from its name in redis.conf, current or old, and its text ("yes"/"no", a number, "1mb" for a size).
+ * Directives that NodeConfig lacks (port, logfile, ...; see config.c) are only validated. Returns false and sets *err
+ * if the value is invalid or the name unknown; the error then suggests the nearest name. */
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
-/* The same check for a line of a file, which also requires that the version has the directive. */
+/* Validates a directive as config_set does, and also requires that the version has it. */
 bool config_check(Profile version, const char *name, const char *value, Error *err);
-bool config_find(const char *name, uint32_t *index);      /* of an obeyed one, by either name */
+/* Finds a directive of NodeConfig by its current or old name. */
+bool config_find(const char *name, uint32_t *index);
 bool config_read_size(const char *text, uint64_t *value); /* "1048576", "1mb", "64kb" */
 /* How many directives there are, their names, and their value as text (for listing and CONFIG GET).
  */
 uint32_t config_count(void);
 const char *config_name(uint32_t index);
 void config_value_text(const NodeConfig *config, uint32_t index, char *out, uint32_t size);
-/* The same as CONFIG REWRITE writes it: sizes with a unit. */
+/* Like config_value_text, in the form that CONFIG REWRITE writes: sizes have a unit. */
 void config_file_text(const NodeConfig *config, uint32_t index, char *out, uint32_t size);
 
 const char *output_class_word(OutputClass class); /* as CONFIG GET has it */
-/* Whether the connection is to be closed, because so many bytes wait for its client. */
+/* Returns true if a connection with `waits` bytes of unsent output must be closed. */
 bool output_is_over(const OutputLimit *limit, OutputExcess *excess, uint64_t waits, uint64_t now_s);
 
 #endif

@@ -1,4 +1,5 @@
-/* ports.h -- the two ports for clients in a redis.conf, plain and TLS, and which of them a node uses for what. */
+/* ports.h -- These functions read the two client ports of a redis.conf, plain and TLS, and decide which of them a node
+ * uses for the cluster and for replication. */
 #ifndef CONFIG_PORTS_H
 #define CONFIG_PORTS_H
 
@@ -15,7 +16,7 @@ typedef struct ConfPorts {
 } ConfPorts;
 
 ConfPorts ports_read(Slice conf);
-/* False and *err if a server with these ports cannot be reached. */
+/* Returns false and sets *err if a server with these ports could not be reached. */
 bool ports_check(const ConfPorts *ports, bool is_cluster, Error *err);
 
 #endif

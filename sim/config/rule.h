@@ -1,6 +1,7 @@
-/* rule.h -- the single rules of rules.def, for the code that tests them.
+/* rule.h -- This header names the individual rules of rules.def, for the code that tests whether one is on.
  *
- * Every file that includes this header is rebuilt when a rule is added. Headers include rules.h instead. */
+ * It is separate because every file that includes it is rebuilt when a rule is added. Headers include rules.h
+ * instead. */
 #ifndef CONFIG_RULE_H
 #define CONFIG_RULE_H
 

@@ -1,4 +1,5 @@
-/* rules.h -- which rules are in force: a profile such as redis-7.0 with rows switched on or off.
+/* rules.h -- A Rules value says which rules are in force: a profile such as redis-7.0, with single rules switched on or
+ * off.
  *
  * A profile is the version of a server: a column of rules.def. Each host has rules of its own, so nodes of several
  * versions can form one cluster. */
@@ -29,7 +30,8 @@ typedef enum Profile {
 } Profile;
 
 const char *profile_name(Profile profile);
-/* The rules of a profile by name ("redis-7.0"); false and *err with the known names otherwise. */
+/* Gets the rules of a profile such as "redis-7.0". For an unknown name, returns false and lists the known ones in
+ * *err. */
 bool rules_profile(const char *name, Rules *rules, Error *err);
 /* The version that a node with these rules reports. It decides which directives the node has, and their defaults. */
 Profile rules_version(const Rules *rules);
@@ -38,10 +40,10 @@ bool rules_equal(const Rules *a, const Rules *b);
  * "redis-7.0 -rank-delay +light-publish". */
 #define RULES_TEXT_SIZE 8192
 void rules_text(const char *profile, const Rules *rules, char text[RULES_TEXT_SIZE]);
-/* Reads that form, and that of older traces: "redis-7.0 ~80", the switched rules as bits in hexadecimal. Returns false
- * and sets *err (which may be NULL) if the profile or a rule is unknown. */
+/* Parses the text of rules_text, and that of older traces: "redis-7.0 ~80", the switched rules as hexadecimal bits.
+ * Returns false and sets *err (which may be NULL) if the profile or a rule is unknown. */
 bool rules_of_text(const char *text, Rules *rules, Error *err);
-/* Switches one rule by its name; false and *err with the nearest name otherwise. */
+/* Switches one rule on or off. For an unknown name, returns false and suggests the nearest one in *err. */
 bool rules_set(Rules *rules, const char *name, bool on, Error *err);
 
 #endif

@@ -1,8 +1,9 @@
-/* settings.h -- every directive of every version: name, form, limits, default, and whether it is
- * simulated (settings.def).
+/* settings.h -- These functions describe every directive of every server version: its name, form, limits and default,
+ * and whether it is simulated (settings.def). With them, a real configuration can be validated even where it has no
+ * effect.
  *
- * A directive is identified by the index of its SETTING row. The indices of VARIANT rows identify
- * nothing: setting_in() returns NULL for them. */
+ * A directive is identified by the index of its SETTING row. The indices of VARIANT rows identify nothing: setting_in()
+ * returns NULL for them. */
 #ifndef CONFIG_SETTINGS_H
 #define CONFIG_SETTINGS_H
 
@@ -13,10 +14,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define SETTING_IMMUTABLE 1   /* not by CONFIG SET */
-#define SETTING_PROTECTED 2   /* not by CONFIG SET without enable-protected-configs */
+#define SETTING_IMMUTABLE 1   /* CONFIG SET cannot change it */
+#define SETTING_PROTECTED 2   /* CONFIG SET needs enable-protected-configs */
 #define SETTING_WORDS     4   /* several words in redis.conf: bind, save, ... */
-#define SETTING_HIDDEN    8   /* CONFIG GET tells it only by its whole name */
+#define SETTING_HIDDEN    8   /* CONFIG GET returns it only for its exact name */
 #define SETTINGS_MAX      384 /* rows */
 
 typedef enum SettingKind {
@@ -53,20 +54,21 @@ uint32_t setting_count(void);
 const Setting *setting_at(uint32_t index);
 /* The directive as a version defines it; NULL if the version does not have it. */
 const Setting *setting_in(uint32_t index, Profile version);
-/* The same for a node that may have single rules of other versions, with their directives. */
+/* Like setting_in, but also finds a directive that belongs to a rule of another version, if that rule is on. */
 const Setting *setting_under(uint32_t index, const Rules *rules);
-/* The same for configuration files, which may contain the directives of all such rules. */
+/* Like setting_under with all such rules on, because a configuration file may contain any of their directives. */
 const Setting *setting_in_file(uint32_t index, Profile version);
 /* The definition in `version`, or else in the first version that has the directive. */
 const Setting *setting_nearest(uint32_t index, Profile version);
 
-/* By the name of a SETTING row, which must exist. A binary search. */
+/* Returns the index of the SETTING row with this name, which must exist. */
 uint32_t setting_index(const char *name);
-/* By any name that it has in any version, in any case; false when there is none. */
+/* Finds a directive by its name or alias in any version, ignoring case. Returns false if there is none. */
 bool setting_find(Slice name, uint32_t *index);
 bool setting_is_named(const Setting *setting, Slice name); /* `setting` may be NULL */
 
-/* Has the text the form and lies it within the limits; *err in the words of redis-server. */
+/* Checks the form and the limits of a value. Returns false and sets *err to the message of redis-server if it is
+ * invalid. */
 bool setting_check(const Setting *setting, const char *text, Error *err);
 /* False if the value asks for a feature that is not simulated, such as RDMA. */
 bool setting_is_possible(uint32_t index, const char *text);
