@@ -1,10 +1,11 @@
-/* last_error.h -- the latest errors of a workload, as its application would log them. */
+/* last_error.h -- A LastError is the latest error of a workload, as its application would log it. The counters say only
+ * how many errors occurred; this keeps their text. */
 #ifndef CLIENT_LAST_ERROR_H
 #define CLIENT_LAST_ERROR_H
 
 #include "sim/client/workload.h"
 
-/* One of each kind is kept, so that frequent timeouts do not hide an error reply. */
+/* One error of each kind is kept, so that frequent timeouts do not hide an error reply. */
 typedef enum LastErrorKind {
     LAST_ERROR_REPLY,
     LAST_ERROR_CONNECTION,

@@ -14,7 +14,7 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
         const Request *request = &workload->requests.items[i];
         if (request->state == REQUEST_FREE) continue;
         const Op *op = &workload->ops.items[request->op];
-        if (op->kind == OP_CALL || op->is_messenger) continue; /* they count elsewhere */
+        if (op->kind == OP_CALL || op->is_messenger) continue; /* these are counted elsewhere */
         PendingRequest pending = {op->begun, client, request->slot, request->is_read,
                                   is_listed[request->op]};
         array_push(NULL, out, pending);
@@ -23,7 +23,7 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
     mem_free(NULL, is_listed, size);
 }
 
-/* Drops the oldest instants while their operations have ended or have become waiting ones. */
+/* Drops the oldest entries for as long as their operations have all ended, or are old enough to count as waiting. */
 static void drop_obsolete(RecentOps *recent, SimTime now)
 {
     OpsBegun *items = recent->instants.items;
@@ -58,7 +58,8 @@ void workload_count_end(Workload *workload, SimTime begun)
     uint32_t at;
     workload->under_way--;
     array_search(at, recent->first, recent->instants.count, items[at].time < begun);
-    if (at == recent->instants.count || items[at].time != begun) return; /* it was waiting */
+    /* The operation was no longer recent: it counted as waiting. */
+    if (at == recent->instants.count || items[at].time != begun) return;
     items[at].count--;
     recent->count--;
 }

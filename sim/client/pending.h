@@ -1,14 +1,15 @@
-/* pending.h -- what a workload still waits for. */
+/* pending.h -- These functions list and count the operations of a workload that have not ended, so that the world can
+ * record in the trace what clients are still waiting for. */
 #ifndef CLIENT_PENDING_H
 #define CLIENT_PENDING_H
 
 #include "sim/client/workload.h"
 #include "sim/trace/pending.h"
 
-/* Appends the requests of its operations that are sent in full: sent, paused or waiting for a map. */
+/* Appends the unfinished requests of the fully simulated operations, whether sent, paused or waiting for a slot map. */
 void workload_list_pending(const Workload *workload, HostId client, PendingRequests *out);
-/* How many of its operations, full or light, began WAITING_MIN or longer before `now`. The cost does not depend on
- * that number. Times must not decrease. */
+/* Returns how many unfinished operations, including aggregated ones, began at least WAITING_MIN before `now`. The cost
+ * does not depend on that number. `now` must not decrease between calls. */
 uint32_t workload_count_waiting(Workload *workload, SimTime now);
 
 #endif

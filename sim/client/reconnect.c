@@ -1,6 +1,6 @@
 /* reconnect.c -- what a library does when it has no connection to a node (protocol.md §12.2).
  *
- *   RECONNECT_ON_DEMAND  The next command opens one. Its failure is the trouble of that command.
+ *   RECONNECT_ON_DEMAND  The next command opens one. If that fails, the command gets the error.
  *   RECONNECT_QUEUES     Lettuce (ConnectionWatchdog): a node whose established connection ends is *offline*. The
  *                        library reconnects in the background, and the commands for that node wait in a queue, even if
  *                        a new map gives their slots to another node.
@@ -10,13 +10,14 @@
 
 #include <string.h>
 
-#define QUEUES_TICK          (100 * SIM_MS) /* of Netty's timer: each delay ends at a tick */
+/* Netty's timer ends each delay at a multiple of this. */
+#define QUEUES_TICK          (100 * SIM_MS)
 #define QUEUES_DELAY_MAX     (30 * SIM_SEC)
-#define QUEUES_REFRESH_AFTER 5 /* reconnects: this one and all later ones trigger a refresh */
+#define QUEUES_REFRESH_AFTER 5 /* this reconnect and all later ones trigger a refresh of the map */
 
 #define REDIALS_PER_ATTEMPT 5
 #define REDIALS_PAUSE       (100 * SIM_MS)
-#define REDIALS_POOL_SIZE   20 /* 5 for each of 4 cores: so many attempts fail before it is offline */
+#define REDIALS_POOL_SIZE   20 /* failed attempts before a node is offline: 5 for each of 4 cores */
 #define REDIALS_PROBE_PAUSE SIM_SEC
 
 static void set_due(Workload *workload, uint16_t node, SimTime due)
@@ -41,7 +42,7 @@ static void enqueue(Workload *workload, uint32_t place)
                ((Queued){place, request->serial}));
 }
 
-/* Calls `step` for each request that is still in the queue, and empties it. A step may enqueue. */
+/* Empties the node's queue, and calls `step` for each request that still waited in it. `step` may enqueue again. */
 static void drain_queue(Workload *workload, uint16_t node, void (*step)(Workload *, uint32_t))
 {
     KnownNode last = workload->nodes.items[node];
@@ -52,7 +53,7 @@ static void drain_queue(Workload *workload, uint16_t node, void (*step)(Workload
     array_deinit(workload->mem, &last.queued);
 }
 
-/* If a scenario limits the attempts, each failed reconnect is one. */
+/* Counts a failed reconnect as an attempt of a queued request. The request fails at the scenario's limit, if any. */
 static void count_attempt(Workload *workload, uint32_t place)
 {
     uint32_t most = workload->config.attempts;
@@ -73,7 +74,7 @@ static SimTime next_reconnect(const Workload *workload, const KnownNode *node)
     return ((workload->now + delay) / QUEUES_TICK + 1) * QUEUES_TICK;
 }
 
-/* With a pool, the time-out of the command that opens a connection covers the connecting. */
+/* Starts the connect timeout. A library with a pool needs none: the timeout of the command covers the connecting. */
 void workload_on_opening(Workload *workload, uint16_t node)
 {
     const Policy *policy = workload->policy;
@@ -138,7 +139,7 @@ void workload_send_offline(Workload *workload, uint32_t place)
     workload_in_trouble(workload, place, TROUBLE_CLOSED, NODE_UNKNOWN);
 }
 
-/* False when the attempt has used its dials. */
+/* Schedules another dial for this attempt. Returns false if the attempt has used all its dials. */
 static bool redial(Workload *workload, uint32_t place)
 {
     Request *request = &workload->requests.items[place];

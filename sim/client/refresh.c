@@ -24,7 +24,7 @@ static void add_once(Workload *workload, bool *is_added, uint32_t node)
     array_push(workload->mem, &workload->question.order, (uint16_t)node);
 }
 
-/* The nodes of the last map in its order, then those that MOVED has named since. */
+/* Adds the nodes of the last map in its order, and then the nodes that MOVED has named since. */
 static void add_mapped(Workload *workload, bool *is_added)
 {
     for (uint32_t i = 0; i < workload->members.count; i++) {
@@ -37,7 +37,8 @@ static void add_mapped(Workload *workload, bool *is_added)
     }
 }
 
-/* `redirector` has sent the redirect that caused the refresh, or is NODE_UNKNOWN. */
+/* Decides in which order the nodes are asked. `redirector` is the node whose redirection caused the refresh, or
+ * NODE_UNKNOWN. */
 static void choose_order(Workload *workload, uint16_t redirector)
 {
     PolicyAsks asks = workload->policy->asks;
@@ -76,7 +77,7 @@ static void set_timeout(Workload *workload)
     if (timeout > 0) workload_wake(workload, PLACE_MAP, 0, workload->question.due);
 }
 
-/* The map is there, or no node has one: the requests that waited for it go on. */
+/* Ends a refresh, successful or not, and resumes the requests that waited for it. */
 static void finish(Workload *workload)
 {
     uint32_t count = workload->awaiting.count;
@@ -144,7 +145,7 @@ static void start(Workload *workload, uint16_t redirector)
     ask_next(workload);
 }
 
-/* --- what starts one --- */
+/* --- what starts a refresh --- */
 
 void workload_ask_map(Workload *workload)
 {
@@ -278,7 +279,7 @@ void workload_map_is_late(Workload *workload)
         time_out(workload, question->node);
         return;
     }
-    /* The last of these starts the next step, which has a later time-out. */
+    /* Timing out the last handshake starts the next step of the refresh, whose later deadline ends this loop. */
     for (uint32_t i = 0; i < workload->nodes.count; i++) {
         const KnownNode *node = &workload->nodes.items[i];
         if (question->handshakes == 0 || workload->now != question->due) return;

@@ -1,22 +1,20 @@
-/* workload.h -- clients that work: a stream of commands from a client machine, sent by a client
- * library that follows the cluster (protocol.md §12.1) with the habits of one of the real ones
- * (policy.h).
+/* workload.h -- A Workload is a simulated application: a stream of commands from a client machine, sent by a
+ * cluster-aware client library (protocol.md §12.1) with the policy of a real one (policy.h).
  *
- * The library keeps a map from slots to nodes, made from CLUSTER SLOTS of a node it knows. MOVED and
- * ASK send a request on; after other trouble it is tried again, as the policy says, or fails. A
- * write that is sent twice may be executed twice, with the same value. Requests to one node share
- * one connection, one behind the other.
+ * The library keeps a map from slots to nodes, built from CLUSTER SLOTS of a node that it knows. It follows MOVED and
+ * ASK; after other errors it retries or fails the request, as the policy says. A write that is sent twice may be
+ * executed twice, with the same value. Requests to one node share one connection, in order.
  *
- * Every write has a value of its own, so that what became of it can be judged afterwards
- * (sim/analysis/check/ledger.h): each ends in one record WRITE_ENDED. A read ends in one READ_ENDED.
+ * Every write has a unique value, so that its fate can be determined afterwards (sim/analysis/check/ledger.h). Each
+ * write ends in one trace record WRITE_ENDED, and each read in one READ_ENDED.
  *
- * With a weight only one of so many operations is sent in full. The others are *light*: each has its
- * key, its node and its place in the queue there, but no bytes. The world carries them
- * (sim/world/workload/light.c) and tells how they ended. A light one that would be redirected or get no answer
- * is sent in full after all, as its *messenger*; others that meet the same trouble follow it.
+ * With a weight of n, only one operation in n is simulated in full. The others are aggregated (*light*): each has a
+ * key, a node and a place in that node's queue, but no bytes. The world carries them (sim/world/workload/light.c) and
+ * reports how they ended. A light request that would be redirected or get no reply is sent in full as a probe
+ * (*messenger*); other light requests with the same error share its outcome.
  *
- * A workload never calls the world. It is told what has happened: news of a connection, a time that
- * has come. What it wishes stands in its effects afterwards; the world carries them out in order. */
+ * A workload is a pure state machine, and never calls the world. Its inputs are events of connections and timers. It
+ * appends what it wants done to its effects, which the world carries out in order. */
 #ifndef CLIENT_WORKLOAD_H
 #define CLIENT_WORKLOAD_H
 
@@ -32,7 +30,7 @@
 
 #define WORKLOAD_RATE_MAX   1000000
 #define WORKLOAD_LOOPS_MAX  10000
-#define WORKLOAD_OPS_MAX    100000 /* under way at once */
+#define WORKLOAD_OPS_MAX    100000 /* operations in progress at once */
 #define WORKLOAD_KEY_SIZE   64
 #define WORKLOAD_SEVERAL    16 /* keys of one MGET, MSET or DEL */
 #define WORKLOAD_PIPELINE   1000
@@ -40,43 +38,46 @@
 #define WORKLOAD_WEIGHT_MAX 100000
 
 typedef struct WorkloadConfig {
-    uint32_t rate;  /* operations begun a second; 0: one begins when another ends */
-    uint32_t loops; /* so many under way at once when the rate is 0; 0: none begins by itself */
-    uint64_t limit; /* no more than so many operations; 0 no limit */
-    uint32_t sets, gets; /* weights */
-    bool in_order;       /* keys one after the other; else drawn */
-    bool refresh;        /* false: it asks for the map once, and learns slot by slot */
-    SimSpan timeout;     /* of one attempt; 0: as the policy has it */
-    SimSpan pause;       /* instead of the policy's waits; 0: these */
-    uint32_t attempts;   /* of one command at most, without redirections; 0: as the policy has it */
+    uint32_t rate; /* operations begun per second; if 0, each begins when another ends */
+    /* Concurrent operations if the rate is 0; if this is 0 too, none begins by itself. */
+    uint32_t loops;
+    uint64_t limit;      /* the total number of operations; 0 for no limit */
+    uint32_t sets, gets; /* relative frequencies of SET and GET */
+    bool in_order;       /* use the keys in sequence instead of at random */
+    bool refresh;        /* if false, the map is requested once, and then updated only by MOVED */
+    SimSpan timeout;     /* of one attempt; 0 for the policy's timeout */
+    SimSpan pause;       /* the wait before a retry; 0 for the policy's waits */
+    uint32_t attempts;   /* limit for one command, without redirections; 0 for the policy's limit */
 
     PolicyId policy;
-    SimSpan refresh_every;            /* a new map after this time, whatever happens; 0: no */
-    bool reads_replicas;              /* reads go to replicas, too */
-    uint32_t msets, mgets, dels;      /* weights */
-    uint32_t several;                 /* keys of each of these: "user:7", "user:7:2", "user:7:3" */
-    uint32_t pipeline;                /* so many operations leave together; 0 as 1 */
-    uint32_t value_least, value_most; /* bytes; 0: as long as its number */
-    uint32_t hot_keys, hot_ppm; /* the first keys, and the share of the operations that they get */
-    uint32_t weight;            /* one of so many operations is sent in full; 0 as 1 */
+    SimSpan refresh_every;       /* interval of unconditional refreshes of the map; 0 for none */
+    bool reads_replicas;         /* reads go to replicas, too */
+    uint32_t msets, mgets, dels; /* relative frequencies of MSET, MGET and DEL */
+    uint32_t several;  /* keys in each MSET, MGET or DEL: "user:7", "user:7:2", "user:7:3" */
+    uint32_t pipeline; /* operations that are sent together; 0 means 1 */
+    /* Size of a value in bytes; 0 for just the digits of its number. */
+    uint32_t value_least, value_most;
+    /* The first hot_keys keys get hot_ppm millionths of the operations. */
+    uint32_t hot_keys, hot_ppm;
+    uint32_t weight; /* one operation in this many is simulated in full; 0 means 1 */
 } WorkloadConfig;
 
 WorkloadConfig workload_config_default(void); /* 100 a second, time-out 1 s, pause 100 ms */
 
-/* What it counts. */
+/* The counters of a workload. */
 /* clang-format off */
 #define WORKLOAD_COUNTS(V) \
     V(begun)       /* operations */ \
     V(acked)       /* writes acknowledged */ \
     V(answered)    /* reads answered */ \
     V(failed)      /* operations given up or refused */ \
-    V(unknown)     /* of them writes that may have been executed */ \
+    V(unknown)     /* failed writes that may have been executed */ \
     V(moved) V(asked) V(refreshes) \
-    V(errors)      /* attempts that ended in trouble: the sum of those below */ \
+    V(errors)      /* attempts that ended in an error: the sum of the next six */ \
     V(timeouts) V(refused) V(closed) V(clusterdown) V(tryagain) V(other_errors) \
-    V(took_us)     /* of all that ended well together */ \
+    V(took_us)     /* total latency of the successful operations */ \
     V(slowest_us) \
-    V(well)        /* operations that ended well */
+    V(well)        /* successful operations */
 /* clang-format on */
 typedef struct WorkloadCounts {
 #define COUNT(name) uint64_t name;
@@ -84,30 +85,38 @@ typedef struct WorkloadCounts {
 #undef COUNT
 } WorkloadCounts;
 
-/* A node by the address that clients use. A workload numbers those it knows, and has at most one
- * connection to each: the number stands for that, too. */
+/* The address at which clients reach a node. A workload numbers the nodes that it knows. It has at most one connection
+ * to each, so the number also identifies the connection. */
 typedef struct NodeAddress {
     uint32_t ip;
     uint16_t port;
 } NodeAddress;
 
 typedef enum WorkloadEffectKind {
-    WORKLOAD_CONN,  /* wish, node; OPEN: address; SEND: text */
-    WORKLOAD_WAKE,  /* workload_on_wake(token) at `time` */
-    WORKLOAD_WROTE, /* a write has ended: end, value, took; text: key; node: who took it, or none */
-    WORKLOAD_WROTE_SEVERAL, /* a part of an MSET or DEL: its `keys` come as WROTE; end, took; `open` */
-    WORKLOAD_READ, /* a read has ended: read_end, took, `keys`; text: first key, value; node: who answered */
-    WORKLOAD_REDIRECTED, /* by `node`, for a slot, to another node or none; `ask`: with ASK */
-    WORKLOAD_LEARNED,    /* from `node`, where slots are: `changes`; `whole`: all of a new map */
-    WORKLOAD_REPLIED,    /* call `token` has ended: `text` is the reply of `node`, or of none why */
-    WORKLOAD_NEXT,       /* with a weight: loop `token` wants its next operation at `time` */
-    WORKLOAD_STREAM, /* the same for one with a rate: they begin at `time`; `token`: its number */
-    WORKLOAD_ARRIVED /* messenger `token` has ended as `light`; what it met is in `met` */
+    WORKLOAD_CONN, /* apply `wish` to the connection `node`; OPEN uses `address`, SEND `text` */
+    WORKLOAD_WAKE, /* call workload_on_wake(token) at `time` */
+    /* A write has ended, with `end`, `value` and `took`. `text` is the key; `node` accepted it, if any did. */
+    WORKLOAD_WROTE,
+    /* A part of an MSET or DEL has ended, with `end`, `took` and `open`. Each of its `keys` then gets a
+     * WORKLOAD_WROTE. */
+    WORKLOAD_WROTE_SEVERAL,
+    /* A read has ended, with `read_end`, `took` and `keys`. `text` is the first key and its value; `node` replied. */
+    WORKLOAD_READ,
+    /* `node` has redirected a request for `slot` to `to` (may be unknown); `ask` means ASK. */
+    WORKLOAD_REDIRECTED,
+    /* `node` has caused `changes` of the slot map; `whole` means a complete new map. */
+    WORKLOAD_LEARNED,
+    /* Call `token` has ended. `text` is the reply of `node`, or the error if `node` is NODE_UNKNOWN. */
+    WORKLOAD_REPLIED,
+    WORKLOAD_NEXT,   /* with a weight: loop `token` wants its next operation at `time` */
+    WORKLOAD_STREAM, /* with a weight and a rate: stream number `token` begins at `time` */
+    /* The probe `token` has ended with the result `light` and the errors in `met`. */
+    WORKLOAD_ARRIVED
 } WorkloadEffectKind;
 
 typedef enum LightEnd { LIGHT_WELL, LIGHT_FAILED, LIGHT_UNKNOWN } LightEnd;
 
-/* What an operation met on its way: whoever follows it has met the same. */
+/* The redirections and errors that an operation received. Light requests that follow a probe count the same ones. */
 typedef struct Met {
     uint32_t moved, asked, clusterdown, tryagain, other_errors;
 } Met;
@@ -119,13 +128,13 @@ typedef struct WorkloadEffect {
     ConnWish wish;
     WriteEnd end;
     ReadEnd read_end;
-    uint8_t keys, open; /* open: parts of the same operation that have not ended */
+    uint8_t keys, open; /* `open`: parts of the same operation that have not ended */
     uint16_t node, to, slot;
     bool ask, whole;
     NodeAddress address;
-    uint32_t text, text_size;       /* in the texts of the effects */
-    uint32_t key_size;              /* READ: so much of it is the key, the rest is the value */
-    uint32_t changes, change_count; /* in the changes of the effects */
+    uint32_t text, text_size; /* offset and size in WorkloadEffects.texts */
+    uint32_t key_size;        /* WORKLOAD_READ: the size of the key in `text`; the value follows */
+    uint32_t changes, change_count; /* index and count in WorkloadEffects.changes */
     uint64_t token, value;
     SimTime time;
     SimSpan took;
@@ -133,8 +142,8 @@ typedef struct WorkloadEffect {
     Met met;
 } WorkloadEffect;
 
-typedef struct MapChange {      /* slots that it looks for at another node from now on */
-    uint16_t first, last, node; /* NODE_UNKNOWN: it does not know where */
+typedef struct MapChange {      /* a range of slots that the client now maps to another node */
+    uint16_t first, last, node; /* `node` is NODE_UNKNOWN if the slots have no known node */
 } MapChange;
 
 typedef struct WorkloadEffects {
@@ -145,22 +154,23 @@ typedef struct WorkloadEffects {
 
 typedef struct Workload Workload;
 
-/* Can it work so? */
+/* Validates a configuration and a pattern of keys. Returns false and sets *err if they cannot be used. */
 bool workload_check(const WorkloadConfig *config, Slice keys, Error *err);
-/* `keys` as "order:{1..500}"; `number` is part of every value it writes; `known` (at least one) are
- * the nodes it may ask first. It begins at once. */
+/* Creates a workload, which starts at once. `keys` is a pattern such as "order:{1..500}". `number` becomes part of
+ * every value that it writes. `known` lists the seed nodes, at least one. */
 Workload *workload_create(const WorkloadConfig *config, Slice keys, uint32_t number, Rng rng,
                           const NodeAddress *known, uint32_t known_count, SimTime now, Mem *mem);
-void workload_reseed(Workload *workload, Rng rng);          /* it draws other numbers from now on */
-void workload_go(Workload *workload, bool go, SimTime now); /* begins operations, or no more */
-/* One command beside the stream: its bytes as RESP, and the slot of its keys (one without keys goes
- * to the primary of any slot). WORKLOAD_REPLIED follows. */
+void workload_reseed(Workload *workload, Rng rng); /* replaces the random generator */
+/* Starts or stops beginning new operations. */
+void workload_go(Workload *workload, bool go, SimTime now);
+/* Sends one extra command. `request` is its RESP bytes and `slot` the slot of its keys; a command without keys may name
+ * any slot. WORKLOAD_REPLIED reports the result. */
 void workload_call(Workload *workload, Slice request, uint16_t slot, bool is_read, uint64_t token,
                    SimTime now);
 void workload_on_news(Workload *workload, uint16_t node, ConnNews news, Slice bytes, SimTime now);
 void workload_on_wake(Workload *workload, uint64_t token, SimTime now);
 
-/* Of operations that ended well, so many thousandths took no longer; within 0.4%. 0: none ended. */
+/* Returns a percentile (in thousandths) of the latency of successful operations, within 0.4%; 0 if there were none. */
 SimSpan workload_percentile(const Workload *workload, uint32_t permille);
 
 /* --- with a weight (light.c): the world asks for each next operation --- */
@@ -168,45 +178,51 @@ SimSpan workload_percentile(const Workload *workload, uint32_t permille);
 typedef enum WorkloadTurn { TURN_NONE, TURN_FULL, TURN_LIGHT } WorkloadTurn;
 
 typedef struct LightRequest {
-    uint64_t key; /* number */
+    uint64_t key; /* the number in the key's pattern */
     uint16_t slot;
-    uint16_t node; /* where it goes; NODE_UNKNOWN: the client has no connection there */
+    uint16_t node; /* its destination; NODE_UNKNOWN if the client has no connection there */
     bool is_read;
 } LightRequest;
 
 uint32_t workload_weight(const Workload *workload);
-SimSpan workload_pause(const Workload *workload);               /* before it tries again */
-SimSpan workload_patience(const Workload *workload);            /* for one answer; 0: without end */
-bool workload_is_open(const Workload *workload, uint16_t node); /* it has a connection there, */
-bool workload_is_readonly(const Workload *workload, uint16_t node); /* on which READONLY was said */
-/* What comes next in this loop, if anything does. LIGHT: it has begun. */
+SimSpan workload_pause(const Workload *workload); /* the wait before a retry */
+/* Returns the timeout for one reply; 0 if there is none. */
+SimSpan workload_patience(const Workload *workload);
+/* Returns true if the workload has a connection to the node. */
+bool workload_is_open(const Workload *workload, uint16_t node);
+/* Returns true if READONLY has been sent on the connection to the node. */
+bool workload_is_readonly(const Workload *workload, uint16_t node);
+/* Decides on the next operation of this loop. With TURN_LIGHT, it has begun and is described in *light. With TURN_FULL,
+ * the caller must call workload_begin. */
 WorkloadTurn workload_next(Workload *workload, uint32_t loop, SimTime now, LightRequest *light);
-void workload_begin(Workload *workload, uint32_t loop, SimTime now); /* FULL */
+void workload_begin(Workload *workload, uint32_t loop, SimTime now); /* after TURN_FULL */
 /* When the n-th operation of a stream begins, counted from its first. */
 SimSpan workload_offset(const Workload *workload, uint64_t n);
-/* Is `stream` the one that runs now? */
+/* Returns true if `stream`, the token of a WORKLOAD_STREAM, is still running. */
 bool workload_streams(const Workload *workload, uint64_t stream);
-/* Sends a light request in full. WORKLOAD_ARRIVED follows. */
+/* Sends a light request in full, as a probe. WORKLOAD_ARRIVED reports the result. */
 void workload_send_messenger(Workload *workload, const LightRequest *light, uint64_t token,
                              SimTime now);
-void workload_met(Workload *workload, const Met *met); /* by one that followed */
-/* Counts it. Returns when its loop goes on; NEVER: it has none. */
+/* Counts the errors of a probe again, for a light request that followed it. */
+void workload_met(Workload *workload, const Met *met);
+/* Counts the end of a light request. Returns when its loop continues; SIM_TIME_NEVER for a workload with a rate. */
 SimTime workload_light_ended(Workload *workload, const LightRequest *light, uint32_t loop,
                              LightEnd end, SimSpan took, SimTime now);
 
-WorkloadEffects *workload_effects(Workload *workload); /* to carry out, and then to clear */
-/* Where it looks for a slot: its number of the node, or NODE_UNKNOWN; and the address of a node. */
+/* Returns the effects, which the caller must carry out and then clear. */
+WorkloadEffects *workload_effects(Workload *workload);
+/* Returns the number of the node to which the client maps the slot, or NODE_UNKNOWN. */
 uint16_t workload_node_of(const Workload *workload, uint16_t slot);
 NodeAddress workload_address(const Workload *workload, uint16_t node);
-/* The name that stands for such an IP, because a node has sent the client to a name
- * (cluster-preferred-endpoint-type): whoever opens the connection looks it up. Empty: it is an IP. */
+/* If `ip` stands for a host name that a node has announced (cluster-preferred-endpoint-type), returns that name, which
+ * the caller must resolve before it connects. Returns an empty slice for a real IP. */
 Slice workload_name(const Workload *workload, uint32_t ip);
-/* The known nodes at this IP are those that replies call by this text. */
+/* Makes the known nodes at this IP go by `name`, the text by which replies refer to them. */
 void workload_name_ip(Workload *workload, uint32_t ip, Slice name);
 const WorkloadCounts *workload_counts(const Workload *workload);
 uint32_t workload_under_way(const Workload *workload); /* operations not ended */
-/* It was stopped or has reached its limit, and all that it sent has ended. */
+/* Returns true if the workload is idle: it was stopped or has reached its limit, and all its operations have ended. */
 bool workload_rests(const Workload *workload);
-uint32_t workload_loops(const Workload *workload); /* 0 at a fixed rate, or when it is over */
+uint32_t workload_loops(const Workload *workload); /* 0 with a fixed rate, or after the end */
 
 #endif
