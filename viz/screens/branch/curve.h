@@ -1,8 +1,6 @@
-/* curve.h -- the point of no return: how likely an end was by each moment of a run, and where that jumped
- * (docs/internals/view.md §21).
- *
- *   curve.c       the run and its steps, in words; which one is chosen
- *   curve_draw.c  the curve, the steps, and below them the run on the same scale */
+/* curve.h -- A Curve is the screen of `slotscope odds`. It shows how likely an outcome was at each moment of a run, and
+ * the steps at which that probability jumped, so that the user finds the point of no return (docs/internals/view.md
+ * §21). */
 #ifndef SCREENS_BRANCH_CURVE_H
 #define SCREENS_BRANCH_CURVE_H
 
@@ -10,11 +8,11 @@
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
-enum { /* what can be clicked */
+enum { /* the actions of clicks */
        CURVE_OPEN = 1,
        CURVE_WITHOUT,
        CURVE_SMALLER,
-       CURVE_STEP /* argument: which one */
+       CURVE_STEP /* argument: the index of a step */
 };
 
 #define CURVE_LANES 4u
@@ -23,9 +21,9 @@ typedef struct CurveStep {
     SimTime time;
     uint64_t record;
     uint32_t from, to; /* percent, before and after */
-    char what[120];    /* "n1 is killed (kill -9)" */
-    char after[120];   /* what led to it; "" */
-    bool is_fault;     /* it came from outside, and the run can be played without it */
+    char what[120];    /* the event, such as "n1 is killed (kill -9)" */
+    char after[120];   /* what led to the event; may be "" */
+    bool is_fault;     /* the event was injected, so the run can be replayed without it */
 } CurveStep;
 
 typedef struct Curve {
@@ -34,28 +32,28 @@ typedef struct Curve {
     Model model; /* at the chosen step */
     RunIndex index;
     ARRAY_OF(CurveStep) steps; /* the largest first */
-    uint32_t chosen;           /* of them */
+    uint32_t chosen;           /* an index in `steps` */
     SimTime end;
     Lane lanes[CURVE_LANES];
     uint32_t lane_count;
     float width, height;
     bool projector;
     ThemeName theme;
-    Point mouse; /* outside: far away */
+    Point mouse; /* far away while the pointer is outside the window */
     char message[600];
     DrawList list;
     HitList hits;
     bool dirty;
 } Curve;
 
-/* Takes both over. */
+/* Opens the screen, and takes ownership of `file` and `trace`. */
 void curve_open(Curve *curve, OddsFile *file, Trace *trace);
 void curve_close(Curve *curve);
 void curve_resize(Curve *curve, float width, float height, bool projector);
-void curve_step(Curve *curve, int direction); /* to the next one in time */
+void curve_step(Curve *curve, int direction); /* chooses the next or previous step in time */
 void curve_choose(Curve *curve, uint32_t step);
-const CurveStep *curve_chosen(const Curve *curve); /* NULL: the share never jumps */
-/* "slotscope run x.lua --seed 88" */
+const CurveStep *curve_chosen(const Curve *curve); /* NULL if the probability never jumps */
+/* Appends the command that repeats the run, such as "slotscope run x.lua --seed 88". */
 void curve_command(const Curve *curve, Text *out);
 void curve_frame(Curve *curve, const TextMetrics *metrics);
 

@@ -1,17 +1,8 @@
-/* screen.h -- two futures of one past, side by side (docs/internals/view.md §20).
+/* screen.h -- A BranchScreen shows two branches of one run side by side, so that the user sees what one change leads to
+ * (docs/internals/view.md §20).
  *
- * Each is a run of its own, with the same records up to the fork. The caller makes them, and may let them grow while
- * they are shown; when both are whole it says so (branch_screen_compare), and then it is told what differs.
- *
- *   screen.c         what is shown, and where; the moment, the mouse
- *   compare.c         what each came to, and the moments at which they differ
- *   reason.c          why they end differently, where the records say it
- *   draw.c    header, stages, and who serves the slots
- *   table.c   the numbers, the sentence, other futures to try
- *   timeline.c    the timeline: one past becomes two futures
- *   spans.h           bars of the timeline, for both pictures of this folder
- *   change.c          a change in Lua, in words
- *   curve.h           the other picture of this folder: when was it too late? */
+ * Each branch is a run of its own, with the same records up to the fork. The caller creates both, and may let them grow
+ * while they are shown. When both are complete, it calls branch_screen_compare, and the screen shows what differs. */
 #ifndef SCREENS_BRANCH_SCREEN_H
 #define SCREENS_BRANCH_SCREEN_H
 
@@ -21,17 +12,17 @@
 #include "viz/scene/shard.h"
 #include "viz/ui/ui.h"
 
-#define BRANCH_SCREEN_OTHERS 3u /* that can be tried by a key */
+#define BRANCH_SCREEN_OTHERS 3u /* alternative branches that a key can start */
 
-enum {                          /* what can be clicked */
-       BRANCH_SCREEN_OTHER = 1, /* argument: which one */
+enum {                          /* the actions of clicks */
+       BRANCH_SCREEN_OTHER = 1, /* argument: an index in BranchScreen.others */
        BRANCH_SCREEN_PAUSE,
-       BRANCH_SCREEN_LENS, /* Lens */
-       BRANCH_SCREEN_SIDE, /* a stage: 0 or 1 */
+       BRANCH_SCREEN_LENS, /* argument: a Lens */
+       BRANCH_SCREEN_SIDE, /* argument: the side, 0 or 1 */
 
 };
 
-/* A time in which something was so. */
+/* An interval of a branch's timeline, with its label. */
 typedef struct BranchStretch {
     SimTime from, to;
     char text[72];
@@ -46,28 +37,28 @@ typedef struct Branch {
     Model model; /* at the moment shown */
     RunIndex index;
     StagePlan plan;
-    /* Once both are whole: */
+    /* These are valid once both branches are complete: */
     Model last;             /* at the end */
-    BranchStretches states; /* which slots nobody serves */
-    BranchStretches errors; /* of clients */
+    BranchStretches states; /* the intervals in which slots are not served */
+    BranchStretches errors; /* the intervals in which clients get errors */
 } Branch;
 
-typedef struct BranchRow { /* a number of both */
+typedef struct BranchRow { /* a row of the table: one measure in both branches */
     char name[64];
     char values[2][24];
     bool differs, is_bad[2];
-    bool is_impact; /* it says what clients get */
+    bool is_impact; /* the measure describes the impact on clients */
     char note[64];
 } BranchRow;
 
-typedef struct BranchDifference { /* it happens in one of them only */
+typedef struct BranchDifference { /* an event that occurs in only one branch */
     SimTime time;
     uint32_t side;
     uint64_t seq;
 } BranchDifference;
 
 typedef struct BranchScreenLayout {
-    bool is_full; /* else small: no table */
+    bool is_full; /* false in a small window, which has no table */
     Rect header, panels[2], stages[2], below, table, reason, timeline;
 } BranchScreenLayout;
 
@@ -76,57 +67,58 @@ typedef struct BranchScreen {
     char question[140]; /* "What if n3 dies?" */
     char name[100];     /* of the scenario's file */
     SimTime fork, time;
-    SimTime end;       /* of both */
-    SimTime from;      /* the timeline begins there */
+    SimTime end;       /* the end of the longer branch */
+    SimTime from;      /* the start of the timeline */
     bool is_whole;     /* branch_screen_compare was called */
-    char progress[80]; /* until then: how far it is */
+    char progress[80]; /* shown until is_whole: how far the simulation is */
     ARRAY_OF(BranchRow) rows;
-    uint32_t first_row; /* the table is scrolled by so many */
-    char reason[400];   /* with *names* */
-    bool is_reason;     /* it says why; else only what */
+    uint32_t first_row; /* the scroll position of the table */
+    char reason[400];   /* the sentence about the difference, with *names* in markup */
+    bool is_reason;     /* `reason` explains why the branches differ, not only how */
     ARRAY_OF(BranchDifference) differences;
-    uint32_t difference; /* the one that the header tells */
+    uint32_t difference; /* the index in `differences` that the header describes */
     char others[BRANCH_SCREEN_OTHERS][64];
     uint32_t chosen; /* the side under the mouse */
-    UiState ui;      /* of both: colours, size, speed, the node that is marked */
+    UiState ui;      /* shared by both sides: colours, size, speed and the marked node */
     HitList hits;
 } BranchScreen;
 
-/* Two runs that are the same up to `fork`. */
+/* Opens the screen for two runs that are identical up to `fork`. */
 void branch_screen_open(BranchScreen *futures, const Trace *first, const Trace *second,
                         SimTime fork);
 void branch_screen_close(BranchScreen *futures);
-/* Another run in the place of the second one. */
+/* Replaces the second branch by another run. */
 void branch_screen_replace(BranchScreen *futures, const Trace *second);
 void branch_screen_resize(BranchScreen *futures, float width, float height, float scale);
-/* How far the two are known; a moment that is known of both can be shown. */
+/* Reads what has been added to both traces. A moment can be shown once both branches have reached it. */
 void branch_screen_grow(BranchScreen *futures);
 SimTime branch_screen_known_to(const BranchScreen *futures);
 void branch_screen_seek(BranchScreen *futures, SimTime time);
-/* Both are whole and end at the same time. In a long run this takes a while, so there are three parts: the end of
- * each side, and then all that differs; `parting` has the numbers that `slotscope fork` prints. */
+/* Call these when both branches are complete and end at the same time: branch_screen_read_end for each side, then
+ * branch_screen_compare. The work is split because it is slow in a long run. `parting` has the numbers that `slotscope
+ * fork` prints. */
 void branch_screen_read_end(BranchScreen *futures, uint32_t side);
 void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting);
-/* The next thing that happens in one of them only, or the one before; false: there is none. */
+/* Seeks to the next or previous event that occurs in only one branch. Returns false if there is none. */
 bool branch_screen_step(BranchScreen *futures, int direction);
 
-/* A line for the person, until the next key. */
+/* Shows a message to the user until the next key is pressed. */
 void branch_screen_say(BranchScreen *futures, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetrics *metrics);
-/* The mouse is there: a node is marked on both sides. */
+/* Handles a move of the mouse: the node under it is marked on both sides. */
 void branch_screen_point(BranchScreen *futures, Point at);
-/* The moment of the timeline under a point, and whether the point is on it at all. */
+/* Sets *time to the moment of the timeline under a point. Returns false if the point is not on the timeline. */
 bool branch_screen_moment_at(const BranchScreen *futures, Point at, SimTime *time);
 
-/* "c.n3:kill()" is "n3 dies"; what is no such line stays as it is. */
+/* Describes a line of Lua in words: "c.n3:kill()" becomes "n3 is killed". A line that is not recognized is copied. */
 void change_words(const char *lua, char *out, size_t size);
 
 /* --- for the files of this folder --- */
 
 BranchScreenLayout branch_screen_layout(const BranchScreen *futures);
 Ui branch_screen_ui(BranchScreen *futures, DrawList *list, const TextMetrics *metrics);
-/* What differs there, without its time: "n3 dies (killed)". */
+/* Appends the description of a difference, without its time: "n3 dies (killed)". */
 void branch_screen_difference_words(const BranchScreen *futures, uint32_t index, Text *out);
 void branch_screen_find_reason(BranchScreen *futures);
 void branch_screen_draw_header(BranchScreen *futures, const Ui *ui,
@@ -136,7 +128,7 @@ void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui,
 void branch_screen_draw_table(BranchScreen *futures, const Ui *ui,
                               const BranchScreenLayout *layout);
 void branch_screen_draw_time(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout);
-/* "A", "A and C", "A, B and C"; of more than three how many. */
+/* Appends the names of shards: "A", "A and C" or "A, B and C". For more than three, appends only their number. */
 void branch_screen_shard_names(const ShardPalette *palette, const uint64_t *shards, uint32_t count,
                                Text *out);
 

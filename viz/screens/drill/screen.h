@@ -1,10 +1,5 @@
-/* screen.h -- a drill as a picture (docs/internals/view.md §18): the shards in their zones, the weak places
- * with what helps, what was tried, and every pair of nodes.
- *
- *   screen.c         what is on it and where, and what is chosen
- *   stage.c   zones, shards and nodes
- *   findings.c  the cards of weak places
- *   trials.c   the table, and the pairs */
+/* screen.h -- A DrillScreen shows the results of a drill (docs/internals/view.md §18): the shards in their zones, the
+ * weak places with their remedies, the failures that were tried, and the result for every pair of nodes. */
 #ifndef SCREENS_DRILL_SCREEN_H
 #define SCREENS_DRILL_SCREEN_H
 
@@ -15,9 +10,9 @@
 
 enum {
     DRILL_SCREEN_PLACE = 1, /* argument: the weak place */
-    DRILL_SCREEN_ROW,       /* the kind of failure */
-    DRILL_SCREEN_ZONE,      /* the zone */
-    DRILL_SCREEN_PAIRS,     /* the whole triangle: drill_screen_pair_at tells which */
+    DRILL_SCREEN_ROW,       /* argument: the kind of failure */
+    DRILL_SCREEN_ZONE,      /* argument: the zone */
+    DRILL_SCREEN_PAIRS,     /* the whole triangle; drill_screen_pair_at finds the pair */
     DRILL_SCREEN_OPEN,
     DRILL_SCREEN_REPAIR
 };
@@ -25,17 +20,18 @@ enum {
 typedef struct DrillScreenZone {
     char name[24];
     Rect band;
-    uint32_t fault; /* the failure of this zone; DRILL_NONE: it was not tried */
+    uint32_t fault; /* the failure of this zone; DRILL_NONE if it was not tried */
 } DrillScreenZone;
 
 typedef struct DrillScreen {
     SweepPlan plan;
     SweepResults results;
-    size_t read_size; /* of their file; the caller keeps it */
+    size_t read_size; /* the size of the results file when it was read; maintained by the caller */
     DrillCluster cluster;
-    Drill drill, repaired; /* repaired: the same failures, after the weak places were mended */
-    DrillCluster better;   /* its cluster */
-    bool has_repaired, is_repairing; /* the second: it runs; the caller keeps it */
+    Drill drill, repaired; /* `repaired`: the same failures, after the weak places were repaired */
+    DrillCluster better;   /* the cluster of `repaired` */
+    /* `is_repairing`: the drill of the repaired twin is still running. */
+    bool has_repaired, is_repairing;
 
     uint32_t repaired_runs; /* so far */
 
@@ -43,48 +39,49 @@ typedef struct DrillScreen {
     bool projector; /* large type: stage and cards only */
     ThemeName theme;
     ARRAY_OF(DrillScreenZone) zones;
-    ARRAY_OF(Point) nodes; /* where each stands */
-    float radius, pitch;   /* of a node; from column to column */
+    ARRAY_OF(Point) nodes; /* the position of each node */
+    float radius, pitch;   /* the radius of a node, and the distance between columns */
     Rect stage, cards, tried, pairs;
     Rect cells; /* the triangle itself */
     float cell;
 
-    uint32_t place; /* the chosen weak place; DRILL_NONE */
-    uint32_t
-        fault; /* the failure under the mouse, or chosen by key; DRILL_NONE: that of the place */
-    int kind;  /* the row under the mouse; -1 */
+    uint32_t place; /* the chosen weak place, or DRILL_NONE */
+    /* The failure under the mouse or chosen by key; DRILL_NONE for that of `place`. */
+    uint32_t fault;
+    int kind; /* the row under the mouse, or -1 */
     DrawList list;
     HitList hits;
     bool dirty;
 } DrillScreen;
 
-/* Takes plan, results and cluster over. */
+/* Opens the screen, and takes ownership of plan, results and cluster. */
 void drill_screen_open(DrillScreen *board, SweepPlan *plan, SweepResults *results,
                        DrillCluster *cluster);
-/* The drill of the repaired twin, to stand beside the first. */
+/* Adds the drill of the repaired twin, which is shown beside the original. */
 void drill_screen_add_repaired(DrillScreen *board, const SweepPlan *plan,
                                const SweepResults *results, DrillCluster *cluster);
 void drill_screen_close(DrillScreen *board);
 void drill_screen_resize(DrillScreen *board, float width, float height, bool projector);
-/* Takes a newer one over, which then shows what this one has shown. */
+/* Moves the contents of `newer` into `board`, but keeps the theme, the size and the chosen weak place. */
 void drill_screen_replace(DrillScreen *board, DrillScreen *newer);
 void drill_screen_frame(DrillScreen *board, const TextMetrics *metrics);
 
-/* The mouse is there: what lies under it is marked. */
+/* Handles a move of the mouse: marks what lies under it. */
 void drill_screen_point(DrillScreen *board, Point at);
-void drill_screen_step(DrillScreen *board, int direction); /* to another weak place */
-/* The failure whose run is opened; DRILL_NONE when all is survived. */
+void drill_screen_step(DrillScreen *board, int direction); /* chooses another weak place */
+/* Returns the failure whose run would be opened; DRILL_NONE if the cluster has survived all of them. */
 uint32_t drill_screen_chosen(const DrillScreen *board);
-/* "slotscope run x.lua --seed 3 --set 'fault=n6'" */
+/* Appends the command that repeats the chosen run, such as "slotscope run x.lua --seed 3 --set 'fault=n6'". */
 void drill_screen_command(const DrillScreen *board, Text *out);
 
 /* --- for the files of viz/screens/drill --- */
 
-bool drill_screen_is_marked(const DrillScreen *board,
-                            uint32_t node);                        /* belongs to what is chosen */
-uint32_t drill_screen_pair_at(const DrillScreen *board, Point at); /* the failure; DRILL_NONE */
+/* Returns true if the node is one of those that fail in DrillScreen.fault. */
+bool drill_screen_is_marked(const DrillScreen *board, uint32_t node);
+/* Returns the failure of the pair under a point, or DRILL_NONE. */
+uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);
 uint32_t drill_screen_find_pair(const DrillScreen *board, uint32_t a, uint32_t b);
-/* Numbers in a disc: "1" of a weak place. */
+/* Draws the number of a weak place in a disc. */
 void drill_screen_number(const Ui *ui, Point center, float radius, uint32_t place);
 void drill_screen_draw_stage(const DrillScreen *board, const Ui *ui);
 /* How many weak places have a card; the others are only counted. */

@@ -13,7 +13,7 @@ bool exam_screen_has_advice(const ExamScreen *desk)
     return desk->debriefing.reason.size > 0 || desk->debriefing.script.size > 0;
 }
 
-/* Each line of a script is code, and none of it is markup. */
+/* Appends a script with each line as a code span, so that none of it is read as markup. */
 static void append_code(Text *out, const char *script)
 {
     text_append(out, "`");

@@ -27,7 +27,7 @@ static void draw_cause(const ExamScreen *desk, const Ui *ui, uint32_t cause, Rec
              is_offered ? exam_cause(exam, cause) : exam_causes[cause].word);
 }
 
-/* The list of nodes, and the button that submits the sentence which the two lists make. */
+/* Draws the list of nodes, and the button that submits the selected cause and node. */
 static void draw_submission(const ExamScreen *desk, const Ui *ui, Rect row)
 {
     static const char *const names[EXAM_HOSTS] = {"n1", "n2", "n3", "n4", "n5", "n6"};

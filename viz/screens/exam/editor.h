@@ -1,4 +1,5 @@
-/* editor.h -- a text of several lines that is typed: viz/ui/edit.h does each line. */
+/* editor.h -- An Editor is the multi-line text field in which a student types a repair. viz/ui/edit.h edits each
+ * line. */
 #ifndef SCREENS_EXAM_EDITOR_H
 #define SCREENS_EXAM_EDITOR_H
 
@@ -18,9 +19,9 @@ void editor_set(Editor *editor, const char *text);
 void editor_text(const Editor *editor, Text *out);
 
 void editor_insert(Editor *editor, const char *chars); /* line feeds begin new lines */
-void editor_do(Editor *editor, EditOp op);   /* at an end of a line, two lines become one */
+void editor_do(Editor *editor, EditOp op);   /* deleting across the end of a line joins two lines */
 void editor_move(Editor *editor, int lines); /* up or down */
-void editor_place(Editor *editor, uint32_t line,
-                  uint32_t column); /* a click; counts letters of one byte */
+/* Places the cursor after a click. `column` counts characters, not bytes. */
+void editor_place(Editor *editor, uint32_t line, uint32_t column);
 
 #endif

@@ -90,7 +90,7 @@ const char *exam_role_text(ExamRole role)
     return texts[role];
 }
 
-/* A log file says nothing about now. */
+/* Inspections of the log are skipped, because a log does not show the current role. */
 ExamRole exam_role(const ExamScreen *desk, uint32_t host)
 {
     for (uint32_t i = desk->session.looks.count; i-- > 0;) {
@@ -111,7 +111,7 @@ bool exam_has_flags(const ExamScreen *desk, uint32_t host)
     return look && strstr(text_chars(&look->reply), "myself");
 }
 
-/* A line of CLUSTER NODES begins with the name; its third word are the flags. */
+/* A line of CLUSTER NODES begins with the node's name, and its third field holds the flags. */
 char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other)
 {
     const char *reply = text_chars(&exam_screen_last_look(desk, host, EXAM_NODES)->reply);
@@ -121,10 +121,10 @@ char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other)
     if (!line || sscanf(line, " %*s %*s %63s", flags) != 1) return ' ';
     if (strstr(flags, "myself")) return ' ';
     if (strstr(flags, "fail?")) return '?';
-    return strstr(flags, ",fail") ? '!' : '.'; /* not "nofailover" */
+    return strstr(flags, ",fail") ? '!' : '.'; /* the comma excludes "nofailover" */
 }
 
-/* "cluster_slots_fail:0" is no bad news. */
+/* A counter that is zero, such as "cluster_slots_fail:0", indicates no problem. */
 bool exam_line_is_bad(const char *line)
 {
     static const char *const signs[] = {"fail",    ":err",        "no reply",  "does not answer",

@@ -1,24 +1,26 @@
-/* facts.h -- what the window and the browser show of an exam, derived from what the student has seen. */
+/* facts.h -- These functions derive the values that an exam displays from what the student has inspected so far. The
+ * window and the browser share them, so that both show the same. */
 #ifndef SCREENS_EXAM_FACTS_H
 #define SCREENS_EXAM_FACTS_H
 
 #include "viz/screens/exam/screen.h"
 
-/* Every reply comes after a multiple of this time: how long the simulator has worked would reveal
- * how much is happening in the cluster. */
+/* Every reply is delayed to a multiple of this time, because the simulator's computing time would otherwise reveal how
+ * much is happening in the cluster. */
 #define EXAM_REPLY_MS 500u
 
 const char *exam_look_title(ExamLook look);
-/* A line of a repair; NULL after the last one. */
+/* Returns an example line of a repair script, or NULL after the last one. */
 const char *exam_example(const Exam *exam, uint32_t index);
-/* The lists of the diagnosis: a choice is cause * exam_hosts_per_cause + host. */
+/* The sizes of the lists of the diagnosis. A choice is cause * exam_hosts_per_cause + host. */
 uint32_t exam_cause_count(const Exam *exam);
 uint32_t exam_hosts_per_cause(const Exam *exam); /* 1 if the causes name their nodes */
 void exam_rules_text(const Exam *exam,
                      Text *out); /* what a student must know before the first step */
 
 uint32_t exam_minutes_left(const ExamScreen *desk);
-SimTime exam_errors_end(const ExamScreen *desk); /* now, while the exam lasts */
+/* Returns when the clients' errors ended; the current time while the exam lasts. */
+SimTime exam_errors_end(const ExamScreen *desk);
 uint32_t exam_minutes_since(const ExamScreen *desk, const SessionLook *look);
 bool exam_is_stale(const ExamScreen *desk, const SessionLook *look);
 
@@ -31,11 +33,13 @@ typedef enum ExamRole {
 } ExamRole;
 
 const char *exam_role_text(ExamRole role); /* "says: primary", "no reply", "not inspected" */
-/* What a node last said of itself. */
+/* Returns the role that a node reported when it was last inspected. */
 ExamRole exam_role(const ExamScreen *desk, uint32_t host);
-bool exam_has_flags(const ExamScreen *desk, uint32_t host); /* it has replied to CLUSTER NODES */
-/* What such a node has reported of another: '.' ok, '?' PFAIL, '!' FAIL, ' ' nothing. */
+/* Returns true if the node has replied to CLUSTER NODES. */
+bool exam_has_flags(const ExamScreen *desk, uint32_t host);
+/* Returns what `host` has reported of `other`: '.' ok, '?' PFAIL, '!' FAIL, ' ' nothing. Requires exam_has_flags. */
 char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other);
-bool exam_line_is_bad(const char *line); /* of a reply */
+/* Returns true if a line of a reply indicates a problem. */
+bool exam_line_is_bad(const char *line);
 
 #endif

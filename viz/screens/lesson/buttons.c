@@ -76,7 +76,7 @@ void navigation_buttons_draw(LessonScreen *screen, bool is_done)
                 is_done ? BUTTON_FILLED : BUTTON_OUTLINED, "Next", LESSON_NEXT);
 }
 
-/* Clockwise from the top; a negative number of turns is counterclockwise. */
+/* Draws an arc clockwise from the top, or counterclockwise if `turns` is negative. */
 static void draw_ring_part(Diagram *page, Point center, float radius, float turns)
 {
     Point points[RING_SEGMENTS + 1];
@@ -97,7 +97,7 @@ static void draw_triangle(Diagram *page, Point at, float size)
                   stroke_round(page->colors.text, 1.3f * size));
 }
 
-/* Its edge fills while the motion waits for the reader. */
+/* Draws the pause, resume or replay button. Its ring fills while the motion waits for the sentence to be read. */
 void motion_button_draw(LessonScreen *screen, Point center)
 {
     Diagram *page = &screen->page;

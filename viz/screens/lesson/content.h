@@ -1,5 +1,5 @@
-/* content.h -- what a screen of lesson mode says and offers, in reading order and without a layout.
- * A browser shows it as HTML beside the bare figure. */
+/* content.h -- A Content lists the texts and controls of a lesson screen in reading order, without a layout. The
+ * browser needs it to show them as HTML beside the figure. */
 #ifndef LESSON_CONTENT_H
 #define LESSON_CONTENT_H
 
@@ -15,12 +15,12 @@ typedef enum ContentKind {
     CONTENT_TEXT,
     CONTENT_NOTE,
     CONTENT_WARNING,
-    CONTENT_TAKEAWAY, /* its title; `argument` is its index, and `value` its text */
-    CONTENT_CHOICE,   /* `number` is its key */
-    CONTENT_MOVE,     /* `number` is its place in the try, or 0 */
+    CONTENT_TAKEAWAY, /* `text` is the title, `value` the text, and `argument` the index */
+    CONTENT_CHOICE,   /* `number` is the digit key that selects it */
+    CONTENT_MOVE,     /* `number` is its position among the picked moves, or 0 */
     CONTENT_BUTTON,
-    CONTENT_SLIDER, /* at stop `argument` of `number`, which is called `value` */
-    CONTENT_FIELD,  /* it holds `value` */
+    CONTENT_SLIDER, /* set to stop `argument` of `number` stops; `value` is that stop's label */
+    CONTENT_FIELD,  /* a text field with the contents `value` */
     CONTENT_GOAL,   /* the name of goal `number` of a lab */
     CONTENT_HINT,   /* `number` counts from 1 */
     CONTENT_LINE,   /* `value` is a line to put into the terminal's prompt */
@@ -32,7 +32,7 @@ typedef enum ContentKind {
 
 typedef enum ContentMark {
     CONTENT_UNMARKED,
-    CONTENT_PRIMARY, /* what to do next */
+    CONTENT_PRIMARY, /* the suggested next action */
     CONTENT_CHOSEN,
     CONTENT_RIGHT,
     CONTENT_WRONG,
@@ -43,7 +43,7 @@ typedef struct ContentItem {
     ContentKind kind;
     ContentMark mark;
     Text text, value; /* `text` has markup */
-    int action;       /* a LessonAction or a LiveAction; 0: it does nothing now */
+    int action;       /* a LessonAction or a LiveAction; 0 if the item is inactive */
     int64_t argument;
     uint32_t number;
 } ContentItem;
@@ -52,7 +52,7 @@ typedef struct Content {
     ARRAY_OF(ContentItem) items;
     const char *state; /* beside the title, such as "Your turn"; NULL: none */
     char clock[OBJECT_TEXT_SIZE + 16];
-    bool is_long; /* it needs a column beside the figure */
+    bool is_long; /* the content needs its own column beside the figure */
     bool has_terminal;
 } Content;
 

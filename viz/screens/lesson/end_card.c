@@ -31,7 +31,7 @@ static bool is_row(const PictureRow *row, const char *name)
     return row->count >= 2 && strcmp(figure_text(row->cells[0]).chars, name) == 0;
 }
 
-/* The last object of a still with this name, or else the last whose text has it as its first word. */
+/* Returns the last object of a still with this name, or else the last whose name begins with this word. */
 static const DiagramObject *find_named(const Diagram *still, const char *name)
 {
     const DiagramObject *found = NULL;
@@ -47,7 +47,8 @@ static const DiagramObject *find_named(const Diagram *still, const char *name)
     return found;
 }
 
-/* Draws the object of a row into `parts`, anywhere. A word that the still lacks becomes a redirect or a key. */
+/* Draws the object that a row names into `parts`, at any position. A name that the still lacks is drawn as a redirect
+ * or a key. */
 static void add_part(Diagram *parts, const Diagram *still, const Model *model,
                      const PictureRow *row)
 {
@@ -77,7 +78,7 @@ static void add_part(Diagram *parts, const Diagram *still, const Model *model,
     }
 }
 
-/* Sets the objects in centred rows, and returns how they fit into the room. */
+/* Arranges the objects in centred rows, and returns the transform that fits them into `room`. */
 static Transform arrange(const DiagramObject *objects, uint32_t count, Rect room, Point *places)
 {
     Rect all = {0, 0, room.w, -OBJECT_GAP};
@@ -100,7 +101,7 @@ static Transform arrange(const DiagramObject *objects, uint32_t count, Rect room
     return transform_fit(all, room);
 }
 
-/* The first parts are left out if all would be smaller than `scale_min`. */
+/* Draws the objects of `parts` into `room`. Leading objects are dropped while the scale would be below `scale_min`. */
 static void place_parts(Diagram *page, const Diagram *parts, Rect room, float scale_min)
 {
     const DiagramObject *objects = parts->objects.items;
@@ -135,7 +136,7 @@ static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect r
     diagram_deinit(&parts);
 }
 
-/* The row "title" or "text". */
+/* Returns the text of a takeaway's row with this name: "title" or "text". */
 static TraceText text_of(const TraceRecord *takeaway, const char *name)
 {
     PictureRow row;
@@ -145,7 +146,7 @@ static TraceText text_of(const TraceRecord *takeaway, const char *name)
     return trace_text("");
 }
 
-/* Whether it shares the screen with the learner's work. */
+/* Returns true if the card is low because it shares the screen with the learner's work. */
 static bool is_low(Rect card)
 {
     return card.h < CARDS.h - WORK_CARD_HEIGHT;

@@ -18,7 +18,7 @@
 #define LONG_BEAT    (2 * SIM_SEC)
 #define TITLE_WIDTH  560.0f
 #define SEGMENTS_MAX 100u   /* with more beats, the progress bar is continuous */
-#define STATE_WIDTH  250.0f /* with the place before it */
+#define STATE_WIDTH  250.0f /* reserved for the beat number and the state */
 
 FigureText lesson_screen_title(const LessonScreen *screen)
 {
@@ -52,7 +52,7 @@ uint32_t lesson_screen_beat_count(const LessonScreen *screen)
 static void draw_progress(LessonScreen *screen)
 {
     Diagram *page = &screen->page;
-    uint32_t count = lesson_screen_beat_count(screen) + 1; /* the end card */
+    uint32_t count = lesson_screen_beat_count(screen) + 1; /* + 1 for the end card */
     float width = (CONTENT_WIDTH + 4) / (float)count, gap = fminf(4, width / 3);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "progress");
     for (uint32_t i = 0, end; i < count; i = end) {
@@ -69,7 +69,7 @@ static void draw_progress(LessonScreen *screen)
         hit_add(&screen->hits, (Rect){MARGIN + (float)i * width, 0, width, 24}, LESSON_GO_TO, i);
 }
 
-/* Two significant digits. */
+/* Rounds to two significant digits. */
 static uint64_t rounded(uint64_t number)
 {
     uint64_t unit = 1;
@@ -85,7 +85,7 @@ static bool has_clock(const LessonScreen *screen, const Beat *beat)
     return !figure_lists(&(FigureInput){.rows = record.u.FIGURE.rows}, "clock", "false");
 }
 
-/* A long beat shows how much time has passed in it; a short one how much it is slowed down. */
+/* Writes the clock text: the elapsed virtual time for a long beat, and the slow-motion factor for a short one. */
 static void describe_time(const LessonScreen *screen, char *text, size_t size)
 {
     const MotionSource *source = lesson_screen_source(screen);
@@ -115,7 +115,7 @@ bool describe_failed_check(const RunIndex *index, const Model *model, char *text
     return true;
 }
 
-/* A failed expectation means that the sentences may no longer be true. */
+/* The header shows a failed expectation, because the lesson's sentences may then no longer be true. */
 static bool describe_failure(const LessonScreen *screen, char *text, size_t size)
 {
     return describe_failed_check(screen->source.index, screen->source.model, text, size);
@@ -144,7 +144,7 @@ static TextStyle style_of(const LessonScreen *screen, TextAlign align)
                        .width = TITLE_WIDTH};
 }
 
-/* Returns where the next text may begin. */
+/* Draws a text, if there is one, and returns the x at which the next may begin. */
 static float draw_word(Diagram *page, float x, TextStyle style, const char *text)
 {
     if (!text || !text[0]) return x;
@@ -173,7 +173,8 @@ static void draw_dashboard_key(LessonScreen *screen)
     hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
 }
 
-/* The time that has passed always has its room; the factor of slow motion gets what is left. */
+/* Draws the settings and the clock. Room is reserved for an elapsed time; a slow-motion factor appears only if it
+ * fits. */
 static void draw_strip_and_clock(LessonScreen *screen, float left, float right)
 {
     const Beat *beat = &lesson_screen_source(screen)->beats->items[screen->motion.shot.beat];

@@ -10,7 +10,7 @@
 
 #define CHOICE_HEIGHT 56.0f
 #define CHOICE_GAP    12.0f
-#define CHOICE_INDENT 56.0f /* from its left edge to the text */
+#define CHOICE_INDENT 56.0f /* from the left edge of a choice to its text */
 #define CHOICES_WIDTH 1060.0f
 #define CHOICES_TOP   646.0f /* of the last row */
 
@@ -78,7 +78,7 @@ static Prose choice_prose(const Card *card, float width)
     return (Prose){24, 30, width, FONT_SANS_MEDIUM, card->screen->page.colors.text};
 }
 
-/* The width at which a choice takes one line. */
+/* Returns the width that a choice needs to fit on one line. */
 static float choice_width(const Card *card, uint32_t index)
 {
     return ceilf(prose_width(card->screen, choice_prose(card, CHOICES_WIDTH - CHOICE_INDENT - 20),
@@ -86,7 +86,7 @@ static float choice_width(const Card *card, uint32_t index)
            CHOICE_INDENT + 20;
 }
 
-/* Fills rows from the left, and shares what remains of each. Returns the top of the first row. */
+/* Places the choices in rows from the left, and widens them to fill each row. Returns the top of the first row. */
 static float place_choices(const Card *card, float row, Rect rects[CHOICES_MAX])
 {
     uint32_t count = card->question.count;
@@ -113,7 +113,7 @@ static float place_choices(const Card *card, float row, Rect rects[CHOICES_MAX])
     return top;
 }
 
-/* A note on the lower edge of a choice. */
+/* Draws a note on the lower edge of a choice. */
 static void draw_note(Diagram *page, Rect choice, Color color, const char *text)
 {
     TextStyle style = {.size = 18, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
@@ -196,7 +196,7 @@ static void write_verdict(const Card *card, Text *text)
     else if (choice != answer) text_append(text, "The answer is number %d.", answer);
 }
 
-/* The sentence of the previous beat, unless a new step has staged another situation. */
+/* Returns the sentence of the previous beat, unless a new step has set up another situation since. */
 static TraceText premise_of(const LessonScreen *screen)
 {
     TraceRecord record;
@@ -210,8 +210,8 @@ static TraceText premise_of(const LessonScreen *screen)
     return record.u.SAY.text;
 }
 
-/* Draws the main text above `bottom`, and a smaller one above that. A verdict of two lines takes
- * the place of both. Returns the top. */
+/* Draws `text` above `bottom`, and `above` in smaller type over it. A verdict of two lines leaves no room for `above`.
+ * Returns the top. */
 static float draw_texts(const Card *card, TraceText above, TraceText text, float bottom)
 {
     LessonScreen *screen = card->screen;
@@ -241,7 +241,8 @@ static Card card_of(LessonScreen *screen, const Beat *beat, bool has_motion_ende
     return card;
 }
 
-/* Appends what replaces the question once it has been answered, if anything does yet. */
+/* Appends the text that replaces an answered question: the verdict, or "Let's find out." Appends nothing before
+ * that. */
 static void write_response(const Card *card, bool has_motion_ended, Text *text)
 {
     if (card->has_verdict) write_verdict(card, text);
@@ -259,7 +260,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     Card card = card_of(screen, beat, has_motion_ended);
     Text response = {0};
     write_response(&card, has_motion_ended, &response);
-    /* A late verdict cannot do without its question. */
+    /* A verdict in a later beat must repeat its question, so that is a note rather than a premise. */
     content_add(content, beat->kind == BEAT_VERDICT ? CONTENT_NOTE : CONTENT_PREMISE,
                 response.size > 0 ? card.question.text : premise_of(screen));
     if (response.size > 0) content_add(content, CONTENT_SENTENCE, trace_text(response.chars));
@@ -274,7 +275,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     content_add_navigation(screen, content, next_label(&card), !card.is_open && has_motion_ended);
 }
 
-/* Next gives up its label if the choices need that room to stay in one row. */
+/* Returns the width for the choices. The button Next loses its label if they need that room to stay in one row. */
 static float row_width(const Card *card)
 {
     float used = -CHOICE_GAP, usual = CHOICES_WIDTH - BUTTON_HEIGHT - CHOICE_GAP;

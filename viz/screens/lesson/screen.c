@@ -9,8 +9,8 @@
 #include <math.h>
 
 #define TEXT_FADE_MS 150.0f
-#define READING_MS   50u /* for each character */
-#define LEAD_MS      35u /* the same before a motion, which begins during the last words */
+#define READING_MS   50u /* the time to read one character */
+#define LEAD_MS      35u /* the wait per character before a motion starts, during the last words */
 
 Shot lesson_screen_shot(const LessonScreen *screen)
 {
@@ -47,7 +47,7 @@ static bool has_next_scene(const LessonScreen *screen)
     return !screen->turn.is_held && screen->turn.scene + 1 < screen->turn.beats.count;
 }
 
-/* A scene does not wait for a key, so it stays for as long as its caption takes to read. */
+/* A scene advances without a key, so it lasts at least as long as its caption takes to read. */
 uint32_t lesson_screen_duration(LessonScreen *screen)
 {
     if (screen->beat >= screen->beats.count || screen->is_lab) return 0;
@@ -65,7 +65,7 @@ bool lesson_screen_has_ended(LessonScreen *screen)
     return screen->elapsed >= lesson_screen_duration(screen) && !has_next_scene(screen);
 }
 
-/* The wait after the first step, which brings in the figure. */
+/* Returns how many ms the motion must still wait for the reader, after its first step has brought in the figure. */
 static uint32_t wait_left(LessonScreen *screen)
 {
     if (lesson_screen_has_ended(screen)) return 0;
@@ -154,7 +154,8 @@ static void draw_figure(LessonScreen *screen)
     const Beat *beat = &screen->beats.items[screen->beat];
     const MotionSource *source = lesson_screen_source(screen);
     plan(screen);
-    if (source->model != screen->source.model) /* for the dashboard, and the header */
+    /* The dashboard and the header read the lesson's own model, even while a branch is shown. */
+    if (source->model != screen->source.model)
         model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
     motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
     begin_page(screen);
@@ -166,7 +167,7 @@ static void draw_figure(LessonScreen *screen)
     draw_copy(&screen->figure, &curve->list, 0, curve->list.items.count, TRANSFORM_NONE, 1);
 }
 
-/* Returns how the figure is scaled into the room that the text leaves. */
+/* Draws the beat, and returns the transform that scales the figure into the room that the text leaves. */
 static Transform draw_beat(LessonScreen *screen)
 {
     const Beat *beat = &screen->beats.items[screen->beat];
@@ -196,7 +197,7 @@ static Transform then(Transform first, Transform second)
     return (Transform){first.scale * second.scale, transform_point(second, first.offset)};
 }
 
-/* Copies the objects that begin in a range of items. The sentence fades in; buttons and header stay. */
+/* Copies the page's objects whose first item is in [from, to). The sentence fades in; buttons and header do not. */
 static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window,
                       uint32_t from, uint32_t to)
 {
@@ -259,7 +260,8 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
     diagram_finish(&screen->page);
     screen->to_room = to_room;
     draw_rect(list, window, 0, screen->page.colors.stage, STROKE_NONE);
-    copy_page(list, screen, to_window, header, UINT32_MAX); /* in reading order, for a PDF */
+    /* The header comes first, so that a PDF has the text in reading order. */
+    copy_page(list, screen, to_window, header, UINT32_MAX);
     if (to_room.scale > 0.2f)
         draw_copy(list, &screen->figure, 0, screen->figure.items.count, then(to_room, to_window),
                   1);

@@ -1,7 +1,7 @@
-/* screen.h -- lesson mode: one figure, one sentence, and the reader sets the pace.
+/* screen.h -- A LessonScreen shows a lesson beat by beat: one figure and one sentence, at the reader's pace.
  *
- * The screen is laid out on a grid of 1280 x 720 and scaled to the window
- * (docs/internals/figures.md). viz/app/lesson.c runs the script and handles the keys. */
+ * The screen is laid out on a grid of 1280 x 720 and scaled to the window (docs/internals/figures.md). viz/app/lesson.c
+ * runs the script and handles the keys. */
 #ifndef LESSON_SCREEN_H
 #define LESSON_SCREEN_H
 
@@ -13,9 +13,9 @@
 #define CHOICES_MAX    5u
 #define CHOICE_SKIPPED (-1)
 
-/* What the reader has done with a question. */
+/* The reader's answer to a question, or a class's show of hands. */
 typedef struct Prediction {
-    uint64_t question; /* its record */
+    uint64_t question; /* the seq of its PREDICT record */
     int choice;        /* from 1; 0 while it is open, or CHOICE_SKIPPED */
     bool has_hands;
     uint16_t hands[CHOICES_MAX];
@@ -29,7 +29,7 @@ typedef enum LessonAction {
     LESSON_DASHBOARD,
     LESSON_PLAY,
     LESSON_ALL_LESSONS,
-    LESSON_MOTION,        /* pauses, resumes or replays it */
+    LESSON_MOTION,        /* pauses, resumes or replays the motion */
     LESSON_MORE_SETTINGS, /* argument: the first chip of the strip to show */
     LESSON_OTHER_BRANCH,
     LESSON_TURN, /* argument: TURN_ARGUMENT */
@@ -47,25 +47,25 @@ typedef struct LessonScreen {
     MotionSource source;
     Beats beats;
     bool is_complete;       /* the script has ended, and `beats` has all of them */
-    uint32_t beat_estimate; /* until then */
-    const char *failure;    /* why the script has failed; NULL: it has not */
+    uint32_t beat_estimate; /* the expected number of beats, until is_complete */
+    const char *failure;    /* the script's error message; NULL if it has not failed */
     const char *file_name;
     CoursePlace course;
     const struct WorkCard *work; /* viz/screens/lesson/work_card.h */
     bool is_lab;                 /* each beat stands for a goal, which the live screen shows */
     bool is_export; /* a slide or a film: it has no buttons, and does not ask for input */
-    Rect bare_area; /* if it is not empty, a frame is only the figure; a browser shows the rest */
+    Rect bare_area; /* if not empty, a frame holds only the figure, and a browser shows the rest */
 
-    uint32_t beat;    /* an index; beats.count is the end card */
-    uint32_t elapsed; /* ms of its motion */
+    uint32_t beat;    /* an index in `beats`; beats.count means the end card */
+    uint32_t elapsed; /* ms since the beat's motion began */
     uint32_t waited;  /* ms for which the motion has waited for the reader of its sentence */
     bool is_paused;
-    uint32_t first_chip; /* of the strip */
+    uint32_t first_chip; /* the first chip that the settings strip shows */
     ARRAY_OF(Prediction) predictions;
-    uint32_t hands_at; /* the choice whose hands are being typed, from 1; 0: none */
+    uint32_t hands_at; /* the choice (from 1) whose count of hands is being typed, or 0 */
     TurnScreen turn;   /* all zero unless the beat is a turn */
     bool is_blank, shows_keys;
-    bool is_preparing; /* the cluster, for free play or the terminal */
+    bool is_preparing; /* the cluster is being prepared for free play or the terminal */
 
     /* Results of the last frame, in px of the grid unless noted. */
     Motion motion;
@@ -83,15 +83,15 @@ bool lesson_screen_is_bare(const LessonScreen *screen);
 /* Appends screen->figure as the whole frame of a bare screen, and sets screen->to_room. */
 void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height);
 
-Shot lesson_screen_shot(const LessonScreen *screen); /* not at the end card */
-/* What the figure is drawn from: in a turn, that may be a branch. Not at the end card. */
+Shot lesson_screen_shot(const LessonScreen *screen); /* must not be called at the end card */
+/* Returns what the figure is drawn from; in a turn, that may be a branch. Must not be called at the end card. */
 const MotionSource *lesson_screen_source(const LessonScreen *screen);
-/* How long the present motion is; 0 at the end card. A try has one motion for each scene. */
+/* Returns the length of the present motion in ms; 0 at the end card. A try has one motion for each scene. */
 uint32_t lesson_screen_duration(LessonScreen *screen);
 bool lesson_screen_has_ended(LessonScreen *screen);
 void lesson_screen_pass_time(LessonScreen *screen, uint32_t ms);
 void lesson_screen_finish(LessonScreen *screen);
-void lesson_screen_switch_branch(LessonScreen *screen); /* opens the one that is folded */
+void lesson_screen_switch_branch(LessonScreen *screen); /* opens the branch that is folded */
 void lesson_screen_replay(LessonScreen *screen);
 /* How much longer the motion waits for its sentence to be read; 0 unless it is waiting. */
 uint32_t lesson_screen_reading_ms(LessonScreen *screen);
@@ -116,7 +116,7 @@ void lesson_screen_drop_turn(LessonScreen *screen);
 const Diagram *lesson_screen_still(const LessonScreen *screen); /* the figure of the last frame */
 
 /* header.c */
-/* The first expectation that has failed until the moment of the model; false if none has. */
+/* Describes the first expectation that has failed up to the model's moment. Returns false if none has. */
 bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size);
 FigureText lesson_screen_title(const LessonScreen *screen);
 FigureText
@@ -124,7 +124,7 @@ lesson_screen_place(const LessonScreen *screen); /* "#10.7", or outside the cour
 uint32_t
 lesson_screen_beat_count(const LessonScreen *screen); /* an estimate while the script runs */
 
-/* end_card.c: only the objects of a takeaway. The list is valid until the next frame. */
+/* end_card.c: draws only the objects of a takeaway. The list is valid until the next frame. */
 const DrawList *end_card_draw_objects(LessonScreen *screen, uint32_t index, Rect room);
 
 /* question.c */

@@ -18,7 +18,7 @@
 
 typedef struct Reader {
     FigureInput input;
-    Records records; /* of settings, until the end of the beat */
+    Records records; /* the SETTINGS records up to the end of the beat */
     uint64_t seen;   /* the last record of the previous beat */
     StripChips *chips;
 } Reader;
@@ -45,8 +45,8 @@ static void add_chip(Reader *reader, Text *text, uint64_t since, bool is_version
 /* The actors of the figure that are in a set of hosts. */
 typedef struct Group {
     uint32_t count;
-    const char *name; /* of the last */
-    bool lacks_node;  /* a node of the figure that is up */
+    const char *name; /* the name of the last actor in the set */
+    bool lacks_node;  /* some running node of the figure is not in the set */
 } Group;
 
 static Group group_of(const FigureInput *input, const uint64_t *hosts)
@@ -182,7 +182,7 @@ static bool has_chip(const StripChips *chips, const StripChip *chip)
     return false;
 }
 
-/* What only one of two branches has is marked with its side. */
+/* Adds the chips of one branch. A chip that the other branch lacks gets the name of its side as a prefix. */
 static void add_side(Reader *reader, const StripChips *own, const StripChips *other,
                      const char *side)
 {
@@ -196,7 +196,8 @@ static void add_side(Reader *reader, const StripChips *own, const StripChips *ot
     }
 }
 
-/* What all nodes have at the first goal. Any other setting could be a fault that the learner has to find. */
+/* Reads only the settings that all nodes have at the first goal. Any other could reveal a fault that the learner must
+ * find. */
 static void read_lab(const RunIndex *index, StripChips *chips)
 {
     Records records = records_between(&index->records, TRACE_SETTINGS, 0, UINT64_MAX);
@@ -222,7 +223,7 @@ void settings_strip_read(const LessonScreen *screen, StripChips *chips)
         read_lab(screen->source.index, chips);
         return;
     }
-    /* The curve shows a try that has not run, so its settings are unknown. */
+    /* The curve shows a try that has not run yet, so its settings are unknown. */
     if (screen->turn.needs_forecast && screen->turn.turn.measure_count > 0) return;
     const MotionSource *source = lesson_screen_source(screen);
     Shot shot = screen->motion.shot;
@@ -259,7 +260,7 @@ static float chip_width(const Diagram *page, const StripChip *chip)
     return diagram_text_width(page, (TextStyle){.size = CHIP_TEXT}, chip->text.chars) + 2 * PADDING;
 }
 
-/* An unchanged version gives its room to changes that need it. */
+/* Returns true if the chip of an unchanged version must make room for the chips of changed settings. */
 static bool skips_version(const Diagram *page, const StripChips *chips, float room)
 {
     for (uint32_t i = 0; i < chips->count; i++) {
@@ -268,7 +269,7 @@ static bool skips_version(const Diagram *page, const StripChips *chips, float ro
     return chips->count > 0 && !chips->items[0].is_new && room < MORE_WIDTH;
 }
 
-/* Draws nothing, and returns false, unless `spare` px of the room remain. */
+/* Draws a chip at the left of *room. Draws nothing, and returns false, if less than `spare` px would remain. */
 static bool draw_chip(Diagram *page, Rect *room, const StripChip *chip, float spare)
 {
     const Theme *colors = &page->colors;

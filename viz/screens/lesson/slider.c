@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-/* A number, or a duration in seconds. */
+/* Returns the value of a stop: a number, or a duration in seconds. */
 static double value_of(const Turn *turn, uint32_t stop)
 {
     FigureText text = figure_text(turn->choices.items[stop].value);

@@ -1,4 +1,5 @@
-/* slider.h -- where the stops of a slider lie: in proportion to their values, from 0 to 1. */
+/* slider.h -- These functions convert between the stops of a slider and positions from 0 to 1, so that drawing and
+ * input agree. The stops lie in proportion to their values. */
 #ifndef LESSON_SLIDER_H
 #define LESSON_SLIDER_H
 

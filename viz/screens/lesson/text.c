@@ -6,11 +6,11 @@
 #include <math.h>
 #include <string.h>
 
-#define GLYPH_TEXT_MIN 26.0f /* in smaller text a name stays a word */
-#define GLYPH_SIZE     1.3f  /* of the text's size */
+#define GLYPH_TEXT_MIN 26.0f /* in smaller text, a node's name is not drawn as a glyph */
+#define GLYPH_SIZE     1.3f  /* relative to the font size */
 #define GLYPH_GAP      2.0f
 #define EXPORTED_NAME                                                                              \
-    0.82f /* of the text's size; a PDF reader takes a smaller name out of its line */
+    0.82f /* relative to the font size; a PDF reader would move a smaller name out of its line */
 #define TEXT_BOTTOM 686.0f
 
 static float place_glyph(void *state, const char *chars, uint32_t count, float size,
@@ -21,7 +21,7 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
     if (size < (screen->page.is_dense ? TEXT_SIZE_LABEL : GLYPH_TEXT_MIN) ||
         !figure_find_node(lesson_screen_source(screen)->model, (TraceText){chars, count}, &look))
         return 0;
-    look.hides_badge = screen->page.is_dense; /* the figure has the exact one */
+    look.hides_badge = screen->page.is_dense; /* the figure shows the exact badge */
     if (screen->is_export) look.name_size = size * EXPORTED_NAME;
     float height = roundf(size * GLYPH_SIZE),
           width = diagram_node_width(&screen->page, look, height);

@@ -11,7 +11,7 @@ bool lesson_screen_has_turn(const LessonScreen *screen)
            screen->beats.items[screen->beat].kind == BEAT_TURN;
 }
 
-/* A few moves, or short cases, stand below the figure, which then keeps its width. */
+/* A turn needs a card beside the figure only if its moves or cases do not fit into one row below it. */
 bool turn_has_card(LessonScreen *screen)
 {
     TurnKind kind = screen->turn.turn.kind;

@@ -16,7 +16,7 @@
 #define OPTION_GAP     6.0f
 #define ONE_COLUMN_MAX 8u
 
-/* Returns the room between the heading and the buttons. */
+/* Draws the card and its heading, sets *footer, and returns the room between the two. */
 static Rect begin_card(LessonScreen *screen, const char *heading, Rect *footer)
 {
     Diagram *page = &screen->page;
@@ -30,7 +30,7 @@ static Rect begin_card(LessonScreen *screen, const char *heading, Rect *footer)
     return room;
 }
 
-/* Text that would not fit is set smaller. */
+/* Draws a paragraph at the top of *room, in smaller type if it would not fit. */
 static void add_paragraph(LessonScreen *screen, Rect *room, Color color, TraceText text)
 {
     Prose prose = {22, 30, room->w, FONT_SANS_MEDIUM, color};
@@ -109,7 +109,7 @@ static void draw_moves(LessonScreen *screen)
                 turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, TURN_RUN_LABEL, TURN_SUBMIT);
 }
 
-/* Below the verdict, if there is room. */
+/* Lists the picked moves at the bottom of `room`, if they fit. */
 static void recall_moves(LessonScreen *screen, Rect room)
 {
     const TurnScreen *turn = &screen->turn;
@@ -178,7 +178,7 @@ static bool is_correct(const TurnScreen *turn, uint32_t card)
            turn_find_choice(&turn->turn, turn->turn.cards.items[card].answer);
 }
 
-/* One mark for each case, at the right of the heading. */
+/* Draws one mark for each case, at the right of the heading. */
 static void draw_marks(LessonScreen *screen, Rect room)
 {
     Diagram *page = &screen->page;

@@ -58,7 +58,7 @@ static void add_exercise(const TurnScreen *turn, Content *content)
     add_command(content, TURN_ANSWER_LABEL, TURN_SOLVE, 0);
 }
 
-/* Once a try runs, only its moves remain, in their order. */
+/* Adds the moves and buttons of a challenge. Once a try has begun, only the picked moves are listed, in their order. */
 static void add_challenge(LessonScreen *screen, Content *content)
 {
     const TurnScreen *turn = &screen->turn;

@@ -104,7 +104,7 @@ static void draw_menu(LessonScreen *screen, Rect row)
     }
 }
 
-/* A long text is shown from where its cursor is still in the field. */
+/* Draws the text field. A long text is scrolled so that the cursor stays visible. */
 static void draw_field(LessonScreen *screen, Rect rect)
 {
     Diagram *page = &screen->page;
@@ -254,7 +254,7 @@ static Prose result_prose(const LessonScreen *screen)
     return (Prose){24, 34, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
 }
 
-/* If there is room for it. */
+/* Appends the turn's hint to the result, if there is room for it. */
 static void add_hint(LessonScreen *screen, Text *result)
 {
     TraceText hint = screen->turn.turn.hint;
@@ -312,7 +312,8 @@ float controls_draw(LessonScreen *screen)
     float extra = fmaxf((float)prose_lines(screen, prose, text) - RESULT_LINES, 0) * prose.line;
     Rect row = {MARGIN, VERDICT_TOP - extra - GAP - ROW_HEIGHT, CONTENT_WIDTH, ROW_HEIGHT};
     float top = row.y - GAP / 2 - goal_height(screen);
-    float drop = screen->turn.turn.measure_count > 0 ? ROW_HEIGHT + GAP : 0; /* below the axis */
+    /* With a curve, the goal is placed below its axis. */
+    float drop = screen->turn.turn.measure_count > 0 ? ROW_HEIGHT + GAP : 0;
     prose_draw(screen, goal_prose(screen), (Point){MARGIN, top + drop}, screen->turn.turn.goal);
     if (drop > 0) row.y += GAP + 4;
     draw_row(screen, row);

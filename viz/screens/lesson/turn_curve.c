@@ -27,7 +27,7 @@ typedef struct Plot {
     Axis scale;
     Rect track;
     bool has_goal_in_title;
-    ARRAY_OF(Rect) taken; /* by marks, labels and the line of the goal */
+    ARRAY_OF(Rect) taken; /* the areas of marks, labels and the line of the goal */
 } Plot;
 
 static bool is_wide(Rect area)
@@ -51,7 +51,7 @@ static double units(uint64_t thousandths)
     return (double)thousandths / 1000;
 }
 
-/* Three significant digits. */
+/* Formats a value with its unit, to at most three significant digits. */
 static FigureText value_text(const TurnMeasure *measure, double value)
 {
     FigureText text;
@@ -67,7 +67,7 @@ static FigureText value_text(const TurnMeasure *measure, double value)
 
 /* --- one measure --- */
 
-/* A relation with a colon names a rival. */
+/* Returns the label of the goal line. A relation with a colon has its own name, and gets no prefix "goal: ". */
 static FigureText goal_text(const TurnMeasure *measure)
 {
     FigureText text, relation = figure_text(measure->relation);
@@ -77,7 +77,7 @@ static FigureText goal_text(const TurnMeasure *measure)
     return text;
 }
 
-/* A node that begins the title is drawn as that node. */
+/* Draws the title of a measure. If its first word names a node, that word is drawn as the node's glyph. */
 static void draw_title(const Plot *plot, Point at, float width)
 {
     const TurnMeasure *measure = &plot->turn->turn.measures[plot->measure];
@@ -123,7 +123,7 @@ static Point place_of(const Plot *plot, const TriedStop *tried)
                                  fmin(units(tried->values[plot->measure].number), plot->scale.to))};
 }
 
-/* False if a mark or another label is in the way. */
+/* Draws a label. Returns false, and draws nothing, if a mark or another label is in the way. */
 static bool place_label(Plot *plot, Point center, TextStyle style, const char *text)
 {
     Rect area = plot->scale.area;
@@ -166,7 +166,7 @@ static void label_values(Plot *plot, bool is_chosen)
     }
 }
 
-/* At the first free place along its line. */
+/* Labels the line of the goal at the first free place along it. */
 static void label_goal(Plot *plot, const TurnMeasure *measure)
 {
     FigureText text = goal_text(measure);
@@ -181,7 +181,7 @@ static void label_goal(Plot *plot, const TurnMeasure *measure)
     }
 }
 
-/* A value beyond the scale is a triangle at its top. */
+/* Draws the mark of a try. A value beyond the scale is a triangle at the top of the scale. */
 static void draw_mark(Plot *plot, const TriedStop *tried, bool has_goal)
 {
     Diagram *diagram = plot->diagram;
@@ -202,14 +202,15 @@ static void draw_mark(Plot *plot, const TriedStop *tried, bool has_goal)
     array_push(NULL, &plot->taken, rect);
 }
 
-/* The finest round step that leaves room for the labels. */
+/* Returns the smallest round step of the scale that leaves room for the labels. */
 static double scale_step(double max, float height)
 {
     double step = axis_step(max * 40 / (double)fmaxf(height, 40));
     return max >= 1 ? fmax(step, 1) : step;
 }
 
-/* No line crosses the goal over untried stops: it would suggest where the crossing is. */
+/* Joins neighbouring tries. No line crosses the goal over untried stops, because it would suggest where the crossing
+ * is. */
 static void join_tries(const Plot *plot)
 {
     for (uint32_t i = 1; i < plot->turn->tried.count; i++) {
@@ -248,14 +249,15 @@ static void draw_measure(Plot *plot, Rect area)
     for (uint32_t i = 0; i < turn->tried.count; i++)
         draw_mark(plot, &turn->tried.items[i], has_goal);
     label_values(plot, true);
-    bool is_crowded = turn->tried.count > FEW_TRIES; /* the goal then takes its place first */
+    /* With many tries, the label of the goal is placed before the labels of the values. */
+    bool is_crowded = turn->tried.count > FEW_TRIES;
     if (!is_crowded) label_values(plot, false);
     if (has_goal && !plot->has_goal_in_title) label_goal(plot, measure);
     if (is_crowded) label_values(plot, false);
     array_deinit(NULL, &plot->taken);
 }
 
-/* --- the whole --- */
+/* --- the whole curve --- */
 
 /* Labels as many stops as there is room for, and always the chosen one. */
 static void label_stops(Diagram *diagram, const TurnScreen *turn, Rect track)
@@ -330,6 +332,6 @@ void curve_draw(LessonScreen *screen)
         draw_measure(&plot, room);
     }
     track.y -= 24;
-    if (is_bare) label_stops(diagram, turn, track); /* the browser has the slider */
+    if (is_bare) label_stops(diagram, turn, track); /* the browser draws the slider itself */
     diagram_finish(diagram);
 }

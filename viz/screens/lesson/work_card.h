@@ -1,4 +1,6 @@
-/* work_card.h -- "Your work" on the end card of a lesson or lab, without a layout. viz/app/learner.h fills it. */
+/* work_card.h -- A WorkCard holds the contents of "Your work" on the end card of a lesson or lab: results, points and
+ * the form for handing in. It has no layout, so that the window and the browser can share it. viz/app/learner.h fills
+ * it. */
 #ifndef LESSON_WORK_CARD_H
 #define LESSON_WORK_CARD_H
 
@@ -16,7 +18,7 @@
 
 /* The argument of the action LESSON_WORK. */
 typedef enum CardCommand {
-    CARD_OPEN, /* shows the card before the end */
+    CARD_OPEN, /* shows the card before the lab has ended */
     CARD_CLOSE,
     CARD_FOCUS_NAME,
     CARD_SUBMIT, /* Hand in */
@@ -32,14 +34,13 @@ typedef struct CardRow {
     uint32_t mark_count;
     char status[48]; /* "Won on try 2", "2 cards left" */
     bool is_open;    /* the status is bold, and Finish follows it */
-    uint32_t beat;   /* to which Finish leads */
+    uint32_t beat;   /* the beat to which Finish leads */
 } CardRow;
 
 typedef struct HandInForm {
     EditLine name;
     bool has_focus;
-    Text
-        message; /* plain text below the button: what it does, where the file is, or why there is none */
+    Text message; /* plain text below the button: what it does, where the file is, or the error */
     bool has_failed;
     bool is_for_one_scenario;
 } HandInForm;
@@ -52,21 +53,21 @@ typedef struct WorkCard {
     bool can_hand_in;    /* false for a trace */
     HandInForm form;
 
-    /* The screens add these to their Content. */
+    /* The lesson and live screens add the following fields to their Content. */
     bool is_early;           /* the card of a lab is shown before its end */
     const char *notice;      /* about stored work; NULL: none */
-    const char *again_label; /* of CARD_START_AGAIN; NULL: it is not offered */
+    const char *again_label; /* the label of CARD_START_AGAIN; NULL if it is not offered */
 } WorkCard;
 
 void work_card_points(char *text, size_t size, uint32_t points, uint32_t maximum);
 
-/* hand_in_form.c; `at` is its top left corner. */
+/* The form for handing in (hand_in_form.c). `at` is its top left corner. */
 #define FORM_WIDTH      344.0F
 #define FORM_FIELD(at)  ((Rect){(at).x, (at).y, FORM_WIDTH, 48})
 #define FORM_BUTTON(at) ((Rect){(at).x, (at).y + 60, FORM_WIDTH, 52})
 
-void hand_in_form_reset(HandInForm *form); /* its message */
-/* Returns whether the message is too long for its place, and has been drawn in `wide`. */
+void hand_in_form_reset(HandInForm *form); /* restores the default message */
+/* Draws the form. Returns true if its message did not fit below the button, and was drawn in `wide` instead. */
 bool hand_in_form_draw(Diagram *page, const HandInForm *form, Point at, Rect wide);
 
 #endif

@@ -16,7 +16,7 @@
 #define ITEM_GAP       8.0f
 #define METER_HEIGHT   40.0f
 #define METER_GAP      10.0f
-#define REPAIR_PADDING 9.0f /* above and below its title */
+#define REPAIR_PADDING 9.0f /* above and below the title of a repair */
 #define REPAIRS_MAX    3u
 #define IMPACT_HEADING "What happens"
 #define CAUSES_HEADING "Why"
@@ -27,16 +27,16 @@ typedef struct Page {
     uint32_t first, shown, count;
 } Page;
 
-/* What gives way to long warnings. Each includes the previous one. */
+/* What the card omits to make room for long warnings. Each value includes the previous ones. */
 typedef enum Omission { OMIT_NOTHING, OMIT_IMPACT, OMIT_METER, OMIT_CAUSES } Omission;
 
 typedef struct Card {
     const LiveScreen *live;
     LessonScreen *lesson;
-    float size; /* of the sentences */
+    float size; /* the font size of the sentences */
     Page causes, repairs;
     Omission omission;
-    bool is_drawn; /* else it is only measured */
+    bool is_drawn; /* if false, the card is only measured */
     Rect rest;
 } Card;
 
@@ -61,7 +61,7 @@ static const char *without_repairs(const LiveScreen *live)
                : "No repair has passed its test.";
 }
 
-/* A run can be too large for branches. */
+/* Repairs are tested in branches of the run. They stay untested if the run is too large for that. */
 static const char *repairs_heading(const LiveScreen *live)
 {
     bool is_untested = live->has_repairs && live->tested.repairs.count > 0 &&
@@ -80,7 +80,7 @@ static Prose prose_of(const Card *card, float size, Color color)
                    .color = color};
 }
 
-/* Unlike rect_take_top, it leaves a negative height when the room has run out. */
+/* Takes a row from the top of the card. Unlike rect_take_top, it leaves a negative height when the room has run out. */
 static Rect take(Card *card, float height)
 {
     Rect rect = {card->rest.x, card->rest.y, card->rest.w, height};
@@ -100,7 +100,7 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
 {
     Diagram *page = &card->lesson->page;
     Rect gap = take(card, has_rule ? SECTION_GAP : 0), rect = take(card, HEADING_HEIGHT);
-    if (card->size > 24) take(card, 4); /* for the badge of a glyph */
+    if (card->size > 24) take(card, 4); /* room for the badge of a node's glyph */
     if (!card->is_drawn) return rect;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .color = page->colors.text2};
     diagram_label(page, (Point){rect.x, rect_center(rect).y}, style, "%s", title);
@@ -111,7 +111,7 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
     return rect;
 }
 
-/* The argument of its action is the first item of the next page. */
+/* Adds the paging button to a heading. The argument of its action is the first item of the next page. */
 static void add_more(Card *card, Rect heading, Page list, LiveAction action)
 {
     Diagram *page = &card->lesson->page;
@@ -249,7 +249,7 @@ static void add_repairs(Card *card)
     add_text(card, TEXT_SIZE_SMALL, colors->text2, trace_text(ALTERNATIVES));
 }
 
-/* Returns whether it fits. */
+/* Measures or draws the card, and returns true if it fits. */
 static bool lay_out(Card *card)
 {
     card->rest = rect_inset(area_of(card->live), PADDING, 12);
@@ -265,7 +265,7 @@ static Page page_of(uint32_t first, uint32_t count, uint32_t most)
     return (Page){first, count - first < most ? count - first : most, count};
 }
 
-/* Each repair of a later page must have room, too. */
+/* Returns true if the card fits, also with any single repair of a later page. */
 static bool fits(Card card)
 {
     if (!lay_out(&card)) return false;
@@ -276,7 +276,8 @@ static bool fits(Card card)
     return true;
 }
 
-/* Smaller text comes before fewer items, and a second repair before a second cause. */
+/* Reduces the font size first, and then the number of items. A second repair is kept in preference to a second
+ * cause. */
 static void shrink_to_fit(Card *card)
 {
     static const float sizes[] = {26, 24, TEXT_SIZE_LABEL, TEXT_SIZE_SMALL};
@@ -292,7 +293,7 @@ static void shrink_to_fit(Card *card)
     }
 }
 
-/* Later pages of repairs keep the layout of the first, so that their button stays. */
+/* Later pages of repairs keep the layout of the first, so that the paging button does not move. */
 static void choose_layout(Card *card)
 {
     const LiveScreen *live = card->live;

@@ -7,15 +7,15 @@
 
 #define CLEAR_MS    180U /* the previous command fades, and redis-cli takes its place */
 #define MESSAGE_MS  480U
-#define RESULT_SPAN SIM_SEC /* the lanes stay for so long after the last slot */
+#define RESULT_SPAN SIM_SEC /* the lanes of a migration stay this long after its last slot */
 
-/* An answer to a question of --cluster continues its command. */
+/* Identifies a command. An answer to a prompt of `redis-cli --cluster` counts as part of the command that asked. */
 static uint64_t identity_of(const TerminalHops *command)
 {
     return command->tool[0] ? command->tool_seq : command->input_seq;
 }
 
-/* An error or a redirect from before a promotion would contradict the new roles. */
+/* Returns true if the command ended in an error or a redirect before a promotion, and so contradicts the new roles. */
 static bool is_outdated(const FigureInput *input, const TerminalHops *command)
 {
     if (command->count == 0 || command->is_running) return false;
@@ -55,7 +55,7 @@ uint32_t live_commands_advance(LiveFigure *figure, const FigureInput *input, boo
     return MESSAGE_MS;
 }
 
-/* In a lab they stay until the next line, unless a source has lost its lane. */
+/* In a lab, the lanes of a finished migration stay until the next command, unless a source no longer has a lane. */
 static bool keeps_lanes(const FigureInput *input)
 {
     const OperationModel *operation = &input->model->operation;
@@ -69,7 +69,7 @@ static bool keeps_lanes(const FigureInput *input)
                0;
 }
 
-/* The lanes show neither a partition nor a later command. */
+/* Returns true if the figure shows a migration as lanes. These can show neither a partition nor a later command. */
 static bool shows_lanes(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -83,7 +83,7 @@ static bool shows_lanes(const FigureInput *input)
            (model->time < operation->ended + RESULT_SPAN || keeps_lanes(input));
 }
 
-/* A replica shares the focus with its primary, which its line names, and a candidate with its voters. */
+/* Highlights a host together with its primary, if it is a replica, and with its voters, if it is a candidate. */
 static void focus_on(FigureInput *input, HostId host)
 {
     HostId primary = figure_host_of(input->model, input->model->hosts.items[host].primary);
@@ -112,8 +112,8 @@ Model *live_commands_apply(LiveFigure *figure, FigureInput *input)
     } else if (shows_lanes(input)) {
         input->kind = FIGURE_SLOTS;
     }
-    if (commands->has_lanes !=
-        (input->kind == FIGURE_SLOTS)) { /* the two layouts would overlap in a transition */
+    /* Skip the transition, in which the two layouts would overlap. */
+    if (commands->has_lanes != (input->kind == FIGURE_SLOTS)) {
         commands->has_lanes = !commands->has_lanes;
         array_clear(&figure->before.objects);
         figure->elapsed = figure->change_ms;

@@ -14,12 +14,12 @@
 
 #include <string.h>
 
-#define ANIMATED_HOSTS 120U /* more would take too long to match between two stills */
+#define ANIMATED_HOSTS 120U /* with more hosts, matching two stills would take too long */
 #define RECENT_EVENTS  256u
-#define CLIENT_WIDTH   200.0f /* of the area for each client; half as much again beside a partition */
+#define CLIENT_WIDTH   200.0f /* the width needed for each client; 1.5 times that in a partition */
 
-/* A range of keys has no cards, nor have the keys of a load. The other options belong to their own
- * kind of figure. */
+/* Returns true if an option of the lesson's figure also applies to the live figure. Ranges of keys, and the keys of a
+ * queue or chart, are not drawn as cards; `show` and `hide` apply only to the cluster figure. */
 static bool keeps_row(const PictureRow *row, FigureKind kind)
 {
     if (row->count < 2) return false;
@@ -44,7 +44,7 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     PictureRow row;
     forget_commands(figure);
     text_clear(&figure->rows);
-    text_append(&figure->rows, "hide\toperator\n"); /* the text says what the user did */
+    text_append(&figure->rows, "hide\toperator\n"); /* the text already says what the user did */
     figure->subject = HOST_NONE;
     figure->since = model->state.seq;
     figure->host_count = model->hosts.count;
@@ -57,14 +57,14 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     }
 }
 
-/* Another cluster that has all slots has nothing to do with the subject. */
+/* Removes the hosts of other clusters that cover all slots, because they are unrelated to the subject. */
 static void remove_other_clusters(FigureInput *input, HostId subject)
 {
     const Model *model = input->model;
     uint32_t slots[HOSTS_MAX] = {0};
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        const HostModel *facts = &model->hosts.items[host];
-        if (facts->cluster < HOSTS_MAX) slots[facts->cluster] += facts->slot_count;
+        const HostModel *host_model = &model->hosts.items[host];
+        if (host_model->cluster < HOSTS_MAX) slots[host_model->cluster] += host_model->slot_count;
     }
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint16_t cluster = model->hosts.items[host].cluster;
@@ -74,7 +74,7 @@ static void remove_other_clusters(FigureInput *input, HostId subject)
     }
 }
 
-/* Keeps as many as have room: first those that use the drawn nodes, then idle ones. */
+/* Keeps as many clients as fit: first those that use the drawn nodes, then idle ones. */
 static void choose_clients(FigureInput *input)
 {
     const Model *model = input->model;
@@ -133,7 +133,8 @@ void live_figure_hosts(const LiveScreen *live, const MotionSource *source, uint6
     memcpy(hosts, input.actors, sizeof(input.actors));
 }
 
-/* Ranges and counts change all the time while slots move, and need no transition. */
+/* Hashes the objects whose change needs a transition. Ranges and counts are left out, because they change constantly
+ * while slots move. */
 static uint64_t shape_of(const Diagram *still)
 {
     uint64_t hash = HASH_START;

@@ -1,5 +1,5 @@
-/* lab.h -- a goal of a lab on the live screen. The goal that is shown is the beat of the lesson screen.
- * viz/app/lab.c plays it. */
+/* lab.h -- A LabScreen shows one goal of a lab on the live screen, with its task, feedback and hints. The goal that is
+ * shown is the beat of the lesson screen. viz/app/lab.c runs the lab. */
 #ifndef LIVE_LAB_H
 #define LIVE_LAB_H
 
@@ -10,17 +10,17 @@ typedef enum LivePace { PACE_REAL, PACE_FAST, PACE_SLOW, PACE_RESTING } LivePace
 
 typedef struct LabScreen {
     LabState state;
-    bool is_preparing; /* the run is on its way to the goal, and the model does not follow it */
-    uint32_t restored_percent; /* of the stored work, while that is replayed; else 0 */
+    bool is_preparing; /* the run is being advanced to the goal, and the model does not follow it */
+    uint32_t restored_percent; /* progress of replaying the stored work; otherwise 0 */
     LivePace pace;
-    uint32_t hint; /* that is shown, from 1; 0: none */
+    uint32_t hint; /* the hint that is shown, from 1; 0 for none */
     bool has_line; /* a line of the terminal is selected */
 } LabScreen;
 
 /* lab_content.c */
 void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Content *content);
 
-/* lab_draw.c: everything except the figure and the terminal. Returns the room of the terminal. */
+/* lab_draw.c: draws everything except the figure and the terminal. Returns the room for the terminal. */
 Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson);
 
 #endif

@@ -73,7 +73,7 @@ static void add_buttons(const LabScreen *lab, Content *content)
     next->mark = CONTENT_PRIMARY;
 }
 
-/* A marked name is drawn as its node, with role and state. */
+/* Marks up the names of nodes in the items from `first` on, so that each is drawn as a glyph with role and state. */
 static void mark_names(const Model *model, Content *content, uint32_t first)
 {
     for (uint32_t i = first; i < content->items.count; i++) {

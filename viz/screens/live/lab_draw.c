@@ -43,7 +43,7 @@ static TextStyle goal_style(const LessonScreen *lesson, uint32_t goal)
                        .color = goal < lesson->beat ? colors->text2 : colors->text3};
 }
 
-/* If the names do not fit, only the present goal has one. */
+/* Draws the row of goals. If their names do not fit, only the present goal is named. */
 static void draw_strip(LessonScreen *lesson, const ContentItem *goals, uint32_t count)
 {
     Diagram *page = &lesson->page;
@@ -93,7 +93,7 @@ static void draw_insert_button(LessonScreen *lesson, Rect note)
     button_draw(lesson, button, BUTTON_OUTLINED, "Insert", (LessonAction)LIVE_USE_HINT);
 }
 
-/* `line` is the command of a hint, as markup, or empty. */
+/* Draws feedback or a hint at the bottom of *room. `line` is the command of a hint, as markup, or empty. */
 static void draw_note(LessonScreen *lesson, const ContentItem *item, TraceText line, Rect *room)
 {
     Diagram *page = &lesson->page;

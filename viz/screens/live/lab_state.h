@@ -1,4 +1,5 @@
-/* lab_state.h -- where a lab stands, from its LAB records (docs/reference/trace.md). */
+/* lab_state.h -- A LabState is the progress of a lab, derived only from the LAB records of its trace
+ * (docs/reference/trace.md). The screens read it instead of asking the script. */
 #ifndef LIVE_LAB_STATE_H
 #define LIVE_LAB_STATE_H
 
@@ -13,9 +14,10 @@ typedef struct LabState { /* all zero before the first record */
     LabPhase phase;
     uint32_t goal, goal_count; /* `goal` is an index */
     SimTime met_at[LAB_GOALS_MAX];
-    SimTime waits_until; /* the goal only needs time to pass; 0: it does not */
+    SimTime waits_until; /* if the goal only needs time to pass, until when; otherwise 0 */
 
-    /* The records in force; 0: none. `verdict` is the feedback, the failure or the explanation. */
+    /* The seqs of the current LAB record of each kind, or 0. `verdict` is the feedback, the failure or the
+     * explanation. */
     uint64_t begin, start, task, hints, verdict;
     uint64_t last;
 } LabState;

@@ -63,8 +63,8 @@ static void add_side_rows(NodeMenu *menu, const Model *model)
 
 static HostId primary_of(const Model *model, uint32_t host)
 {
-    const HostModel *facts = &model->hosts.items[host];
-    return facts->is_primary ? HOST_NONE : figure_host_of(model, facts->primary);
+    const HostModel *host_model = &model->hosts.items[host];
+    return host_model->is_primary ? HOST_NONE : figure_host_of(model, host_model->primary);
 }
 
 static void add_failover_row(NodeMenu *menu, const Model *model)

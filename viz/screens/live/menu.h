@@ -1,4 +1,5 @@
-/* menu.h -- what can be done to a node or client of a figure, in a beat or on the live screen. */
+/* menu.h -- A NodeMenu offers the actions on a node or client of a figure, such as a crash or a failover. The beats of
+ * a lesson, the live screen and the walkthrough share it. */
 #ifndef LIVE_MENU_H
 #define LIVE_MENU_H
 
@@ -21,13 +22,13 @@ typedef struct NodeMenu {
     uint32_t count;
     uint32_t row;     /* under the pointer, or chosen with the arrow keys; from 1, 0: none */
     const char *note; /* replaces the rows; NULL: none */
-    Rect anchor;      /* the host as it was drawn when the menu opened; empty: not drawn */
+    Rect anchor;      /* the host's bounds when the menu opened; empty if it was not drawn */
     bool has_hovered;
     HostId hovered;
     Diagram page;
 } NodeMenu;
 
-/* Opens the menu beside the host in a still, whose figure `lesson` has drawn last. */
+/* Opens the menu beside the host. `still` must be the figure that `lesson` has drawn last. */
 void node_menu_open(NodeMenu *menu, const LessonScreen *lesson, const Diagram *still, HostId host);
 /* Lists what is possible now. With `can_reconfigure`, a node can also be made a replica. */
 void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure);

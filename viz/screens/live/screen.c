@@ -88,7 +88,8 @@ static void append_sentence(Text *text, const char *separator, const char *sente
     if (sentence[0]) text_append(text, "%s%s", text->size > 0 ? separator : "", sentence);
 }
 
-/* The progress of slots that move replaces the findings that come and go with each of them. */
+/* While slots move without harm to clients, describes the progress instead of the short-lived findings for each
+ * slot. */
 static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
 {
     const OperationModel *operation = &model->operation;
@@ -100,7 +101,8 @@ static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
     return true;
 }
 
-/* Without the card, the text has as much of the diagnosis as fits in `prose`; with NULL, all. */
+/* Writes the text below the figure. If the card is closed, the text includes as much of the diagnosis as fits in
+ * `prose`, or all of it if `prose` is NULL. */
 static void narrate(const LiveScreen *live, LessonScreen *lesson, const Prose *prose, Text *text)
 {
     static const struct {
@@ -244,7 +246,7 @@ static void draw_parts(LiveScreen *live, LessonScreen *lesson)
     draw_buttons(live, lesson);
 }
 
-/* While a lab prepares a goal, the last still stays: the model could give a fault away. */
+/* While a lab prepares a goal, the last still stays on the screen, because the model could reveal a fault. */
 static void draw_figure(LiveScreen *live, LessonScreen *lesson)
 {
     Diagram *still = &live->figure.still;

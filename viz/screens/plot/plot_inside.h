@@ -1,8 +1,5 @@
-/* plot_inside.h -- the inside of a plot, shared by the files of viz/screens/plot only.
- *
- *   plot.c    the page: header, axis of time, where everything is
- *   charts.c  quantities by second, as lines
- *   lanes.c   what lasted from one time to another, as bars */
+/* plot_inside.h -- A Page is the layout and the data that the charts and lanes of one plot share. Only the files of
+ * viz/screens/plot include this header. */
 #ifndef SCREENS_PLOT_PLOT_INSIDE_H
 #define SCREENS_PLOT_PLOT_INSIDE_H
 
@@ -16,22 +13,22 @@ typedef struct Page {
     const Ui *ui;
     SimTime from, to; /* the axis of time */
     Axis seconds;
-    SimSpan span; /* one point of a line */
+    SimSpan span; /* the interval that one point of a line covers */
     MetricsRows rows[PLOT_RUNS_MAX];
-    MetricsRow whole[PLOT_RUNS_MAX]; /* over all that is shown */
-    float left, right;               /* where the axis of time begins and ends */
+    MetricsRow whole[PLOT_RUNS_MAX]; /* the totals over the whole time axis */
+    float left, right;               /* the x at which the time axis begins and ends */
 } Page;
 
 float page_x(const Page *page, SimTime time);
-/* How the line of a run looks. With one run alone all lines are those of run 0. */
+/* Returns the stroke for the line of a run. In a plot of one run, all lines use that of run 0. */
 Stroke page_stroke(const Page *page, uint32_t run);
-/* The same beside its name or number. Returns where the words may begin. */
+/* Draws a sample of a run's line for the legend. Returns the x at which its label may begin. */
 float page_sample(const Page *page, Point at, uint32_t run);
 
 typedef enum ChartKind { CHART_OPERATIONS, CHART_SLOW, CHART_FAILED, CHART_COUNT } ChartKind;
 void charts_draw(const Page *page, ChartKind kind, Rect rect);
 
-/* Lanes need so much room; they are drawn from the top of the rect. */
+/* Returns the height that the lanes need. lanes_draw draws them from the top of `rect`. */
 float lanes_height(const Page *page);
 void lanes_draw(const Page *page, Rect rect);
 

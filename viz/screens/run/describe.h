@@ -1,5 +1,5 @@
-/* describe.h -- a moment of a run in words, for whoever does not see the picture: what is going on, then a
- * line for each node, the slots without an owner, the clients, and an open question.
+/* describe.h -- This function describes a moment of a run in words, for users who cannot see the picture: a summary,
+ * then a line for each node, the slots without an owner, the clients, and an open question.
  *
  * A line is a name, a tab and a sentence without its subject; the first line has no name. */
 #ifndef SCREENS_RUN_DESCRIBE_H

@@ -1,4 +1,5 @@
-/* screen.h -- the screen of one run: the panels, with the header above and the overlays on top. */
+/* screen.h -- These functions draw the dashboard of one run: they combine the panels with the header above and the
+ * overlays on top, and find what lies under the pointer. */
 #ifndef RUN_SCREEN_H
 #define RUN_SCREEN_H
 
@@ -12,15 +13,14 @@ typedef enum HeaderKey {
     HEADER_KEY_SIZE,     /* F9 */
     HEADER_KEY_THEME     /* F10 */
 } HeaderKey;
-/* The key that the button under a point of the header stands for (a character or a HeaderKey), 0.
- */
+/* Returns the key (a character or a HeaderKey) of the header's button under a point, or 0 if there is none. */
 uint32_t scene_header_key_at(const Model *model, const UiState *ui, const Layout *layout,
                              const TextMetrics *metrics, Point at);
-/* Hover label, key overlay, menu, message line. */
+/* Draws the overlays: the hover label, the list of keys, the menu and the message line. */
 void scene_overlay(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                    const TextMetrics *metrics);
 
-/* The menu of a node: each row is a key (viz/app/keys.c) with its words. */
+/* The menu of a node. Each row is a key (viz/app/keys.c) with its label. */
 #define MENU_ROWS_MAX 10
 typedef struct MenuRow {
     char title[40];
@@ -29,11 +29,11 @@ typedef struct MenuRow {
     bool enabled;
 } MenuRow;
 uint32_t scene_menu_rows(const Model *model, const UiState *ui, MenuRow *rows);
-/* The row of the open menu under a point, -1. */
+/* Returns the row of the open menu under a point, or -1. */
 int scene_menu_at(const Model *model, const UiState *ui, Point at);
-/* The whole frame: all panels. `plan` and `lanes` are made anew for it and stay with the
- * caller: the plan for the mouse, the lanes because making them again is cheap when little has
- * changed. All zero at first; what is drawn does not depend on what they held. */
+/* Draws the whole frame with all panels. `plan` and `lanes` belong to the caller and are updated: the plan for hit
+ * tests, and the lanes as a cache. Both must be zeroed at first; the picture does not depend on their earlier
+ * contents. */
 void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePlan *plan,
                  Lanes *lanes, const TextMetrics *metrics);
 

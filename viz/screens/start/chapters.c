@@ -20,7 +20,7 @@ static Rect row_of(const StartScreen *screen, uint32_t position)
     return hit_find(&screen->controls, START_LESSON, course_get()->lessons[position].number)->rect;
 }
 
-/* Shrinks a text a little before its end is cut off. */
+/* Returns a style in which the text fits: its size is reduced, down to 16, before its end is cut off. */
 static TextStyle fitted(const Diagram *diagram, TextStyle style, float width, const char *text)
 {
     while (style.size > 16 && diagram_text_width(diagram, style, text) > width) style.size--;
@@ -124,7 +124,7 @@ void start_screen_draw_course(StartScreen *screen)
     const Course *course = course_get();
     for (uint32_t i = 0; i < course->chapter_count; i++)
         draw_chapter(screen, start_screen_chapter_rect(i), &course->chapters[i]);
-    if (screen->message.text[0]) return; /* it takes the place of the top row */
+    if (screen->message.text[0]) return; /* the message takes the place of the top row */
     draw_search(screen);
     draw_continue(screen, hit_find(&screen->controls, START_CONTINUE, 0)->rect);
 }

@@ -27,7 +27,7 @@ static void add_button(StartScreen *screen, uint32_t column, StartAction action,
     hit_add(&screen->controls, cell(BUTTON_ROW, column, 1, 4), action, argument);
 }
 
-/* In two rows. */
+/* The chapters are laid out in two rows. */
 Rect start_screen_chapter_rect(uint32_t index)
 {
     uint32_t columns = (course_get()->chapter_count + 1) / 2;

@@ -1,4 +1,5 @@
-/* exits.h -- controls that lie over another screen and lead to the start screen or the next lesson. */
+/* exits.h -- Exits are the controls that lead to the start screen or the next lesson. They are drawn over another
+ * screen, so that this screen need not know about the course. */
 #ifndef START_EXITS_H
 #define START_EXITS_H
 
@@ -16,9 +17,9 @@ typedef struct Exits {
 
 /* Begins a frame without any control. */
 void exits_begin(Exits *exits, ThemeName theme, const TextMetrics *metrics);
-/* A chevron in the middle of `margin`, which is the space left of a header's text. */
+/* Adds a back chevron in the middle of `margin`, which is the space left of a header's text. */
 void exits_add_back(Exits *exits, DrawList *list, Rect margin);
-/* The bar at the end of a lesson that plays in the dashboard. `next_title` may be "". */
+/* Adds the bar at the end of a lesson that plays in the dashboard. `next_title` may be "". */
 void exits_add_lesson_end(Exits *exits, DrawList *list, Rect window, uint32_t number,
                           const char *next_title);
 Exit exits_at(const Exits *exits, Point at);

@@ -18,7 +18,7 @@
 
 /* --- text --- */
 
-/* One line, or two if it is wider than style.width. `at.y` is their middle. */
+/* Draws a text in one line, or in two if it is wider than style.width. `at.y` is their middle. */
 static void draw_wrapped(Diagram *diagram, Point at, TextStyle style, const char *text)
 {
     TextStyle unlimited = style;
@@ -42,7 +42,7 @@ static void draw_wrapped(Diagram *diagram, Point at, TextStyle style, const char
     text_deinit(&line);
 }
 
-/* Of a long path, the end is shown. */
+/* Draws a path. If it is too long, its beginning is replaced by an ellipsis. */
 static void draw_path(Diagram *diagram, Point at, const char *path)
 {
     TextStyle style = {.size = TEXT_SIZE_SMALL, .is_mono = true, .color = diagram->colors.text2};
@@ -161,7 +161,7 @@ static void draw_control(StartScreen *screen, const Hit *control)
     case START_CONTINUE:
     case START_LESSON:
     case START_NAME:
-    case START_HAND_IN: break; /* chapters.c, work.c */
+    case START_HAND_IN: break; /* drawn by chapters.c and work.c */
     case START_SHOW_WORK: exits_button(diagram, rect, CARD_HAND_IN); break;
     case START_ENTRY: draw_entry(screen, rect, &screen->entries.items[control->argument]); break;
     case START_FREE_PLAY: exits_button(diagram, rect, "Free play"); break;
@@ -186,8 +186,8 @@ static void draw_focus(StartScreen *screen)
     if (control->action == START_NAME ||
         (control->action == START_CONTINUE && screen->message.text[0]))
         return;
-    if (control->action == START_CONTINUE ||
-        control->action == START_HAND_IN) { /* it has the colour of the ring */
+    /* A filled button has the colour of the ring, so leave a gap. */
+    if (control->action == START_CONTINUE || control->action == START_HAND_IN) {
         rect = rect_inset(rect, -6, -6);
         radius = rect.h / 2;
     }

@@ -1,7 +1,8 @@
-/* screen.h -- the start screen: the course with its progress, examples, incidents, and a file chooser.
+/* screen.h -- A StartScreen lets the user choose what to open: a lesson of the course, with its progress, an example,
+ * an incident or a file.
  *
- * It has the grid and the type of lesson mode (docs/internals/figures.md). viz/app/start.c fills it
- * and handles the input. */
+ * It has the grid and the fonts of lesson mode (docs/internals/figures.md). viz/app/start.c fills it and handles the
+ * input. */
 #ifndef START_SCREEN_H
 #define START_SCREEN_H
 
@@ -48,7 +49,7 @@ typedef struct CourseProgress {
     uint32_t beat;                       /* from 0 */
 } CourseProgress;
 
-/* In the order of the file chooser. */
+/* The kinds of entry, in the order in which the file chooser lists them. */
 typedef enum EntryKind {
     ENTRY_PARENT,
     ENTRY_FOLDER,
@@ -77,7 +78,7 @@ typedef struct StartScreen {
     const char *titles[COURSE_NUMBER_MAX + 1]; /* by number; NULL: its file is missing */
     CourseProgress progress;
     StartEntries entries; /* of the list that is shown */
-    uint32_t first;       /* the first of them on the screen */
+    uint32_t first;       /* the index of the first entry on the screen */
     Text folder;          /* of the file chooser */
     Error message;        /* why the last choice could not be opened; "" for none */
     ThemeName theme;
@@ -87,12 +88,12 @@ typedef struct StartScreen {
     HandInForm form;
 
     HitList controls; /* in px of the grid and in the order of Tab */
-    uint32_t focus;   /* an index of them */
+    uint32_t focus;   /* an index in `controls` */
     Diagram diagram;
 } StartScreen;
 
 /* controls.c */
-/* Lays out the controls after `page`, `entries` or `first` have changed, and focuses this one. */
+/* Lays out the controls after `page`, `entries` or `first` have changed, and focuses the control with this action. */
 void start_screen_arrange(StartScreen *screen, StartAction action, int64_t argument);
 /* Moves the focus to the nearest control in a direction, such as {0, -1} for up. */
 void start_screen_move_focus(StartScreen *screen, Point direction);
@@ -101,7 +102,7 @@ uint32_t start_screen_current_lesson(const StartScreen *screen); /* where Contin
 /* Whether the query is the lesson's number, or a part of its title. */
 bool start_screen_matches(const StartScreen *screen, uint32_t number);
 uint32_t start_screen_page_count(const StartScreen *screen);
-HandInForm *start_screen_form(StartScreen *screen); /* with its focus up to date */
+HandInForm *start_screen_form(StartScreen *screen); /* also updates its has_focus */
 void start_screen_clear_entries(StartScreen *screen);
 void start_screen_deinit(StartScreen *screen);
 

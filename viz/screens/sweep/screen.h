@@ -1,6 +1,7 @@
-/* screen.h -- a sweep as dots, one a run: who stands where, which one is chosen, what a key does.
+/* screen.h -- A SweepScreen shows the results of a sweep with one dot for each run, so that the user sees the
+ * distribution of a measure and can open any run.
  *
- * Each group of settings has a row; all rows have one scale. Runs without the measure stand apart. */
+ * Each group of settings has a row, and all rows share one scale. Runs without the measure are shown apart. */
 #ifndef SCREENS_SWEEP_SCREEN_H
 #define SCREENS_SWEEP_SCREEN_H
 
@@ -11,33 +12,33 @@
 #include "viz/ui/axis.h"
 #include "viz/ui/hit.h"
 
-#define SWEEP_SCREEN_MEASURES 8u /* that can be chosen */
+#define SWEEP_SCREEN_MEASURES 8u /* the number of measures that can be chosen */
 
 enum { SWEEP_SCREEN_MEASURE = 1 };
 
 typedef struct SweepScreenRun {
     uint32_t group;
     uint64_t seed;
-    double value, at; /* at: the moment worth a look, in seconds */
+    double value, at; /* `at`: the moment of the run that is worth opening, in seconds */
     bool has_value, held;
-    Point dot; /* where it stands; several runs may share a dot */
+    Point dot; /* the position of its dot, which several runs may share */
 } SweepScreenRun;
 
 typedef struct SweepScreenRow {
-    float base;               /* y */
-    float top;                /* of its hill */
-    double median, low, high; /* low to high: 8 of 10 runs */
-    float median_x, left;     /* left: where its dots begin */
+    float base;               /* the y of the row's baseline */
+    float top;                /* the y of the row's highest dot */
+    double median, low, high; /* 80% of the runs lie between low and high */
+    float median_x, left;     /* `left`: the x at which the row's dots begin */
     uint32_t count, missing, failed;
 } SweepScreenRow;
 
 typedef struct SweepScreen {
     SweepPlan plan;
     SweepResults results; /* sorted */
-    size_t read_size;     /* of their file; the caller keeps it */
+    size_t read_size; /* the size of the results file when it was read; maintained by the caller */
     SeriesList series;
     uint32_t measures[SWEEP_SCREEN_MEASURES], measure_count,
-        measure; /* indices in series; the chosen one */
+        measure; /* indices in `series`; `measure` is the chosen index in `measures` */
     ARRAY_OF(SweepScreenRun) runs;
     ARRAY_OF(SweepScreenRow) rows;
     float width, height;
@@ -48,36 +49,36 @@ typedef struct SweepScreen {
     uint32_t runs_a_dot;
     float pitch;
     uint32_t chosen; /* index in runs */
-    char why[400];   /* of the chosen one */
-    bool has_range;  /* the table is about these values only */
+    char why[400];   /* the explanation of the chosen run */
+    bool has_range;  /* the table covers only the values from range_from to range_to */
     double range_from, range_to;
     DrawList list;
-    HitList hits; /* SWEEP_SCREEN_MEASURE with the number of one */
+    HitList hits; /* SWEEP_SCREEN_MEASURE, with the index of a measure */
     bool dirty;
 } SweepScreen;
 
-/* Takes plan and results over. False: no run has a number to show. */
+/* Opens the screen, and takes ownership of plan and results. Returns false if no run has a number to show. */
 bool sweep_screen_open(SweepScreen *cloud, SweepPlan *plan, SweepResults *results);
 void sweep_screen_close(SweepScreen *cloud);
 void sweep_screen_resize(SweepScreen *cloud, float width, float height, bool projector);
-/* The one nearest to a point, if it is near; else the chosen one stays, and false. */
+/* Chooses the run whose dot is nearest to a point. Returns false, and keeps the choice, if no dot is near. */
 bool sweep_screen_point(SweepScreen *cloud, Point at);
-/* Only what lies between the two points counts in the table; nothing between them: all. */
+/* Restricts the table to the values between two points. If they are close together, removes the restriction. */
 void sweep_screen_choose_range(SweepScreen *cloud, Point a, Point b);
-/* The values of a row that count, sorted. */
+/* Returns the sorted values of a row that lie in the chosen range. */
 const double *sweep_screen_values(const SweepScreen *cloud, uint32_t row, uint32_t *count);
-/* Shows what another one showed: measure, run, colours, size. */
+/* Takes over the measure, the chosen run, the range, the theme and the size from an earlier screen. */
 void sweep_screen_follow(SweepScreen *cloud, const SweepScreen *before);
-/* The next one by value, or the one before; the next one that did not hold; another measure. */
+/* These choose the next or previous run by value, the next run that failed an expectation, and another measure. */
 void sweep_screen_step(SweepScreen *cloud, int direction);
 void sweep_screen_next_failed(SweepScreen *cloud);
 void sweep_screen_next_measure(SweepScreen *cloud);
 void sweep_screen_choose_measure(SweepScreen *cloud, uint32_t measure);
-/* "slotscope run x.lua --seed 417 --set T=5s" */
+/* Appends the command that repeats the chosen run, such as "slotscope run x.lua --seed 417 --set T=5s". */
 void sweep_screen_command(const SweepScreen *cloud, Text *out);
-Rect sweep_screen_card(
-    const SweepScreen *cloud); /* the card about the chosen run: no hill under it */
-float sweep_screen_x(const SweepScreen *cloud, double value); /* on the scale */
+/* Returns the rectangle of the card about the chosen run, which the dots must avoid. */
+Rect sweep_screen_card(const SweepScreen *cloud);
+float sweep_screen_x(const SweepScreen *cloud, double value); /* the x of a value on the scale */
 
 void sweep_screen_frame(SweepScreen *cloud,
                         const TextMetrics *metrics); /* draw.c: into cloud->list */

@@ -10,7 +10,8 @@
 
 /* --- reading --- */
 
-/* An answer stays for the rest of the episode in which it is given, or else comes at the end. */
+/* Appends the answer to a question. It is shown for the rest of the episode in which the script reveals it, or else at
+ * the end of the run. */
 static void append_answer(WalkScreen *screen)
 {
     const MotionSource *source = &screen->lesson->source;
@@ -100,7 +101,7 @@ static Prose reason_prose(const WalkScreen *screen, Rect room)
                    screen->lesson->page.colors.text2};
 }
 
-/* A phone needs the room for the figure. Its page has the reason as text. */
+/* A phone needs the room for the figure, so the reason is not drawn there. Its page shows the reason as text. */
 static float reason_height(WalkScreen *screen, Rect room)
 {
     return room.w > WIDE_ROOM
@@ -108,7 +109,7 @@ static float reason_height(WalkScreen *screen, Rect room)
                : 0;
 }
 
-/* The largest type that fits, or the smallest. Code is 6% smaller, and still has 16 px. */
+/* Returns the largest font that fits, or the smallest allowed. Code is set 6% smaller, which is still 16 px. */
 static Prose fit(WalkScreen *screen, Rect room, float *height)
 {
     bool is_wide = room.w > WIDE_ROOM;

@@ -44,7 +44,7 @@ static void describe_extent(ResultCard *card, const Metrics *metrics, bool is_op
     PRINT(card->aside[1], "of traffic, on average");
 }
 
-/* What clients have noticed without an outage. */
+/* Describes the delays that clients have noticed in a run without an outage. */
 static void describe_delays(ResultCard *card, const MotionSource *source)
 {
     const Metrics *metrics = source->index->measure;
@@ -122,7 +122,7 @@ static ResultCard loss_card(const RunResult *result)
     return card;
 }
 
-/* A lost dataset outweighs the writes of the run, which move to the second line. */
+/* Lost keys take precedence on the card; the lost writes then move to its second line. */
 static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const MotionSource *source)
 {
     const EmptyRestarts *restarts = &source->index->facts->empty_restarts;
@@ -184,7 +184,7 @@ static void draw_line_of(Diagram *diagram, Rect row, TextStyle style, const char
     diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s", text);
 }
 
-/* Takes its room from the right of *row. */
+/* Draws the two lines beside a card's value, and takes their room from the right of *row. */
 static void draw_aside(Diagram *diagram, const ResultCard *card, Rect *row, Color color)
 {
     TextStyle first = {row->h > 60 ? 28 : 18, WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};

@@ -7,7 +7,7 @@
 #define CROSS_PITCH    11.6F
 
 typedef struct DetailRow {
-    Point left, right; /* of its heading */
+    Point left, right; /* the two ends of the row's heading */
     Rect body;
 } DetailRow;
 
@@ -117,7 +117,8 @@ static uint64_t writes_lost_by(const Discards *discards, HostId host)
     return count;
 }
 
-/* The node that has lost most, and the others: in keys if a dataset was lost, or else in writes. */
+/* Draws one row for the node that has lost most and one for the others: in keys if a dataset was lost, else in
+ * writes. */
 void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 {
     const MotionSource *source = &screen->lesson->source;
@@ -188,7 +189,7 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, Color
         diagram_text(diagram, rect_center(rect), style, name);
 }
 
-/* Draws the ranges whose owner differs from `others`, or without a highlight the rest. */
+/* With a highlight, draws the ranges whose owner differs from `others`; without one, draws the other ranges. */
 static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
                         const HostId *others, Color highlight, Rect bar)
 {
@@ -205,7 +206,7 @@ static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owne
     }
 }
 
-/* "n1, n8 and 6 more": as many owners of the changed slots as fit. */
+/* Names as many owners of the changed slots as fit: "n1, n8 and 6 more". */
 static void name_owners(Diagram *diagram, const Model *model, const HostId *owners,
                         const HostId *others, DetailRow row)
 {

@@ -3,11 +3,12 @@
 
 #include <inttypes.h>
 
-#define SLOT_SCALE      ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
-#define SLOT_PORTRAIT   ((Rect){40, 64, 434, 506}) /* the least that the migration figure needs */
-#define COMMAND_RECORDS 100U /* the command that opens a slot is at most so far before that step */
+#define SLOT_SCALE    ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
+#define SLOT_PORTRAIT ((Rect){40, 64, 434, 506}) /* the least that the migration figure needs */
+/* The command that opens a slot is at most this many records before that step. */
+#define COMMAND_RECORDS 100U
 
-/* As high as it can be without making its text too small. */
+/* Returns the portrait area, made as high as possible without scaling the figure's text too small. */
 static Rect portrait_area(Rect room)
 {
     Rect area = SLOT_PORTRAIT;

@@ -1,14 +1,5 @@
-/* parts.h -- the parts of the walkthrough screen. They draw into lesson->page, in px of the grid.
- *
- *   steps.c     the beats
- *   screen.c    layout, header and buttons
- *   figure.c    the figure of a step
- *   caption.c   the text, and the choices of a question
- *   time_bar.c  chapters and totals
- *   strip.c     requests over time
- *   end_card.c  outage, lost writes and new owners
- *   end_details.c the lower halves of these cards
- *   end_operation.c the result of planned operations, above them */
+/* parts.h -- These functions draw the parts of the walkthrough screen: figure, caption, time bar and end card. They
+ * draw into lesson->page, in px of the grid. */
 #ifndef WALKTHROUGH_PARTS_H
 #define WALKTHROUGH_PARTS_H
 
@@ -38,11 +29,11 @@ void time_bar_content(const WalkScreen *screen, Content *content);
 
 typedef struct StripRow {
     uint32_t client;
-    bool is_rest; /* all clients except that one */
+    bool is_rest; /* the row shows all clients except `client` */
     char name[OBJECT_TEXT_SIZE];
 } StripRow;
 
-/* The worst client, and the others. Returns the number of rows. */
+/* Fills in one row for the most affected client and one for the others. Returns the number of rows. */
 uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX]);
 void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *row, Stretch span,
                 Rect rect);

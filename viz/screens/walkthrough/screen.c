@@ -173,7 +173,7 @@ static const char *next_label(const WalkScreen *screen)
     return screen->ui->question_open ? "Skip" : "Next";
 }
 
-/* A narrow time bar has no labels. */
+/* Draws the episode's label and the step number, because the narrow time bar of a phone has no labels. */
 static void draw_position(WalkScreen *screen, Rect row)
 {
     Diagram *page = &screen->lesson->page;

@@ -1,7 +1,7 @@
 /* steps.c -- see steps.h. */
 #include "viz/screens/walkthrough/steps.h"
 
-/* Splits the last step at `begin`, unless that would cut off its slide. */
+/* Splits the last step at `begin`, and returns the new step. Returns NULL if a step would lose its shown moment. */
 static WalkStep *split(WalkSteps *steps, Moment begin, Moment shown)
 {
     WalkStep *last = &steps->items[steps->count - 1];
@@ -30,7 +30,7 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
         reached = slot->steps[slot->count - 1].at;
     }
     if (split(steps, reached, slides.middle)) reached = slides.middle;
-    /* Merged migrations have their slide at the end, with the sentence for all of them. */
+    /* An episode of several migrations is shown at its end, where one sentence covers all of them. */
     bool is_late = migration->end.seq > 0 && moment_is_after(episode->shown, migration->end);
     split(steps, reached, is_late ? episode->shown : slides.result);
 }

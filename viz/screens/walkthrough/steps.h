@@ -1,4 +1,5 @@
-/* steps.h -- the beats of a run without narration: one for each episode, and up to four for a migration. */
+/* steps.h -- WalkSteps take the place of a lesson's beats in a run without narration: there is one step for each
+ * episode, and up to four for a migration. */
 #ifndef WALKTHROUGH_STEPS_H
 #define WALKTHROUGH_STEPS_H
 
@@ -6,16 +7,16 @@
 #include "viz/figures/migration/walk.h"
 
 typedef struct WalkStep {
-    uint32_t episode; /* its index */
+    uint32_t episode; /* an index in the list of episodes */
     Moment begin, shown, end;
-    SlotWalk slot; /* that it follows; count 0: none */
+    SlotWalk slot; /* the slot that the step follows; count is 0 if none */
 } WalkStep;
 
 typedef ARRAY_OF(WalkStep) WalkSteps;
 
-/* Replaces *steps. They are in order, and there is at least one. */
+/* Replaces the contents of *steps by the steps of these episodes, in order. There is at least one. */
 void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex *index);
-/* The step of a moment. Neighbours can share one; `preferred` then decides. */
+/* Returns the step that contains a moment. If the moment is the boundary of two steps, `preferred` decides. */
 uint32_t walk_steps_find(const WalkSteps *steps, Moment moment, uint32_t preferred);
 
 #endif

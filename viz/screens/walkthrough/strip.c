@@ -3,7 +3,7 @@
 
 #define BINS_MAX     256U
 #define BIN_WIDTH    5.0F
-#define BIN_REQUESTS 40U  /* fewer make the shares too noisy */
+#define BIN_REQUESTS 40U  /* with fewer requests in a bin, the shares are too noisy */
 #define SHARE_MIN    2.0F /* px */
 
 uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX])
@@ -69,8 +69,8 @@ void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *ro
     RequestBin bins[BINS_MAX] = {{{0}}};
     fill_bins(source, row, span, &all, 1);
     float wanted = fminf(fminf(rect.w / BIN_WIDTH, BINS_MAX), sum_of(&all) / BIN_REQUESTS);
-    if (metrics_program_count(source->index->measure) >
-        0) /* their requests are recorded once a second */
+    /* The requests of real programs are recorded only once a second. */
+    if (metrics_program_count(source->index->measure) > 0)
         wanted = fminf(wanted, (float)(span.to - span.from) / 1.2e9F);
     uint32_t count = (uint32_t)fmaxf(wanted, 1);
     fill_bins(source, row, span, bins, count);

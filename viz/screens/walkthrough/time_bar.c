@@ -3,18 +3,18 @@
 
 #include "viz/scene/real.h"
 
-#define WIDE_BAR      640.0F
-#define TOTALS_WIDTH  164.0F
-#define PENDING_WIDTH 110.0F
-#define BARE_WIDTH    16.0F
-#define NUMBER_WIDTH  30.0F
-#define SHIFT_MAX     30.0F /* a tab moves so far from its strip to keep its label */
-#define PADDING       6.0F
-#define GAP           3.0F
+#define WIDE_BAR           640.0F
+#define TOTALS_WIDTH       164.0F
+#define CONTINUATION_WIDTH 110.0F
+#define BARE_WIDTH         16.0F
+#define NUMBER_WIDTH       30.0F
+#define SHIFT_MAX          30.0F /* how far a tab may move from its strip to keep its label */
+#define PADDING            6.0F
+#define GAP                3.0F
 
 static const TextStyle label_style = {.size = TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
 
-/* For a chapter whose label does not fit. */
+/* The labels for chapters whose own label does not fit. */
 static const char *const short_labels[] = {
     [EPISODE_START] = "Start",       [EPISODE_FAULT] = "Fault",
     [EPISODE_DETECTION] = "Detect",  [EPISODE_OUTAGE] = "Outage",
@@ -36,7 +36,7 @@ static float weight_of(const Chapter *chapter)
     return sqrtf((float)(chapter->span.to - chapter->span.from));
 }
 
-/* The two lines of text at the left of the strip. */
+/* Gets the two lines of text at the left of the strip. */
 static void name_rows(const WalkScreen *screen, FigureText names[STRIP_ROWS_MAX])
 {
     StripRow rows[STRIP_ROWS_MAX] = {{.name = "no"}, {.name = "requests"}};
@@ -54,7 +54,7 @@ static float names_width(const WalkScreen *screen)
     return fminf(fmaxf(tab_width(screen, names[0].chars), tab_width(screen, names[1].chars)), 120);
 }
 
-/* Returns the sum of their least widths. */
+/* Fills screen->chapters, and returns the sum of their minimum widths. */
 static float list_chapters(WalkScreen *screen, bool is_wide)
 {
     uint32_t count;
@@ -75,8 +75,8 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
     return used;
 }
 
-/* Shortens labels, or drops them for numbers, until all fit, the longest first; those of faults and losses count as
- * half of their width. Returns the new sum of the widths. */
+/* Shortens the labels, or with `drops` replaces them by numbers, until all fit. The longest go first; those of faults
+ * and losses count with half their width. Returns the new sum of the widths. */
 static float shorten_labels(WalkScreen *screen, float used, float room, bool drops)
 {
     uint32_t count;
@@ -96,7 +96,7 @@ static float shorten_labels(WalkScreen *screen, float used, float room, bool dro
     return used;
 }
 
-/* The px per unit of weight at which the chapters fill the room, if none is below its least width. */
+/* Returns the px per unit of weight at which the chapters fill the room, with none below its minimum width. */
 static float find_scale(const WalkScreen *screen, float room)
 {
     for (float scale = room;;) {
@@ -172,7 +172,7 @@ static void draw_tab(WalkScreen *screen, const Episode *episode, Rect rect, bool
     }
 }
 
-/* The present tab has room for its whole label. The others yield, but keep room for their numbers. */
+/* The present tab gets room for its whole label. The others shrink, but keep room for their numbers. */
 static void draw_tabs(WalkScreen *screen, Rect row, bool is_wide)
 {
     uint32_t count;
@@ -271,7 +271,7 @@ static void draw_requests(WalkScreen *screen, Rect rect)
     hit_add(&screen->lesson->hits, rect_inset(rect, -6, -3), WALK_SCRUB, 0);
 }
 
-/* The requests of real clients have no records of their own while they wait. */
+/* Returns the totals of requests, including the waiting requests of real clients, which have no records yet. */
 static RequestTotals totals_of(const WalkScreen *screen)
 {
     const MotionSource *source = &screen->lesson->source;
@@ -330,7 +330,7 @@ void time_bar_content(const WalkScreen *screen, Content *content)
 
 /* --- the bar --- */
 
-static void draw_pending(Diagram *page, Rect rect)
+static void draw_continuation(Diagram *page, Rect rect)
 {
     TextStyle style = {.size = TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = page->colors.text3};
     diagram_label(page, rect_center(rect), style, "continues");
@@ -346,8 +346,8 @@ void time_bar_draw(WalkScreen *screen, Rect rect)
     if (is_wide && has_requests(screen))
         draw_totals(screen, rect_inset(rect_take_right(&rect, TOTALS_WIDTH), 16, 0));
     if (is_wide && last->kind != EPISODE_END)
-        draw_pending(&screen->lesson->page,
-                     rect_inset(rect_take_right(&rect, PENDING_WIDTH), 6, 28));
+        draw_continuation(&screen->lesson->page,
+                          rect_inset(rect_take_right(&rect, CONTINUATION_WIDTH), 6, 28));
     bool has_names = is_wide && metrics_has_operations(screen->lesson->source.index->measure);
     Rect names = rect_take_left(&rect, has_names ? names_width(screen) : 0);
     place_chapters(screen, rect, used);
