@@ -5,7 +5,8 @@
 
 #include <inttypes.h>
 
-#define PEAK_MS 8000 /* CLIENTS_PEAK_MEM_USAGE_SLOTS */
+/* How long INFO remembers the largest buffer (Redis: CLIENTS_PEAK_MEM_USAGE_SLOTS). */
+#define PEAK_MS 8000
 
 void backlog_set(Server *server, Client *client, uint64_t bytes)
 {

@@ -1,8 +1,6 @@
-/* client.h -- what a server keeps for each connection of a client: its state, what it has sent and
- * not yet got.
- *
- * A connection belongs to one process and dies with it: READONLY, ASKING, MULTI, WATCH,
- * subscriptions, everything (protocol.md §2.8). */
+/* client.h -- A Client is the state that a server keeps for one client connection, including unexecuted input and
+ * unsent replies. All of it is lost when the process ends: READONLY, ASKING, MULTI, WATCH and subscriptions
+ * (protocol.md §2.8). */
 #ifndef SERVER_CLIENT_H
 #define SERVER_CLIENT_H
 
@@ -13,7 +11,7 @@
 #include "sim/server/pubsub/tracking.h"
 #include "sim/trace/state/state.h"
 
-/* Numbers of connections, given by the world; unique in a run. */
+/* Identifies a connection. sim/world assigns the numbers, which are unique within a run. */
 typedef uint32_t ClientId;
 #define CLIENT_NONE 0
 
@@ -21,86 +19,89 @@ typedef ARRAY_OF(Blob) Blobs;
 
 typedef struct Watched {
     Blob name;
-    Keyspace *keys;   /* where it is watched */
-    uint32_t watch;   /* keyspace_watch */
-    bool was_expired; /* at WATCH: its deletion is no change then */
+    Keyspace *keys;   /* the database that contains the watched key */
+    uint32_t watch;   /* the handle that keyspace_watch returned */
+    bool was_expired; /* the key had already expired at WATCH, so its deletion is not a change */
 } Watched;
 
 typedef enum BlockKind {
     BLOCK_NONE,
-    BLOCK_KEYS,    /* BLPOP and friends */
-    BLOCK_WAIT,    /* WAIT: until so many replicas acknowledged */
-    BLOCK_PAUSE,   /* a write during a pause (manual failover, CLIENT PAUSE): it runs again */
-    BLOCK_SETSLOT, /* CLUSTER SETSLOT: until all replicas have it; then it runs */
+    BLOCK_KEYS,  /* BLPOP and the other commands that wait for keys */
+    BLOCK_WAIT,  /* WAIT or WAITAOF: waits until enough replicas have acknowledged */
+    BLOCK_PAUSE, /* postponed by a pause (manual failover, CLIENT PAUSE); runs when the pause ends */
+    BLOCK_SETSLOT, /* CLUSTER SETSLOT: runs when all replicas have acknowledged the command */
     BLOCK_SHUTDOWN
 } BlockKind;
 
-/* The request at the front of the bytes, read once; its words point into them, so that it is
- * forgotten whenever they move. */
+/* The first request in Client.input, cached so that it is parsed only once. Its words point into that buffer, so the
+ * cache is discarded whenever the buffer moves. */
 typedef struct NextRequest {
     bool is_read;
     RespStatus status;
     Slices words;
     Text scratch;
     uint32_t used;
-    RespProgress progress; /* of a long one that comes in pieces */
+    RespProgress progress; /* how far an incomplete request has been parsed */
     Error err;
 } NextRequest;
 
 typedef enum ReplySkip { SKIP_NONE, SKIP_NEXT, SKIP_THIS } ReplySkip; /* CLIENT REPLY SKIP */
 
-typedef struct Follower { /* follower.c */
+/* A client that receives the replication stream after SYNC or PSYNC, but is not a simulated node (follower.c). */
+typedef struct Follower {
     bool is_on;
-    bool wants_file;   /* REPLCONF rdb-only: no stream */
+    bool wants_file;   /* REPLCONF rdb-only: it gets the RDB file, but no stream */
     bool no_keys;      /* REPLCONF rdb-filter-only functions */
-    bool acknowledges; /* it came with PSYNC */
-    uint64_t sent;     /* offset of the stream up to which it got all */
-    uint64_t began;    /* the same, when it began to follow */
+    bool acknowledges; /* it sent PSYNC rather than SYNC */
+    uint64_t sent;     /* the replication offset up to which the stream has been sent */
+    uint64_t began;    /* the replication offset at which its stream began */
 } Follower;
 
-typedef struct ClientTotals { /* since it connected; CLIENT LIST */
+typedef struct ClientTotals { /* counters since the client connected, for CLIENT LIST */
     uint64_t bytes_in, bytes_out, commands;
-    uint64_t data_commands; /* of them: those that read or write keys */
-    uint64_t in_scripts;    /* of those: the commands of its scripts */
-    uint64_t last_write;    /* data_commands after the last one that writes */
+    uint64_t data_commands; /* the commands that read or write keys */
+    uint64_t in_scripts;    /* the part of data_commands that the client's scripts issued */
+    uint64_t last_write;    /* the value of data_commands after the client's last write */
 } ClientTotals;
 
-typedef struct RequestUsage { /* of the request that it has sent last; slotusage.h */
+typedef struct RequestUsage { /* the slot statistics of the client's latest request (slotusage.h) */
     bool has_slot;
     uint16_t slot;
     uint32_t bytes_in;
-    uint32_t reply_start; /* in Client.reply */
+    uint32_t reply_start; /* the offset of the request's reply in Client.reply */
 } RequestUsage;
 
 typedef struct Client {
-    ClientId id;       /* CLIENT_NONE: it has gone while its script runs on */
-    ClientId number;   /* as `id` was at first */
-    uint32_t shown_id; /* as CLIENT ID tells it: counted in this process */
-    uint32_t place;    /* in Server.clients */
-    bool is_heard;     /* it stands in Server.heard */
-    AddrState addr;    /* where it comes from, for CLIENT LIST */
+    ClientId id;     /* CLIENT_NONE if the client disconnected while its script is still running */
+    ClientId number; /* the original value of `id`, kept after a disconnection */
+    uint32_t shown_id; /* the ID that CLIENT ID reports; each process counts its own */
+    uint32_t place;    /* the index in Server.clients */
+    bool is_heard;     /* the client is listed in Server.heard */
+    AddrState addr;    /* the client's address, for CLIENT LIST */
     ClientSide side;
-    uint8_t protocol; /* 2 or 3, HELLO */
-    bool asking;      /* for one command (§9.4); kept through MULTI ... EXEC */
+    uint8_t protocol; /* the RESP version, 2 or 3, as set by HELLO */
+    bool asking;      /* ASKING: valid for the next command (§9.4), or for a whole transaction */
     bool readonly;
-    bool authenticated;          /* auth.c */
-    const struct AclUser *user;  /* acl.h; NULL: may do everything */
-    OutputExcess excess;         /* limits.c */
-    uint64_t backlog;            /* backlog.c */
-    bool backlog_is_stream;      /* it counts as that of a replica */
-    bool in_multi, multi_failed; /* an error while queueing: EXEC answers EXECABORT */
+    bool authenticated;         /* the client has logged in, or needs no password (auth.c) */
+    const struct AclUser *user; /* the ACL user; NULL grants every permission */
+    OutputExcess excess;    /* the state of the check for client-output-buffer-limit (limits.c) */
+    uint64_t backlog;       /* bytes of replies that a real client has not read yet (backlog.c) */
+    bool backlog_is_stream; /* `backlog` is counted as the output buffer of a replica */
+    /* multi_failed: queueing a command failed, so EXEC answers EXECABORT. */
+    bool in_multi, multi_failed;
     bool close_after_reply;
     bool replies_off; /* CLIENT REPLY OFF */
     ReplySkip reply_skip;
-    bool is_monitor; /* monitor.c */
+    bool is_monitor; /* the client has sent MONITOR */
     Follower follower;
-    bool imports;           /* the source of a slot migration: slotmove.h */
-    bool exports;           /* the connection to the target of one */
-    bool is_internal;       /* another node of the cluster: slottask.h */
-    NodeId stands_for;      /* ... which one it says it is */
+    bool imports; /* the client is the source of an atomic slot migration to this server */
+    /* This is the connection to the target of an atomic slot migration (slotmove.h). */
+    bool exports;
+    bool is_internal;       /* the client is another node of the cluster (slottask.h) */
+    NodeId stands_for;      /* the node that an internal client claims to be */
     bool no_evict;          /* CLIENT NO-EVICT: shown in CLIENT LIST */
-    uint32_t db;            /* SELECT */
-    const CommandRow *last; /* its last command; NULL */
+    uint32_t db;            /* the database chosen by SELECT */
+    const CommandRow *last; /* the client's last command, or NULL */
     TrackingClient tracking;
     char name[64];
     Blob lib_name, lib_version; /* CLIENT SETINFO */
@@ -113,23 +114,26 @@ typedef struct Client {
     ARRAY_OF(Watched) watched;
     Blobs channels, patterns, shard_channels;
     BlockKind block;
-    uint64_t block_until_ms;          /* Unix ms; 0 for ever */
-    uint64_t block_order;             /* when it began, among all of the server */
-    uint32_t block_first, block_keys; /* KEYS: arguments of the command */
-    uint64_t block_offset;            /* WAIT, SETSLOT: offset to be acknowledged */
-    uint32_t block_count;             /* WAIT, SETSLOT: by how many */
-    SimSpan block_cost;               /* what its command has taken so far */
-    Pending blocked;                  /* KEYS, PAUSE: the command that waits */
-    uint64_t write_offset;            /* replication offset after its last command, for WAIT */
-    uint64_t created_ms, last_ms;     /* Unix ms; CLIENT LIST */
-    Text input;                       /* bytes that came and are not yet executed */
+    uint64_t block_until_ms; /* the timeout in Unix ms; 0 waits forever */
+    uint64_t block_order;    /* a sequence number: the client that blocked first has the lowest */
+    /* BLOCK_KEYS: the index of the first key argument, and the key count. */
+    uint32_t block_first, block_keys;
+    /* BLOCK_WAIT, BLOCK_SETSLOT: the replication offset to be acknowledged. */
+    uint64_t block_offset;
+    /* BLOCK_WAIT, BLOCK_SETSLOT: the number of replicas that must acknowledge. */
+    uint32_t block_count;
+    SimSpan block_cost;    /* the CPU time that the blocked command has used so far */
+    Pending blocked;       /* a copy of the blocked command */
+    uint64_t write_offset; /* the replication offset after the client's last command, for WAIT */
+    uint64_t created_ms, last_ms; /* in Unix ms, for CLIENT LIST */
+    Text input;                   /* received bytes that have not been executed yet */
     NextRequest next;
-    Reply reply; /* what it has not been sent yet */
+    Reply reply; /* replies that have not been sent yet */
 } Client;
 
 void client_init(Client *client, ClientId id, AddrState addr, uint64_t now_ms, Mem *mem);
 void client_deinit(Client *client, Mem *mem);
-/* discardTransaction: queue, flags and watches. */
+/* Ends a transaction: clears the queued commands, the MULTI flags and the watches (Redis: discardTransaction). */
 void client_discard(Client *client, Mem *mem);
 void client_unwatch(Client *client, Mem *mem);
 bool client_is_subscriber(const Client *client);

@@ -20,11 +20,11 @@ typedef struct Scan {
     int64_t count;
     bool has_pattern;
     Slice pattern;
-    ValueType type;       /* VALUE_NONE: any */
-    int32_t wanted_slot;  /* SLOT */
+    ValueType type;       /* the TYPE option; VALUE_NONE matches any type */
+    int32_t wanted_slot;  /* the SLOT option, or NO_SLOT */
     int32_t pattern_slot; /* the only slot in which MATCH can find keys */
     char fingerprint[FINGERPRINT_SIZE + 1];
-    uint32_t slot; /* of the cursor */
+    uint32_t slot; /* the slot that the cursor names */
     uint64_t cursor;
 } Scan;
 
@@ -90,7 +90,7 @@ static bool read_options(Request *request, Scan *scan)
     return true;
 }
 
-/* Removes the text up to the first hyphen, and the hyphen. False if there is none. */
+/* Moves the text before the first hyphen from *rest to *part, and drops the hyphen. Returns false if there is none. */
 static bool take_part(Slice *rest, Slice *part)
 {
     const char *hyphen = rest->size > 0 ? memchr(rest->chars, '-', rest->size) : NULL;
@@ -126,7 +126,7 @@ static bool read_cursor(Request *request, Scan *scan)
     return true;
 }
 
-/* Nodes with the same hash-seed continue each other's scans. */
+/* Derives the fingerprint from the hash seed, so nodes with the same hash-seed can continue each other's scans. */
 static void find_fingerprint(const Server *server, Scan *scan)
 {
     uint64_t bits = hash_u64(HASH_START, keyspace_limits(server->parts.keys)->hash_seed);
@@ -136,7 +136,7 @@ static void find_fingerprint(const Server *server, Scan *scan)
 
 /* --- replies --- */
 
-/* The cursor for the beginning of a slot, which any node accepts; "0" for SLOT_COUNT, the end of the scan. */
+/* Replies with the cursor for the start of a slot, which any node accepts, or with "0" (the end) for SLOT_COUNT. */
 static void reply_start_of(Reply *reply, uint32_t slot)
 {
     if (slot == SLOT_COUNT) reply_bulk_text(reply, "0");

@@ -5,8 +5,8 @@
 #include "sim/server/server_internal.h"
 #include "sim/trace/observed.h"
 
-#define PAUSE_ASSUMED_MS                                                                           \
-    10000 /* of a pause without an end: cluster-slot-migration-write-pause-timeout */
+/* The length assumed for a pause without an end (cluster-slot-migration-write-pause-timeout). */
+#define PAUSE_ASSUMED_MS 10000
 
 uint64_t password_hash(Slice password)
 {

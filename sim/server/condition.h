@@ -1,4 +1,5 @@
-/* condition.h -- what keeps a server from serving or replicating, read without changing it. */
+/* condition.h -- These functions report the conditions that keep a server from serving or replicating, such as a pause,
+ * a full memory or a disk error. They change nothing, so the trace and the diagnosis can call them at any time. */
 #ifndef SERVER_CONDITION_H
 #define SERVER_CONDITION_H
 
@@ -9,20 +10,22 @@
 
 typedef struct ServerCondition {
     uint64_t used_memory;
-    bool is_out_of_memory; /* as a primary it answers writes with OOM */
-    bool has_disk_error;   /* it answers writes with MISCONF */
-    bool has_save_error;   /* and does so until a snapshot succeeds, even with room on the disk */
-    bool may_skip_nodes;   /* it survives a failed save of nodes.conf */
-    bool is_in_script;     /* for longer than busy-reply-threshold */
+    bool is_out_of_memory; /* if it is a primary, the server answers writes with OOM */
+    bool has_disk_error;   /* the server answers writes with MISCONF */
+    /* MISCONF lasts until a snapshot succeeds, even if the disk has room again. */
+    bool has_save_error;
+    bool may_skip_nodes; /* the process survives a failed save of nodes.conf */
+    bool is_in_script;   /* a script has been running for longer than busy-reply-threshold */
     PauseKind pause;
     SimSpan pause_ends_in;
-    uint64_t password,
-        masterauth; /* password_hash of what replicas must give, and of what it gives */
+    /* The password_hash of the password that this server requires from replicas, and of its own masterauth. */
+    uint64_t password, masterauth;
 } ServerCondition;
 
 ServerCondition server_condition(const Server *server, SimTime now);
-uint16_t server_condition_flags(const Server *server, SimTime now); /* sim/trace/observed.h */
-uint64_t password_hash(Slice password);                             /* 0 for the empty one */
+/* Returns the CONDITION_* flags of sim/trace/observed.h that apply to the server. */
+uint16_t server_condition_flags(const Server *server, SimTime now);
+uint64_t password_hash(Slice password); /* returns 0 for an empty password */
 /* Is maxmemory so low that even a server without keys exceeds it? */
 bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version);
 

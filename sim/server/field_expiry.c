@@ -10,12 +10,12 @@
 
 #include <inttypes.h>
 
-#define FIELD_COST (2 * SIM_US) /* of deleting one */
-/* Fields in one tick, as measured. Redis has a fixed rate, and Valkey a share of the CPU time. */
+#define FIELD_COST (2 * SIM_US) /* the CPU time to delete one field */
+/* The most fields that one tick deletes, as measured. Redis has a fixed rate, and Valkey a share of the CPU time. */
 #define REDIS_FIELDS  1000
 #define VALKEY_FIELDS 10000
 
-/* The key may be gone afterwards. */
+/* Deletes the expired fields of one hash and propagates the deletions. This may delete the key itself. */
 static void expire_hash(Server *server, Keyspace *keys, Key *key, FieldsCycle *cycle, NodeEnv *env)
 {
     FieldsExpired done = {.stream = {.mem = server->mem}};
@@ -31,8 +31,8 @@ static void expire_hash(Server *server, Keyspace *keys, Key *key, FieldsCycle *c
     keyspace_field_expiry(keys)->expired_by_cycle += done.count;
 }
 
-/* Returns a lower bound of the times that remain. It goes backwards, because the last hash takes the place of one that
- * has no expiry left. */
+/* Expires the hash fields of one database, and returns a lower bound of the remaining expiry times. The loop runs
+ * backwards, because a hash that has no expiring field left is replaced in the list by the last hash. */
 static uint64_t expire_database(Server *server, Keyspace *keys, FieldsCycle *cycle, NodeEnv *env)
 {
     uint64_t due_ms = UINT64_MAX;

@@ -6,7 +6,8 @@
 #include "sim/rdb/rdb_version.h"
 #include "sim/server/server_internal.h"
 
-/* A real replica names its ID in the handshake; here its address stands for it. NODE_NONE: it is not in the table. */
+/* Returns the node that listens at a replica's address, or NODE_NONE if the node table has no such node. A real replica
+ * sends its node ID in the handshake; the simulator identifies it by its address instead. */
 static NodeId node_at(const Server *server, AddrId listens)
 {
     const Node *self = server->parts.node;
@@ -16,7 +17,7 @@ static NodeId node_at(const Server *server, AddrId listens)
     return is_known && !(self->peers[node].flags & FLAG_NOADDR) ? node : NODE_NONE;
 }
 
-/* Of several replicas that are up to date, the one that connected last. */
+/* Returns the replica that has acknowledged the whole stream and connected last, or NODE_NONE. */
 static NodeId successor(const Server *server)
 {
     const Repl *repl = server->parts.repl;

@@ -4,7 +4,7 @@
 #include "sim/base/hash/hash.h"
 #include "sim/base/hash/xxh3.h"
 
-#define FILTER_BITS 3u /* for each assignment */
+#define FILTER_BITS 3u /* the bits that each assignment sets in the Bloom filter */
 
 typedef enum ChangeKind { IDEMPOTENT, ASSIGNS, CUMULATIVE } ChangeKind;
 
@@ -48,7 +48,7 @@ static uint32_t hash_of(Slice key)
     return (uint32_t)xxh3_of(key) | 1;
 }
 
-/* DEL and then RPUSH of the same key gives the same list each time. */
+/* A cumulative command is idempotent if the request has just replaced its key: DEL, then RPUSH, gives the same list. */
 void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                              uint32_t argc)
 {
@@ -56,7 +56,8 @@ void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const
     effect->is_cumulative |= effect->replaced_key == 0 || effect->replaced_key != hash_of(argv[1]);
 }
 
-/* A script that computes a value from the old one passes other arguments the second time. */
+/* Records the arguments, because a script that derives a value from the old one passes other arguments when
+ * repeated. */
 void idempotence_note_assignment(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                                  uint32_t argc)
 {

@@ -1,19 +1,19 @@
-/* idempotence.h -- whether the second execution of a request has a further effect (sim/world/audit/audit_unanswered.h).
- *
- * A script or a transaction is judged by the commands in it that have changed data. */
+/* idempotence.h -- These functions decide whether executing a request a second time has a further effect. The audit of
+ * retried requests needs that (sim/world/audit/audit_unanswered.h). A script or a transaction is judged by those of its
+ * commands that have changed data. */
 #ifndef SERVER_IDEMPOTENCE_H
 #define SERVER_IDEMPOTENCE_H
 
 #include "sim/commands/command.h"
 
-/* Of one execution of a request; it starts all zero. */
+/* A summary of the changes made by one execution of a request. Initialize it to zero. */
 typedef struct RequestEffect {
     uint64_t assignments;  /* a Bloom filter of the commands by which a script has stored values */
-    uint32_t replaced_key; /* a hash of the last key that it has deleted or overwritten */
+    uint32_t replaced_key; /* a hash of the last key that the request has deleted or overwritten */
     bool is_cumulative;    /* a change depends on the value from before the request */
 } RequestEffect;
 
-/* The command has changed data; idempotence_note_assignment is for those of scripts. */
+/* Call these after a command has changed data; idempotence_note_assignment only for a command inside a script. */
 void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                              uint32_t argc);
 void idempotence_note_assignment(RequestEffect *effect, const CommandRow *row, const Slice *argv,

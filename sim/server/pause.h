@@ -1,8 +1,6 @@
-/* pause.h -- CLIENT PAUSE, the pause of a manual failover (protocol.md §7), and that of an atomic slot
- * migration.
- *
- * Each purpose has its own pause: the end of one leaves the other. The stricter one counts. While
- * writes are paused the data stands still: nothing expires (redis-server 7.0: pauseClients). */
+/* pause.h -- This module keeps the pauses of a server: those of CLIENT PAUSE, of a manual failover (protocol.md §7)
+ * and of an atomic slot migration. Each purpose has its own pause, so ending one does not end the others, and the
+ * strictest applies. While writes are paused, no key expires (redis-server 7.0: pauseClients). */
 #ifndef SERVER_PAUSE_H
 #define SERVER_PAUSE_H
 
@@ -12,11 +10,12 @@
 
 typedef struct Server Server;
 
-typedef enum PauseKind { PAUSE_OFF, PAUSE_WRITES, PAUSE_ALL } PauseKind; /* the stricter, later */
+/* The kinds of pause, in order of increasing strictness. */
+typedef enum PauseKind { PAUSE_OFF, PAUSE_WRITES, PAUSE_ALL } PauseKind;
 typedef enum PausePurpose {
     PAUSE_BY_CLIENT, /* CLIENT PAUSE */
     PAUSE_BY_FAILOVER,
-    PAUSE_BY_SLOTS, /* an atomic slot migration hands over */
+    PAUSE_BY_SLOTS, /* an atomic slot migration is handing over its slots */
     PAUSE_PURPOSE_COUNT
 } PausePurpose;
 
@@ -25,12 +24,12 @@ typedef struct Pause {
     uint64_t until_ms; /* Unix ms */
 } Pause;
 
-/* A purpose that has a pause already gets the longer time and the stricter kind of both. */
+/* Starts a pause. If the purpose already has one, the later end and the stricter kind of the two apply. */
 void pause_begin(Server *server, PausePurpose purpose, Pause pause, uint64_t now_ms);
 void pause_end(Server *server, PausePurpose purpose);
-/* What is paused now; a SHUTDOWN that waits for replicas pauses writes, too. */
+/* Returns the strictest pause in effect. A SHUTDOWN that waits for replicas also pauses writes. */
 PauseKind pause_now(const Server *server, uint64_t now_ms);
-/* The fields paused_* of Valkey's INFO clients. */
+/* Appends the paused_* fields of Valkey's INFO clients. */
 void pause_append_info(const Server *server, uint64_t now_ms, Text *out);
 
 #endif

@@ -1,17 +1,15 @@
-/* pending.h -- a command that outlives its call, with its own copy of the words: the bytes of its client are gone
- * by then.
- *
- * So are commands between MULTI and EXEC, those that wait for a key, for replicas or for the end of a pause, a script
- * that runs in slices, and a MIGRATE that waits for its target. */
+/* pending.h -- A Pending is a command with its own copy of the arguments, for use after the client's input buffer has
+ * been consumed. It holds a command that is queued by MULTI, a command that is blocked on keys, replicas or a pause, a
+ * script that runs in slices, or a MIGRATE that waits for its target. */
 #ifndef SERVER_PENDING_H
 #define SERVER_PENDING_H
 
 #include "sim/base/time.h"
 #include "sim/commands/command.h"
 
-typedef struct Pending { /* all 0: there is none */
+typedef struct Pending { /* all zero if there is no command */
     const CommandRow *row;
-    uint32_t flags; /* the row's, or what a script says of itself */
+    uint32_t flags; /* the flags of the row, or those that a script declares */
     Slices words;
     Text chars;
 } Pending;

@@ -49,7 +49,7 @@ static bool imports(const Request *request)
            (restores && request->server->current->receipt.program == PROGRAM_NONE);
 }
 
-/* For a command that stores the values of its other keys in one key: the position of that key. Otherwise 0. */
+/* Returns the position of the destination key if the command stores other keys' values in one key; otherwise 0. */
 static uint32_t destination_of(const Request *request)
 {
     /* clang-format off */
@@ -88,14 +88,15 @@ bool receipts_begin_command(const Request *request)
     if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
     if (server->current->receipt.sink) note_sources(request);
     origin->is_recording = true;
-    /* Keys that no client has written, such as those of DEBUG POPULATE, move and are flushed without a record. */
+    /* Keys that no client has written, such as those of DEBUG POPULATE, get no record when they are migrated or
+     * flushed. */
     origin->skips_new_keys = imports(request) || (effect_of(request->row) == FLUSHES &&
                                                   server->current->receipt.program == PROGRAM_NONE);
     origin->drops_on_request = effect_of(request->row) != CHANGES_PART;
     return true;
 }
 
-/* Commands on consumer groups change a stream without touching its key. */
+/* Marks the keys in the arguments as changed. Commands on consumer groups change a stream without touching its key. */
 static void open_named_keys(const Request *request, Keyspace *keys)
 {
     KeyPositions at = {0};

@@ -1,7 +1,7 @@
-/* receipts.h -- what a server reports about each request of a real client, for sim/world/audit/audit.h.
- *
- * The bytes of a connection do not show which reply belongs to which request: there are pushes, subscriptions and
- * CLIENT REPLY. The server knows, and it knows what the request has changed. Nothing here changes the run. */
+/* receipts.h -- A Receipt is a server's account of one request of a real client, for the audit
+ * (sim/world/audit/audit.h). The bytes of a connection do not show which reply belongs to which request, because of
+ * pushes, subscriptions and CLIENT REPLY. Only the server knows that, and what the request has changed. Receipts do not
+ * affect the run. */
 #ifndef SERVER_RECEIPTS_H
 #define SERVER_RECEIPTS_H
 
@@ -13,19 +13,20 @@ typedef struct Server Server;
 typedef struct Client Client;
 typedef struct Request Request;
 
-/* A request has ended. */
+/* The outcome of one finished request. */
 typedef struct Receipt {
-    uint64_t request_end;  /* in all bytes that the client has sent */
-    uint64_t reply_end;    /* in all bytes that it is sent */
-    const CommandRow *row; /* NULL: an unknown command */
+    uint64_t request_end;  /* the offset at which the request ends in the client's byte stream */
+    uint64_t reply_end;    /* the offset at which the reply ends in the server's byte stream */
+    const CommandRow *row; /* NULL for an unknown command */
     Blob error;            /* the beginning of an error reply, without the "-"; else empty */
-    Lineage lineage;       /* of the data after its last write */
+    Lineage lineage;       /* the lineage of the data after the request's last write */
     RequestEffect effect;
     uint32_t client;
-    uint32_t write_count; /* so many WriteRefs belong to it */
+    uint32_t write_count; /* the number of entries in Receipts.writes that belong to this request */
     bool has_reply, is_queued;
-    bool has_blocked;    /* it has waited for keys or replicas, as it asked to */
-    bool is_unconfirmed; /* a WAIT that reports too few copies */
+    bool has_blocked; /* the request was a blocking command, and has waited for keys or replicas */
+    /* The request was a WAIT or WAITAOF that reported too few acknowledgements. */
+    bool is_unconfirmed;
 } Receipt;
 
 typedef struct Receipts {
@@ -33,8 +34,8 @@ typedef struct Receipts {
     WriteRefs writes;
 } Receipts;
 
-typedef struct ReceiptState { /* of a Client */
-    Receipts *sink;           /* NULL: it gets no receipts */
+typedef struct ReceiptState { /* what a Client collects for its next receipt */
+    Receipts *sink;           /* where receipts are appended; NULL if the client gets none */
     uint8_t program;
     bool is_open, has_blocked, is_unconfirmed;
     uint64_t reply_bytes;
@@ -43,18 +44,20 @@ typedef struct ReceiptState { /* of a Client */
     WriteRefs writes;
 } ReceiptState;
 
-/* This connection belongs to a real client. The owner of `sink` frees the errors in it. */
+/* Makes the server append a receipt to `sink` for each request of this client. The owner of `sink` frees the errors. */
 void server_want_receipts(Server *server, uint32_t client, uint8_t program, Receipts *sink);
 
 /* --- inside the server --- */
 
-/* Before a command of a client. True: its changes are recorded, and receipts_end_command must follow. */
+/* Call before a client's command. If it returns true, changes are being recorded and receipts_end_command must
+ * follow. */
 bool receipts_begin_command(const Request *request);
-/* `is_dirty`: it has changed data. */
+/* Ends the recording of changes. `is_dirty` says whether the command has changed data. */
 void receipts_end_command(const Request *request, bool is_dirty);
-/* The reply buffer of the client is about to be sent, or discarded if `is_muted`. */
+/* Issues the receipt of a finished request. Call before the reply buffer is sent, or discarded if `is_muted`. */
 void receipts_on_flush(Server *server, Client *client, bool is_muted);
-/* A simulated client gets no receipts. These WriteRefs accompany its reply instead; the caller frees them. */
+/* Returns the WriteRefs that accompany the reply to a simulated client, which gets no receipts. The caller frees
+ * them. */
 Blob receipts_take_writes(Server *server, Client *client);
 
 #endif

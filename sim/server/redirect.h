@@ -1,6 +1,6 @@
-/* redirect.h -- who answers a command: this node, another one, or nobody now (protocol.md §9.4;
- * Redis: getNodeByQuery). A pure function of the node's own table, the keys present, the command
- * and the client's flags. */
+/* redirect.h -- This module decides whether a node executes a command, redirects it with MOVED or ASK, or refuses it
+ * (protocol.md §9.4; Redis: getNodeByQuery). The decision is a pure function of the node's table, the keys present,
+ * the command and the client's flags. */
 #ifndef SERVER_REDIRECT_H
 #define SERVER_REDIRECT_H
 
@@ -12,18 +12,19 @@ typedef enum Redirect {
     REDIRECT_NOT_SERVED, /* CLUSTERDOWN Hash slot not served */
     REDIRECT_CROSSSLOT,
     REDIRECT_DOWN,       /* CLUSTERDOWN The cluster is down */
-    REDIRECT_DOWN_READS, /* ... and only accepts read commands */
+    REDIRECT_DOWN_READS, /* CLUSTERDOWN The cluster is down and only accepts read commands */
     REDIRECT_TRYAGAIN,
-    REDIRECT_ASK,  /* slot, node */
-    REDIRECT_MOVED /* slot, node */
+    REDIRECT_ASK,  /* RedirectAnswer names the slot and the importing node */
+    REDIRECT_MOVED /* RedirectAnswer names the slot and its owner */
 } Redirect;
 
-/* One command (or, for EXEC, each of the queued ones). */
+/* A command to be routed. A query for EXEC has one for each queued command. */
 typedef struct RedirectCommand {
     const CommandRow *row;
     const Slice *argv;
     uint32_t argc;
-    uint32_t also; /* flags beyond those of the row: a script that says it writes */
+    /* Command flags in addition to the row's, such as CF_WRITE for a script that may write. */
+    uint32_t also;
 } RedirectCommand;
 
 typedef struct RedirectQuery {
@@ -32,8 +33,8 @@ typedef struct RedirectQuery {
     bool exec;     /* the commands are those of a transaction being executed */
     bool asking;   /* the client sent ASKING before */
     bool readonly; /* the client sent READONLY */
-    bool
-        is_queued; /* for a transaction, and only EXEC looks where the keys are: rule exec-finds-keys */
+    /* The command is being queued, and only EXEC checks for its keys: rule exec-finds-keys. */
+    bool is_queued;
     bool has_pubsub;      /* EXEC is routed like sharded pub/sub: rule pubsub-routes-exec */
     bool crossslot_first; /* CROSSSLOT is found before an unassigned slot: rule crossslot-first */
     bool knows_open;    /* a replica knows the open slots of its primary: rule setslot-replicated */
@@ -44,13 +45,13 @@ typedef struct RedirectQuery {
 typedef struct RedirectAnswer {
     Redirect what;
     uint16_t slot;
-    NodeId node; /* ASK, MOVED */
+    NodeId node; /* the target of REDIRECT_ASK or REDIRECT_MOVED */
 } RedirectAnswer;
 
 RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t now_ms,
                                const RedirectQuery *query, Mem *mem);
 bool redirect_is_importing(const Node *self, uint16_t slot);
-/* The primary whose slots this node may read: itself, unless it is a replica. */
+/* Returns the primary whose slots this node may serve reads from: the node itself, unless it is a replica. */
 NodeId redirect_read_owner(const Node *self, bool follows_chain);
 /* Writes the error reply; nothing for REDIRECT_LOCAL. `endpoint` is "10.0.0.2:6379". */
 void redirect_reply(const RedirectAnswer *answer, const char *endpoint, Reply *reply);

@@ -1,4 +1,5 @@
-/* server_internal.h -- the inside of a Server, shared by the files of sim/server only. */
+/* server_internal.h -- This header defines the Server and Request structures, and declares the functions that the files
+ * of sim/server call in each other. It is separate so that users of server.h do not depend on these details. */
 #ifndef SERVER_INTERNAL_H
 #define SERVER_INTERNAL_H
 
@@ -19,70 +20,77 @@
 #include "sim/server/admin/usage.h"
 #include "sim/store/eviction.h"
 
-typedef struct Output { /* bytes for a client, waiting to be taken */
+typedef struct Output { /* bytes for a client that server_next_output has not returned yet */
     ClientId client;
     Blob bytes;
-    SimSpan delay; /* they leave so much later */
+    SimSpan delay; /* the bytes leave after this delay */
     bool close;
     Blob writes; /* as in ServerOutput */
 } Output;
 
-typedef struct ShardSlot { /* a slot with sharded channels, as the node last saw it */
+/* A slot with sharded subscriptions, and its ownership at the last check. */
+typedef struct ShardSlot {
     uint16_t slot;
     NodeId owner;
-    NodeId primary; /* of this node's shard: node_owner_here */
+    NodeId primary; /* the primary of this node's shard (node_owner_here) */
     bool is_replica;
 } ShardSlot;
 
-typedef struct Renamed { /* rename-command */
+typedef struct Renamed { /* a command renamed by rename-command */
     const CommandRow *row;
-    Blob name; /* empty: it is forbidden */
+    Blob name; /* the new name; empty if the command is disabled */
 } Renamed;
 
-typedef struct Backlogs { /* backlog.c */
+typedef struct Backlogs { /* totals of the output that real clients have not read yet (backlog.c) */
     bool is_known;        /* a client outside the simulator has connected */
     uint64_t of_replicas, of_others;
-    uint64_t peak, peak_ms; /* of one client, and when that was */
+    uint64_t peak, peak_ms; /* the largest recent output buffer of one client, and its Unix time */
 } Backlogs;
 
 struct Server {
     ServerParts parts;
     Mem *mem;
     const AddrState *addrs;
-    ARRAY_OF(Client *) clients; /* in the order they came */
-    ARRAY_OF(Client *) by_id;   /* the same, by ClientId */
-    ARRAY_OF(Client *) heard; /* those with input that is not executed yet, perhaps some without */
-    uint32_t turn;            /* index of the client whose turn is next */
+    ARRAY_OF(Client *) clients; /* in the order in which they connected */
+    ARRAY_OF(Client *) by_id;   /* the same clients, sorted by ClientId */
+    ARRAY_OF(Client *) heard;   /* all clients with unexecuted input; may include some without */
+    uint32_t turn;              /* index of the client whose turn is next */
     ARRAY_OF(Output) outputs;
     uint32_t output_head;
-    Blob taken;          /* what server_next_output gave last */
-    Client *primary;     /* a client of its own for the stream of the primary */
-    uint32_t apply_left; /* bytes of the stream in hand, from the command being applied on */
+    Blob taken;      /* the bytes that server_next_output returned last */
+    Client *primary; /* the internal client that applies the primary's replication stream */
+    /* The bytes of received stream that remain, including the command being applied. */
+    uint32_t apply_left;
     uint64_t block_orders, started_ms;
     ARRAY_OF(ShardSlot) shard_slots;
     Pause pauses[PAUSE_PURPOSE_COUNT];
-    bool holds_replicas; /* CLIENT PAUSE: their handshakes wait */
-    bool pause_ended;    /* by a manual failover that is over: whoever waits goes on at once */
-    SimSpan cron_cost;   /* CPU time of the last tick's work that is not yet accounted for */
-    uint32_t monitors;   /* clients in MONITOR */
-    uint32_t followers;  /* clients that follow as replicas do */
-    bool has_followers;  /* the replication side keeps the stream for them */
-    bool has_blocked;    /* perhaps a client waits */
-    bool keys_signalled; /* a key that somebody may wait for has got a value */
+    bool holds_replicas; /* all clients are paused, so the handshakes of replicas wait too */
+    /* A failover or slot migration has ended its pause; paused clients resume at once. */
+    bool pause_ended;
+    SimSpan cron_cost;  /* CPU time of the last tick's work that is not yet accounted for */
+    uint32_t monitors;  /* clients in MONITOR */
+    uint32_t followers; /* the number of clients that have sent SYNC or PSYNC (follower.c) */
+    bool has_followers; /* sim/repl is keeping the replication stream for such clients */
+    bool has_blocked;   /* a client may be blocked; false only if none is */
+    /* A key has changed, so clients that are blocked on keys must be checked. */
+    bool keys_signalled;
     ARRAY_OF(Renamed) renamed;
-    ARRAY_OF(Blob) settings; /* what no row of config.def keeps, by row of settings.def */
-    bool port_is_new;        /* CONFIG SET port */
+    /* The values of directives outside config.def, by row of settings.def. */
+    ARRAY_OF(Blob) settings;
+    bool port_is_new; /* CONFIG SET has changed the port */
     AclUsers users;
     AclLog acl_log;
-    bool expiry_off;       /* DEBUG SET-ACTIVE-EXPIRE 0 */
-    bool wants_rewrite;    /* CONFIG REWRITE: the world writes redis.conf */
-    bool wants_acks;       /* a client waits in WAIT: the replicas are asked before sleeping */
-    ServerExit exit;       /* the process ends after this turn */
-    bool restarts;         /* DEBUG RESTART: and starts again, ... */
-    SimSpan restart_delay; /* ... so much later */
+    bool expiry_off;    /* DEBUG SET-ACTIVE-EXPIRE 0 */
+    bool wants_rewrite; /* CONFIG REWRITE has run; sim/world then writes redis.conf */
+    /* A client waits for replicas, so they are asked to acknowledge before sleeping. */
+    bool wants_acks;
+    ServerExit exit;       /* whether and how the process ends after this turn */
+    bool restarts;         /* DEBUG RESTART: the process starts again after it exits */
+    SimSpan restart_delay; /* the time between that exit and the new start */
     Persist persist;
-    SimSpan copy_left, copy_slice; /* copyload.c; slice 0: no copy is being loaded */
-    ARRAY_OF(Blob) logs;           /* lines that the world has not taken yet */
+    /* The remaining time to load the primary's snapshot, and one slice of it; 0 if not loading. */
+    SimSpan copy_left, copy_slice;
+    ARRAY_OF(Blob) logs; /* log lines that server_next_log has not returned yet */
     uint32_t log_head;
     Blob taken_log;
     struct Scripting *scripting; /* scripting_internal.h */
@@ -91,28 +99,32 @@ struct Server {
     SlotMoves slotmoves;
     SlotTasks slottasks;
     SlotTrims *trims; /* NULL until the first trim */
-    Client *importer; /* carries out what comes from the source of a slot migration; NULL */
+    /* The internal client that executes the commands of a slot import; NULL until needed. */
+    Client *importer;
     SlowLog slowlog;
     CallStats callstats;
     CommandCache command_cache;
     uint64_t cached_slots[2]; /* price.c: digests of the last CLUSTER SLOTS in RESP2 and RESP3 */
-    Text spare_stream;        /* an empty buffer for what the next request propagates */
+    /* An empty buffer, reused for the commands that the next request propagates. */
+    Text spare_stream;
     SlotUsage slot_usage;
-    uint64_t link_memory; /* of the send buffers of the bus, as last measured */
+    uint64_t link_memory; /* the bytes in the send buffers of the cluster bus, as last measured */
     Backlogs backlogs;
-    bool has_published; /* since the last tick */
+    bool has_published; /* a Pub/Sub message was published since the last tick */
     Tracking tracking;
     Usage usage;
     bool tracks_latency;    /* latency-tracking */
-    Client *current;        /* whose command is executed now; NULL */
-    uint32_t current_reply; /* where the reply to it begins in what the client gets */
+    Client *current;        /* the client whose command is being executed, or NULL */
+    uint32_t current_reply; /* the offset of that command's reply in the client's reply buffer */
     ErrorCounts errors;
-    SimSpan extra_cost; /* of what the request under way has executed so far (request_run) */
+    SimSpan extra_cost; /* the CPU time that the current request has used so far (request_run) */
     uint64_t commands, connections, expired, hits, misses; /* for INFO */
     uint64_t rejected, evicted;
-    uint64_t forks_noted, dirty_at_fork; /* forks.c */
+    /* The fork count and persist.dirty at the last fork (forks.c). */
+    uint64_t forks_noted, dirty_at_fork;
     EvictionPool eviction;
-    bool is_full; /* above maxmemory, and nothing could go, at the last request */
+    /* At the last request, memory was above maxmemory and eviction could not free enough. */
+    bool is_full;
 };
 
 /* One request being processed. */
@@ -120,21 +132,21 @@ struct Request {
     Server *server;
     Client *client;
     const CommandRow *row;
-    uint32_t flags; /* the row's, or what a script says of itself */
+    uint32_t flags; /* the flags of the row, or those that a script declares */
     const Slice *argv;
     uint32_t argc;
-    Slice encoded;    /* argv as resp_request has written it, if that is at hand; else empty */
-    bool is_old_name; /* rename-command has taken this name away */
+    Slice encoded; /* argv in the encoding of resp_request, if that is available; otherwise empty */
+    bool is_old_name; /* the request uses a command name that rename-command has removed */
     NodeEnv *env;
     uint64_t now_ms;    /* Unix ms */
-    Text *stream;       /* where what is propagated is gathered; set by request_run */
-    uint32_t *streamed; /* commands in it */
-    bool waited;        /* for keys, and runs again */
-    bool called;        /* it was executed: neither refused nor queued */
-    bool replicated;    /* SETSLOT, which the replicas have carried out */
+    Text *stream;       /* collects the commands to propagate; set by request_run */
+    uint32_t *streamed; /* the number of commands in `stream` */
+    bool waited;        /* the request was blocked on keys, and is now running again */
+    bool called;        /* the command was executed, not refused or queued */
+    bool replicated;    /* the request is a SETSLOT that the replicas have already executed */
 };
 
-/* What answers the server's own commands: commands.def names it. */
+/* The function that executes a command marked BY_SERVER in commands.def. */
 typedef void ServerFunction(Request *request);
 #define BY_STORE(function)
 #define BY_SERVER(function) void function(Request *request);
@@ -145,64 +157,68 @@ typedef void ServerFunction(Request *request);
 
 /* databases.c */
 void databases_init(Server *server, const NodeEnv *env);
-/* Where the next command of the client runs: in MULTI, after the SELECT commands that are queued. */
+/* Returns the database of the client's next command. Inside MULTI, this follows the queued SELECT commands. */
 AclDatabase databases_current(const Server *server, const Client *client);
-/* After loading: false, and the process exits, if keys are in a database that the server lacks. */
+/* Call after loading. Returns false and makes the process exit if keys are in a database that the server lacks. */
 bool databases_check_loaded(Server *server, const NodeEnv *env);
 
-/* absent.c: is it modelled in cluster mode only (where it is refused)? */
+/* Is this a request that cluster mode refuses, such as REPLICAOF, and that is not simulated outside cluster mode? */
 bool absent_without_cluster(const Request *request);
 
 /* server.c */
-Client *server_client(const Server *server, ClientId id);      /* NULL */
-Client *server_client_shown(const Server *server, int64_t id); /* by Client.shown_id; NULL */
-/* Moves what the client's reply holds into the outputs. */
+Client *server_client(const Server *server, ClientId id); /* NULL if there is no such client */
+/* Finds a client by shown_id, or NULL. */
+Client *server_client_shown(const Server *server, int64_t id);
+/* Moves the contents of the client's reply buffer to Server.outputs. */
 void server_flush(Server *server, Client *client, NodeEnv *env);
-void server_push(Server *server, Client *client, Slice resp, NodeEnv *env); /* out of turn */
+/* Sends bytes that are not the reply to a request, such as a Pub/Sub message. */
+void server_push(Server *server, Client *client, Slice resp, NodeEnv *env);
 void server_push_later(Server *server, const Client *client, Slice resp, SimSpan delay);
-/* A client of the server's own, which may do everything and gets no replies. */
+/* Returns the internal client for slot imports, which has every permission and gets no replies. */
 Client *server_importer(Server *server);
 bool server_is_replica(const Server *server);
-bool server_is_readonly(const Server *server); /* a replica, unless replica-read-only is no */
-bool server_in_cluster(const Server *server);  /* cluster-enabled */
-Keyspace *server_keys(Server *server, const Client *client); /* the database that it has selected */
+/* True on a replica, unless replica-read-only is no. */
+bool server_is_readonly(const Server *server);
+bool server_in_cluster(const Server *server); /* cluster-enabled */
+/* Returns the client's selected database. */
+Keyspace *server_keys(Server *server, const Client *client);
 /* Executes commands of an append-only file or an import, which begin in database 0. */
 void server_replay(Server *server, Slice commands, NodeEnv *env);
 void server_log(Server *server, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* "10.0.0.2:6379" of a node as its record says (§9.3). */
+/* Appends the endpoint of a node, such as "10.0.0.2:6379", according to this node's table (§9.3). */
 void server_endpoint(const Server *server, NodeId node, ClientSide client, Text *out);
 
-/* A client that ended while its script ran goes now. */
+/* Frees a client that disconnected while its script was running. Does nothing for other clients. */
 void server_forget_if_gone(Server *server, Client *client);
 
 /* scripting.c */
 void scripting_create(Server *server, const Rules *rules);
 void scripting_destroy(Server *server);
 uint32_t scripting_command_flags(const Request *request);
-bool scripting_is_script(const Server *server,
-                         const Client *client); /* its commands come by this one */
+/* Equivalent to scripting_runs. */
+bool scripting_is_script(const Server *server, const Client *client);
 bool scripting_is_caller(const Server *server, const Client *client);
-/* It is the client as which scripts call commands. */
+/* Is this the internal client that executes the commands of scripts? */
 bool scripting_runs(const Server *server, const Client *client);
-Client *scripting_caller(const Server *server);       /* of the script that runs */
+Client *scripting_caller(const Server *server); /* the client that started the running script */
 void scripting_info(const Server *server, Text *out); /* for INFO memory */
 const char *scripting_busy_text(const Server *server);
 
 /* request.c */
 void request_answer(Request *request);
-/* Runs a command whose checks are passed: the function, then propagation, statistics, signals. */
+/* Executes a command that has passed all checks, updates the statistics, and propagates its writes. */
 void request_call(Request *request);
-/* The checks for a command inside a script or transaction being executed are others: these two
- * are request_call's parts. Appends what is to be propagated to *stream. */
+/* request_run and server_propagate are the two halves of request_call. Scripts and transactions call them separately,
+ * to propagate their commands together. request_run appends the commands to propagate to *stream. */
 void request_run(Request *request, Text *stream, uint32_t *commands);
 void server_propagate(Server *server, const Text *stream, uint32_t commands, bool transaction,
                       NodeEnv *env);
 ServerFunction *request_function(const CommandRow *row);
-const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv,
-                                   uint32_t argc); /* or NULL */
+/* Returns the row for a request, or NULL if this version has no such command. */
+const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv, uint32_t argc);
 void reply_arity(Reply *reply, const char *name);
 
-/* pending.c: a command that has run for long is over; statistics and the slow log learn it. */
+/* The end of a blocked or long-running command, which pending_note adds to the statistics and the slow log. */
 typedef struct PendingEnd {
     SimTime time;
     bool failed;
@@ -213,119 +229,132 @@ void pending_note(Server *server, Client *client, const Pending *pending, SimTim
 
 /* client_list.c */
 void client_append_addr(AddrState addr, Text *out);
-/* Connections of replicas that are none yet, and the one to the primary: INFO counts them as clients. */
+/* Counts the server-to-server links that INFO reports as clients: the link to the primary, replicas still in the
+ * handshake, and slot exports. Adds those that are waiting to *waiting. */
 uint32_t client_plain_links(const Server *server, const NodeEnv *env, uint32_t *waiting);
 
 void client_append_line(const Request *request, Client *client, Text *out);
-int64_t client_redirect(const Client *client); /* client_tracking.c: CLIENT GETREDIR */
+/* The reply to CLIENT GETREDIR (client_tracking.c). */
+int64_t client_redirect(const Client *client);
 
 /* client_command.c */
 bool client_check_name(Client *client, Slice name); /* false after an error reply */
 bool client_set_name(Client *client, Slice name);   /* false after an error reply */
 
-/* configure.c: directives that are not in NodeConfig */
+/* configure.c keeps the directives that are not in NodeConfig. */
 /* rename.c */
 void rename_read(Server *server, Slice conf);
 void rename_deinit(Server *server);
 bool server_check_renames(Slice conf, Profile version, Error *err);
 typedef enum RenamedAs {
     RENAMED_NOT,
-    RENAMED_OLD, /* the old name of a command that has another one now, or none */
-    RENAMED_NEW  /* *name is the old one */
+    RENAMED_OLD, /* the original name of a command that was renamed or disabled */
+    RENAMED_NEW  /* the new name of a renamed command; *name is set to the original name */
 } RenamedAs;
 RenamedAs rename_find(const Server *server, Slice word, Slice *name);
 void configure_keyspaces(Server *server);
-void configure_read(Server *server, Slice conf); /* a redis.conf that conf_read took */
+void configure_read(Server *server, Slice conf); /* `conf` must have passed conf_read */
 /* address.c */
 void address_init(Server *server);
-uint16_t address_port(const Server *server, bool is_tls); /* at which it listens; 0: it has none */
-/* Would CONFIG SET change the use of TLS, or a port of a TLS node? That takes a restart here. */
+/* The listening port; 0 if there is none. */
+uint16_t address_port(const Server *server, bool is_tls);
+/* Would this CONFIG SET change the use of TLS, or a port of a TLS node? The simulator needs a restart for that. */
 bool address_is_fixed(const Server *server, const char *directive, Slice value);
 /* Connects to the client port of a node. */
 OutboundId address_connect(Server *server, NodeId node, OutboundListener *listener);
-/* CONFIG SET port; false if the port is in use */
+/* Applies CONFIG SET port. Returns false if the port is in use. */
 bool address_listen(Server *server, Slice port, const Rules *rules);
-void address_on_config(Request *request, bool told_ip); /* told_ip: it announced an IP before */
-/* Has this CONFIG SET the directive? */
+/* Applies a CONFIG SET to the announced addresses. `told_ip` says that cluster-announce-ip was set before. */
+void address_on_config(Request *request, bool told_ip);
+/* Does this CONFIG SET request set the directive `name`? */
 bool configure_sets(const Request *request, const char *name);
 Slice configure_kept(const Server *server, const char *name);
-/* Is `word` its value, or one of its words? False in a version without the directive. */
+/* Is `word` one of the words in the value of the directive `name`? False if the version lacks the directive. */
 bool configure_has(const Server *server, const char *name, const char *word);
-/* Its value as a number; `otherwise` if that is negative. */
+/* Returns the value of the directive `name` as a number, or `otherwise` if it is negative or not a number. */
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise);
 
 /* memory.c */
 uint64_t memory_startup(Profile version);
 uint64_t memory_used(const Server *server);
-/* Send buffers are part of the used memory. Each call walks over all links. */
+/* Measures the send buffers of the cluster bus, which count as used memory. Each call visits all links. */
 void memory_measure_links(Server *server, const NodeEnv *env);
-uint64_t memory_data(const Server *server); /* of it: the keys */
-/* Evicts keys until maxmemory is kept; false when it cannot be. */
+uint64_t memory_data(const Server *server); /* the part of memory_used that the keys take */
+/* Evicts keys until the used memory is within maxmemory. Returns false if that is impossible. */
 bool memory_make_room(Server *server, uint64_t now_ms, NodeEnv *env);
 void memory_append_human(uint64_t bytes, Text *out);
 
-uint64_t memory_of_key(const Key *key);              /* info_memory.c: MEMORY USAGE */
+uint64_t memory_of_key(const Key *key);              /* the reply to MEMORY USAGE (info_memory.c) */
 void info_memory(const Request *request, Text *out); /* info_memory.c */
 
 /* forks.c */
-void forks_note(Server *server, const NodeEnv *env); /* the latest fork, if there was one */
-uint64_t forks_copied(const Server *server);         /* bytes, because a child has the pages */
+/* Records the latency of a new fork, if there was one. */
+void forks_note(Server *server, const NodeEnv *env);
+/* The bytes duplicated by copy-on-write while a child runs. */
+uint64_t forks_copied(const Server *server);
 
 /* limits.c */
-const char *limits_refuse(Server *server); /* what a client too many is told, or NULL */
-void limits_close_for_input(Server *server, Client *client,
-                            NodeEnv *env); /* it has sent too much */
+/* The error for a new client beyond maxclients, or NULL. */
+const char *limits_refuse(Server *server);
+/* Disconnects a client whose input buffer has grown too large. */
+void limits_close_for_input(Server *server, Client *client, NodeEnv *env);
 void limits_on_cron(Server *server, uint64_t now_ms, NodeEnv *env);
 
 /* auth.c */
 const AclUser *auth_replica_user(const Server *server);
-void auth_create(Server *server, Slice conf);           /* the users of a redis.conf */
-void auth_on_config(Server *server, bool has_password); /* CONFIG SET, of requirepass? */
-void auth_on_users(Server *server);                     /* ACL has changed some */
+void auth_create(Server *server, Slice conf); /* creates the users that redis.conf defines */
+/* Applies a CONFIG SET to the users. `has_password` says that it has set requirepass. */
+void auth_on_config(Server *server, bool has_password);
+void auth_on_users(Server *server); /* call after ACL has changed users */
 bool auth_check_users(Slice conf, Profile version, Error *err);
 void auth_new_client(const Server *server, Client *client);
-bool auth_refuses(const Request *request);                     /* NOAUTH */
-const char *auth_too_large(const Request *request);            /* a protocol error, or NULL */
+bool auth_refuses(const Request *request); /* must the request be refused with NOAUTH? */
+/* Returns a protocol error if the request is too large for an unauthenticated client; otherwise NULL. */
+const char *auth_too_large(const Request *request);
 bool auth_login(Request *request, Slice user, Slice password); /* false after an error reply */
 bool auth_refuses_hello(const Request *request);
-/* A node of the same cluster logs in with this name, and with a secret that all of them know. */
+/* The user name with which nodes of a cluster log in to each other. The password is a secret that they all know. */
 #define AUTH_INTERNAL_USER "internal connection"
 void auth_append_secret(const Server *server, Text *out);
 
 /* connection.c */
 void reply_unknown_subcommand(Reply *reply, Slice name, Slice command);
-/* addReplySubcommandSyntaxError: a sub-command that exists, with arguments of another form. */
+/* Replies that a known subcommand has invalid arguments (Redis: addReplySubcommandSyntaxError). */
 void reply_wrong_form(Request *request);
 void reply_cluster_disabled(Request *request);
 
 /* follower.c */
-void follower_end(Server *server, Client *client);               /* if it is one */
-bool follower_note(Request *request, Slice option, Slice value); /* of REPLCONF */
-void follower_serve(Server *server, NodeEnv *env);               /* sends them the stream */
+/* Stops sending the replication stream to this client, if it receives it. */
+void follower_end(Server *server, Client *client);
+/* Applies a REPLCONF option. Returns false after an error reply. */
+bool follower_note(Request *request, Slice option, Slice value);
+/* Sends the new part of the stream to all followers. */
+void follower_serve(Server *server, NodeEnv *env);
 void follower_on_cron(Server *server, uint64_t now_ms, NodeEnv *env);
 
 /* monitor.c */
-void monitor_end(Server *server, Client *client); /* if it is one */
+void monitor_end(Server *server, Client *client); /* does nothing unless the client is in MONITOR */
 void monitor_show(const Request *request);
 
 /* notify.c */
 void notify_on_config(Server *server);
 
-/* copyload.c: repl-diskless-load and rdb-key-save-delay have their say */
+/* Passes repl-diskless-load, rdb-key-save-delay and the settings of the RDB channel to sim/repl (copyload.c). */
 void copyload_on_config(Server *server);
-void notify_publish(Server *server,
-                    NodeEnv *env); /* what has happened to keys since the last call */
+/* Publishes the keyspace notifications since the last call. */
+void notify_publish(Server *server, NodeEnv *env);
 
 /* slotmove_cmd.c */
-bool slotmove_refuses_setslot(const Request *request); /* after an error reply */
+bool slotmove_refuses_setslot(const Request *request); /* true after an error reply */
 void debug_slotmigration(Request *request);
 
 /* slottask_cmd.c */
-bool slottask_refuses_setslot(const Request *request); /* after an error reply */
+bool slottask_refuses_setslot(const Request *request); /* true after an error reply */
 void debug_failpoint(Request *request);
 /* slottrim_cmd.c */
 void debug_trim_method(Request *request);
-/* setslot.c */
+/* Sends CLUSTER SETSLOT to the replicas before the primary executes it, in versions that do so (setslot.c). Returns
+ * true if the request has been answered or blocked. */
 bool setslot_goes_first(Request *request);
 
 /* digest.c */
@@ -335,36 +364,42 @@ void debug_digest_value(Request *request);
 /* pubsub.c */
 void pubsub_info(const Server *server, Text *out);
 void pubsub_leave_all(Server *server, Client *client);
-void pubsub_drop_slot(Server *server, uint16_t slot,
-                      NodeEnv *env);                   /* ends its sharded subscriptions */
-void pubsub_check_slots(Server *server, NodeEnv *env); /* channels whose slot went elsewhere */
+/* Ends the slot's sharded subscriptions. */
+void pubsub_drop_slot(Server *server, uint16_t slot, NodeEnv *env);
+/* Ends sharded subscriptions in slots that have moved. */
+void pubsub_check_slots(Server *server, NodeEnv *env);
 
-/* Propagates these words as what the command did: for the server's own commands that write. */
+/* Propagates these arguments as a command. Server commands that write call this to replicate their effect. */
 void request_also(Request *request, const Slice *words, uint32_t count);
 
 /* multi.c */
 void multi_queue(Request *request);
-bool multi_is_aborted(const Request *request); /* by an error, or by a change of a watched key */
-void multi_fail(Client *client);               /* flagTransaction */
-bool multi_has(const Client *client, uint32_t flags); /* a queued command with one of these */
-/* EXEC goes on after a script that took longer than its slice. */
+/* True after a queueing error or a change of a watched key. */
+bool multi_is_aborted(const Request *request);
+/* Makes the open transaction fail at EXEC (Redis: flagTransaction). */
+void multi_fail(Client *client);
+/* Does a queued command have one of these flags? */
+bool multi_has(const Client *client, uint32_t flags);
+/* Resumes an EXEC that was suspended because one of its scripts took more than one slice. */
 void multi_go_on(Server *server, Client *client, NodeEnv *env);
 
 /* blocked.c */
 void blocked_on_keys(Request *request, Cmd *cmd);
 void blocked_by_pause(Request *request);
-/* SETSLOT: until so many replicas have what is in the stream now; 0 ms: for ever. */
+/* Blocks a SETSLOT until `count` replicas have acknowledged the current offset. A timeout of 0 waits forever. */
 void blocked_on_replicas(Request *request, uint32_t count, uint64_t timeout_ms);
 bool blocked_is_paused(const Server *server, const Request *request);
-void blocked_on_cron(Server *server, NodeEnv *env); /* whose slot went elsewhere, §9.5 */
-void blocked_serve(Server *server, NodeEnv *env);   /* time-outs; whoever waits for what has come */
-/* CLIENT UNBLOCK: as if its time were over, or with an error; false when it does not wait. */
+/* Redirects blocked clients whose slot has moved (§9.5). */
+void blocked_on_cron(Server *server, NodeEnv *env);
+/* Handles timeouts, and resumes clients whose wait is over. */
+void blocked_serve(Server *server, NodeEnv *env);
+/* Implements CLIENT UNBLOCK: ends the wait like a timeout, or with an error. Returns false if it cannot be ended. */
 bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env);
 /* The node has a new primary: blocked clients get an error and are disconnected, or are redirected (§13.6). */
 void blocked_on_new_primary(Server *server, NodeEnv *env);
 
 /* backlog.c */
 void backlog_set(Server *server, Client *client, uint64_t bytes);
-void backlog_append_info(const Server *server, uint64_t now_ms, Text *out); /* INFO clients */
+void backlog_append_info(const Server *server, uint64_t now_ms, Text *out); /* for INFO clients */
 
 #endif

@@ -26,7 +26,7 @@ static const struct {
     {COMMAND_XTRIM, PROFILE_REDIS_8_6, 2, {"acked", "delref", "keepref"}},
 };
 
-/* Is the argument after it a value, which may look like an option or like the ID of XADD? */
+/* Is the argument after `word` a value? A value may look like an option, or like the ID of XADD. */
 static bool takes_value(Slice word)
 {
     return slice_is(word, "maxlen") || slice_is(word, "minid") || slice_is(word, "limit") ||

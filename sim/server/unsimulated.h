@@ -1,7 +1,6 @@
-/* unsimulated.h -- commands and options that a real server has and a virtual node lacks.
- *
- * Such a command has a row with BY_SERVER(unsimulated_command), so COMMAND lists it and ACL rules can name it. A
- * request for it gets an error that names it. docs/reference/coverage.md has the lists. */
+/* unsimulated.h -- This module rejects the commands and options that a real server has but the simulator lacks, with an
+ * error that names them. Such a command still has a row, with BY_SERVER(unsimulated_command), so that COMMAND lists it
+ * and ACL rules can name it. docs/reference/coverage.md has the lists. */
 #ifndef SERVER_UNSIMULATED_H
 #define SERVER_UNSIMULATED_H
 

@@ -7,7 +7,7 @@
 
 /* What a client waits for. */
 typedef struct Wait {
-    bool is_for_disks; /* WAITAOF */
+    bool is_for_disks; /* true for WAITAOF, false for WAIT */
     bool needs_local;
     uint64_t offset;
     int64_t replicas;
@@ -80,7 +80,8 @@ static bool read_timeout(const Request *request, Slice word, int64_t *timeout_ms
     return !problem;
 }
 
-/* A transaction or a script gets the present counts at once; a script those of its caller. */
+/* Replies at once if the wait is satisfied, or inside a transaction or script; otherwise blocks the client. A script
+ * uses the write offset of its caller. */
 static void begin(Request *request, Wait wait, int64_t timeout_ms)
 {
     Server *server = request->server;

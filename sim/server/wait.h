@@ -1,10 +1,11 @@
-/* wait.h -- clients in WAIT and WAITAOF (protocol.md §10.4, §13.1). Both wait as BLOCK_WAIT. */
+/* wait.h -- This module implements WAIT and WAITAOF, and decides for blocked.c when such a wait is over (protocol.md
+ * §10.4, §13.1). Both commands block their client as BLOCK_WAIT. */
 #ifndef SERVER_WAIT_H
 #define SERVER_WAIT_H
 
 #include "sim/server/server_internal.h"
 
-/* blocked.c: the client waits for `count` replicas at `offset`; a timeout of 0 means for ever. */
+/* Blocks the client until `count` replicas have acknowledged `offset`. A timeout of 0 waits forever (blocked.c). */
 void blocked_on_acks(Request *request, uint64_t offset, uint32_t count, uint64_t timeout_ms);
 
 /* Whether a waiting client has its acknowledgements, or can never get them. */

@@ -1,16 +1,6 @@
-/* acl.h -- users: who may speak, and what they may do (redis-server 7.0: acl.c; protocol.md §1.4).
- *
- *   acl.c      users and their rules, as `user` lines and ACL SETUSER give them
- *   acl_tell.c the rules of commands as redis-server tells them
- *   acl_may.c  may this user run this command, with these keys and channels?
- *   acl_denial.c  the text of a permission error
- *   acl_databases.c  the databases that a user of Valkey may use
- *   acl_cmd.c  ACL LIST, SETUSER and the others
- *   auth.c     AUTH, and who may not speak yet
- *
- *   acl_log.c  what was refused
- *
- * Simplified: there are no selectors, "(...)". */
+/* acl.h -- This module keeps the users of a server, with their passwords and ACL rules, and decides whether a user may
+ * run a command on given keys, channels and databases (protocol.md §1.4; redis-server 7.0: acl.c). The rules come from
+ * `user` lines and ACL SETUSER. Simplified: selectors, the rules in parentheses, are not supported. */
 #ifndef SERVER_ACL_H
 #define SERVER_ACL_H
 
@@ -19,12 +9,12 @@
 #include "sim/base/text/text.h"
 #include "sim/commands/command.h"
 
-typedef struct AclPattern { /* of keys or channels */
+typedef struct AclPattern { /* a glob pattern for keys or channels */
     Blob glob;
     bool reads, writes;
 } AclPattern;
 
-typedef struct AclRule { /* of commands: the last one that speaks of a command counts */
+typedef struct AclRule { /* a rule for commands; the last rule that matches a command decides */
     bool allows;
     Blob name; /* "@read", "get", "config|get", "select|0" */
 } AclRule;
@@ -35,37 +25,39 @@ typedef struct AclHash {
 
 typedef struct AclUser {
     Blob name;
-    Profile version; /* of its server: which commands exist, and how the rules are listed */
+    /* The server's version: it decides which commands exist, and how the rules are listed. */
+    Profile version;
     bool is_on, no_password, sanitizes, skips_sanitizing;
-    bool all_keys, all_channels, all_commands; /* the first rule, of all commands: +@all */
+    /* all_commands is true if the rules for commands begin with +@all rather than -@all. */
+    bool all_keys, all_channels, all_commands;
     ARRAY_OF(AclHash) passwords;
-    Blob secret; /* the last password that was given as it is */
+    Blob secret; /* the last password that was given in clear text */
     ARRAY_OF(AclPattern) keys, channels;
     ARRAY_OF(AclRule) rules;
     bool has_database_list;       /* false: alldbs */
     ARRAY_OF(uint32_t) databases; /* ascending */
 } AclUser;
 
-typedef ARRAY_OF(AclUser *) AclUsers; /* by name; one of them is `default` */
+typedef ARRAY_OF(AclUser *) AclUsers; /* sorted by name; always includes the user `default` */
 
 void acl_create(AclUsers *users, Profile version, Mem *mem);
 void acl_deinit(AclUsers *users, Mem *mem);
 AclUser *acl_find(const AclUsers *users, Slice name);
-/* Makes the user if there is none, and takes all rules, or none: false with *err as redis-server
- * tells it, but for its code. */
+/* Applies the rules to a user, and creates the user if needed. If a rule is invalid, changes nothing, returns false and
+ * sets *err to the message of redis-server, without the error code. */
 bool acl_set(AclUsers *users, Slice name, const Slice *rules, uint32_t count, Error *err, Mem *mem);
 void acl_remove(AclUsers *users, AclUser *user, Mem *mem);
-/* What requirepass does. */
+/* Replaces the passwords of the user `default`, as requirepass does. An empty password means nopass. */
 void acl_set_default_password(AclUsers *users, Slice password, Mem *mem);
 bool acl_password_fits(const AclUser *user, Slice password);
-/* "user app on #... ~* resetchannels +@all": a line of ACL LIST and of redis.conf. */
+/* Appends the user's line in ACL LIST and redis.conf, such as "user app on #... ~* resetchannels +@all". */
 void acl_describe(const AclUser *user, Text *out);
 void acl_describe_patterns(const AclUser *user, bool channels, Text *out);
-void acl_describe_rules(const AclUser *user, Text *out); /* acl_tell.c */
+void acl_describe_rules(const AclUser *user, Text *out); /* appends the rules for commands */
 bool acl_knows_category(Slice name);
 
 /* acl_databases.c */
-typedef struct AclDatabase { /* in which a command runs, and how many the server has */
+typedef struct AclDatabase { /* the database in which a command runs, and the number of databases */
     uint32_t number, count;
 } AclDatabase;
 bool acl_is_database_rule(Slice word);
@@ -74,15 +66,15 @@ void acl_describe_databases(const AclUser *user, const char *if_none, Text *out)
 bool acl_allows_databases(const AclUser *user, const CommandRow *row, const Slice *argv,
                           uint32_t argc, AclDatabase current, uint32_t *at);
 
-/* acl_may.c; NULL is somebody who may do everything. */
+/* The checks below are in acl_may.c. A NULL user has every permission. */
 typedef enum AclVerdict { ACL_OK, ACL_COMMAND, ACL_KEY, ACL_CHANNEL, ACL_DATABASE } AclVerdict;
 bool acl_allows_command(const AclUser *user, const CommandRow *row, const Slice *argv,
                         uint32_t argc);
-/* *at: the argument that is refused. */
+/* Checks the command, its keys, channels and database. On a denial, *at is the index of the refused argument. */
 AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *argv, uint32_t argc,
                      AclDatabase database, uint32_t *at, Mem *mem);
-/* Why a request is denied, in the words of the rule noperm-names-user. `object` is the key or channel, or NULL
- * to conceal it. */
+/* Appends the permission error of versions with the rule noperm-names-user. `object` is the refused key, channel or
+ * database, or NULL to conceal its name. */
 void acl_append_denial(Text *out, const AclUser *user, const CommandRow *row, AclVerdict verdict,
                        const Slice *object);
 

@@ -61,7 +61,8 @@ void acl_describe_databases(const AclUser *user, const char *if_none, Text *out)
 
 /* --- commands --- */
 
-/* A number that is not a database is left to the command, which replies with an error. */
+/* May the user access the database in this argument? An invalid number passes, because the command itself rejects
+ * it. */
 static bool may_name(const AclUser *user, Slice word, AclDatabase current)
 {
     int64_t number = 0;

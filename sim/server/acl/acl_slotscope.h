@@ -1,5 +1,5 @@
-/* acl_slotscope.h -- SLOTSCOPE as ACL rules see it. The gateway answers that command (sim/gateway/control.h), so it is
- * not in the table of commands. */
+/* acl_slotscope.h -- These declarations let ACL rules name the SLOTSCOPE command. The gateway answers that command
+ * (sim/gateway/control.h), so it has no row in the table of commands. */
 #ifndef SERVER_ACL_SLOTSCOPE_H
 #define SERVER_ACL_SLOTSCOPE_H
 

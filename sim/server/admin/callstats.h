@@ -1,6 +1,6 @@
-/* callstats.h -- how often commands came and how long they took: INFO commandstats, LATENCY
- * HISTOGRAM, INFO latencystats (redis-server 7.0: server.c, latency.c). Times are service times (cost.h) without the
- * socket's part. */
+/* callstats.h -- This module counts the calls of each command and their durations, for INFO commandstats, INFO
+ * latencystats and LATENCY HISTOGRAM (redis-server 7.0: server.c, latency.c). A duration is the simulated CPU time of
+ * the command (cost.h), without the time for socket I/O. */
 #ifndef SERVER_CALLSTATS_H
 #define SERVER_CALLSTATS_H
 
@@ -8,7 +8,7 @@
 #include "sim/base/time.h"
 #include "sim/commands/command.h"
 
-/* Durations that two digits cannot tell apart, as redis-server's histograms keep them. */
+/* A histogram bucket: it counts the durations that are equal to two significant digits, as in redis-server. */
 typedef struct CallBucket {
     SimSpan longest;
     uint64_t count;
@@ -16,19 +16,20 @@ typedef struct CallBucket {
 
 typedef struct CallStat {
     const CommandRow *row;
-    uint64_t calls, rejected, failed; /* executed; refused before; executed, with an error */
+    /* The requests that were executed, that were refused before execution, and that were executed with an error. */
+    uint64_t calls, rejected, failed;
     SimSpan total;
     ARRAY_OF(CallBucket) buckets; /* shortest first */
 } CallStat;
 
-typedef ARRAY_OF(CallStat) CallStats; /* in the order in which commands first came */
+typedef ARRAY_OF(CallStat) CallStats; /* in the order of each command's first call */
 
 typedef struct Request Request;
 
 void callstats_called(Request *request, SimSpan duration, bool failed);
 void callstats_rejected(Request *request);
 void callstats_append(const CallStats *stats, Text *out); /* lines of INFO commandstats */
-/* Lines of INFO latencystats, for these percentiles: "50 99 99.9". */
+/* Appends the lines of INFO latencystats. `percentiles` is a list such as "50 99 99.9". */
 void callstats_append_latencies(const CallStats *stats, Slice percentiles, Text *out);
 void callstats_clear(CallStats *stats, Mem *mem);
 

@@ -10,8 +10,8 @@
 #define ALWAYS RULE_COUNT
 
 static const struct {
-    const char *word,
-        *negation; /* NULL: it has none; every negation comes with RULE_CLIENT_FILTERS */
+    /* `negation` is NULL if there is none; negations need RULE_CLIENT_FILTERS. */
+    const char *word, *negation;
     Rule rule;
 } rows[FIELD_COUNT] = {
     [FIELD_ID] = {"id", "not-id", ALWAYS},
@@ -121,7 +121,7 @@ static bool read_value(Request *request, ClientField field, bool is_negated, Fie
     return true;
 }
 
-/* Any number of IDs, up to the first word that is no integer. */
+/* Reads client IDs from argument *at up to the first argument that is not an integer. */
 static bool read_ids(Request *request, uint32_t *at, ClientIds *ids)
 {
     int64_t id;
@@ -132,7 +132,7 @@ static bool read_ids(Request *request, uint32_t *at, ClientIds *ids)
     return true;
 }
 
-/* FIELD_COUNT if this version has no such filter. */
+/* Returns the field that the filter `word` tests, or FIELD_COUNT if this version has no such filter. */
 static ClientField find_field(const Rules *rules, Slice word, bool *is_negated)
 {
     for (uint32_t i = 0; i < FIELD_COUNT; i++) {
@@ -144,7 +144,7 @@ static ClientField find_field(const Rules *rules, Slice word, bool *is_negated)
     return FIELD_COUNT;
 }
 
-/* One filter, from word *at on. A filter that occurs again replaces the earlier one, but lists of IDs add up. */
+/* Reads the filter at argument *at. A repeated filter replaces the earlier one, except that lists of IDs accumulate. */
 static bool read_filter(Request *request, uint32_t *at, ClientFilter *filter)
 {
     bool is_negated = false;

@@ -1,4 +1,5 @@
-/* client_filter.h -- which connections CLIENT LIST and CLIENT KILL select (protocol.md §13.1, §13.6). */
+/* client_filter.h -- This module parses the filters that CLIENT LIST and CLIENT KILL share, such as TYPE and USER, and
+ * tests connections against them (protocol.md §13.1, §13.6). */
 #ifndef SERVER_CLIENT_FILTER_H
 #define SERVER_CLIENT_FILTER_H
 
@@ -30,7 +31,8 @@ typedef enum ClientField {
     FIELD_COUNT
 } ClientField;
 
-/* The fields up to FIELD_IDLE are numbers, and the others texts. An empty text matches no filter by name. */
+/* The value of a ClientField: a number up to FIELD_IDLE, otherwise a text. An empty name or address matches no
+ * filter. */
 typedef struct FieldValue {
     int64_t number;
     Slice text;
@@ -44,16 +46,17 @@ typedef struct FieldFilter {
 typedef ARRAY_OF(int64_t) ClientIds;
 
 typedef struct ClientFilter {
-    FieldFilter fields[FIELD_COUNT][2]; /* the second is the negation: NOT-TYPE, NOT-NAME, ... */
+    /* Index 1 holds the negated filter: NOT-TYPE, NOT-NAME, ... */
+    FieldFilter fields[FIELD_COUNT][2];
     ClientIds ids[2];  /* the lists of ID and NOT-ID, in versions that take several */
     bool skips_caller; /* SKIPME */
 } ClientFilter;
 
-/* Reads the filters from the third word of the request on, as far as its version has them. Returns false after an
- * error reply. The filter borrows the words. */
+/* Parses the filters from argv[2] on, accepting only those that the server's version has. Returns false after an error
+ * reply. The filter points into the arguments of the request. */
 bool client_filter_read(Request *request, ClientFilter *filter);
 void client_filter_deinit(ClientFilter *filter, Mem *mem);
-/* `values` describes one connection, by ClientField. */
+/* Does a connection pass all filters? `values` holds its attributes, indexed by ClientField. */
 bool client_filter_matches(const ClientFilter *filter, const FieldValue *values);
 
 #endif

@@ -32,7 +32,7 @@ void info_newer_server(const Request *request, Text *out)
 
 /* --- clients --- */
 
-/* A name counts once in each database. */
+/* Adds a key to the set `keys`. The same name in two databases counts as two keys. */
 static void add_key(Dict *keys, uint32_t db, Slice name, Mem *mem)
 {
     bool is_new;
@@ -66,7 +66,7 @@ void info_newer_clients(const Request *request, Text *out)
     uint32_t watchers = 0;
     Dict *watched = dict_create(mem);
     Dict *blocking = dict_create(mem);
-    Dict *of_groups = dict_create(mem); /* their deletion unblocks XREADGROUP */
+    Dict *of_groups = dict_create(mem); /* keys whose deletion unblocks an XREADGROUP */
     for (uint32_t i = 0; i < server->clients.count; i++) {
         const Client *client = server->clients.items[i];
         subscribers += client_is_subscriber(client);

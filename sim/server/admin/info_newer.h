@@ -1,5 +1,5 @@
-/* info_newer.h -- fields and sections of INFO that Redis 7.0 does not have. Each function appends nothing in a
- * version without its fields. */
+/* info_newer.h -- These functions append the fields and sections of INFO that were added after Redis 7.0. Each one
+ * appends nothing if the server's version lacks its fields. */
 #ifndef SERVER_INFO_NEWER_H
 #define SERVER_INFO_NEWER_H
 
@@ -7,13 +7,13 @@
 
 typedef struct Request Request;
 
-/* The end of the sections of these names. */
+/* These append the newer fields to the INFO sections Server, Clients, Stats and Modules. */
 void info_newer_server(const Request *request, Text *out);
 void info_newer_clients(const Request *request, Text *out);
 void info_newer_stats(const Request *request, Text *out);
 void info_newer_modules(const Request *request, Text *out);
 
-/* Valkey's section with the fields of CLUSTER INFO. */
+/* Appends Valkey's INFO section "Cluster Info", which repeats the fields of CLUSTER INFO. */
 void info_cluster_info(const Request *request, Text *out);
 
 #endif

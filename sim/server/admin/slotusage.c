@@ -5,12 +5,13 @@
 #include "sim/config/rule.h"
 #include "sim/server/scripting/scripting_internal.h"
 
-#define MULTI_BYTES 15 /* of the request MULTI, which EXEC adds to its own */
+#define MULTI_BYTES 15 /* the size of a MULTI request, which is charged together with EXEC */
 #define ALL_GROUPS  (SLOT_STATS_CPU | SLOT_STATS_NETWORK | SLOT_STATS_MEMORY)
 
 /* --- cluster-slot-stats-enabled --- */
 
-static const char *const group_words[] = {"cpu", "net", "mem"}; /* by bit */
+/* The words of cluster-slot-stats-enabled, indexed by the bit number of SLOT_STATS_*. */
+static const char *const group_words[] = {"cpu", "net", "mem"};
 
 static uint32_t read_groups(Slice words)
 {
@@ -31,7 +32,8 @@ void slotusage_on_config(Server *server)
     server->slot_usage.groups = read_groups(configure_kept(server, SLOT_STATS_DIRECTIVE));
 }
 
-/* Redis measures the memory of keys only if it has done so since it started, for this or for its histograms. */
+/* Redis can enable `mem` only if it already measures the memory of keys, for slot statistics or
+ * key-memory-histograms. */
 bool slotusage_can_enable(const Request *request, Slice value)
 {
     const Server *server = request->server;
@@ -116,7 +118,8 @@ void slotusage_check_owners(Server *server, const NodeEnv *env)
 
 /* --- the slot of a request --- */
 
-/* Takes the slot of the command's keys. False if they are in several, or not in the slot taken before. */
+/* Stores the slot of the command's keys in *usage. Returns false if the keys span several slots, or if *usage already
+ * holds another slot. */
 static bool take_slot(const CommandRow *row, const Slice *argv, uint32_t argc, RequestUsage *usage,
                       Mem *mem)
 {
@@ -156,7 +159,7 @@ void slotusage_begin(Request *request)
 
 /* --- counting --- */
 
-/* A blocked request is counted when it runs again, and so not at all if it times out. */
+/* A blocked request is counted when it runs again; a request that times out is therefore never counted. */
 void slotusage_end(Request *request)
 {
     Server *server = request->server;
@@ -174,7 +177,7 @@ void slotusage_add_output(Server *server, uint16_t slot, uint64_t bytes)
     if (counts(server, SLOT_STATS_NETWORK)) counters_of(server, slot)->bytes_out += bytes;
 }
 
-/* The replies that a script gets count as output. The script itself belongs to the slot of its keys, but to none if it
+/* Counts the reply to a redis.call as output. The script itself is charged to the slot of its keys, or to no slot if it
  * may use several slots, as every script without a shebang may. */
 static void on_script_call(const Request *request, uint32_t reply_bytes)
 {

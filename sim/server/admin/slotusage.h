@@ -1,7 +1,6 @@
-/* slotusage.h -- the CPU time and network traffic of each slot, for CLUSTER SLOT-STATS (protocol.md §13.3, §13.4).
- *
- * A request is charged to the slot of its keys, also when it is refused or redirected. The counters of a slot are reset
- * when its owner changes, and by CONFIG RESETSTAT. */
+/* slotusage.h -- This module counts the CPU time and network traffic of each slot, for CLUSTER SLOT-STATS (protocol.md
+ * §13.3, §13.4). A request is charged to the slot of its keys, even if it is refused or redirected. The counters of a
+ * slot are reset when its owner changes, and by CONFIG RESETSTAT. */
 #ifndef SERVER_SLOTUSAGE_H
 #define SERVER_SLOTUSAGE_H
 
@@ -24,26 +23,28 @@ typedef struct SlotCounters {
 typedef struct SlotUsage {
     uint32_t groups;        /* SLOT_STATS_* */
     SlotCounters *counters; /* by slot; NULL while all are 0 */
-    NodeId primary; /* of this node's shard, and its slots, when the counters were last checked */
+    /* The primary of this node's shard at the last check; `slots` are its slots then. */
+    NodeId primary;
     SlotsId slots;
-    Client *requester; /* whose request is being answered; NULL */
+    Client *requester; /* the client whose request is being answered, or NULL */
 } SlotUsage;
 
-/* cluster-slot-stats-enabled */
+/* These three functions apply, check and format the value of cluster-slot-stats-enabled. */
 void slotusage_on_config(Server *server);
-bool slotusage_can_enable(const Request *request,
-                          Slice value); /* by CONFIG SET, with this valid value */
+/* May CONFIG SET apply this valid value? */
+bool slotusage_can_enable(const Request *request, Slice value);
 void slotusage_append_config(const Server *server, Text *out); /* as CONFIG GET reports it */
 
-/* Before and after request_answer checks and executes a request. */
+/* request_answer calls these before it checks a request and after it has executed the request. */
 void slotusage_begin(Request *request);
 void slotusage_end(Request *request);
-/* A command has been executed: a request, or one inside a transaction or script. Its reply began at `reply_start`. */
+/* Counts the output of an executed command, including one inside a transaction or script. The command's reply begins at
+ * offset `reply_start` of the client's buffer. */
 void slotusage_on_call(const Request *request, uint32_t reply_start);
-/* A request, not one nested in another, has ended after this much CPU time. */
+/* Charges the CPU time of a finished top-level request to its slot. */
 void slotusage_add_time(Server *server, const Client *client, SimSpan duration);
-void slotusage_add_replication(Server *server,
-                               uint32_t bytes); /* that the current request sends to each replica */
+/* Counts the `bytes` that the current request sends to each replica as output of its slot. */
+void slotusage_add_replication(Server *server, uint32_t bytes);
 void slotusage_add_output(Server *server, uint16_t slot, uint64_t bytes);
 
 SlotCounters slotusage_of(const Server *server, uint16_t slot);

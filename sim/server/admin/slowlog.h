@@ -1,6 +1,6 @@
-/* slowlog.h -- what a server remembers of slow commands: SLOWLOG, and LATENCY's samples
- * (redis-server 7.0: slowlog.c, latency.c). Times are service times (cost.h), without the socket's
- * part, as redis-server measures the call alone. */
+/* slowlog.h -- This module records slow commands and latency spikes, for SLOWLOG and LATENCY (redis-server 7.0:
+ * slowlog.c, latency.c). A duration is the simulated CPU time (cost.h) without socket I/O, because redis-server
+ * measures only the call of the command. */
 #ifndef SERVER_SLOWLOG_H
 #define SERVER_SLOWLOG_H
 
@@ -8,9 +8,10 @@
 #include "sim/base/time.h"
 #include "sim/store/value.h"
 
-#define SLOW_ARGUMENTS_MAX 32  /* of an entry; the last one says how many more there are */
-#define SLOW_CHARS_MAX     128 /* of an argument, then how many bytes more */
-#define LATENCY_SAMPLES    160 /* of an event, one a second at the most */
+/* Arguments kept per entry; the last one says how many were omitted. */
+#define SLOW_ARGUMENTS_MAX 32
+#define SLOW_CHARS_MAX     128 /* bytes kept per argument, followed by the number of omitted bytes */
+#define LATENCY_SAMPLES    160 /* samples kept per event, at most one per second */
 
 typedef struct SlowEntry {
     uint64_t id;
@@ -34,10 +35,10 @@ typedef enum LatencyEvent {
 
 typedef struct LatencySeries {
     ARRAY_OF(LatencySample) samples; /* oldest first */
-    uint32_t latency_ms_max;         /* of all times, until RESET */
+    uint32_t latency_ms_max;         /* the maximum since the start or LATENCY RESET */
 } LatencySeries;
 
-/* Part of a Server. */
+/* The slow log and the latency samples of one Server. */
 typedef struct SlowLog {
     ARRAY_OF(SlowEntry) entries; /* oldest first */
     uint64_t next_id;
@@ -47,9 +48,9 @@ typedef struct SlowLog {
 typedef struct Request Request;
 typedef struct Server Server;
 
-/* A command has been executed; it took so long. */
+/* Adds an executed command to the slow log and to the latency samples, if `duration` reaches their thresholds. */
 void slowlog_note(const Request *request, SimSpan duration);
-/* Something else has kept the process busy; it began then. */
+/* Records a latency sample for work other than a command, such as a fork, that lasted `span` from `begun`. */
 void slowlog_note_event(Server *server, LatencyEvent event, SimTime begun, SimSpan span);
 void slowlog_deinit(SlowLog *log, Mem *mem);
 

@@ -1,5 +1,5 @@
-/* usage.h -- what a server has taken in, sent and worked: totals, and rates of the last 1.6 s
- * (redis-server 7.0: trackInstantaneousMetric). For INFO. */
+/* usage.h -- This module counts the commands, traffic and CPU time of a server, for INFO. It keeps totals, and computes
+ * rates over the last 1.6 s (redis-server 7.0: trackInstantaneousMetric). */
 #ifndef SERVER_USAGE_H
 #define SERVER_USAGE_H
 
@@ -10,7 +10,7 @@ typedef struct Server Server;
 typedef struct NodeEnv NodeEnv;
 
 typedef struct UsageTotals {
-    uint64_t commands, in, out, repl_in, repl_out; /* bytes */
+    uint64_t commands, in, out, repl_in, repl_out; /* all but `commands` are in bytes */
 } UsageTotals;
 
 typedef struct UsageSample {
@@ -20,14 +20,15 @@ typedef struct UsageSample {
 
 #define USAGE_SAMPLES 17 /* 16 spans of 100 ms */
 
-typedef struct Usage { /* part of a Server */
+typedef struct Usage { /* the usage counters of one Server */
     uint64_t in, out, reads, writes;
-    uint64_t slots_in, slots_out; /* of these bytes, those of Valkey's atomic slot migrations */
-    SimSpan work, sockets;        /* of the processor */
+    /* The part of `in` and `out` due to Valkey's atomic slot migrations. */
+    uint64_t slots_in, slots_out;
+    SimSpan work, sockets; /* CPU time for the server's own work, and for socket I/O */
     uint64_t memory_peak;
     uint64_t over_limit; /* connections closed by client-output-buffer-limit */
     uint64_t denied_logins, denied_commands, denied_keys, denied_channels; /* by ACL rules */
-    UsageSample samples[USAGE_SAMPLES];                                    /* of ticks, in turn */
+    UsageSample samples[USAGE_SAMPLES]; /* a ring buffer with one sample per cron tick */
     uint32_t next;
 } Usage;
 
@@ -35,7 +36,7 @@ void usage_on_cron(Server *server, const NodeEnv *env);
 void usage_note_peak(Server *server);
 void usage_note_over_limit(Server *server);
 UsageTotals usage_totals(const Server *server);
-/* How much the totals grow in a second. */
+/* Returns the growth of each total per second. */
 UsageTotals usage_rates(const Server *server, const NodeEnv *env);
 
 #endif

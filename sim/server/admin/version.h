@@ -1,17 +1,18 @@
-/* version.h -- what a server says that it is: in INFO, HELLO and LOLWUT. */
+/* version.h -- A ServerVersion holds the name and version number by which a server identifies itself, so that INFO,
+ * HELLO and LOLWUT agree. */
 #ifndef SERVER_VERSION_H
 #define SERVER_VERSION_H
 
 #include "sim/config/rules.h"
 
-/* For old clients, Valkey names the last version of Redis that it was made from. */
+/* For compatibility with old clients, Valkey also reports the version of Redis from which it was forked. */
 #define VERSION_REDIS_OF_VALKEY "7.2.4"
 
 typedef struct ServerVersion {
     const char *name, *number; /* "valkey", "9.1.0" */
     const char *title;         /* "Valkey" */
-    const char *info;          /* its first lines in INFO */
-    const char *mode;          /* the field of INFO that says "cluster" */
+    const char *info;          /* the first lines of INFO server */
+    const char *mode; /* the name of the INFO field whose value is "cluster" in cluster mode */
     /* The built-in module; NULL if there is none. */
     const char *module, *module_path, *module_options;
 } ServerVersion;

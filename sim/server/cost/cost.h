@@ -1,31 +1,32 @@
-/* cost.h -- how long a command keeps its server busy: a fixed part, a part per key, a part per
- * byte, and the work it does on elements (sim/store/work.h).
+/* cost.h -- These functions compute the service time of a command, which is the CPU time for which it occupies its
+ * server. It has a fixed part, a part per key, a part per byte, and a part for the work on elements (sim/store/work.h).
  *
- * Measured on one core of an ordinary machine, redis-server 7.0 answers 100,000 to 150,000 small
- * GETs and SETs a second without pipelining and about 500,000 with it: a command itself takes some
- * 2 us, reading the socket and writing the reply about 5 us. docs/reference/fidelity.md says what one sees.
- */
+ * On one core of an ordinary machine, redis-server 7.0 answers 100,000 to 150,000 small GETs and SETs per second
+ * without pipelining, and about 500,000 with it. So a command takes about 2 us, and reading the socket and writing the
+ * reply about 5 us. docs/reference/fidelity.md describes the results. */
 #ifndef SERVER_COST_H
 #define SERVER_COST_H
 
 #include "sim/server/server_internal.h"
 
-#define COST_COMMAND (2 * SIM_US)   /* look-up, checks, call */
+#define COST_COMMAND (2 * SIM_US)   /* looking up, checking and calling a command */
 #define COST_SOCKET  (5 * SIM_US)   /* one read and one write; pipelined requests share it */
 #define COST_KEY     ((SimSpan)300) /* per key argument */
 #define COST_WORD    ((SimSpan)15)  /* per argument beyond the first eight */
-#define COST_KIB     ((SimSpan)250) /* per KiB of arguments and reply, begun ones counted */
-#define COST_READ    ((SimSpan)700) /* per KiB of arguments beyond 16: a read() of its own */
-#define COST_WRITE   ((SimSpan)500) /* the same for the reply and write() */
+#define COST_KIB     ((SimSpan)250) /* per KiB of arguments and reply, rounded up */
+/* Extra per KiB of arguments beyond 16 KiB, which need further read() calls. */
+#define COST_READ ((SimSpan)700)
+/* Extra per KiB of reply beyond 16 KiB, which needs further write() calls. */
+#define COST_WRITE ((SimSpan)500)
 
-/* The command itself, without the socket, without its work (sim/store/work.h) and without what it
- * has put into Server.extra_cost. */
+/* Returns the basic cost of a command. It excludes socket I/O, the work on elements (sim/store/work.h) and whatever the
+ * command has added to Server.extra_cost. */
 SimSpan cost_of(const Request *request, uint32_t reply_bytes);
 
-/* What large arguments or a large reply cost more. */
+/* Returns the extra cost of large arguments or a large reply: `kib` for each KiB beyond 16 KiB. */
 SimSpan cost_of_large(uint64_t bytes, SimSpan kib);
 
-/* What has been done on the keys since the last time. */
+/* Returns the cost of the work done on the keyspace since the last call. */
 SimSpan cost_of_work(Server *server);
 
 #endif

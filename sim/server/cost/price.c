@@ -23,7 +23,7 @@ static uint32_t texts_since(const Request *request, ReplyStart start)
     return bulks > start.bulks ? bulks - start.bulks : 0;
 }
 
-/* The texts in the replies of transactions and scripts come from commands, which have counted them. */
+/* Skips transactions and scripts: the commands inside them have already been charged for their bulk strings. */
 void price_add_texts(const Request *request, ReplyStart start)
 {
     uint32_t texts = texts_since(request, start);
@@ -39,8 +39,8 @@ static uint32_t range_count(const Node *node)
     return count;
 }
 
-/* Valkey keeps the reply to CLUSTER SLOTS for each protocol. Simplified: it builds the reply again when that has
- * changed, not at every change of nodes.conf. */
+/* Valkey caches the reply to CLUSTER SLOTS for each RESP version. Simplified: the cache counts as rebuilt only when the
+ * reply has changed, not at every change of nodes.conf. */
 static bool finds_slots_cached(const Request *request, ReplyStart start)
 {
     if (!rule_on(request->env->rules, RULE_REPLIES_CACHED)) return false;

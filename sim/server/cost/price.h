@@ -1,5 +1,6 @@
-/* price.h -- the CPU time of commands that report on the server or the cluster. It grows with the server's state, not
- * with the request, and differs between versions. prices.def has the measured times. */
+/* price.h -- These functions charge the CPU time of commands that report on the server or the cluster, such as INFO and
+ * CLUSTER NODES. Unlike the costs in cost.h, that time grows with the server's state and differs between versions.
+ * prices.def has the measured times. */
 #ifndef SERVER_PRICE_H
 #define SERVER_PRICE_H
 
@@ -24,15 +25,15 @@ static inline ReplyStart price_reply_start(const Request *request)
     return (ReplyStart){request->client->reply.out.size, request->client->reply.bulks};
 }
 
-/* The reply was copied from a cache, so its texts cost nothing. */
+/* Marks the reply as copied from a cache, so that its bulk strings are not charged. */
 static inline void price_reply_as_block(const Request *request, ReplyStart start)
 {
     request->client->reply.bulks = start.bulks;
 }
 
-/* After a command of the server: the texts of a reply that lists something. */
+/* Charges the bulk strings in the reply to a server command that lists something. */
 void price_add_texts(const Request *request, ReplyStart start);
-/* After a subcommand of CLUSTER: what it has walked to describe the cluster. */
+/* Charges a CLUSTER subcommand for the slots and nodes that it has visited to describe the cluster. */
 void price_add_topology(const Request *request, ReplyStart start);
 
 #endif

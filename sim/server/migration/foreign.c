@@ -9,7 +9,8 @@ static bool hides(const Server *server, const NodeEnv *env)
     return rule_on(env->rules, RULE_FOREIGN_KEYS_HIDDEN) && server_in_cluster(server);
 }
 
-/* The primary at the top of this node's chain of replicas. Beliefs can form a cycle, so the walk is bounded. */
+/* Returns the primary at the top of this node's replication chain. Stale records can form a cycle, so the loop is
+ * bounded. */
 static NodeId top_primary(const Node *node)
 {
     NodeId top = node->self;
@@ -28,7 +29,7 @@ bool foreign_is_hidden(const Server *server, uint32_t slot, const NodeEnv *env)
     return hides(server, env) && is_foreign(server->parts.node, slot);
 }
 
-/* DBSIZE of a primary counts them all the same, unless it has an import task. */
+/* Must this request skip foreign keys? DBSIZE on a primary still counts them, unless an import task is active. */
 static bool lists_keys(const Request *request)
 {
     const SlotTask *task = request->server->slottasks.active;

@@ -49,7 +49,7 @@ static void put_id(Text *out, StreamId id)
     put_built(out, &word);
 }
 
-/* "name key", to be followed by so many arguments. */
+/* Starts the command "name key"; the caller appends `arguments` more arguments. */
 static void begin(Text *out, const char *name, const Key *key, uint32_t arguments)
 {
     text_append(out, "*%" PRIu32 "\r\n", 2 + arguments);
@@ -59,7 +59,7 @@ static void begin(Text *out, const char *name, const Key *key, uint32_t argument
 
 /* --- collections --- */
 
-/* Begins a new command before every 64th of `count` elements. */
+/* Starts a new command if `index` is the first element of a batch of ITEMS_PER_COMMAND, out of `count` elements. */
 static void begin_batch(Text *out, const char *name, const Key *key, uint32_t index, uint32_t count)
 {
     if (index % ITEMS_PER_COMMAND != 0) return;
@@ -130,7 +130,7 @@ static void append_hash(const Key *key, Text *out)
 
 /* --- streams --- */
 
-/* "XGROUP subcommand key group", to be followed by so many arguments. */
+/* Starts the command "XGROUP subcommand key group"; the caller appends `arguments` more arguments. */
 static void begin_xgroup(Text *out, const char *subcommand, const Key *key, const XGroup *group,
                          uint32_t arguments)
 {
@@ -163,7 +163,8 @@ static void append_group(const Key *key, const XGroup *group, Text *out)
     put_text(out, "ENTRIESREAD");
     put_number(out, group->read);
     for (uint32_t i = 0; i < group->consumers.count; i++) {
-        if (group->consumers.items[i].pending > 0) continue; /* XCLAIM creates it */
+        /* A consumer with pending entries is created by the XCLAIM commands below. */
+        if (group->consumers.items[i].pending > 0) continue;
         begin_xgroup(out, "CREATECONSUMER", key, group, 1);
         put(out, blob_slice(group->consumers.items[i].name));
     }
@@ -175,7 +176,8 @@ static void append_entries(const Key *key, Text *out)
 {
     static const char *const trimmed[] = {"MAXLEN", "0", "0-1", "x", "y"};
     const Stream *stream = key->value.u.stream;
-    if (xstream_count(stream) == 0) { /* an entry that is trimmed at once creates the key */
+    /* Create the empty stream by adding an entry that is trimmed at once. */
+    if (xstream_count(stream) == 0) {
         begin(out, "XADD", key, ARRAY_LENGTH(trimmed));
         for (uint32_t i = 0; i < ARRAY_LENGTH(trimmed); i++) put_text(out, trimmed[i]);
         return;
@@ -208,7 +210,8 @@ static void append_stream(const Key *key, Text *out)
 static void append_restore(const Key *key, Text *out)
 {
     ByteWriter payload = {.mem = out->mem};
-    rdb_dump(&key->value, rdb_oldest_version(&key->value), &payload); /* replicas may be older */
+    /* Use the oldest possible RDB version, because the receiver's replicas may be older. */
+    rdb_dump(&key->value, rdb_oldest_version(&key->value), &payload);
     begin(out, "RESTORE", key, 3);
     put_text(out, "0");
     put(out, (Slice){(const char *)payload.bytes, (uint32_t)payload.size});

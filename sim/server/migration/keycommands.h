@@ -1,5 +1,5 @@
-/* keycommands.h -- the commands that recreate a key on another server, as the snapshot of an atomic slot
- * migration sends them (protocol.md §13.4, §13.6; Valkey: rewriteObjectRio). */
+/* keycommands.h -- This module writes the commands that recreate a key on another server. The snapshot of an atomic
+ * slot migration consists of such commands (protocol.md §13.4, §13.6; Valkey: rewriteObjectRio). */
 #ifndef SERVER_KEYCOMMANDS_H
 #define SERVER_KEYCOMMANDS_H
 

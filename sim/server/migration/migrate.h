@@ -1,18 +1,16 @@
-/* migrate.h -- MIGRATE: keys go to another server, over a connection of this server's own
- * (protocol.md §9.6; redis-server 7.0: cluster.c, migrateCommand).
+/* migrate.h -- This module implements MIGRATE, which sends keys to another server over a connection that this server
+ * opens (protocol.md §9.6; redis-server 7.0: cluster.c, migrateCommand).
  *
- * redis-server connects, writes and reads inside the command: nothing else runs meanwhile. Here the
- * server is held (outbound.h) and the command goes on with each piece of news:
+ * redis-server connects, writes and reads inside the command, and nothing else runs meanwhile. The simulator suspends
+ * the server instead (outbound.h), and continues the command at each event of the connection:
  *
- *   connecting --up--> reading --last reply--> over: +OK, or the first error of the target
- *       |                 |
- *       | late            | late, closed: what was acknowledged is gone from here, the rest stays
- *       v                 v
- *   IOERR connecting   IOERR reading; refused: IOERR writing. One retry if nothing was answered and
- * it was no time-out: a kept connection may have ended meanwhile.
+ * Connecting: a timeout ends the command with "IOERR connecting", and a refused connection with "IOERR writing".
+ * Reading: the last reply ends it with +OK or the target's first error. A timeout or a closed connection ends it with
+ * "IOERR reading"; the acknowledged keys are gone from this server, and the others stay.
  *
- * A key is deleted when its own positive answer comes; the deletions are propagated as one DEL at
- * the end. Simplified: the kernel takes all bytes at once, so that writing never blocks. */
+ * After an error other than a timeout, the command is retried once if no reply had arrived, because a cached connection
+ * may have been closed. Each key is deleted when the target acknowledges it, and the deletions are propagated as one
+ * DEL at the end. Simplified: the kernel accepts all bytes at once, so a write never blocks. */
 #ifndef SERVER_MIGRATE_H
 #define SERVER_MIGRATE_H
 
@@ -23,43 +21,44 @@
 #define MIGRATE_SOCKET_IDLE_S 10 /* MIGRATE_SOCKET_CACHE_TTL */
 #define MIGRATE_TIMEOUT_MS    1000
 
-/* A connection, kept for the next MIGRATE to the same place. */
+/* A connection that is cached for the next MIGRATE to the same address. */
 typedef struct MigrateSocket {
-    Blob place; /* "host:port" as the command had it */
+    Blob place; /* "host:port", as given in the command */
     OutboundId id;
-    int64_t last_db; /* that SELECT chose; -1: it must be sent */
+    int64_t last_db; /* the database of the last SELECT; -1 if SELECT must be sent */
     uint64_t used_s; /* Unix time of the last use */
-    bool is_closed;  /* by the other side, which the next write will find out */
+    bool is_closed;  /* the peer has closed the connection; the next write will detect that */
 } MigrateSocket;
 
 typedef enum MigrateStep { MIGRATE_NONE, MIGRATE_CONNECTING, MIGRATE_READING } MigrateStep;
 
-/* The command under way; part of a Server. */
+/* The state of a server's running MIGRATE, and its cached connections. */
 typedef struct Migrate {
     MigrateStep step;
     ClientId client;
-    Keyspace *from;  /* of the client's database */
-    Pending command; /* its words; the slices below point into them */
+    Keyspace *from;  /* the client's selected database */
+    Pending command; /* a copy of the arguments; the slices below point into it */
     bool copy, replace, may_retry;
-    bool in_call;         /* the command itself still runs: nothing has been waited for */
-    Slice user, password; /* AUTH, AUTH2; password.chars NULL: none */
+    bool in_call; /* the command's function has not returned yet, so nothing has been waited for */
+    Slice user, password; /* from AUTH or AUTH2; password.chars is NULL without them */
     int64_t db;
-    SimSpan timeout; /* of each step */
+    SimSpan timeout; /* applies to each step separately */
     SimTime started;
-    Slices keys;                   /* that are here and were sent */
-    Slices deleted;                /* "DEL" and the keys that went */
-    uint32_t answered;             /* replies to RESTORE read */
-    bool wants_auth, wants_select; /* replies that come before those */
-    Text refusal;                  /* of AUTH or SELECT: holds for every key */
-    Text error;                    /* what the target said first */
-    Text input;                    /* bytes that belong to no whole line yet */
+    Slices keys;       /* the keys that exist on this server and were sent */
+    Slices deleted;    /* "DEL", followed by the keys that have been deleted */
+    uint32_t answered; /* the number of RESTORE replies read so far */
+    /* A reply to AUTH or SELECT is expected before the RESTORE replies. */
+    bool wants_auth, wants_select;
+    Text refusal; /* the error reply to AUTH or SELECT, which fails every key */
+    Text error;   /* the target's first error */
+    Text input;   /* received bytes that do not form a complete line yet */
     OutboundId socket;
     ARRAY_OF(MigrateSocket) sockets;
 } Migrate;
 
 void migrate_init(Server *server);
 bool migrate_is_running(const Server *server);
-/* Connections not used for a while are closed (migrateCloseTimedoutSockets). */
+/* Closes the cached connections that have been idle for MIGRATE_SOCKET_IDLE_S (Redis: migrateCloseTimedoutSockets). */
 void migrate_on_cron(Server *server, NodeEnv *env);
 void migrate_deinit(Server *server);
 

@@ -1,11 +1,10 @@
-/* slotkeys.h -- the keys of whole slots on their way to another server, while clients go on writing.
+/* slotkeys.h -- This module copies the keys of whole slots to another server while clients continue to write. Both
+ * kinds of atomic slot migration share it: Valkey's (slotmove.h) and Redis's (slottask.h). They differ in which side
+ * starts, in the messages between the sides, and in how the migration ends.
  *
- * Both kinds of atomic slot migration use it: slotmove.h (Valkey) and slottask.h (Redis). They differ in who begins,
- * what the two sides say to each other, and how it ends.
- *
- * The source has a SlotCopy for each migration: the keys as they were when its child process began, and each change
- * since. The keys leave in pieces. The other side answers every piece, and then the next one leaves, as the windows of
- * TCP have it: so neither side stands still meanwhile. */
+ * The source has a SlotCopy for each migration. It holds the keys as of the fork of the child process, and every later
+ * change. The keys are sent in pieces, and each acknowledgement of a piece lets more be sent, as with a TCP window. So
+ * neither server is blocked during the transfer. */
 #ifndef SERVER_SLOTKEYS_H
 #define SERVER_SLOTKEYS_H
 
@@ -19,77 +18,78 @@
 typedef struct CommandRow CommandRow;
 typedef struct Server Server;
 
-#define SLOTKEYS_PIECE_BYTES (16 * 1024) /* what a server reads at once */
+#define SLOTKEYS_PIECE_BYTES (16 * 1024) /* the most that a server reads from a socket at once */
 
 typedef struct SlotCopy {
-    Text keys;                 /* as commands */
-    ARRAY_OF(uint32_t) pieces; /* where each piece of them ends */
-    uint32_t sent, read;       /* pieces */
-    ARRAY_OF(SimTime) sent_at; /* by piece */
-    SimSpan quickest;          /* answer to a piece */
+    Text keys;                 /* the snapshot, as RESP commands */
+    ARRAY_OF(uint32_t) pieces; /* the offset in `keys` at which each piece ends */
+    uint32_t sent, read;       /* the number of pieces sent, and acknowledged */
+    ARRAY_OF(SimTime) sent_at; /* when each piece was sent */
+    SimSpan quickest; /* the shortest time so far between sending a piece and its acknowledgement */
     SimTime began, read_at;
-    SimSpan
-        key_delay; /* rdb-key-save-delay: the child sends each key by itself, so much after the one before */
-    bool
-        is_buffered; /* ... unless it fills a buffer of SLOTKEYS_PIECE_BYTES first, as that of Valkey does */
-    Text changes;         /* since it began, and not sent yet */
-    uint32_t selected;    /* the database that the last SELECT has chosen */
-    uint32_t restore_max; /* keycommands_append */
+    /* rdb-key-save-delay: the child sends the keys one by one, at this interval. */
+    SimSpan key_delay;
+    bool is_buffered;  /* the child collects SLOTKEYS_PIECE_BYTES before it sends, as in Valkey */
+    Text changes;      /* the writes since the snapshot that have not been sent yet */
+    uint32_t selected; /* the database that the last SELECT has chosen */
+    uint32_t restore_max; /* passed to keycommands_append */
 } SlotCopy;
 
 typedef struct SlotPiece {
-    Slice bytes;   /* until the next call */
-    SimSpan delay; /* it leaves so much later */
+    Slice bytes;   /* valid until the next call of slotkeys_next */
+    SimSpan delay; /* the piece is sent after this delay */
     bool is_last;
 } SlotPiece;
 
 void slotkeys_init(SlotCopy *copy, Mem *mem);
 void slotkeys_deinit(SlotCopy *copy, Mem *mem);
-/* The child begins: it has the keys of these slots as they are now. */
+/* Simulates the fork of the child process: takes a snapshot of the keys in these slots. */
 void slotkeys_begin(Server *server, SlotCopy *copy, const uint64_t *slots, SimTime now);
-#define SLOTKEYS_AHEAD 8 /* pieces that leave at the start */
-/* The next piece to send; false: all are on their way. */
+#define SLOTKEYS_AHEAD 8 /* the pieces that are sent before the first acknowledgement */
+/* Sets *piece to the next piece to send. Returns false if all pieces have been sent. */
 bool slotkeys_next(SlotCopy *copy, SimTime now, SlotPiece *piece);
-/* The other side has read a piece; returns how many may leave now. */
+/* Records that the receiver has acknowledged a piece, and returns how many more pieces may be sent now. */
 uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now);
-/* When the child has written all, from now on, as far as that can be told; 0: not yet. The sockets take the last part
- * from it, before the other side reads that. */
+/* Returns the time at which the child will have written everything, or 0 if that cannot be predicted yet. The child
+ * ends before the receiver has read the last part, because the socket buffers take that part. */
 SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now);
-/* When the child stops writing if the other side reads no more: it has written all, or the sockets are full. */
+/* When the child stops writing if the receiver reads no more: it has finished, or the sockets are full (is_blocked). */
 typedef struct ChildStop {
     SimTime time;
     bool is_blocked;
 } ChildStop;
 ChildStop slotkeys_child_stops(const SlotCopy *copy);
 
-/* The slot of a command's first key; SLOT_COUNT: it has none. */
+/* Returns the slot of a command's first key, or SLOT_COUNT if the command has no keys. */
 uint32_t slotkeys_slot_of(const Server *server, const CommandRow *row, const Slice *argv,
                           uint32_t argc);
-/* What was propagated: changes to slots that go are for their new owners, too. */
+/* Passes propagated commands to the running migrations, which forward the changes in their slots to the new owner. */
 void slotkeys_feed(Server *server, const Text *stream, NodeEnv *env);
 typedef struct SlotChange {
-    Slice bytes;   /* the command */
-    uint32_t slot; /* SLOT_COUNT: it has no keys */
+    Slice bytes;   /* the command in RESP */
+    uint32_t slot; /* SLOT_COUNT if the command has no keys */
     uint32_t database;
-    const char *flush; /* "FLUSHALL" or "FLUSHDB"; NULL */
+    const char *flush; /* "FLUSHALL" or "FLUSHDB"; NULL for other commands */
 } SlotChange;
 void slotkeys_add_change(SlotCopy *copy, const SlotChange *change);
 
-/* Deletes the keys of these slots, for replicas, too. */
+/* Deletes the keys of these slots, and propagates the deletions to the replicas. */
 void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env);
-/* Clients do not see the keys of slots that are being imported. */
+/* Recomputes which slots are hidden from clients, such as those that are being imported. */
 void slotkeys_hide(Server *server);
 /* Adds the slots of "0-99 200-200" to a set. */
 void slotkeys_add_ranges(Slice ranges, uint64_t *slots);
-void slotkeys_append_ranges(const uint64_t *slots, Text *out); /* the reverse; `out` is empty */
-uint32_t slotkeys_count(const Server *server, const uint64_t *slots); /* their keys */
-/* Ends the pause before slots change hands. */
+/* Formats a set of slots as "0-99 200-200". `out` must be empty. */
+void slotkeys_append_ranges(const uint64_t *slots, Text *out);
+/* The number of keys in these slots. */
+uint32_t slotkeys_count(const Server *server, const uint64_t *slots);
+/* Ends the write pause that a migration holds while its slots change owner. */
 void slotkeys_unpause(Server *server);
-/* The slots belong to this primary from now on, with a new epoch and without a vote. */
+/* Makes this primary the owner of the slots, with a new config epoch and without an election. */
 void slotkeys_take_over(Server *server, const uint64_t *slots, NodeEnv *env);
-/* A child process sends keys. */
+/* Is a child process sending the snapshot of a slot migration? */
 bool slotkeys_has_child(const Server *server);
-/* Slots are on their way from here. */
+/* Is this server the source of a running atomic slot migration? */
 bool slotkeys_leave(const Server *server);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* "{name: ..., operation: export, target_node_id: ..., slots: 0-99}" */
+/* Appends a description such as "{name: ..., operation: export, target_node_id: ..., slots: 0-99}". */
 static void describe(const SlotMove *move, const NodeEnv *env, Text *out)
 {
     const char *side = move->is_import ? "source" : "target";

@@ -1,5 +1,6 @@
-/* slotnews.h -- what the trace is told of atomic slot migrations: each new step of a side, and how many keys have come
- * meanwhile. Both kinds of them (slotmove.h, slottask.h) tell the same steps. */
+/* slotnews.h -- This module records the progress of atomic slot migrations in the trace: each new step of the source or
+ * the target, and the number of keys received. It maps the states of Valkey (slotmove.h) and Redis (slottask.h) to the
+ * same steps. */
 #ifndef SERVER_SLOTNEWS_H
 #define SERVER_SLOTNEWS_H
 
@@ -10,8 +11,8 @@ typedef struct Server Server;
 typedef struct SlotMove SlotMove;
 typedef struct SlotTask SlotTask;
 
-typedef struct SlotNews { /* the last */
-    AtomicStep step;      /* ATOMIC_COUNT: none yet */
+typedef struct SlotNews { /* the progress that was last recorded in the trace */
+    AtomicStep step;      /* ATOMIC_COUNT before the first record */
     uint32_t keys;
     SimTime at;
 } SlotNews;

@@ -55,7 +55,7 @@ typedef enum Origin { FROM_FILE, FROM_PRIMARY } Origin;
 static void load(Server *server, Origin origin, NodeEnv *env)
 {
     Node *node = server->parts.node;
-    /* A copy, because each import that ends or begins saves the state again. */
+    /* Read from a copy, because each import that ends or begins below overwrites the saved state. */
     Blob saved = blob_copy(server->mem, keyspace_open_slots(server->parts.keys));
     ByteReader in = {.bytes = (const uint8_t *)saved.chars, .size = saved.size};
     bool adopts = origin == FROM_PRIMARY && rule_on(env->rules, RULE_SETSLOT_REPLICATED) &&

@@ -9,9 +9,9 @@
 
 #include <inttypes.h>
 
-#define BLOCK_BYTES ((uint64_t)1 << 20) /* the buffer grows in such steps */
+#define BLOCK_BYTES ((uint64_t)1 << 20) /* the buffer grows in blocks of this size */
 
-/* As a client of its own, whom nobody sees. Its work is accounted for at the end of the turn. */
+/* Executes a command of the source as an unlisted internal client. Its CPU time is charged at the end of the turn. */
 static void run_command(Server *server, const Slices *words, NodeEnv *env)
 {
     Client *client = server_importer(server);
@@ -29,7 +29,7 @@ static void run_command(Server *server, const Slices *words, NodeEnv *env)
     text_clear(&client->reply.out);
 }
 
-/* Stops after the command that reaches `bytes_max`. */
+/* Executes the complete commands in the channel's input, and stops after the command that reaches `bytes_max`. */
 static void apply_some(Server *server, SlotTask *task, TaskChannel *channel, uint64_t bytes_max,
                        NodeEnv *env)
 {
@@ -38,7 +38,8 @@ static void apply_some(Server *server, SlotTask *task, TaskChannel *channel, uin
     Error err;
     uint32_t used, start = channel->consumed, at = start;
     OutboundId conn = channel->conn;
-    channel->input = (Text){.mem = server->mem}; /* a command may close the channel */
+    /* Detach the input, because a command may close the channel. */
+    channel->input = (Text){.mem = server->mem};
     channel->consumed = 0;
     while (at < input.size && at - start < bytes_max && channel->conn == conn) {
         Slice left = {input.chars + at, input.size - at};
@@ -73,7 +74,7 @@ static uint64_t waiting_bytes(const SlotTask *task)
     return buffers ? task->main.input.size - task->main.consumed : 0;
 }
 
-/* Whole blocks; the last one is the first that exceeds the limit. */
+/* Returns the size of the buffer in whole blocks. It stops growing with the first block that exceeds the limit. */
 static uint64_t buffer_size(const Server *server)
 {
     uint64_t blocks = (waiting_bytes(server->slottasks.active) + BLOCK_BYTES - 1) / BLOCK_BYTES;
@@ -124,7 +125,7 @@ void slottask_on_idle(Server *server)
     if (slottask_has_batches(server)) server->slottasks.active->is_batch_due = true;
 }
 
-/* key-load-delay applies to each 16 KB. */
+/* Applies one batch of buffered changes. key-load-delay is charged once for each 16 KiB. */
 static void apply_batch(Server *server, SlotTask *task, NodeEnv *env)
 {
     uint64_t before = task->applied, left = task->accumulated - before;

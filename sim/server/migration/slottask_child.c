@@ -15,7 +15,7 @@ void slottask_append_word(Text *out, const char *word)
     resp_request(out, words, 3);
 }
 
-/* The destination answers the end of each piece but the last. */
+/* Sends up to `count` pieces. Each piece but the last ends with an ACK, which the destination answers. */
 static void send_pieces(Server *server, SlotTask *task, uint32_t count, const NodeEnv *env)
 {
     SlotPiece piece;
@@ -32,7 +32,7 @@ static void send_pieces(Server *server, SlotTask *task, uint32_t count, const No
         server->slottasks.child_until = slotkeys_child_ends(&task->copy, env->now);
 }
 
-/* The destination gets the functions of the source, in the place of those with the same names. */
+/* Appends a FUNCTION RESTORE that gives the destination the source's libraries, replacing those with the same names. */
 static void append_functions(const Server *server, Text *out)
 {
     ByteWriter payload = {.mem = server->mem};
@@ -46,7 +46,7 @@ static void append_functions(const Server *server, Text *out)
     bytes_deinit(&payload);
 }
 
-/* One child process at a time: else a later tick tries again. */
+/* Does nothing while another child process is running; a later tick tries again. */
 void slottask_start_child(Server *server, SlotTask *task, NodeEnv *env)
 {
     Client *client = server_client(server, task->rdb_client);
@@ -81,7 +81,7 @@ void slottask_on_piece_read(Server *server, SlotTask *task, const NodeEnv *env)
         send_pieces(server, task, slotkeys_on_read(&task->copy, env->now), env);
 }
 
-/* The child goes on although the destination does not read, until it ends or its write times out. */
+/* If the destination stops reading, the child continues until it has written everything or a write times out. */
 static void check_progress(Server *server, SlotTask *task, SimTime now)
 {
     ChildStop stop = slotkeys_child_stops(&task->copy);

@@ -1,9 +1,9 @@
-/* slottrim.h -- keys of slots that are elsewhere now: after a slot migration of Redis the source has them left over,
- * and after one that has failed the destination has (slottask.h; protocol.md §13.4).
+/* slottrim.h -- This module deletes ("trims") the keys that Redis's atomic slot migration leaves behind: on the source
+ * after a success, and on the destination after a failure (slottask.h; protocol.md §13.4).
  *
- * A trim is pending while writes are paused. Then it starts, and replicas get TRIMSLOTS. A background trim detaches
+ * A trim stays pending while writes are paused. When it starts, the replicas get TRIMSLOTS. A background trim detaches
  * each slot at once, and a thread frees the keys. An active trim deletes key by key in the following ticks, so that
- * tracking clients get invalidations. Until then, clients and snapshots do not see the keys. */
+ * tracking clients get invalidations. Until the keys are deleted, clients and snapshots do not see them. */
 #ifndef SERVER_SLOTTRIM_H
 #define SERVER_SLOTTRIM_H
 
@@ -15,21 +15,23 @@ typedef struct Request Request;
 typedef struct Server Server;
 typedef struct SlotTrims SlotTrims; /* opaque */
 
-void slottrim_add(Server *server, const uint64_t *slots); /* a pending trim */
-/* Those of these slots that are not this node's, and have keys all the same. */
+void slottrim_add(Server *server, const uint64_t *slots); /* schedules a trim of these slots */
+/* Schedules a trim of those of `slots` that contain keys although this node does not own them. */
 void slottrim_add_strangers(Server *server, const uint64_t *slots, const NodeEnv *env);
 void slottrim_start(Server *server, const uint64_t *slots, const NodeEnv *env);
 void slottrim_cancel_pending(Server *server);
-void slottrim_cancel(Server *server, const NodeEnv *env); /* active trims, too */
+/* Cancels both pending and active trims. */
+void slottrim_cancel(Server *server, const NodeEnv *env);
 void slottrim_deinit(Server *server);
 
-bool slottrim_has(const Server *server, const uint64_t *slots); /* one of them */
+/* Does a trim cover any of these slots? */
+bool slottrim_has(const Server *server, const uint64_t *slots);
 bool slottrim_has_all(const Server *server, const uint64_t *slots);
 bool slottrim_is_quiet(const Server *server);
-/* This replica does not apply the stream, because its primary imports slots that it still trims. */
+/* Must this replica stop applying the stream, because its primary imports slots that the replica is still trimming? */
 bool slottrim_blocks_primary(const Server *server);
 void slottrim_add_hidden(const Server *server, uint64_t *hidden);
-void slottrim_append_info(const Server *server, Text *out); /* CLUSTER INFO */
+void slottrim_append_info(const Server *server, Text *out); /* appends fields to CLUSTER INFO */
 
 void slottrim_before_sleep(Server *server, NodeEnv *env);
 void slottrim_on_cron(Server *server, NodeEnv *env);

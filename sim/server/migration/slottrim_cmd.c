@@ -19,7 +19,7 @@ static bool check_trim(const Request *request, uint64_t *slots)
     if (ranges < 1 || ranges > SLOT_COUNT || request->argc != 3 + 2 * (uint64_t)ranges)
         return refuse(request, "invalid number of ranges");
     if (!slottask_read_slots(request, 3, slots)) return false;
-    /* The append-only file may go on to import the slots again. */
+    /* Skip the check of ownership while loading: later commands in the append-only file may import the slots again. */
     if (request->server->persist.is_loading) return true;
     uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
     for (; node_is_primary(node) && slot < SLOT_COUNT;
@@ -32,7 +32,7 @@ static bool check_trim(const Request *request, uint64_t *slots)
     return true;
 }
 
-/* TRIMSLOTS RANGES count a b [a b ...]: a primary tells its replicas, and its append-only file, to do the same. */
+/* TRIMSLOTS RANGES count a b [a b ...] deletes the keys of these slots, and is propagated to replicas and the AOF. */
 void do_trimslots(Request *request)
 {
     Server *server = request->server;
@@ -57,7 +57,8 @@ void debug_trim_method(Request *request)
     uint32_t method = 0;
     int64_t delay_us;
     while (method < ARRAY_LENGTH(names) && !slice_is(request->argv[2], names[method])) method++;
-    if (request->argc != 4 || !slice_integer(request->argv[3], &delay_us)) delay_us = 0; /* atoi */
+    /* Like atoi, as in Redis: an invalid number is 0. */
+    if (request->argc != 4 || !slice_integer(request->argv[3], &delay_us)) delay_us = 0;
     if (!rule_on(request->env->rules, RULE_SLOT_IMPORT)) {
         reply_wrong_form(request);
     } else if (!server_in_cluster(request->server)) {

@@ -1,14 +1,6 @@
-/* persist.h -- what a server does for its data to be on a disk: snapshots (RDB) and the append-only
- * file (redis-server 7.0: rdb.c, aof.c, server.c serverCron; protocol.md §2.8).
- *
- *   persist.c       writing: the append-only file, children that save and rewrite, the cron
- *   diskerror.c     what follows when the disk is full
- *   persist_load.c  reading at the start, and whether the keys fit the slots (§2.7)
- *   copyload.c      a replica loads the copy of its primary
- *   shutdown.c      SHUTDOWN, which waits for replicas and saves
- *   persist_cmd.c   SAVE, BGSAVE, BGREWRITEAOF, LASTSAVE, INFO persistence
- *
- * Simplified: a child that saves dies with its server. */
+/* persist.h -- This module decides when a server writes its data to disk and reads it back: RDB snapshots, the
+ * append-only file, the child processes that write them, and disk errors (protocol.md §2.8; redis-server 7.0: rdb.c,
+ * aof.c, serverCron). Simplified: a child that is saving dies with its server. */
 #ifndef SERVER_PERSIST_H
 #define SERVER_PERSIST_H
 
@@ -19,131 +11,144 @@
 typedef struct Server Server;
 typedef struct Request Request;
 
-/* How long reading and writing take; docs/reference/fidelity.md. One core of an ordinary machine reads or
- * writes some 100 MB of an RDB a second and executes some 40 MB of an append-only file. */
-#define PERSIST_BYTE      ((SimSpan)10) /* a byte of an RDB, written or read */
-#define PERSIST_KEY       (1 * SIM_US)  /* and each key of it */
-#define PERSIST_TAIL_BYTE ((SimSpan)25) /* a byte of commands, read and executed */
+/* The time to read and write files (docs/reference/fidelity.md). One core of an ordinary machine reads or writes about
+ * 100 MB of an RDB file per second, and replays about 40 MB of an append-only file. */
+#define PERSIST_BYTE ((SimSpan)10) /* to write or read one byte of an RDB file */
+#define PERSIST_KEY  (1 * SIM_US)  /* extra for each key in an RDB file */
+/* The time to read and execute one byte of the commands in an append-only file. */
+#define PERSIST_TAIL_BYTE ((SimSpan)25)
 
 typedef enum AofState { AOF_OFF, AOF_ON, AOF_WAIT_REWRITE } AofState;
 typedef enum ChildKind { CHILD_NONE, CHILD_RDB, CHILD_AOF } ChildKind;
 
-/* The child process that writes a snapshot: the data as of the fork. */
+/* The numbers of keys that a snapshot contains and omits. */
 typedef struct SavedKeys {
-    uint32_t saved, skipped; /* skipped: they await a trim */
+    uint32_t saved, skipped; /* skipped keys are those that await a trim (slottrim.h) */
 } SavedKeys;
 
 typedef struct Child {
     ChildKind kind;
-    SimTime done; /* its file is complete then; the server notices at its next tick */
-    bool fails;   /* the disk is full: there will be no file */
+    SimTime done; /* when the child's file is complete; the server notices at its next tick */
+    bool fails;   /* the disk is full, so the child will produce no file */
     uint64_t started_ms;
-    DiskRdb snapshot; /* `exists` until it has become a file */
-    uint64_t dirty;   /* RDB: changes before the fork */
-    uint32_t tail;    /* AOF: bytes of commands before the fork */
+    /* The data as of the fork; `exists` is true until it has been written to the disk. */
+    DiskRdb snapshot;
+    uint64_t dirty; /* CHILD_RDB: the number of changes before the fork */
+    uint32_t tail;  /* CHILD_AOF: the bytes of commands in the file before the fork */
     SavedKeys keys;
 } Child;
 
 typedef struct Persist {
-    uint64_t dirty;        /* changes since the last snapshot */
-    uint64_t initial_keys; /* that are in no snapshot yet; save points count them as changes */
+    uint64_t dirty; /* changes since the last snapshot */
+    /* Initial keys that no snapshot contains yet; save points count them as changes. */
+    uint64_t initial_keys;
     uint64_t last_save_ms; /* Unix ms */
     Child child;
     bool save_scheduled, rewrite_scheduled;
     AofState aof;
     Text buffer; /* commands executed and not yet written */
-    Text first;  /* WAIT_REWRITE: written commands that no file has yet */
+    Text first;  /* in AOF_WAIT_REWRITE: commands that wait for the first append-only file */
     uint64_t last_fsync_s, postponed_s;
-    SimTime fsync_done;    /* a background fsync runs until then */
-    uint32_t fsync_target; /* and makes so many bytes of the tail safe */
+    SimTime fsync_done;    /* when the running background fsync completes; 0 if none is running */
+    uint32_t fsync_target; /* the bytes of commands in the file that this fsync makes durable */
     uint64_t fsync_data;
-    Lineage fsync_lineage, write_back_lineage,
-        first_lineage;        /* as of fsync_target, write_back_size, `first` */
-    uint64_t fsync_offset;    /* the replication offset that it covers */
-    uint64_t safe_offset;     /* that the file has on the disk, for WAITAOF */
-    bool has_new_fsync;       /* that has changed in this turn: waiting clients need another one */
-    uint64_t base_size;       /* of the whole append-only file after the last rewrite or start */
-    uint64_t write_back_ms;   /* when the kernel last wrote old pages back ... */
-    uint32_t write_back_size; /* ... and what it will have written next time */
+    /* The lineage of the data as of fsync_target, of write_back_size, and of the end of `first`. */
+    Lineage fsync_lineage, write_back_lineage, first_lineage;
+    uint64_t fsync_offset; /* the replication offset that the running fsync covers */
+    uint64_t safe_offset;  /* the replication offset up to which the file is durable, for WAITAOF */
+    /* The durable offset changed in this turn, so clients in WAITAOF need another turn. */
+    bool has_new_fsync;
+    uint64_t base_size;     /* the size of the append-only file after the last rewrite or start */
+    uint64_t write_back_ms; /* when the kernel last wrote dirty pages to the disk */
+    /* The bytes of commands that the kernel's next write-back makes durable. */
+    uint32_t write_back_size;
     bool is_loading;
     SimTime load_begin;
     SimSpan load_span;
-    SimSpan waits;                                  /* for the disk, before the end of this turn */
-    bool save_failed, rewrite_failed, write_failed; /* the last one of each kind */
-    uint64_t last_try_s;                            /* the last child that saves was started */
-    uint32_t rewrite_failures;                      /* one after the other */
-    uint64_t next_rewrite_s, rewrite_delay_s;       /* after three of them */
-    uint64_t shutdown_ms; /* SHUTDOWN waits for replicas until then (Unix ms); 0 none */
+    SimSpan waits; /* the time that the process waits for the disk before this turn ends */
+    /* Whether the last attempt of each kind failed. */
+    bool save_failed, rewrite_failed, write_failed;
+    uint64_t last_try_s;       /* when the last background save was started, in Unix seconds */
+    uint32_t rewrite_failures; /* the number of consecutive failed rewrites */
+    /* The back-off after three consecutive failed rewrites. */
+    uint64_t next_rewrite_s, rewrite_delay_s;
+    /* SHUTDOWN waits for replicas until this time (Unix ms); 0 if it is not waiting. */
+    uint64_t shutdown_ms;
     uint32_t shutdown_flags;
     bool has_sigterm;
-    /* for INFO */
-    uint64_t copied; /* for the last child, as it ended */
+    /* The following fields are reported by INFO. */
+    uint64_t copied; /* the copy-on-write bytes of the last child when it exited */
     uint64_t saves, rewrites, delayed_fsyncs, keys_loaded, keys_expired, load_bytes;
-    int64_t last_save_s, last_rewrite_s; /* how long they took; -1 none */
+    /* The duration of the last save and rewrite; -1 if there was none. */
+    int64_t last_save_s, last_rewrite_s;
 } Persist;
 
 void persist_init(Server *server, NodeEnv *env);
 void persist_deinit(Server *server);
 
-/* The server of a formed cluster has got its keys without commands. They are now in the append-only file, if it has
- * one, and in the snapshot of the next save point. */
+/* Accounts for the keys that a server of a formed cluster was given without commands. They are written to the
+ * append-only file, if there is one, and count as changes for the next save point. */
 void persist_take_initial_keys(Server *server, NodeEnv *env);
 
-/* Appends, on the plain heap, the lineage of all that is on its way to the disk. */
+/* Appends the lineage of every copy of the data that is still being written to disk. `copies` is on the C heap. */
 void persist_list_copies(const Server *server, Lineages *copies);
-/* Commands as they are propagated. */
+/* Appends propagated commands to the buffer of the append-only file. */
 void persist_feed(Server *server, Slice commands);
-/* Until then persist_cron finds nothing to do, if nothing else happens; 0: it may at once. */
+/* Returns the time until which persist_cron has no work unless something else happens; 0 if it may have work now. */
 SimTime persist_quiet_until(const Server *server);
 void persist_cron(Server *server, NodeEnv *env);
-/* Before the event loop sleeps, and so before replies leave: writes the append-only file. Returns
- * how long the process waits for the disk (appendfsync always). */
+/* Writes the append-only file before the event loop sleeps, and thus before replies are sent. Returns how long the
+ * process waits for the disk (appendfsync always). */
 SimSpan persist_before_sleep(Server *server, NodeEnv *env);
-/* What the kernel and children have done by now: told before a kill, and before anything else. */
+/* Applies to the disk the fsync and the snapshot that have completed by `now`. Call it before killing the process, and
+ * before any other change of the disk. */
 void persist_settle(Server *server, SimTime now);
-void persist_on_config(Server *server, NodeEnv *env); /* appendonly may have changed */
+/* Starts or stops the AOF if appendonly has changed. */
+void persist_on_config(Server *server, NodeEnv *env);
 void persist_on_flushall(Server *server, NodeEnv *env);
 
-/* One child at a time: one of persist.c, or one that sends an RDB to replicas. */
+/* Is a child process running, to save, rewrite, synchronize replicas or migrate slots? Only one may run at a time. */
 bool persist_has_child(const Server *server);
-bool persist_is_saving(const Server *server); /* one that writes an RDB, wherever to */
+/* Is a child writing an RDB, to the disk or a socket? */
+bool persist_is_saving(const Server *server);
 
-/* Children and saving in the foreground; the snapshot is of now. */
+/* These start and stop the child that writes a snapshot of the current data (BGSAVE, BGREWRITEAOF). */
 void persist_start_save(Server *server, NodeEnv *env);
-bool persist_start_rewrite(Server *server, NodeEnv *env); /* false: the disk is full */
+bool persist_start_rewrite(Server *server, NodeEnv *env); /* returns false if the disk is full */
 void persist_stop_child(Server *server);
-/* Adds to *span how long it takes; false: the disk is full. */
+/* Saves a snapshot in the foreground, and adds the duration to *span. Returns false if the disk is full. */
 bool persist_save(Server *server, SimSpan *span, NodeEnv *env);
-void persist_flush_all(Server *server, NodeEnv *env); /* append-only file: written and safe */
+void persist_flush_all(Server *server, NodeEnv *env); /* writes and fsyncs the append-only file */
 
-/* diskerror.c: the disk takes nothing more. Why writes are refused, as an error with its '-'; NULL:
- * they are not. */
+/* Returns the MISCONF error, with its '-', if a disk error makes the server refuse writes; otherwise NULL. */
 const char *diskerror_misconf(const Server *server);
-bool diskerror_awaits_save(
-    const Server *server); /* refused until a snapshot succeeds, or about to be */
-/* Before a write or PING is executed: is it refused? The one who has it from its primary crashes. */
+/* Are writes refused until a snapshot succeeds, or will they be once the failing child exits? */
+bool diskerror_awaits_save(const Server *server);
+/* Returns true and sets *why if a disk error refuses this write or PING. If the write comes from the primary or from a
+ * slot import, the process exits, unless replica-ignore-disk-write-errors is set. */
 bool diskerror_refuses(Request *request, const char **why);
-void diskerror_on_child(Server *server, ChildKind kind, bool failed); /* it has ended */
-/* Has the write of the append-only file succeeded? False: the buffer is kept, or the process ends. */
+/* Records how a child has exited. */
+void diskerror_on_child(Server *server, ChildKind kind, bool failed);
+/* Returns whether `bytes` more fit into the append-only file. If not, the caller keeps its buffer; with appendfsync
+ * always, the process exits. */
 bool diskerror_on_write(Server *server, uint64_t file_size, uint64_t bytes);
 bool diskerror_delays_save(const Server *server, uint64_t now_s);
 bool diskerror_delays_rewrite(Server *server, uint64_t now_s);
 
-/* Starting: how long it takes to read what the disk has, 0 when there is nothing; then reading it.
- */
+/* At startup: persist_load_span returns the time to load the files (0 without files), and persist_load loads them. */
 SimSpan persist_load_span(const Server *server);
 uint64_t persist_load_bytes(const Server *server);
 void persist_load(Server *server, NodeEnv *env);
-/* False: another version has written the file, and persist_load ends the process. */
+/* Returns false if this version cannot read the format of the file. persist_load then ends the process. */
 bool persist_can_load(const Server *server, const NodeEnv *env);
-/* DEBUG RELOAD and LOADAOF: the data set is read again; what that takes. */
+/* For DEBUG RELOAD and DEBUG LOADAOF: these return the time to read the data set again, and read it. */
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data);
 SimSpan persist_rdb_span(const Server *server);
 SimSpan persist_aof_span(const Server *server);
 void persist_read_rdb(Server *server, NodeEnv *env);
 void persist_read_aof(Server *server, NodeEnv *env);
 
-/* Each tick: SHUTDOWN goes on when its replicas have everything, or its time is over. */
+/* Called at each tick: completes a waiting SHUTDOWN when all replicas have caught up, or when its timeout expires. */
 void shutdown_cron(Server *server, NodeEnv *env);
 bool shutdown_is_waiting(const Server *server);
 

@@ -1,8 +1,6 @@
-/* tracking.h -- CLIENT TRACKING: clients that keep keys are told when those change (redis-server
- * 7.0: tracking.c).
- *
- * Usually a client is told of the keys that it has read, once each; with BCAST of all keys that
- * begin with one of its prefixes. Clients are named by Client.shown_id, also those that are gone. */
+/* tracking.h -- This module sends the invalidation messages of CLIENT TRACKING, on which client-side caching relies
+ * (redis-server 7.0: tracking.c). By default, a client is notified once for each key that it has read; with BCAST, for
+ * every key that has one of its prefixes. Clients are identified by Client.shown_id, even after they disconnect. */
 #ifndef SERVER_TRACKING_H
 #define SERVER_TRACKING_H
 
@@ -14,43 +12,46 @@ typedef struct Request Request;
 typedef struct Server Server;
 typedef struct NodeEnv NodeEnv;
 
-typedef struct TrackingClient { /* what a client has asked for */
+typedef struct TrackingClient { /* the CLIENT TRACKING options of one client */
     bool is_on, broadcasts, opt_in, opt_out, no_loop;
-    bool caches;       /* CLIENT CACHING, for the next command or transaction */
-    bool is_broken;    /* the client that was to hear is gone */
-    uint32_t redirect; /* who hears in its place; 0 nobody */
-    Text own;          /* messages about its own command, which come behind the reply */
+    bool caches;    /* CLIENT CACHING, for the next command or transaction */
+    bool is_broken; /* the client named by REDIRECT has disconnected */
+    /* The ID of the client that receives the messages instead (REDIRECT); 0 if none. */
+    uint32_t redirect;
+    Text own; /* invalidations caused by the client's own command; they are sent after the reply */
 } TrackingClient;
 
 typedef struct ChangedKey {
     Blob name;
-    uint32_t by; /* who changed it last; 0 nobody */
+    uint32_t by; /* the ID of the client that changed the key last; 0 if none */
 } ChangedKey;
 
 typedef struct TrackedPrefix {
     Blob prefix;
     ARRAY_OF(uint32_t) clients;
-    ARRAY_OF(ChangedKey) keys; /* in order, until the event loop sleeps */
+    /* The changed keys, sorted; broadcast before the event loop sleeps. */
+    ARRAY_OF(ChangedKey) keys;
 } TrackedPrefix;
 
 typedef struct Tracking {
-    uint32_t clients;  /* that track */
-    Dict *keys;        /* by name: the uint32_t numbers of those who have read it; NULL at first */
-    uint64_t items;    /* such numbers */
-    uint64_t keys_max; /* tracking-table-max-keys; 0 no limit */
-    ARRAY_OF(TrackedPrefix) prefixes; /* in order */
+    uint32_t clients; /* the number of clients with tracking on */
+    /* Maps a key to the uint32_t IDs of the clients that have read it; NULL until needed. */
+    Dict *keys;
+    uint64_t items;                   /* the total number of client IDs in `keys` */
+    uint64_t keys_max;                /* tracking-table-max-keys; 0 means no limit */
+    ARRAY_OF(TrackedPrefix) prefixes; /* sorted */
 } Tracking;
 
 void tracking_deinit(Server *server);
-void tracking_end(Server *server, Client *client); /* if it tracks */
-/* The keyspaces have noted what has changed: whoever tracks it is told. */
+void tracking_end(Server *server, Client *client); /* turns tracking off, if it is on */
+/* Notifies the tracking clients of the changes that the keyspace has recorded. */
 void tracking_on_changes(Server *server);
-/* A command has been executed: its client may know these keys now. */
+/* Records the keys that an executed command has read, because its client may now cache them. */
 void tracking_remember(const Request *request);
-void tracking_before_sleep(Server *server); /* BCAST */
-void tracking_on_config(Server *server);    /* also when there is a new keyspace */
+void tracking_before_sleep(Server *server); /* sends the BCAST invalidations */
+void tracking_on_config(Server *server);    /* call this also after replacing the keyspace */
 
-/* For client_tracking.c. */
+/* The following functions are for client_tracking.c. */
 void tracking_begin(Server *server, Client *client);
 void tracking_add_prefix(Server *server, const Client *client, Slice name);
 bool tracking_has_prefix(const TrackedPrefix *prefix, const Client *client);

@@ -105,8 +105,9 @@ typedef struct Call {
     Run *run;
     uint32_t flags;
     bool is_from_primary;
-    bool is_first_write; /* a script that has written is not stopped for the state of the server */
-    int32_t slot;        /* set by check_owner; -1: not checked */
+    /* Only a script's first write can be refused because of the server's state. */
+    bool is_first_write;
+    int32_t slot; /* set by check_owner; -1 if the slot was not checked */
 } Call;
 
 typedef const char *CallCheck(Call *call);
@@ -125,7 +126,7 @@ static const char *check_acl(Call *call)
     return acl_error(request, verdict);
 }
 
-/* Simplified: MIGRATE is refused, too; it would have to stop a script half-way. */
+/* Simplified: MIGRATE is also refused, because it would have to suspend the script while it waits. */
 static const char *check_noscript(Call *call)
 {
     bool is_refused = call->flags & CF_NOSCRIPT || command_is(call->request->row, COMMAND_MIGRATE);
@@ -177,7 +178,7 @@ static const char *mark_written(Call *call)
     return NULL;
 }
 
-/* As for a client, with the flags of the caller. */
+/* Routes the command like that of a client, with the ASKING and READONLY flags of the script's caller. */
 static const char *check_owner(Call *call)
 {
     const Request *request = call->request;
@@ -196,7 +197,7 @@ static const char *check_owner(Call *call)
     return answer.what == REDIRECT_LOCAL ? NULL : redirect_error(request, answer.what);
 }
 
-/* Keys must stay in the slot of the first one, unless the script has no shebang or allows other slots. */
+/* All keys must be in the slot of the script's first key, unless the script has no shebang or allows other slots. */
 static const char *check_same_slot(Call *call)
 {
     const Request *request = call->request;

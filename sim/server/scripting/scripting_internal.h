@@ -1,5 +1,5 @@
-/* scripting_internal.h -- scripts, libraries and the run of a server; for eval.c, function.c,
- * scripting.c only. */
+/* scripting_internal.h -- This header defines the scripting state of a server: cached scripts, function libraries and
+ * the running script. Only sim/server needs it; a script engine uses scripting.h. */
 #ifndef SERVER_SCRIPTING_INTERNAL_H
 #define SERVER_SCRIPTING_INTERNAL_H
 
@@ -19,9 +19,9 @@ typedef struct Function {
     uint32_t flags;
 } Function;
 
-typedef struct Library { /* its source is the keyspace's, at the same index */
+typedef struct Library { /* the keyspace stores the library's source, at the same index */
     Blob name;
-    uint32_t number; /* what the engine calls it; never given again */
+    uint32_t number; /* identifies the library in the engine; never reused */
     ARRAY_OF(Function) functions;
 } Library;
 
@@ -30,23 +30,23 @@ typedef struct Run {
     bool active, suspended;
     ScriptKind kind;
     Client *caller;
-    Pending command; /* its own copy: the caller's bytes are gone by the next slice */
+    Pending command; /* a copy, because the caller's input is consumed before the next slice */
     Blob name;
     uint32_t flags; /* SCRIPT_* */
     SimTime started;
-    uint64_t now_ms; /* keys do not expire while a script runs */
+    uint64_t now_ms; /* fixed at the start, so that keys do not expire while the script runs */
     bool read_only, written, timed_out;
-    bool asking, readonly; /* of the caller, when it began */
-    int32_t slot;          /* -1: no key so far */
-    uint32_t targets;      /* redis.set_repl */
-    Text stream;           /* what is propagated at its end */
+    bool asking, readonly; /* the caller's flags at the start of the script */
+    int32_t slot;          /* the slot of the script's keys; -1 before the first key */
+    uint32_t targets;      /* where writes are propagated to, as set by redis.set_repl */
+    Text stream;           /* the commands to propagate when the script ends */
     uint32_t streamed;
 } Run;
 
-/* EXEC whose script has not ended yet: where it goes on. */
+/* The progress of an EXEC that is suspended because one of its scripts has not ended yet. */
 typedef struct PausedExec {
     bool active;
-    uint32_t next; /* command of the queue */
+    uint32_t next; /* the index of the next queued command */
     Text stream;
     uint32_t streamed;
 } PausedExec;
@@ -55,23 +55,25 @@ typedef struct Scripting {
     ScriptState *states[SCRIPT_KIND_COUNT]; /* NULL until one is needed */
     ARRAY_OF(CachedScript) cache;
     ARRAY_OF(Library) libraries;
-    uint64_t libraries_version; /* of the keyspace when `libraries` was made */
+    /* The value of keyspace_libraries_version when `libraries` was built. */
+    uint64_t libraries_version;
     uint32_t libraries_made;
-    Library *loading; /* where script_register adds to */
-    Client *client;   /* on whose behalf commands of scripts run */
-    NodeEnv *env;     /* during a slice */
+    Library *loading; /* the library to which script_register adds functions */
+    Client *client;   /* the internal client that executes the commands of scripts */
+    NodeEnv *env;     /* set only while a slice runs */
     Run run;
     PausedExec exec;
-    Text answer; /* of script_call */
+    Text answer; /* the buffer for the reply that script_call returns */
     Rules rules;
     const char *invalid_function; /* Valkey reports it only when the library has been run */
 } Scripting;
 
-/* The interpreter, made at its first use. */
+/* Returns the interpreter of this kind, and creates it on first use. */
 ScriptState *scripting_state(Server *server, ScriptKind kind);
 void scripting_drop_state(Server *server, ScriptKind kind);
-bool scripting_is_stale(const Server *server); /* a replica that must not serve its data */
-/* True after an error reply: this program was linked without an engine. */
+/* Is this a replica that must not serve its stale data? */
+bool scripting_is_stale(const Server *server);
+/* Replies with an error and returns true if the program was linked without a script engine. */
 bool scripting_refuse_engine(Request *request);
 
 typedef struct RunPlan {
@@ -80,27 +82,28 @@ typedef struct RunPlan {
     uint32_t library, flags;
     bool read_only;
 } RunPlan;
-/* The keys and arguments from word 2 on; checks that come before the run; the first slice. */
+/* Checks that the script may run, passes it the keys and arguments that follow numkeys, and runs its first slice. */
 void scripting_run(Request *request, const RunPlan *plan);
 SimSpan scripting_slice(Server *server, NodeEnv *env);
 void scripting_kill(Request *request, ScriptKind kind);
-/* The flag at this index of the table and its name; NULL behind the last. */
+/* Returns the name of the script flag at `index` and sets *flag, or returns NULL past the last flag. */
 const char *scripting_flag_name(uint32_t index, uint32_t *flag);
-/* numkeys, word 2, fits the number of words; false after an error reply. */
+/* Checks numkeys (argv[2]) against the number of arguments. Returns false after an error reply. */
 bool scripting_read_numkeys(Request *request, const char *not_a_number);
 
-/* eval.c: the cached script whose hash the request names or makes; NULL. Its flags or those of the
- * source in the request; false: there is neither. */
+/* Sets *flags to the flags of the script that an EVAL or EVALSHA request would run, from the cache or from the shebang.
+ * Returns false if the script is unknown or its shebang is invalid. */
 bool eval_flags(const Request *request, uint32_t *flags);
 void eval_flush(Server *server);
-/* script_refusal.c: the error of redis.call for this command, or NULL if it may run. The text lives until the next
- * call; one that begins with '-' has a code. */
+/* Returns the error of redis.call for this command, or NULL if the command may run. The text is valid until the next
+ * call. It has an error code only if it begins with '-'. */
 const char *script_refusal(Request *request);
 
 /* function.c */
 bool function_flags(const Request *request, uint32_t *flags);
 void function_clear(Server *server);
-void function_refresh(Server *server); /* what the keyspace has, the engine knows */
+/* Reloads the engine's libraries if those in the keyspace have changed. */
+void function_refresh(Server *server);
 bool function_ready(Request *request); /* false after an error reply */
 
 /* function_tell.c */
@@ -108,7 +111,8 @@ void function_list(Request *request);
 void function_stats(Request *request);
 void function_kill(Request *request);
 void function_payload_write(const Keyspace *keys, uint8_t version, ByteWriter *out);
-/* The next source of such a payload, which is not at its end; false with Redis's sentence. */
+/* Reads the next library source from a FUNCTION DUMP payload, which must not be at its end. Returns false with Redis's
+ * error message in *error. */
 bool function_payload_next(ByteReader *in, Blob *source, Text *error, Mem *mem);
 
 #endif
