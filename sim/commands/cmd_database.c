@@ -40,7 +40,7 @@ static Key *look_up_in(Cmd *cmd, Keyspace *keys, Slice name)
     return key;
 }
 
-/* Creates a key in `keys`, and takes the value over. */
+/* Creates a key in the database `keys`, and takes ownership of `value`. */
 static Key *add_in(Cmd *cmd, Keyspace *keys, Slice name, Value value, uint64_t expire_ms)
 {
     Keyspace *own = cmd->keys;
@@ -62,7 +62,7 @@ static void changed_in(Cmd *cmd, Keyspace *keys, Key *key, const char *event)
 
 /* --- COPY source destination [DB n] [REPLACE] --- */
 
-/* NULL after an error reply. */
+/* Returns the database named by the DB option of COPY, or NULL after an error reply. */
 static Keyspace *read_copy_database(Cmd *cmd, Slice word)
 {
     int32_t number = 0;
@@ -94,7 +94,7 @@ static Keyspace *read_copy_options(Cmd *cmd, bool *replace)
 
 static void count_copy(Work *work, const Value *value)
 {
-    if (value->type == VALUE_LIST) { /* its blocks are copied whole */
+    if (value->type == VALUE_LIST) { /* Redis copies the nodes of a list as whole blocks */
         work_add(work, WORK_KIB, value_bytes(value) / 1024 * 2);
         return;
     }
@@ -111,7 +111,8 @@ void cmd_copy(Cmd *cmd)
         reply_error(cmd->reply, "ERR source and destination objects are the same");
         return;
     }
-    cmd->looks_up = true; /* lookupKeyRead for the source */
+    /* Redis reads the source with lookupKeyRead, which counts hits and misses. */
+    cmd->looks_up = true;
     Key *from = cmd_lookup(cmd, cmd->argv[1]);
     cmd->looks_up = false;
     Key *old = look_up_in(cmd, target, cmd->argv[2]);

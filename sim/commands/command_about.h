@@ -1,5 +1,5 @@
-/* command_about.h -- what COMMAND INFO tells of a command beyond its row: key specifications, tips.
- */
+/* command_about.h -- These functions supply what COMMAND INFO reports beyond a command's row: key specifications
+ * (key_specs.def), tips (tips.def) and ACL categories. */
 #ifndef COMMANDS_COMMAND_ABOUT_H
 #define COMMANDS_COMMAND_ABOUT_H
 
@@ -9,15 +9,15 @@ typedef enum KeyBegin { KEY_BEGIN_UNKNOWN, KEY_BEGIN_INDEX, KEY_BEGIN_KEYWORD } 
 typedef enum KeyFind { KEY_FIND_UNKNOWN, KEY_FIND_RANGE, KEY_FIND_KEYNUM } KeyFind;
 
 typedef struct KeySpec {
-    const char *command, *flags; /* "RO access" */
+    const char *command, *flags; /* `flags` is a list such as "RO access" */
     KeyBegin begin;
     const char *keyword;
-    int position; /* of INDEX; where the search for KEYWORD starts, negative from the end */
+    int position; /* INDEX: the first key; KEYWORD: where the search starts, from the end if negative */
     KeyFind find;
     int a, b, c; /* RANGE: last key, step, limit; KEYNUM: index of the count, first key, step */
 } KeySpec;
 
-/* The specifications of a command in their order; NULL when there are no more. */
+/* Returns the command's key specification at `index`, or NULL past the last one. */
 const KeySpec *command_key_spec(const CommandRow *row, uint32_t index);
 
 typedef struct SpecifiedKey {
@@ -27,15 +27,14 @@ typedef struct SpecifiedKey {
 
 typedef ARRAY_OF(SpecifiedKey) SpecifiedKeys;
 
-/* key_specs.c: appends the keys of a request in the order of the specifications. False: they do not tell all, or the
- * arguments make no sense; command_keys() may know more. */
+/* Appends the keys of a request in the order of its key specifications. Returns false if the specifications are
+ * incomplete or the arguments are invalid; command_keys may still find the keys. */
 bool command_specified_keys(const CommandRow *row, const Slice *argv, uint32_t argc,
                             SpecifiedKeys *out, Mem *mem);
-const char *command_tips(const CommandRow *row); /* parted by blanks; "" none */
-/* Does the command belong to an ACL category: by its flags (setImplicitACLCategories) or its row.
- */
+const char *command_tips(const CommandRow *row); /* separated by spaces; "" if none */
+/* Is the command in this ACL category, by its row or by its flags (Redis: setImplicitACLCategories)? */
 bool command_in_category(const CommandRow *row, const char *category);
-/* Categories in the order of COMMAND INFO; NULL at the end. */
+/* Returns the ACL category at `index` in the order of COMMAND INFO, or NULL past the last one. */
 const char *command_category(uint32_t index);
 
 #endif

@@ -10,7 +10,7 @@ static uint32_t index_of(Slice word)
            COMMAND_CACHE_SIZE;
 }
 
-/* Returns the rest of `name` behind the word, in either case; NULL if it does not begin with the word. */
+/* If `name` begins with `word`, ignoring case, returns the rest of `name`; otherwise NULL. */
 static const char *skip_word(const char *name, Slice word)
 {
     for (uint32_t i = 0; i < word.size; i++) {

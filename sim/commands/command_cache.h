@@ -1,5 +1,5 @@
-/* command_cache.h -- the rows that a server has resolved lately. A workload repeats a few commands, so one comparison
- * replaces the search of command_resolve, whose result it always has. */
+/* command_cache.h -- A CommandCache remembers the command rows that a server has looked up recently. A workload repeats
+ * a few commands, so one comparison usually replaces the search in command_resolve. */
 #ifndef COMMANDS_COMMAND_CACHE_H
 #define COMMANDS_COMMAND_CACHE_H
 
@@ -8,11 +8,11 @@
 #define COMMAND_CACHE_SIZE 32
 
 typedef struct CommandCache {
-    const CommandRow *rows[COMMAND_CACHE_SIZE];        /* by the first word */
-    const CommandRow *subcommands[COMMAND_CACHE_SIZE]; /* by the second word */
+    const CommandRow *rows[COMMAND_CACHE_SIZE];        /* indexed by a hash of argv[0] */
+    const CommandRow *subcommands[COMMAND_CACHE_SIZE]; /* indexed by a hash of argv[1] */
 } CommandCache;
 
-/* All zero is an empty cache. */
+/* Returns the same row as command_resolve. A zeroed CommandCache is a valid, empty cache. */
 const CommandRow *command_cache_resolve(CommandCache *cache, const Slice *argv, uint32_t argc);
 
 #endif

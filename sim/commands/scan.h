@@ -1,4 +1,5 @@
-/* scan.h -- what SCAN, HSCAN, SSCAN, ZSCAN and the commands for random elements share. */
+/* scan.h -- These helpers are shared by SCAN, HSCAN, SSCAN and ZSCAN, and by the commands that return random elements,
+ * such as SRANDMEMBER. */
 #ifndef COMMANDS_SCAN_H
 #define COMMANDS_SCAN_H
 
@@ -7,32 +8,31 @@
 
 typedef struct ScanOptions {
     uint64_t cursor;
-    int64_t count; /* COUNT; 10 */
+    int64_t count; /* the COUNT option; 10 by default */
     bool has_pattern;
     Slice pattern;    /* MATCH */
-    const char *type; /* TYPE of SCAN; NULL: any */
+    const char *type; /* the TYPE option of SCAN; NULL matches any type */
     bool type_is_unknown;
     bool names_only; /* NOVALUES, NOSCORES */
 } ScanOptions;
 
-/* The cursor is argument `at`, options follow it; false after an error reply. Of a key that is not
- * there only the cursor is looked at, as redis-server does. */
+/* These parse the cursor at argument `at`, and the options after it, and return false after an error reply. They are
+ * separate because redis-server checks only the cursor if the key does not exist. */
 bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options);
 bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options);
 
 /* Appends members of a set or sorted set, or fields of a hash, and returns the next cursor. A compact encoding is
  * returned whole, whatever the cursor; a hash table in the order of this process (sim/store/hash_order.h). */
 uint32_t scan_names(Cmd *cmd, const Value *value, uint64_t cursor, ScanBatch *batch);
-/* The reply of HSCAN, SSCAN and ZSCAN for this value, which may be NULL. */
+/* Writes the reply of HSCAN, SSCAN or ZSCAN. `value` is NULL for a missing key. */
 void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options);
 
-/* HRANDFIELD and SRANDMEMBER with a count: so many different ones, or with repetition when it is
- * negative; dict NULL is empty. */
+/* Writes the reply of HRANDFIELD or SRANDMEMBER with a count: up to `count` distinct elements, or -count elements that
+ * may repeat. A NULL `dict` counts as empty. */
 void random_elements(Cmd *cmd, const Dict *dict, int64_t count, bool with_values);
-/* Is this a count of random elements, twice as many values with `doubled`; false after an error
- * reply. */
+/* Checks the range of a count of random elements; `doubled` if each comes with a value. False after an error reply. */
 bool random_count_ok(Cmd *cmd, int64_t count, bool doubled);
-/* `count` different numbers below `bound`, ascending, into picked (count <= bound). */
+/* Fills `picked` with `count` distinct random numbers below `bound`, in ascending order. Requires count <= bound. */
 void random_picks(Rng *rng, uint32_t bound, uint32_t count, uint32_t *picked);
 
 #endif

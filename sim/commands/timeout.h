@@ -1,12 +1,12 @@
-/* timeout.h -- the time-outs of blocking commands: seconds, with a fraction. */
+/* timeout.h -- This module parses the timeout that all blocking commands, such as BLPOP, take in seconds with an
+ * optional fraction. */
 #ifndef COMMANDS_TIMEOUT_H
 #define COMMANDS_TIMEOUT_H
 
 #include "sim/commands/command.h"
 
-/* Argument `at` as the Unix time in ms at which waiting ends; 0 for ever. False after an error
- * reply: "timeout is not a float or out of range", "timeout is negative", "timeout is out of
- * range". */
+/* Converts argument `at` to the Unix time in ms at which the wait ends, or to 0 for no timeout. Returns false after an
+ * error reply if the argument is not a number, is negative or is too large. */
 bool timeout_read(Cmd *cmd, uint32_t at, uint64_t *until_ms);
 
 #endif

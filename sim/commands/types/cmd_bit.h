@@ -1,17 +1,16 @@
-/* cmd_bit.h -- what the commands on bits of strings share: cmd_bit.c (single bits, counts, BITOP),
- * cmd_bitfield.c (integers of any width). */
+/* cmd_bit.h -- These helpers address the bits of a string. They are shared by the commands on single bits (cmd_bit.c)
+ * and by BITFIELD (cmd_bitfield.c). */
 #ifndef COMMANDS_CMD_BIT_H
 #define COMMANDS_CMD_BIT_H
 
 #include "sim/commands/command.h"
 
-/* A bit's number, or with a width also "#3", the third of so many bits each; false after an error
- * reply. */
+/* Parses a bit offset. If `width` is not 0, "#3" is also accepted and means 3 * width. False after an error reply. */
 bool bit_read_offset(Cmd *cmd, Slice text, uint32_t width, uint64_t *offset);
-/* The string of this key, made and made longer so that bit `last` is in it; NULL after WRONGTYPE.
- */
+/* Returns the key's string, created or extended so that it contains bit `last`. Returns NULL after a WRONGTYPE
+ * reply. */
 Blob *bit_need(Cmd *cmd, Slice name, uint64_t last, bool *grown);
-bool bit_at(Slice bytes, uint64_t bit); /* 0 behind the end */
+bool bit_at(Slice bytes, uint64_t bit); /* returns 0 beyond the end of the string */
 void bit_put(Blob *blob, uint64_t bit, bool on);
 
 void cmd_bitfield(Cmd *cmd); /* BITFIELD, BITFIELD_RO */

@@ -28,7 +28,7 @@ typedef enum ChangeKind { CHANGE_EXPIRE, CHANGE_PERSIST, CHANGE_DELETE } ChangeK
 typedef struct Change {
     ChangeKind kind;
     uint64_t expire_ms;
-    Slices names; /* of the fields that it was applied to */
+    Slices names; /* the fields to which the change was applied */
 } Change;
 
 static Change change_to(const Cmd *cmd, uint64_t expire_ms)
@@ -78,7 +78,7 @@ static void propagate(Cmd *cmd, const Change *change)
     array_deinit(cmd->mem, &words);
 }
 
-/* The event for fields that got a time in the past. */
+/* Returns the name of the notification for fields that are deleted because their new expiry has already passed. */
 static const char *deletion_event(const Cmd *cmd)
 {
     return expire_on_access(cmd) ? "hdel" : "hexpired";
@@ -193,7 +193,7 @@ void cmd_hgetdel(Cmd *cmd)
     fields_close(&fields);
 }
 
-/* FNX: none of the fields exists. FXX: all do. */
+/* Checks the condition of HSETEX: FNX requires that none of the fields exists, and FXX that all do. */
 static bool condition_holds(Fields *fields, const FieldArgs *args)
 {
     if (!(args->options.given & (SET_FNX | SET_FXX))) return true;
@@ -212,7 +212,7 @@ static void set_field(Fields *fields, const SetOptions *options, Change *change,
     DictEntry *entry = fields_put(fields, pair[0], pair[1], &added);
     if (change->kind == CHANGE_DELETE) apply(fields, change, entry, pair[0]);
     else if (!keeps_ttl) fields_set_expiry(fields, entry, change->expire_ms);
-    /* A replica would keep the time of the expired field that was overwritten. */
+    /* Propagate an HDEL first, or a replica would keep the expiry of the expired field that was overwritten. */
     if (keeps_ttl && existed && added) fields_propagate_deletion(fields, pair[0]);
 }
 

@@ -1,6 +1,5 @@
-/* cmd_zset.h -- shared by the files of commands on sorted sets: cmd_zset.c (members), cmd_zrange.c
- * (ranges by rank, score, bytes), cmd_zcombine.c (several sorted sets), cmd_geo.c and cmd_geosearch.c
- * (places). */
+/* cmd_zset.h -- These declarations are shared by the files that implement sorted sets, and by the geo commands, which
+ * store their locations in sorted sets. */
 #ifndef COMMANDS_CMD_ZSET_H
 #define COMMANDS_CMD_ZSET_H
 
@@ -18,10 +17,10 @@ void cmd_zremrange(Cmd *cmd); /* ZREMRANGEBYRANK, BYSCORE, BYLEX */
 void cmd_zcount(Cmd *cmd);    /* ZCOUNT, ZLEXCOUNT */
 /* cmd_zcombine.c */
 void cmd_zcombine(Cmd *cmd);       /* ZUNION, ZINTER, ZDIFF */
-void cmd_zcombine_store(Cmd *cmd); /* the same into a key */
+void cmd_zcombine_store(Cmd *cmd); /* ZUNIONSTORE, ZINTERSTORE, ZDIFFSTORE */
 void cmd_zintercard(Cmd *cmd);
-/* cmd_geo.c; what reads is false after an error reply */
-bool geo_read_place(Cmd *cmd, uint32_t arg, Place *place); /* two arguments */
+/* cmd_geo.c. The geo_read_* functions return false after an error reply. */
+bool geo_read_place(Cmd *cmd, uint32_t arg, Place *place); /* parses longitude and latitude */
 bool geo_read_unit(Cmd *cmd, Slice word, double *metres);
 bool geo_find_place(const Key *key, Slice member, Place *place); /* the key may be NULL */
 void geo_reply_place(Cmd *cmd, Place place);

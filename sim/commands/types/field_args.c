@@ -3,7 +3,8 @@
 
 #include "sim/config/rule.h"
 
-#define REDIS_TIME_MAX ((UINT64_C(1) << 46) - 1) /* Unix ms */
+/* The latest expiry that Redis accepts, in Unix ms. */
+#define REDIS_TIME_MAX ((UINT64_C(1) << 46) - 1)
 
 #define HGETEX_OPTIONS (SET_TIMES | SET_PERSIST)
 #define HSETEX_OPTIONS (SET_TIMES | SET_KEEPTTL | SET_FNX | SET_FXX)
@@ -19,7 +20,7 @@ static bool refuse(Cmd *cmd, const char *message)
     return false;
 }
 
-/* The time of HEXPIRE and its variants, as if it were an option of HSETEX. */
+/* Describes the time argument of HEXPIRE and its variants as the equivalent option of HSETEX. */
 static SetOptions time_of_hexpire(const Cmd *cmd)
 {
     uint32_t option = SET_EX;
@@ -34,7 +35,7 @@ static SetOptions time_of_hexpire(const Cmd *cmd)
 #define VALKEY_BAD_COUNT                                                                           \
     "numfields should be greater than 0 and match the provided number of fields"
 
-/* The position of the word FIELDS; 0 after an error reply. */
+/* Returns the position of the keyword FIELDS, or 0 after an error reply. */
 static uint32_t valkey_find_keyword(Cmd *cmd, uint32_t from)
 {
     for (uint32_t at = from; at + 1 < cmd->argc; at++)
@@ -43,7 +44,7 @@ static uint32_t valkey_find_keyword(Cmd *cmd, uint32_t from)
     return 0;
 }
 
-/* The count follows argument `keyword`. Each field takes `step` arguments, up to the end. */
+/* Parses the count after argument `keyword`, and checks that the remaining arguments are `step` for each field. */
 static bool valkey_read_count(Cmd *cmd, uint32_t keyword, uint32_t step, const char *message,
                               FieldArgs *args)
 {

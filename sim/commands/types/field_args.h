@@ -1,8 +1,7 @@
-/* field_args.h -- the arguments of the hash commands that take "FIELDS count field ...".
- *
- * Redis and Valkey accept the same well-formed requests, but differ in the order of their checks and in every error
- * message. Redis also accepts options after the fields. Each function opens the hash at the point at which its server
- * checks the type, and returns false after an error reply. */
+/* field_args.h -- These functions parse the arguments of the hash commands that take "FIELDS count field ...". Redis
+ * and Valkey accept the same well-formed requests, but differ in the order of their checks and in every error message.
+ * Redis also accepts options after the fields. Each function opens the hash at the point where the real server checks
+ * the type, and returns false after an error reply. */
 #ifndef COMMANDS_FIELD_ARGS_H
 #define COMMANDS_FIELD_ARGS_H
 
@@ -11,12 +10,12 @@
 
 typedef struct FieldArgs {
     uint32_t first, count; /* the argument with the first field, and the number of fields */
-    SetOptions options;    /* of HSETEX and HGETEX; only expire_ms for HEXPIRE */
-    ExpiryFlags flags;     /* of HEXPIRE */
+    SetOptions options;    /* the options of HSETEX and HGETEX; HEXPIRE uses only the time */
+    ExpiryFlags flags;     /* the NX, XX, GT or LT of HEXPIRE */
 } FieldArgs;
 
-bool field_args_of_list(Cmd *cmd, Fields *fields,
-                        FieldArgs *args); /* HTTL, HPERSIST, HGETDEL, ... */
+/* For HTTL, HPERSIST, HGETDEL and the other commands that take only a list of fields. */
+bool field_args_of_list(Cmd *cmd, Fields *fields, FieldArgs *args);
 bool field_args_of_hexpire(Cmd *cmd, Fields *fields, FieldArgs *args);
 bool field_args_of_hgetex(Cmd *cmd, Fields *fields, FieldArgs *args);
 /* Also returns false after replying 0, if NX or XX does not hold. */

@@ -4,7 +4,8 @@
 #include "sim/config/rule.h"
 #include "sim/store/journal.h"
 
-#define HDEL_FIELDS_MAX 1024 /* in one HDEL of Valkey's expiry cycle (EXPIRE_BULK_LIMIT) */
+/* The most fields in one HDEL of Valkey's expiry cycle (EXPIRE_BULK_LIMIT). */
+#define HDEL_FIELDS_MAX 1024
 
 static bool expire_on_access(const Cmd *cmd)
 {

@@ -1,40 +1,39 @@
-/* fields.h -- access to the fields of a hash, which may have expired (protocol.md §13.9).
+/* fields.h -- Hash commands access fields through these functions, which take the expiry of fields into account
+ * (protocol.md §13.9).
  *
  * An expired field stays in its hash until the primary deletes it and propagates HDEL. Until then it is hidden from
- * everything but HLEN. Redis also deletes it when a command reads it (the rule fields-expire-on-access), whereas Valkey
- * leaves that to the expiry cycle, or to a command that overwrites it.
- *
- *   cmd_hash.c         the commands of 7.0     field_args.h    the arguments of the newer ones
- *   cmd_hash_expiry.c  the newer commands */
+ * every command but HLEN. Redis also deletes it when a command reads it (the rule fields-expire-on-access), whereas
+ * Valkey leaves that to the expiry cycle, or to a command that overwrites it. */
 #ifndef COMMANDS_FIELDS_H
 #define COMMANDS_FIELDS_H
 
 #include "sim/commands/command.h"
 #include "sim/store/types/dict.h"
 
-/* The hash in argument 1 of a command. */
+/* A handle to the hash that argument 1 of a command names. */
 typedef struct Fields {
     Cmd *cmd;
-    Key *key; /* NULL: it does not exist */
+    Key *key; /* NULL if the hash does not exist */
 } Fields;
 
-/* Returns false after a WRONGTYPE reply. */
+/* Looks up the hash in argument 1. Returns false after a WRONGTYPE reply. */
 bool fields_open(Cmd *cmd, Fields *fields);
 /* Deletes the key if it has no field left. The handle stays usable. */
 void fields_close(Fields *fields);
 
-/* The field unless it is missing or expired; changes nothing. Entries are valid until the next change. */
+/* Returns the field, or NULL if it is missing or expired. Changes nothing. Entries are valid until the next change. */
 DictEntry *fields_peek(const Fields *fields, Slice name);
-/* The same for a command that reads the value: Redis deletes an expired field. */
+/* Like fields_peek, for a command that reads the value. In Redis, this deletes an expired field. */
 DictEntry *fields_read(Fields *fields, Slice name);
-/* The same for a command that only modifies the field: Redis does not check whether it has expired. */
+/* Like fields_peek, for a command that only modifies the field. In Redis, this also returns an expired field. */
 DictEntry *fields_find(const Fields *fields, Slice name);
 
-void fields_reply_value(Cmd *cmd, const DictEntry *entry); /* null for NULL */
+void fields_reply_value(Cmd *cmd, const DictEntry *entry); /* replies null if `entry` is NULL */
 
 /* Sets the value, creating the key and the field as needed. An existing field keeps its expiry. */
 DictEntry *fields_put(Fields *fields, Slice name, Slice value, bool *added);
-void fields_set_expiry(Fields *fields, DictEntry *entry, uint64_t expire_ms); /* 0: never */
+/* Sets the expiry of a field; 0 removes the expiry. */
+void fields_set_expiry(Fields *fields, DictEntry *entry, uint64_t expire_ms);
 void fields_delete(Fields *fields, Slice name);
 /* Propagates HDEL of this field ahead of the command. */
 void fields_propagate_deletion(Fields *fields, Slice name);
@@ -43,7 +42,7 @@ void fields_notify(const Fields *fields, const char *event);
 /* Whether a field that gets this expiry is deleted at once. */
 bool fields_is_past(const Cmd *cmd, uint64_t expire_ms);
 bool fields_any_expiring(const Fields *fields);
-/* Redis deletes all expired fields before it picks random ones. */
+/* Deletes all expired fields, as Redis does before it picks random fields. Does nothing in Valkey. */
 void fields_purge(Fields *fields);
 /* The hash without its expired fields, or NULL if there is no key. It may be a copy in *copy, which the caller
  * initialises with zeros and frees with value_free. */
@@ -51,18 +50,18 @@ const Value *fields_visible(const Fields *fields, Value *copy);
 
 /* What the expiry cycle has done to one hash. */
 typedef struct FieldsExpired {
-    Text stream; /* for replicas */
+    Text stream; /* the commands to propagate */
     uint32_t commands, count;
 } FieldsExpired;
 
 typedef struct FieldsCycle {
     const Rules *rules;
     uint64_t now_ms;
-    uint32_t most; /* fields to delete */
+    uint32_t most; /* the most fields that may still be deleted */
     bool unlinks;  /* lazyfree-lazy-expire */
 } FieldsCycle;
 
-/* Deletes expired fields of a hash, and the key with its last field. */
+/* Deletes the expired fields of a hash, and deletes the key if no field is left. */
 void fields_expire(Keyspace *keys, Key *key, const FieldsCycle *cycle, FieldsExpired *out);
 
 #endif

@@ -8,9 +8,10 @@
 
 #define LIFETIMES (SET_TIMES | SET_KEEPTTL | SET_PERSIST)
 
+/* The option names, indexed by the bit number of a SetOption. */
 static const char *const names[] = {"nx",      "xx",      "fnx",  "fxx",   "get",
                                     "keepttl", "persist", "ex",   "px",    "exat",
-                                    "pxat",    "ifeq",    "ifne", "ifdeq", "ifdne"}; /* by bit */
+                                    "pxat",    "ifeq",    "ifne", "ifdeq", "ifdne"};
 
 uint32_t set_option_named(Slice word)
 {
@@ -19,8 +20,7 @@ uint32_t set_option_named(Slice word)
     return 0;
 }
 
-/* The options that must not precede this one. Redis accepts NX or XX after a comparison, and the same
- * comparison twice. */
+/* Returns the options that must not precede `option`. Redis allows NX or XX after a comparison, and a repeated one. */
 static uint32_t excluded_by(const Cmd *cmd, uint32_t option)
 {
     uint32_t only_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY) ? SET_IFEQ : 0;

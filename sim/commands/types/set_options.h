@@ -1,5 +1,5 @@
-/* set_options.h -- the options that SET, GETEX and MSETEX share, and in Valkey also HSETEX and HGETEX
- * (parseExtendedStringArgumentsOrReply). */
+/* set_options.h -- This module parses the options that SET, GETEX and MSETEX share, such as NX and EX. In Valkey,
+ * HSETEX and HGETEX use the same parser (parseExtendedStringArgumentsOrReply). */
 #ifndef COMMANDS_SET_OPTIONS_H
 #define COMMANDS_SET_OPTIONS_H
 
@@ -28,9 +28,9 @@ typedef enum SetOption {
 
 typedef struct SetOptions {
     uint32_t given;     /* SetOption bits */
-    uint32_t time_at;   /* the argument after EX, PX, EXAT or PXAT */
-    uint64_t expire_ms; /* Unix ms; set once that argument has been read */
-    Slice operand;      /* of a comparison */
+    uint32_t time_at;   /* the index of the argument after EX, PX, EXAT or PXAT */
+    uint64_t expire_ms; /* in Unix ms; set by set_options_read_time */
+    Slice operand;      /* the value or digest after IFEQ, IFNE, IFDEQ or IFDNE */
 } SetOptions;
 
 /* The SetOption that a word names, or 0. */
@@ -44,7 +44,7 @@ bool set_options_read_time(Cmd *cmd, ExpirySign sign, SetOptions *options);
  * `end`. */
 void set_options_propagate(Cmd *cmd, const SetOptions *options, uint32_t omitted, uint32_t end);
 
-/* cmd_conditional.c: evaluates the comparison on a string key. COMPARISON_INVALID needs an error reply. */
+/* The result of IFEQ and the other comparisons on a string key. After COMPARISON_INVALID, reply with an error. */
 typedef enum Comparison { COMPARISON_FAILS, COMPARISON_HOLDS, COMPARISON_INVALID } Comparison;
 Comparison set_options_compare(const SetOptions *options, const Key *key);
 void set_options_reply_invalid(Cmd *cmd);

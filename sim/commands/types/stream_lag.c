@@ -37,7 +37,7 @@ void stream_lag_advance(XGroup *group, Stream *stream, StreamId id, const Rules 
     group->last = id;
 }
 
-/* Nothing that the stream holds has been delivered, and nothing is missing between its entries. */
+/* True if the group has not read any entry that the stream still holds, and no entry between those was deleted. */
 static bool is_all_unread(const XGroup *group, Stream *stream)
 {
     const StreamEntry *first = xstream_first(stream);

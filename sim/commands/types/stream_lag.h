@@ -1,6 +1,5 @@
-/* stream_lag.h -- the counter `entries-read` of a consumer group, and its lag.
- *
- * Both are unknown where deleted entries make them impossible to derive. The versions differ in when that is. */
+/* stream_lag.h -- These functions maintain a consumer group's `entries-read` counter and compute its lag. Deleted
+ * entries can make both impossible to derive, and the server versions differ in when they report them as unknown. */
 #ifndef COMMANDS_STREAM_LAG_H
 #define COMMANDS_STREAM_LAG_H
 
@@ -8,9 +7,9 @@
 #include "sim/store/types/xgroup.h"
 #include "sim/store/types/xstream.h"
 
-/* The group has been delivered the entry `id`. */
+/* Records that the entry `id` has been delivered to the group. */
 void stream_lag_advance(XGroup *group, Stream *stream, StreamId id, const Rules *rules);
-/* The number of entries that the group has not been delivered; false if that is unknown. */
+/* Sets *lag to the number of entries not yet delivered to the group. Returns false if that number is unknown. */
 bool stream_lag(const XGroup *group, Stream *stream, const Rules *rules, int64_t *lag);
 
 #endif
