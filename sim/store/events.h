@@ -1,7 +1,6 @@
-/* events.h -- keyspace notifications: what has happened to which key (redis-server 7.0: notify.c).
- *
- * Whoever changes a key tells the keyspace; sim/server/pubsub/notify.c takes the events out and publishes
- * them. Nothing is kept of classes that notify-keyspace-events does not ask for. */
+/* events.h -- This module queues keyspace notifications (redis-server 7.0: notify.c). The store cannot reach clients,
+ * so code that changes a key adds an event here, and sim/server/pubsub/notify.c publishes it. Events of classes that
+ * notify-keyspace-events does not enable are dropped. */
 #ifndef STORE_EVENTS_H
 #define STORE_EVENTS_H
 
@@ -9,7 +8,7 @@
 #include "sim/base/text/text.h"
 #include "sim/store/value.h"
 
-/* The letters of the directive, in the order in which CONFIG GET tells them. */
+/* The classes of notify-keyspace-events with their letters, in the order in which CONFIG GET prints them. */
 typedef enum EventClass {
     EVENT_GENERIC = 1 << 0,    /* g */
     EVENT_STRING = 1 << 1,     /* $ */
@@ -29,20 +28,20 @@ typedef enum EventClass {
 } EventClass;
 
 typedef struct KeyEvent {
-    const char *name; /* "set"; lives as long as the program */
+    const char *name; /* a static string, such as "set" */
     Blob key;
     uint32_t database;
 } KeyEvent;
 
 typedef struct KeyEvents {
-    uint32_t wanted; /* EventClass */
+    uint32_t wanted; /* the enabled EventClass bits */
     ARRAY_OF(KeyEvent) told;
 } KeyEvents;
 
-uint32_t events_read(Slice letters); /* letters that are none are passed over */
+uint32_t events_read(Slice letters); /* ignores unknown letters */
 void events_append_letters(uint32_t wanted, Text *out);
 EventClass events_class_of(ValueType type);
-/* EVENT_ONCE: a command tells once of a key, however many of its elements it changes. */
+/* With EVENT_ONCE, a command emits one event for a key, however many of its elements it changes. */
 typedef enum EventTimes { EVENT_EACH, EVENT_ONCE } EventTimes;
 void events_tell(KeyEvents *events, uint32_t database, EventClass class, const char *name,
                  Slice key, EventTimes times, Mem *mem);

@@ -1,7 +1,6 @@
-/* eviction.h -- which key goes when memory is full (maxmemory-policy; redis-server 7.0: evict.c).
- *
- * As there, a few keys are drawn at random, and the best of them stay in a small pool until the
- * next time: an approximation of "least recently used" that needs no order of all keys. */
+/* eviction.h -- This module chooses the key to evict when memory is full (maxmemory-policy; redis-server 7.0: evict.c).
+ * Like Redis, it samples a few random keys and keeps the best candidates in a small pool. That approximates LRU or LFU
+ * without ordering all keys. */
 #ifndef STORE_EVICTION_H
 #define STORE_EVICTION_H
 
@@ -12,12 +11,12 @@
 #define EVICTION_POOL 16
 
 typedef struct EvictionCandidate {
-    uint64_t score; /* the larger, the sooner it goes */
+    uint64_t score; /* a key with a higher score is evicted sooner */
     Blob name;
     uint32_t db;
 } EvictionCandidate;
 
-/* Sorted by score, the best last. */
+/* The candidates for eviction, sorted by score with the best one last. */
 typedef struct EvictionPool {
     EvictionCandidate items[EVICTION_POOL];
     uint32_t count;
@@ -31,17 +30,17 @@ typedef struct EvictionRound {
     Mem *mem;
 } EvictionRound;
 
-/* The key that goes next, and its database; NULL when the policy leaves none. */
+/* Returns the next key to evict and sets *db to its database, or returns NULL if the policy allows no key. */
 Key *eviction_choose(EvictionPool *pool, const EvictionRound *round, uint32_t *db);
 void eviction_deinit(EvictionPool *pool, Mem *mem);
 
-/* How often a key is used, 0 to 255, on a logarithmic scale that fades with time (LFU). */
+/* Counts an access in the key's LFU counter, which runs from 0 to 255 on a logarithmic scale and decays with time. */
 void eviction_note_use(Key *key, const NodeConfig *cfg, uint64_t now_ms, Rng *rng);
-/* How long ago it was used. */
+/* Returns the seconds since the key was last accessed. */
 uint64_t eviction_idle_s(const Key *key, uint64_t now_ms);
 uint8_t eviction_frequency(const Key *key, const NodeConfig *cfg, uint64_t now_ms);
-bool eviction_counts_use(const NodeConfig *cfg); /* the policy is one of LFU */
-/* Only a change resets the idle time of a key. `cfg` may be NULL. */
+bool eviction_counts_use(const NodeConfig *cfg); /* is the policy an LFU policy? */
+/* Is the policy an LRM policy, under which only a write resets a key's idle time? `cfg` may be NULL. */
 bool eviction_ignores_reads(const NodeConfig *cfg);
 bool eviction_is_volatile(const NodeConfig *cfg); /* only keys with a TTL are evicted */
 

@@ -1,8 +1,6 @@
-/* extended.h -- numbers of 64 bits of mantissa, as the `long double` of redis-server's usual
- * machine: what INCRBYFLOAT and HINCRBYFLOAT compute with.
- *
- * Done in integers, so that every machine gives the same digits: reading rounds to the nearest
- * number, ties to even, and so does adding; printing is exact. */
+/* extended.h -- An Extended is a floating-point number with a 64-bit mantissa, like the x86 `long double` with which
+ * redis-server computes INCRBYFLOAT and HINCRBYFLOAT. It is implemented with integers, so that every machine gives the
+ * same digits. Parsing and addition round to nearest, with ties to even; printing is exact. */
 #ifndef STORE_EXTENDED_H
 #define STORE_EXTENDED_H
 
@@ -16,14 +14,14 @@ typedef struct Extended {
     int32_t exponent;
 } Extended;
 
-#define EXTENDED_DIGITS 320 /* of a text that is read */
-#define EXTENDED_POWERS 320 /* of ten, in its exponent, and in a result */
+#define EXTENDED_DIGITS 320 /* the most digits that extended_read accepts */
+#define EXTENDED_POWERS 320 /* the largest power of ten in an exponent or a result */
 
-/* Reads "-12.5e3" (strtold without hexadecimal, infinities and NaN). False: not such a number, or
- * beyond the limits above. */
+/* Parses a number such as "-12.5e3", like strtold but without hexadecimal, infinities and NaN. Returns false if the
+ * text is invalid or exceeds the limits above. */
 bool extended_read(Slice text, Extended *value);
 Extended extended_add(Extended a, Extended b);
-/* Seventeen decimals, zeros at the end left out (ld2string, LD_STR_HUMAN). */
+/* Appends the value with 17 decimal places, without trailing zeros (Redis: ld2string with LD_STR_HUMAN). */
 void extended_append(Extended value, Text *out);
 
 #endif

@@ -19,20 +19,19 @@
 #define PACKED_TIME_SIZE    10 /* an expiry in a listpack; "never" takes 2 bytes */
 #define PACKED_SCORE_SIZE   3  /* an average: 2 for a small integer, up to 26 for a fraction */
 #define STREAM_SIZE         180
-#define STREAM_NODE_SIZE    60 /* its share of the radix tree */
+#define STREAM_NODE_SIZE    60 /* a stream node's share of the radix tree */
 
-/* Bytes. */
+/* The memory overheads of one server version, in bytes. */
 typedef struct Layout {
-    uint32_t key;  /* its share of the table of keys, and again of the table of expiries */
+    uint32_t key;  /* a key's share of the table of keys; counted again if it has an expiry */
     uint32_t slot; /* the table of a slot with keys; Redis also has statistics for each slot */
     uint32_t slot_expiry; /* the table of expiries of a slot */
     uint32_t table;       /* a hash table without its buckets */
-    uint32_t chain;       /* per element, for collisions */
-    uint32_t member;      /* the node of a skiplist without its text */
-    uint32_t skiplist;    /* its header */
-    uint32_t time,
-        timer;       /* of a field with an expiry: inside its block, and in the index by time */
-    uint32_t timers; /* that index of one hash */
+    uint32_t chain;       /* the overhead per element for hash collisions */
+    uint32_t member;      /* a skiplist node, without its member string */
+    uint32_t skiplist;    /* the header of a skiplist */
+    uint32_t time, timer; /* a field's expiry: inside the field's block, and in the index by time */
+    uint32_t timers;      /* the fixed size of a hash's index by expiry time */
 } Layout;
 
 static const Layout layouts[PROFILE_COUNT] = {
@@ -64,7 +63,7 @@ static uint64_t block(const Meter *meter, uint64_t size)
     return meter->is_nominal ? size : allocated(size);
 }
 
-/* A string with its header and terminator. */
+/* Returns the size of an SDS string, including its header and terminator. */
 static uint64_t sds_size(uint64_t length)
 {
     return length + (length < 32 ? 2 : length < 256 ? 4 : length < 65536 ? 6 : 10);
@@ -75,7 +74,7 @@ static uint64_t sds_block(const Meter *meter, uint64_t length)
     return length < 32 ? block(meter, sds_size(length)) : allocated(sds_size(length));
 }
 
-/* A bucket of Redis is one pointer. One of Valkey is a cache line with seven. */
+/* Returns the size of a hash table. A bucket is one pointer in Redis, and a cache line with seven entries in Valkey. */
 static uint64_t table_size(const Meter *meter, uint64_t count)
 {
     uint64_t buckets = meter->is_valkey ? 1 : 4;
@@ -115,7 +114,7 @@ static uint64_t set_size(const Meter *meter, const Value *value)
     return table_size(meter, count) + count * sds_block(meter, average(dict_bytes(set), count));
 }
 
-/* `time` is the room for an expiry in the block. */
+/* Returns the size of a field with its value. `time` is the bytes that the block reserves for an expiry. */
 static uint64_t hash_entry_size(const Meter *meter, uint64_t field, uint64_t value, uint64_t time)
 {
     uint64_t embedded = time + sds_size(field) + value + 4;
@@ -152,7 +151,7 @@ static uint64_t zset_size(const Meter *meter, const Value *value)
     return meter->layout->skiplist + table_size(meter, count) + count * node;
 }
 
-/* The last node is allocated at its full size. */
+/* The last node of a stream counts at its full size, because it is preallocated. */
 static uint64_t stream_size(const Meter *meter, const Stream *stream)
 {
     uint64_t nodes = xstream_nodes(stream), bytes = xstream_bytes(stream);
@@ -169,7 +168,7 @@ static bool is_integer(const Value *value)
     return strcmp(value_encoding(value), "int") == 0;
 }
 
-/* Valkey stores the string in place of the pointer to it. */
+/* Returns the size of a key with an embedded string. Valkey stores the string in place of the pointer to it. */
 static uint64_t embedded_size(const Key *key, bool is_valkey)
 {
     return OBJECT_SIZE - (is_valkey ? sizeof(uint64_t) : 0) + 1 + sds_size(key->size) +

@@ -1,8 +1,9 @@
-/* footprint.h -- the memory that keys take in a real server of the version of their keyspace.
+/* footprint.h -- These functions estimate the memory that keys would take in a real server of the simulated version,
+ * for used_memory, maxmemory and MEMORY USAGE.
  *
- * For Redis 8.6 and Valkey 9.1 it adds up the blocks of a key, each rounded to a size class of jemalloc. The
- * elements of a value all count with the average size. tests/real/calibrate/memory.txt has the measurements
- * that the constants were fitted to. Redis 7.0 has a simpler estimate. */
+ * For Redis 8.6 and Valkey 9.1, they add up the allocations of a key, each rounded to a size class of jemalloc. Every
+ * element of a value counts with the average size. The constants were fitted to the measurements in
+ * tests/real/calibrate/memory.txt. Redis 7.0 has a simpler estimate. */
 #ifndef STORE_FOOTPRINT_H
 #define STORE_FOOTPRINT_H
 
@@ -12,13 +13,13 @@
 uint64_t footprint_of_key(const Key *key);
 
 typedef struct TableUse {
-    uint32_t slots;   /* that have keys; 0 without cluster mode */
+    uint32_t slots;   /* the number of slots with keys; 0 without cluster mode */
     uint32_t expires; /* keys with an expiry */
 } TableUse;
 /* The memory for expiry times, and for the separate tables of each slot. */
 uint64_t footprint_of_tables(Profile version, TableUse use);
 
-uint64_t footprint_reported(const Key *key); /* MEMORY USAGE */
+uint64_t footprint_reported(const Key *key); /* the result of MEMORY USAGE */
 /* OBJECT ENCODING. In the newer versions, whether a string is embedded depends on its key. */
 const char *footprint_encoding(const Key *key);
 

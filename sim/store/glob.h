@@ -1,10 +1,11 @@
-/* glob.h -- patterns of KEYS, SCAN and PSUBSCRIBE (util.c: stringmatchlen): * ? [a-z] [^a] \x. */
+/* glob.h -- This module matches the glob patterns of KEYS, SCAN and PSUBSCRIBE, like stringmatchlen in Redis's util.c.
+ * It supports *, ?, [a-z], [^a] and \x. */
 #ifndef STORE_GLOB_H
 #define STORE_GLOB_H
 
 #include "sim/base/slice.h"
 
-/* Bounded: a pattern with many stars cannot take for ever. */
+/* Does `text` match `pattern`? The time is polynomial, even for a pattern with many stars. */
 bool glob_matches(Slice pattern, Slice text);
 
 #endif

@@ -78,8 +78,8 @@ static uint64_t multiply(uint64_t a, uint64_t b)
     return a_high * b_high + (a_high * b_low >> 32) + (a_low * b_high >> 32) + (middle >> 32);
 }
 
-/* The index of a power that scales this exponent into the range. Two may do so, and the last digit can depend on
- * the choice, so the search starts from the same estimate as that of the servers. */
+/* Returns the index of a power of ten that scales this exponent into EXPONENT_MIN..EXPONENT_MAX. Two may do so, and the
+ * last digit can depend on the choice, so the search starts from the same estimate as in the real servers. */
 static int find_power(int exponent)
 {
     int estimate = (int)((int64_t) - (exponent + POWER_COUNT) * 301029995664 / 1000000000000);
@@ -96,7 +96,7 @@ typedef struct Distances {
     uint64_t lower; /* to the lower boundary */
 } Distances;
 
-/* Lowers the last digit, which is worth `unit`, as long as that comes closer to the value. */
+/* Decrements the last digit, whose weight is `unit`, as long as that brings the digits closer to the exact value. */
 static void round_last(Decimal *out, Distances to, uint64_t unit)
 {
     while (to.digits < to.value && to.lower - to.digits >= unit &&
@@ -138,8 +138,8 @@ Decimal grisu_digits(double value)
 {
     Binary exact = decompose(value);
     Binary upper = normalize((Binary){2 * exact.significand + 1, exact.exponent - 1});
-    int steps =
-        exact.significand == HIDDEN_BIT ? 2 : 1; /* doubles are denser below a power of two */
+    /* Doubles are denser below a power of two. */
+    int steps = exact.significand == HIDDEN_BIT ? 2 : 1;
     uint64_t lower = ((exact.significand << steps) - 1)
                      << (exact.exponent - steps - upper.exponent);
     int index = find_power(upper.exponent);

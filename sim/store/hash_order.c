@@ -6,7 +6,7 @@
 
 #define REDIS_BUCKETS_MIN  4
 #define VALKEY_BUCKET_SIZE 7 /* entries in one cache line; Redis has a bucket for each entry */
-#define SHRINK_RATIO       8 /* a table shrinks when less than this fraction of it is used */
+#define SHRINK_RATIO       8 /* a table shrinks when less than 1/SHRINK_RATIO of its capacity is used */
 #define BUCKETS_PER_NAME   10
 
 typedef struct OrderEntry {
@@ -20,7 +20,7 @@ struct HashOrder {
     uint64_t seed;
     OrderEntry **buckets;
     uint32_t bucket_count; /* a power of two */
-    uint32_t bucket_size;  /* the mean number of entries at which the table grows */
+    uint32_t bucket_size;  /* the mean number of entries per bucket at which the table grows */
     uint32_t count;
 };
 
@@ -116,7 +116,7 @@ void hashorder_remove(HashOrder *order, Slice name)
     if (--order->count < capacity(order) / SHRINK_RATIO) resize(order, order->count);
 }
 
-/* Adds 1 at the highest bit of a bucket number, and carries towards the lowest. */
+/* Increments a bucket number in reverse bit order: adds 1 at the highest bit, and carries towards the lowest. */
 static uint32_t next_bucket(uint32_t bucket, uint32_t bucket_count)
 {
     uint32_t bit = bucket_count / 2;

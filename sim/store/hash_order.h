@@ -1,11 +1,12 @@
-/* hash_order.h -- the order in which one server process walks a hash table, and the cursors of SCAN.
+/* hash_order.h -- A HashOrder reproduces the order in which one server process iterates over a hash table, and the
+ * cursors of SCAN.
  *
- * Each process of a real server seeds its hash function anew, so a cursor means other elements to another process. The
- * tables of the store have no such seed. A HashOrder is a second index of their names that has it; it is created by
- * the first command that needs the order, and its owner keeps it up to date from then on.
+ * Each process of a real server has its own hash seed, so a cursor means different elements to another process. The
+ * tables of the store have no such seed. A HashOrder is a second, seeded index of their names. The first command that
+ * needs the order creates it, and its owner keeps it up to date from then on.
  *
- * A cursor is a bucket number that is incremented from its highest bit. So a scan of one process returns every name
- * that exists throughout it, even if the table is resized. Redis: dictScan(). */
+ * A cursor is a bucket number that is incremented from its highest bit, as in Redis's dictScan. So a scan of one
+ * process returns every name that exists throughout the scan, even if the table is resized. */
 #ifndef STORE_HASH_ORDER_H
 #define STORE_HASH_ORDER_H
 
@@ -26,11 +27,11 @@ void hashorder_remove(HashOrder *order, Slice name);
 typedef struct ScanBatch {
     Slices names;
     Mem *mem;         /* of `names`, which the caller frees */
-    uint64_t count;   /* it is full with this many names, or after ten times as many buckets */
-    uint64_t buckets; /* visited so far */
+    uint64_t count;   /* the batch is full after this many names, or ten times as many buckets */
+    uint64_t buckets; /* the number of buckets visited so far */
 } ScanBatch;
 
-#define SCAN_ALL UINT64_MAX /* as ScanBatch.count */
+#define SCAN_ALL UINT64_MAX /* a ScanBatch.count without a limit */
 
 bool scanbatch_is_full(const ScanBatch *batch);
 /* Appends whole buckets, from `cursor` on, until the batch is full. Returns the next cursor, or 0 at the end. */

@@ -1,8 +1,9 @@
-/* keyscan.h -- walks the keys of a database in the order of this process, for SCAN, KEYS and CLUSTERSCAN.
+/* keyscan.h -- This module iterates over the keys of a database in the hash order of this process, for SCAN, KEYS and
+ * CLUSTERSCAN.
  *
- * Redis 7.0, and every server without cluster mode, has one table of keys. Later versions have a table for each slot,
- * and the low 14 bits of their cursors are the slot. So a cursor that moves to another process goes wrong everywhere
- * in the former, and only within its slot in the latter. */
+ * Redis 7.0, and every server without cluster mode, has one table of keys; a cursor taken to another process can then
+ * miss or repeat any key. Later versions have a table for each slot, and keep the slot in the low 14 bits of the
+ * cursor; there, only the keys of that slot are affected. */
 #ifndef STORE_KEYSCAN_H
 #define STORE_KEYSCAN_H
 

@@ -1,20 +1,12 @@
-/* keyspace.h -- the keys of one server, by name and by slot, with their expiry and who
- * watches them.
+/* keyspace.h -- A Keyspace is one database of a server. It finds keys by name and by slot, and keeps their expiry times
+ * and the watches on them. Every command on data works on a Keyspace.
  *
- * Times are Unix milliseconds of virtual time (NodeEnv.now + the run's base). Keys of a slot stand
- * in the order they were created, and walks go slot by slot; the expiry cycle alone goes by the
- * places of the table, as redis-server does. All memory comes from one Mem. Values belong to their
- * key.
+ * Times are Unix milliseconds of virtual time (NodeEnv.now plus the run's base). Iteration goes slot by slot, and
+ * within a slot in order of creation; the expiry cycle goes by hash bucket instead, as in redis-server. All memory
+ * comes from one Mem, and each key owns its value.
  *
- * A Keyspace is one database. keyspace_create makes database 0, which owns the others. They share
- * settings, work, events, changes, hidden slots and the memory count; the journal, libraries and
- * open slots are those of database 0.
- *
- *   keyspace.c  keys            value.h    the five types of values
- *   events.h    what is told of keys
- *   journal.h   changes of the keys that a figure shows
- *   provenance.h which writes the keys contain
- *   keyscan.h   the keys in the order of a real server's tables */
+ * keyspace_create makes database 0, which owns the other databases. They share settings, work counters, events,
+ * changes, hidden slots and the memory count. The journal, libraries and open slots are those of database 0. */
 #ifndef STORE_KEYSPACE_H
 #define STORE_KEYSPACE_H
 
@@ -27,38 +19,40 @@
 #include "sim/store/work.h"
 #include "sim/trace/enums.h"
 
-/* One block with its name. What a search compares lies at the end, next to the name. */
+/* A key and its name share one allocation. The fields that a look-up compares come last, next to the name. */
 typedef struct Key {
     Value value;
-    uint64_t expire_ms;  /* 0: never */
+    uint64_t expire_ms;  /* 0 if the key does not expire */
     uint64_t touched_ms; /* last access, for OBJECT IDLETIME */
-    uint64_t memory;     /* what it counts in keyspace_memory */
-    uint32_t used_min;   /* eviction.h: minute of the last use that was counted; 0 never */
-    uint32_t
-        expiring_rank; /* 1 + its index among the hashes with fields that expire; 0: it is none */
-    struct Key *slot_prev, *slot_next; /* keys of one slot, oldest first */
-    struct Key *table_next;            /* keys of one place of the table */
+    uint64_t memory;     /* the key's share of keyspace_memory */
+    uint32_t used_min;   /* the minute of the last access counted for LFU (eviction.h); 0 if none */
+    /* 1 + the key's index among the hashes with expiring fields; 0 if not one. */
+    uint32_t expiring_rank;
+    struct Key *slot_prev, *slot_next; /* the list of the slot's keys, oldest first */
+    struct Key *table_next;            /* the next key in the same hash bucket */
     uint32_t table_hash;               /* the low half of key_hash */
-    uint32_t size;                     /* of the name */
+    uint32_t size;                     /* the length of `name` */
     uint16_t slot;
     uint8_t frequency;
     char name[];
 } Key;
 
-uint64_t key_hash(const Key *key); /* of its name */
+uint64_t key_hash(const Key *key); /* the hash of the key's name */
 
 typedef struct Keyspace Keyspace; /* opaque; sim/store/keyspace.c */
 
 Keyspace *keyspace_create(Mem *mem);
 void keyspace_destroy(Keyspace *keyspace); /* NULL is allowed */
 
-/* These take any database of the server. */
-void keyspace_set_database_count(Keyspace *keyspace, uint32_t count); /* 1 at first */
+/* The following functions accept any database of the server. */
+void keyspace_set_database_count(Keyspace *keyspace, uint32_t count); /* the initial count is 1 */
 uint32_t keyspace_database_count(const Keyspace *keyspace);
 Keyspace *keyspace_database(Keyspace *keyspace, uint32_t number); /* created at its first use */
-Keyspace *keyspace_find_database(const Keyspace *keyspace, uint32_t number); /* NULL: never used */
-uint32_t keyspace_total_count(const Keyspace *keyspace);   /* keys in all databases */
-uint32_t keyspace_total_expires(const Keyspace *keyspace); /* those with an expiry */
+/* NULL if the database was never used. */
+Keyspace *keyspace_find_database(const Keyspace *keyspace, uint32_t number);
+uint32_t keyspace_total_count(const Keyspace *keyspace); /* keys in all databases */
+/* Keys with an expiry, in all databases. */
+uint32_t keyspace_total_expires(const Keyspace *keyspace);
 void keyspace_clear_all(Keyspace *keyspace);
 
 /* A hash of the name and the database. */
@@ -67,131 +61,140 @@ uint32_t keyspace_number(const Keyspace *keyspace);
 /* The used database with the next higher number; NULL after the last. */
 Keyspace *keyspace_next_database(const Keyspace *keyspace);
 
-/* The key as it stands, an expired one included; NULL when there is none. */
+/* Returns the key, even if it has expired, or NULL if it does not exist. */
 Key *keyspace_find(const Keyspace *keyspace, Slice name);
 static inline bool key_is_expired(const Key *key, uint64_t now_ms)
 {
     return key->expire_ms != 0 && now_ms >= key->expire_ms;
 }
-/* Starts to load what keyspace_add will read for this name; best called one key ahead. It changes no result. */
+/* Prefetches the memory that keyspace_add will read for this name; best called one key ahead. It changes no result. */
 void keyspace_prefetch(Keyspace *keyspace, Slice name);
-/* The same for keyspace_find with the first of these names, whose cache misses then overlap. */
+/* Prefetches what keyspace_find will read for the first few of these names, so that their cache misses overlap. */
 void keyspace_prefetch_several(const Keyspace *keyspace, const Slice *names, uint32_t count);
-/* A new key without a value (VALUE_NONE), which the caller fills in; it must not exist. */
+/* Creates a key without a value (VALUE_NONE), which the caller fills in. The name must not exist yet. */
 Key *keyspace_add(Keyspace *keyspace, Slice name);
-void keyspace_remove(Keyspace *keyspace, Key *key); /* with its value */
-/* The same for a cause other than the command that is being executed. */
+void keyspace_remove(Keyspace *keyspace, Key *key); /* also frees the value */
+/* Like keyspace_remove, when the cause is not the running command but `change`, such as expiry. */
 void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change);
 typedef struct Journal Journal; /* journal.h */
 Journal *keyspace_journal(Keyspace *keyspace);
-/* Which writes a copy of the data contains (provenance.h); 0: none. */
+/* Identifies the set of writes that a copy of the data contains (provenance.h); 0 is the empty set. */
 typedef uint64_t Lineage;
 typedef ARRAY_OF(Lineage) Lineages;
 typedef struct Provenance Provenance;
-typedef struct DataOrigin { /* of all databases */
+/* Where the data and its current change come from; shared by all databases. */
+typedef struct DataOrigin {
     Lineage lineage;
-    Provenance *provenance; /* NULL: writes are not recorded */
-    uint64_t request;       /* the number of the present one */
+    Provenance *provenance; /* NULL if writes are not recorded */
+    uint64_t request;       /* the sequence number of the current request */
     HostId host;
-    bool is_alone;     /* without cluster mode: its keys are not those of the same name elsewhere */
-    bool is_recording; /* a command of a client is running */
-    bool skips_new_keys;    /* it is recorded only for keys with earlier recorded writes */
-    bool drops_on_request;  /* keys that it drops count as deleted by that client */
-    Tombstones *tombstones; /* of the run; may be NULL */
-    bool is_client_write;   /* such a command runs, whether or not writes are recorded */
-    bool is_restore;        /* it moves a key here, and so does not create one */
+    /* Cluster mode is off, so keys of the same name on other servers are unrelated. */
+    bool is_alone;
+    bool is_recording; /* a client's write command is running, and its changes are being recorded */
+    bool skips_new_keys;    /* record the command only for keys that already have recorded writes */
+    bool drops_on_request;  /* keys that the command drops count as deleted by its client */
+    Tombstones *tombstones; /* shared by the whole run; may be NULL */
+    /* A client's write command is running, whether or not writes are recorded. */
+    bool is_client_write;
+    /* The command moves an existing key here, so it does not count as creating one. */
+    bool is_restore;
 } DataOrigin;
 DataOrigin *keyspace_origin(Keyspace *keyspace);
-/* Tells watchers and statistics that the key's value or expiry has changed. */
+/* Call after changing a key's value or expiry: invalidates watches, and updates the memory count. */
 void keyspace_touch(Keyspace *keyspace, Key *key);
-/* Of all values that change from now on. */
+/* Sets the encoding limits for all values that change from now on. */
 void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits);
 const ValueLimits *keyspace_limits(const Keyspace *keyspace);
-void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms); /* 0: never */
+/* 0 removes the expiry. */
+void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms);
 void keyspace_clear(Keyspace *keyspace);
-/* From now on a thread frees what is removed (lazyfree.c), or the server does it in its own time.
- * Small values are always freed at once. Returns what was so before. */
+/* Turns lazy freeing on or off, and returns the previous setting. While it is on, a large value is freed as if by a
+ * background thread (Redis: lazyfree.c), and costs the server no time. Small values are always freed at once. */
 bool keyspace_free_aside(Keyspace *keyspace, bool on);
-uint64_t keyspace_freed_aside(const Keyspace *keyspace); /* how many values so far */
+uint64_t keyspace_freed_aside(const Keyspace *keyspace); /* the number of values freed lazily */
 void keyspace_reset_freed_aside(Keyspace *keyspace);
-void keyspace_free_value(Keyspace *keyspace, Value *value); /* one that a key had */
-Work *keyspace_work(Keyspace *keyspace);                    /* for commands to add to; work.h */
-/* What has changed since somebody looked, if somebody wants to know: CLIENT TRACKING. */
+void keyspace_free_value(Keyspace *keyspace, Value *value); /* frees a value taken from a key */
+Work *keyspace_work(Keyspace *keyspace); /* the counters of work.h, to which commands add */
+/* The keys that have changed since the list was last emptied. It is kept only on request, for CLIENT TRACKING. */
 typedef struct KeyChanges {
-    bool flushed; /* all keys were deleted; the names come later */
+    bool flushed; /* all keys were deleted; `names` has the changes after that */
     ARRAY_OF(Blob) names;
 } KeyChanges;
 void keyspace_want_changes(Keyspace *keyspace, bool wanted);
-KeyChanges *keyspace_changes(Keyspace *keyspace); /* for the caller to empty */
-/* Something has happened to the key of this name. */
+KeyChanges *keyspace_changes(Keyspace *keyspace); /* the caller empties the list */
+/* Queues a keyspace notification for the key `name`. */
 void keyspace_tell(Keyspace *keyspace, EventClass class, const char *event, Slice name);
-KeyEvents *keyspace_events(Keyspace *keyspace); /* what nobody has published yet */
-/* A child process gets the pages of all keys, and of `data` bytes without contents. */
-/* fork() stops the process for a time that grows with its memory. */
+KeyEvents *keyspace_events(Keyspace *keyspace); /* the notifications that are not published yet */
+/* The cost and the count of fork() calls. A fork stops the process for a time that grows with its memory. */
 typedef struct Forks {
-    SimSpan mib;      /* what it takes for each MiB of data ... */
-    SimSpan mib_work; /* ... and on a core of the usual speed */
+    SimSpan mib;      /* the time that a fork takes per MiB of data */
+    SimSpan mib_work; /* the same time per MiB on a core of normal speed */
     SimSpan latest;
     uint64_t count;
 } Forks;
-#define FORK_MIB ((SimSpan)10000) /* usual: 10 ms for a GB (docs/reference/fidelity.md) */
+/* The default time per MiB: 10 ms per GB (docs/reference/fidelity.md). */
+#define FORK_MIB ((SimSpan)10000)
 Forks *keyspace_forks(Keyspace *keyspace);
 void keyspace_work_fork(Keyspace *keyspace, uint64_t data);
 void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* in all databases */
 
-/* Slots whose keys clients do not see, because another node owns them still: DBSIZE, KEYS, SCAN and
- * RANDOMKEY pass them over. All others are seen. */
+/* Sets the slots whose keys are hidden from clients, such as slots that another node still owns. DBSIZE, KEYS, SCAN and
+ * RANDOMKEY skip them. All other slots become visible. */
 void keyspace_hide(Keyspace *keyspace, const uint64_t *slots);
 bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot);
-/* Slots whose keys await deletion: snapshots omit them. The set is borrowed; NULL: none. */
+/* Sets the slots whose keys await deletion, which snapshots omit. The set is borrowed, and may be NULL. */
 void keyspace_set_trimmed(Keyspace *keyspace, const uint64_t *slots);
 const uint64_t *keyspace_trimmed(const Keyspace *keyspace);
-uint32_t keyspace_trimmed_count(const Keyspace *keyspace); /* their keys, in all databases */
-/* Keys that clients see, and how many of them have an expiry. */
+/* The keys in those slots, in all databases. */
+uint32_t keyspace_trimmed_count(const Keyspace *keyspace);
+/* Returns the number of keys that are not hidden, and sets *expires to how many of them have an expiry. */
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires);
 
 uint32_t keyspace_count(const Keyspace *keyspace);
 uint32_t keyspace_expires_count(const Keyspace *keyspace); /* keys with an expiry */
-/* Keys by slot in all databases together: SLOT_COUNT numbers, for NodeFacts. */
+/* Returns an array with the number of keys in each slot, summed over all databases; for NodeFacts. */
 const uint32_t *keyspace_slot_counts(const Keyspace *keyspace);
 uint32_t keyspace_count_of_slot(const Keyspace *keyspace, uint16_t slot); /* in this database */
-Key *keyspace_first_of_slot(const Keyspace *keyspace, uint16_t slot); /* then slot_next; or NULL */
-Key *keyspace_last_of_slot(const Keyspace *keyspace, uint16_t slot);  /* then slot_prev */
-/* The table that finds keys by name: how many places it has (a power of two, or 0), and the first
- * key of one, then table_next. */
+/* Returns the oldest key of the slot, or NULL. Follow slot_next for the others. */
+Key *keyspace_first_of_slot(const Keyspace *keyspace, uint16_t slot);
+Key *keyspace_last_of_slot(const Keyspace *keyspace, uint16_t slot); /* continue with slot_prev */
+/* These expose the hash table of keys: the number of buckets ("places"; a power of two, or 0), and the first key of a
+ * bucket. Follow table_next for the other keys. */
 uint32_t keyspace_places(const Keyspace *keyspace);
 Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
-uint32_t *keyspace_expiry_place(Keyspace *keyspace); /* where the expiry cycle continues */
-/* The keys of one slot, or of all, in the order of a real server's hash table. Valid until the next call. */
+/* The bucket at which the expiry cycle continues. */
+uint32_t *keyspace_expiry_place(Keyspace *keyspace);
+/* keyspace_order returns the keys of a slot, or of ALL_SLOTS, in a real server's hash order; valid until the next
+ * call. */
 #define ALL_SLOTS SLOT_COUNT
 const HashOrder *keyspace_order(Keyspace *keyspace, uint32_t slot);
-/* All keys, slot by slot: the first after NULL; NULL at the end. */
+/* Iterates over all keys, slot by slot. Pass NULL to get the first key; returns NULL after the last. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
-/* A walk with keyspace_next that changes no key may call this for each, to load later ones. All zero at first. */
+/* A read-only loop over keyspace_next may call keyspace_prefetch_walk for each key. Zero the KeysAhead first. */
 #define KEYS_AHEAD 8
 typedef struct KeysAhead {
     const Key *cursors[KEYS_AHEAD];
     uint32_t turn;
 } KeysAhead;
 void keyspace_prefetch_walk(const Keyspace *keyspace, const Key *key, KeysAhead *ahead);
-/* Hashes with fields that expire, as of their last keyspace_touch. The last takes the place of one that leaves. */
+/* These list the hashes that had expiring fields at their last keyspace_touch. The last one replaces a removed one. */
 uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace);
 Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index);
-typedef struct FieldExpiry { /* of all databases */
+typedef struct FieldExpiry { /* the state of field expiry, shared by all databases */
     uint32_t hash_count;
-    uint64_t due_ms;                    /* no field expires earlier */
-    uint64_t expired, expired_by_cycle; /* fields, for INFO */
+    uint64_t due_ms;                    /* no field expires before this time */
+    uint64_t expired, expired_by_cycle; /* counts of expired fields, for INFO */
 } FieldExpiry;
 FieldExpiry *keyspace_field_expiry(Keyspace *keyspace);
-/* WATCH: a watch is touched by every creation, change, expiry or deletion of its name, whether the
- * key exists or not (touchWatchedKey). Numbers are reused after keyspace_unwatch. */
+/* Implements WATCH, and returns a handle. Any creation, change, expiry or deletion of the name touches the watch, even
+ * if the key does not exist now (Redis: touchWatchedKey). Handles are reused after keyspace_unwatch. */
 uint32_t keyspace_watch(Keyspace *keyspace, Slice name);
 bool keyspace_watch_touched(const Keyspace *keyspace, uint32_t watch);
 void keyspace_unwatch(Keyspace *keyspace, uint32_t watch);
 
-/* Libraries of functions (FUNCTION LOAD) live and travel with the keys, as in an RDB: here only
- * their sources, in the order they were loaded; commands on keys and keyspace_clear pass them over.
- * The version is another one after every change. */
+/* The keyspace stores the sources of function libraries (FUNCTION LOAD) in load order, because they are saved and
+ * replicated with the keys, as in an RDB file. Commands on keys and keyspace_clear leave them alone.
+ * keyspace_libraries_version changes whenever the libraries do. */
 uint32_t keyspace_library_count(const Keyspace *keyspace);
 Slice keyspace_library(const Keyspace *keyspace, uint32_t index);
 void keyspace_add_library(Keyspace *keyspace, Slice source);
@@ -199,15 +202,15 @@ void keyspace_remove_library(Keyspace *keyspace, uint32_t index);
 void keyspace_clear_libraries(Keyspace *keyspace);
 uint64_t keyspace_libraries_version(const Keyspace *keyspace);
 
-/* Slots that the server migrates or imports travel with the keys, too (sim/server/migration/setslot.c). */
+/* The encoded state of slot migrations, which is saved and replicated with the keys
+ * (sim/server/migration/slotstates.h). */
 Slice keyspace_open_slots(const Keyspace *keyspace);
 void keyspace_set_open_slots(Keyspace *keyspace, Slice open_slots);
 
-/* About what the keys take in a redis-server's memory (docs/reference/fidelity.md); kept up to date by
- * keyspace_touch. */
+/* Returns the estimated memory of the keys in a real server (docs/reference/fidelity.md). keyspace_touch updates it. */
 uint64_t keyspace_memory(const Keyspace *keyspace);
-/* Some neighbours in the table of keys, from a random place on; with an expiry only if is_volatile.
- * As many as asked for, or fewer when there are few; at least one if there is any. */
+/* Fills `keys` with up to `count` visible keys from adjacent buckets, starting at a random bucket, and returns how
+ * many. With `is_volatile`, takes only keys with an expiry. Finds at least one key if any qualifies. */
 uint32_t keyspace_sample(const Keyspace *keyspace, bool is_volatile, Rng *rng, Key **keys,
                          uint32_t count);
 

@@ -47,7 +47,7 @@ void select_minimize(Slice commands, uint32_t *selected, Text *stream, Mem *mem)
     while (commands.size > 0) {
         uint32_t used = 0;
         RespStatus status = resp_take_request(commands, &words, &scratch, &used, &err, mem);
-        SIM_ASSERT(status == RESP_DONE); /* the server has written them */
+        SIM_ASSERT(status == RESP_DONE); /* the server itself wrote these commands */
         if (!select_read(&words, &database)) {
             if (database != *selected && needs_database(&words)) {
                 select_append(stream, database);

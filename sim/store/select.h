@@ -1,9 +1,9 @@
-/* select.h -- the database to which a propagated command belongs (protocol.md §10.1).
+/* select.h -- These functions insert the SELECT commands that assign each propagated command to its database
+ * (protocol.md §10.1).
  *
- * Inside a server, every sequence of propagated commands begins and ends in database 0: commands
- * for another database lie between "SELECT n" and "SELECT 0". Such sequences can be concatenated
- * and split without further state. The replication stream has only the SELECT commands that a real
- * primary sends. */
+ * Inside a server, every sequence of propagated commands begins and ends in database 0: commands for another database
+ * lie between "SELECT n" and "SELECT 0". Such sequences can be concatenated and split without further state. The
+ * replication stream has only the SELECT commands that a real primary sends. */
 #ifndef STORE_SELECT_H
 #define STORE_SELECT_H
 
@@ -12,7 +12,7 @@
 
 #define SELECT_NONE UINT32_MAX /* the stream has not selected a database yet */
 
-void select_append(Text *stream, uint32_t database); /* "SELECT database" */
+void select_append(Text *stream, uint32_t database); /* appends "SELECT <database>" */
 /* Call these before and after appending commands for the database of `keys`. They append nothing
  * for database 0. */
 void select_enter(Text *stream, const Keyspace *keys);

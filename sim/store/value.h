@@ -1,9 +1,8 @@
-/* value.h -- the six types of values. A Value is owned by its key and holds blocks of the Mem.
+/* value.h -- A Value holds the data of one key, in one of the six Redis types, so that generic code can copy, compare,
+ * measure and free it. The key owns the Value, whose memory comes from the keyspace's Mem.
  *
- * Strings are bytes. Hashes and sets are Dicts, which keep the order of insertion. A list is an
- * array used as a ring. A sorted set is a Dict from member to score beside an array in order. A stream has
- * entries by ID.
- * Scores are IEEE doubles, as users' data are: they decide nothing in the simulation itself. */
+ * A string is a Blob, hashes and sets are Dicts, and the other types are List, Zset and Stream. Scores are IEEE
+ * doubles. They are users' data, and decide nothing in the simulation itself. */
 #ifndef STORE_VALUE_H
 #define STORE_VALUE_H
 
@@ -27,41 +26,40 @@ typedef struct List List;     /* list.h: bytes at both ends and by index */
 typedef struct Zset Zset;     /* zset.h: members by score */
 typedef struct Stream Stream; /* xstream.h: entries by ID */
 
-typedef struct Blob { /* bytes that are owned */
+typedef struct Blob { /* a byte string that owns its memory, unlike a Slice */
     char *chars;
     uint32_t size;
 } Blob;
 
-/* How a string came to be, as far as OBJECT ENCODING tells it. */
+/* How a string was produced, which decides its OBJECT ENCODING. */
 typedef enum StringForm {
-    STRING_WRITTEN, /* as a client wrote it: a number is kept as one */
-    STRING_TEXT,    /* the result of INCRBYFLOAT: never kept as a number */
-    STRING_GROWN    /* changed in place by APPEND, SETRANGE, SETBIT: raw */
+    STRING_WRITTEN, /* as a client wrote it; an integer has the encoding "int" */
+    STRING_TEXT,    /* the result of INCRBYFLOAT, which never has the encoding "int" */
+    STRING_GROWN    /* changed in place by APPEND, SETRANGE or SETBIT: always "raw" */
 } StringForm;
 
-typedef struct ListLimit { /* of one listpack of a list */
+typedef struct ListLimit { /* the maximum size of one listpack in a list */
     uint32_t bytes, count;
 } ListLimit;
 
-/* Up to here a value keeps its compact form: the directives hash-max-listpack-entries and the like.
- */
+/* The limits up to which a value keeps its compact encoding, from hash-max-listpack-entries and similar directives. */
 typedef struct ValueLimits {
     uint64_t hash_entries, hash_value, zset_entries, zset_value, set_entries;
     uint64_t set_packed_entries, set_packed_value; /* set-max-listpack-* */
-    Profile version;    /* whose encodings and memory layout values have */
-    bool is_cluster;    /* newer versions then have tables for each slot */
-    uint64_t hash_seed; /* of the process (hash_order.h) */
-    ListLimit list;     /* all 0: the default */
+    Profile version;    /* the server version whose encodings and memory layout apply */
+    bool is_cluster;    /* in cluster mode, versions after Redis 7.0 have a table for each slot */
+    uint64_t hash_seed; /* the hash seed of this process (hash_order.h) */
+    ListLimit list;     /* all zero means the default */
 } ValueLimits;
 
 typedef struct Value {
     ValueType type;
-    StringForm form;           /* of a string */
-    const ValueLimits *limits; /* of its keyspace; NULL: those of a new server */
+    StringForm form;           /* used only by strings */
+    const ValueLimits *limits; /* the keyspace's limits; NULL means the defaults */
     union {
         Blob string;
         List *list;
-        Dict *set; /* its values are empty */
+        Dict *set; /* the Dict's values are empty */
         Dict *hash;
         Zset *zset;
         Stream *stream;
@@ -75,22 +73,21 @@ static inline Slice blob_slice(Blob blob)
     return (Slice){blob.chars, blob.size};
 }
 
-Value value_create(Mem *mem, ValueType type); /* empty; not VALUE_NONE */
-uint32_t value_count(const Value *value);     /* elements; a string is one */
-/* Takes a member of a set or sorted set, or a field of a hash, out; false when it is not there. */
+Value value_create(Mem *mem, ValueType type); /* an empty value; `type` must not be VALUE_NONE */
+uint32_t value_count(const Value *value);     /* the number of elements; 1 for a string */
+/* Removes a member from a set or sorted set, or a field from a hash. Returns false if it does not exist. */
 bool value_remove(Mem *mem, Value *value, Slice member);
 void value_free(Mem *mem, Value *value); /* becomes VALUE_NONE */
 Value value_copy(Mem *mem, const Value *value);
-bool value_equal(const Value *a, const Value *b); /* sets and hashes in any order */
+bool value_equal(const Value *a, const Value *b); /* ignores the order in sets and hashes */
 const char *value_type_word(ValueType type);      /* "string", "list", ...; "none" */
-/* Rough bytes in a real server's memory and in an RDB: documented in docs/reference/fidelity.md. */
+/* Returns the approximate size of the value's contents, in memory and in an RDB file (docs/reference/fidelity.md). */
 uint64_t value_bytes(const Value *value);
-/* The same with what its elements need beside their bytes. */
+/* Returns value_bytes plus the memory overhead of each element. */
 uint64_t value_memory(const Value *value);
-/* OBJECT ENCODING in the version of its limits. Simplified: a change of the limits counts for values
- * that exist, too. */
+/* Returns the OBJECT ENCODING in the server's version. Simplified: changed limits also apply to existing values. */
 const char *value_encoding(const Value *value);
-/* Each element has memory of its own: a hashtable or skiplist. */
+/* Is the value "loose": encoded as a hashtable or skiplist, in which each element has its own allocation? */
 bool value_is_loose(const Value *value);
 bool value_is_intset(const Value *value);
 bool value_has_expiring_fields(const Value *value);

@@ -1,10 +1,8 @@
-/* work.h -- the work that commands do while they run, counted: what a service time is made of
- * beside its fixed part (sim/server/cost/cost.h).
+/* work.h -- A Work counts what commands do on elements, so that a command on a large value takes longer. It is the
+ * variable part of the service time (sim/server/cost/cost.h). work.def lists the kinds of work and their costs.
  *
- * Every keyspace has a Work. Commands and the keyspace itself add to it; who runs them takes it and
- * lets that much time pass. Counts are whole numbers: they depend on nothing but the data.
- *
- *   work.def   the kinds of work, and what one piece costs */
+ * Every keyspace has a Work. Commands and the keyspace add to it, and the server converts it to time with work_take.
+ * The counts are integers, and depend only on the data. */
 #ifndef STORE_WORK_H
 #define STORE_WORK_H
 
@@ -29,25 +27,25 @@ static inline void work_add(Work *work, WorkKind kind, uint64_t count)
     work->any |= count > 0;
 }
 
-/* `count` elements of the value, one after the other. */
+/* Counts reading `count` elements of the value in sequence. */
 void work_read(Work *work, const Value *value, uint64_t count);
-/* A reply with so many texts, from loose elements or not. */
+/* Counts writing a reply of `texts` bulk strings. `is_loose` says that they come from a hashtable or skiplist. */
 void work_reply(Work *work, uint64_t texts, bool is_loose);
-/* All elements are made, as by a command that stores a new value. */
+/* Counts creating all elements of the value, as a command that stores a new value does. */
 void work_build(Work *work, const Value *value);
-/* A value of so many elements is built for a reply, and freed again. */
+/* Counts building a temporary value of `count` elements for a reply, and freeing it. */
 void work_temporary(Work *work, uint64_t count);
-/* All elements are freed. */
+/* Counts freeing all elements of the value. */
 void work_free(Work *work, const Value *value);
-/* One element more is made or taken out. */
+/* Counts adding or removing one element. */
 void work_change(Work *work, const Value *value);
-/* A walk visits `count` of `total` keys. */
+/* Counts visiting `count` keys of a database that has `total` keys. */
 void work_walk_keys(Work *work, uint64_t count, uint64_t total);
-void work_sort(Work *work, uint64_t count); /* so many elements are put in order */
-/* The places of `times` new elements are looked for in a sorted set. */
+void work_sort(Work *work, uint64_t count); /* counts sorting `count` elements */
+/* Counts `times` searches for a position in a sorted set. */
 void work_search(Work *work, const Value *zset, uint64_t times);
 
-/* What all of it costs; begins anew. */
+/* Returns the CPU time of all counted work, and resets the counts. */
 SimSpan work_take(Work *work);
 
 #endif

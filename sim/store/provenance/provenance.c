@@ -8,8 +8,9 @@
 
 #include <string.h>
 
-#define PLACES_FIRST    256u
-#define PREFETCH_FROM   4096u /* keys; fewer stay in the cache */
+#define PLACES_FIRST 256u
+/* The key count from which prefetching helps; fewer keys stay in the cache. */
+#define PREFETCH_FROM   4096u
 #define DIGEST_SIZE_MAX 128u
 
 Provenance *provenance_create(Mem *mem, const SimTime *now)
@@ -25,7 +26,7 @@ Provenance *provenance_create(Mem *mem, const SimTime *now)
 
 /* --- the tree --- */
 
-/* A branch has a higher number than its parent. */
+/* Walks from `copy` towards the root. This relies on every branch having a higher number than its parent. */
 bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write)
 {
     while (lineage_branch(copy) > lineage_branch(write))
@@ -38,7 +39,7 @@ HostId provenance_writer(const Provenance *provenance, Lineage write)
     return provenance->branches.items[lineage_branch(write)].host;
 }
 
-/* The data gets one more write. */
+/* Numbers a new write and returns the data's new lineage. Starts a branch unless this host is extending its own tip. */
 static Lineage advance(DataOrigin *origin)
 {
     Provenance *provenance = origin->provenance;
@@ -57,7 +58,7 @@ static Lineage advance(DataOrigin *origin)
 
 /* --- keys --- */
 
-static uint32_t hash_of(Slice name) /* as Key.table_hash */
+static uint32_t hash_of(Slice name) /* the same hash as Key.table_hash */
 {
     return (uint32_t)hash_bytes(HASH_START, name.size > 0 ? name.chars : "", name.size);
 }
@@ -115,7 +116,7 @@ static void grow_table(Provenance *provenance)
 static void mark_changed(Provenance *provenance, KeyHistory *history)
 {
     if (history->rounds == 0) array_push(provenance->mem, &provenance->changed, history);
-    history->rounds = 2; /* the copies that are under way now will have arrived by the second */
+    history->rounds = 2; /* copies that are in transit now will have arrived by the second round */
 }
 
 static KeyHistory *add_key(Keyspace *keys, const Key *key)
@@ -136,7 +137,7 @@ static KeyHistory *add_key(Keyspace *keys, const Key *key)
 
 /* --- writes --- */
 
-/* Most keys have one or two runs, so the list starts smaller than an ARRAY_OF. */
+/* Appends a run for one new write. Most keys have one or two runs, so the list starts smaller than an ARRAY_OF. */
 static WriteRun *add_run(DataOrigin *origin, KeyHistory *history, uint32_t flags)
 {
     Provenance *provenance = origin->provenance;
@@ -225,7 +226,8 @@ void provenance_discard(Provenance *provenance)
 {
     for (uint32_t i = 0; i < provenance->open.count; i++) {
         provenance->open.items[i].history->open = 0;
-        mark_changed(provenance, provenance->open.items[i].history); /* it may have no runs */
+        /* Lets compaction free a history that has no runs. */
+        mark_changed(provenance, provenance->open.items[i].history);
     }
     array_clear(&provenance->open);
 }
@@ -236,7 +238,7 @@ void provenance_remove(Keyspace *keys, const Key *key, KeyChange change)
     if (!history) return;
     DataOrigin *origin = keyspace_origin(keys);
     if (history->open > 0) origin->provenance->open.items[history->open - 1].key = NULL;
-    /* MIGRATE takes a key out of a single server for good. */
+    /* Without cluster mode, a key that MIGRATE takes away counts as removed, not as handed to another node. */
     add_run(origin, history,
             change == KEY_EXPIRED || origin->is_alone ? WRITE_REMOVES : WRITE_DROPS);
 }
@@ -285,7 +287,7 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
     }
 }
 
-/* A merged run spans writes of other programs, which lie in runs of their own. */
+/* Returns the run that contains the write, or NULL. Merged runs of different programs can overlap in write numbers. */
 static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 {
     uint32_t at;

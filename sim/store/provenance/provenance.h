@@ -1,78 +1,79 @@
-/* provenance.h -- which writes each copy of the data contains, for the count of discarded writes
- * (sim/world/observe/observe.h) and the ledger of real clients (sim/world/audit/audit.h).
+/* provenance.h -- This module tracks which writes each copy of the data contains. The count of discarded writes
+ * (sim/world/observe/observe.h) and the audit of real clients (sim/world/audit/audit.h) depend on it. It does not
+ * affect the simulation.
  *
- * The values of real clients are neither unique nor always strings, so their writes cannot be found by value. Instead
- * all writes of a run are numbered, and form a tree: a server appends to its branch, and starts a new one when it
- * writes to data that came from elsewhere. A Lineage is a position in that tree. It accompanies every copy of the data:
- * keyspaces, replication messages and files. A copy contains exactly the writes between its position and the root.
+ * The values of real clients are neither unique nor always strings, so their writes cannot be found by value. Instead,
+ * all writes of a run are numbered, and form a tree: a server appends to its own branch, and starts a new branch when
+ * it writes to data that came from elsewhere. A Lineage is a position in that tree. It accompanies every copy of the
+ * data: keyspaces, replication messages and files. A copy contains exactly the writes between its position and the
+ * root.
  *
- * Each key has a list of its writes. Writes that no existing copy tells apart are merged, so the list stays short.
- * Nothing here changes the run.
- *
- *   provenance.c          records writes
- *   provenance_compact.c  merges them
- *   provenance_judge.c    finds those that some copies lack
- *   provenance_losses.c   counts them for all keys (provenance_losses.h) */
+ * Each key has a list of its writes (KeyHistory). Writes that every existing copy either has or lacks together are
+ * merged, so the list stays short. */
 #ifndef STORE_PROVENANCE_H
 #define STORE_PROVENANCE_H
 
 #include "sim/store/keyspace.h"
 
-#define LINEAGE_WRITE_BITS 42 /* the number of the last write; above it, that of its branch */
-#define PROGRAM_NONE       0  /* the writer is no real client */
+/* The low bits of a Lineage number its last write; the rest, its branch. */
+#define LINEAGE_WRITE_BITS 42
+#define PROGRAM_NONE       0 /* the `program` of a writer that is not a real client */
 
 typedef enum WriteFlag {
     WRITE_CREATES = 1,  /* the key did not exist before */
-    WRITE_REMOVES = 2,  /* it does not exist afterwards */
+    WRITE_REMOVES = 2,  /* the key does not exist afterwards */
     WRITE_REPLACES = 4, /* the result does not depend on the old value: SET, DEL */
-    WRITE_DROPS = 8,    /* the server has given the key up: it migrated, or its slot did */
+    WRITE_DROPS = 8,    /* the server has dropped the key, because the key or its slot has moved */
     WRITE_IMPORTS = 16, /* the key has migrated here */
-    WRITE_COPIED = 32   /* a value that lacks the write was stored in another key */
+    WRITE_COPIED = 32   /* a value that lacks this write was copied into another key */
 } WriteFlag;
 
-/* Successive writes of one program to one key. */
+/* A series of successive writes by one client program to one key. */
 typedef struct WriteRun {
     Lineage last;
     uint64_t first; /* the number of the first write */
     SimTime first_time, last_time;
     union {
-        uint64_t expire_ms; /* of the key afterwards */
-        Lineage source;     /* WRITE_IMPORTS: the data that the key was taken from */
+        uint64_t expire_ms; /* the key's expiry after the last write */
+        Lineage source;     /* for WRITE_IMPORTS: the lineage of the data that the key came from */
     };
-    uint64_t acked;       /* writes whose reply has reached the client */
-    uint64_t discarded;   /* of those: counted by provenance_count_losses */
-    uint32_t unacked;     /* writes whose reply has not */
-    uint32_t unconfirmed; /* of `acked`: the next WAIT of the client has not confirmed them */
-    uint32_t digest;      /* of the short string that the last write has set; else 0 */
+    uint64_t acked; /* writes whose reply has reached the client */
+    /* The part of `acked` that provenance_count_losses has counted as discarded. */
+    uint64_t discarded;
+    uint32_t unacked;     /* writes whose reply has not reached the client */
+    uint32_t unconfirmed; /* the part of `acked` that the client's next WAIT has not confirmed */
+    uint32_t digest;      /* a hash of the short string that the last write has set; otherwise 0 */
     uint8_t program, flags;
-    bool is_missing; /* at the last such count, or since its execution */
+    /* The run was missing at the last provenance_count_losses, or since its execution. */
+    bool is_missing;
 } WriteRun;
 
 typedef struct KeyHistory {
     struct KeyHistory *next;
     WriteRun *runs; /* the oldest first */
     uint32_t count, capacity;
-    uint64_t
-        replaced; /* the number of the last write that has replaced the value and cannot be lost */
-    Lineage exported; /* the data from which the key was last sent to another server */
-    uint64_t request; /* that has changed it last */
+    /* The number of the last write that has replaced the value and cannot be lost. */
+    uint64_t replaced;
+    Lineage exported; /* the lineage of the data when the key was last sent to another server */
+    uint64_t request; /* the number of the request that changed the key last */
     uint32_t id, hash, database, size;
-    uint32_t open; /* 1 + its place in Provenance.open; 0: the present command has not changed it */
+    /* 1 + the index in Provenance.open; 0 if the current command has not changed the key. */
+    uint32_t open;
     uint16_t slot;
-    HostId server;  /* without cluster mode; else HOST_NONE */
-    uint8_t rounds; /* of compaction that it still takes part in */
+    HostId server;  /* the key's server if cluster mode is off; otherwise HOST_NONE */
+    uint8_t rounds; /* the number of compaction rounds that will still visit this key */
     char name[];
 } KeyHistory;
 
 typedef struct Branch {
     Lineage parent, tip;
-    Lineage dropped; /* its last WRITE_DROPS; 0: none */
+    Lineage dropped; /* the branch's last write with WRITE_DROPS; 0 if none */
     HostId host;
 } Branch;
 
 typedef struct OpenWrite {
     KeyHistory *history;
-    const Key *key; /* NULL: the command has removed it */
+    const Key *key; /* NULL if the command has removed the key */
     bool creates;
 } OpenWrite;
 
@@ -84,13 +85,13 @@ struct Provenance {
     KeyHistory **table;
     uint32_t places, key_count, last_id;
     ARRAY_OF(OpenWrite) open;
-    ARRAY_OF(KeyHistory *) changed; /* those with `rounds` */
+    ARRAY_OF(KeyHistory *) changed; /* the keys with rounds > 0, which compaction visits */
 };
 
 typedef struct WriteRef {
     uint64_t number;
     uint32_t hash, key;  /* KeyHistory.hash and .id */
-    KeyHistory *history; /* this and the place in it are valid until the next compaction */
+    KeyHistory *history; /* `history` and the index `run` are valid until the next compaction */
     uint32_t run;
     uint8_t program;
 } WriteRef;
@@ -100,9 +101,9 @@ typedef ARRAY_OF(WriteRef) WriteRefs;
 typedef struct Writer {
     uint8_t program;
     bool replaces, imports;
-    bool exports;     /* its changes go on to the target of an atomic slot migration */
-    uint64_t request; /* a request counts as one write of each key */
-    WriteRefs *refs;  /* receives the writes that count; may be NULL */
+    bool exports;     /* the changes are forwarded to the target of an atomic slot migration */
+    uint64_t request; /* the request's number; a request counts as one write per key */
+    WriteRefs *refs;  /* receives a reference to each counted write; may be NULL */
 } Writer;
 
 static inline uint64_t lineage_write(Lineage lineage)
@@ -115,43 +116,45 @@ static inline uint32_t lineage_branch(Lineage lineage)
     return (uint32_t)(lineage >> LINEAGE_WRITE_BITS);
 }
 
-/* It is freed with its Mem. */
+/* The result has no destructor; it is freed with `mem`. */
 Provenance *provenance_create(Mem *mem, const SimTime *now);
 bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write);
 HostId provenance_writer(const Provenance *provenance, Lineage write);
-uint32_t provenance_digest(const Key *key); /* WriteRun.digest */
+uint32_t provenance_digest(const Key *key); /* computes WriteRun.digest */
 
 /* The functions below need a keyspace whose origin has a Provenance. */
 
-/* Starts to load what a write to this key will need; it changes no result. */
+/* Prefetches the memory that a write to this key will need. It changes no result. */
 void provenance_prefetch(const Provenance *provenance, Slice name);
-/* The present command changes the key; provenance_commit or provenance_discard follows. */
+/* provenance_open notes that the current command changes a key. provenance_commit or provenance_discard must follow. */
 typedef enum OpenStep { OPEN_ADDED, OPEN_CHANGED, OPEN_REMOVED } OpenStep;
 void provenance_open(Keyspace *keys, const Key *key, OpenStep step);
 void provenance_commit(Keyspace *keys, const Writer *writer);
 void provenance_discard(Provenance *provenance);
-/* The server removes the key on its own account: `change` says why. */
+/* Records that the server itself, not a client, removes the key. `change` is the reason. */
 void provenance_remove(Keyspace *keys, const Key *key, KeyChange change);
-/* The key is sent to another server. This one needs no Provenance. */
+/* Records that the key is being sent to another server. Does nothing if the keyspace has no Provenance. */
 void provenance_export(Keyspace *keys, const Key *key);
-/* A client is about to store the value of this key in another one, where lost writes will still show. */
+/* Call before a client copies this key's value into another key. The key's lost writes then stay visible in the
+ * copy. */
 void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms);
-/* A client has deleted this key, or all keys of these slots (NULL: of all), whether they existed or not. */
+/* These record that a client has deleted a key, or all keys of `slots` (NULL: every slot), even if they did not
+ * exist. */
 void provenance_delete(Keyspace *keys, Slice name);
 void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases);
 
-/* NULL if the key has been forgotten. */
+/* Returns the history of the write's key, or NULL if compaction has removed it. */
 const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
-/* The run that has this write; NULL if the write can no longer be lost. */
+/* Returns the run that contains this write, or NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
-/* The last run of a key in this copy that has a write of the program without a reply; NULL. */
+/* Returns the key's last run in `copy` that has an unacknowledged write of `program`, or NULL. */
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
                                   uint8_t program);
 
 /* --- provenance_compact.c --- */
 
 bool provenance_wants_compaction(const Provenance *provenance);
-/* `copies` must have the lineage of every copy that exists in the run. */
+/* Merges the writes that no copy distinguishes. `copies` must list the lineage of every copy that exists in the run. */
 void provenance_compact(Provenance *provenance, const Lineages *copies);
 
 /* --- provenance_judge.c --- */
@@ -162,16 +165,16 @@ typedef enum WriteFate {
     FATE_LOST
 } WriteFate;
 
-/* What some copies of the data hold of one key. */
+/* The state of one key in a set of copies of the data, against which its writes are judged. */
 typedef struct Holding {
-    const Lineages *copies; /* a write is kept if any of them contains it */
-    const Key *key;         /* NULL: none has the key */
+    const Lineages *copies; /* a write is kept if any of these copies contains it */
+    const Key *key;         /* NULL if no copy has the key */
     uint64_t now_ms;
 } Holding;
 
 /* Has the key migrated to another server with this write? */
 bool provenance_is_exported(const Provenance *provenance, const KeyHistory *history, Lineage write);
-/* Sets one WriteFate for each run of the key. */
+/* Fills `fates` with one WriteFate for each run in the key's history. */
 void provenance_judge(const Provenance *provenance, const KeyHistory *history,
                       const Holding *holding, uint8_t *fates);
 

@@ -14,8 +14,9 @@
 typedef struct Compaction {
     Provenance *provenance;
     const Lineages *copies;
-    Lineages cuts;    /* where a copy, or an ancestor of one, ends on a branch; sorted */
-    Lineages exports; /* further copies of the present key: those that it migrated from */
+    Lineages cuts; /* the sorted positions at which a copy ends or a branch forks */
+    /* The lineages from which the current key has migrated; they count as copies. */
+    Lineages exports;
 } Compaction;
 
 bool provenance_wants_compaction(const Provenance *provenance)
@@ -41,7 +42,7 @@ static void sort_unique(Lineages *list)
     list->count = kept;
 }
 
-/* Every fork is a cut: that costs a few needless ones, and saves a walk to the root for each copy. */
+/* Treats every fork as a cut. That adds a few needless cuts, but saves a walk to the root for each copy. */
 static void list_cuts(Compaction *compaction)
 {
     const Provenance *provenance = compaction->provenance;
@@ -70,7 +71,8 @@ static bool is_in_a_copy(const Compaction *compaction, Lineage write)
     return false;
 }
 
-/* `a` is the earlier one. Lost writes of different branches stay apart, since their causes differ. */
+/* Does every copy have both writes or neither? `a` is the earlier write. Lost writes of different branches are kept
+ * apart, because their causes differ. */
 static bool share_fate(const Compaction *compaction, Lineage a, Lineage b)
 {
     const Provenance *provenance = compaction->provenance;
@@ -153,7 +155,8 @@ static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t 
     }
 }
 
-/* The discarded writes of real clients stay for their report. */
+/* Does the series have a missing write that must be kept: one not counted yet, or one that a real client's report
+ * needs? */
 static bool has_missing_write(const WriteRun *series, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -183,9 +186,9 @@ static bool is_all_missing(const WriteRun *series, uint32_t count)
 static void merge_runs(const Compaction *compaction, KeyHistory *history)
 {
     WriteRun *runs = history->runs;
-    uint32_t start = 0, length = 0; /* of the last series */
-    uint32_t life = 0,
-             life_end = 0; /* the last one that creates and removes the key, and is missing */
+    uint32_t start = 0, length = 0; /* the position of the last series in `runs` */
+    /* The last missing series that both creates and removes the key. */
+    uint32_t life = 0, life_end = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         if (length > 0 && !continues(compaction, &runs[start + length - 1], &runs[i])) {
             start += length;
@@ -231,7 +234,7 @@ static void remove_key(Provenance *provenance, KeyHistory *history)
     mem_free(provenance->mem, history, sizeof(*history) + history->size);
 }
 
-/* False: the key takes no part in the next round. */
+/* Compacts one key's history. Returns whether the next round must visit the key again. */
 static bool compact_key(Compaction *compaction, KeyHistory *history)
 {
     list_exports(compaction, history);
@@ -245,7 +248,7 @@ static bool compact_key(Compaction *compaction, KeyHistory *history)
     return false;
 }
 
-/* The keys of a round have left the cache since they were written. */
+/* Prefetches the histories ahead of `index`, which have left the CPU cache since they were written. */
 __attribute__((always_inline)) static inline void prefetch_keys(const Provenance *provenance,
                                                                 uint32_t index)
 {

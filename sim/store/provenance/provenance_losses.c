@@ -5,15 +5,15 @@
 
 /* For each branch, the copies that contain a part of it. A key is then judged by a few copies instead of all. */
 typedef struct BranchCopies {
-    Lineage reach; /* the last write of the branch that one of them has */
+    Lineage reach; /* the last write of the branch that any of these copies has */
     Lineages copies;
-    const KeyHistory *chosen_for; /* the last key that they were chosen for */
+    const KeyHistory *chosen_for; /* the last key for which choose_copies has added these copies */
 } BranchCopies;
 
 typedef struct LossCount {
     const Provenance *provenance;
     const DataCopies *copies;
-    BranchCopies *current, *outdated; /* by branch */
+    BranchCopies *current, *outdated; /* indexed by branch */
     Lineages chosen;
     ARRAY_OF(uint8_t) fates, fates_of_all;
 } LossCount;
@@ -73,8 +73,8 @@ static bool is_plainly_kept(const LossCount *count, const KeyHistory *history)
     return true;
 }
 
-/* provenance_judge excuses the writes of a key that has been deleted or has expired. Those that were at risk before
- * that still count, since clients of the other copies have missed them. */
+/* provenance_judge treats the writes of a deleted or expired key as kept. This marks them as lost again if they were
+ * already missing before, because clients of the other copies have not seen them. */
 static void keep_risks(LossCount *count, const KeyHistory *history)
 {
     for (uint32_t i = 0; i < history->count; i++) {
@@ -89,7 +89,7 @@ static void keep_risks(LossCount *count, const KeyHistory *history)
     }
 }
 
-/* Each branch once, since the writes of two primaries can alternate thousands of times. */
+/* Adds the copies of each branch that the key was written on, once: two primaries can alternate thousands of times. */
 static void choose_copies(LossCount *count, const KeyHistory *history, BranchCopies *index)
 {
     for (uint32_t i = 0; i < history->count; i++) {
@@ -100,7 +100,7 @@ static void choose_copies(LossCount *count, const KeyHistory *history, BranchCop
     }
 }
 
-/* A key from before the first recorded write comes back if its deletion is lost. NULL in all other cases. */
+/* Returns a key that predates the first recorded write and has come back because its deletion was lost; else NULL. */
 static const Key *find_original(const LossCount *count, const KeyHistory *history)
 {
     const Key *key = NULL;

@@ -1,18 +1,19 @@
-/* provenance_losses.h -- counts the acknowledged writes of all keys that the copies of the data lack. */
+/* provenance_losses.h -- These functions count, over all keys, the acknowledged writes that the copies of the data
+ * lack. The trace reports them as writes at risk and as discarded writes. */
 #ifndef STORE_PROVENANCE_LOSSES_H
 #define STORE_PROVENANCE_LOSSES_H
 
 #include "sim/store/provenance/provenance.h"
 
 typedef struct DataCopies {
-    Lineages current, outdated;     /* sim/world/observe/copies.h defines them */
-    ARRAY_OF(Keyspace *) keyspaces; /* of the current copies that are in memory */
+    Lineages current, outdated; /* both kinds of copies are defined in sim/world/observe/copies.h */
+    ARRAY_OF(Keyspace *) keyspaces; /* the keyspaces of the current copies that are in memory */
     uint64_t now_ms;
 } DataCopies;
 
 typedef struct WriterLosses {
-    uint64_t at_risk;   /* only an outdated copy has them */
-    uint64_t discarded; /* no copy has them, and no earlier call has counted them */
+    uint64_t at_risk;   /* writes that only an outdated copy has */
+    uint64_t discarded; /* writes that no copy has, and that no earlier call has counted */
 } WriterLosses;
 
 /* Adds to `losses`, which has an entry for each host. A write that is missing counts even if its key has been
@@ -20,7 +21,7 @@ typedef struct WriterLosses {
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies,
                              WriterLosses *losses);
 
-/* Changes when the copies lack other parts of the tree of writes, or drop keys. */
+/* Returns a hash that changes whenever the copies lack different parts of the tree of writes, or drop keys. */
 uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *copies);
 
 #endif

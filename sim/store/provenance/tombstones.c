@@ -11,7 +11,7 @@ static uint64_t *bucket_of(const Tombstones *tombstones, uint64_t key)
     return tombstones->table + key % BUCKET_COUNT * BUCKET_KEYS;
 }
 
-/* The index of the key, or else the last one. */
+/* Returns the index of `key` in the bucket, or the last index if it is absent. */
 static uint32_t index_in(const uint64_t *bucket, uint64_t key)
 {
     uint32_t index = 0;

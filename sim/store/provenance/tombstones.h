@@ -1,7 +1,6 @@
-/* tombstones.h -- the keys of a run that clients have deleted, or that have expired or been evicted.
- *
- * An outdated copy of the data still has such keys. Tombstones distinguish them from keys that the
- * cluster has lost. No server reads them. The table has a fixed size, and forgets the oldest ones. */
+/* tombstones.h -- Tombstones remember the keys of a run that were deleted by clients, expired or were evicted. An
+ * outdated copy of the data still has such keys, and tombstones distinguish them from keys that the cluster has lost.
+ * No server reads them. The table has a fixed size, and forgets the oldest entries. */
 #ifndef STORE_TOMBSTONES_H
 #define STORE_TOMBSTONES_H
 
@@ -13,10 +12,10 @@
 /* A client has created a key that had no tombstone. */
 typedef struct KeyCreation {
     uint64_t key;
-    HostId host; /* HOST_NONE: by RESTORE */
+    HostId host; /* HOST_NONE if RESTORE created the key */
 } KeyCreation;
 
-/* Keys are given by their keyspace_key_id. */
+/* Keys are identified by their keyspace_key_id. */
 typedef struct Tombstones {
     Mem *mem;
     uint64_t *table; /* NULL before the first deletion */

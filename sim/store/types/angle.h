@@ -1,7 +1,6 @@
-/* angle.h -- the trigonometric functions that the geo commands use.
- *
- * C libraries differ in the last digit of a sine, and GEOSEARCHSTORE shows every digit of a distance. So these
- * functions use sim/base/elementary.h, which gives the same result on every machine. */
+/* angle.h -- These are the trigonometric functions of the geo commands. C libraries differ in the last digit of a sine,
+ * and GEOSEARCHSTORE shows every digit of a distance. So these functions use sim/base/elementary.h, which gives the
+ * same result on every machine. */
 #ifndef STORE_ANGLE_H
 #define STORE_ANGLE_H
 
@@ -17,7 +16,7 @@ static inline double angle_cosine(double angle)
     return elementary_cos(angle);
 }
 
-/* For places on opposite sides of the earth, rounding can make the sine greater than 1. */
+/* Returns the arcsine. The argument is clamped, because rounding can exceed 1 for opposite points of the earth. */
 static inline double angle_of_sine(double sine)
 {
     return elementary_asin(sine > 1 ? 1 : sine);

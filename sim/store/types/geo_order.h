@@ -1,4 +1,5 @@
-/* geo_order.h -- places that a search has found, put in order of their distance. */
+/* geo_order.h -- This module sorts the results of a geo search by distance. It has its own partial sort, so that ties
+ * come in the same order as on a real server. */
 #ifndef STORE_GEO_ORDER_H
 #define STORE_GEO_ORDER_H
 
@@ -11,15 +12,15 @@ typedef struct GeoFind {
     Slice member;
     double score, metres;
     Place place;
-    uint32_t number; /* for geo_order.c alone */
+    uint32_t number; /* private to geo_order.c */
 } GeoFind;
 
 typedef ARRAY_OF(GeoFind) GeoFinds;
 
 typedef enum GeoOrder { GEO_AS_FOUND, GEO_NEAREST_FIRST, GEO_FARTHEST_FIRST } GeoOrder;
 
-/* Puts the first `wanted` in order; what is behind them has no order. Those at the same distance come as redis-server
- * 7.0.15 on Debian 12 tells them. */
+/* Sorts so that the first `wanted` results are in order; the rest are left unordered. Results at equal distances come
+ * in the same order as from redis-server 7.0.15 on Debian 12. */
 void geo_order(GeoFinds *finds, GeoOrder order, uint32_t wanted);
 
 #endif

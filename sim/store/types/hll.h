@@ -1,10 +1,11 @@
-/* hll.h -- HyperLogLog: how many different elements were added, estimated from a string of at most 12 KB;
- * cmd_hll.c calls it.
+/* hll.h -- This module implements HyperLogLog for cmd_hll.c. It estimates the number of distinct elements from a string
+ * of at most 12 KB.
  *
- * The hash of an element chooses one of 16,384 registers, and proposes a number for it: which of the other bits is the
- * first that is set. A register keeps the largest number. Large numbers are rare: they tell of many elements.
+ * The hash of an element selects one of 16,384 registers, and the position of the first set bit in the rest of the hash
+ * is a candidate value for it. A register keeps its largest value. Large values are rare, so they indicate many
+ * elements.
  *
- * The string is that of redis-server 7.0 (hyperloglog.c), byte for byte: 16 bytes of header with the last estimate,
+ * The string equals that of redis-server 7.0 (hyperloglog.c), byte for byte: a 16-byte header with the cached estimate,
  * then the registers, either sparse (runs of equal registers) or dense (6 bits each). */
 #ifndef STORE_HLL_H
 #define STORE_HLL_H
@@ -20,26 +21,26 @@ typedef struct HllRegisters {
 typedef enum HllChange {
     HLL_SAME,
     HLL_CHANGED,
-    HLL_CORRUPT /* the runs do not reach the register */
+    HLL_CORRUPT /* the runs of a sparse string end before the register */
 } HllChange;
 
-bool hll_is(Slice bytes); /* by its header */
+bool hll_is(Slice bytes); /* does the string have a valid HyperLogLog header? */
 bool hll_is_dense(Slice bytes);
 Blob hll_create(Mem *mem);
 HllChange hll_add(Blob *hll, Slice element, Mem *mem);
-/* The register becomes `number`, unless it is larger. */
+/* Sets the register at `index` to `number`, unless its value is already larger. */
 HllChange hll_raise(Blob *hll, uint32_t index, uint8_t number, Mem *mem);
-/* False: it is corrupt. */
+/* Converts the string to the dense encoding. Returns false if it is corrupt. */
 bool hll_make_dense(Blob *hll, Mem *mem);
 
-/* Raises the registers to those of the string. False: it is corrupt. */
+/* Raises each of `registers` to at least its value in the string. Returns false if the string is corrupt. */
 bool hll_merge(Slice bytes, HllRegisters *registers);
 uint64_t hll_estimate(const HllRegisters *registers);
 
-/* The runs of a sparse string: "Z:12 v:3,2 z:4" are 12 registers of 0, two of 3, and 4 of 0. */
+/* Appends the runs of a sparse string as text: "Z:12 v:3,2 z:4" means 12 registers of 0, two of 3, and 4 of 0. */
 void hll_append_runs(Slice bytes, Text *out);
 
-/* The last estimate, which the header keeps until a register changes. */
+/* These read, store and invalidate the estimate that the header caches. hll_kept returns false if it is invalid. */
 bool hll_kept(Slice bytes, uint64_t *estimate);
 void hll_keep(Blob *hll, uint64_t estimate);
 void hll_forget(Blob *hll);

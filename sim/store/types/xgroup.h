@@ -1,6 +1,5 @@
-/* xgroup.h -- consumer groups of a stream: who was given which entries, and has not acknowledged them.
- *
- * Groups and consumers lie in the order of their names, pending entries in that of their IDs. */
+/* xgroup.h -- This module keeps the consumer groups of a stream, and their pending entries: those that were delivered
+ * to a consumer but not yet acknowledged. Groups and consumers are sorted by name, and pending entries by ID. */
 #ifndef STORE_XGROUP_H
 #define STORE_XGROUP_H
 
@@ -9,10 +8,11 @@
 #define XGROUP_READ_UNKNOWN (-1)
 
 typedef struct XConsumer {
-    uint32_t number; /* from 1: pending entries name it */
+    uint32_t number; /* identifies the consumer in XPending.consumer; counts from 1 */
     uint32_t pending;
     uint64_t seen_ms;
-    int64_t active_ms; /* when it last got an entry; -1: never; 0: Redis 7.0 has not recorded it */
+    /* The time of the last delivery; -1 if none; 0 in Redis 7.0, which does not record it. */
+    int64_t active_ms;
     Blob name;
 } XConsumer;
 
@@ -23,33 +23,36 @@ static inline int64_t xconsumer_active_ms(const XConsumer *consumer)
 
 typedef struct XPending {
     StreamId id;
-    uint32_t consumer; /* 0: XCLAIM with FORCE has just made it */
-    uint64_t given_ms; /* Unix ms */
-    uint64_t times;    /* it was given */
+    /* The owner's XConsumer.number; 0 while XCLAIM FORCE is creating the entry. */
+    uint32_t consumer;
+    uint64_t given_ms; /* the time of the last delivery, in Unix ms */
+    uint64_t times;    /* the delivery count */
 } XPending;
 
 struct XGroup {
     Blob name;
-    StreamId last; /* the last entry that was given to anybody */
-    int64_t read;  /* how many of all that ever were, or XGROUP_READ_UNKNOWN */
+    StreamId last; /* the last ID that was delivered to any consumer */
+    int64_t read;  /* the entries-read counter, or XGROUP_READ_UNKNOWN */
     uint32_t numbers;
     ARRAY_OF(XConsumer) consumers;
     ARRAY_OF(XPending) pending;
 };
 
-XGroup *xgroup_find(const XGroups *groups, Slice name);              /* NULL */
-XGroup *xgroup_add(XGroups *groups, Slice name, Mem *mem);           /* NULL: there is one */
-void xgroup_remove(XGroups *groups, XGroup *group, Mem *mem);        /* those behind it move */
-XConsumer *xgroup_consumer(XGroup *group, Slice name);               /* NULL */
-XConsumer *xgroup_add_consumer(XGroup *group, Slice name, Mem *mem); /* others may move */
-/* Its pending entries go with it. */
+XGroup *xgroup_find(const XGroups *groups, Slice name);    /* NULL if there is no such group */
+XGroup *xgroup_add(XGroups *groups, Slice name, Mem *mem); /* NULL if the name is taken */
+/* Removes a group. This invalidates pointers to later groups. */
+void xgroup_remove(XGroups *groups, XGroup *group, Mem *mem);
+XConsumer *xgroup_consumer(XGroup *group, Slice name); /* NULL if there is no such consumer */
+/* Adds a new consumer. This may move the other consumers in memory. */
+XConsumer *xgroup_add_consumer(XGroup *group, Slice name, Mem *mem);
+/* Removes a consumer together with its pending entries. */
 void xgroup_remove_consumer(XGroup *group, XConsumer *consumer, Mem *mem);
 
-/* The first pending entry with this ID or a higher one. */
+/* Returns the index of the first pending entry whose ID is at least `id`. */
 uint32_t xgroup_seek(const XGroup *group, StreamId id);
-XPending *xgroup_pending(const XGroup *group, StreamId id); /* NULL */
-XPending *xgroup_need_pending(XGroup *group, StreamId id,
-                              Mem *mem); /* made with no consumer, given once */
+XPending *xgroup_pending(const XGroup *group, StreamId id); /* NULL if the entry is not pending */
+/* Returns the pending entry with this ID. A new one has no consumer, and a delivery count of 1. */
+XPending *xgroup_need_pending(XGroup *group, StreamId id, Mem *mem);
 void xgroup_give(XGroup *group, XPending *pending, XConsumer *consumer);
 void xgroup_remove_pending(XGroup *group, XPending *pending);
 const XConsumer *xgroup_owner(const XGroup *group, const XPending *pending);

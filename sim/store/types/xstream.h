@@ -1,8 +1,8 @@
-/* xstream.h -- a stream: entries in the order of their IDs, each with its fields and values.
+/* xstream.h -- A Stream stores the value of a Redis stream: entries in ID order, each with its fields and values.
  *
- * As in Redis, entries lie in nodes of up to 100 entries or 4096 bytes, since trimming with '~' removes whole
- * nodes only. An entry that is taken out still counts in its node, until the node has no others. A stream without
- * entries is still a key. */
+ * As in Redis, entries are grouped in nodes of up to 100 entries or 4096 bytes, because trimming with '~' removes only
+ * whole nodes. A deleted entry still counts towards its node's size until the node is empty. A stream without entries
+ * still exists as a key. */
 #ifndef STORE_XSTREAM_H
 #define STORE_XSTREAM_H
 
@@ -20,17 +20,17 @@ typedef struct StreamId {
 
 typedef struct StreamEntry {
     StreamId id;
-    Blob packed;    /* its words: see xstream_word */
-    uint32_t words; /* fields and values in turn */
+    Blob packed;    /* the fields and values; read them with xstream_word */
+    uint32_t words; /* the number of fields plus values, which alternate */
 } StreamEntry;
 
-/* A place between entries; begins with xstream_seek. */
+/* An iterator position between two entries. xstream_seek returns the first one. */
 typedef struct StreamPlace {
     uint32_t node, entry;
 } StreamPlace;
 
 int xstream_id_compare(StreamId a, StreamId b);
-/* The next ID and the one before; false, and *id unchanged, when there is none. */
+/* These increment and decrement an ID. At the end of the range they return false and leave *id unchanged. */
 bool xstream_id_next(StreamId *id);
 bool xstream_id_previous(StreamId *id);
 
@@ -42,14 +42,14 @@ void xstream_destroy(Stream *stream, Mem *mem);
 Stream *xstream_copy(const Stream *stream, Mem *mem);
 bool xstream_equal(const Stream *a, const Stream *b);
 uint32_t xstream_count(const Stream *stream);
-uint64_t xstream_bytes(const Stream *stream);  /* of the listpacks */
-uint64_t xstream_memory(const Stream *stream); /* with what is pending */
+uint64_t xstream_bytes(const Stream *stream);  /* the size of the listpacks in a real server */
+uint64_t xstream_memory(const Stream *stream); /* xstream_bytes plus the pending entries */
 
-/* What it remembers beside its entries. */
+/* The metadata of a stream that outlasts its entries. */
 typedef struct StreamHistory {
-    StreamId last;        /* the highest ID that ever was */
-    StreamId max_deleted; /* the highest that XDEL took out */
-    uint64_t added;       /* entries that ever were */
+    StreamId last;        /* the highest ID ever added */
+    StreamId max_deleted; /* the highest ID that XDEL has deleted */
+    uint64_t added;       /* the number of entries ever added */
 } StreamHistory;
 
 StreamHistory *xstream_history(Stream *stream);
@@ -62,41 +62,42 @@ XGroups *xstream_groups(Stream *stream);
 const StreamEntry *xstream_first(const Stream *stream);
 const StreamEntry *xstream_last(const Stream *stream);
 
-/* XDEL took out an entry with this ID or a higher one, behind the first that is left. */
+/* Has XDEL deleted an entry whose ID is at least `from`, and that came after the first remaining entry? */
 bool xstream_has_gap(const Stream *stream, StreamId from);
-/* How many entries ever were up to this ID, where that can be told; else -1. */
+/* Returns the number of entries ever added up to and including this ID, or -1 if that cannot be determined. */
 int64_t xstream_ordinal(const Stream *stream, StreamId id);
 
-/* Before the first entry with this ID or a higher one. */
+/* Returns the position before the first entry whose ID is at least `id`. */
 StreamPlace xstream_seek(const Stream *stream, StreamId id);
-/* The entry behind the place, or before it, and the place moves over it; NULL: there is none. */
+/* These return the entry after, or before, *place and move *place past it. They return NULL at the end. */
 const StreamEntry *xstream_next(const Stream *stream, StreamPlace *place);
 const StreamEntry *xstream_previous(const Stream *stream, StreamPlace *place);
-/* The word at *at, which begins with 0 and moves to the next. */
+/* Returns the entry's next field or value, and advances *at. Start with *at = 0. */
 Slice xstream_word(const StreamEntry *entry, uint32_t *at);
 
-/* Appends an entry; its ID is higher than history.last. */
+/* Appends an entry. Its ID must be higher than history.last. */
 void xstream_add(Stream *stream, StreamId id, const Slice *words, uint32_t count, Mem *mem);
-bool xstream_remove(Stream *stream, StreamId id, Mem *mem); /* false: no such entry */
+bool xstream_remove(Stream *stream, StreamId id, Mem *mem); /* false if there is no such entry */
 
-/* What is to go: the oldest entries, until `count` are left, or those before `id`. */
+/* The options of a trim. It removes the oldest entries until `count` are left, or with `by_id`, those before `id`. */
 typedef struct StreamTrim {
     bool by_id;
     uint64_t count;
     StreamId id;
-    bool whole_nodes; /* '~' */
-    uint64_t limit;   /* entries at most; 0: all */
+    bool whole_nodes; /* the option '~': remove only whole nodes */
+    uint64_t limit;   /* the most entries to remove; 0 means no limit */
 } StreamTrim;
-uint32_t xstream_trim(Stream *stream, const StreamTrim *trim, Mem *mem); /* how many went */
-/* The ID with which the first node begins, whose entry may be gone; 0-0 when there is none. */
+/* Trims the stream, and returns the number of entries removed. */
+uint32_t xstream_trim(Stream *stream, const StreamTrim *trim, Mem *mem);
+/* Returns the ID with which the first node began, even if that entry was deleted; 0-0 if there are no nodes. */
 StreamId xstream_start(const Stream *stream);
 
-/* The nodes, and those of the radix tree in which a real server keeps them. */
+/* These count the listpack nodes, and the nodes of the radix tree in which a real server would keep them. */
 uint32_t xstream_nodes(const Stream *stream);
 uint32_t xstream_tree_nodes(const Stream *stream);
 
 void xstream_write(const Stream *stream, ByteWriter *out);
-/* Sets in->failed for bytes that are no stream; the caller destroys what is returned anyway. */
+/* Reads what xstream_write has written. Sets in->failed on invalid input; the caller must still destroy the result. */
 Stream *xstream_read(ByteReader *in, Mem *mem);
 
 #endif

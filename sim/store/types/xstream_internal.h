@@ -1,7 +1,5 @@
-/* xstream_internal.h -- the inside of a stream, for the files that write and read it as bytes.
- *
- *   xstream.c      entries, trimming, walking    xstream_copy.c   copies
- *   xgroup.c       groups of consumers */
+/* xstream_internal.h -- This header defines the node layout of a Stream. Only the files that implement, copy or
+ * serialize streams need it; commands use xstream.h. */
 #ifndef STORE_XSTREAM_INTERNAL_H
 #define STORE_XSTREAM_INTERNAL_H
 
@@ -10,12 +8,13 @@
 typedef ARRAY_OF(StreamEntry) StreamEntries;
 
 typedef struct StreamNode {
-    StreamId first, last; /* that were ever in it */
-    Blob names; /* the fields of its first entry, packed: others with the same need less room */
+    StreamId first, last; /* the lowest and highest IDs that the node has ever held */
+    /* The first entry's field names, packed; entries with the same names take less room. */
+    Blob names;
     uint32_t name_count;
-    uint32_t bytes; /* of the listpack in a real server */
+    uint32_t bytes; /* the size of the node's listpack in a real server */
     StreamEntries entries;
-    StreamEntries gone; /* taken out; a real server keeps them until the node goes */
+    StreamEntries gone; /* deleted entries, which a real server keeps until it frees the node */
 } StreamNode;
 
 struct Stream {
@@ -23,27 +22,27 @@ struct Stream {
     StreamHistory history;
     XGroups groups;
     uint32_t count;
-    uint64_t bytes; /* of all nodes */
+    uint64_t bytes; /* the sum of StreamNode.bytes */
 };
 
-/* Words in one block, every `step`th of them: each is its size in four bytes, and its bytes. */
+/* Packs every `step`th word into one block, each as a four-byte length followed by its bytes. */
 Blob xstream_pack(const Slice *words, uint32_t count, uint32_t step, Mem *mem);
 Slice xstream_unpack(Blob packed, uint32_t *at);
 
-/* Does an entry of these words have the fields that the node's first one had? Then the listpack leaves them out. */
+/* Does this entry have the same field names as the node's first entry? If so, the listpack omits them. */
 bool xstream_has_names(const StreamNode *node, const Slice *words, uint32_t count);
-/* How many elements of the listpack such an entry takes, without the last one, which is this number. */
+/* Returns the number of listpack elements of an entry, excluding the final element that stores this number. */
 static inline uint32_t xstream_elements(uint32_t words, bool has_names)
 {
     return has_names ? 3 + words / 2 : 4 + words;
 }
 
-/* A node whose first entry has these words. */
+/* Appends an empty node, for a first entry with this ID and these words. */
 StreamNode *xstream_add_node(Stream *stream, StreamId id, const Slice *words, uint32_t count,
                              Mem *mem);
 void xstream_append(Stream *stream, StreamNode *node, StreamId id, const Slice *words,
                     uint32_t count, Mem *mem);
-/* Marks one of node->entries as gone. */
+/* Moves the entry at `index` from node->entries to node->gone. */
 void xstream_take_out(Stream *stream, StreamNode *node, uint32_t index, Mem *mem);
 
 #endif
