@@ -1,10 +1,9 @@
-/* packed.h -- reads the blocks in which redis-servers of all versions keep small values: listpacks, and the older
- * ziplists, zipmaps and intsets.
+/* packed.h -- A Packed iterates over a block in which redis-server stores a small value: a listpack, ziplist, zipmap or
+ * intset. RDB files and DUMP payloads contain such blocks unchanged.
  *
- *     Packed packed = packed_open(PACKED_LISTPACK, bytes);
- *     while (packed_next(&packed, &word)) ...
- *     if (packed.in.failed) ... these bytes are none
- */
+ *   Packed packed = packed_open(PACKED_LISTPACK, bytes);
+ *   while (packed_next(&packed, &word)) ...
+ *   if (packed.in.failed) ... the block is invalid */
 #ifndef RDB_PACKED_H
 #define RDB_PACKED_H
 
@@ -21,19 +20,18 @@ typedef enum PackedForm {
 typedef struct Packed {
     ByteReader in;
     PackedForm form;
-    uint32_t width;     /* of an integer of an intset */
-    uint32_t left;      /* integers of it still to come */
-    uint32_t unused;    /* bytes behind the next value of a zipmap */
-    bool is_value;      /* of a zipmap: a value follows, not a name */
-    char digits[2][24]; /* the last two numbers, as texts */
+    uint32_t width;     /* intset: the bytes per integer */
+    uint32_t left;      /* intset: the number of integers left to read */
+    uint32_t unused;    /* zipmap: the padding after the next value */
+    bool is_value;      /* zipmap: the next element is a value, not a field name */
+    char digits[2][24]; /* the text of the last two integer elements */
     uint32_t numbers;
 } Packed;
 
 Packed packed_open(PackedForm form, Slice bytes);
-/* The next element, which lives until the second call after this one. False at the end, or when the bytes are none of
- * this form. */
+/* Reads the next element, which stays valid for one more call. Returns false at the end, or if the block is invalid. */
 bool packed_next(Packed *packed, Slice *word);
-/* The same for what must be an integer. */
+/* Like packed_next, but the block is invalid unless the element is an integer. */
 bool packed_next_integer(Packed *packed, int64_t *value);
 
 #endif

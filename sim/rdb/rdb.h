@@ -1,12 +1,9 @@
-/* rdb.h -- the form in which redis-server gives values away: the payloads of DUMP, RESTORE and MIGRATE.
+/* rdb.h -- These functions write and read the payloads of DUMP, RESTORE and MIGRATE in the format of redis-server, so
+ * that values can be exchanged with real servers.
  *
- *   rdb_code.h   lengths, strings, the seal     rdb_value.h  a value in each encoding
- *   packed.h     small values as blocks         lzf.h        compression
- *   rdb_version.h  who reads what
- *
- * Bytes are those that the server of that version writes, apart from the order of a hash table, and from the
- * nodes of a list that has more than 8 KB and did not grow at its tail alone. Nodes among themselves use images
- * (image.h). */
+ * The bytes equal those of the real server of that version, except for the order of a hash table, and the node
+ * boundaries of a list over 8 KB that did not grow only at its tail. Full synchronization and the simulated disks use
+ * images instead (image.h). */
 #ifndef RDB_RDB_H
 #define RDB_RDB_H
 
@@ -14,18 +11,18 @@
 #include "sim/store/keyspace.h"
 
 void rdb_dump(const Value *value, uint8_t version, ByteWriter *out);
-/* The oldest version that a node writes and that loses nothing of the value of one of its keys. */
+/* Returns the oldest RDB version, among those that nodes write, that can represent this value without loss. */
 uint8_t rdb_oldest_version(const Value *value);
 
 typedef enum RdbVerdict {
     RDB_FINE,
-    RDB_BAD_SEAL, /* a wrong checksum, or a later version */
+    RDB_BAD_SEAL, /* a wrong checksum, or an RDB version that the server cannot read */
     RDB_BAD_DATA
 } RdbVerdict;
-/* As a server of version `own` does it. *value is VALUE_NONE unless all is fine. */
+/* Decodes a payload as a server of RDB version `own` does. *value is VALUE_NONE unless the result is RDB_FINE. */
 RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem);
 
-/* The sources of all libraries of functions, as in the payload of FUNCTION DUMP. */
+/* Writes the sources of all function libraries, as in the payload of FUNCTION DUMP. */
 void rdb_put_libraries(const Keyspace *keys, ByteWriter *out);
 
 #endif

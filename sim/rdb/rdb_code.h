@@ -1,7 +1,6 @@
-/* rdb_code.h -- what all parts of an RDB are made of: lengths, strings, times, and the seal at the end of a payload
- * (redis-server 7.0: rdb.c).
- *
- * Reading is bounded: bytes that do not fit set in->failed. */
+/* rdb_code.h -- These functions encode and decode the primitives that RDB files and payloads share: lengths, strings,
+ * times, and the "seal", which is a payload's footer of version and checksum (redis-server 7.0: rdb.c). Readers check
+ * their bounds, and set in->failed on invalid input. */
 #ifndef RDB_RDB_CODE_H
 #define RDB_RDB_CODE_H
 
@@ -10,16 +9,16 @@
 #include "sim/base/text/text.h"
 #include "sim/rdb/rdb_version.h"
 
-/* What stands before a part of a file that is no key; numbers below them are types of values. */
+/* The opcodes that introduce the parts of a file other than keys. Lower numbers are value types. */
 typedef enum RdbMark {
     RDB_SLOT_IMPORT = 243, /* Valkey 9 */
     RDB_SLOT_SIZES = 244,  /* Redis 7.4 */
-    RDB_LIBRARY = 245,     /* of functions (FUNCTION2) */
-    RDB_LIBRARY_OLD = 246, /* of a release candidate of 7.0 */
+    RDB_LIBRARY = 245,     /* a function library (RDB_OPCODE_FUNCTION2) */
+    RDB_LIBRARY_OLD = 246, /* a function library from a release candidate of Redis 7.0 */
     RDB_MODULE_AUX = 247,
     RDB_IDLE = 248,
     RDB_FREQUENCY = 249,
-    RDB_AUX = 250, /* a name and a value about the file */
+    RDB_AUX = 250, /* a metadata field, with a name and a value */
     RDB_SIZES = 251,
     RDB_EXPIRY_MS = 252,
     RDB_EXPIRY_S = 253,
@@ -28,21 +27,22 @@ typedef enum RdbMark {
 } RdbMark;
 
 void rdb_put_length(ByteWriter *out, uint64_t length);
-/* As a number if it is one, compressed if that is shorter. */
+/* Writes a string. It is encoded as an integer if possible, or compressed if that is shorter. */
 void rdb_put_string(ByteWriter *out, Slice string);
 void rdb_put_big_endian(ByteWriter *out, uint64_t value);
 
 uint64_t rdb_get_length(ByteReader *in);
-/* How many elements follow: at least one, and no more than there are bytes. */
+/* Reads the element count of a collection. Fails if it is 0, or larger than the number of bytes left. */
 uint64_t rdb_get_count(ByteReader *in);
-/* Lies among the bytes that are read, or in *scratch until that is used again. */
+/* Reads a string. The result points into the input, or into *scratch until that is used again. */
 Slice rdb_get_string(ByteReader *in, Text *scratch);
 Slice rdb_get_raw(ByteReader *in, uint64_t size);
 uint64_t rdb_get_big_endian(ByteReader *in);
 
-/* The end of a payload: the version, and a checksum of everything from `start`. */
+/* Appends the footer of a payload: the version, and a checksum of everything from offset `start`. */
 void rdb_seal(ByteWriter *out, size_t start, uint8_t version);
-/* Takes the end off; false when it is wrong, or of a version that a server of version `own` does not read. */
+/* Removes the footer from *payload. Returns false if the checksum is wrong, or version `own` cannot read the
+ * payload. */
 bool rdb_unseal(Slice *payload, uint8_t own);
 
 #endif

@@ -88,7 +88,7 @@ typedef struct Reading {
     Mem *mem;
 } Reading;
 
-/* Returns NULL for invalid input, such as a duplicate. */
+/* Adds a field and returns its entry. Returns NULL for invalid input, such as a duplicate field. */
 static DictEntry *add_field(Reading *reading, Slice field, Slice value)
 {
     bool added = false;

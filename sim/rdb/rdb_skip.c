@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-/* A module marks each part of its data with its kind. */
+/* Skips the data of a module, in which a type tag precedes each item. */
 static void skip_module_parts(ByteReader *in, Text *scratch)
 {
     enum { END, SIGNED, UNSIGNED, FLOAT, DOUBLE, STRING };
@@ -24,7 +24,7 @@ static void name_module_type(uint64_t id, char name[RDB_TYPE_NAME_SIZE])
     name[RDB_TYPE_NAME_SIZE - 1] = '\0';
 }
 
-/* The count; whether the position of ARINSERT follows; for each element its index, kind and value. */
+/* Skips an array: its count, a flag and the optional position of ARINSERT, and each element's index, kind and value. */
 static void skip_array(ByteReader *in, Text *scratch)
 {
     enum { STRING, INTEGER, DOUBLE, SHORT_STRING };
@@ -53,11 +53,11 @@ bool rdb_skip_value(ByteReader *in, RdbType type, char name[RDB_TYPE_NAME_SIZE],
 
 void rdb_skip_module_data(ByteReader *in, Text *scratch)
 {
-    rdb_get_length(in); /* which module */
+    rdb_get_length(in); /* the ID of the module */
     skip_module_parts(in, scratch);
 }
 
-/* The name of the migration, and the first and last slot of each range. */
+/* The record consists of the migration's name, and the first and last slot of each range. */
 void rdb_skip_slot_import(ByteReader *in, Text *scratch)
 {
     rdb_get_string(in, scratch);

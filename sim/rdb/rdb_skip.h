@@ -1,4 +1,5 @@
-/* rdb_skip.h -- steps over the parts of an RDB file that virtual nodes cannot hold. Invalid bytes set in->failed. */
+/* rdb_skip.h -- These functions skip the parts of an RDB file that the simulator cannot represent, such as the values
+ * of modules, so that the rest can still be imported. They set in->failed on invalid input. */
 #ifndef RDB_RDB_SKIP_H
 #define RDB_RDB_SKIP_H
 

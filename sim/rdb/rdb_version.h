@@ -1,25 +1,26 @@
-/* rdb_version.h -- which server can read the files, copies and payloads of which other one (protocol.md §13.7).
+/* rdb_version.h -- This module decides whether one server can read the RDB files, replication snapshots and payloads of
+ * another, which matters in a cluster of mixed versions (protocol.md §13.7).
  *
- * A server is known by the version of the format that it writes. It reads that version and older ones. Redis and
- * Valkey have version 11 in common, and have counted on their own since then. */
+ * A server is identified by the RDB version that it writes. It reads that version and older ones. Redis and Valkey have
+ * version 11 in common, and have numbered their versions independently since. */
 #ifndef RDB_RDB_VERSION_H
 #define RDB_RDB_VERSION_H
 
 #include "sim/config/rules.h"
 
-#define RDB_VERSION        10 /* of Redis 7.0 */
-#define RDB_VERSION_COMMON 11 /* of Redis 7.2 and Valkey 8 */
-#define RDB_VERSION_FIELDS 12 /* of Redis 7.4, in which hash fields can expire */
-#define RDB_VERSION_REDIS  13 /* of Redis 8.6 */
-#define RDB_VERSION_NEWEST 14 /* of Redis 8.8: only files that the user imports may have it */
-#define RDB_VERSION_VALKEY 80 /* of Valkey 9 */
+#define RDB_VERSION        10 /* written by Redis 7.0 */
+#define RDB_VERSION_COMMON 11 /* written by Redis 7.2 and Valkey 8 */
+#define RDB_VERSION_FIELDS 12 /* written by Redis 7.4, in which hash fields can expire */
+#define RDB_VERSION_REDIS  13 /* written by Redis 8.6 */
+#define RDB_VERSION_NEWEST 14 /* written by Redis 8.8; occurs only in imported files */
+#define RDB_VERSION_VALKEY 80 /* written by Valkey 9 */
 
-/* What a server with these rules writes. */
+/* Returns the RDB version that a server with these rules writes. */
 uint8_t rdb_version_of(const Rules *rules);
 bool rdb_version_reads(uint8_t own, uint32_t version);
-/* What a primary sends to a replica. Only Valkey asks who that is. */
+/* Returns the RDB version that a primary sends to a replica. Only Valkey adapts it to the replica's version. */
 uint8_t rdb_version_for(uint8_t own, uint8_t replica);
-/* What a server logs about a version that it does not read. */
+/* Returns the message that a server logs about an RDB version that it cannot read. */
 const char *rdb_version_complaint(uint8_t version);
 
 #endif
