@@ -47,7 +47,7 @@ static void append_administration(const App *app, LiveCommand command, Text *out
     }
 }
 
-/* A fault of the network or of a machine is no command of an operator, so it is printed as a comment. */
+/* Appends the shell commands for an action. No command causes a network or hardware fault, so those become comments. */
 static void append_commands(const App *app, LiveCommand command, bool was_down, Text *out)
 {
     const Model *model = &app->model;
@@ -100,7 +100,7 @@ void action_commands_print(App *app, LiveCommand command, bool was_down)
     text_deinit(&call);
 }
 
-/* The text decides, because saved work and links keep nothing else of a line. */
+/* Recognizes the entry by its text, because saved work and links store only the text of a line. */
 bool action_commands_is_printed(const HandCommand *entry)
 {
     size_t size = strlen(entry->text);

@@ -1,13 +1,14 @@
-/* action_commands.h -- prints in the terminal the command that a button stands for. */
+/* action_commands.h -- These functions print in the terminal the shell command that is equivalent to a button of the
+ * live screen, so that the user learns what an operator would type. */
 #ifndef APP_ACTION_COMMANDS_H
 #define APP_ACTION_COMMANDS_H
 
 #include "viz/app/live.h"
 
-/* Call it after the action was carried out. For an action on the whole cluster, `command.host` is the node that
- * redis-cli connects to. `was_down` is the state of that host before. */
+/* Call after the action has run. For an action on the whole cluster, `command.host` is the node that redis-cli connects
+ * to. `was_down` says whether that host was down before the action. */
 void action_commands_print(App *app, LiveCommand command, bool was_down);
-/* Whether an entry only prints the command for the one before it. */
+/* Was this entry added by action_commands_print, only to display the command of the previous action? */
 bool action_commands_is_printed(const HandCommand *entry);
 
 #endif

@@ -1,4 +1,6 @@
-/* actions.h -- the user's actions on a live run. Each submits a command and prints the equivalent Lua line. */
+/* actions.h -- These functions perform the user's actions on a live run, such as faults and slot moves, for keys, mouse
+ * and menus alike. Each submits a command and prints the equivalent line of Lua. The prefix `hand` means "done by
+ * hand", as opposed to by the script. */
 #ifndef APP_ACTIONS_H
 #define APP_ACTIONS_H
 
@@ -8,43 +10,42 @@
 typedef struct App App; /* viz/app/app.h */
 
 /* hand.c */
-/* Whether the run can be changed at this time; a message says why not. */
+/* Can the run be changed at this time? If not, shows the reason as a message. */
 bool hand_can_change(App *app, SimTime time);
-/* Makes the shown moment the end of the run: in the past another future begins there. False (and a
- * message) when that cannot be. */
+/* Makes the shown moment the end of the run. If that moment is in the past, a new branch starts there. Returns false
+ * and shows a message if the run cannot be changed. */
 bool hand_stand_here(App *app);
-/* Submits the command and tells its Lua line, or why it was refused. */
+/* Submits the command, and shows its line of Lua or the reason why it was refused. */
 bool hand_act(App *app, const Command *command);
-/* The same for a line of Lua that is more than one command. */
+/* Like hand_act, for a line of Lua instead of a single Command. */
 bool hand_do(App *app, const char *line);
-/* The same for lines of the terminal. Commands without redis-cli go to `host`, unless it is HOST_NONE. */
+/* Like hand_act, for lines typed in the terminal. Commands without redis-cli go to `host`, unless it is HOST_NONE. */
 bool hand_enter(App *app, Slice lines, HostId host);
 void hand_log(const App *app, SimTime time, const char *line);
 void hand_undo(App *app);
-/* app->source is another run: nothing of the old one may be remembered. Shows it at `time`. */
+/* Call after replacing app->source: discards all state derived from the old run, and shows the new run at `time`. */
 void hand_take_run(App *app, SimTime time);
 
 /* fault.c */
 void fault_process(App *app, CommandKind kind, HostId host);
 void fault_slow(App *app, HostId host);
-void fault_disk(App *app, HostId host);     /* full, or with room again */
-void fault_cut(App *app, Command *command); /* between the two groups of its rule */
+void fault_disk(App *app, HostId host);     /* fills the disk, or frees it if it is full */
+void fault_cut(App *app, Command *command); /* partitions the two host groups in command->u.rule */
 void fault_isolate(App *app, HostId host);
 void fault_wall(App *app, Point from, Point to, bool oneway);
-void fault_message(App *app, SimSpan delay); /* of the chosen message; 0 drops it */
+void fault_message(App *app, SimSpan delay); /* delays the selected message; 0 drops it */
 void fault_heal(App *app);
-void fault_add_node(App *app); /* a fresh one, which no cluster knows yet */
+void fault_add_node(App *app); /* starts a new node that belongs to no cluster yet */
 
 /* move.c */
 void move_choose(App *app, uint16_t from, uint16_t to);
 void move_choose_none(App *app);
 void move_to(App *app, HostId host);
-/* While time passes: tells when redis-cli did not do what it was asked for by hand. */
+/* Call during playback: shows a message if the redis-cli that moves slots for the user has failed. */
 void move_watch(App *app);
 
 /* procedure.c */
-/* A button of the operation in steps on the card, 1..; false: there are none now, and the digit means
- * something else. */
+/* Presses button `number` (from 1) on the card of a stepwise operation. Returns false if the card has no buttons. */
 bool procedure_press(App *app, int number);
 
 #endif

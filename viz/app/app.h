@@ -1,8 +1,9 @@
-/* app.h -- slotscope-view: one run on the screen, live from a script or from a trace file.
+/* app.h -- An App is the state of slotscope-view for one run, which is either simulated live from a script or read from
+ * a trace file. Each frame is drawn from the model at App.time, and a live run is simulated only as far as the screen
+ * needs.
  *
- * The picture is scene_frame(model at `time`, ui). A live run is simulated only as far as the screen
- * needs. Only loop*.c, render.c and plot.c use SDL; the rest takes Input events and wall-clock
- * milliseconds, which tests supply too. */
+ * Only loop*.c, render.c and plot.c use SDL. The rest takes Input events and wall-clock milliseconds, so that tests can
+ * supply them too. */
 #ifndef APP_APP_H
 #define APP_APP_H
 
@@ -26,77 +27,81 @@ typedef struct App {
     Model model;
     UiState ui;
     RunIndex index;
-    SimTime time;           /* what is shown */
-    SimTime seen_to;        /* and how far this run has been shown */
-    bool director;          /* J: slow down by itself when something rare happens */
-    int64_t speed_permille; /* the person's; ui.speed_permille is the one in force */
-    int64_t slow_pace;      /* the director's virtual ns per wall ms now; 0: the person's speed */
-    uint64_t read_seq;      /* the sentence on the card, and for how long it has been there */
+    SimTime time;    /* the virtual time that is shown */
+    SimTime seen_to; /* the latest time of this run that has been shown */
+    bool director;   /* playback slows down by itself for rare events; toggled by the key J */
+    int64_t speed_permille; /* the user's speed; ui.speed_permille is the speed in effect */
+    int64_t slow_pace; /* the automatic slow motion, in virtual ns per wall ms; 0 if it is off */
+    /* The record of the narration on the card; read_ms is how long it has been shown. */
+    uint64_t read_seq;
     uint64_t read_ms;
-    uint64_t told_seq; /* the same of the answer to a question */
+    /* The record of the revealed answer; told_ms is how long it has been shown. */
+    uint64_t told_seq;
     uint64_t told_ms;
-    uint64_t window_of; /* the operation in steps for which the timeline has chosen its window, */
-    SimTime window_from, window_to; /* and that window */
-    SimSpan span_max;               /* at most this much at a time, so that a frame stays a frame */
+    /* The stepwise operation for which the timeline has chosen its time range. */
+    uint64_t window_of;
+    SimTime window_from, window_to; /* the time range chosen for that operation */
+    SimSpan span_max; /* the most virtual time that one frame advances, to keep the frame rate */
     ARRAY_OF(Answer) answers;
     ARRAY_OF(Tally) tallies;
-    bool ended;            /* the end of the script was told */
-    FILE *log;             /* where the Lua lines of faults go; NULL: nowhere */
-    uint32_t next_fault;   /* ids of network faults made here */
-    uint64_t move_seq;     /* records up to here tell nothing new of slots moved by hand; 0: none */
-    uint32_t source_steps; /* steps the script's text names */
-    const char *want_select; /* nodes named on the command line, until they exist */
+    bool ended;          /* the end of the script has been announced */
+    FILE *log;           /* receives the Lua lines of the user's actions; may be NULL */
+    uint32_t next_fault; /* numbers the network faults that the user creates */
+    /* The last record that move_watch has checked; 0 if no move is being watched. */
+    uint64_t move_seq;
+    uint32_t source_steps;   /* the number of steps that the script's text declares */
+    const char *want_select; /* the node named by --select (want_as: by --as), until it exists */
     bool want_dock;          /* --tab is given, and no frame of the dashboard was drawn yet */
     const char *want_as;
     AppTerminal *terminal;
     Tabs tabs;
-    TextMetrics metrics; /* of the last frame, for the mouse */
+    TextMetrics metrics; /* the font metrics of the last frame, for hit testing */
     DrawList list;
     Lanes lanes;
     StagePlan plan;
-    bool wants_size; /* F9: the window shall take the next size of type */
-    SimTime
-        served_to; /* how far the nodes had come when they were shown last to somebody who serves them */
-    EditLine remark;    /* that is being typed */
-    Branches *branches; /* two futures are shown; NULL: one run is */
+    bool wants_size;   /* F9 was pressed, so the window must switch to the next text size */
+    SimTime served_to; /* with real clients: the latest time that serve_frame has shown */
+    EditLine remark;   /* the remark that the user is typing */
+    /* The two branches that are being compared; NULL if a single run is shown. */
+    Branches *branches;
     WhatIf what_if;
     LessonPlayer lesson;
     LivePlayer live;
     Walkthrough walk;
-    LabPlayer *lab; /* NULL: the run is not a lab */
+    LabPlayer *lab; /* NULL unless the run is a lab */
     Learner *learner;
-    bool
-        leads_back; /* Esc without anything to close ends this run: a sweep or the start screen is behind it */
+    /* Esc with nothing to close leaves the run, for the sweep or start screen that opened it. */
+    bool leads_back;
     bool dirty, quit;
 } App;
 
-typedef struct AppOptions { /* what the command line says of the first picture */
+typedef struct AppOptions { /* the command-line options that determine the first frame */
     SourceOptions source;
     ThemeName theme;
     DockTab tab;
-    bool has_tab; /* else the dock shows what the run is about */
+    bool has_tab; /* if false, the dock chooses a tab that suits the run */
     Lens lens;
     const char *select, *as;
 } AppOptions;
 
-/* Opens a file, or takes over a source that is open already (app_start). False and *err. */
+/* app_open opens a file, or returns false and sets *err. app_start takes over an app->source that is already open. */
 bool app_open(App *app, const char *path, const AppOptions *options, Error *err);
 void app_start(App *app, const AppOptions *options);
 void app_close(App *app);
-/* No screen is laid out for fewer logical px; a smaller window shows a part of it. */
+/* The smallest layout, in logical pixels. A smaller window shows only a part of it. */
 #define LAYOUT_WIDTH_MIN  420
 #define LAYOUT_HEIGHT_MIN 260
-/* A window or picture of so many device px. */
+/* Sets the size of the window or image, in device pixels. */
 void app_resize(App *app, int width, int height, float scale);
-/* The scale that suits a window of this size: 1 for 1920 x 1080, 2 for 3840 x 2160, and larger than
- * 1 for the small form, too (view tokens §5: 1280 x 720 is shown at 1.5). */
+/* Returns the default scale for a window of this size: 1 for 1920 x 1080, and 2 for 3840 x 2160. The small layout is
+ * also enlarged (view tokens §5: 1280 x 720 is shown at 1.5). */
 float app_natural_scale(int width, int height);
-/* The scale after this one (F9): larger as long as the small form has room, then the natural one. */
+/* Returns the scale that F9 switches to: the next larger one while the small layout still fits, then the default. */
 float app_next_scale(int width, int height, float scale);
-/* Fills the draw list. */
+/* Draws the current frame into app->list. */
 void app_frame(App *app, const TextMetrics *metrics);
 Layout app_layout(const App *app);
-/* A node of the run by its name, HOST_NONE. */
+/* Returns the host with this name, or HOST_NONE. */
 HostId app_find_host(const App *app, const char *name);
 void app_message(App *app, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

@@ -1,4 +1,5 @@
-/* branch.h -- a second branch of the run, shown beside the first (docs/howto/branches.md). */
+/* branch.h -- This module simulates a second branch of the run with one change, and shows the two side by side, so that
+ * the user can ask "what if?" (docs/howto/branches.md). In identifiers, a "future" is a branch. */
 #ifndef APP_BRANCH_H
 #define APP_BRANCH_H
 
@@ -7,42 +8,45 @@
 #include "viz/screens/branch/screen.h"
 #include "viz/sdl/input.h"
 
-typedef struct FutureChange { /* what is different in it */
+typedef struct FutureChange { /* the change that distinguishes the second branch */
     SimTime at;
-    char lua[EDIT_SIZE]; /* "": nothing is added */
+    char lua[EDIT_SIZE]; /* the Lua code to run at that time; may be empty */
     char words[120];
-    char label[40];            /* the same on a button, among others like it */
-    ScriptSkippedFault spared; /* a fault that the run had */
-    bool ends_with_scripts;    /* as in `slotscope fork`; else there are at least 30 s to see */
+    char label[40];            /* a short form of `words`, for a button among the variants */
+    ScriptSkippedFault spared; /* a fault of the original run that the branch omits */
+    /* Stop when the scripts end, as `slotscope fork` does; else run at least 30 s. */
+    bool ends_with_scripts;
 } FutureChange;
 
 typedef struct BranchRun {
     Source source;
-    uint32_t done;   /* commands by hand that it has got */
-    SimTime stopped; /* its script met something that it had not reckoned with; 0: it did not */
+    uint32_t done;   /* the number of the user's earlier actions that have been replayed */
+    SimTime stopped; /* the time at which the branch's script failed; 0 if it has not */
 } BranchRun;
 
 #define BRANCH_VARIANTS (BRANCH_SCREEN_OTHERS + 1)
 typedef struct Branches {
     BranchScreen picture;
     BranchRun runs[2];
-    SimTime until;   /* both are played up to here; SIM_TIME_MAX: until their scripts have ended */
-    SimSpan stride;  /* of virtual time, between two looks at the wall */
-    bool is_changed; /* the second one has got its change */
-    uint32_t read;   /* of what they came to: the end of each, then the numbers of each */
+    /* Both branches run up to this time; with SIM_TIME_MAX, until their scripts end. */
+    SimTime until;
+    SimSpan stride;  /* the virtual time to simulate between two checks of the wall clock */
+    bool is_changed; /* the change has been applied to the second branch */
+    /* The steps of reading the results done so far: each branch's end, then its metrics. */
+    uint32_t read;
     BranchDiff parting;
     FutureChange change;
-    FutureChange variants[BRANCH_VARIANTS]; /* the first one, and others like it */
-    uint32_t variant;                       /* that is shown */
+    FutureChange variants[BRANCH_VARIANTS]; /* the original change, followed by similar ones */
+    uint32_t variant;                       /* the index of the variant that is shown */
 } Branches;
 
 typedef enum WhatIfKind {
     WHAT_IF_CHANGE,
     WHAT_IF_RULES,
     WHAT_IF_LINE,
-    WHAT_IF_KEY /* the answer does what a key does */
+    WHAT_IF_KEY /* the answer acts like the key in WhatIf.keys */
 } WhatIfKind;
-typedef struct WhatIf { /* the question, and what each answer means */
+typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its answers */
     bool is_open;
     Ask ask;
     SimTime at;
@@ -52,18 +56,18 @@ typedef struct WhatIf { /* the question, and what each answer means */
 } WhatIf;
 
 /* branch.c */
-/* Shows both futures; they are made while time passes. False and *err when this run has no other one. */
+/* Shows both branches; later turns simulate them. Returns false and sets *err if the run cannot be branched. */
 bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err);
-void branch_close(App *app); /* the run is shown again, at the moment that was looked at */
-void branch_try(App *app, const FutureChange *change); /* in the place of the second future */
-void branch_keep(App *app, uint32_t side);             /* it is the run from now on */
-bool branch_works(const App *app);                     /* something is still to be played */
-/* Plays both a little further; false when they are whole. */
+void branch_close(App *app);                           /* returns to the single run */
+void branch_try(App *app, const FutureChange *change); /* replaces the second branch */
+void branch_keep(App *app, uint32_t side);             /* makes this branch the App's run */
+bool branch_works(const App *app);                     /* is either branch still to be simulated? */
+/* Simulates the branches a little further. Returns false when no work is left. */
 bool branch_work(App *app);
-/* Time passes: both go on together, and what is still to be played is played meanwhile. */
+/* Advances the playback of both branches by `wall_ms`, and spends a part of the turn on simulating them. */
 void branch_turn(App *app, uint64_t wall_ms, const Wall *wall);
 void branch_frame(App *app, const TextMetrics *metrics);
-/* The moment that shows best how the two differ. */
+/* Returns the moment that best shows how the two branches differ. */
 SimTime branch_telling_moment(const App *app);
 
 /* branch_keys.c */
@@ -71,12 +75,13 @@ void branch_input(App *app, const Input *input);
 void branch_press(App *app, uint32_t key);
 
 /* what_if.c */
-void what_if_ask(App *app, SimTime at); /* F */
-void what_if_list_keys(App *app); /* F1 beside two futures: what can be done, to choose from */
+void what_if_ask(App *app, SimTime at); /* opens the "What if?" dialog (key F) */
+void what_if_list_keys(App *app);       /* opens the menu of keys for two branches (F1) */
 void what_if_answer(App *app, uint32_t row);
-void what_if_refuse(App *app, const FutureChange *change, const char *why); /* and asks again */
-bool what_if_input(App *app, const Input *input); /* false: nothing is asked */
-/* Other futures like this one: a little later, mended after a while, with other luck. */
+/* Reopens the dialog with the rejected line of Lua and the reason. */
+void what_if_refuse(App *app, const FutureChange *change, const char *why);
+bool what_if_input(App *app, const Input *input); /* false if the dialog is not open */
+/* Fills `variants` with the change and similar ones: a little later, repaired after a while, or with another seed. */
 void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_VARIANTS]);
 
 #endif

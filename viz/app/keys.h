@@ -1,4 +1,5 @@
-/* keys.h -- keyboard, mouse and clipboard input for a run. */
+/* keys.h -- These functions dispatch keyboard, mouse and clipboard input for a run. They take Input events rather than
+ * SDL events, so that the window, the browser and tests share them. */
 #ifndef APP_KEYS_H
 #define APP_KEYS_H
 
@@ -10,24 +11,24 @@ typedef struct App App; /* viz/app/app.h */
 /* keys.c, mouse.c */
 void app_input(App *app, const Input *input);
 void keys_press(App *app, const Input *input);
-void keys_type(App *app, const Input *input); /* text: for a field, or a key */
-Input keys_typed(const Input *input);         /* the key that a text stands for */
-bool keys_are_typing(const App *app);         /* the terminal or the event filter has the focus */
-bool keys_edit_op(const Input *input, EditOp *op); /* what a key does in a line that is typed */
+void keys_type(App *app, const Input *input); /* handles typed text, in a field or as a shortcut */
+Input keys_typed(const Input *input); /* converts a text event to the equivalent key event */
+bool keys_are_typing(const App *app); /* the terminal or the event filter has the focus */
+bool keys_edit_op(const Input *input, EditOp *op); /* maps a key to a line-editing operation */
 void mouse_input(App *app, const Input *input);
-void mouse_look(App *app); /* before a frame: nodes move away from a mouse that stands still */
-/* What a button or a row of the menu does: that of its key. */
+void mouse_look(App *app); /* call before a frame: ends the hover if the node has moved away */
+/* Handles a click on a button or menu row, which acts like its key. */
 void keys_click(App *app, uint32_t key);
 void keys_show_tab(App *app, DockTab tab, bool over);
 void keys_show_heat(App *app, int mode); /* HeatMode */
 
 /* remark.c */
 void remark_begin(App *app);
-bool remark_key(App *app, const Input *input); /* false: nothing is being typed */
+bool remark_key(App *app, const Input *input); /* false if no remark is being typed */
 bool remark_text(App *app, const char *chars);
 
 /* paste.c */
-/* Text from the clipboard, for the line that is being typed. */
+/* Inserts text from the clipboard into the input line that has the focus. */
 void app_paste(App *app, const char *text);
 
 #endif

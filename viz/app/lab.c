@@ -1,4 +1,4 @@
-/* lab.c -- the way to a goal, and time; see lab.h. */
+/* lab.c -- advances a lab to a goal, and runs its clock; see lab.h. */
 #include "viz/app/lab.h"
 
 #include "lua/host/lab.h"
@@ -8,11 +8,12 @@
 #include "viz/app/terminal_state.h"
 #include "viz/terminal/terminal.h"
 
-/* The clock rests after so long without a command, and at the latest so long after the learner's last action. */
+/* The clock stops after IDLE_SPAN without a command, or UNATTENDED_SPAN after the learner's last action at the
+ * latest. */
 #define IDLE_SPAN         ((SimSpan)30 * SIM_SEC)
 #define UNATTENDED_SPAN   ((SimSpan)600 * SIM_SEC)
 #define PREPARING_STEP    ((SimSpan)100 * SIM_MS)
-#define PREPARING_STEPS   200u /* in one turn, unless they add PREPARING_RECORDS */
+#define PREPARING_STEPS   200u /* the steps per turn; fewer if they add PREPARING_RECORDS records */
 #define PREPARING_RECORDS 8000u
 
 bool lab_is_available(const App *app)
@@ -32,7 +33,8 @@ bool lab_is_preparing(const App *app)
 
 bool lab_conceals(const App *app)
 {
-    bool is_replaced = app->lesson.is_stale && !app->lesson.is_shown; /* in the dashboard */
+    /* The dashboard has replaced the run. */
+    bool is_replaced = app->lesson.is_stale && !app->lesson.is_shown;
     bool has_goal = lab_is_shown(app) || app->lesson.screen.work->is_early;
     return lab_is_preparing(app) ||
            (has_goal && !is_replaced && lab_state_is_concealed(&app->lab->screen.state));
@@ -116,7 +118,7 @@ static void show_goal(App *app)
     app_terminal_flush(app);
 }
 
-/* Submits a line in place of the learner, once for a record. Unlike hand_do, it does not move the model. */
+/* Submits a line on behalf of the learner, at most once per record. Unlike hand_do, it does not move the model. */
 static void answer(App *app, uint64_t record, const char *line)
 {
     LabPlayer *lab = app->lab;
@@ -125,7 +127,7 @@ static void answer(App *app, uint64_t record, const char *line)
     if (source_do(&app->source, line, &lab->problem)) hand_log(app, source_end(&app->source), line);
 }
 
-/* Runs on without the learner. */
+/* Simulates one step without the learner, and solves or continues each goal automatically. */
 static void advance(App *app)
 {
     LabPlayer *lab = app->lab;
@@ -220,12 +222,12 @@ static void begin_preparing(App *app, uint32_t goal, bool rewinds)
         aim_standby(app, goal < reached ? goal : reached);
     }
     read_records(app);
+    /* Prepare at least until the number of goals is known, because callers need it. */
     do prepare(app);
-    while (lab->screen.is_preparing &&
-           lab->screen.state.goal_count == 0); /* callers count the goals */
+    while (lab->screen.is_preparing && lab->screen.state.goal_count == 0);
 }
 
-/* A solution may not work after the learner's attempts, so a goal that she skips is restarted first. */
+/* A goal's solution may not work after the learner's attempts, so a skipped goal is restarted before it is solved. */
 void lab_go_to(App *app, uint32_t goal)
 {
     LabPlayer *lab = app->lab;
@@ -270,7 +272,8 @@ void lab_solve(App *app)
 {
     lab_finish_preparing(app);
     const LabState *state = &app->lab->screen.state;
-    uint32_t first_row = 0; /* of the last task, whose text is shown */
+    /* The first terminal row of the last task, from which the output is shown. */
+    uint32_t first_row = 0;
     for (uint64_t task = 0; !has_ended(app) && state->phase == LAB_WORKING; advance(app)) {
         if (state->task == task) continue;
         task = state->task;
@@ -318,7 +321,7 @@ void lab_close(App *app)
 
 /* --- time and frames --- */
 
-static bool is_resting(const App *app)
+static bool is_idle(const App *app)
 {
     SimTime now = source_end(&app->source), acted_at = last_action_at(&app->source);
     return now >= acted_at + UNATTENDED_SPAN ||
@@ -327,7 +330,7 @@ static bool is_resting(const App *app)
 
 bool lab_is_busy(const App *app)
 {
-    return lab_is_preparing(app) || !is_resting(app) || !lab_standby_is_ready(&app->lab->standby);
+    return lab_is_preparing(app) || !is_idle(app) || !lab_standby_is_ready(&app->lab->standby);
 }
 
 void lab_pass_time(App *app, uint32_t wall_ms)
@@ -338,14 +341,14 @@ void lab_pass_time(App *app, uint32_t wall_ms)
         prepare(app);
         return;
     }
-    bool is_active = !is_resting(app) && (terminal_status(app_terminal_model(app)).is_running ||
-                                          waits_until > source_end(&app->source));
-    if (!is_resting(app)) lab->screen.pace = live_run_for(app, wall_ms, waits_until);
+    bool is_active = !is_idle(app) && (terminal_status(app_terminal_model(app)).is_running ||
+                                       waits_until > source_end(&app->source));
+    if (!is_idle(app)) lab->screen.pace = live_run_for(app, wall_ms, waits_until);
     read_records(app);
     if (is_active) lab->active_at = source_end(&app->source);
     else if (!lab_standby_is_ready(&lab->standby))
         lab_standby_work(&lab->standby, &app->source, &lab->problem);
-    if (is_resting(app)) lab->screen.pace = PACE_RESTING;
+    if (is_idle(app)) lab->screen.pace = PACE_RESTING;
     if (has_ended(app)) show_end_card(app);
 }
 

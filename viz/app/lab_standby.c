@@ -16,7 +16,7 @@ void lab_standby_close(LabStandby *standby)
     source_close(&standby->source);
 }
 
-/* The action that meets a goal can have the time of the `met` record, and so can the one that continues. */
+/* Counts the actions before a goal was met. Of those at `met_at` itself, it counts the ones before LAB_CONTINUE. */
 static uint32_t actions_before(const Source *source, SimTime met_at)
 {
     uint32_t count = 0;

@@ -5,8 +5,8 @@
 #include "viz/app/lab.h"
 #include "viz/panels/card/card.h"
 
-#define REVEAL_MS                                                                                  \
-    1000U /* of the motion after a skipped question; until then, going back costs nothing */
+/* A skipped question counts as revealed after this much of the next animation. */
+#define REVEAL_MS 1000U
 
 void learner_init_record(const Source *source, WorkRecord *record)
 {
@@ -87,7 +87,7 @@ void learner_add_prediction(App *app, uint64_t question, int choice)
                                  .choice = (uint32_t)choice});
 }
 
-/* The PREDICT record whose right answer is on the screen, or 0. */
+/* Returns the PREDICT record whose correct answer is on the screen, or 0. */
 static uint64_t revealed_question(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
@@ -119,7 +119,7 @@ static void record_outcome(App *app)
 
 /* --- the score --- */
 
-/* In a trace, only predictions are scored: the rest needs the script. */
+/* Lists the questions of a trace. Only predictions can be scored there; the other kinds need the script. */
 static void read_predictions(App *app)
 {
     Records asked = records_up_to(app, TRACE_PREDICT, UINT64_MAX);
@@ -240,7 +240,7 @@ bool learner_is_done(App *app)
 
 /* --- restoring --- */
 
-/* NULL: questions open unanswered. */
+/* Returns the record whose answers are to be shown, or NULL if questions are to open unanswered. */
 static const WorkRecord *shown_work(const App *app)
 {
     const Learner *self = app->learner;
@@ -281,7 +281,8 @@ const char *learner_restore_turn(App *app)
     for (uint32_t i = 0; i < record->entries.count; i++) {
         const WorkEntry *entry = &record->entries.items[i];
         if (entry->kind != kind || entry->number != number) continue;
-        turn->tries += kind == WORK_TRY || last; /* an answer is counted when it is checked again */
+        /* The last answer is counted later, when it is checked again. */
+        turn->tries += kind == WORK_TRY || last;
         last = entry;
         if (kind == WORK_TRY && entry->points > 0) break;
     }

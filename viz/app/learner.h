@@ -1,4 +1,5 @@
-/* learner.h -- records the learner's work in a run, and restores it (docs/internals/view.md §27).
+/* learner.h -- This module records the learner's answers and actions in a run, so that they can be scored, handed in
+ * and restored in a later session (docs/internals/view.md §27).
  *
  * Work is always recorded, for the end card. It is loaded and saved only after learner_attach, which exports never
  * call. */
@@ -8,63 +9,65 @@
 #include "viz/app/app.h"
 #include "viz/screens/lesson/work_card.h"
 
-/* A key is the name of a scenario. Work with another seed or with settings, and work that has been set aside, has
- * LEARNER_KEY_MARK and a suffix after that name. */
+/* Work is stored under the name of its scenario. For work with another seed or with settings, and for work that has
+ * been archived, the key continues with LEARNER_KEY_MARK and a suffix. */
 #define LEARNER_KEY_MARK "~"
-#define LEARNER_OLD_MARK "~old-" /* in the key of work that has been set aside */
-#define LEARNER_NAME_KEY "~name" /* the student's name, as plain text */
+#define LEARNER_OLD_MARK "~old-" /* occurs in the key of archived work */
+#define LEARNER_NAME_KEY "~name" /* the key of the student's name, stored as plain text */
 
 typedef struct WorkEntry WorkEntry; /* lua/classroom/work/work.h */
 typedef struct WorkRecord WorkRecord;
 
 typedef struct LearnerStore {
     void *state;
-    const char *label; /* "saved in this browser" */
-    void (*load)(void *state, const char *key,
-                 Text *out); /* appends nothing if there is no such key */
+    const char *label; /* a text for the end card, such as "saved in this browser" */
+    /* Appends nothing if there is no such key. */
+    void (*load)(void *state, const char *key, Text *out);
     bool (*save)(void *state, const char *key, const char *text);
-    /* Gives the user a file, and appends a sentence: where it is, or why that has failed. */
+    /* Gives the user a file, and appends to `message` where the file is or why that has failed. */
     bool (*deliver)(void *state, const char *file_name, const char *text, Text *message);
 } LearnerStore;
 
-/* Call it after app_start, before a beat, a goal or free play is shown. The store is copied. A lab and free play then
- * replay their actions over several turns; a lab opens at the goal it had reached, unless a later one is wanted. */
+/* Connects a store, which is copied. Call it after app_start, before a beat, a goal or free play is shown. A lab and
+ * free play then replay their actions over several turns. A lab opens at the goal it had reached, unless a later one is
+ * wanted. */
 void learner_attach(App *app, const LearnerStore *store);
-/* Appends the record of free play for a link; nothing if this is not free play, or if it has no actions. */
+/* Appends the actions of free play, to be shared in a link. Appends nothing outside free play, or without actions. */
 void learner_write_link(App *app, Text *out);
-/* After learner_attach: free play shows the actions of a link instead of the stored ones. */
+/* Makes free play replay the actions of a link instead of the stored ones. Call it after learner_attach. */
 void learner_read_link(App *app, const char *text);
 
-/* NULL unless the card is on the screen. It then replaces the figure, also before the end of a lab. */
+/* Returns the end card with the score if it is on the screen, else NULL. A lab can show it before its end. */
 const WorkCard *learner_shown_card(App *app);
 void learner_set_name(App *app, const char *name);
 void learner_act(App *app, uint32_t command); /* a CardCommand */
-/* Whether every question has an answer or a try, and every goal is met; without any, whether the end was reached. */
+/* Is every question answered or tried, and every goal met? For a run without any: has the end been reached? */
 bool learner_is_done(App *app);
 
-/* For the rest of viz/app. */
+/* The following functions are for the rest of viz/app. */
 void learner_create(App *app);
-void learner_update(
-    App *app); /* before a frame: records what it shows, saves, and fills the card */
-void learner_finish(App *app); /* before the run is closed: saves with the final score */
+/* Call before a frame: records what the frame reveals, saves the work, and fills the end card. */
+void learner_update(App *app);
+void learner_finish(App *app); /* call before closing the run: saves the final score */
 void learner_destroy(App *app);
-/* Both return false if it is not for the card. */
+/* Both return false if the input is not for the end card. */
 bool learner_input(App *app, const Input *input);
 bool learner_paste(App *app, const char *text);
 
 void learner_add(App *app, WorkEntry entry);
-void learner_add_to_turn(App *app, WorkEntry entry); /* the one that is shown */
+/* Records an entry for the turn on the screen. */
+void learner_add_to_turn(App *app, WorkEntry entry);
 void learner_add_prediction(App *app, uint64_t question, int choice);
-void learner_add_goal(App *app); /* which the lab has just met */
-void learner_take_run(App *app); /* app->source is another run */
+void learner_add_goal(App *app); /* records the goal that has just been met */
+void learner_take_run(App *app); /* call after app->source has been replaced */
 
 void learner_restore_predictions(App *app);
-/* Restores the cards and the count of tries. Returns the winning or else the last answer or try, or NULL. */
+/* Restores the shown turn's cards and count of tries. Returns the winning try, else the last answer or try, or NULL. */
 const char *learner_restore_turn(App *app);
-/* A lab or free play begins: its recorded actions are to be replayed, and new ones recorded. */
+/* Call when a lab or free play begins: schedules the replay of its recorded actions, and starts recording new ones. */
 void learner_resume(App *app);
-bool learner_is_replaying(const App *app); /* nothing else may run or change the source meanwhile */
-bool learner_replay(App *app);             /* one turn's share; false when the replay has ended */
+bool learner_is_replaying(const App *app); /* if so, nothing else may run or change the source */
+bool learner_replay(App *app); /* replays one turn's worth; false when the replay has ended */
 uint32_t learner_replayed_percent(const App *app);
 
 #endif

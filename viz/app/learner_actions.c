@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define SHARES_A_TURN 4U
-#define REPLY_SPAN    ((SimSpan)100 * SIM_MS) /* is replayed after the last action */
+#define REPLY_SPAN    ((SimSpan)100 * SIM_MS) /* the time that is replayed after the last action */
 
 /* --- recording --- */
 
@@ -71,7 +71,7 @@ static bool record_action(App *app, const HandCommand *action)
                            : work_add_command(record, action->time, &action->command);
 }
 
-/* Free play after the end of a lab is not a part of it. */
+/* Records the user's new actions. Free play after the end of a lab is not recorded as part of the lab. */
 void learner_record_actions(App *app)
 {
     Learner *self = app->learner;
@@ -114,7 +114,7 @@ static void restart_run(App *app)
     if (source_again(&app->source, 0, 0, &err)) hand_take_run(app, 0);
 }
 
-/* A goal may have been met long after the last action. */
+/* Returns the time up to which to replay. A goal may have been met long after the last action. */
 static SimTime end_of_replay(const Learner *self)
 {
     const WorkEntry *last = self->replay.items[self->replay.count - 1];

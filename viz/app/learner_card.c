@@ -1,4 +1,4 @@
-/* learner_card.c -- the marks of the questions as the rows of the card; see learner.h. */
+/* learner_card.c -- turns the results of the questions into the rows of the end card; see learner.h. */
 #include "viz/app/learner_state.h"
 
 #include <stdio.h>
@@ -39,7 +39,7 @@ static void add_mark(CardRow *row, WorkState state)
     if (row->mark_count < CARD_MARKS_MAX) row->marks[row->mark_count++] = marks[state];
 }
 
-/* A single turn has a mark for each of its last tries. */
+/* Describes a lesson's only turn, with one mark for each of the learner's last tries. */
 static void describe_tries(CardRow *row, WorkMark mark)
 {
     row->mark_count = 0;

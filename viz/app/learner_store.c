@@ -83,7 +83,8 @@ static bool meets_same_goals(const Script *lab, WorkRecord *record)
     return is_same;
 }
 
-/* Work outlives a corrected sentence and an upgrade. It keeps the edition in which it began, which `grade` reports. */
+/* Is the saved work valid for this edition of the scenario? It survives a corrected sentence or an upgrade, and keeps
+ * the edition in which it began, which `grade` reports. */
 static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
@@ -94,7 +95,7 @@ static bool fits_edition(const App *app, WorkRecord *found)
     return script_has_beats(script) && has_same_questions(script, found);
 }
 
-/* The text becomes the record if it fits the run. Otherwise *id distinguishes it from other texts. */
+/* Makes the saved text the current record if it fits the run. Otherwise sets *id to an ID under which to archive it. */
 static Fit adopt(App *app, const char *text, uint64_t *id)
 {
     Learner *self = app->learner;
@@ -112,7 +113,8 @@ static Fit adopt(App *app, const char *text, uint64_t *id)
     return FIT_EXACT;
 }
 
-/* On a shared computer, the next student must not inherit the answers. */
+/* Stops saving after the stored work was deleted: on a shared computer, the next student must not inherit the
+ * answers. */
 static void follow_reset(App *app)
 {
     Learner *self = app->learner;
@@ -153,7 +155,7 @@ void learner_reload(App *app)
                        : "Your saved work cannot be read. It is kept, but not used here.");
 }
 
-/* A link to a later goal is no work of the learner. */
+/* Has the learner done anything? Skipping to a later goal through a link does not count. */
 static bool has_own_entry(const WorkRecord *record)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
@@ -168,7 +170,7 @@ static bool save(const Learner *self, const Text *key, const Text *text)
     return self->store.save(self->store.state, text_chars(key), text_chars(text));
 }
 
-/* The second copy is for other editions with the same questions, which cannot know the first key. */
+/* Archives the replaced text. A second copy, keyed by its questions, serves other editions with the same questions. */
 static bool save_displaced(const Learner *self)
 {
     WorkRecord old;
@@ -223,7 +225,7 @@ static bool restore(App *app, uint64_t old_id)
     return fits;
 }
 
-/* Another edition may have displaced the work on this one. */
+/* Restores this edition's archived work, which work on another edition may have displaced. */
 static void load_displaced(App *app)
 {
     const Script *script = app->source.script;

@@ -6,13 +6,17 @@
 #include "viz/app/lab.h"
 #include "viz/app/learner.h"
 
-#define SLICE           ((SimSpan)50 * SIM_MS) /* of virtual time, between two looks at the trace */
-#define RECORDS_A_TURN  20000u                 /* of running ahead, so that input is not delayed */
-#define PREPARED_A_TURN 1000u                  /* records */
+/* The virtual time simulated between two checks of the trace. */
+#define SLICE ((SimSpan)50 * SIM_MS)
+/* The most records simulated ahead in one turn, so that input is not delayed. */
+#define RECORDS_A_TURN  20000u
+#define PREPARED_A_TURN 1000u /* the records that the model prepares in one turn */
 #define SLICES_A_TURN   200u
-#define EPILOGUE_MAX    ((SimSpan)60 * SIM_SEC) /* for spawned tasks, after the last line */
-#define FRAME_MS_MAX    100u /* a busy machine does not skip a part of the motion */
-#define SLOW_FACTOR     4u
+/* How long spawned tasks may run after the script's last line. */
+#define EPILOGUE_MAX ((SimSpan)60 * SIM_SEC)
+/* Limits a frame's time step, so that a busy machine skips no animation. */
+#define FRAME_MS_MAX 100u
+#define SLOW_FACTOR  4u
 
 bool lesson_is_available(const App *app)
 {
@@ -35,7 +39,7 @@ static bool has_ended(App *app)
     return true;
 }
 
-/* `known` is the last record that the beats have been read up to. */
+/* Updates the list of beats from the trace. `known` is the last record that the list already covers. */
 static void read_beats(App *app, uint64_t known)
 {
     LessonPlayer *player = &app->lesson;
@@ -71,7 +75,8 @@ void lesson_complete(App *app)
     need_beat(app, UINT32_MAX);
 }
 
-/* The model follows, so that the first frame of a later beat need not wait for it. */
+/* Simulates ahead of the shown beat. The model is prepared too, so that the first frame of a later beat need not
+ * wait. */
 static void run_ahead(App *app)
 {
     model_prepare(&app->model, PREPARED_A_TURN);
@@ -104,7 +109,7 @@ void lesson_set_bare(App *app, Rect area)
     app->dirty = true;
 }
 
-/* Changes made in the dashboard are discarded: the sentences describe the scripted run. */
+/* Binds the lesson screen to the run. Changes from the dashboard are discarded: the narration describes the script. */
 static void attach(App *app)
 {
     LessonPlayer *player = &app->lesson;
@@ -166,7 +171,7 @@ bool lesson_show(App *app, uint32_t beat)
     need_beat(app, 0);
     if (screen->beats.count == 0 && !screen->failure) {
         screen->is_complete = false;
-        attach(app); /* another screen plays it from its beginning */
+        attach(app); /* rewind, because another screen will play the run from its beginning */
         app->lesson.lacks_beats = true;
         return false;
     }

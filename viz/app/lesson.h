@@ -1,11 +1,12 @@
-/* lesson.h -- plays a scenario with beats in lesson mode, and switches to the dashboard and back. */
+/* lesson.h -- This module plays a scenario in lesson mode, one beat at a time. A beat is a sentence or question with
+ * its animated figure. The module runs the script ahead of the shown beat, and switches to the dashboard and back. */
 #ifndef APP_LESSON_H
 #define APP_LESSON_H
 
 #include "viz/app/turn.h"
 #include "viz/screens/lesson/screen.h"
 
-/* What the reader has asked for that lies outside the lesson. Whoever acts on it resets it. */
+/* A user's request to leave the lesson. The code that acts on the request resets it. */
 typedef enum LessonRequest {
     REQUEST_NOTHING,
     REQUEST_NEXT_LESSON,
@@ -15,32 +16,32 @@ typedef enum LessonRequest {
 typedef struct LessonPlayer {
     LessonScreen screen;
     TurnPlayer turn;
-    bool is_shown;        /* false: the dashboard is */
+    bool is_shown;        /* false while the dashboard is shown */
     bool is_stale;        /* the run has been replaced since the beats were read */
     bool is_slow;         /* the present motion plays at quarter speed */
     bool is_still;        /* reduced motion: every beat shows its final frame at once */
-    bool has_reached_end; /* from the last beat, and not by a jump */
+    bool has_reached_end; /* the user has reached the end from the last beat, not by a jump */
     bool lacks_beats;     /* the script announces beats, but its run has none */
-    Moment last;          /* the end of the script, once screen.is_complete */
-    uint32_t slow_ms;     /* wall time that is not yet a whole ms of slow motion */
+    Moment last;          /* the end of the script; valid once screen.is_complete */
+    uint32_t slow_ms;     /* wall time left over from the last step of slow motion */
     LessonRequest request;
 } LessonPlayer;
 
 /* Whether the script or trace announces beats. */
 bool lesson_is_available(const App *app);
-/* Shows the beginning of a beat, counted from 0, or the end card if there are fewer. False if the
- * run turns out to have no beat. */
+/* Shows the beginning of a beat, counted from 0, or the end card if there are fewer beats. Returns false if the run
+ * turns out to have no beats. */
 bool lesson_show(App *app, uint32_t beat);
 /* Runs the script to its end, so that all beats are known. */
 void lesson_complete(App *app);
 /* Ends the motion of the present beat; an open question is skipped. */
 void lesson_finish_beat(App *app);
-/* V: from a beat to the dashboard at the same moment, and back to that beat. */
+/* Switches from a beat to the dashboard at the same moment, or back to that beat (key V). */
 void lesson_toggle_dashboard(App *app);
 
 /* Gives the screen the model, the metrics and the name of the run. */
 void lesson_bind_screen(App *app);
-/* From now on a frame is only the figure, laid out in this area. */
+/* Makes later frames contain only the figure, laid out in this area. */
 void lesson_set_bare(App *app, Rect area);
 void lesson_frame(App *app);
 void lesson_pass_time(App *app, uint64_t wall_ms);
@@ -48,12 +49,13 @@ void lesson_pass_time(App *app, uint64_t wall_ms);
 bool lesson_is_busy(App *app);
 /* Starts a beat of the lesson that is shown, or its end card. */
 void lesson_go_to(App *app, uint32_t beat);
-/* The beat for a link or saved progress: the one shown, or the goal behind the card of an unfinished lab. */
+/* Returns the beat to store in a link or as progress. If a lab shows its end card early, that is the current goal. */
 uint32_t lesson_position(const App *app);
 
 /* lesson_input.c */
 void lesson_input(App *app, const Input *input);
-void lesson_activate(App *app, Hit hit);  /* as a click on it does */
-void lesson_answer(App *app, int choice); /* the open question; or CHOICE_SKIPPED */
+void lesson_activate(App *app, Hit hit); /* acts like a click on this element */
+/* Answers the open question; `choice` may be CHOICE_SKIPPED. */
+void lesson_answer(App *app, int choice);
 
 #endif

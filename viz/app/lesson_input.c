@@ -32,7 +32,7 @@ void lesson_answer(App *app, int choice)
     lesson_go_to(app, screen->beat);
 }
 
-/* Returns whether the key was meant for the count. Page Down and Page Up never are. */
+/* Handles a key while a show of hands is entered. Returns false for other keys, always including Page Down and Up. */
 static bool count_hands(LessonScreen *screen, uint32_t key)
 {
     uint16_t *hands = &present_prediction(screen)->hands[screen->hands_at - 1];
@@ -151,7 +151,8 @@ static void press(App *app, uint32_t key)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
-    if (key == KEY_F5 || key == KEY_F11 || key == KEY_NONE) return; /* the window's */
+    /* The window handles these keys. */
+    if (key == KEY_F5 || key == KEY_F11 || key == KEY_NONE) return;
     if (screen->is_blank || screen->shows_keys) {
         screen->is_blank = screen->shows_keys = false;
         return;

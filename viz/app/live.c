@@ -18,7 +18,8 @@ struct LessonRun {
     RunIndex index;
 };
 
-/* On the end card, the last beat before the exercises, which may draw clusters of their own. */
+/* Returns the beat from which a paused lesson continues. On the end card, that is the last beat before the exercises,
+ * because those may draw clusters of their own. */
 static const Beat *beat_to_continue(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;
@@ -85,8 +86,8 @@ bool live_is_free_play(const char *scenario)
            slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
 }
 
-/* The dashboard cannot show a replay. It opens after the restored actions, unless a moment was
- * chosen, because an action at an earlier moment discards them. */
+/* Completes the replay of saved actions at once, because the dashboard cannot show it. Then jumps past those actions,
+ * unless a moment was chosen, because a new action at an earlier moment would discard them. */
 static void restore_in_dashboard(App *app, SimTime chosen)
 {
     bool has_actions = learner_is_replaying(app);
@@ -109,7 +110,8 @@ bool live_open_free_play(App *app, bool is_shown)
     SimTime shown = app->time;
     SimTime end = source_reach(source, SIM_TIME_MAX);
     if (source->status != SCRIPT_FINISHED) return false;
-    source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC); /* it starts on a whole second */
+    /* Free play starts on a whole second. */
+    source_run(source, (end + SIM_SEC - 1) / SIM_SEC * SIM_SEC);
     learner_resume(app);
     live_open_present(app);
     app->lesson.is_shown = is_shown;
@@ -141,8 +143,8 @@ bool live_prepare(App *app)
     return source_end(replay) + 1 < time;
 }
 
-/* The last record of the frame, as the replay will number it. The scenario that is written for a
- * trace sends the commands of an operator, but has no records of its operations. */
+/* Returns the frame's last record, as the replay will number it. The numbers can differ for a trace: the scenario
+ * generated from it sends the operator's commands, but writes no records of operations. */
 static uint64_t last_record(const App *app)
 {
     const Model *model = &app->model;
@@ -158,7 +160,7 @@ static uint64_t last_record(const App *app)
     return last;
 }
 
-/* The replay stands just before the frame of the lesson. */
+/* Sets the lesson's run aside and continues with the replay, which must have stopped just before the shown frame. */
 static void pause_lesson(App *app, bool is_free)
 {
     LivePlayer *player = &app->live;
@@ -166,7 +168,7 @@ static void pause_lesson(App *app, bool is_free)
     LiveFigure *figure = &player->screen.figure;
     uint64_t hosts[BITSET_WORDS_HOSTS];
     ScriptPause pause = {true, last_record(app), app->model.time};
-    live_hosts(app, hosts);                   /* begins the figure */
+    live_hosts(app, hosts);                   /* called for its side effect: it begins the figure */
     if (lesson->beat < lesson->beats.count) { /* the first transition starts from the beat */
         Diagram spare = figure->still;
         figure->still = lesson->motion.to;
@@ -264,7 +266,7 @@ void live_close(App *app)
     diagram_deinit(&app->live.menu.page);
 }
 
-/* The run may be another one. */
+/* Shows a sentence about a change that may have replaced the run, and resets what depends on the old run. */
 static void report_change(App *app, const char *sentence)
 {
     LivePlayer *player = &app->live;
@@ -288,7 +290,7 @@ bool live_undo(App *app)
     return true;
 }
 
-/* The dashboard may go back in time and change the run; the live screen shows its present. */
+/* The dashboard may rewind and change the run, so on return the live screen shows whatever is now the run's end. */
 void live_toggle_dashboard(App *app)
 {
     LivePlayer *player = &app->live;
@@ -388,7 +390,7 @@ void live_pass_time(App *app, uint32_t wall_ms)
     LivePlayer *player = &app->live;
     LiveScreen *screen = &player->screen;
     if (!player->is_open) {
-        /* The motion of the beat waits, and the replay starts before a fault is chosen. */
+        /* A menu is open: the beat's animation waits, and the replay starts before the user has chosen a fault. */
         if (player->pending.action) run_pending(app);
         else live_prepare(app);
         return;

@@ -15,7 +15,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#define WARNING_MARK "warning: " /* follows the place in the script */
+#define WARNING_MARK "warning: " /* follows the script position in a warning's summary */
 #define REASON_MAX   160u        /* bytes */
 
 static const char *name_of(const App *app, uint32_t host)
@@ -51,7 +51,7 @@ static void report_failure(App *app, const char *summary, const char *reason)
     text_deinit(&escaped);
 }
 
-/* "You crashed *n1* and *n2*." */
+/* Reports a fault, and merges repetitions of the same action: "You crashed *n1* and *n2*." */
 static void report_fault(App *app, LiveCommand command, const char *verb)
 {
     LivePlayer *player = &app->live;
@@ -120,7 +120,7 @@ static void restart(App *app, LiveCommand command)
         report_fault(app, command, "restarted");
 }
 
-/* The new cuts come before the old ones go, so that no packet slips through in between. */
+/* Moves a host to another side of a partition. The new rules are added first, so that no packet slips through. */
 static void join_side(App *app, LiveCommand command)
 {
     const Model *model = &app->model;
@@ -186,7 +186,7 @@ static void replicate(App *app, LiveCommand command, Text *line)
                name_of(app, command.argument));
 }
 
-/* A running node of the cluster that redis-cli can use; HOST_NONE, with a sentence, if none. */
+/* Returns a running node of the cluster for redis-cli to connect to, or reports the reason and returns HOST_NONE. */
 static HostId find_entry(App *app)
 {
     const Model *model = &app->model;
@@ -223,7 +223,7 @@ static void append_shared_address(const TraceState *state, HostId entry, Text *l
 static void add_node(App *app, HostId entry, Text *line)
 {
     uint32_t count = app->model.hosts.count;
-    if (app->model.islands.count > 1) { /* it would be on all sides */
+    if (app->model.islands.count > 1) { /* a new node would be on all sides of the partition */
         report(app, "Heal the network before you add a node.");
         return;
     }

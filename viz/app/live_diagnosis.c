@@ -4,9 +4,9 @@
 #include "sim/base/hash/hash.h"
 
 #define DIAGNOSIS_MS 200u
-#define STABLE_MS    400u /* a diagnosis that passes sooner is not worth testing repairs */
+#define STABLE_MS    400u /* repairs are tested only after the diagnosis has been stable this long */
 
-/* The drawn nodes that belong with the subject: its cluster, or all that have no cluster mode. */
+/* Selects the drawn nodes in the same cluster as the figure's subject, or all standalone nodes if it is standalone. */
 void live_scope(App *app, uint64_t *hosts)
 {
     const Model *model = &app->model;
@@ -73,7 +73,7 @@ void live_update_diagnosis(App *app, uint32_t wall_ms, bool is_in_transition)
     player->diagnosed_ms += wall_ms;
     if (player->stable_ms < STABLE_MS) player->stable_ms += wall_ms;
     if (player->diagnosed_ms >= DIAGNOSIS_MS) live_diagnose(app);
-    /* A frame that comes late is least visible while only the traffic moves. */
+    /* Testing repairs delays a frame, which is least visible while the figure is not in a transition. */
     if (live_needs_repairs(&player->screen) && player->stable_ms >= STABLE_MS && !is_in_transition)
         test_repairs(app);
 }

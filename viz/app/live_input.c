@@ -49,7 +49,7 @@ static void choose_row(App *app, uint32_t index)
     live_command(app, (LiveCommand){row->action, menu->host, row->argument});
 }
 
-/* Any other key closes the menu, and keeps its usual meaning. */
+/* Handles a key in the node menu. A key that the menu does not use closes it, and keeps its usual meaning. */
 static bool press_in_menu(App *app, uint32_t key)
 {
     NodeMenu *menu = &app->live.menu;
@@ -65,8 +65,8 @@ static bool press_in_menu(App *app, uint32_t key)
         return true;
     }
     UserAction action = user_action_of_key(ON_LIVE, key);
-    if (action != USER_ACTION_COUNT && user_action_targets(action) & FOR_HOST)
-        return true; /* not possible for this host */
+    /* Ignore an action that is not possible for this host. */
+    if (action != USER_ACTION_COUNT && user_action_targets(action) & FOR_HOST) return true;
     close_menu(app);
     return key == KEY_ESCAPE;
 }

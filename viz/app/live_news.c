@@ -24,7 +24,7 @@ static Text *begin_report(App *app)
     return &app->live.screen.event;
 }
 
-/* The first record of the host's present process; 0 if it began before record `after`. */
+/* Returns the record that started the host's current process, or 0 if that was before record `after`. */
 static uint64_t started_after(const App *app, HostId host, uint64_t after)
 {
     return records_last_of(records_after(app, TRACE_PROCESS_STARTED, after), host).seq;

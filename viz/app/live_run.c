@@ -5,10 +5,12 @@
 #include "viz/app/terminal.h"
 #include "viz/terminal/terminal.h"
 
-#define SLICE         ((SimSpan)2 * SIM_MS) /* of virtual time, between two looks at the work done */
-#define WORK_A_TURN   4000u /* events, records and slices, so that input is not delayed */
-#define WAIT_DECAY_MS 1500u /* the rest of a wait shrinks to 1/e in this wall time */
-#define SLOT_MS       3u    /* of wall time for each moved slot, at least: 4,096 take 12 s */
+/* The virtual time simulated between two checks of the work done. */
+#define SLICE ((SimSpan)2 * SIM_MS)
+/* The most events, records and slices per turn, so that input is not delayed. */
+#define WORK_A_TURN   4000u
+#define WAIT_DECAY_MS 1500u /* the remaining part of a wait shrinks to 1/e in this wall time */
+#define SLOT_MS       3u    /* the least wall time per moved slot; 4,096 slots take 12 s */
 #define SLOW_FACTOR   4U
 #define FAILOVER_SPAN ((SimSpan)4 * SIM_SEC)
 #define SLOT_STEP     ((SimSpan)500 * SIM_US)
@@ -71,7 +73,7 @@ static bool is_redirecting(const App *app)
     return last->ask && model_slot_is_open(&app->model, last->slot, last->by, NULL);
 }
 
-/* From the first suspicion of a primary until its failover, unless that stalls. */
+/* True from the first suspicion of a primary until its failover, but for at most FAILOVER_SPAN. */
 static bool is_failing_over(const App *app)
 {
     const Failovers *facts = &app->index.facts->failovers;

@@ -33,8 +33,8 @@ void live_add_terminal(App *app)
 void live_open_terminal(App *app)
 {
     app->live.menu.is_open = false;
-    if (app->live.is_open &&
-        !app_terminal_is_open(app)) { /* the card would leave it only a few rows */
+    /* Close the card, which would leave the terminal only a few rows. */
+    if (app->live.is_open && !app_terminal_is_open(app)) {
         app->live.screen.is_free = true;
         app->live.screen.has_card = false;
     }
@@ -42,7 +42,7 @@ void live_open_terminal(App *app)
     else live_command(app, (LiveCommand){LIVE_TOGGLE_TERMINAL, HOST_NONE, 0});
 }
 
-/* A command that runs or asks is not interrupted: the line then waits in the prompt. */
+/* A running command or an open question is not interrupted: the redis-cli line is then only placed at the prompt. */
 void live_connect(App *app, HostId host)
 {
     const TraceState *state = &app->model.state;

@@ -7,9 +7,9 @@
 
 #include <stdlib.h>
 
-#define HEADER_HEIGHT 56.0f /* of the exam, a sweep, a drill and odds */
+#define HEADER_HEIGHT 56.0f /* on the screens of the exam, a sweep, a drill and odds */
 
-/* A program started from the desktop has no terminal; the desktop file sets the variable. */
+/* A program started from the desktop has no terminal, so its desktop file sets SLOTSCOPE_DIALOG to get a dialog. */
 int loop_refuse(const char *sentence)
 {
     if (getenv("SLOTSCOPE_DIALOG")) window_tell("Slotscope", sentence);

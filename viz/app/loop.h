@@ -1,6 +1,5 @@
-/* loop.h -- the window of slotscope-view, and a loop for each screen that it can show.
- *
- * Nothing is drawn when nothing has changed: a screen at rest waits for input. */
+/* loop.h -- This module owns the window of slotscope-view, and has an event loop for each screen that the window can
+ * show. A loop draws only when something has changed, so an idle screen just waits for input. */
 #ifndef APP_LOOP_H
 #define APP_LOOP_H
 
@@ -16,31 +15,31 @@ typedef struct Loop {
     Painter *painter;
     TextMetrics metrics;
     const char *progress_path;
-    ThemeName theme; /* of the last frame; a change is stored */
-    bool is_closed;  /* by the desktop or a signal */
+    ThemeName theme; /* the theme of the last frame; a change is saved to disk */
+    bool is_closed;  /* the window was closed by the desktop or a signal */
 } Loop;
 
 /* loop.c */
 /* Reports an error, and returns the exit status for it. */
 int loop_refuse(const char *sentence);
-bool loop_open(Loop *loop, const Options *options); /* false: the reason has been reported */
+bool loop_open(Loop *loop, const Options *options); /* returns false after reporting the error */
 void loop_close(Loop *loop);
-/* window_wait, which also handles the keys for full screen. */
+/* Waits for input like window_wait, and also handles quitting and the keys for full screen. */
 bool loop_wait(Loop *loop, int timeout_ms, Input *input);
-/* Adapts the painter to the window; returns the window in logical px. */
+/* Adapts the painter to the window, and returns the window's rectangle in logical pixels. */
 Rect loop_begin_frame(Loop *loop);
 void loop_present(Loop *loop, const DrawList *list, ThemeName theme);
-/* The same with a control that leads to the start screen. */
+/* Like loop_present, but adds a button that leads to the start screen, unless `exits` is NULL. */
 void loop_present_with_exit(Loop *loop, const DrawList *list, ThemeName theme, Exits *exits);
 bool loop_takes_exit(const Exits *exits, const Input *input);
 
 /* loop_run.c */
 /* Plays a run until the reader leaves it. `start` is NULL for a run of a sweep, drill or odds. */
 Destination loop_run(Loop *loop, App *app, Start *start);
-/* The same with real clients; returns the exit status. */
+/* Like loop_run, while serving real clients. Returns the exit status. */
 int loop_serve(Loop *loop, App *app, const Options *options);
 
-/* loop_overview.c, loop_exam.c: with `exits`, the screen leads back to the start screen. */
+/* These run the screen of an output folder or of the exam. With `exits`, the screen leads back to the start screen. */
 Destination loop_overview(Loop *loop, Overview *overview, Exits *exits);
 Destination loop_exam(Loop *loop, ExamScreen *desk, const Options *options, Exits *exits);
 

@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-/* The exam has no small form: a small window shows it smaller. */
+/* The exam has no small layout, so it is scaled down to fit a small window. */
 static void fit_window(Window *window, float chosen)
 {
     int width, height;
@@ -18,7 +18,8 @@ static void fit_window(Window *window, float chosen)
 
 static void show(Loop *loop, ExamScreen *desk, const Options *options, Exits *exits)
 {
-    fit_window(loop->window, options->scale > 0 ? options->scale : 1); /* a student sits close */
+    /* No projector scale: a student sits close to the screen. */
+    fit_window(loop->window, options->scale > 0 ? options->scale : 1);
     Rect window = loop_begin_frame(loop);
     exam_screen_resize(desk, window.w, window.h);
     exam_screen_frame(desk, &loop->metrics);

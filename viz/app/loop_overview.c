@@ -1,7 +1,8 @@
 /* loop_overview.c -- the output folder of sweep, drill or odds in the window; see loop.h. */
 #include "viz/app/loop.h"
 
-#define RELOAD_MS 1000 /* a program may still be writing to the folder */
+/* The interval of reloading, because a program may still be writing to the folder. */
+#define RELOAD_MS 1000
 
 static void show(Loop *loop, Overview *overview, Exits *exits)
 {
@@ -10,12 +11,12 @@ static void show(Loop *loop, Overview *overview, Exits *exits)
     loop_present_with_exit(loop, list, overview_theme(overview), exits);
 }
 
-/* The chosen run in the same window, until Esc or Q. */
-static void show_run(Loop *loop, Overview *overview, OverviewWish wish)
+/* Shows the chosen run in the same window, until the user presses Esc or Q. */
+static void show_run(Loop *loop, Overview *overview, OverviewWish request)
 {
     static App app;
     Error err = {{0}};
-    if (!overview_open_run(overview, wish, &app, &err)) {
+    if (!overview_open_run(overview, request, &app, &err)) {
         loop_refuse(err.text);
         return;
     }
@@ -45,13 +46,13 @@ Destination loop_overview(Loop *loop, Overview *overview, Exits *exits)
             continue;
         }
         if (loop_takes_exit(exits, &input)) return DESTINATION_START;
-        OverviewWish wish = overview_input(overview, &input);
-        if (wish == WISH_CLOSE)
+        OverviewWish request = overview_input(overview, &input);
+        if (request == WISH_CLOSE)
             return input.key == KEY_ESCAPE ? DESTINATION_START : DESTINATION_QUIT;
-        if (wish == WISH_COPY) copy_command(overview);
-        if (wish == WISH_REPAIR && !drill_repair(&overview->board, overview->folder, &err))
+        if (request == WISH_COPY) copy_command(overview);
+        if (request == WISH_REPAIR && !drill_repair(&overview->board, overview->folder, &err))
             loop_refuse(err.text);
-        if (wish == WISH_OPEN || wish == WISH_WITHOUT) show_run(loop, overview, wish);
+        if (request == WISH_OPEN || request == WISH_WITHOUT) show_run(loop, overview, request);
     }
     return DESTINATION_QUIT;
 }

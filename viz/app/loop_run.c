@@ -1,4 +1,4 @@
-/* loop_run.c -- one run in the window, where wall time enters; see loop.h. */
+/* loop_run.c -- the event loop that shows one run in the window, and drives it by the wall clock; see loop.h. */
 #include "viz/app/loop.h"
 
 #include "sim/trace/record.h"
@@ -17,7 +17,7 @@
 typedef struct RunLoop {
     Loop *loop;
     App *app;
-    Navigation *navigation; /* NULL: the run leads nowhere else */
+    Navigation *navigation; /* NULL if the run has no links to other screens */
     uint64_t title_seq;     /* the record that the title of the window shows */
     uint64_t frame_at;      /* wall ms at which the last frame began */
     bool has_drop;
@@ -81,14 +81,15 @@ static void set_title(RunLoop *run)
     window_set_title(run->loop->window, title);
 }
 
-/* The time that the last turn and its frame have left of FRAME_MS. */
+/* Returns how much of FRAME_MS is left since `begun`, but at least 1 ms. */
 static int rest_of_frame(const RunLoop *run, uint64_t begun)
 {
     uint64_t spent = window_milliseconds(run->loop->window) - begun;
     return spent < FRAME_MS ? (int)(FRAME_MS - spent) : 1;
 }
 
-/* Input is answered at once. Where drawing is slow, it must not starve the work ahead. */
+/* Returns the wall time that a walkthrough may spend on simulating ahead. It is 0 if input needs a new frame, and grows
+ * with the drawing time, so that slow drawing does not starve the simulation. */
 static uint32_t spare_ms(const RunLoop *run)
 {
     const App *app = run->app;
@@ -99,13 +100,13 @@ static uint32_t spare_ms(const RunLoop *run)
     return rest > least ? rest : least;
 }
 
-/* How long to wait for input; negative: until there is some. */
+/* Returns how long to wait for input; a negative value waits indefinitely. */
 static int timeout_ms(const RunLoop *run, const Wall *wall)
 {
     App *app = run->app;
     if (app->dirty || tabs_are_busy(app)) return 0;
-    if (walkthrough_is_shown(app) && walkthrough_has_work(app))
-        return 0; /* it uses the spare time */
+    /* The walkthrough uses the spare time. */
+    if (walkthrough_is_shown(app) && walkthrough_has_work(app)) return 0;
     if (app->lesson.is_shown) return lesson_is_busy(app) ? rest_of_frame(run, run->frame_at) : -1;
     bool is_paused =
         app->branches ? app->branches->picture.ui.paused : app->ui.paused || app->ui.question_open;
@@ -168,10 +169,10 @@ int loop_serve(Loop *loop, App *app, const Options *options)
     Error err = {{0}};
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);
-    uint64_t drawing = 0; /* ms of the last frame: clients get three times as much */
+    uint64_t drawing = 0; /* the ms that the last frame took; clients get three times as long */
     if (!options->wants_dashboard) walkthrough_open(app);
     wall_start(&wall, app);
-    show(&run); /* input needs the layout */
+    show(&run); /* draw once first, because handling input needs the layout */
     while (!app->quit) {
         uint32_t frame = 3 * drawing > FRAME_MS ? (uint32_t)(3 * drawing) : FRAME_MS;
         if (!serve_frame(app, gateway, frame, &err)) {

@@ -8,9 +8,9 @@ typedef struct StartLoop {
     const Options *options;
     Start start;
     Exits exits;
-    ExamScreen exam; /* stays open, so that leaving it loses nothing */
+    ExamScreen exam; /* stays open, so that leaving the exam loses nothing */
     bool has_exam;
-    uint64_t exam_count; /* that have been finished */
+    uint64_t exam_count; /* the number of finished exams */
     bool is_still;       /* reduced motion carries over from one lesson to the next */
 } StartLoop;
 

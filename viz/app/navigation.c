@@ -80,7 +80,7 @@ static Exit exit_by_key(const Navigation *navigation, const Input *input)
     return place_of(navigation)->next_title[0] ? EXIT_TO_NEXT_LESSON : EXIT_TO_START;
 }
 
-/* A remote has no Space key with which to skip a question in the dashboard. */
+/* Lets Page Down skip a question in the dashboard, because a presenter's remote has no Space key. */
 static bool skip_question(App *app, const Input *input)
 {
     bool is_skipped = input->kind == INPUT_KEY && input->key == KEY_PAGE_DOWN &&
@@ -96,7 +96,8 @@ void navigation_input(Navigation *navigation, const Input *input)
     Exit taken = EXIT_NOT_TAKEN;
     bool is_left = input->button == BUTTON_LEFT;
     Exit pressed = is_left ? exits_at(&navigation->exits, input->from) : EXIT_NOT_TAKEN;
-    if (input->kind == INPUT_MOUSE_DOWN && pressed) return; /* not for the timeline below it */
+    /* A press on a navigation button must not reach the timeline beneath it. */
+    if (input->kind == INPUT_MOUSE_DOWN && pressed) return;
     if (skip_question(app, input)) return;
     if (input->kind == INPUT_MOUSE_UP && pressed == exits_at(&navigation->exits, input->at))
         taken = pressed;
@@ -116,7 +117,7 @@ void navigation_input(Navigation *navigation, const Input *input)
 
 /* --- progress --- */
 
-/* After the last lesson, the first one that is not done. */
+/* Returns the next lesson. After the last lesson, returns the first one that is not done. */
 static uint32_t following_lesson(const CourseProgress *progress, uint32_t number)
 {
     uint32_t first = course_get()->lessons[0].number;
@@ -152,7 +153,7 @@ Destination navigation_turn(Navigation *navigation)
     App *app = navigation->app;
     LessonRequest request = app->lesson.request;
     app->lesson.request = REQUEST_NOTHING;
-    /* The bar replaces the message that the script has ended. */
+    /* Clear the message that the script has ended, because the bar with the next lesson replaces it. */
     if (app->ended && !navigation->has_script_end && is_at_dashboard_end(navigation))
         app->ui.message[0] = '\0';
     navigation->has_script_end = app->ended;

@@ -1,5 +1,5 @@
-/* navigation.h -- a run as a part of the course: its progress, and the ways to the next lesson and
- * back to the start screen. */
+/* navigation.h -- A Navigation wraps an App to make its run a part of the course. It saves the progress, and adds the
+ * controls that lead to the next lesson and back to the start screen. */
 #ifndef APP_NAVIGATION_H
 #define APP_NAVIGATION_H
 
@@ -13,13 +13,13 @@ typedef struct Navigation {
     bool has_script_end; /* App.ended at the last turn */
 } Navigation;
 
-/* For a run from the start screen or from the command line. */
+/* Starts the navigation for a run that was opened from the start screen or from the command line. */
 Navigation navigation_begin(Start *start, App *app);
 void navigation_end(Navigation *navigation);
-/* In place of app_frame and app_input. */
+/* Call these instead of app_frame and app_input. */
 void navigation_frame(Navigation *navigation, const TextMetrics *metrics);
 void navigation_input(Navigation *navigation, const Input *input);
-/* After input or time has passed: saves the progress, and acts on what the reader has asked for. */
+/* Call after each turn of the loop: saves the progress, and returns the screen that the user has asked for. */
 Destination navigation_turn(Navigation *navigation);
 
 #endif

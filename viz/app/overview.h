@@ -1,4 +1,5 @@
-/* overview.h -- a folder of many runs (sweep, drill or odds) as one screen, from which a run is opened. */
+/* overview.h -- An Overview shows the output folder of `sweep`, `drill` or `odds` as one screen, from which the user
+ * opens single runs. It gives the three screens one interface for the window and for exports. */
 #ifndef APP_OVERVIEW_H
 #define APP_OVERVIEW_H
 
@@ -12,36 +13,39 @@ typedef enum OverviewWish {
     WISH_OPEN,
     WISH_COPY,
     WISH_REPAIR,
-    WISH_WITHOUT, /* two futures: as it was, and without the chosen fault */
+    WISH_WITHOUT, /* compare two branches: the run as it was, and without the chosen fault */
     WISH_CLOSE
 } OverviewWish;
 typedef enum OverviewKind { OVERVIEW_SWEEP, OVERVIEW_DRILL, OVERVIEW_CURVE } OverviewKind;
 typedef struct Overview {
     const char *folder;
     OverviewKind kind;
-    SweepScreen cloud; /* of a sweep */
-    DrillScreen board; /* of a drill */
-    Curve curve;       /* of odds */
+    SweepScreen cloud; /* the screen of a sweep */
+    DrillScreen board; /* the screen of a drill */
+    Curve curve;       /* the screen of odds */
 } Overview;
 bool overview_is_folder(const char *path);
 bool overview_open(Overview *overview, const char *folder, ThemeName theme, Error *err);
 void overview_close(Overview *overview);
-/* Draws it anew, in this size; borrowed until the next call. */
+/* Draws the screen in this size. The returned list is valid until the next call. */
 const DrawList *overview_frame(Overview *overview, float width, float height,
                                const TextMetrics *metrics);
 ThemeName overview_theme(const Overview *overview);
 bool *overview_dirty(Overview *overview);
-/* What an event does, and what it asks for: the chosen run, its command, or the end. */
+/* Handles an input event, and returns what the caller must do, such as open the chosen run, copy its command or
+ * close. */
 OverviewWish overview_input(Overview *overview, const Input *input);
-/* Reads the folder again when a program at work has added to it. */
+/* Reloads the folder if a running sweep or drill has added results. */
 void overview_reload(Overview *overview);
-/* The chosen run as a run of the app, at the moment that is worth a look; WISH_OPEN or WISH_WITHOUT. */
+/* Opens the chosen run in `app`, at its most interesting moment. `wish` is WISH_OPEN or WISH_WITHOUT. */
 bool overview_open_run(const Overview *overview, OverviewWish wish, App *app, Error *err);
-void overview_command(const Overview *overview, Text *out); /* that plays it */
-/* For the two below: what a folder has; `size` is that of the results. */
+/* Appends the command that plays the chosen run. */
+void overview_command(const Overview *overview, Text *out);
+/* Reads the plan and the results in the folder of a sweep or drill. *size is the size of the results file. */
 bool overview_read(const char *folder, SweepPlan *plan, SweepResults *results, size_t *size,
                    Error *err);
-char *overview_read_text(const char *folder, const char *name, Error *err); /* to be freed */
+/* Reads the file `name` in the folder. The caller frees the text. */
+char *overview_read_text(const char *folder, const char *name, Error *err);
 
 /* sweep.c */
 bool sweep_open(SweepScreen *cloud, const char *folder, Error *err);
@@ -52,13 +56,13 @@ void sweep_reload(SweepScreen *cloud, const char *folder);
 bool drill_open(DrillScreen *board, const char *folder, Error *err);
 OverviewWish drill_input(DrillScreen *board, const Input *input);
 void drill_reload(DrillScreen *board, const char *folder);
-/* Starts the drill of the repaired twin, in a process of its own. */
+/* Starts a drill of the repaired twin in a separate process. */
 bool drill_repair(DrillScreen *board, const char *folder, Error *err);
 
 /* curve.c */
 bool curve_read(Curve *curve, const char *folder, Error *err);
 OverviewWish curve_input(Curve *curve, const char *folder, const Input *input);
-/* The run at the chosen step; `without`: beside it the one that does not have the fault of that step. */
+/* Opens the run at the chosen step. With `without`, also shows a branch that omits the fault of that step. */
 bool curve_open_run(const Curve *curve, const char *folder, bool without, App *app, Error *err);
 
 #endif

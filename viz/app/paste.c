@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* NULL: it can be pasted. */
+/* Returns the reason why the text cannot be pasted into the line, or NULL if it can. */
 static const char *refusal(const EditLine *line, const Text *text)
 {
     if (strchr(text_chars(text), '\n')) return "Nothing was pasted: paste one line at a time.";

@@ -1,4 +1,5 @@
-/* play.h -- how virtual time passes, and when the director slows it down. */
+/* play.h -- These functions control playback in the dashboard: they convert wall time to virtual time, and pause, step
+ * and jump. The "director" slows playback down automatically, so that rare events can be seen. */
 #ifndef APP_PLAY_H
 #define APP_PLAY_H
 
@@ -9,45 +10,47 @@
 typedef struct App App; /* viz/app/app.h */
 
 /* play.c */
-void play_jump(App *app, SimTime time);         /* to a time that is known */
-void play_go_to_record(App *app, uint64_t seq); /* to the state right after it */
-void play_advance(App *app, uint64_t wall_ms);  /* lets wall time pass */
-#define PLAY_RECORDS_MAX 30000u                 /* that play_advance goes over at once */
-/* Lets the time pass that a turn of the window's loop took. Whoever stood before (a pause, a
- * question) has had that time for reading. */
+void play_jump(App *app, SimTime time);         /* the time is limited to what has been simulated */
+void play_go_to_record(App *app, uint64_t seq); /* shows the state just after this record */
+void play_advance(App *app, uint64_t wall_ms);  /* advances playback by this much wall time */
+#define PLAY_RECORDS_MAX 30000u                 /* the most records that one play_advance passes */
+/* Accounts for the wall time of one turn of the event loop. If playback was stopped (`stood`), by a pause or a
+ * question, the time counts as reading time instead. */
 void play_passed(App *app, uint64_t wall_ms, bool stood);
-void play_took(App *app, uint64_t wall_ms); /* how long that took: longer strides or shorter */
-typedef struct Wall { /* the clock of whoever shows the run: a window, a page */
+/* Adapts App.span_max to how long the last advance took. */
+void play_took(App *app, uint64_t wall_ms);
+typedef struct Wall { /* the wall clock of the window or web page that shows the run */
     uint64_t (*milliseconds)(void *state);
     void *state;
-    uint64_t last;     /* turn */
-    bool stood;        /* time stood then, at a pause or a question */
-    uint32_t spare_ms; /* that a turn can take without delaying the next frame */
+    uint64_t last;     /* the clock's value at the last turn */
+    bool stood;        /* playback was stopped at the last turn, by a pause or a question */
+    uint32_t spare_ms; /* the time that a turn can take without delaying the next frame */
 } Wall;
-void wall_start(Wall *wall, const App *app); /* time begins to pass now */
-/* Between two pictures: lets the time pass since the last turn. */
+void wall_start(Wall *wall, const App *app); /* starts measuring wall time from now */
+/* Call between two frames: advances the current screen by the wall time since the last turn. */
 void play_turn(App *app, Wall *wall);
-void play_pause(App *app);               /* or goes on */
-void play_step(App *app, int direction); /* one record */
+void play_pause(App *app);               /* toggles between pause and playback */
+void play_step(App *app, int direction); /* steps one record forward or back */
 void play_interesting(App *app, int direction);
-void play_next_step(App *app); /* on to the next step of the lesson, or its question */
+void play_next_step(App *app); /* jumps to the next step of the lesson, or to its question */
 void play_last_step(App *app);
 void play_speed(App *app, int direction);
-/* After the time has changed by other means: question, window of the timeline, index. */
+/* Call after the shown time has changed: updates the open question, the range of the timeline and the index. */
 void play_settle(App *app);
 
-/* Whether what is said now has stood as long as it takes to read it. */
+/* Has the current narration been on the screen long enough to be read? */
 bool play_is_read(const App *app);
-#define LETTER_WALL_MS 40 /* so long a letter of it stays */
+#define LETTER_WALL_MS 40 /* the reading time per character of narration */
 
 /* director.c */
 /* Have so many nodes failed that single messages are not worth watching? */
 bool director_is_overrun(const App *app);
-/* Does time slow down while a rare message of that kind flies? */
+/* Does playback slow down while a rare message of this kind is in flight? */
 bool director_cares(const App *app, uint8_t kind);
-void director_look(App *app);     /* after the moment has changed: when time nearly stands */
-void director_set_pace(App *app); /* for the next stride */
-/* The first such moment after a time, as far as is known; SIM_TIME_NEVER. */
+/* Call after the time has changed: finds the moments for slow motion. */
+void director_look(App *app);
+void director_set_pace(App *app); /* sets the speed for the next advance */
+/* Returns the start of the first known slow-motion moment after `after`, or SIM_TIME_NEVER. */
 SimTime director_stop(const App *app, SimTime after);
 
 #endif

@@ -18,7 +18,7 @@ void progress_file_path(const char *state_home, const char *home, Text *path)
     else if (home && home[0] == '/') text_append(path, "%s/.local/state/slotscope/progress", home);
 }
 
-/* The number from 1 to `max` that follows `word` and ends the line; otherwise 0. */
+/* Returns the number after `word` if the line consists of just these two and it is at most `max`; otherwise 0. */
 static uint32_t read_value(const char *line, const char *word, uint32_t max)
 {
     size_t size = strlen(word);
@@ -69,8 +69,8 @@ bool progress_file_replace(const char *path, const char *text)
 {
     struct stat about;
     bool exists = stat(path, &about) == 0;
-    if (path[0] == '\0' || (exists && !S_ISREG(about.st_mode)))
-        return false; /* a pipe would block */
+    /* Writing to a pipe would block. */
+    if (path[0] == '\0' || (exists && !S_ISREG(about.st_mode))) return false;
     if (exists && access(path, R_OK) != 0) return false;
     if (!exists) make_folders(path);
     return file_write(path, text, strlen(text), NULL);

@@ -1,6 +1,6 @@
-/* progress_file.h -- keeps the progress in the course between sessions (docs/reference/keys.md).
- *
- * The file is a convenience: if it is missing, damaged or unwritable, nothing is reported. */
+/* progress_file.h -- This module keeps the user's progress in the course in a file, so that the next session can
+ * continue there (docs/reference/keys.md). The file is a convenience: if it is missing, damaged or unwritable, nothing
+ * is reported. */
 #ifndef APP_PROGRESS_FILE_H
 #define APP_PROGRESS_FILE_H
 
@@ -13,9 +13,9 @@ CourseProgress progress_file_read(const char *path);
 /* Replaces the file atomically. Lessons that another window has finished are added to *progress. */
 void progress_file_write(const char *path, CourseProgress *progress);
 
-/* The other files of its folder. */
-Text progress_file_sibling(const char *path, const char *name); /* the caller releases it */
-/* Creates missing folders. A file that cannot be read is not replaced. */
+/* Returns the path of the file `name` in the folder of the progress file. */
+Text progress_file_sibling(const char *path, const char *name); /* the caller frees the result */
+/* Replaces a file with `text`, and creates missing folders. An existing file that cannot be read is left alone. */
 bool progress_file_replace(const char *path, const char *text);
 ThemeName progress_file_read_theme(const char *path); /* dark if none is stored */
 void progress_file_write_theme(const char *path, ThemeName theme);

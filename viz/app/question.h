@@ -1,4 +1,5 @@
-/* question.h -- the questions of a lesson: predictions and shows of hands. */
+/* question.h -- This module handles the questions that a script asks in the dashboard and in a walkthrough. It keeps
+ * the user's predictions, and the counts of a show of hands in a class. */
 #ifndef APP_QUESTION_H
 #define APP_QUESTION_H
 
@@ -7,22 +8,22 @@
 
 typedef struct App App; /* viz/app/app.h */
 
-typedef struct Answer { /* to the question of that record */
+typedef struct Answer { /* the user's choice for the question in record `seq` */
     uint64_t seq;
     int choice;
 } Answer;
 
 #define QUESTION_CHOICES 5
-typedef struct Tally { /* the hands that went up for each choice of the question of that record */
+typedef struct Tally { /* the show of hands for each choice of the question in record `seq` */
     uint64_t seq;
     uint16_t hands[QUESTION_CHOICES];
 } Tally;
 
 void play_answer(App *app, int choice);
-void play_pass_over(App *app); /* goes on without an answer to the open question */
-/* The choice; 0: not yet; less: it was passed over. */
+void play_pass_over(App *app); /* skips the open question, and resumes playback */
+/* Returns the choice for the question in record `seq`: 0 if it is unanswered, and negative if it was skipped. */
 int question_answered(const App *app, uint64_t seq);
-void question_settle(App *app);            /* after the time has changed */
-bool question_key(App *app, uint32_t key); /* A, and what is typed while hands are counted */
+void question_settle(App *app);            /* call after the shown time has changed */
+bool question_key(App *app, uint32_t key); /* handles A and the keys that enter a show of hands */
 
 #endif

@@ -1,4 +1,5 @@
-/* render.h -- pictures, slides and films without a display. An int result is an exit status. */
+/* render.h -- These functions export images, slides and films of a run without a display. Those that return an int
+ * return the program's exit status. */
 #ifndef APP_RENDER_H
 #define APP_RENDER_H
 
@@ -6,27 +7,27 @@
 #include "viz/sdl/document.h"
 
 /* render.c */
-float render_scale(const Options *options); /* --scale, or the one that suits the size */
-int render_fail(const Error *err);          /* prints it */
-/* A painter of the size of --size; the app is resized to it. NULL and *err as painter_create. */
+float render_scale(const Options *options); /* returns --scale, or the default for the size */
+int render_fail(const Error *err);          /* prints the error */
+/* Creates a painter of the size given by --size, and resizes the app to it. On failure, returns NULL and sets *err. */
 Painter *render_begin(App *app, const Options *options, Error *err);
-/* Fills app->list with the present moment, once all its panels are computed. */
+/* Draws the current moment into app->list, after finishing all background work of its panels. */
 void render_frame(App *app, Painter *painter);
-/* Writes one frame as a file, in the format of -o, which is not that of a film. */
+/* Writes one frame to the file `name` in the format of -o, which must not be a film format. */
 bool render_save(Painter *painter, const DrawList *list, Color background, const Options *options,
                  const char *name, Error *err);
-/* False if --select or --as names a node that no frame has had. */
+/* Returns false and sets *err if --select or --as names a node that has not existed in any frame. */
 bool render_check_names(const App *app, Error *err);
-/* False if the script has failed at or before this time. */
+/* Returns false and sets *err if the script has failed at or before this time. */
 bool render_check_script(const App *app, SimTime time, Error *err);
 int render_overview(const Options *options);
 int render_exam(const Options *options);
 int render_futures(App *app, const Options *options);
 
-/* render_slides.c: PNG, SVG and PDF, of the lesson if it is shown, and else of the dashboard. */
+/* Exports PNG, SVG or PDF: of the lesson if it is shown, and otherwise of the dashboard. */
 int render_slides(App *app, const Options *options);
 
-/* render_film.c: the same as MP4, WebM or GIF, with subtitles. */
+/* Exports the lesson, walkthrough or dashboard as MP4, WebM or GIF, with subtitles. */
 int render_film(App *app, const Options *options);
 
 /* plot.c */

@@ -26,11 +26,11 @@ typedef struct Recorder {
     App *app;
     const Options *options;
     Painter *painter;
-    BeatRange beats; /* of a lesson */
-    Moments moments; /* of the dashboard */
+    BeatRange beats; /* the beats to film, for a lesson or walkthrough */
+    Moments moments; /* the time range to film, for the dashboard */
 
     FilmPass pass;
-    uint32_t ms, length_ms; /* of this pass so far, and of the first pass */
+    uint32_t ms, length_ms; /* the film time so far in this pass, and the measured total */
     uint32_t next_sample_ms, sent_ms;
     uint64_t painted; /* a hash of the draw list that the painter's pixels show */
     Text cue;
@@ -50,7 +50,7 @@ static uint64_t hash_list(const DrawList *list)
     return hash_bytes(hash, list->colors.items, list->colors.count * sizeof(Color));
 }
 
-/* Returns whether the present frame differs from the last one. */
+/* Paints the current frame unless it equals the last one. Returns whether it has changed. */
 static bool paint(Recorder *recorder)
 {
     App *app = recorder->app;
@@ -74,7 +74,7 @@ static bool send(Recorder *recorder, uint32_t ms)
     return ffmpeg_add_frame(&recorder->ffmpeg, pixels_of(recorder), ms, &recorder->err);
 }
 
-/* Shows the present frame and recorder->cue for at least this long. */
+/* Adds the current frame, with the subtitle recorder->cue, to the film for at least `ms`. */
 static bool show(Recorder *recorder, uint32_t ms)
 {
     uint32_t begin = recorder->ms;
@@ -107,7 +107,7 @@ static void read_lesson(Recorder *recorder)
                         &recorder->cue);
 }
 
-/* The motion, and then the time to read, of which up to half may have passed before the motion. */
+/* Films a beat's animation, then holds it for its reading time. Up to half of that may pass before the animation. */
 static bool play_shot(void *state)
 {
     Recorder *recorder = state;
@@ -126,7 +126,7 @@ static bool play_shot(void *state)
 
 /* --- a walkthrough --- */
 
-/* The numbers of a caption change with each frame, so a subtitle has the first line of the slide. */
+/* Takes the subtitle from the first line of the slide, because the numbers in a live caption change with each frame. */
 static void read_step(Recorder *recorder)
 {
     WalkScreen *screen = &recorder->app->walk.screen;
@@ -135,7 +135,7 @@ static void read_step(Recorder *recorder)
     markup_plain(trace_text(text_chars(&screen->caption.event)), &recorder->cue);
 }
 
-/* The slide stays for a moment, with both of its lines. */
+/* Holds the slide of a step for its reading time, with both lines of its caption as the subtitle. */
 static bool hold_step(Recorder *recorder, uint32_t step)
 {
     const Text *effect = &recorder->app->walk.screen.caption.effect;
@@ -179,10 +179,11 @@ static void read_dashboard(Recorder *recorder)
 {
     text_clear(&recorder->cue);
     moments_describe(&recorder->moments, recorder->app, &recorder->cue);
-    recorder->app->ui.message[0] = '\0'; /* such as the end of a trace */
+    /* Hide transient messages, such as that the trace has ended. */
+    recorder->app->ui.message[0] = '\0';
 }
 
-/* As the window plays it: the director slows down for rare messages, and waits for the reader. */
+/* Films the dashboard as the window plays it: with slow motion for rare messages, and with time to read. */
 static bool play_dashboard(Recorder *recorder)
 {
     App *app = recorder->app;
@@ -198,7 +199,8 @@ static bool play_dashboard(Recorder *recorder)
         if (!show(recorder, app->ui.question_open ? 2 * subtitles_reading_ms(&recorder->cue)
                                                   : FFMPEG_FRAME_MS))
             return false;
-        play_pass_over(app); /* a question stays long enough for its choices too */
+        /* Skip the question, which was shown long enough to read its choices. */
+        play_pass_over(app);
         app->span_max = until - app->time;
         play_advance(app, FFMPEG_FRAME_MS);
     }

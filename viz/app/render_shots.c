@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SETTLE_SPAN                                                                                \
-    ((SimSpan)500 * SIM_MS) /* after an event, the stage has finished its transition */
+/* The time after an event by which the stage has finished its transition. */
+#define SETTLE_SPAN ((SimSpan)500 * SIM_MS)
 
 /* --- a lesson --- */
 
@@ -56,7 +56,8 @@ static bool walk_cases(App *app, bool warns, ShotVisitor *visit, void *state)
     TurnScreen *turn = &app->lesson.screen.turn;
     for (uint32_t i = 0; i < turn->turn.cards.count; i++) {
         if (i > 0) act(app, TURN_GO_TO_CARD, i);
-        if (!app->source.script) text_clear(&turn->message); /* that a trace cannot play the case */
+        /* Drop the message that a trace cannot play the case. */
+        if (!app->source.script) text_clear(&turn->message);
         if (!visit(state)) return false;
         act(app, TURN_PICK, turn_find_choice(&turn->turn, turn->turn.cards.items[i].answer));
         if (turn->verdict > 0) act(app, TURN_REPLAY, 0);
@@ -66,12 +67,13 @@ static bool walk_cases(App *app, bool warns, ShotVisitor *visit, void *state)
     return true;
 }
 
-/* A trace has the solution of a turn, but cannot try it. */
+/* Shows the solution of a turn as text. A trace contains the solution, but cannot simulate it. */
 static void name_solution(TurnScreen *turn)
 {
     uint32_t choice = turn_find_choice(&turn->turn, turn->turn.solution);
     text_clear(&turn->message);
-    if (turn->turn.kind == TURN_CHALLENGE) return; /* its moves are numbered */
+    /* A challenge already shows its solution as numbered moves. */
+    if (turn->turn.kind == TURN_CHALLENGE) return;
     text_append(&turn->message, "**A solution:** ");
     markup_escape(choice == UINT32_MAX ? turn->field.chars
                                        : figure_text(turn->turn.choices.items[choice].label).chars,
@@ -96,8 +98,8 @@ static bool walk_turn(App *app, bool warns, ShotVisitor *visit, void *state)
 static bool walk_goal(App *app, ShotVisitor *visit, void *state)
 {
     lab_finish_preparing(app);
-    if (lab_is_shown(app) &&
-        app->lab->screen.state.phase == LAB_MET) { /* in an earlier pass of a film */
+    /* The goal was met in an earlier pass of a film. */
+    if (lab_is_shown(app) && app->lab->screen.state.phase == LAB_MET) {
         lab_restart_goal(app);
         lab_finish_preparing(app);
     }

@@ -15,13 +15,13 @@ typedef struct Slides {
     App *app;
     const Options *options;
     Painter *painter;
-    Document *pdf; /* NULL: each frame is a file */
+    Document *pdf; /* NULL if each frame becomes a separate file */
     uint32_t page_count;
     Progress progress;
     Error err;
 } Slides;
 
-/* Adds the present frame, as the one with this index of `count`. */
+/* Exports the current frame. `index` and `count` determine the number in its file name. */
 static bool add(Slides *slides, uint32_t index, uint32_t count)
 {
     App *app = slides->app;
@@ -158,7 +158,8 @@ static bool add_moments(Slides *slides)
                        "%s would need %u slides, and the limit is %u; choose times with --at, or a "
                        "part with --from and --until",
                        slides->options->file, count, MOMENTS_MAX);
-    bool is_limited = app->source.limit.text[0] != '\0'; /* a last slide says so */
+    /* If a limit has cut the run short, an extra last slide says so. */
+    bool is_limited = app->source.limit.text[0] != '\0';
     if (ok && count == 0 && !is_limited) ok = add_time(slides, moments.until, 0, 1);
     for (uint32_t i = 0; ok && i < count; i++) {
         moments_show(&moments, app, i);

@@ -17,7 +17,8 @@ static void append_time(Text *out, uint32_t ms)
                 ms % 1000);
 }
 
-/* An empty line would end the cue, and "-->" would begin another. */
+/* Appends a cue's text with escapes and without empty lines: an empty line would end the cue, and "-->" start
+ * another. */
 static void append_cue_text(Text *out, const Text *text)
 {
     for (uint32_t at = 0, size, code; at < text->size; at += size) {
@@ -89,7 +90,7 @@ static bool is_control(const ContentItem *item)
            (item->kind == CONTENT_FIELD && item->value.size == 0);
 }
 
-/* Whether an earlier cue has had it, or the cue after the motion will. */
+/* Is the item left out of this subtitle, because an earlier cue had it or the cue after the animation will? */
 static bool is_repeated(LessonScreen *screen, const ContentItem *item)
 {
     const TurnScreen *turn = &screen->turn;

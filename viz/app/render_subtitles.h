@@ -1,25 +1,26 @@
-/* render_subtitles.h -- the subtitles of a film, as WebVTT. */
+/* render_subtitles.h -- This module writes the subtitles of a film as WebVTT, and estimates their reading time, which
+ * sets the pace of the film. */
 #ifndef APP_RENDER_SUBTITLES_H
 #define APP_RENDER_SUBTITLES_H
 
 #include "viz/screens/live/lab.h"
 
-/* All zero is empty. */
+/* The subtitles written so far. A zeroed struct is valid and empty. */
 typedef struct Subtitles {
     Text vtt;
     Text shown;     /* the cue that has not ended yet */
-    uint32_t since; /* ms */
+    uint32_t since; /* when that cue began, in ms */
 } Subtitles;
 
-/* Shows these lines of plain text from a time on. "" shows nothing, and must be the last call. */
+/* Shows these lines of plain text from time `ms` on. "" shows nothing, and must be the text of the last call. */
 void subtitles_show(Subtitles *subtitles, const char *text, uint32_t ms);
 void subtitles_deinit(Subtitles *subtitles);
-/* Whether a file that begins so may be replaced: an OutputRecognizer (viz/os/output.h). */
+/* Does a file that begins with `head` come from Slotscope, so that it may be overwritten (viz/os/output.h)? */
 bool subtitles_are_own(const char *head);
 
 /* Appends what the lesson screen says now, without its controls. */
 void subtitles_of_lesson(LessonScreen *screen, const LabScreen *lab, Text *out);
-/* How long a viewer needs for this text. */
+/* Returns the time that a viewer needs to read this text. */
 uint32_t subtitles_reading_ms(const Text *text);
 
 #endif

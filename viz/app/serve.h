@@ -1,4 +1,5 @@
-/* serve.h -- the nodes on the screen behind real ports. */
+/* serve.h -- These functions put the nodes of the run in the window behind real ports, so that real clients can connect
+ * while the user watches. */
 #ifndef APP_SERVE_H
 #define APP_SERVE_H
 
@@ -7,7 +8,7 @@
 
 void serve_options(Options *options);
 Gateway *serve_open(App *app, const Options *options, Error *err);
-/* Looks after clients for so long; then the present is shown, unless it is paused. */
+/* Serves the clients for `frame_ms`, then shows the end of the run unless the user is looking at the past. */
 bool serve_frame(App *app, Gateway *gateway, uint32_t frame_ms, Error *err);
 
 #endif

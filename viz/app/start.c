@@ -163,7 +163,8 @@ Destination start_choose_file(Start *start, const char *path)
     struct stat about;
     Error err = {{0}};
     choose(start, path);
-    path = text_chars(&start->path); /* the argument may belong to a list that is replaced */
+    /* Use the copy: the argument may point into a list that is about to be replaced. */
+    path = text_chars(&start->path);
     if (stat(path, &about) != 0) {
         error_set(&err, "%s cannot be read: %s", path, strerror(errno));
     } else if (S_ISDIR(about.st_mode)) {
@@ -187,7 +188,7 @@ bool start_open_run(Start *start, App *app)
     Error err = {{0}};
     const char *path = text_chars(&start->path);
     if (!app_open(app, path, &options, &err)) {
-        /* Any text is read as Lua, but a syntax error would not explain what is wrong with it. */
+        /* Any text file is read as Lua, but a syntax error would not tell the user that this is not a scenario. */
         if (!is_named_scenario(path) && access(path, R_OK) == 0 && !file_holds_trace(path))
             error_set(&err, NOT_A_RUN, path);
         start_refuse(start, &err);

@@ -1,4 +1,5 @@
-/* start.h -- the start screen: what it lists, its input, and opening what was chosen. */
+/* start.h -- This module runs the start screen. It lists the lessons, examples, incidents and files, handles input, and
+ * opens what the user chooses. */
 #ifndef APP_START_H
 #define APP_START_H
 
@@ -10,7 +11,7 @@
 typedef enum Destination {
     DESTINATION_SAME,
     DESTINATION_START,
-    DESTINATION_RUN,    /* start_open_run opens it */
+    DESTINATION_RUN,    /* the chosen run, which start_open_run opens */
     DESTINATION_FOLDER, /* Start.path is the output folder of sweep, drill or odds */
     DESTINATION_EXAM,
     DESTINATION_QUIT
@@ -19,15 +20,16 @@ typedef enum Destination {
 typedef struct Start {
     StartScreen screen;
     Scenarios scenarios;
-    const Scenario *lessons[COURSE_NUMBER_MAX + 1]; /* by number; NULL: its file is missing */
+    /* Indexed by lesson number; NULL if the file is missing. */
+    const Scenario *lessons[COURSE_NUMBER_MAX + 1];
     Text progress_path;
-    uint64_t seed; /* of every run */
+    uint64_t seed; /* the seed for every run that is opened */
 
-    Text path;     /* what was chosen */
-    uint32_t beat; /* where it opens, from 0 */
+    Text path;     /* the chosen file or folder */
+    uint32_t beat; /* the beat at which the chosen lesson opens, from 0 */
 
     DrawList list;
-    Rect window; /* of the last frame */
+    Rect window; /* the window's size at the last frame */
     bool dirty;
 } Start;
 
@@ -36,20 +38,20 @@ void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progre
 void start_deinit(Start *start);
 void start_frame(Start *start, float width, float height, const TextMetrics *metrics);
 
-/* These three return DESTINATION_START, with a message on the screen, if it cannot be opened. */
+/* These three select what to open. If it cannot be opened, they show a message and return DESTINATION_START. */
 Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat);
 Destination start_choose_free_play(Start *start, const char *file);
 Destination start_choose_file(Start *start, const char *path);
-/* Opens what was chosen. False, with a message on the screen, if it cannot be read. */
+/* Opens the chosen run. Returns false and shows a message if it cannot be read. */
 bool start_open_run(Start *start, App *app);
 /* Shows why `path` cannot be opened. */
 Destination start_refuse(Start *start, const Error *err);
 
 void start_show_course(Start *start, StartAction focus);
-void start_show_shipped(Start *start, StartPage page); /* the examples or the incidents */
+void start_show_shipped(Start *start, StartPage page); /* lists the examples or the incidents */
 
 /* start_files.c */
-/* Shows an absolute path in the file chooser; NULL: the one shown last, or the working folder. */
+/* Shows a folder, given by its absolute path, in the file chooser. NULL means the last one, or the working folder. */
 void start_show_folder(Start *start, const char *path);
 void start_show_parent(Start *start);
 

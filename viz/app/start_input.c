@@ -32,7 +32,7 @@ static void end_search(StartScreen *screen)
     edit_clear(&screen->query);
 }
 
-/* Returns whether the search has taken the input. Letters are commands until it has begun. */
+/* Returns whether the search field has consumed the input. Until a search has begun, letters are shortcuts. */
 static bool search(StartScreen *screen, const Input *input)
 {
     uint32_t key = input->kind == INPUT_KEY ? input->key : 0;
@@ -82,7 +82,7 @@ static Destination activate(Start *start)
     return DESTINATION_SAME;
 }
 
-/* A remote has Page Down, Page Up, and B or a full stop. */
+/* Moves the focus by key. B and the full stop move it too, because a presenter's remote has few other keys. */
 static void move_focus(StartScreen *screen, const Input *input)
 {
     uint32_t count = screen->controls.items.count;

@@ -23,7 +23,7 @@ static void add_row(Start *start, const WorkRecord *record)
     text_deinit(&title);
 }
 
-/* Also lists them on the screen. */
+/* Returns the stored work records, and also lists them on the screen. */
 static WorkRecords read_records(Start *start)
 {
     WorkRecords records = {0};

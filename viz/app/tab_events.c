@@ -9,13 +9,13 @@
 #include <string.h>
 #include <strings.h>
 
-#define BUDGET      60000u /* records per frame */
-#define TEXT_BUDGET 4096u  /* the same if each needs its sentence */
+#define BUDGET      60000u /* the records searched per frame */
+#define TEXT_BUDGET 4096u  /* the records searched per frame if a filter needs their text */
 #define PAGE_ROWS   10
 
 /* --- the filter --- */
 
-/* Case is ignored. "n1" does not match "n10". */
+/* Does `text` contain `word`, ignoring case? "n1" does not match "n10". */
 static bool has_word(const char *text, const char *word, size_t size)
 {
     bool ends_in_digit = isdigit((unsigned char)word[size - 1]);
@@ -38,7 +38,7 @@ static bool passes_filter(const char *text, const char *filter)
     return true;
 }
 
-/* Definitions and the stage directions of a lesson are no events, and some reveal answers. */
+/* Is the record listed as an event? Definitions and the control records of a lesson are not; some reveal answers. */
 static bool is_event(const TraceRecord *record)
 {
     switch ((int)record->type) {
@@ -133,7 +133,7 @@ void tab_events_frame(App *app)
 
 /* --- input --- */
 
-/* The record in the first row; 0 if the list is empty. */
+/* Returns the record in the first visible row, or 0 if the list is empty. */
 static uint64_t first_shown(App *app)
 {
     HitList hits = {0};
@@ -147,7 +147,7 @@ static uint64_t first_shown(App *app)
     return seq;
 }
 
-/* The row stays under the pointer, and a list that was following does so again later. */
+/* The list stops scrolling, so that the clicked row stays under the pointer. It follows again when the time moves. */
 void tab_events_choose(App *app, uint64_t seq)
 {
     Tabs *tabs = &app->tabs;
@@ -197,7 +197,7 @@ static void step(App *app, int direction)
     const RecordNumbers *found = &events->search.found;
     uint64_t now = app->model.state.seq;
     events->top = 0;
-    first_shown(app); /* searches around the cursor */
+    first_shown(app); /* called for its side effect: it searches around the cursor */
     uint32_t at = array_until(found, direction > 0 ? now : now - (now > 0));
     if (direction > 0 ? at == found->count : at == 0) return;
     tab_events_choose(app, found->items[direction > 0 ? at : at - 1]);

@@ -20,7 +20,7 @@ static void begin_replay(LogReplay *log, const Source *source)
     if (log->replay.sim) sim_keep_logs(log->replay.sim, NULL);
 }
 
-/* NULL if the run cannot be replayed. */
+/* Advances the replay towards the cursor, and returns its simulator, or NULL if the run cannot be replayed. */
 static const Sim *replayed_sim(App *app)
 {
     const Trace *recorded = app->source.trace;
@@ -31,7 +31,8 @@ static const Sim *replayed_sim(App *app)
     }
     if (!log->replay.sim) return NULL;
     replay_advance(&log->replay, recorded, app->time, FRAME_EVENTS);
-    /* A live run may have got a command at a moment that the replay had completed: then a new replay succeeds. */
+    /* The replay fails if a live run got a command at a moment that the replay had passed. A new replay then
+     * succeeds. */
     if (!log->replay.sim && log->commands_at_start < trace_command_count(recorded))
         begin_replay(log, &app->source);
     return log->replay.sim;

@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-#define PEER_RECORDS 24u    /* on each side of the cursor; about as many as are drawn */
-#define BUDGET       60000u /* records per frame */
+#define PEER_RECORDS 24u    /* the records on each side of the cursor that are searched for peers */
+#define BUDGET       60000u /* the records searched per frame */
 
 static void add_host(const App *app, HostList *list, HostId host)
 {
@@ -17,7 +17,7 @@ static void add_host(const App *app, HostList *list, HostId host)
         list->items[list->count++] = host;
 }
 
-/* Selecting a host in any other way starts a new selection. */
+/* Returns the hosts selected in this tab. Selecting another host elsewhere starts a new selection. */
 static HostList *selection(App *app)
 {
     HostList *list = &app->tabs.ui.sequence.selected, old = *list;

@@ -10,16 +10,18 @@
 
 #include <string.h>
 
-#define INTERVAL_MS   100u    /* between two diagnoses, at least */
-#define IDLE_FACTOR   5u      /* and so many times as long as the last one took */
-#define SLOW_MS       15u     /* a diagnosis that takes longer waits for a pause */
-#define QUICK_RECORDS 300000u /* up to so many, a replay is not noticed */
+#define INTERVAL_MS 100u /* the least time between two diagnoses */
+/* The interval also grows by this multiple of the last diagnosis's duration. */
+#define IDLE_FACTOR   5u
+#define SLOW_MS       15u /* if a diagnosis takes longer, the next one waits until playback is paused */
+#define QUICK_RECORDS 300000u /* a replay of up to this many records causes no visible delay */
 
 struct Why {
     Diagnosis diagnosis;
     Moment moment;
-    HostId subject;   /* a node of the diagnosed cluster; HOST_NONE: the one with the most slots */
-    uint32_t actions; /* by hand; not every one leaves a record */
+    /* A node of the diagnosed cluster; HOST_NONE picks the cluster with the most slots. */
+    HostId subject;
+    uint32_t actions; /* the number of user actions; not every action leaves a record */
     uint64_t due_ms;
 };
 
@@ -52,7 +54,7 @@ static const uint64_t *scope_of(const App *app, uint64_t *hosts)
     return hosts;
 }
 
-/* The simulator, if it stands at the cursor. */
+/* Returns the live simulator if the cursor is at the end of the run; otherwise NULL. */
 static Sim *present_sim(const App *app)
 {
     bool is_present = app->source.script && app->time >= source_end(&app->source) &&
@@ -126,7 +128,7 @@ bool tab_why_has_work(const App *app)
     return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
 }
 
-/* The tab announces a test in a frame of its own. */
+/* A test of repairs is first marked as pending, so that the tab can announce it in one frame before it runs. */
 void tab_why_work(App *app)
 {
     if (!tab_why_has_work(app)) return;

@@ -61,7 +61,7 @@ void tabs_forget_run(App *app)
     tabs->ui.events.names = &app->model.state;
 }
 
-/* Why? has a button for each direction in which it can scroll. */
+/* Scrolls the Why? tab while it can scroll, which is while it shows a button for that direction. */
 static void scroll_why(App *app, int direction, uint32_t steps)
 {
     for (bool can_scroll = true; can_scroll && steps > 0; steps--) {
@@ -107,7 +107,7 @@ void tabs_click(App *app, Point at)
     hit_deinit(&hits);
 }
 
-/* Input may follow other input without a frame between them. */
+/* Updates the tabs first, because two input events may arrive without a frame between them. */
 void tabs_hits(App *app, HitList *hits)
 {
     Layout layout = app_layout(app);

@@ -1,4 +1,5 @@
-/* tabs.h -- the tabs Sequence, Events, Why? and Log: their searches and their input. */
+/* tabs.h -- This module drives the dock's tabs Sequence, Events, Why? and Log. They search the trace or replay the run,
+ * so their work is spread over frames here; viz/panels/dock only draws them. */
 #ifndef APP_TABS_H
 #define APP_TABS_H
 
@@ -11,12 +12,14 @@ typedef struct LogReplay LogReplay; /* tab_log.c */
 
 typedef struct Tabs {
     TabsUi ui;
-    HostList searched; /* the hosts of ui.sequence.search */
-    EditLine filtered; /* the filter of ui.events.search */
-    uint64_t clicked;  /* the list stands still while the cursor is at this record; 0: none */
-    TraceState *names; /* of a later moment than the cursor; NULL until that is needed */
-    Why *why;          /* NULL before the first diagnosis */
-    LogReplay *log;    /* NULL until a log is shown */
+    HostList searched; /* the hosts that ui.sequence.search was run for */
+    EditLine filtered; /* the filter that ui.events.search was run with */
+    /* The Events list does not scroll while the cursor is at this record; 0 if none. */
+    uint64_t clicked;
+    /* A later state, to name nodes defined after the cursor; NULL until needed. */
+    TraceState *names;
+    Why *why;       /* NULL before the first diagnosis */
+    LogReplay *log; /* NULL until a log is shown */
 } Tabs;
 
 /* tabs.c */
@@ -24,15 +27,16 @@ void tabs_frame(App *app);          /* does a frame's share of the work of the t
 bool tabs_are_busy(const App *app); /* more frames are needed, even in a pause */
 void tabs_forget_run(App *app);
 bool tabs_is_shown(const App *app, DockTab tab);
-/* The last record that the tabs may show: none after a question that is still to come. */
+/* Returns the last record that the tabs may show. They show nothing past an unanswered question, to hide its answer. */
 uint64_t tabs_last_record(const App *app);
 void tabs_hits(App *app, HitList *hits); /* adds what can be clicked in the dock */
 void tabs_click(App *app, Point at);
-bool tabs_wheel(App *app, int direction); /* 1: later. False: the tab scrolls as others do. */
+/* Scrolls the tab; direction 1 is later in time. Returns false if the tab has no scrolling of its own. */
+bool tabs_wheel(App *app, int direction);
 
 /* tab_sequence.c */
 void tab_sequence_frame(App *app);
-void tab_sequence_toggle(App *app, HostId host); /* adds it to the selection, or removes it */
+void tab_sequence_toggle(App *app, HostId host); /* selects or deselects the host */
 void tab_sequence_step(App *app, int direction);
 
 /* tab_events.c */
@@ -42,7 +46,7 @@ void tab_events_scroll(App *app, int rows);
 void tab_events_follow(App *app); /* turns following on or off */
 bool tab_events_has_focus(const App *app);
 EditLine *tab_events_line(App *app);               /* the filter while it has the focus, or NULL */
-bool tab_events_key(App *app, const Input *input); /* false: it has no focus */
+bool tab_events_key(App *app, const Input *input); /* false if the filter has no focus */
 bool tab_events_text(App *app, const char *chars);
 
 /* tab_log.c */
@@ -52,8 +56,8 @@ void tab_log_forget(App *app);
 /* tab_why.c */
 bool tab_why_has_work(const App *app);
 void tab_why_work(App *app); /* one step: a diagnosis, or the test of its repairs */
-void tab_why_turn(App *app, const Wall *wall); /* the same between two frames, when it is due */
-void tab_why_test(App *app);                   /* pauses, and requests the test */
+void tab_why_turn(App *app, const Wall *wall); /* calls tab_why_work when it is due */
+void tab_why_test(App *app); /* pauses playback, and requests a test of the repairs */
 void tab_why_forget(App *app);
 
 #endif

@@ -127,7 +127,7 @@ bool app_terminal_takes_input(const App *app)
            !app->live.menu.is_open;
 }
 
-/* The other screens turn a trace into a scenario when the user changes it. */
+/* Only the dashboard is read-only for a trace: the other screens convert it to a scenario when the user changes it. */
 bool app_terminal_is_read_only(const App *app)
 {
     return !app->lesson.is_shown && !app->source.script;
@@ -222,7 +222,7 @@ bool app_terminal_toggle_fold(App *app, uint32_t row)
         return false;
     if (row < panel->cleared) panel->cleared = 0;
     panel->head = panel->anchor;
-    panel->is_scrolled = true; /* the label stays in its place */
+    panel->is_scrolled = true; /* keep the label of the fold at its place on the screen */
     return true;
 }
 

@@ -1,7 +1,8 @@
-/* terminal.h -- the terminal of a run, for the window and the page (docs/internals/view.md §25).
+/* terminal.h -- This module runs the terminal in which the user types commands for a run, in the window and in the
+ * browser (docs/internals/view.md §25).
  *
- * What it shows is read from the trace (viz/terminal). What the user enters becomes a line of Lua, and so a user
- * action like any other. */
+ * The terminal's contents are read from the trace (viz/terminal). What the user enters becomes a line of Lua, and thus
+ * a user action like any other. */
 #ifndef APP_TERMINAL_H
 #define APP_TERMINAL_H
 
@@ -19,31 +20,33 @@ typedef struct TerminalOptions TerminalOptions;
 /* terminal.c */
 void app_terminal_create(App *app);
 void app_terminal_destroy(App *app);
-void app_terminal_forget_run(App *app);      /* app->source is another run */
-TerminalModel *app_terminal_model(App *app); /* read up to the moment that is shown */
+void app_terminal_forget_run(App *app); /* call after app->source has been replaced */
+/* Returns the model, updated to the moment that is shown. */
+TerminalModel *app_terminal_model(App *app);
 TerminalOptions *app_terminal_options(App *app);
-bool app_terminal_is_empty(const App *app); /* at every moment that is indexed */
+bool app_terminal_is_empty(const App *app); /* true if no indexed record is terminal output */
 
-/* Whether the live screen and the walkthrough have it beside the figure. The dashboard has it in a tab. */
+/* Is the terminal open beside the figure of the live screen or walkthrough? The dashboard shows it in a tab instead. */
 bool app_terminal_is_open(const App *app);
-void app_terminal_open(App *app); /* with the focus */
+void app_terminal_open(App *app); /* also gives it the focus */
 void app_terminal_close(App *app);
 void app_terminal_open_tab(App *app, bool is_enlarged);
-bool app_terminal_close_tab(
-    App *app); /* false unless it stands beside the stage of the small layout */
-bool app_terminal_has_focus(const App *app); /* keys are text then, and not shortcuts */
+/* Closes the Terminal tab. Returns false unless the tab is shown in the small layout. */
+bool app_terminal_close_tab(App *app);
+bool app_terminal_has_focus(const App *app); /* if so, keys are text and not shortcuts */
 void app_terminal_focus(App *app, bool has_focus);
 
-/* The row of the model that is explained, or APP_TERMINAL_NO_ROW, and its node, or HOST_NONE. */
+/* The pointed row is the one that the footer explains, or APP_TERMINAL_NO_ROW. The pointed host is that row's node. */
 void app_terminal_point(App *app, uint32_t row);
 void app_terminal_show_from(App *app, uint32_t row); /* scrolls so that this row stays visible */
 uint32_t app_terminal_pointed_row(App *app);
 HostId app_terminal_pointed_host(App *app);
-/* Whether a click on a node inserts it into the line, and does not open its menu. */
+/* Does a click on a node insert that node into the input line, instead of opening its menu? */
 bool app_terminal_click_inserts(App *app, bool has_line);
-/* Inserts its ID at the cursor, or its address where the line needs one. False if the host is not a server. */
+/* Inserts the node's ID at the cursor, or its address where the line needs one. False if the host is not a server. */
 bool app_terminal_insert_id(App *app, HostId host);
-void app_terminal_set_line(App *app, const char *text); /* at the prompt, which takes the focus */
+/* Replaces the input line, and takes the focus. */
+void app_terminal_set_line(App *app, const char *text);
 
 /* terminal_frame.c */
 /* Appends the panel to app->list. `rect` is on the grid of the screen. */
@@ -51,13 +54,13 @@ void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPale
 void app_terminal_draw_tab(App *app); /* fills app->ui.terminal */
 
 /* terminal_run.c */
-/* Enters one or more lines at the moment that is shown. On false, app_terminal_notice has the reason. */
+/* Enters one or more lines at the moment that is shown. If it returns false, app_terminal_notice has the reason. */
 bool app_terminal_submit(App *app, const char *text);
 void app_terminal_interrupt(App *app); /* Ctrl+C */
 void app_terminal_end_input(App *app); /* Ctrl+D */
-/* Lines that wait for a replay, each with its line feed, or "". The view echoes them meanwhile. */
+/* Returns the entered lines that wait for a replay, each with its line feed, or "". The view echoes them meanwhile. */
 const char *app_terminal_pending(const App *app);
-/* Carries out LIVE_TERMINAL: enters those lines at the end of the run. */
+/* Carries out LIVE_TERMINAL: enters the waiting lines at the end of the run. */
 void app_terminal_flush(App *app);
 const char *app_terminal_notice(const App *app); /* plain text, or "" */
 

@@ -3,11 +3,11 @@
 
 #include "viz/panels/dock/dock.h"
 
-#define TAB_SCALE       0.875F /* text of 14 px */
-#define TAB_SCALE_SMALL 0.72F  /* and of 11.5 px */
+#define TAB_SCALE       0.875F /* gives text of 14 px */
+#define TAB_SCALE_SMALL 0.72F  /* gives text of 11.5 px */
 #define TAB_PADDING     8.0F
 
-/* Why typing does not work as usual; NULL if it does. */
+/* Returns a sentence that says why typing does not work as usual, or NULL if it does. */
 static const char *obstacle(App *app, TerminalStatus status)
 {
     if (app_terminal_is_read_only(app))
@@ -56,16 +56,17 @@ static void add_hint(App *app, TerminalStatus status, StyledText *text)
     }
 }
 
-/* The footer has the first of: a notice, completions, the pointed row, an obstacle, the current row, a hint. */
+/* The footer shows the first that exists: a notice, completions, the explanation of the pointed row, an obstacle to
+ * typing, the explanation of the current row, or a hint. */
 static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *explanation)
 {
     const AppTerminal *self = app->terminal;
     TerminalStatus status = app_terminal_status(app);
     const char *reason = obstacle(app, status);
-    bool has_news = self->notice.size > 0 || self->choices.shown.size > 0;
+    bool has_feedback = self->notice.size > 0 || self->choices.shown.size > 0;
     scene->footer = self->choices.shown.size > 0 ? &self->choices : &explanation->text;
-    if (has_news) add_prose(&explanation->text, text_chars(&self->notice));
-    if (has_news || terminal_explain(self->model, scene->highlighted, explanation)) return;
+    if (has_feedback) add_prose(&explanation->text, text_chars(&self->notice));
+    if (has_feedback || terminal_explain(self->model, scene->highlighted, explanation)) return;
     if (!(reason && scene->has_focus) &&
         terminal_explain(self->model, status.current_row, explanation)) {
         if (status.is_running && scene->highlighted == TERMINAL_NO_ROW)
@@ -79,7 +80,8 @@ static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *e
     else add_hint(app, status, &explanation->text);
 }
 
-/* A server's reply that is longer than the panel is read from its beginning. A tool or a log ends with its result. */
+/* Scrolls a server's long reply to its beginning. The output of a tool or a log stays at its end, where the result
+ * is. */
 static void show_reply(App *app, TerminalStatus status)
 {
     AppTerminal *self = app->terminal;

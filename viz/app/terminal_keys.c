@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define CHOICES_BYTES 120U /* of the completions in the footer */
+#define CHOICES_BYTES 120U /* the room for completions in the footer */
 
 /* --- the line --- */
 
@@ -18,7 +18,7 @@ static void clear_line(AppTerminal *self)
     self->history_back = 0;
 }
 
-/* Input in the past starts a branch and drops the later actions, so input without effect is not sent there. */
+/* Would an empty line or Ctrl+C have no effect in the past? It is then ignored, or it would drop the later actions. */
 static bool is_idle_in_past(App *app)
 {
     TerminalStatus status = app_terminal_status(app);
@@ -46,8 +46,8 @@ static void recall(App *app, bool is_older)
     if (!line) return;
     if (self->history_back == 0) self->draft = self->line;
     self->history_back = back;
-    edit_set(&self->line,
-             strlen(line) < EDIT_SIZE ? line : ""); /* a part of it would be another command */
+    /* A truncated line would be a different command. */
+    edit_set(&self->line, strlen(line) < EDIT_SIZE ? line : "");
     app_terminal_show_end(app);
 }
 
@@ -190,14 +190,14 @@ static void press(App *app, const Input *input)
     }
 }
 
-/* After T, a lesson is replayed before the terminal appears. A page has its own field meanwhile. */
+/* Is the terminal waiting for the replay of a lesson? Not in a web page, which has its own input field meanwhile. */
 static bool is_opening(const App *app)
 {
     return live_action_opens_terminal(app->live.pending.action) &&
            !lesson_screen_is_bare(&app->lesson.screen);
 }
 
-/* The line that starts redis-cli must come before the user's. */
+/* Enters the pending line that starts redis-cli, which must come before what the user has typed. */
 static void connect_first(App *app)
 {
     if (app->live.pending.action == LIVE_CONNECT) live_connect(app, app->live.pending.host);
@@ -235,7 +235,7 @@ bool app_terminal_input(App *app, const Input *input)
 
 /* --- pasting --- */
 
-/* Enters the complete lines, and leaves the rest at the prompt. One line alone is never entered. */
+/* Enters the complete lines of pasted text, and leaves the rest at the prompt. A single line is never entered. */
 static void paste(App *app, const char *text, bool ends_line)
 {
     EditLine *line = &app->terminal->line;

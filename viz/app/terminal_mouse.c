@@ -115,7 +115,8 @@ static bool insert_node(App *app, HostId host)
            app_terminal_insert_id(app, host);
 }
 
-/* In the dashboard, any other click returns the keys to their shortcuts. */
+/* In the dashboard, a click on a node may insert it into the line. Any other click takes the focus from the
+ * terminal. */
 static bool press_in_dashboard(App *app, const Input *input)
 {
     bool is_on_stage = !app->ui.dock_over && rect_contains(app_layout(app).stage, input->at);

@@ -9,8 +9,9 @@
 #include <string.h>
 
 #define REPLY_STRIDE ((SimSpan)100 * SIM_US)
-#define REPLY_SPAN   ((SimSpan)100 * SIM_MS) /* a command that takes longer waits for the clock */
-#define REPLY_EVENTS 5000U                   /* and so does one that would delay the frame */
+#define REPLY_SPAN   ((SimSpan)100 * SIM_MS) /* the longest virtual time that await_reply simulates */
+/* The most events that await_reply simulates, so that the frame is not delayed. */
+#define REPLY_EVENTS 5000U
 
 bool app_terminal_refuse(App *app, const char *reason)
 {
@@ -56,7 +57,7 @@ HostId app_terminal_target(const App *app)
     return is_server && !app->lesson.is_shown ? host : HOST_NONE;
 }
 
-/* Even a local reply takes some virtual time. */
+/* Simulates until the command has replied, even while the clock is stopped: every reply takes some virtual time. */
 static void await_reply(App *app)
 {
     Source *source = &app->source;
@@ -76,8 +77,8 @@ static bool enter(App *app, Slice text)
     TerminalStatus before = app_terminal_status(app);
     if (!hand_enter(app, text, app_terminal_target(app)))
         return app_terminal_refuse(app, app->ui.message);
-    app->ui.message[0] = '\0';           /* the terminal shows the line */
-    text_clear(&app->live.screen.event); /* it is about an earlier action */
+    app->ui.message[0] = '\0'; /* no message is needed, because the terminal shows the line */
+    text_clear(&app->live.screen.event); /* that text describes an earlier action */
     if (!before.is_running && !memchr(text.chars, '\n', text.size))
         app->terminal->entered = before.row_count;
     if (app_terminal_is_stopped(app) || !app->lesson.is_shown) await_reply(app);

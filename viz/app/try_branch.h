@@ -1,7 +1,8 @@
-/* try_branch.h -- computes the learner's tries a little at a time, so that the window stays responsive.
+/* try_branch.h -- This module simulates each of the learner's tries in its own branch of the lesson, a little at a
+ * time, so that the window stays responsive.
  *
- * While the learner thinks, a spare branch already runs up to the turn; a try then costs only its own
- * simulation. The last try that has ended stays visible until the next one has. */
+ * While the learner thinks, a spare branch already runs up to the turn, so a try costs only its own simulation. The
+ * last finished try stays visible until the next one finishes. */
 #ifndef APP_TRY_BRANCH_H
 #define APP_TRY_BRANCH_H
 
@@ -10,28 +11,28 @@
 #include "viz/scene/run_index.h"
 
 typedef struct TryBranches {
-    const Script *lesson; /* NULL: no try is possible */
-    SimTime time;         /* of the turn */
-    ScriptTry wanted;     /* its turn is that of all tries */
+    const Script *lesson; /* NULL if no try is possible */
+    SimTime time;         /* the virtual time of the turn */
+    ScriptTry wanted;     /* the requested try; wanted.turn is the same for all tries */
     bool is_wanted;       /* no branch has been given `wanted` yet */
-    Script *next;         /* the spare, or the try that is being computed */
+    Script *next;         /* the spare branch, or the try that is being simulated */
     bool is_trying;
 
-    Script *shown; /* NULL: there is none */
+    Script *shown; /* the last finished try, or NULL */
     Model model;
     RunIndex index;
 } TryBranches;
 
 typedef enum TryProgress { TRY_PENDING, TRY_ENDED, TRY_FAILED } TryProgress;
 
-/* `turn` is its number in the run, from 1. */
+/* Prepares for tries at one turn of the lesson. `turn` is the turn's number in the run, counted from 1. */
 void try_branches_open(TryBranches *branches, const Script *lesson, uint32_t turn, SimTime time);
 void try_branches_close(TryBranches *branches);
-/* Replaces an earlier request that has not begun. */
+/* Requests a try with this value. It replaces an earlier request that has not begun. */
 void try_branches_request(TryBranches *branches, const char *value);
 bool try_branches_has_request(const TryBranches *branches);
 bool try_branches_is_busy(const TryBranches *branches);
-/* Works for some ms. After TRY_ENDED, `shown` is the new try; after TRY_FAILED, *err has the reason. */
+/* Simulates for a few ms. After TRY_ENDED, `shown` is the new try; after TRY_FAILED, *err has the reason. */
 TryProgress try_branches_work(TryBranches *branches, Error *err);
 
 #endif

@@ -42,7 +42,7 @@ static void add_to_curve(TurnScreen *turn, TurnTry attempt)
     turn->tried.items[at] = tried;
 }
 
-/* Shows the turn in the run of this model, with its try if `verdict` is the end of one. */
+/* Shows the turn at record `seq` of this model's run. If `verdict` is not 0, also shows the try that ends there. */
 static void show(App *app, Model *model, const RunIndex *index, uint64_t seq, uint64_t verdict)
 {
     LessonScreen *screen = &app->lesson.screen;
@@ -115,7 +115,7 @@ static void request(App *app, const char *value, TryEntrance entrance)
     try_branches_request(branches, value);
     app->lesson.turn.entrance = entrance;
     if (trace_count(app->source.trace) <= QUICK_RECORDS) {
-        turn_work(app); /* it may appear in the next frame */
+        turn_work(app); /* a short try can then appear in the very next frame */
     } else if (!turn->is_working) {
         app->lesson.turn.announces = turn->is_working = try_branches_has_request(branches);
         app->dirty = true;
@@ -140,8 +140,8 @@ void turn_work(App *app)
         app->lesson.turn.own_try = app->lesson.turn.is_own ? branches->wanted : (ScriptTry){0};
     TryProgress progress = try_branches_work(branches, &err);
     if (progress == TRY_ENDED) show_branch(app);
-    if (progress == TRY_ENDED && turn->needs_forecast)
-        show_no_try(app); /* the control has moved on */
+    /* Hide the finished try if the learner has since chosen another value, which awaits its forecast. */
+    if (progress == TRY_ENDED && turn->needs_forecast) show_no_try(app);
     if (progress == TRY_FAILED) {
         app->lesson.turn.failure = err;
         show_no_try(app);
@@ -180,7 +180,7 @@ static void try_value(App *app, TraceText value, TryEntrance entrance)
     request(app, turn->field.chars, entrance);
 }
 
-/* The learner's own try, which first needs a forecast if the turn asks for one. */
+/* Starts a try of the learner. If the turn asks for a forecast, waits for that forecast first. */
 static void propose(App *app, const char *value, TryEntrance entrance)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -196,7 +196,7 @@ static void propose(App *app, const char *value, TryEntrance entrance)
     turn->needs_forecast = true;
 }
 
-/* `forecast` counts from 1; 0: none. */
+/* Requests a try with the current value and a forecast, counted from 1; 0 means no forecast. */
 static void try_with_forecast(App *app, uint32_t forecast)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -239,7 +239,8 @@ static void go_to_card(App *app, uint32_t card)
     if (turn->turn.can_play) request(app, count_text(card + 1).chars, TRY_HELD);
 }
 
-/* With --set, the run has a verdict on a challenge, but not the scenes of its try. */
+/* Shows a try given with --set. The run has the verdict of a challenge but not its scenes, so that is simulated
+ * again. */
 static void take_given_try(App *app, const Beat *beat)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -289,7 +290,7 @@ void turn_open(App *app)
     restore(app);
 }
 
-/* A move that has been picked is taken back. */
+/* Adds a move to the learner's list, or removes it if it was already picked. */
 static void pick_move(TurnScreen *turn, uint32_t index)
 {
     char *picked = strchr(turn->moves, 'a' + (int)index);
@@ -415,7 +416,7 @@ void turn_act(App *app, TurnCommand command, uint32_t index)
 {
     switch (command) {
     case TURN_PICK: pick(app, index); break;
-    case TURN_SLIDE: break; /* turn_input.c follows the mouse */
+    case TURN_SLIDE: break; /* turn_input.c tracks the drag */
     case TURN_FOCUS: app->lesson.screen.turn.focus = FIELD_EDITING; break;
     case TURN_SUBMIT: submit(app); break;
     case TURN_SOLVE: solve(app); break;

@@ -1,4 +1,5 @@
-/* turn.h -- the learner's turn in lesson mode: what its controls do (viz/screens/lesson/turn.h). */
+/* turn.h -- This module implements the controls of a "turn", a beat in which the learner picks a value or answers an
+ * exercise (viz/screens/lesson/turn.h draws it). A "try" is one simulation with the learner's value. */
 #ifndef APP_TURN_H
 #define APP_TURN_H
 
@@ -8,11 +9,11 @@
 
 typedef struct App App; /* viz/app/app.h */
 
-/* How a try appears when it has been computed. */
+/* How a try is presented once it has been simulated. */
 typedef enum TryEntrance {
     TRY_PLAYS,
-    TRY_AT_END,       /* while a slider is dragged or a text is typed */
-    TRY_PLAYS_SCENES, /* after a drag: at its end, unless it has several scenes */
+    TRY_AT_END,       /* show only its final frame, as while a slider is dragged or text is typed */
+    TRY_PLAYS_SCENES, /* after a drag: play it if it has several scenes, else show its final frame */
     TRY_HELD
 } TryEntrance;
 
@@ -20,9 +21,9 @@ typedef struct TurnPlayer {
     TryBranches branches;
     TryEntrance entrance;
     bool is_own;       /* the try that was requested last is the learner's */
-    ScriptTry own_try; /* that is being computed; its turn is 0 for any other try */
-    Error failure;     /* of the last try in which the script has failed */
-    bool announces; /* the next turn of work is skipped, so that a frame says that it has begun */
+    ScriptTry own_try; /* the learner's try that is being simulated; .turn is 0 for other tries */
+    Error failure;     /* the error of the last try in which the script failed */
+    bool announces; /* skip the next turn_work, so that one frame first shows that work has begun */
 } TurnPlayer;
 
 /* Discards the tries, and prepares the present beat if it is a turn. */
@@ -31,20 +32,20 @@ bool turn_is_busy(const App *app);
 void turn_work(App *app);
 /* Computes the try that has been requested, if there is one. */
 void turn_complete(App *app);
-/* The same only for a try of the learner, which counts even if she does not wait for it. */
+/* Like turn_complete, but only for the learner's own try, which counts even if the learner does not wait for it. */
 void turn_complete_own(App *app);
-/* For a slide: adds the examples of a knob to its curve. */
+/* For an exported slide: simulates the turn's example values, which adds them to its curve. */
 void turn_try_examples(App *app);
 
 void turn_act(App *app, TurnCommand command, uint32_t index);
-/* A drag has ended. */
+/* Call when a drag of the slider has ended. */
 void turn_release_slider(App *app);
-/* The text of the field has changed. */
+/* Call when the text of the turn's field has changed. */
 void turn_take_text(App *app);
 
 /* turn_input.c: returns whether the input was meant for the turn. */
 bool turn_input(App *app, const Input *input);
-/* The field, if it has the focus; else NULL. */
+/* Returns the turn's text field if it has the focus; otherwise NULL. */
 EditLine *turn_field(App *app);
 
 #endif

@@ -30,7 +30,7 @@ static bool drag_slider(App *app, const Input *input)
     return true;
 }
 
-/* Page Down, Page Up, Up and Down are never taken. */
+/* Passes input to the turn's text field. Page Down, Page Up, Up and Down are never consumed. */
 static bool edit_field(App *app, const Input *input)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -51,7 +51,7 @@ static bool edit_field(App *app, const Input *input)
     return true;
 }
 
-/* Return does what the filled button does. */
+/* Return activates the turn's primary button: submit, retry or the next card. */
 static bool press_return(App *app)
 {
     const LessonScreen *screen = &app->lesson.screen;

@@ -24,14 +24,14 @@ static const WalkStep *present_step(const App *app)
 
 /* --- moving --- */
 
-/* A question that the viewer has gone past counts as skipped. */
+/* Updates the step and the question for the model's moment. A question that the viewer has passed counts as skipped. */
 static void settle(App *app)
 {
     WalkScreen *screen = &app->walk.screen;
     walkthrough_read_to(app, now_of(app));
     screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
     app->time = app->model.time;
-    if (app->time > 0) screen->is_loading = false; /* a jump has read the start */
+    if (app->time > 0) screen->is_loading = false; /* a jump has already read time 0 */
     question_settle(app);
     if (app->ui.question_open && walk_screen_episode(screen)->kind != EPISODE_QUESTION) {
         bool was_paused = app->ui.paused;
@@ -42,8 +42,8 @@ static void settle(App *app)
 
 static void move_to(App *app, Moment moment)
 {
-    if (app->walk.screen.is_loading && moment.time == 0)
-        moment = now_of(app); /* loading gets there */
+    /* Loading will reach the end of time 0 by itself. */
+    if (app->walk.screen.is_loading && moment.time == 0) moment = now_of(app);
     model_seek_moment(&app->model, moment.seq, moment.time);
     app->walk.held_ms = 0;
     app->walk.screen.is_slide = false;
@@ -71,8 +71,8 @@ uint32_t walkthrough_step(const App *app)
     return is_seeking(&app->walk) ? app->walk.wanted - 1 : app->walk.screen.step;
 }
 
-/* The keyframes of a large cluster are millions of records apart, so a window goes a part of the way in each turn.
- * True if the rest is short. */
+/* Moves the model towards record `seq`, and returns true if the remaining distance is short. The keyframes of a large
+ * cluster are millions of records apart, so a window covers only a part of the way in each turn. */
 static bool approach(App *app, uint64_t seq)
 {
     Model *model = &app->model;
@@ -140,8 +140,8 @@ void walkthrough_play_step(App *app, uint32_t step)
     const WalkStep *played = &app->walk.screen.steps.items[step];
     bool is_instant = played->end.time - played->begin.time < INSTANT && played->slot.count == 0;
     Moment begin = is_instant ? played->shown : played->begin;
-    if (played->shown.time > begin.time &&
-        played->slot.count == 0) { /* with all records of its first instant */
+    /* Include all records of the step's first instant. */
+    if (played->shown.time > begin.time && played->slot.count == 0) {
         uint64_t last = trace_last_at(app->source.trace, begin.time);
         if (step == 0 || last < begin.seq + RECORDS_A_FRAME) begin.seq = last;
     }
@@ -309,7 +309,7 @@ static void play_next(App *app)
     app->walk.has_jumped = had_slot || walk_screen_slot(screen);
 }
 
-/* The steps of a slot are microseconds apart, so each is held. */
+/* Plays the migration of one slot. Its steps are microseconds apart, so each is held for SLOT_STEP_MS. */
 static void play_slot(App *app, const SlotWalk *slot)
 {
     uint32_t next = 0;
@@ -320,7 +320,7 @@ static void play_slot(App *app, const SlotWalk *slot)
     else play_next(app);
 }
 
-/* Time passes more slowly where a frame would have too many records. */
+/* Advances playback by `span`, up to `end`, but by at most RECORDS_A_FRAME records. */
 static void advance(App *app, SimSpan span, Moment end)
 {
     Moment now = now_of(app);
@@ -350,7 +350,7 @@ static void play(App *app, uint32_t wall_ms)
         if (is_last) app->ui.paused = walk->has_ended;
         else if (walk->held_ms >= STEP_MS_MIN) play_next(app);
     } else {
-        double ms = (double)span / SIM_MS; /* of the last step, only a lower bound is known */
+        double ms = (double)span / SIM_MS; /* for the last step, this is only a lower bound */
         walk->screen.speed = is_last ? 1 : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
         if (moment_is_after(step->end, now_of(app)))
             advance(app, (SimSpan)(walk->screen.speed * wall_ms * SIM_MS), step->end);
@@ -358,7 +358,7 @@ static void play(App *app, uint32_t wall_ms)
     }
 }
 
-/* With real clients, the gateway moves the time. */
+/* Is playback advancing? With real clients the gateway moves the time, unless the viewer follows one slot. */
 static bool is_playing(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;
@@ -391,7 +391,7 @@ void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     walk->event_ms = live->event.size > 0 ? walk->event_ms + wall_ms : 0;
     if (walk->event_ms > EVENT_MS) text_clear(&live->event);
     settle(app);
-    /* Playing and seeking come first, so that the work ahead gets only the rest of the turn. */
+    /* Playing and seeking come first, so that simulating ahead gets only the rest of the turn. */
     if (walk->wanted == 0 && wall_ms > 0 && is_playing(app)) play(app, wall_ms);
     walk->is_held_up = is_playing(app) && !app->ui.is_served && app->time >= walk->read.time &&
                        walkthrough_has_work(app);

@@ -8,19 +8,21 @@
 #include "viz/scene/markup.h"
 #include "viz/terminal/terminal.h"
 
-#define WORK_MS        2U   /* of wall time in a turn, even if none is spare */
-#define HOSTS_PER_MS   600U /* a larger cluster gets more */
-#define URGENT_WORK_MS 25U  /* while nothing plays until it is done */
-#define OPENING_SLICES 16U  /* so that a small run opens with its first picture */
-#define SLICE_WORK     400U /* events and records */
+#define WORK_MS        2U /* the least wall time per turn for simulating ahead, even if none is spare */
+#define HOSTS_PER_MS   600U /* every so many hosts add 1 ms to WORK_MS */
+#define URGENT_WORK_MS 25U  /* the wall time per turn while the user is waiting for the work */
+/* The slices simulated on opening, so that a small run has its first picture at once. */
+#define OPENING_SLICES 16U
+#define SLICE_WORK     400U /* the target number of events and records per slice */
 #define SLICE_MIN      ((SimSpan)50)
-#define SLICE_MAX      ((SimSpan)400 * SIM_MS) /* divided by the number of hosts */
-#define READ_RECORDS   1000U
-#define LOAD_RECORDS   100000U /* of time 0, that the model folds in one slice */
-#define AHEAD_SPAN     ((SimSpan)600 * SIM_SEC)
-#define AHEAD_RECORDS  2000000U
-#define WANTED_FACTOR  10U /* so much further ahead is a wanted step looked for */
-#define AFTERMATH      ((SimSpan)45 * SIM_SEC)
+/* The longest slice, before it is divided by the number of hosts. */
+#define SLICE_MAX     ((SimSpan)400 * SIM_MS)
+#define READ_RECORDS  1000U
+#define LOAD_RECORDS  100000U /* the most records of time 0 that the model applies in one slice */
+#define AHEAD_SPAN    ((SimSpan)600 * SIM_SEC)
+#define AHEAD_RECORDS 2000000U
+#define WANTED_FACTOR 10U /* the search for a wanted step may run this many times further ahead */
+#define AFTERMATH     ((SimSpan)45 * SIM_SEC)
 
 /* --- reading --- */
 
@@ -46,7 +48,7 @@ static bool is_simulated(const App *app)
            !app->walk.pending.action && source_end(source) >= app->walk.run_until;
 }
 
-/* Without the focus, so that the keys of the walkthrough keep working. */
+/* Opens the terminal if the script uses it, but without the focus, so that the walkthrough's keys keep working. */
 static void open_terminal_of_script(App *app)
 {
     if (app->walk.has_opened_terminal || !walkthrough_is_shown(app) ||
@@ -63,7 +65,7 @@ void walkthrough_read_to(App *app, Moment moment)
     Walkthrough *walk = &app->walk;
     WalkScreen *screen = &walk->screen;
     if (moment_is_after(walk->read, moment)) moment = walk->read;
-    /* Behind other screens the cluster can run on after its script. */
+    /* While another screen is shown, the cluster can keep running after its script has ended. */
     bool has_ended = (walk->has_ended || walkthrough_is_shown(app)) && is_simulated(app) &&
                      !moment_is_after(end_of(&app->source), moment);
     if (screen->episodes && has_ended == walk->has_ended && !moment_is_after(moment, walk->read))
@@ -89,7 +91,7 @@ bool walkthrough_has_long_start(const App *app)
     return next.time == 0;
 }
 
-/* The model follows, so that a later jump need not wait for it. */
+/* Reads the next slice of the trace. The model is prepared too, so that a later jump need not wait for it. */
 static void read_slice(App *app)
 {
     Moment until = end_of(&app->source);
@@ -147,8 +149,8 @@ static bool can_simulate(const App *app)
            trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
 }
 
-/* After a mass failure a microsecond holds thousands of events, so the slices follow the work that they find. While the
- * script runs, it ends them itself. */
+/* Simulates one slice, and adapts the slice length to the work done: after a mass failure, one microsecond holds
+ * thousands of events. While the script is running, it ends the slices itself. */
 static void simulate_slice(App *app)
 {
     Walkthrough *walk = &app->walk;
@@ -177,7 +179,7 @@ static void refuse(App *app, const char *reason)
     markup_escape(reason, &app->live.screen.event);
 }
 
-/* A prompt reply is shown at once, even in slow motion. A longer command needs the run to play. */
+/* Enters the waiting terminal lines. A quick reply is shown at once; a longer command resumes playback. */
 static void enter_lines(App *app, bool was_paused)
 {
     app->ui.paused = true;
@@ -208,7 +210,7 @@ static void carry_out(App *app)
     walk->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;
 }
 
-/* Replaces the run with one that has not begun, and has the user's commands up to this time. */
+/* Replaces the run with a copy that has not begun, and that has the user's actions up to `time`. */
 static bool rewind_run(App *app, SimTime time, bool keeps_last)
 {
     uint64_t last = trace_last_at(app->source.trace, time);
@@ -230,7 +232,7 @@ static bool rewind_run(App *app, SimTime time, bool keeps_last)
     if (!keeps_last) hand_log(app, time, "-- the lines of this time were undone");
     else if (copy.by_hand.count < original.by_hand.count)
         hand_log(app, time, "-- rewound: a new branch starts here");
-    uint32_t answered = 0; /* the replay asks the earlier questions again */
+    uint32_t answered = 0; /* keep the answers to earlier questions, which the replay asks again */
     for (uint32_t i = 0; i < app->answers.count; i++) {
         if (app->answers.items[i].seq <= last)
             app->answers.items[answered++] = app->answers.items[i];
@@ -272,8 +274,8 @@ static bool has_unread(const App *app)
     return moment_is_after(end_of(&app->source), app->walk.read);
 }
 
-/* The model waits until time 0 is read, because a keyframe usually follows that. The first records define the nodes
- * and cost the most, so the slices begin small. */
+/* Loads the next part of time 0 into the model. This starts only when time 0 has been read, because a keyframe usually
+ * follows it. The first records define the nodes and cost the most, so the slices begin small. */
 static void load_start(App *app)
 {
     const Trace *trace = app->source.trace;
@@ -293,7 +295,7 @@ bool walkthrough_has_work(const App *app)
            can_simulate(app);
 }
 
-/* False if there is nothing to do. */
+/* Does one slice of simulating, loading or reading. Returns false if there is nothing to do. */
 static bool work_slice(App *app)
 {
     const Walkthrough *walk = &app->walk;
@@ -307,7 +309,7 @@ static bool work_slice(App *app)
     return true;
 }
 
-/* When playback catches up with the simulation, it slows down and the frame rate is kept. */
+/* Returns the wall time for work in this turn. If playback catches up, playback slows down but the frame rate stays. */
 static uint32_t work_ms(const App *app, const Wall *wall)
 {
     const Walkthrough *walk = &app->walk;
@@ -333,5 +335,6 @@ void walkthrough_work(App *app, const Wall *wall)
     if (app->source.script && has_unread(app)) read_slice(app);
     if (app->walk.pending.action) follow_replay(app);
     else if (app->source.by_hand.count > 0) live_report_warnings(app);
-    if (lesson_is_available(app)) lesson_show(app, 0); /* a large trace whose first beat is late */
+    /* A large trace has turned out to be a lesson. */
+    if (lesson_is_available(app)) lesson_show(app, 0);
 }

@@ -46,7 +46,7 @@ void warnings_print_options(const Options *options)
     else warn_of_run_options(options);
 }
 
-/* `slotscope fork` has checked --seed itself. */
+/* For `slotscope fork` this omits the warning about --seed, which that command has checked itself. */
 void warnings_print_trace(const Options *options, const char *path)
 {
     bool is_fork = strcmp(options->line->command->name, "fork") == 0;

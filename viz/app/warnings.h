@@ -1,21 +1,23 @@
-/* warnings.h -- what slotscope-view prints about input without effect, and about runs that it has not completed. */
+/* warnings.h -- These functions print the warnings of slotscope-view about options and settings that had no effect, and
+ * about runs that were not completed, so that no input is ignored silently. */
 #ifndef APP_WARNINGS_H
 #define APP_WARNINGS_H
 
 #include "viz/app/options.h"
 
-/* Before anything is opened. */
+/* Warns of options that do not apply in this mode. Call it before anything is opened. */
 void warnings_print_options(const Options *options);
-/* If the input has no scenario, only this trace or several. */
+/* Warns of options that need a scenario, when the input consists only of traces. */
 void warnings_print_trace(const Options *options, const char *path);
-void warnings_print_exam(const Options *options, uint64_t seed); /* of the open exam */
-/* After a jump to the time of an option: if the run has not got there, says so on standard error or in the picture. */
+/* Warns of unused options if the open exam's `seed` differs from that of the command line. */
+void warnings_print_exam(const Options *options, uint64_t seed);
+/* Call after a jump to the time of an option. If the run did not get there, says so on stderr or in the picture. */
 void warnings_show_time(App *app, const char *option, SimTime time);
-/* After runs were shown: the limits that they reached, and the settings that none of them has used. */
+/* Call after runs were shown: warns of the limits that they reached, and of settings that none of them used. */
 void warnings_print_runs(const Source *const *sources, uint32_t count);
-/* The same for the run of an app, or for its branches. */
+/* Calls warnings_print_runs for the run of an app, or for its two branches. */
 void warnings_print_app(const Options *options, const App *app);
-/* For an export: the failed expectations of the try that is shown, and a solution that does not win. */
+/* For an export: warns of failed expectations in the try that is shown, and of a solution that does not win. */
 void warnings_print_try(const App *app);
 
 #endif

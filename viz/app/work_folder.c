@@ -68,7 +68,7 @@ static bool deliver_to(const char *folder, const char *name, const char *text, T
     return is_saved;
 }
 
-/* A program that the desktop starts may have the root as its working folder. */
+/* Saves in the working folder, else in HOME. The root is skipped, because the desktop may start programs there. */
 static bool deliver(void *state, const char *name, const char *text, Text *message)
 {
     const char *home = getenv("HOME");
