@@ -1,15 +1,16 @@
-/* branch.h -- a branch of a run: the simulator runs on for a trial, and sim_load discards the result. */
+/* branch.h -- These functions support branches: the simulator runs on as a trial, and sim_load then discards the
+ * result. They also summarize the keys of a node, so that two branches can be compared. */
 #ifndef WORLD_BRANCH_H
 #define WORLD_BRANCH_H
 
 #include "sim/store/provenance/tombstones.h"
 #include "sim/world/sim.h"
 
-/* Until an earlier image is loaded, the trace gets no keyframes, which could displace older ones, and a
- * client machine may have several workloads. */
+/* Marks the run as a branch until an earlier image is loaded. On a branch the trace gets no keyframes, which could
+ * displace older ones, and a client machine may have several workloads. */
 void sim_mark_branch(Sim *sim);
 
-/* A key without its name and value, to compare what two branches hold. */
+/* A fingerprint of a key, without its name and value, for comparing what two branches hold. */
 typedef struct KeyMark {
     uint64_t hash;     /* keyspace_key_id */
     uint32_t expire_s; /* Unix time; UINT32_MAX: never */
@@ -22,15 +23,15 @@ void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
 /* Appends the keys that a node without a process would load. Simplified: an append-only file has
  * the keys that the last process held. */
 void sim_mark_saved_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
-/* How many keys of the slot have different values on two nodes. */
+/* Returns the number of keys in the slot whose values differ between the two nodes. */
 uint32_t sim_count_differing_keys(const Sim *sim, HostId first, HostId second, uint16_t slot);
-/* The file that the node would load them from: "aof", "rdb" or NULL. */
+/* Returns the file from which the node would load its keys: "aof", "rdb", or NULL if there is none. */
 const char *sim_data_file(const Sim *sim, HostId host);
 bool sim_is_key_saved(const Sim *sim, HostId host, Slice name); /* in database 0 */
-/* Their creations are listed from the start of the branch. */
+/* Returns the tombstones of the run. From sim_mark_branch on, they also list the keys that are created. */
 const Tombstones *sim_tombstones(const Sim *sim);
 
-/* The machine of a workload. */
+/* Returns the client machine on which a workload runs. */
 HostId sim_workload_host(const Sim *sim, uint32_t workload);
 
 #endif

@@ -1,19 +1,13 @@
-/* carry.h -- how a command is checked and carried out: the functions that commands.def names. Shared
- * by the files of sim/world only.
- *
- *   submit.c    the door: checks, keeps and carries out
- *   hosts.c     machines and the paths between them
- *   faults.c    processes, disks, network faults
- *   story.c     what the script says
- *   futures.c   random numbers and rules that change in the middle of a run
- *   calls.c, workloads.c, files.c, form.c, import.c, message_faults.c, gate.c, gate_faults.c    theirs */
+/* carry.h -- This header declares the two functions that commands.def names for each kind of Command: allow_* checks
+ * the command, and command_* executes it. submit.c calls them, and the files of sim/world define them by subject. */
 #ifndef WORLD_CARRY_H
 #define WORLD_CARRY_H
 
 #include "sim/world/world.h"
 
 typedef bool CommandAllow(Sim *sim, const Command *command, Error *err);
-typedef uint32_t CommandCarry(Sim *sim, const Command *command); /* the number it gives out, or 0 */
+/* A CommandCarry executes a command, and returns the ID that it assigns, or 0, as sim_submit's *number. */
+typedef uint32_t CommandCarry(Sim *sim, const Command *command);
 
 #define COMMAND(kind, needs, refusal, fields, allow, carry_out, lua)                               \
     CommandAllow allow_##allow;                                                                    \
@@ -21,7 +15,7 @@ typedef uint32_t CommandCarry(Sim *sim, const Command *command); /* the number i
 #include "sim/world/commands.def"
 #undef COMMAND
 
-/* form.c, for a CMD_FORM that a slice has left incomplete (slices.h) */
+/* form.c: continues a CMD_FORM that a slice has left incomplete (slices.h). */
 void form_continue(Sim *sim);
 void form_release(Sim *sim); /* frees sim->forming, which may be NULL */
 

@@ -1,7 +1,7 @@
-/* conn_table.c -- finds the record of a connection by its number (conns.h).
+/* conn_table.c -- This hash table finds the record of a connection by its number (conns.h).
  *
- * Numbers are given once, and records are used again. A hash table with chains through the records maps one to the
- * other, so memory follows the open connections, not all that a run has had. Record 0 stands for every ended one. */
+ * Numbers are never reused, but records are, so memory grows with the open connections, not with all that a run has
+ * had. The hash chains run through the records. Record 0 stands for every connection that has ended. */
 #include "sim/world/world.h"
 
 #define BUCKETS_MIN 64u

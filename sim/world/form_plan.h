@@ -1,22 +1,23 @@
-/* form_plan.h -- the plan that CMD_FORM carries: which nodes start as one cluster, and in which state.
+/* form_plan.h -- A FormPlan says which nodes start as an already formed cluster, and in which state. CMD_FORM carries
+ * the plan as text, which this module parses.
  *
- * It is a text with one fact a line. Hosts are numbers. The first line about a node says what it is:
+ * Hosts are given as numbers. The first line about a node states its role:
  *
- *     HOST EPOCH slots FIRST LAST      a primary and its slots
- *     HOST EPOCH follows HOST          a replica and its primary
- *     HOST EPOCH empty                 a primary without slots
+ *   HOST EPOCH slots FIRST LAST    a primary and its slots
+ *   HOST EPOCH follows HOST        a replica and its primary
+ *   HOST EPOCH empty               a primary without slots
  *
- * Further lines are for a cluster that is like a real one:
+ * Further lines are for a copy of a real cluster:
  *
- *     HOST also FIRST LAST             more slots of this primary
- *     HOST id ID                       its node ID; without it the ID is drawn
- *     HOST marked FLAGS                flags (FLAG_*) that all others have for it
- *     HOST seen IP PORT BUS-PORT       the address that all others have for it; 0 0 0: none
- *     HOST dead                        its process does not run
- *     HOST gives SLOT HOST             it migrates this slot to the other node
- *     HOST takes SLOT HOST             it imports this slot from the other node
- *     HOST keys COUNT                  it has so many keys
- *     epoch EPOCH                      the highest epoch that all have heard of */
+ *   HOST also FIRST LAST           more slots of this primary
+ *   HOST id ID                     its node ID; by default the ID is random
+ *   HOST marked FLAGS              the flags (FLAG_*) that all other nodes have for it
+ *   HOST seen IP PORT BUS-PORT     the address that all other nodes have for it; 0 0 0 for none
+ *   HOST dead                      its process does not run
+ *   HOST gives SLOT HOST           it migrates this slot to the other node
+ *   HOST takes SLOT HOST           it imports this slot from the other node
+ *   HOST keys COUNT                the number of its keys
+ *   epoch EPOCH                    the highest epoch that all nodes know */
 #ifndef WORLD_FORM_PLAN_H
 #define WORLD_FORM_PLAN_H
 
@@ -26,10 +27,10 @@
 
 #define FORM_KEYS_MAX 4000000 /* of one node */
 
-/* Command.u.number of CMD_FORM. */
+/* The values of Command.u.number for CMD_FORM: whether the initial keys are also on disk. */
 typedef enum FormKeys {
     FORM_KEYS_PERSISTED,
-    FORM_KEYS_IN_MEMORY /* as up to release 1.1, so that its traces replay as the same run */
+    FORM_KEYS_IN_MEMORY /* the behaviour up to release 1.1, kept to replay its traces */
 } FormKeys;
 
 typedef struct FormNode {
@@ -40,7 +41,7 @@ typedef struct FormNode {
     HostId follows;
     char id[NODE_ID_SIZE];
     uint16_t marks;
-    AddrState seen; /* if is_elsewhere */
+    AddrState seen; /* the address that other nodes have for it, if is_elsewhere */
     uint32_t keys;
 } FormNode;
 
@@ -56,7 +57,7 @@ typedef struct FormPlan {
     uint64_t epoch;
 } FormPlan;
 
-/* False and *err for a malformed text. The caller calls formplan_deinit in any case. */
+/* Parses a plan. Returns false and sets *err if the text is malformed. Call formplan_deinit in either case. */
 bool formplan_read(Slice text, FormPlan *plan, Error *err);
 bool formplan_has_keys(Slice text);
 void formplan_deinit(FormPlan *plan);

@@ -1,5 +1,5 @@
-/* long_turn.h -- spreads the effects of one turn over several slices (slices.h). A node that finds 330 of 2,000 nodes
- * failed sends half a million messages in one turn.
+/* long_turn.h -- These functions spread the effects of one turn over several slices (slices.h), so that the window
+ * stays responsive. A node that finds 330 of 2,000 nodes failed sends half a million messages in one turn.
  *
  * Nothing else happens while a turn is suspended. So whatever follows the end of a turn within its event must be called
  * through long_turn_then. */
@@ -22,7 +22,8 @@ static inline void long_turn_then(Sim *sim, HostId host, TurnStep *step)
     turn->steps[turn->step_count++] = step;
 }
 
-/* Calls `finish`, which begins with effects_carry_out, or suspends the turn before it. */
+/* Calls `finish`, which must begin with effects_carry_out. If the turn has too many effects for the present slice, the
+ * turn is suspended instead, and `finish` is called later. */
 static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
 {
     SIM_ASSERT(sim->long_turn.step_count == 0);
@@ -32,7 +33,8 @@ static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
     else finish(sim, host);
 }
 
-/* effects.c: carries out SLICE_EFFECTS effects of the suspended turn, or the last ones and its steps. */
+/* effects.c: carries out the next SLICE_EFFECTS effects of the suspended turn. After the last, it calls the turn's
+ * steps. */
 void long_turn_continue(Sim *sim);
 
 #endif

@@ -1,7 +1,8 @@
-/* machine.h -- what the machine of a node can do, and what it costs (docs/reference/machines.md).
+/* machine.h -- A Machine describes the hardware of a node and its price, so that a scenario can compare capacities and
+ * costs (docs/reference/machines.md).
  *
- * A machine of which nothing is said has cores of the usual speed, as many as redis-server can use,
- * and memory and network without a limit. */
+ * By default a machine has cores of the usual speed, as many as redis-server can use, and unlimited memory and
+ * bandwidth. */
 #ifndef WORLD_MACHINE_H
 #define WORLD_MACHINE_H
 
@@ -20,13 +21,13 @@
 #define MACHINE_FSYNC_MAX  (10 * SIM_SEC)
 
 typedef struct Machine {
-    uint32_t core_permille; /* speed of a core: CORE_USUAL is usual */
+    uint32_t core_permille; /* the speed of a core; CORE_USUAL by default */
     uint16_t cores;         /* 0: as many as redis-server can use */
     uint64_t memory;        /* bytes; 0: no limit */
-    uint64_t bytes_per_s;   /* what it sends, on all its connections together; 0: no limit */
-    SimSpan boot_time;      /* from its power until its process starts */
-    uint64_t price;         /* of an hour, in millionths */
-    SimSpan fork_time;      /* of a process, for each GB of its data; 0: FORK_MIB */
+    uint64_t bytes_per_s;   /* outgoing bandwidth of all connections together; 0: no limit */
+    SimSpan boot_time;      /* from power-on until the process starts */
+    uint64_t price;         /* per hour, in millionths */
+    SimSpan fork_time;      /* per GB of the process's data; 0: use FORK_MIB */
     SimSpan fsync_time;     /* 0: SimConfig.fsync */
 } Machine;
 
@@ -35,11 +36,11 @@ static inline SimSpan machine_fsync_time(const Machine *machine, SimSpan usual)
     return machine->fsync_time > 0 ? machine->fsync_time : usual;
 }
 
-/* The bill of a machine: it is paid for as long as it has power. */
+/* What a machine has cost. It is billed for as long as it has power. */
 typedef struct MachineBill {
-    uint64_t spent; /* millionths, until `since` */
+    uint64_t spent; /* in millionths, up to the time `since` */
     SimTime since;
-    bool runs; /* it has been started, and has power */
+    bool runs; /* the machine has been started, and has power */
 } MachineBill;
 
 #endif

@@ -1,10 +1,11 @@
-/* process_internal.h -- parts of a turn that process.c shares with quiet.c and batch.c. */
+/* process_internal.h -- This header has the parts of a turn (one iteration of a server's event loop) that process.c
+ * shares with the fast paths, such as quiet.c and batch.c. */
 #ifndef WORLD_PROCESS_INTERNAL_H
 #define WORLD_PROCESS_INTERNAL_H
 
 #include "sim/world/world.h"
 
-/* Was the event posted for the process that runs now, not for one before it? */
+/* Returns true if the event was posted for the host's present process, not for an earlier one. */
 static inline bool process_is_current(const Host *host, const Event *event)
 {
     return host->process == event->b;
@@ -16,7 +17,7 @@ static inline bool process_can_run(const Sim *sim, const Host *host)
     return host->status == PROCESS_RUNNING && host->busy_until <= sim->now && !host->exiting;
 }
 
-/* A message of the bus that the trace does not show. It is never for a client's connection. */
+/* Returns true if a bus message that the trace does not show has arrived. It is never on a client connection. */
 static inline bool process_is_bus_message(const NetHappening *happening)
 {
     return happening->kind == NET_ARRIVED && (happening->payload & PAYLOAD_TAG) == PAYLOAD_MSG;
@@ -30,13 +31,13 @@ static inline MsgId process_bus_message(const Sim *sim, uint64_t payload)
     return (payload & PAYLOAD_TAG) == PAYLOAD_MSG ? number : MSG_NONE;
 }
 
-/* The wall clock of a host, as redis-server's mstime(): it may be wrong (clock.c). */
+/* Returns the host's wall clock, like mstime() in redis-server. A fault may have set it wrong (clock.c). */
 static inline NodeMs process_clock(const Host *host, SimTime now)
 {
     return NODE_CLOCK_BASE_MS + (NodeMs)(now / SIM_MS) + (NodeMs)host->clock_ms;
 }
 
-/* The environment of a step, with facts that the caller has. See process_env. */
+/* As process_env, but with NodeFacts that the caller already has, and without ending the host's quiet state. */
 static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *facts)
 {
     uint32_t size;
@@ -64,8 +65,8 @@ static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *fa
     };
 }
 
-/* Has the turn queued packets for the bus? Their write handlers make the event loop turn once more
- * at once, whatever else happens. (Replies and the stream leave before it sleeps.) */
+/* Returns true if the turn has queued packets for the bus. Their write handlers make the event loop run once more at
+ * once. Replies and the replication stream do not, because they are written before it sleeps. */
 static inline bool process_has_written(const Sim *sim)
 {
     for (uint32_t i = 0; i < sim->effects.items.count; i++) {
@@ -75,12 +76,12 @@ static inline bool process_has_written(const Sim *sim)
     return false;
 }
 
-/* When the event loop, which went to sleep at the end of its last turn, wakes for the next tick. */
+/* Returns when the event loop, asleep since the end of its last turn, wakes for the next tick. */
 static inline SimTime process_wakes_at(const Host *host)
 {
     SimTime slept = host->busy_until, due = host->next_cron;
     SimSpan sleep = due > slept ? due - slept : 0;
-    if (sleep == CRON_PERIOD) return due + TIMER_SLACK; /* nothing came since the last tick */
+    if (sleep == CRON_PERIOD) return due + TIMER_SLACK; /* no input since the last tick */
     return slept + (sleep + SIM_MS - 1) / SIM_MS * SIM_MS + TIMER_SLACK;
 }
 
@@ -92,18 +93,18 @@ static inline void process_post_cron(Sim *sim, HostId number, SimTime time)
                (Event){.time = time, .kind = EVENT_CRON, .a = number, .b = host->process});
 }
 
-/* The record that an arriving packet leaves, as the cause of what follows. */
+/* Records the MSG_RECEIVED of a traced message, and makes it the cause of the records that follow. */
 void process_note_arrival(Sim *sim, HostId number, uint64_t payload);
-/* Posts the next look at the inbox, if there is a reason for one. */
+/* Posts an EVENT_WAKE, at which the process reads its inbox, if one is needed. */
 void process_post_wake(Sim *sim, HostId number);
-/* The steps of a whole turn: an entry leaves the inbox, becomes an input, and has its effects. */
+/* The three steps of a full turn: remove an entry from the inbox, process it, and carry out the effects. */
 NetHappening process_take_out(Sim *sim, Host *host, uint32_t index);
 void process_take_happening(Sim *sim, HostId number, const NetHappening *happening);
 void process_end_turn(Sim *sim, HostId number);
-/* What comes after the effects of a turn, and concerns the server. */
+/* Does the server's part of the end of a turn, after the effects have been carried out. */
 void process_finish_turn(Sim *sim, HostId number, SimTime done);
 
-/* Nobody takes it: its payload is lost. */
+/* Discards a network event that no process can receive, and counts its payload as lost. */
 void process_lose_happening(Sim *sim, const NetHappening *happening);
 
 #endif

@@ -1,4 +1,5 @@
-/* published.h -- which addresses reach the hosts that are in networks of their own (nat.h). */
+/* published.h -- These functions look up the published addresses of hosts behind NAT (nat.h). They need only the list
+ * of those hosts, not a Sim. */
 #ifndef WORLD_PUBLISHED_H
 #define WORLD_PUBLISHED_H
 
@@ -6,22 +7,23 @@
 
 typedef struct Published {
     HostId host;
-    AddrState addr; /* where others reach it; ports 0: a client machine, which nobody asks */
-    bool hairpin;   /* those inside reach the published addresses, too */
+    AddrState addr; /* where others reach the host; the ports are 0 for a client machine */
+    bool hairpin;   /* hosts in the private network can use the published addresses too */
 } Published;
 typedef ARRAY_OF(Published) PublishedHosts;
 
-/* Where a packet to an address goes. */
+/* Where a connection to an address leads. */
 typedef struct Route {
-    HostId to;    /* whose address it is; HOST_NONE: nobody's */
-    bool listens; /* somebody listens at that port; else the machine refuses */
-    bool is_lost; /* the sender has no way there: nobody answers */
+    HostId to;    /* the host that has the address, or HOST_NONE */
+    bool listens; /* a process listens on the port; otherwise the machine refuses */
+    bool is_lost; /* the sender has no route there, so it gets no answer */
 } Route;
 
-/* To the machine of a network, which forwards its published ports. False: no network has this IP. */
+/* Sets *route for an address on a NAT machine, which forwards its published ports. Returns false if no private network
+ * is published at this IP. */
 bool published_route(const PublishedHosts *all, HostId from, uint32_t ip, uint16_t port,
                      ServerPort kind, Route *route);
-/* The record of `to` if it is in a network that `from` is not in; else NULL. */
+/* Returns the entry of `to` if that host is in a private network and `from` is outside it; otherwise NULL. */
 const Published *published_apart(const PublishedHosts *all, HostId from, HostId to);
 
 #endif

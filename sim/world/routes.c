@@ -27,7 +27,7 @@ static bool has_name(const Host *host, Slice name)
     return (host_name && slice_equal(name, slice_of(host_name))) || has_claimed(host, name);
 }
 
-/* A name that has passed to a replacement belongs to the host whose process runs. */
+/* If several hosts have the name and the port, as after a replacement, the one with a process is preferred. */
 static uint32_t look_up_name(const Sim *sim, HostId from, Slice name, uint16_t port)
 {
     uint32_t ip = 0;
@@ -53,7 +53,7 @@ uint32_t routes_look_up(const Sim *sim, HostId from, Slice text, uint16_t port)
     return look_up_name(sim, from, text, port);
 }
 
-/* Does the host accept this kind of connection from `from` at a port that leads to it? */
+/* Returns true if `from` and the port of `to` agree on whether this kind of connection uses TLS. */
 static bool speaks_same(const Sim *sim, HostId from, const Host *to, bool is_other_port,
                         LinkUse use)
 {

@@ -1,4 +1,4 @@
-/* audit.c -- the life of the audit: its commands and its tick (audit.h). */
+/* audit.c -- This file starts and ends the audit, executes its commands and runs its periodic tick (audit.h). */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/server/persistence/persist.h"
@@ -133,7 +133,7 @@ uint32_t command_audit(Sim *sim, const Command *command)
 
 static void submit(Sim *sim, AuditStep step, HostId host, const char *text)
 {
-    Error refusal; /* there is nothing to do then */
+    Error refusal; /* ignored: a refused step has nothing to do */
     Command command = {.kind = CMD_AUDIT, .host = host, .u.number = step, .text = slice_of(text)};
     sim_submit(sim, &command, NULL, &refusal);
 }

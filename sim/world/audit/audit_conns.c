@@ -1,8 +1,9 @@
-/* audit_conns.c -- the requests of one connection of a real client, from their sending to their end (audit.h).
+/* audit_conns.c -- This file follows each request on a connection of a real client, from its sending to its end
+ * (audit.h).
  *
- * A request ends when the reply that its receipt describes has reached the client, or when the connection ends. Only
- * the first acknowledges its writes. The bytes of a request are kept until then, and parsed only if it fails or if an
- * earlier failure makes that necessary. */
+ * The server writes a receipt for each request that it executes. A request ends when the reply that its receipt
+ * describes has reached the client, which acknowledges its writes, or when the connection ends. The bytes of a request
+ * are kept until then, and parsed only if it fails or if an earlier failure makes that necessary. */
 #include "sim/world/audit/audit_conns.h"
 
 #include "sim/base/keyslot.h"
@@ -57,7 +58,7 @@ static bool has_keys(const CommandRow *row)
     return row && (row->first > 0 || row->flags & CF_MOVABLE);
 }
 
-/* What a library sends on its own, around the requests of its program. */
+/* Returns true for the commands that a client library sends by itself, around the requests of the application. */
 static bool is_preamble(const CommandRow *row)
 {
     if (!row || has_keys(row)) return false;
@@ -80,7 +81,7 @@ static bool asks_for_topology(const CommandRow *row)
             strcmp(row->name, "cluster|nodes") == 0);
 }
 
-/* When the byte before this offset was sent. */
+/* Returns when the client sent the byte before offset `end`. */
 static SimTime sent_time(AuditConn *conn, uint64_t end)
 {
     while (conn->sendings.items[conn->done_sendings].end < end) conn->done_sendings++;
@@ -107,7 +108,7 @@ static bool is_word(Slice word, const char *other)
     return slice_equal(word, slice_of(other));
 }
 
-/* "CLUSTERDOWN"; scripts may begin their errors with any text. */
+/* Returns the code of an error reply, such as "CLUSTERDOWN", or "ERR" if it has none, as errors of scripts may. */
 static Slice kind_of(Slice error)
 {
     uint32_t size = 0;
@@ -116,7 +117,7 @@ static Slice kind_of(Slice error)
     return is_code ? (Slice){error.chars, size} : slice_of("ERR");
 }
 
-/* False: the request itself is at fault. */
+/* Finds what an error with this code makes unavailable. Returns false if the request itself is at fault. */
 static bool find_scope(Slice kind, OutageScope *scope)
 {
     static const struct {
@@ -134,7 +135,8 @@ static bool find_scope(Slice kind, OutageScope *scope)
     return false;
 }
 
-/* Libraries try HELLO and CLIENT SETINFO, and do without them; after a redirection they repeat a transaction. */
+/* Some errors never reach the application: libraries manage without HELLO and CLIENT SETINFO, and repeat a transaction
+ * that a redirection has aborted. */
 static bool is_handled_by_library(const AuditConn *conn, const Asked *asked, Slice kind)
 {
     if (is_word(kind, "EXECABORT")) return conn->was_redirected;
@@ -257,7 +259,7 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     outage_note_success(sim, conn->dealings, &asked);
 }
 
-/* A queue is moved only when at least half of it is done, so that long pipelines take linear time. */
+/* A queue is compacted only when at least half of it is processed, so that long pipelines take linear time. */
 static void trim(AuditConn *conn)
 {
     uint32_t done = (uint32_t)(conn->answered - conn->requests_start),

@@ -1,23 +1,26 @@
-/* audit_conns.h -- one connection of a real client, for audit_conns.c and audit_ends.c. */
+/* audit_conns.h -- An AuditConn holds the unanswered requests of one connection of a real client. audit_conns.c pairs
+ * them with their replies, and audit_ends.c handles those that get none, so both files need this header. */
 #ifndef WORLD_AUDIT_CONNS_H
 #define WORLD_AUDIT_CONNS_H
 
 #include "sim/world/audit/audit_internal.h"
 
-#define OVERDUE SIM_SEC /* a longer wait is time without service, as for workloads */
-/* A client that closes its connection sooner after a request has not timed out; it may still read, as netcat does. */
+/* A longer wait for a reply counts as an outage, as it does for workloads. */
+#define OVERDUE SIM_SEC
+/* A client that closes its connection less than this time after a request has not timed out. It may still read the
+ * reply, as netcat does. */
 #define CLIENT_TIMEOUT_MIN (10 * SIM_MS)
 
 typedef struct Sending {
-    uint64_t end; /* in all bytes that the client has sent */
+    uint64_t end; /* an offset into all bytes that the client has sent */
     SimTime time;
 } Sending;
 
-/* Each list is a queue: `done_*` elements at its front have been dealt with. */
+/* Each array is a queue, whose first `done_*` elements have already been processed. */
 struct AuditConn {
     Dealings *dealings;
     uint32_t number, place;
-    uint8_t told_program; /* as its server knows it */
+    uint8_t told_program; /* the program number that the server was last given */
     bool has_data_replies, expects_close, was_redirected;
     Text requests;
     uint64_t requests_start, answered; /* offsets in all bytes that the client has sent */
@@ -25,11 +28,11 @@ struct AuditConn {
     ARRAY_OF(Receipt) receipts;
     WriteRefs writes;
     uint32_t done_sendings, done_receipts, done_writes;
-    uint32_t waited_writes; /* so many of `writes` precede the last WAIT */
+    uint32_t waited_writes; /* the number of `writes` that precede the last WAIT */
     Transaction transaction;
     uint64_t received;
-    SimTime progress; /* the client cannot have been waiting in vain before this */
-    SimTime finished; /* it has sent its FIN then; SIM_TIME_NEVER */
+    SimTime progress; /* waiting time is counted from this moment at the earliest */
+    SimTime finished; /* when the client sent its FIN; SIM_TIME_NEVER if it has not */
 };
 
 static inline bool is_wait(const CommandRow *row)
@@ -44,11 +47,12 @@ static inline const WriteRef *first_write(const Receipt *receipt, const WriteRef
 }
 
 Slice audit_unanswered_bytes(const AuditConn *conn);
-/* Takes the next request off `bytes`; false if there is no whole one. */
+/* Parses the first request of `bytes` and removes it from there. Returns false if no request is complete. */
 bool audit_parse(Sim *sim, Slice *bytes, Asked *asked);
-/* The oldest request without a reply; false if there is none. */
+/* Finds the oldest request without a reply, and when its wait began. Returns false if there is none. */
 bool audit_find_wait(Sim *sim, AuditConn *conn, Asked *asked, SimTime *since);
-/* A WAIT has reported too few copies, has failed, or has got no reply. */
+/* Marks the writes since the previous WAIT as unconfirmed. Call it when a WAIT reports too few replicas, fails, or gets
+ * no reply. */
 void audit_mark_unconfirmed(Sim *sim, AuditConn *conn);
 EndedRequest audit_ended_request(AuditConn *conn, const Asked *asked, uint64_t end);
 void audit_release(Sim *sim, AuditConn *conn);

@@ -1,4 +1,5 @@
-/* audit_counts.c -- counts of the replies and errors of real clients, and their records (audit.h). */
+/* audit_counts.c -- This file counts the replies, errors and retries of real clients, and writes the counts to the
+ * trace (audit.h). */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/base/hash/xxh3.h"
@@ -12,7 +13,7 @@
 #define FAILURES_MAX 50000u /* failed requests that are remembered, each for RETRY_WITHIN */
 #define EXPIRE_EVERY (10 * SIM_SEC)
 
-static void note_news(Sim *sim)
+static void note_unrecorded(Sim *sim)
 {
     sim->audit->has_news = true;
     audit_want_tick(sim);
@@ -36,7 +37,7 @@ void audit_count_reply(Sim *sim, Dealings *dealings, SimSpan took)
     LatencyBin *replies = &dealings->replies[bin < LATENCY_BINS ? bin : LATENCY_BINS - 1];
     replies->count++;
     replies->sum += took;
-    if (!sim->audit->has_news) note_news(sim);
+    if (!sim->audit->has_news) note_unrecorded(sim);
 }
 
 void audit_record_replies(Sim *sim)
@@ -114,7 +115,7 @@ void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, co
     }
     tally->count++;
     tally->last = sim->now;
-    note_news(sim);
+    note_unrecorded(sim);
 }
 
 static void record_errors(Sim *sim, Dealings *dealings)
@@ -152,7 +153,7 @@ static FailedRequest failure_of(const DictEntry *entry)
     return request;
 }
 
-/* Under continual faults, the requests that are never repeated would otherwise accumulate. */
+/* Forgets failed requests that are older than RETRY_WITHIN. Under continual faults they would otherwise accumulate. */
 static void expire_failures(Sim *sim, Program *program)
 {
     if (!program->failures || sim->now < program->next_expiry) return;
@@ -215,7 +216,7 @@ bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, 
     if (attempt == ATTEMPT_FAILED) renew_failure(sim, program, entry);
     else dict_remove(program->failures, digest, sim->mem);
     if (dict_count(program->failures) == 0) forget_failures(sim, program);
-    note_news(sim);
+    note_unrecorded(sim);
     return true;
 }
 

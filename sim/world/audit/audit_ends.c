@@ -1,9 +1,10 @@
-/* audit_ends.c -- the requests of a real client that are overdue, or fail because their connection ends (audit.h). */
+/* audit_ends.c -- This file handles the requests of real clients that are overdue, or that fail because their
+ * connection ends (audit.h). */
 #include "sim/world/audit/audit_conns.h"
 
 #include "sim/base/text/duration.h"
 
-#define BRIEF_GAP (500 * SIM_MS) /* between connections that a program opens for single requests */
+#define BRIEF_GAP (500 * SIM_MS) /* the longest gap in a series of short-lived connections */
 
 static bool may_block(const Asked *asked)
 {
@@ -29,7 +30,7 @@ static void note_unanswered(Sim *sim, AuditConn *conn, const char *kind)
     }
 }
 
-/* A transaction is one error, and its first write is the sample. */
+/* Counts the unanswered requests as errors. A transaction counts once, with its first write as the example. */
 static void count_failures(Sim *sim, const AuditConn *conn, const char *kind, SimTime since)
 {
     Slice bytes = audit_unanswered_bytes(conn);
@@ -53,13 +54,13 @@ static void count_failures(Sim *sim, const AuditConn *conn, const char *kind, Si
     text_deinit(&detail);
 }
 
-/* All requests without a reply fail. */
+/* Treats all unanswered requests of the connection as failed. */
 static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime since)
 {
     Slice bytes = audit_unanswered_bytes(conn);
     Asked asked;
     count_failures(sim, conn, kind, since);
-    /* If the program has gone on at the successor, it may have retried them there already. */
+    /* If the program has already moved to the node's successor, it may have retried the requests there. */
     while (since >= conn->dealings->left_at && audit_parse(sim, &bytes, &asked)) {
         audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_FAILED);
         outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
@@ -67,14 +68,15 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
     note_unanswered(sim, conn, kind);
 }
 
-/* A blocking command waits by design, and a client that does not read delays its own replies. */
+/* Returns true if the node is to blame for the wait. A blocking command waits by design, and a client that does not
+ * read delays its own replies. */
 static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
 {
     if (!audit_node_answers(sim, conn->dealings->host)) return true;
     return !may_block(asked) && conns_at(sim, conn->number)->gate.backlog == 0;
 }
 
-/* False: no request has waited so long. */
+/* Fails the waiting requests if the node is to blame. Returns false if no request has waited for `min_wait`. */
 static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan min_wait, const char *kind)
 {
     Asked asked;

@@ -1,9 +1,11 @@
-/* audit_outages.c -- the time in which a real client was without service (audit.h).
+/* audit_outages.c -- This file measures the outages of real clients: the times in which a node's slots were unavailable
+ * to them (audit.h).
  *
- * A library waits between its attempts, and the kernel refuses those to a dead node unseen. So failed requests alone
- * cover little of an outage. It begins with the first of them, and ends with the next success in the slots of that
- * node. A program that was not using them steadily, and takes longer than AUDIT_GRACE to come back, is taken to be
- * idle: the outage then ends with the last failure, or when the slots are served again. */
+ * A library pauses between its attempts, and the kernel refuses connections to a dead node without the simulator seeing
+ * them. So failed requests alone cover little of an outage. An outage begins with the first failed request, and ends
+ * with the next success in the slots of that node. A program that was not using those slots steadily, and takes longer
+ * than AUDIT_GRACE to come back, is taken to be idle: the outage then ends with the last failure, or when the slots are
+ * served again. */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/cluster/table/peers.h"
@@ -11,9 +13,9 @@
 
 #include <string.h>
 
-#define STEADY_MIN   3u /* ticks of a Series */
+#define STEADY_MIN   3u /* a Series of this many ticks is steady use */
 #define FORGET_AFTER (60 * SIM_SEC)
-/* A program that has just used so many connections one after the other would go on, if the node accepted them. */
+/* A program that has just used this many short-lived connections in a row is presumed to go on connecting. */
 #define BRIEF_COUNT_MIN 5u
 #define BRIEF_WITHIN    (500 * SIM_MS)
 /* A library that cannot connect to a primary asks other nodes for the topology, round after round. A periodic refresh
@@ -39,7 +41,8 @@ static bool is_served(const Sim *sim, const Dealings *dealings)
                RESULT_SERVED;
 }
 
-/* The slots of a host as it knows them; if it is down, as another node does. NULL: nobody knows it. */
+/* Returns the slots of a host in its own view or, if it is down, in another node's. Returns NULL if no node knows
+ * it. */
 static const uint64_t *slots_of(const Sim *sim, HostId number)
 {
     NodeId identity = sim->hosts.items[number].identity;
@@ -108,7 +111,7 @@ static bool was_in_steady_use(const Dealings *dealings, const uint64_t *slots, S
            (!slots || bitset_has(slots, dealings->last_slot));
 }
 
-/* NULL if no slot depends on the node. */
+/* Begins an outage and returns it. Returns NULL if no slot depends on the node. */
 static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope, SimTime since)
 {
     bool is_cluster = sim_host_config(sim, dealings->host)->cluster_enabled;
@@ -163,7 +166,7 @@ void outage_note_wait(Sim *sim, Dealings *dealings, uint32_t slot, SimTime since
         outage->longest_wait = sim->now - last_sent;
 }
 
-/* The program would now connect again. That fails unseen, unless the node is back. */
+/* The program will now reconnect. Unless the node is back, that attempt fails without the simulator seeing it. */
 void outage_note_disconnect(Sim *sim, Dealings *dealings)
 {
     if (dealings->has_data_replies && !audit_node_answers(sim, dealings->host))
@@ -208,14 +211,16 @@ static bool has_closed_primary(const Sim *sim)
     return false;
 }
 
-/* A program that was at work until then has stalled with its last success, or with the death of the node. */
+/* Returns when a stall began. For a program that was working until recently, that is the later of its last success and
+ * the death of the node. */
 static SimTime stall_start(const Sim *sim, const Polling *polling, const Host *host)
 {
     if (host_has_process(host) || sim->now - polling->last_success > ROUND_GAP_MAX) return sim->now;
     return host->since > polling->last_success ? host->since : polling->last_success;
 }
 
-/* The outages are only presumed: a program that merely watches the cluster never confirms them. */
+/* Begins a presumed outage for each primary that accepts no connections. A program that merely monitors the cluster
+ * never confirms these outages. */
 static void presume_stall(Sim *sim, const Program *program)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
@@ -228,7 +233,8 @@ static void presume_stall(Sim *sim, const Program *program)
     }
 }
 
-/* The first round of a series discards what earlier ones have left unconfirmed; a further one confirms it. */
+/* A repeated round of topology requests confirms the presumed outages. The first round of a new series discards
+ * them. */
 static void settle_stalls(Sim *sim, uint8_t program, bool is_repeated)
 {
     for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
@@ -261,7 +267,8 @@ static bool ends(const Dealings *failed, const Dealings *served, const Asked *as
     return outage->slot < SLOT_COUNT ? bitset_has(outage->slots, asked->slot) : failed == served;
 }
 
-/* The use of the failed node continues at its successor, and that of the others may have been held up. */
+/* After an outage, steady use of the failed node carries over to its successor. The series of successes at the other
+ * nodes continue too, because the outage may have blocked the whole program. */
 static void resume_use(Sim *sim, const Dealings *failed, Dealings *served)
 {
     for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
@@ -303,11 +310,12 @@ void outage_note_success(Sim *sim, Dealings *dealings, const Asked *asked)
         if (ends(failed, dealings, asked)) recover(sim, failed, dealings);
         else if (outage->served_for > 0 && !is_over(sim, outage) &&
                  dealings->successes.count >= STEADY_MIN)
-            outage->may_have_paused = false; /* it is at work on other nodes */
+            outage->may_have_paused = false; /* the program is working with other nodes */
     }
 }
 
-/* A program without lasting connections has none that could show its attempts. */
+/* Presumes an outage when a node dies during a series of short-lived connections. Such a program has no open connection
+ * on which a failure could be seen. */
 static void presume_outage(Sim *sim, Dealings *dealings)
 {
     const Host *host = world_host(sim, dealings->host);
@@ -318,7 +326,7 @@ static void presume_outage(Sim *sim, Dealings *dealings)
     if (outage) outage->is_presumed = !needs_success(outage);
 }
 
-/* It lasts without further failures. */
+/* Returns true if the outage is known to continue even though no further request fails. */
 static bool is_evident(const Outage *outage)
 {
     return outage->is_unserved || needs_success(outage);

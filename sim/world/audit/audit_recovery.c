@@ -48,7 +48,7 @@ void recovery_on_served_tick(Sim *sim, const Dealings *dealings)
         outage->stale_for += delay;
 }
 
-/* A reason must account for most of the stall. */
+/* Returns the reason for a stall. A reason counts only if it accounts for most of the stall. */
 static StallReason reason_of(const Outage *outage)
 {
     if (outage->ignores_moved) return STALL_IGNORES_MOVED;
@@ -56,7 +56,7 @@ static StallReason reason_of(const Outage *outage)
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 
-/* A client that is stuck at one node may stall at the others too, with no reason of their own. */
+/* A stall with a known reason ranks higher, because a client that is stuck at one node may stall at the others too. */
 static bool is_worse(const Stall *stall, const Stall *other)
 {
     bool has_reason = stall->reason != STALL_UNKNOWN;
@@ -83,7 +83,8 @@ void recovery_on_outage_end(Sim *sim, const Dealings *dealings, OutageEnd end)
 
 /* --- abandoned requests --- */
 
-/* The program may yet retry, or be retrying at a node where attempts are invisible. */
+/* Returns true if the program may still retry the request, or may be retrying at a node where attempts are
+ * invisible. */
 static bool may_be_retried(Sim *sim, const Program *program, const FailedRequest *request)
 {
     const Dealings *dealings = audit_dealings(sim, program->name, request->node);

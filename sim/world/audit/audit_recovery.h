@@ -1,5 +1,6 @@
-/* audit_recovery.h -- how a real client has coped with failures: the requests that it abandoned, and the outages that
- * went on after the cluster had recovered (docs/reference/serve-report.md). */
+/* audit_recovery.h -- These types describe how a real client coped with failures: the requests that it abandoned, and
+ * the outages that continued after the cluster had recovered. The report lists them as problems of the client
+ * (docs/reference/serve-report.md). */
 #ifndef WORLD_AUDIT_RECOVERY_H
 #define WORLD_AUDIT_RECOVERY_H
 
@@ -8,33 +9,33 @@
 typedef enum StallReason {
     STALL_UNKNOWN,
     STALL_STALE_MAP, /* another node served the slots, and the client did not ask for the topology */
-    STALL_IGNORES_MOVED, /* it was redirected again and again, and sent nothing to the target */
+    STALL_IGNORES_MOVED, /* the client kept getting redirected, and sent nothing to the target */
     STALL_WAITS          /* a request was waiting for the failed node */
 } StallReason;
 
-/* An outage that went on although its slots were served. */
+/* A client's outage that continued although the cluster served its slots again. */
 typedef struct Stall {
-    SimSpan excess; /* for so long; 0: there is no stall */
+    SimSpan excess; /* how long the outage continued; 0 if there was no stall */
     SimTime began;
-    HostId node, owner; /* the second has served the slots */
+    HostId node, owner; /* the failed node; the node that served the slots meanwhile */
     StallReason reason;
     bool has_recovered;
 } Stall;
 
-/* Failed requests that never succeeded, although the client went on. */
+/* Failed requests that never succeeded, although the client continued to work. */
 typedef struct Abandoned {
     uint64_t count;
-    SimTime time; /* this and the next: the last failure of the earliest one */
+    SimTime time; /* `time` and `node` describe the last failure of the earliest such request */
     HostId node;
 } Abandoned;
 
 typedef struct Recovery {
-    Stall stall; /* the most serious one */
+    Stall stall; /* the most serious stall */
     Abandoned not_retried, given_up;
     bool uses_keys;
 } Recovery;
 
-/* Complete after sim_audit_end. All zero for an unknown program. */
+/* The result is complete only after sim_audit_end. It is all zero for an unknown program. */
 Recovery sim_audit_recovery(const Sim *sim, const char *program);
 /* When the audit ended, or SIM_TIME_NEVER. */
 SimTime sim_audit_ended(const Sim *sim);

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define BACKLOG_WITHIN SIM_SEC /* of the end of an outage, a library sends what it has kept */
+#define BACKLOG_WITHIN SIM_SEC /* a library sends its queued requests this soon after an outage */
 #define REPEAT_WITHIN  (15 * SIM_SEC) /* some attempts first wait for a connect timeout */
 #define ORDINARY_MIN   3u
 #define RATE_FACTOR    10u
@@ -22,7 +22,7 @@ typedef struct Tally {
     uint64_t writes, repeats;
 } Tally;
 
-/* How a program uses a command. */
+/* How often a program writes with one command, and repeats such a write: right after an outage, and at other times. */
 typedef struct CommandUse {
     Tally delayed, ordinary;
 } CommandUse;
@@ -44,9 +44,9 @@ typedef struct Repeat {
 
 struct Repeats {
     ARRAY_OF(Repeat) list;
-    EndedOutage outages[UINT8_MAX + 1]; /* the last one of each program */
+    EndedOutage outages[UINT8_MAX + 1]; /* the last outage of each program */
     CommandUse *uses[UINT8_MAX + 1];    /* by program and command */
-    uint32_t seen[SEEN_PLACES];         /* this and the next: caches, by digest */
+    uint32_t seen[SEEN_PLACES];         /* `seen` and `delayed` are caches, indexed by digest */
     DelayedWrite delayed[DELAYED_PLACES];
 };
 
@@ -107,7 +107,8 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
     }
 }
 
-/* A few ordinary repeats may be due to an outage that no node has observed. */
+/* Returns true if the program may repeat this command routinely. A few repeats at ordinary times do not show that,
+ * because they may be due to an outage that no node has observed. */
 static bool may_be_routine(const CommandUse *use)
 {
     return use->ordinary.writes < ORDINARY_MIN ||

@@ -1,4 +1,5 @@
-/* audit_repeats.h -- the writes of real clients that were executed and answered several times after an outage.
+/* audit_repeats.h -- This module finds the writes of real clients that were executed and answered several times after
+ * an outage. audit_unanswered.h cannot find them, because every attempt got a reply.
  *
  * A library that reports a timeout may keep the request, and send it after the outage together with the retries of its
  * application. No node sees that timeout. The evidence is a write that is new at the end of an outage and is repeated
@@ -10,7 +11,7 @@
 
 typedef struct RepeatedWrites {
     uint64_t count; /* further executions with an effect that the cluster still has */
-    /* The first of them, and its outage. The text is valid until the run goes on. */
+    /* The first such execution, and the outage before it. `request` is valid until the simulator runs again. */
     const char *request;
     HostId node;
     SimTime began;

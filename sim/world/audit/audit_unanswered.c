@@ -1,4 +1,5 @@
-/* audit_unanswered.c -- follows each write without a reply to its execution and to its retry (audit_unanswered.h).
+/* audit_unanswered.c -- This file follows each write without a reply to its execution and to its retry
+ * (audit_unanswered.h).
  *
  * A frozen node executes a request long after its client has given up, so the connection keeps a reference to the
  * writes that have no receipt yet. Results are decided on demand, since a failover can still discard an execution. */
@@ -14,7 +15,7 @@
 
 #define RECENT_PLACES 65536u
 
-/* A reference to an entry is 1 + its index, or 0 for none. */
+/* A write that got no reply. Entries are referred to by 1 + their index; 0 means none. */
 typedef struct Entry {
     uint64_t digest, request_end;
     SimTime sent, failed, retried;
@@ -24,7 +25,7 @@ typedef struct Entry {
     Execution own, retry;
     uint32_t conn;
     uint32_t failed_retry; /* the entry of a retry that got no reply either */
-    uint32_t next_equal;   /* in its RetryQueue */
+    uint32_t next_equal;   /* the next entry in the same RetryQueue */
     bool is_ambiguous, lacks_key;
 } Entry;
 
@@ -56,7 +57,8 @@ static Entry *entry_at(const Unanswered *state, uint32_t reference)
 
 /* --- equal requests --- */
 
-/* A library sends the source of a script again on a new connection, or after NOSCRIPT. */
+/* Hashes a request. EVAL and EVALSHA of one script get the same digest, because a library sends the source again on a
+ * new connection or after NOSCRIPT. */
 static uint64_t digest_of(Sim *sim, const Asked *asked)
 {
     Slices *words = &sim->audit->words;
@@ -126,7 +128,7 @@ static void store_queue(Sim *sim, uint64_t digest, RetryQueue queue)
                        (Slice){(const char *)&queue, sizeof(queue)}, sim->mem);
 }
 
-/* The entry that a request sent at this time repeats, or NULL. */
+/* Returns the failed write that a request with this digest, sent at this time, retries; NULL if there is none. */
 static Entry *match_retry(Sim *sim, uint64_t digest, SimTime sent)
 {
     const Unanswered *state = state_of(sim);
@@ -160,7 +162,7 @@ static void add_entry(Sim *sim, const Entry *entry)
 
 /* --- hooks --- */
 
-/* A script can fail after it has changed data. */
+/* A request with an error reply still counts as executed if it wrote, because a script can fail after changing data. */
 static Execution execution_of(const Receipt *receipt, const WriteRef *write)
 {
     Execution execution = {.lineage = receipt->lineage,
@@ -247,7 +249,7 @@ static UnansweredResult judge_execution(Judging *judging, const Execution *execu
                                                                             : UNANSWERED_DISCARDED;
 }
 
-/* The retry may have overtaken the first attempt. */
+/* Compares two executions in the order in which they happened: the retry may have overtaken the first attempt. */
 static UnansweredResult compare_executions(const Execution *own, const Execution *retry)
 {
     bool is_idempotent = own->write.number < retry->write.number

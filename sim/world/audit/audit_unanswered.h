@@ -1,4 +1,5 @@
-/* audit_unanswered.h -- the writes of real clients that got no reply: were they executed, and executed again?
+/* audit_unanswered.h -- This module determines whether a write of a real client that got no reply was executed, and
+ * whether a retry executed it again. The client itself cannot know either.
  *
  * A write is one request here, or one transaction. Its retry is the next equal request of the same program within a
  * minute that the node does not refuse. EVAL equals the EVALSHA of its script. See also audit_repeats.h. */
@@ -18,13 +19,14 @@ typedef enum UnansweredResult {
     UNANSWERED_RESULT_COUNT
 } UnansweredResult;
 
-/* The texts are valid until the run goes on. */
+/* A write that got no reply. The strings are valid until the simulator runs again. */
 typedef struct UnansweredWrite {
     const char *program;
     const char *request; /* the command and its first key: "INCR hits", "EXEC hits" */
-    const char *kind;    /* of its error in REAL_ERRORS: "timeout", REAL_LOST_REPLY */
+    /* The kind of its error in REAL_ERRORS, such as "timeout" or REAL_LOST_REPLY. */
+    const char *kind;
     SimTime sent, failed;
-    SimTime retried; /* when it was sent again; SIM_TIME_NEVER */
+    SimTime retried; /* when the write was sent again; SIM_TIME_NEVER if it was not */
     HostId node;
     UnansweredResult result;
     /* The program also sends this request when none has failed, so the retry may have been a new request. */
@@ -34,8 +36,8 @@ typedef ARRAY_OF(UnansweredWrite) UnansweredWrites;
 
 #define UNANSWERED_MAX 100000u
 
-/* Appends the first UNANSWERED_MAX of the run in the order of their failures, on the plain heap. Returns the number of
- * further ones, whose results are unknown. */
+/* Appends the first UNANSWERED_MAX unanswered writes of the run, in the order of their failures. `writes` uses the
+ * plain heap. Returns the number of further writes, whose results are unknown. */
 uint64_t sim_audit_unanswered(const Sim *sim, UnansweredWrites *writes);
 
 #endif

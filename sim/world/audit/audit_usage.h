@@ -1,5 +1,5 @@
-/* audit_usage.h -- the slots that real clients use, so that `serve --faults` can hit them. Under load, requests are
- * sampled. */
+/* audit_usage.h -- This module tracks which slots real clients use, so that `serve --faults` can aim its faults at
+ * them. Under load, it looks only at a sample of the requests. */
 #ifndef WORLD_AUDIT_USAGE_H
 #define WORLD_AUDIT_USAGE_H
 
@@ -7,14 +7,15 @@
 
 typedef enum SlotAccess { SLOT_ACCESS_ANY, SLOT_ACCESS_WRITE, SLOT_ACCESS_COUNT } SlotAccess;
 
-/* The first slot at or after `from`, wrapping around, with a successful request after `since`; else SLOT_COUNT. */
+/* Returns the first slot at or after `from`, wrapping around, that had a successful request after `since`. Returns
+ * SLOT_COUNT if there is none. */
 uint32_t sim_audit_used_slot(const Sim *sim, uint32_t from, SlotAccess access, SimTime since);
 
 /* --- inside the audit --- */
 
 typedef struct AuditUsage AuditUsage;
 
-/* A request with keys has succeeded. True: audit_note_usage is to get its slot. */
+/* Call this when a request with keys has succeeded. If it returns true, pass the slot to audit_note_usage. */
 bool audit_samples_usage(Sim *sim);
 void audit_note_usage(Sim *sim, uint32_t slot, SlotAccess access);
 

@@ -1,4 +1,5 @@
-/* audit_writes.c -- the acknowledged writes of real clients that the nodes lack now, or may soon lack (audit.h). */
+/* audit_writes.c -- This file finds the acknowledged writes of real clients that the nodes have lost, or may soon lose
+ * (audit.h). */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/cluster/table/peers.h"
@@ -8,26 +9,26 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Where a key is found. */
+/* The nodes at which clients look for a key. */
 typedef struct Holder {
-    HostId owner, target; /* HOST_NONE; `target` imports its slot */
+    HostId owner, target; /* `target` imports the key's slot; either may be HOST_NONE */
 } Holder;
 
-typedef struct HostFacts {
-    const Service *service; /* of its cluster; NULL until it is needed */
-    bool is_endangered;     /* as a primary, it may be replaced soon */
-    HostId primary;         /* HOST_NONE: it is no running replica */
-} HostFacts;
+typedef struct HostInfo {
+    const Service *service; /* the slot owners in the host's cluster; NULL until needed */
+    bool is_endangered;     /* the host is a primary that may be replaced soon */
+    HostId primary;         /* HOST_NONE unless the host is a running replica */
+} HostInfo;
 
 struct Judging {
     const Sim *sim;
     const uint64_t *hosts;
     AuditLosses *losses;
-    HostFacts *facts; /* by host */
+    HostInfo *host_info; /* by host */
     ARRAY_OF(Service *) services;
     Lineages all_copies, current_copies, copies;
     ARRAY_OF(uint8_t) fates, other_fates;
-    /* Of the present key: */
+    /* The fields below describe the key that select_key has chosen. */
     const KeyHistory *history;
     Holding holding;
     HostId owner;
@@ -69,7 +70,8 @@ static bool is_endangered(const Sim *sim, HostId number)
     return false;
 }
 
-/* A host that is down, or has been replaced, belongs to the cluster of those that know one of its identities. */
+/* Finds the members of a host's cluster. A host that is down or replaced belongs to the cluster of the nodes that know
+ * one of its node IDs. */
 static void find_cluster(const Sim *sim, HostId host, uint64_t *members)
 {
     bitset_add(members, host);
@@ -82,11 +84,11 @@ static void find_cluster(const Sim *sim, HostId host, uint64_t *members)
     sim_add_acquainted(sim, members);
 }
 
-/* A node that all have forgotten may have belonged to any cluster. */
+/* Returns the slot owners in the host's cluster, or among all hosts if every node has forgotten this one. */
 static const Service *service_of(Judging *judging, HostId host)
 {
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
-    if (judging->facts[host].service) return judging->facts[host].service;
+    if (judging->host_info[host].service) return judging->host_info[host].service;
     Service *service = mem_alloc(NULL, sizeof(*service));
     array_push(NULL, &judging->services, service);
     find_cluster(judging->sim, host, members);
@@ -94,7 +96,7 @@ static const Service *service_of(Judging *judging, HostId host)
     if (bitset_count(members, BITSET_WORDS_HOSTS) == 1 && service->slots == 0)
         sim_service(judging->sim, NULL, service);
     for (uint32_t i = 0; i < judging->sim->hosts.count; i++)
-        if (bitset_has(members, i)) judging->facts[i].service = service;
+        if (bitset_has(members, i)) judging->host_info[i].service = service;
     return service;
 }
 
@@ -132,7 +134,8 @@ static void add_copy(Judging *judging, HostId host)
         server_unix_ms(clock_unix_base_ms(sim, host_at(judging, host)), sim->now);
 }
 
-/* The owner sends a client to the target of a migration only for a key that it lacks. */
+/* Collects the copies of the data from which the key is served; returns false if it has no owner. The target of a
+ * migration counts only if the owner lacks the key, because only then are clients sent there. */
 static bool find_copies(Judging *judging)
 {
     const KeyHistory *history = judging->history;
@@ -152,7 +155,8 @@ static bool find_copies(Judging *judging)
     return true;
 }
 
-/* Between the nodes of a migration, one of them down: the key is with neither of the running ones. */
+/* Returns true if the key's slot is being migrated and no running node has the key, so it may be on a node that is
+ * down. */
 static bool has_left_open_slot(const Judging *judging)
 {
     const Node *node = host_at(judging, judging->owner)->node;
@@ -191,7 +195,7 @@ static void mark_disputed(Judging *judging)
 {
     const KeyHistory *history = judging->history;
     for (uint32_t i = 0; i < judging->sim->hosts.count; i++) {
-        if (judging->facts[i].primary != judging->owner) continue;
+        if (judging->host_info[i].primary != judging->owner) continue;
         Lineage lineage = lineage_of(judging, (HostId)i);
         Lineages copies = {&lineage, 1, 1};
         Holding holding = {&copies, key_at(judging, (HostId)i), judging->holding.now_ms};
@@ -228,7 +232,7 @@ static void add_loss(Judging *judging, const WriteRun *run, AuditVerdict verdict
     array_push(NULL, judging->losses, loss);
 }
 
-/* No node serves the key. What no copy has is lost whichever of them serves it again. */
+/* Judges a key that no node serves. A write that no copy contains is lost, whichever node serves the key again. */
 static void judge_unavailable(Judging *judging)
 {
     const KeyHistory *history = judging->history;
@@ -236,7 +240,7 @@ static void judge_unavailable(Judging *judging)
     for (uint32_t i = 0; i < history->count; i++) {
         WriteFate fate = judging->fates.items[i];
         if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
-        else if (fate == FATE_OBSOLETE) /* a deletion is missed if the key comes back */
+        else if (fate == FATE_OBSOLETE) /* a deletion is undone if the key comes back */
             add_loss(judging, &history->runs[i],
                      history->runs[i].flags & WRITE_REMOVES ? AUDIT_UNAVAILABLE : AUDIT_OBSOLETE);
         else if (!(last->flags & WRITE_REMOVES) || history->runs[i].is_missing)
@@ -253,7 +257,7 @@ static bool has_lost_run(const Judging *judging)
     return false;
 }
 
-/* Sets the fates of the key's runs. */
+/* Makes this the current key, and computes the fate of each of its WriteRuns. */
 static void select_key(Judging *judging, const KeyHistory *history)
 {
     judging->history = history;
@@ -275,7 +279,7 @@ static void judge_key(Judging *judging, const KeyHistory *history)
         judge_unavailable(judging);
         return;
     }
-    if (judging->facts[judging->owner].is_endangered) mark_disputed(judging);
+    if (judging->host_info[judging->owner].is_endangered) mark_disputed(judging);
     for (uint32_t i = 0; i < history->count; i++) {
         uint8_t fate = judging->fates.items[i];
         if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
@@ -284,7 +288,7 @@ static void judge_key(Judging *judging, const KeyHistory *history)
     }
 }
 
-/* A key that has been removed may have no run for the write; then the copies alone decide. */
+/* The history of a removed key may have no WriteRun for the write. The current copies alone decide then. */
 bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage)
 {
     const Provenance *provenance = judging->sim->observer.provenance;
@@ -306,10 +310,10 @@ Judging *judging_create(const Sim *sim)
 {
     Judging *judging = mem_alloc(NULL, sizeof(*judging));
     judging->sim = sim;
-    judging->facts = mem_alloc(NULL, sim->hosts.count * sizeof(HostFacts));
+    judging->host_info = mem_alloc(NULL, sim->hosts.count * sizeof(HostInfo));
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
-        judging->facts[i].primary = primary_of(sim, &sim->hosts.items[i]);
-        judging->facts[i].is_endangered = is_endangered(sim, (HostId)i);
+        judging->host_info[i].primary = primary_of(sim, &sim->hosts.items[i]);
+        judging->host_info[i].is_endangered = is_endangered(sim, (HostId)i);
     }
     copies_list_all(sim, &judging->all_copies);
     copies_list_current(sim, &judging->current_copies);
@@ -320,7 +324,7 @@ void judging_destroy(Judging *judging)
 {
     for (uint32_t i = 0; i < judging->services.count; i++)
         mem_free(NULL, judging->services.items[i], sizeof(Service));
-    mem_free(NULL, judging->facts, judging->sim->hosts.count * sizeof(HostFacts));
+    mem_free(NULL, judging->host_info, judging->sim->hosts.count * sizeof(HostInfo));
     array_deinit(NULL, &judging->services);
     array_deinit(NULL, &judging->all_copies);
     array_deinit(NULL, &judging->current_copies);

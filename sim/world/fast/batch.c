@@ -30,8 +30,8 @@ static bool has_next_packet(const Sim *sim, const Host *host)
     return is_bus_packet(sim, &host->inbox.items[host->inbox_head]);
 }
 
-/* Can the effects from `first` on wait for another step? Changes of links or of the data side cannot. Neither can
- * the records of a handshake, which point to its ID. */
+/* Returns true if the effects from `first` on can wait until another packet is processed. Changes to links, keys or
+ * replication cannot wait. Neither can the records of a handshake, which point to its ID. */
 static bool can_defer(const Sim *sim, const Host *host, uint32_t first)
 {
     for (uint32_t i = first; i < sim->effects.items.count; i++) {
@@ -47,7 +47,7 @@ static MsgId message_ahead(const Sim *sim, const Host *host, uint32_t ahead)
     return index < host->inbox.count ? message_of(sim, &host->inbox.items[index]) : MSG_NONE;
 }
 
-/* As in prefetch.c, each step reads what the one before has fetched. */
+/* Prefetches in stages, as prefetch.c does: each stage reads what the previous call has fetched for that packet. */
 static void prefetch_inbox(const Sim *sim, const Host *host, const NodeEnv *env)
 {
     msg_prefetch_address(sim->msgs, message_ahead(sim, host, 3));
@@ -61,7 +61,7 @@ static void prefetch_inbox(const Sim *sim, const Host *host, const NodeEnv *env)
     cache_fetch_line(env->connections + connection * env->connection_size);
 }
 
-/* Returns the cause of the packet's effects. */
+/* Processes one packet, and returns the trace record that is the cause of its effects. */
 static uint64_t take_packet(Sim *sim, const NetHappening *happening, NodeEnv *env)
 {
     sim->cause = 0;

@@ -1,4 +1,5 @@
-/* prefetch.h -- loads what the next turns will touch into the cache while this one runs.
+/* prefetch.h -- This module loads the memory that the next turns will use into the CPU cache while the present turn
+ * runs.
  *
  * The tables of a large cluster do not fit into a cache, and each turn is at another node, so a
  * turn would wait for some 60 cache lines one after the other. Nothing here changes a value: a
@@ -12,7 +13,7 @@
 
 #define PREFETCH_HOSTS_MIN 128 /* with fewer hosts everything stays in the cache anyway */
 
-/* `event` is about to run. */
+/* Prefetches for the events after `event`, which is about to run. */
 void prefetch_next(Sim *sim, const Event *event);
 
 #endif

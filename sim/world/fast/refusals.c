@@ -1,4 +1,5 @@
-/* refusals.c -- the list of attempts, and booking their refusals (refusals.h). */
+/* refusals.c -- This file keeps the list of connection attempts, and adds their refusals to a host's busy time
+ * (refusals.h). */
 #include "sim/world/fast/refusals.h"
 
 #include "sim/cluster/fast/redial.h"
@@ -54,7 +55,7 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     if (!host->is_refused && !may_begin(sim, host)) return false;
     if (effect->ref & PEER_HANDSHAKE || to == HOST_NONE) return false;
     if (sim->needs_routes && host->ports.is_tls != world_host(sim, to)->ports.is_tls) return false;
-    /* A ping of this tick will be queued on the link. */
+    /* The link must exist if this tick has queued a ping on it. */
     bool is_parked = redial_is_parked(host->node, effect->ref);
     if (!is_parked && host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now))
         return false;
@@ -92,7 +93,8 @@ static Mark first_from(const Refusals *list, Mark from)
     return first;
 }
 
-/* Each refusal is an event. One that finds the process busy waits for a second event, an EVENT_WAKE. */
+/* Books the refusals before `limit`. Each counts as one event, or as two if it finds the process busy and so needs an
+ * EVENT_WAKE. */
 static void book_until(Sim *sim, Host *host, Mark limit)
 {
     Refusals *list = host->refusals;
@@ -183,6 +185,6 @@ void refusals_post_wake(Sim *sim, Event wake)
 
 void refusals_on_event(Sim *sim, const Event *event)
 {
-    sim->event_count--; /* the long way has no such event */
+    sim->event_count--; /* this event does not exist without the fast path */
     refusals_advance(sim, (HostId)event->a);
 }

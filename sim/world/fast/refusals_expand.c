@@ -1,4 +1,4 @@
-/* refusals_expand.c -- turns a list of attempts into connections, events and inbox entries (refusals.h). */
+/* refusals_expand.c -- This file turns a list of attempts into connections, events and inbox entries (refusals.h). */
 #include "sim/world/fast/refusals.h"
 
 #include "sim/cluster/link.h"
@@ -36,8 +36,8 @@ static void open_attempt(Sim *sim, HostId number, uint32_t index, NetHappening *
     link_replace(host->node, attempt->peer, attempt->link);
 }
 
-/* The refusals of the sorted marks from `next` on that have arrived take their places among the other inputs. Returns
- * the first that has not arrived. */
+/* Merges the refusals that have arrived, from sorted mark `next` on, into the inbox in the order of arrival. Returns
+ * the index of the first mark that has not arrived. */
 static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
 {
     Host *host = world_host(sim, number);
@@ -59,7 +59,8 @@ static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
     return next;
 }
 
-/* The refusals before `time` have arrived. Nothing is booked: during a turn, Host.busy_until is not yet its end. */
+/* Expands the list, given that the refusals before `time` have arrived. It books nothing, because during a turn
+ * Host.busy_until is not yet the end of that turn. */
 static void expand(Sim *sim, HostId number, SimTime time)
 {
     Host *host = world_host(sim, number);
@@ -96,7 +97,7 @@ void refusals_end_turn(Sim *sim, HostId number)
     list->cost = machine_turn(host, sim->config.turn) * host->slow_permille / 1000;
     if (!host->quiet || has_work || list->cost == 0) {
         expand(sim, number, sim->now);
-    } else if (list->timer == TIMER_NONE) { /* when all are over, unless other inputs delay them */
+    } else if (list->timer == TIMER_NONE) { /* the list is still valid */
         SimTime last = time_at(list, list->last), busy = host->busy_until;
         SimTime over = (last > busy ? last : busy) + list->marks.count * list->cost;
         list->timer =

@@ -1,4 +1,4 @@
-/* message_faults.c -- drops or delays one message between two nodes (docs/reference/fidelity.md). */
+/* message_faults.c -- This file drops or delays single messages between two nodes (docs/reference/fidelity.md). */
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 

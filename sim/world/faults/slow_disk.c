@@ -1,4 +1,4 @@
-/* slow_disk.c -- a disk on which every fsync, save and load takes several times as long (protocol.md §2.12). The
+/* slow_disk.c -- This fault makes every fsync, save and load take several times as long (protocol.md §2.12). The
  * factor is in DataDisk, so it outlasts the process and a wipe. */
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"

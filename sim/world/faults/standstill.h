@@ -1,26 +1,26 @@
-/* standstill.h -- what lies in the kernels while a process does not read: it is frozen, loads its
- * data or is busy (protocol.md §17.4).
+/* standstill.h -- This module models what waits in the kernel's socket buffers while a process does not read, because
+ * it is frozen, loading or busy (protocol.md §17.4). The order in which that input is read decides which writes are
+ * lost.
  *
- * Connections are established without the process. When its event loop goes on, its first round
- * reads the connections that it has and accepts the new ones; then its timers run; what waits on
- * the new connections is read after that. So a primary that was stopped answers late writes before
- * it hears that it was replaced. */
+ * The kernel establishes connections without the process. When the event loop resumes, its first round reads the
+ * existing connections and accepts the new ones. Then its timers run, and only then are the new connections read. So a
+ * primary that was stopped answers late writes before it hears that it was replaced. */
 #ifndef WORLD_STANDSTILL_H
 #define WORLD_STANDSTILL_H
 
 #include "sim/world/world.h"
 
-/* A connection was established: its acceptor may stand still. */
+/* Notes a new connection if the accepting process is frozen or loading, so that its input is read later. */
 void standstill_note(Sim *sim, const NetHappening *connected);
-/* The event loop of the host goes on. */
+/* Resumes the host's event loop: input on connections that it has not accepted yet moves to the end of the inbox. */
 void standstill_end(Sim *sim, Host *host);
-/* A tick is due while inputs wait: it comes when these are read, however many follow them. */
+/* Call this when a tick is due while inputs wait. The tick will run after these inputs, however many more arrive. */
 void standstill_end_round(Host *host);
-/* Counts one input of such a round. True once, when the round is over and a tick is due. */
+/* Counts one input of the round that precedes a tick. Returns true once, when the round is over and a tick is due. */
 bool standstill_is_tick_next(Host *host);
-/* The process of `sender` is gone, or has closed the connection whose other end is `only`. What it had written and
- * `host` has not read lies in the buffers of the kernels; what was more than fits there had never left the process,
- * and is lost. */
+/* Call this when the process of `sender` has died, or has closed the connection whose other end is `only`. Of the bytes
+ * that `host` has not read, those that fit into the kernels' buffers remain. The rest never left the sender, and is
+ * dropped. */
 void standstill_drop_unsent(Sim *sim, HostId host, HostId sender, LinkId only);
 
 #endif

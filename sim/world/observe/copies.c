@@ -8,7 +8,7 @@
 
 /* --- which primaries are replaced --- */
 
-/* As the process knows them, or else its nodes.conf. */
+/* Returns the host's slots according to its process or, if it has none, its nodes.conf. */
 static SlotsId own_slots(const Host *host)
 {
     if (host->node) return host->node->peers[host->node->self].slots;
@@ -22,7 +22,7 @@ static uint64_t own_epoch(const Host *host)
                       : host->disk.peers.items[host->disk.self].epoch;
 }
 
-/* NULL unless the host is a replica. */
+/* Returns the host's primary, or NULL if the host is not a replica. */
 static const Host *primary_of(const Sim *sim, const Host *host)
 {
     NodeId primary = NODE_NONE;
@@ -49,7 +49,8 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
     host->is_replaced = sim->observer.copies_changed = true;
 }
 
-/* It is an owner again if it has no rival: the promotion may never have become known. */
+/* Returns true if another node claims this primary's slots, or it is down. Without a rival, a replaced primary is the
+ * owner again, because the promotion may never have become known. */
 static bool has_rival(const Sim *sim, const Host *host)
 {
     SlotsId slots = own_slots(host);
@@ -112,8 +113,9 @@ static bool has_data_in_memory(const Host *host)
     return host_has_process(host) && !host->loading;
 }
 
-/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. A cut from only
- * its predecessor does not count, because the writes that this has kept would then seem safe. */
+/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. A partition from
+ * only its unsynchronized predecessor does not count, because the writes that the predecessor holds would then seem
+ * safe. */
 void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;
@@ -172,7 +174,8 @@ void copies_list_all(const Sim *sim, Lineages *copies)
     replpool_list_copies(sim->repl_msgs, copies);
 }
 
-/* What a primary sent before it crashed may still reach a replica. */
+/* Appends the copies in replication messages from `awaited` hosts. What a primary sent before a crash may still
+ * arrive. */
 static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *copies)
 {
     Lineages messages = {0};
@@ -185,7 +188,7 @@ static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *cop
     array_deinit(NULL, &messages);
 }
 
-/* A node that has been reset and stopped is no part of a cluster, whatever its disk still has. */
+/* A node that was reset and stopped is no longer part of a cluster, whatever data its disk still has. */
 static bool is_removed(const Host *host)
 {
     if (host->node || !host->config.cluster_enabled || own_slots(host) != SLOTS_EMPTY) return false;
@@ -194,7 +197,7 @@ static bool is_removed(const Host *host)
     return true;
 }
 
-/* The files of a running server do not count: it overwrites them. */
+/* The files of a running server are not counted as copies, because it will overwrite them. */
 void copies_classify(const Sim *sim, DataCopies *copies)
 {
     uint64_t awaited[BITSET_WORDS_HOSTS] = {0};

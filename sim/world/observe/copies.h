@@ -1,4 +1,5 @@
-/* copies.h -- the copies of the data, and which of them count (protocol.md §10.5).
+/* copies.h -- This module lists the copies of the data, in memory, in transit and on disk, and decides which of them
+ * clients will still see. Whether a write is lost or at risk follows from that (protocol.md §10.5).
  *
  * A copy of the data is *current* if clients are served from it, or would be after a failover or a restart. It is
  * *outdated* if it may be overwritten: that of a primary that has been replaced or is detached from its replicas, or of
@@ -9,22 +10,22 @@
 #include "sim/store/provenance/provenance_losses.h"
 #include "sim/world/sim.h"
 
-/* Sets Observer.copies_changed if the record implies that. */
+/* Sets Observer.copies_changed if the record can change which copies exist or are current. */
 void copies_note_record(Sim *sim, const TraceRecord *record);
-/* After a process has loaded its data: records it if a primary has lost all its keys. */
+/* Call this when a process has loaded its data. It writes a record if a primary has restarted without its keys. */
 void copies_note_loaded(Sim *sim, HostId host);
 
 /* Does the record reset HostDetails.unique_keys of its host? */
 bool copies_ends_unique_keys(const TraceRecord *record);
 /* Updates Host.is_detached if it is stale. The lists of current copies depend on it. */
 void copies_find_detached(Sim *sim);
-/* Whether this primary is replaced or detached. */
+/* Returns true if this primary has been replaced, or is detached from its replicas. */
 bool copies_is_outdated_primary(Sim *sim, HostId host);
 /* Appends the current and the outdated copies. */
 void copies_classify(const Sim *sim, DataCopies *copies);
-/* Appends the lineage of each copy of the data: in memory, under way, or on a disk. */
+/* Appends the lineage of each copy of the data: in memory, in transit, or on a disk. */
 void copies_list_all(const Sim *sim, Lineages *copies);
-/* Only those that clients are served from, or would be after a failover or a restart. */
+/* As copies_list_all, but only the copies that clients are served from, or would be after a failover or a restart. */
 void copies_list_current(const Sim *sim, Lineages *copies);
 
 #endif

@@ -22,7 +22,8 @@ static ServerLog *log_of(Sim *sim, HostId number)
 
 static void log_mode(const Host *host, const NodeEnv *env)
 {
-    bool has_plain_port = host->ports.is_tls && host->ports.other != 0; /* beside its main one */
+    /* A server with TLS may have a plain port too. */
+    bool has_plain_port = host->ports.is_tls && host->ports.other != 0;
     SERVER_LOG(env, LL_NOTICE, "Running mode=%s, port=%u.",
                host->config.cluster_enabled ? "cluster" : "standalone",
                has_plain_port ? host->ports.other : host->port);
@@ -130,7 +131,7 @@ static void copy_log(Sim *sim, HostId number, const ServerLog *from)
         array_push(sim->mem, &log->entries, from->entries.items[i]);
 }
 
-/* Brings `again` to the event at which `sim` stands. */
+/* Replays the trace of `sim` in `again`, up to the event that `sim` has reached. */
 static bool replay_until_now(Sim *again, const Sim *sim, Error *err)
 {
     uint32_t next = 0;
@@ -147,7 +148,7 @@ bool sim_keep_logs(Sim *sim, Error *err)
         return true;
     }
     SimConfig config = sim->config, first = sim_config_of(sim->trace);
-    config.seed = first.seed; /* commands may have changed these since */
+    config.seed = first.seed; /* commands may have changed the seed and rules of `sim` */
     config.rules = first.rules;
     memcpy(config.profile, first.profile, sizeof(config.profile));
     Sim *again = sim_create(&config, err);

@@ -1,6 +1,7 @@
-/* logs.h -- the logs of the servers of a run (sim/cluster/log/serverlog.h).
+/* logs.h -- This module keeps the log of each server in a run (sim/cluster/log/serverlog.h), for scripts and the
+ * view.
  *
- * A run keeps no logs until sim_keep_logs is called, so a run that nobody asks pays nothing. Logs are not part of the
+ * A run keeps no logs until sim_keep_logs is called, so logging costs nothing by default. Logs are not part of the
  * trace: they are made again by a replay. */
 #ifndef WORLD_LOGS_H
 #define WORLD_LOGS_H
@@ -8,19 +9,19 @@
 #include "sim/cluster/log/serverlog.h"
 #include "sim/world/sim.h"
 
-/* From now on the servers keep logs. If the run has begun, it is replayed once for the lines so far. False and *err if
- * that replay fails. */
+/* Makes the servers keep logs from now on. If the run has begun, it is replayed once to produce the earlier lines.
+ * Returns false and sets *err if that replay fails. */
 bool sim_keep_logs(Sim *sim, Error *err);
 /* NULL if the run keeps no logs, or no server has started on the host. */
 const ServerLog *sim_host_log(const Sim *sim, HostId host);
 
-/* For sim/world, in the life of a process: it has read its files; it has created its node; it gets SIGTERM; it ends. */
+/* sim/world calls these when a process has read its files, has created its node, gets SIGTERM, and exits. */
 void logs_on_start(Sim *sim, HostId number);
 void logs_on_node(Sim *sim, HostId number);
 void logs_on_sigterm(Sim *sim, HostId number);
 void logs_on_exit(Sim *sim, HostId number, ExitReason reason);
 /* Logs a warning, also about a process that refuses to start. */
 void logs_on_error(Sim *sim, HostId number, Slice text);
-void logs_warn(Sim *sim, HostId host, const char *text); /* in the log, and in the trace */
+void logs_warn(Sim *sim, HostId host, const char *text); /* writes to the log and to the trace */
 
 #endif

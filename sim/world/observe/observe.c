@@ -1,4 +1,5 @@
-/* observe.c -- the condition of servers, and the requests for which clients wait (observe.h). */
+/* observe.c -- This file records the condition of servers, and the number of requests that clients wait for
+ * (observe.h). */
 #include "sim/world/observe/observe.h"
 
 #include "sim/client/pending.h"
@@ -24,7 +25,8 @@ static uint16_t condition_without_process(const Host *host)
                       (has_file ? CONDITION_DATA_ON_DISK : 0));
 }
 
-/* The duration of most commands is known when they start. That of a script or MIGRATE shows only as time passes. */
+/* Returns true while a long command blocks the server. The duration of most commands is known when they start; that of
+ * a script or MIGRATE shows only as time passes. */
 static bool is_blocked(Sim *sim, Host *host, uint16_t condition)
 {
     if (host->served > 0 && host->busy_until >= sim->now + BLOCKED_MIN)

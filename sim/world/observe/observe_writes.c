@@ -1,4 +1,5 @@
-/* observe_writes.c -- acknowledged writes that are at risk or discarded (observe.h; protocol.md §10.5).
+/* observe_writes.c -- This file counts the acknowledged writes that are at risk or discarded (observe.h; protocol.md
+ * §10.5).
  *
  * A write that no current copy (copies.h) has is at risk while an outdated one has it, and discarded afterwards. */
 #include "sim/world/observe/observe.h"
@@ -9,7 +10,8 @@
 #include "sim/world/observe/copies.h"
 #include "sim/world/world.h"
 
-/* Between two counts that only follow new writes, so that their cost does not grow with the number of keys. */
+/* The pause, per key, between two counts that only new writes have caused. A count visits every key, so this keeps
+ * their share of the run time constant. */
 #define PAUSE_PER_KEY (10 * SIM_US)
 
 /* --- the record of writes --- */
@@ -38,7 +40,7 @@ static bool has_outdated_writer(Sim *sim, const WriteRun *run)
     return copies_is_outdated_primary(sim, provenance_writer(sim->observer.provenance, run->last));
 }
 
-/* A key can be gone before the next count, as a released lock is. */
+/* Marks the writes of an outdated primary at once, because a key such as a lock can be gone before the next count. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes)
 {
     for (uint32_t i = 0; i < writes->count; i++) {
@@ -50,7 +52,7 @@ void observe_real_writes(Sim *sim, const WriteRefs *writes)
     }
 }
 
-/* A reply can arrive after its write is gone, and an outdated primary can go on acknowledging. */
+/* An acknowledgement can add a loss: a reply can arrive after its write is gone, or come from an outdated primary. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
 {
     run->acked += weight;

@@ -4,7 +4,7 @@
 #include "sim/client/pending.h"
 #include "sim/world/world.h"
 
-/* The operations of clients with a weight that are not sent in full. */
+/* Appends the unfinished aggregated requests (sim/world/workload/light.h). */
 static void list_light(const Sim *sim, PendingRequests *out)
 {
     const Light *light = &sim->light;

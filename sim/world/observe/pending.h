@@ -1,4 +1,5 @@
-/* pending.h -- the simulator lists the requests of workloads that have not ended (sim/trace/pending.h). */
+/* pending.h -- This function lists the unfinished requests of all workloads (sim/trace/pending.h). Only the simulator
+ * can list them, because a request is recorded when it ends. */
 #ifndef WORLD_PENDING_H
 #define WORLD_PENDING_H
 

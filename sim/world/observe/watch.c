@@ -1,4 +1,4 @@
-/* watch.c -- the command that starts watching, and watched heartbeats (watch.h). */
+/* watch.c -- This file executes CMD_WATCH, and records the watched heartbeats (watch.h). */
 #include "sim/world/observe/watch.h"
 
 #include "sim/cluster/gossip.h"
@@ -35,7 +35,7 @@ uint64_t watch_note(Sim *sim, HostId host, TraceRecord *record)
     return trace_append(sim->trace, record);
 }
 
-/* One row for each entry: the node, its flags, and whether it is new to the receiver. */
+/* Appends a row for each gossip entry: the node, its flags, and whether it is new to the receiver. */
 static void append_gossip(const Node *receiver, const Msg *msg, Text *out)
 {
     for (uint32_t i = 0; i < msg->gossip_count; i++) {
@@ -56,7 +56,7 @@ void watch_heartbeat(Sim *sim, const NetHappening *happening, const Msg *msg)
     Text gossip = {0};
     append_gossip(world_host(sim, happening->host)->node, msg, &gossip);
     TraceRecord record = {.type = TRACE_HEARTBEAT};
-    /* The sender has recorded its slots, which defined the set. */
+    /* msg->slots is already defined in the trace, because the sender has recorded its slots. */
     record.u.HEARTBEAT = (TraceHEARTBEAT){.from = from,
                                           .sender = msg->sender,
                                           .kind = msg->kind,
@@ -66,6 +66,7 @@ void watch_heartbeat(Sim *sim, const NetHappening *happening, const Msg *msg)
                                           .slots = msg->slots,
                                           .gossip = {text_chars(&gossip), gossip.size}};
     uint64_t seq = watch_note(sim, happening->host, &record);
-    if (seq > 0 && !effects_flight(sim, happening->payload)) sim->cause = seq; /* no MSG_RECEIVED */
+    /* An untraced message has no MSG_RECEIVED, so this record is the cause of what follows. */
+    if (seq > 0 && !effects_flight(sim, happening->payload)) sim->cause = seq;
     text_deinit(&gossip);
 }

@@ -1,4 +1,4 @@
-/* watch_keys.c -- turns the journals of the keyspaces into KEY_CHANGED records (watch.h). */
+/* watch_keys.c -- This file turns the journals of the keyspaces into KEY_CHANGED records (watch.h). */
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/observe/watch.h"
@@ -20,8 +20,8 @@ static HostId server_of_connection(Sim *sim, uint32_t number)
     return conn->number == number && conn->owner == CONN_OF_PROCESS ? conn->from : HOST_NONE;
 }
 
-/* A server does not know which of its clients are other servers, nor whether the keys of a slot that it
- * has lost were copied first. The world does. */
+/* Fills in the other node of a replicated or migrated key. The server cannot do that: it knows neither which of its
+ * clients are servers, nor whether the keys of a slot that it lost were copied first. */
 static void find_peer(Sim *sim, HostId number, const JournalEntry *entry, TraceKEY_CHANGED *changed)
 {
     const Host *host = world_host(sim, number);

@@ -1,13 +1,13 @@
-/* watch_load.c -- LOAD_SAMPLED records: queue length, busy time and executed requests (watch.h).
+/* watch_load.c -- This file writes the LOAD_SAMPLED records: queue length, busy time and executed requests (watch.h).
  *
- * A turn books its whole duration when it begins, and a light request when it joins the queue. A sample
- * reports only the part that has passed. */
+ * The whole duration of a turn is counted when the turn begins, and that of an aggregated request when it joins the
+ * queue. A sample reports only the part that has passed. */
 #include "sim/trace/record.h"
 #include "sim/world/observe/watch.h"
 
 #include <string.h>
 
-#define SAMPLE_INTERVAL (20 * SIM_MS) /* at least: a sample waits for the next event */
+#define SAMPLE_INTERVAL (20 * SIM_MS) /* a minimum, because a sample waits for the next event */
 
 static HostLoad *load_of(Sim *sim, HostId host)
 {
@@ -32,7 +32,7 @@ void watch_load_enqueue(Sim *sim, HostId host, SimTime start)
     array_push(sim->mem, &load->starts, start);
 }
 
-/* Light requests that are already in a queue are not known; a queue turns over within milliseconds. */
+/* Aggregated requests that are already queued are missed, but a queue turns over within milliseconds. */
 void watch_load_begin(Sim *sim)
 {
     sim->watch->sampled = sim->now;
@@ -55,7 +55,7 @@ static uint32_t requests_in_inbox(const Sim *sim, const Host *host)
     return count;
 }
 
-/* Removes the light requests that have started, and returns their number. */
+/* Removes the aggregated requests that have started, and returns their number. */
 static uint32_t take_started(HostLoad *load, SimTime now)
 {
     uint32_t started = array_until(&load->starts, now);

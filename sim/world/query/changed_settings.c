@@ -24,7 +24,7 @@ static void add(Rows *rows, HostId host, const char *name, Slice value)
     bitset_add(rows->items[at].hosts, host);
 }
 
-/* Every deployment sets these. */
+/* Returns true for the settings that every deployment changes, which are not worth listing. */
 static bool is_routine(const char *name)
 {
     static const char *const names[] = {
@@ -47,7 +47,8 @@ static void add_config(Rows *rows, HostId host, const NodeConfig *config,
     }
 }
 
-/* Free text is left out: it may be a password, or differ for each node. */
+/* Adds a directive that differs from its default. A free-text value is omitted: it may be a password, or differ for
+ * each node. */
 static void add_directive(Rows *rows, HostId host, uint32_t number, Profile version, Slice value)
 {
     const Setting *setting = setting_nearest(number, version), *original = setting_at(number);
@@ -58,7 +59,7 @@ static void add_directive(Rows *rows, HostId host, uint32_t number, Profile vers
     add(rows, host, setting->name, setting->kind == SETTING_TEXT ? slice_of("") : value);
 }
 
-/* Those that NodeConfig does not hold: from redis.conf, unless CONFIG SET has replaced them. */
+/* Adds the settings that NodeConfig does not hold. They come from redis.conf, unless CONFIG SET has replaced them. */
 static void add_other_directives(Rows *rows, HostId number, const Host *host)
 {
     Slice changed[SETTINGS_MAX] = {{0}}, conf = {text_chars(&host->conf), host->conf.size};

@@ -1,4 +1,5 @@
-/* changed_settings.h -- how the nodes of a run differ from a server with default settings. */
+/* changed_settings.h -- This function lists how the nodes of a run differ from a server with default settings, for the
+ * SETTINGS record of a lesson or lab. */
 #ifndef WORLD_CHANGED_SETTINGS_H
 #define WORLD_CHANGED_SETTINGS_H
 

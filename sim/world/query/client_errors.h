@@ -1,4 +1,5 @@
-/* client_errors.h -- the errors that the workloads of a run have seen. */
+/* client_errors.h -- This function lists the errors that the workloads of a run have seen lately, as text for the
+ * user. */
 #ifndef WORLD_CLIENT_ERRORS_H
 #define WORLD_CLIENT_ERRORS_H
 

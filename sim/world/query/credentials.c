@@ -28,7 +28,8 @@ static bool has_permissions(const AclUser *user, CredentialsPurpose purpose)
     return user->is_on && user->all_keys;
 }
 
-/* After CONFIG REWRITE a user line has only hashes; a directive may still have the password. */
+/* Looks for the user's password in plain text. After CONFIG REWRITE a user line has only hashes, but requirepass or
+ * masterauth may still have the password. */
 static bool find_password(const Server *server, const AclUser *user, Slice *password)
 {
     const Slice candidates[] = {blob_slice(user->secret), configure_kept(server, "requirepass"),

@@ -1,4 +1,4 @@
-/* credentials.h -- the user and password with which an administrator logs in to a node.
+/* credentials.h -- These functions find the user and password with which an administrator can log in to a node.
  *
  * They are read from the node as it is at this moment, so they follow CONFIG SET and ACL SETUSER. The
  * operations of a scenario use them when the scenario gives none (docs/reference/operations.md). */
@@ -23,7 +23,7 @@ typedef struct Credentials {
     Slice user, password; /* if found; valid until the simulator runs again */
 } Credentials;
 
-/* The user `default` if it has the permissions, else the first one by name that has them. */
+/* Returns the credentials of `default` if that user has the permissions, or else of the first by name that has them. */
 Credentials sim_credentials(const Sim *sim, HostId host, CredentialsPurpose purpose);
 
 /* False if the replica's masterauth is empty although its primary requires a password. */

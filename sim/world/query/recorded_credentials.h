@@ -1,4 +1,5 @@
-/* recorded_credentials.h -- finds credentials in a trace, which must keep them to repeat its run. */
+/* recorded_credentials.h -- This function finds out whether a trace contains passwords. A trace must keep them to be
+ * replayed, so the user has to be warned. */
 #ifndef WORLD_RECORDED_CREDENTIALS_H
 #define WORLD_RECORDED_CREDENTIALS_H
 

@@ -27,7 +27,7 @@ void revision_note_change(Sim *sim)
     advance(sim, REVISION_OWN);
 }
 
-/* A copied nodes.conf gives an identity to another host than the directory names, so all hosts are searched. */
+/* All hosts are searched, because a copied nodes.conf can give a node ID to another host than the directory names. */
 static bool is_running(Sim *sim, NodeId node)
 {
     Revisions *revisions = &sim->revisions;
@@ -54,7 +54,7 @@ static void note_peer(Sim *sim, HostId host, NodeId peer)
     else advance(sim, is_running(sim, peer) ? REVISION_AGREEMENT : REVISION_BELIEFS);
 }
 
-/* The record also reports the cluster size, which changes more often than the state. */
+/* Counts only a change of the state. SELF_STATE is also written for the cluster size, which changes more often. */
 static void note_state(Sim *sim, HostId host, ClusterState state)
 {
     if (sim->revisions.states[host] == state + 1) return;

@@ -1,4 +1,5 @@
-/* revision.h -- counters of changes, so that the answer to a query can be kept until its input changes.
+/* revision.h -- A revision counts the changes to a part of the simulator's state, so that the answer to a query can be
+ * cached until its input changes.
  *
  * Only for speed: with Sim.long_way, and at trace level 0, nothing counts as unchanged. A counter may also advance
  * without a change. */
@@ -20,10 +21,10 @@ typedef enum RevisionScope {
     /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary and cluster state of
      * each node. */
     REVISION_OWN,
-    /* Whom each node knows, and the slots that it assigns to them; its flags, epochs, primaries and links for the
-     * nodes that run. */
+    /* Also which nodes each node knows, and the slots that it assigns to them; and its flags, epochs, primaries and
+     * links for the nodes that run. */
     REVISION_AGREEMENT,
-    /* The same for nodes that do not run, and each node's current epoch, replication state and handshakes. */
+    /* Also each node's view of the nodes that do not run, and its current epoch, replication state and handshakes. */
     REVISION_BELIEFS,
     REVISION_SCOPE_COUNT
 } RevisionScope;
@@ -31,17 +32,18 @@ typedef enum RevisionScope {
 typedef struct Revisions {
     uint64_t changes[REVISION_SCOPE_COUNT];
     uint8_t states[HOSTS_MAX]; /* ClusterState + 1 of the host's last SELF_STATE; 0: unknown */
-    uint64_t running[BITSET_WORDS(NODES_MAX)]; /* by NodeId ... */
-    uint64_t running_at;                       /* ... at this revision of REVISION_OWN */
+    uint64_t running[BITSET_WORDS(NODES_MAX)]; /* a cached set of the running NodeIds */
+    uint64_t running_at; /* the revision of REVISION_OWN at which `running` was computed */
 } Revisions;
 
-/* Never 0, which can therefore stand for "no answer yet". */
+/* Returns the present revision of a scope. It is never 0, so callers can use 0 for "no answer yet". */
 uint64_t sim_revision(const Sim *sim, RevisionScope scope);
 bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision);
 
-/* For sim/world: every record of level 0 or 1. */
+/* sim/world calls this for every record of level 0 or 1. */
 void revision_note_record(Sim *sim, const TraceRecord *record);
-/* For sim/world: a command, or a step of a process's start or exit. Not all that these change has a record. */
+/* sim/world calls this for each command, and each step of a process's start or exit: not all their changes are
+ * recorded. */
 void revision_note_change(Sim *sim);
 
 #endif

@@ -1,20 +1,22 @@
-/* service.h -- what clients find in a cluster at this moment: who answers for each slot, and how many keys
- * are found there. Reads the truth, changes nothing. */
+/* service.h -- A Service is a snapshot of which node answers for each slot, and how many keys clients find there.
+ * Drills and the audit use it to judge availability. It is read from the simulator's true state, and changes
+ * nothing. */
 #ifndef WORLD_SERVICE_H
 #define WORLD_SERVICE_H
 
 #include "sim/world/sim.h"
 
 typedef struct Service {
-    HostId owner[SLOT_COUNT];  /* the running process that owns the slot, as sim_owner; HOST_NONE */
-    HostId target[SLOT_COUNT]; /* a half-moved slot: where its owner sends clients by ASK (§9.4) */
-    uint32_t keys[SLOT_COUNT]; /* that clients find with both */
-    uint64_t refusing[BITSET_WORDS_HOSTS]; /* owners that say cluster_state:fail, a bit each */
-    uint32_t slots;                        /* so many have an owner that does not refuse */
-    bool has_settled; /* who runs marks as failing whoever does not, and nobody is starting */
+    HostId owner[SLOT_COUNT];  /* the running owner of the slot, as sim_owner; or HOST_NONE */
+    HostId target[SLOT_COUNT]; /* during a migration, the node to which ASK redirects (§9.4) */
+    uint32_t keys[SLOT_COUNT]; /* the keys at the owner and the target together */
+    uint64_t refusing[BITSET_WORDS_HOSTS]; /* the set of owners that report cluster_state:fail */
+    uint32_t slots; /* the number of slots whose owner is not in `refusing` */
+    /* Every running node has flagged the stopped ones as FAIL, and no node is starting. */
+    bool has_settled;
 } Service;
 
-/* Of one cluster of several: `hosts` has its hosts, a bit each (NULL: all). */
+/* Fills *service for the cluster whose hosts are in the bit set `hosts`, or for all hosts if that is NULL. */
 void sim_service(const Sim *sim, const uint64_t *hosts, Service *service);
 bool sim_has_settled(const Sim *sim, const uint64_t *hosts); /* Service.has_settled alone */
 

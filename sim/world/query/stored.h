@@ -1,10 +1,10 @@
-/* stored.h -- reads a node's data without a request, and so without an effect on the run (query.c). */
+/* stored.h -- This function (in query.c) reads a node's data directly. Unlike a GET, it has no effect on the run. */
 #ifndef WORLD_STORED_H
 #define WORLD_STORED_H
 
 #include "sim/world/sim.h"
 
-/* False if the node has no process, or no string with this name in database 0. *value is valid until the next event. */
+/* Returns false if the node has no process, or no such string in database 0. *value is valid until the next event. */
 bool sim_stored_string(const Sim *sim, HostId host, Slice key, Slice *value);
 
 #endif

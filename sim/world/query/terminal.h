@@ -1,10 +1,11 @@
-/* terminal.h -- what the terminal of a run (lua/api/terminal) needs beyond sim.h. */
+/* terminal.h -- This header declares what the terminal of a run (lua/api/terminal) needs beyond sim.h. */
 #ifndef WORLD_TERMINAL_H
 #define WORLD_TERMINAL_H
 
 #include "sim/world/sim.h"
 
-/* text2 of a command that a typed line has caused. The simulator ignores it; lua/codegen writes the line instead. */
+/* As Command.text2, this marks a command that a line in the terminal has caused. The simulator ignores the mark;
+ * lua/codegen writes the typed line instead of the command. */
 #define COMMAND_TYPED "typed"
 
 /* The redis.conf on the host's disk; valid until the simulator runs again. */

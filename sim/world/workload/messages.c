@@ -14,7 +14,7 @@ static const char *const message_kinds[] = {"message", "pmessage", "smessage", N
 static const char *const confirmation_kinds[] = {
     "subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe", NULL};
 
-/* The one of `kinds` with which the value begins, or NULL. */
+/* Returns the element of `kinds` that equals the first element of the value, or NULL. */
 static const char *kind_of(const RespValues *values, const char *const *kinds)
 {
     const RespValue *root = &values->items[0];
@@ -45,7 +45,7 @@ static void keep(Sim *sim, Messages *messages, Slice bytes)
         messages->dropped += messages->dropped < UINT32_MAX;
         return;
     }
-    if (messages->first > size) { /* most of it has been read */
+    if (messages->first > size) { /* most of the buffer has been read, so compact it */
         memmove(unread->chars, unread->chars + messages->first, size);
         text_cut(unread, size);
         messages->first = 0;
