@@ -1,9 +1,9 @@
-/* account.h -- who uses which node, what they ask and what they get, for the view and for the trace.
+/* account.h -- An Account counts the connections, requests and replies of real clients at each node, so that the view
+ * and the trace can show them.
  *
- * Connections are counted by program: the name that a client gives itself, else that of its library, else
- * "clients" (greeting.h). Once a second each program and node whose numbers have changed is told to the run, as a
- * command REAL_CLIENTS. A steady service is told once a minute, and there is an upper limit: so a run can last for
- * days. */
+ * Connections are grouped by program: the name that a client gives itself, else that of its library, else "clients"
+ * (greeting.h). Once a second, a CMD_REAL_CLIENTS reports each program and node whose numbers have changed. Steady
+ * traffic is reported once a minute, and the rate of reports is limited, so that a run can last for days. */
 #ifndef GATEWAY_ACCOUNT_H
 #define GATEWAY_ACCOUNT_H
 
@@ -13,15 +13,16 @@
 
 #define CALLER_QUESTION 96u
 
-typedef struct Caller { /* a connection */
+typedef struct Caller { /* the statistics of one connection */
     HostId host;
-    uint32_t ip;    /* of its machine, when it is known */
-    uint32_t place; /* in the list of all */
-    uint32_t talk;  /* 1 + that of its program with the node; 0: it has only greeted so far */
-    SimTime opened,
-        waits; /* waits: so long nothing has come; SIM_TIME_NEVER: it waits for nothing */
-    uint64_t asked, answered; /* requests so far, and replies */
-    uint64_t question_number; /* the request of which the beginning is kept */
+    uint32_t ip;    /* of the client's machine, if known */
+    uint32_t place; /* the index in the account's list of callers */
+    /* 1 + the index of its program's statistics for this node; 0 if it has sent only greetings. */
+    uint32_t talk;
+    /* `waits` is since when a reply has been outstanding, or SIM_TIME_NEVER if none is. */
+    SimTime opened, waits;
+    uint64_t asked, answered; /* the numbers of requests and replies so far */
+    uint64_t question_number; /* the number of the request whose beginning is in `question` */
     uint32_t question_size;
     char question[CALLER_QUESTION];
     Greeting greeting;
@@ -32,13 +33,13 @@ typedef struct Account Account; /* opaque; sim/gateway/account.c */
 
 Account *account_create(Sim *sim);
 void account_destroy(Account *account); /* NULL is allowed */
-/* A connection begins; `caller` stays where it is until account_closed. */
+/* Registers a new connection. `caller` must not move in memory until account_close. */
 void account_open(Account *account, Caller *caller, HostId host);
-/* It sends these bytes, in which so many requests end. */
+/* Counts bytes that the client has sent. `requests` is the number of requests that end in them. */
 void account_ask(Account *account, Caller *caller, Slice bytes, uint64_t requests);
 void account_answer(Account *account, Caller *caller, Slice bytes);
 void account_close(Account *account, Caller *caller, bool by_death);
-/* Once a second of the run; at other times it does nothing. */
+/* Reports the changed counts to the simulator if a virtual second has passed since the last report. */
 void account_tell(Account *account);
 
 #endif

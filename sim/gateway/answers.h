@@ -1,25 +1,27 @@
-/* answers.h -- finds the replies in the bytes that a client gets, and how each begins.
+/* answers.h -- This scanner finds the replies in the bytes that a client receives, and keeps the beginning of each.
+ * account.h uses it to count replies without buffering them.
  *
- *     while (answers_next(&answers, &bytes)) ... answers.first, answers.size: "+OK", "$bar", "-MOVED 5 ..."
+ *   while (answers_next(&answers, &bytes)) ... answers.first, answers.size: "+OK", "$bar", "-MOVED 5 ..."
  *
- * They may be cut anywhere. What a server says without being asked (a push of RESP3) is no reply. */
+ * The bytes may arrive in pieces of any size. A RESP3 push does not count as a reply. */
 #ifndef GATEWAY_ANSWERS_H
 #define GATEWAY_ANSWERS_H
 
 #include "sim/base/slice.h"
 
-#define ANSWER_FIRST 80u /* bytes kept of a reply */
+#define ANSWER_FIRST 80u /* the bytes that are kept of each reply */
 
-typedef struct Answers {      /* all zero: nothing came yet */
-    char first[ANSWER_FIRST]; /* of the last reply: its first line; of a text the text itself */
-    char line[ANSWER_FIRST];  /* being read */
+typedef struct Answers { /* all zero at first */
+    /* The first line of the last reply; for a bulk string, its contents. */
+    char first[ANSWER_FIRST];
+    char line[ANSWER_FIRST]; /* the line that is being read */
     uint8_t size, line_size;
     bool is_open, is_push;
-    uint64_t values; /* still to come until the reply ends */
-    uint64_t bulk;   /* bytes of a text, with the two behind it */
+    uint64_t values; /* the values that remain until the reply ends */
+    uint64_t bulk;   /* the bytes that remain of a bulk string, including its CRLF */
 } Answers;
 
-/* Takes bytes up to the end of the next reply; false: they are all taken, and none has ended. */
+/* Consumes bytes up to the end of the next reply. Returns false if all bytes are consumed and no reply has ended. */
 bool answers_next(Answers *answers, Slice *bytes);
 
 #endif

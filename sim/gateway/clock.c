@@ -1,7 +1,7 @@
-/* clock.c -- keeps the virtual time of the run in step with real time (gateway.h). */
+/* clock.c -- This file keeps the virtual time of the run in step with real time (gateway.h). */
 #include "sim/gateway/gateway_internal.h"
 
-#define AHEAD_MAX (5 * SIM_MS) /* of real time */
+#define AHEAD_MAX (5 * SIM_MS) /* how far virtual time may get ahead of real time */
 #define STEP      (50 * SIM_US)
 
 static SimTime real_time(const Gateway *gateway)

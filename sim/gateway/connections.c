@@ -1,4 +1,5 @@
-/* connections.c -- accepts and ends the TCP connections of clients. Each is one connection of the run. */
+/* connections.c -- This file accepts and ends the TCP connections of clients. Each has one simulated connection in the
+ * run. */
 #include "sim/gateway/gateway_internal.h"
 
 #include <unistd.h>
@@ -86,7 +87,7 @@ static void give_buffer(uv_handle_t *handle, size_t wanted, uv_buf_t *buffer)
     *buffer = uv_buf_init(client->gateway->bytes, READ_SIZE);
 }
 
-/* As a kernel does, data for a dead process is answered with a reset. */
+/* Answers data for a dead process with a reset, as a kernel does. */
 static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
 {
     Client *client = stream->data;
@@ -104,8 +105,8 @@ static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *bu
     uv_close((uv_handle_t *)stream, on_closed);
 }
 
-/* Attempts to connect to a dead node leave no trace. So the audit needs the moment at which the client finds its old
- * connection closed, and the socket stays half open until then. */
+/* Keeps the socket of a dead node's client half open until the client notices. The audit needs that moment, because the
+ * client's attempts to reconnect cannot be seen. */
 static void keep_orphan(Client *client)
 {
     detach(client);
@@ -148,8 +149,8 @@ static void note_dropped_reply(const Client *client)
     text_deinit(&text);
 }
 
-/* A kernel resets the connection of a dead process only if requests were unread. A reset can cost the client replies
- * that it has received and not read, so a job queue would not know what was done. */
+/* The socket of a dead process is reset only if requests were unread, as a kernel does it. A needless reset could cost
+ * the client replies that it has received but not read, and a job queue would not know what was done. */
 void connections_end(Client *client, const GateNews *news)
 {
     ProcessStatus status = sim_host_status(client->gateway->sim, client->host);
@@ -167,7 +168,7 @@ void connections_end(Client *client, const GateNews *news)
 
 /* --- the beginning --- */
 
-/* All zero if the client has already gone. */
+/* Returns the client's address, which is all zero if the client has already gone. */
 static struct sockaddr_in peer_of(const uv_tcp_t *tcp)
 {
     struct sockaddr_in address = {0};
@@ -176,7 +177,7 @@ static struct sockaddr_in peer_of(const uv_tcp_t *tcp)
     return address;
 }
 
-/* Without a free descriptor, libuv would close new connections and not report them. */
+/* Checks that one file descriptor is still free. Without one, libuv would close new connections and not report them. */
 static bool has_spare_descriptor(const Client *client)
 {
     uv_os_fd_t fd;
@@ -185,7 +186,8 @@ static bool has_spare_descriptor(const Client *client)
     return spare >= 0;
 }
 
-/* redis-server lowers maxclients to its limit of open files, and so gives the same reply. */
+/* Rejects a client for lack of file descriptors. redis-server lowers maxclients to its limit, so it gives the same
+ * reply. */
 static void reject(Client *client)
 {
     char reply[] = "-ERR max number of clients reached\r\n";
@@ -227,6 +229,7 @@ void connections_accept(uv_stream_t *listener, int status)
     client->caller.ip = ntohl(peer.sin_addr.s_addr);
     client->conn = gateway_submit(gateway, CMD_GATE_OPEN, port->host, ntohs(peer.sin_port),
                                   slice_of(GATE_EXTERNAL));
-    if (client->conn > 0) array_push(NULL, &gateway->by_conn, client); /* numbers only grow */
+    /* by_conn stays sorted, because connection numbers only grow. */
+    if (client->conn > 0) array_push(NULL, &gateway->by_conn, client);
     requests_start(client);
 }

@@ -1,8 +1,6 @@
-/* control.h -- the command SLOTSCOPE (docs/reference/slotscope-command.md): who may run it, and the call of the program
- * that carries it out. The verbs are in lua/api/control.
- *
- *   split.h             finds it in the bytes for a node       relay.h       answers it in order on a node's port
- *   control_protocol.h  the commands of the control port       control_port.h  its sockets */
+/* control.h -- This module decides who may run the command SLOTSCOPE (docs/reference/slotscope-command.md), and calls
+ * the function that executes it. The ports of the nodes (relay.h) and the control port (control_port.h) both use it.
+ * The subcommands, called verbs, are in lua/api/control. */
 #ifndef GATEWAY_CONTROL_H
 #define GATEWAY_CONTROL_H
 
@@ -25,12 +23,12 @@ typedef struct Control {
     ControlObey *obey;
 } Control;
 
-typedef struct ControlCall { /* all zero: not begun */
+typedef struct ControlCall { /* all zero before the request begins */
     int64_t ticket;
     SimTime next_poll;
 } ControlCall;
 
-/* Begins or continues a request. True when *reply has its reply. */
+/* Begins or continues a SLOTSCOPE request. Returns true when *reply is complete. */
 bool control_call(const Control *control, ControlCall *call, const Slices *words, Reply *reply);
 
 typedef struct ControlLogin {
@@ -40,12 +38,12 @@ typedef struct ControlLogin {
 
 /* Reads AUTH [user] password, or the option AUTH of HELLO. False if the request has no credentials. */
 bool control_read_login(const Slices *words, ControlLogin *login);
-/* The user of a connection that has not logged in; NULL if a password is required. `users` may be NULL. */
+/* Returns the user of a connection that has not logged in, or NULL if a password is required. `users` may be NULL. */
 const AclUser *control_anonymous(const AclUsers *users);
 /* The user with these credentials, or NULL. */
 const AclUser *control_log_in(const AclUsers *users, const ControlLogin *login);
-/* Whether this user may run the request; NULL is a client that has not authenticated. If not, and `refusal` is not
- * NULL, the error is written there. */
+/* Returns true if this user may run the request. `user` is NULL for a client that has not authenticated. Otherwise the
+ * error is written to `refusal`, unless that is NULL. */
 bool control_permits(const AclUser *user, const Slices *words, Reply *refusal);
 
 #endif

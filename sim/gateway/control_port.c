@@ -5,10 +5,9 @@
 
 #include <string.h>
 
-#define BACKLOG   128
-#define READ_SIZE (64u << 10)
-#define OUTPUT_MAX                                                                                 \
-    (256u << 10) /* bytes of replies in one write; more are made when it is complete */
+#define BACKLOG    128
+#define READ_SIZE  (64u << 10)
+#define OUTPUT_MAX (256u << 10) /* bytes of replies in one write; further requests wait for it */
 
 typedef struct ControlSocket {
     uv_tcp_t tcp;
@@ -88,7 +87,7 @@ static void answer_requests(ControlSocket *socket)
     text_cut(input, input->size - done);
 }
 
-/* False when the connection is over. */
+/* Answers a socket's requests and writes the replies. Returns false if the connection should be closed. */
 static bool serve_socket(ControlSocket *socket)
 {
     uv_stream_t *stream = (uv_stream_t *)&socket->tcp;

@@ -1,5 +1,5 @@
-/* control_port.h -- a TCP port for SLOTSCOPE that belongs to no node, so that no fault affects it. Its commands are in
- * control_protocol.h. */
+/* control_port.h -- The control port is a TCP port for SLOTSCOPE that belongs to no node, so that no fault affects it.
+ * This module has its sockets, and control_protocol.h has its commands. */
 #ifndef GATEWAY_CONTROL_PORT_H
 #define GATEWAY_CONTROL_PORT_H
 
@@ -9,13 +9,13 @@
 
 typedef struct ControlPort ControlPort; /* opaque; sim/gateway/control_port.c */
 
-/* Listens on `port`, or on a free one if that is 0. NULL and *err if it cannot. `control` is borrowed. */
+/* Listens on `port`, or on a free port if that is 0. Returns NULL and sets *err on failure. `control` is borrowed. */
 ControlPort *control_port_open(uv_loop_t *loop, const Control *control, const char *address,
                                uint16_t port, Error *err);
 /* NULL is allowed. The memory is freed when the loop runs next. */
 void control_port_close(ControlPort *port);
 uint16_t control_port_number(const ControlPort *port);
-/* Answers what has been received. Call it after each step of the run. */
+/* Answers the requests that have been received. Call this after each step of the simulation. */
 void control_port_turn(ControlPort *port);
 
 #endif

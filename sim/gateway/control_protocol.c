@@ -20,7 +20,7 @@ static Slice slice_of_text(const Text *text)
 
 /* --- users --- */
 
-/* The credentials are checked for each request, because the nodes that matter can change. */
+/* The credentials are checked again for each request, because the set of nodes that require a login can change. */
 static bool permits(const Request *request)
 {
     const Sim *sim = request->control->sim;
@@ -40,7 +40,8 @@ static bool permits(const Request *request)
     return is_open || control_permits(refused, request->words, request->reply);
 }
 
-/* A node without a password accepts any password for `default`, so it counts only if all nodes are like that. */
+/* Returns the error for a login, or NULL. A node without a password accepts any password for `default`, so such a node
+ * counts only if no node has a password. */
 static const char *check_login(const Sim *sim, const ControlLogin *login)
 {
     bool is_default = slice_equal(login->user, slice_of("default")), has_password = false;
@@ -125,7 +126,7 @@ static void answer_hello(const Request *request)
     reply_array(reply, 0);
 }
 
-/* Libraries check with it that a server is ready. */
+/* Client libraries send INFO to check that a server is ready. */
 static void answer_info(const Request *request)
 {
     Text text = {0};
@@ -150,7 +151,7 @@ static void answer_quit(const Request *request)
     request->client->is_closing = true;
 }
 
-/* Its client would expect the following requests to be queued, so they must not be obeyed. */
+/* Refuses MULTI and closes the connection. The client expects its next requests to be queued, so they must not run. */
 static void answer_multi(const Request *request)
 {
     reply_error(request->reply, "ERR the control port has no transactions; send the SLOTSCOPE "
@@ -173,7 +174,8 @@ static void answer_other(const Request *request)
                     (int)(word[0].size < NAME_SHOWN ? word[0].size : NAME_SHOWN), word[0].chars);
 }
 
-/* A web page can make a browser send a request with any body to a local port. */
+/* Recognises an HTTP request. It must be refused, because a web page can make a browser send any body to a local
+ * port. */
 static bool is_http(const Slices *words)
 {
     if (slice_is(words->items[0], "post") || slice_is(words->items[0], "host:")) return true;

@@ -1,7 +1,8 @@
-/* control_protocol.h -- the commands of the control port: SLOTSCOPE, and what client libraries send when they connect.
+/* control_protocol.h -- This module answers the commands of the control port: SLOTSCOPE, and what client libraries send
+ * when they connect. It works on bytes and has no sockets.
  *
- * The port has no users of its own. While any node, running or not, refuses a request to clients that have not logged
- * in, the port requires a user whom one of these nodes accepts. */
+ * The port has no users of its own. If any node, running or not, would refuse a request to a client that has not logged
+ * in, the port requires a user that one of those nodes accepts. */
 #ifndef GATEWAY_CONTROL_PROTOCOL_H
 #define GATEWAY_CONTROL_PROTOCOL_H
 
@@ -9,12 +10,12 @@
 
 #define CONTROL_REQUEST_MAX (1u << 20) /* bytes */
 
-typedef struct ControlClient { /* all zero: a new connection */
+typedef struct ControlClient { /* all zero for a new connection */
     bool has_login;
     Text user, password;
     bool speaks_resp3;
     ControlCall call;
-    bool is_waiting; /* for a verb that takes time; its request must be offered again */
+    bool is_waiting; /* a verb is still running, so its request must be passed in again */
     bool is_closing; /* the connection ends after the replies so far */
 } ControlClient;
 

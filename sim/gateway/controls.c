@@ -1,4 +1,5 @@
-/* controls.c -- connects the relays of clients (relay.h) and the control port to the gateway. */
+/* controls.c -- This file connects the two sources of SLOTSCOPE requests, the relays of clients (relay.h) and the
+ * control port, to the gateway. */
 #include "sim/gateway/gateway_internal.h"
 
 #include "sim/world/audit/audit.h"

@@ -1,5 +1,6 @@
-/* exec_reply.h -- rewrites a node's reply to EXEC, for a transaction that contains SLOTSCOPE requests (relay.h).
- * Call exec_reply_begin and exec_reply_insert, or exec_reply_abort; then exec_reply_end. */
+/* exec_reply.h -- These functions rewrite a node's reply to EXEC if the transaction contains SLOTSCOPE requests, which
+ * the node never sees (relay.h). Call exec_reply_begin and exec_reply_insert, or exec_reply_abort; then call
+ * exec_reply_end. */
 #ifndef GATEWAY_EXEC_REPLY_H
 #define GATEWAY_EXEC_REPLY_H
 
@@ -10,7 +11,7 @@ typedef struct ExecReply {
     bool is_found;
     bool has_run;        /* the reply is an array */
     uint32_t start, end; /* of the reply in `bytes` */
-    uint32_t count;      /* of its elements */
+    uint32_t count;      /* the number of elements in the reply */
     uint32_t copied;     /* bytes that were written or skipped */
     uint32_t element;    /* the number of the element at `copied` */
 } ExecReply;

@@ -51,7 +51,7 @@ void free_ports_destroy(FreePorts *ports)
     mem_free(NULL, ports, sizeof(*ports));
 }
 
-/* Without SO_REUSEADDR, so it fails if any socket has the port. Returns the socket, or a negative errno. */
+/* Binds without SO_REUSEADDR, which fails if any socket has the port. Returns the socket, or a negative errno. */
 static int bind_exclusively(int type, uint32_t ip, uint16_t port)
 {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(port)};

@@ -1,15 +1,16 @@
-/* gateway.h -- virtual nodes behind real TCP ports (docs/howto/gateway.md). The only folder with sockets.
+/* gateway.h -- The gateway puts virtual nodes behind real TCP ports, so that unmodified clients can use them
+ * (docs/howto/gateway.md). This is the only folder with sockets.
  *
- *     Gateway *gateway = gateway_create(sim, &config, &err);
- *     while (gateway_turn(gateway, 100, &err)) ...
+ *   Gateway *gateway = gateway_create(sim, &config, &err);
+ *   while (gateway_turn(gateway, 100, &err)) ...
  *
- * In a turn, what clients have sent becomes commands of the run; the run goes on to the time on the
- * wall; what it has for clients is sent. One TCP connection is one connection of the run. The port
- * of a node listens while its process is there: a dead one refuses, a frozen one accepts and is
- * silent. When a process dies, its clients' connections are reset.
+ * Each turn submits what clients have sent as commands, advances the run to the present real time, and sends the
+ * replies. Each TCP connection is one connection in the run. The port of a node listens while its process exists: a
+ * dead node refuses connections, and a frozen one accepts them but does not answer. When a process dies, the
+ * connections of its clients end.
  *
- * A reply exists when its command's service time is over, and no timer of a machine is that fine:
- * so the run goes ahead of the wall until the reply is there, but not far. */
+ * A reply is ready when its command's service time is over, which is shorter than a real timer can measure. So virtual
+ * time runs ahead of real time until the reply is ready, but only by a few milliseconds. */
 #ifndef GATEWAY_GATEWAY_H
 #define GATEWAY_GATEWAY_H
 
@@ -18,12 +19,12 @@
 #include "sim/world/sim.h"
 
 typedef struct GatewayConfig {
-    const char *address; /* to listen at: "127.0.0.1" */
+    const char *address; /* the IP address to listen on, such as "127.0.0.1" */
     bool records;        /* what clients send is kept in the trace */
-    bool is_seen;        /* somebody looks at the run: it is told who the clients are (account.h) */
+    bool is_seen; /* the run is being shown, so the activity of clients is reported (account.h) */
     const FreePorts *free_ports; /* the reservations of the nodes' ports; NULL: there are none */
     void *state;
-    void (*run)(void *state, SimTime until); /* brings the run there */
+    void (*run)(void *state, SimTime until); /* advances the run to `until` */
     ControlObey *obey;                       /* carries out SLOTSCOPE */
     bool has_control_port;
     uint16_t control_port; /* 0: any free one */
@@ -33,17 +34,18 @@ typedef struct GatewayConfig {
 
 typedef struct Gateway Gateway; /* opaque; sim/gateway/gateway.c */
 
-/* The config's texts and state are borrowed. NULL and *err when no socket can be had. */
+/* Returns NULL and sets *err if a socket cannot be opened. The strings and `state` of the configuration are
+ * borrowed. */
 Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err);
 void gateway_destroy(Gateway *gateway);
-/* Lasts at most so many ms, and no longer than until the run has something to do. False and *err
- * when a port cannot be had in the first turn. Later the process that wants it ends. */
+/* Runs one turn, waiting for input at most `wait_ms`, and no longer than until the next event. Returns false and sets
+ * *err if a port cannot be opened in the first turn. In later turns, the node that needs the port is killed instead. */
 bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
-/* The nodes stand still, all at once, and with them their time: clients wait. */
+/* Stops or resumes virtual time for all nodes. Clients wait during the pause. */
 void gateway_pause(Gateway *gateway, bool paused);
 uint16_t gateway_control_port(const Gateway *gateway); /* 0: there is none */
-bool gateway_has_had_client(const Gateway *gateway);   /* on the port of a node */
-/* Connections that were closed at once, because this process had reached its limit of open files. */
+bool gateway_has_had_client(const Gateway *gateway);   /* the control port does not count */
+/* Returns the number of connections that were rejected because this process had reached its limit of open files. */
 uint64_t gateway_rejected_count(const Gateway *gateway);
 
 #endif

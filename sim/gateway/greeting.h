@@ -1,4 +1,5 @@
-/* greeting.h -- who a client says it is, in its first requests: CLIENT SETNAME, CLIENT SETINFO LIB-NAME, HELLO. */
+/* greeting.h -- This module finds the name of a client program in its first requests, its *greeting*: CLIENT SETNAME,
+ * CLIENT SETINFO LIB-NAME or HELLO. Reports and faults refer to programs by that name. */
 #ifndef GATEWAY_GREETING_H
 #define GATEWAY_GREETING_H
 
@@ -7,12 +8,12 @@
 #define GREETING_NAME 24u
 
 typedef struct Greeting {
-    char name[GREETING_NAME]; /* "" when it has not said any */
-    bool is_own;              /* the name of the program; else that of its library */
-    uint32_t requests;        /* that were a greeting */
+    char name[GREETING_NAME]; /* "" if the client has given no name */
+    bool is_own;              /* `name` is that of the program, not of its library */
+    uint32_t requests;        /* the number of greeting requests so far */
 } Greeting;
 
-/* Takes greetings off the front of `bytes`. What is left is work; nothing left: more may come. */
+/* Removes greeting requests from the front of `bytes`. If no bytes remain, more greeting requests may follow. */
 void greeting_take(Greeting *greeting, Slice *bytes);
 
 #endif

@@ -1,4 +1,4 @@
-/* import.h -- `--rdb dump.rdb`: a run begins with the keys of real files. */
+/* import.h -- This function implements `--rdb dump.rdb`, with which a run begins with the keys of real RDB files. */
 #ifndef GATEWAY_IMPORT_H
 #define GATEWAY_IMPORT_H
 

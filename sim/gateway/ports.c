@@ -1,5 +1,5 @@
-/* ports.c -- the listening socket of each node. It is open while the node's process exists. While the node is out of
- * reach it is held, too, but silent: a closed port would refuse connections. */
+/* ports.c -- This file keeps a listening socket open for each node while its process exists. While the node is
+ * unreachable, the socket stays open but ignores connection attempts, because a closed port would refuse them. */
 #include "sim/gateway/gateway_internal.h"
 #include "sim/gateway/silence.h"
 
@@ -52,7 +52,8 @@ static void set_silent(Listener *listener, bool is_silent)
     listener->is_silent = is_silent;
 }
 
-/* False and *err if a process needs its port, and cannot have it. */
+/* Opens, silences or closes a host's port to match its process. Returns false and sets *err if a running process cannot
+ * get its port. */
 static bool follow_process(Gateway *gateway, HostId host, Error *err)
 {
     Listener **place = &gateway->listeners.items[host];
@@ -75,7 +76,7 @@ static bool follow_process(Gateway *gateway, HostId host, Error *err)
     return true;
 }
 
-/* As redis-server does when its port is taken. The other nodes keep running. */
+/* Kills a node whose port is taken, as redis-server would exit. The other nodes keep running. */
 static void end_process(Gateway *gateway, HostId host, const Error *why)
 {
     Error err;

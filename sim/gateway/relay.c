@@ -12,10 +12,10 @@ struct RelayItem {
     ItemKind kind;
     SplitCommand command; /* ITEM_REQUEST */
     Text bytes;
-    uint64_t requests; /* for the node, that end in `bytes` */
+    uint64_t requests; /* the number of requests for the node that end in `bytes` */
     Slices words;      /* ITEM_REQUEST; they point into `bytes` or `scratch` */
     Text scratch;
-    bool follows_multi; /* it may belong to a transaction */
+    bool follows_multi; /* the request may belong to a transaction */
     bool has_begun;     /* SLOTSCOPE: it is permitted; EXEC: it was passed */
     bool is_done;       /* `reply` is complete */
     uint32_t position;  /* in a transaction: the number of the node's commands before it */
@@ -160,12 +160,12 @@ static void follow_peer(Relay *relay, const GatePeer *peer)
     if (!relay->has_own_login) set_user(relay, peer->user);
 }
 
-/* Whether a reply of ours may be sent now: every earlier request is answered, and the client's stream is between two
- * messages of the node. The limit keeps it there, also if the node goes on sending pushes. */
+/* Returns true if the relay may send its own reply now: every earlier request is answered, and the client's stream is
+ * between two messages of the node. Relay.limit holds the stream there, even if the node goes on sending pushes. */
 static bool reach_turn(Relay *relay, const GatePeer *peer)
 {
     if (relay->has_limit) return relay->forwarded == relay->limit;
-    if (!peer->is_known) /* it has not accepted the connection yet, or was killed by the last request */
+    if (!peer->is_known) /* not accepted yet, or killed by its last request */
         return relay->passed == relay->settled &&
                sim_gate_is_powered(relay->control->sim, relay->conn);
     if (!has_executed_all(relay, peer)) return false;
@@ -222,7 +222,7 @@ static bool answer_control(Relay *relay, RelayItem *item)
         is_done = obey(relay, item);
         if (is_done && !peer.is_muted && !peer.skips_reply)
             send(relay, slice_of_text(&item->reply.out));
-        /* The node must not skip the next reply as well. */
+        /* A PING uses up the node's CLIENT REPLY SKIP, so that the next reply is not skipped as well. */
         if (is_done && peer.skips_reply) pass(relay, slice_of("*1\r\n$4\r\nPING\r\n"), 1);
     }
     set_limit(relay, false, 0);
@@ -231,7 +231,7 @@ static bool answer_control(Relay *relay, RelayItem *item)
 
 /* --- transactions --- */
 
-/* False while one of their verbs takes time. */
+/* Executes the SLOTSCOPE requests of the transaction. Returns false while one of them is still running. */
 static bool obey_transaction(Relay *relay)
 {
     for (RelayItem *item = relay->transaction.first; item; item = item->next) {
@@ -258,7 +258,8 @@ static void send_exec_reply(Relay *relay, ExecReply *exec)
     text_deinit(&relay->held);
 }
 
-/* The verbs of a transaction run after the node's commands, and their replies are inserted into that of EXEC. */
+/* The SLOTSCOPE requests of a transaction run after the node's commands. Their replies are inserted into that of
+ * EXEC. */
 static bool answer_exec(Relay *relay, RelayItem *item)
 {
     GatePeer peer = peer_of(relay);
@@ -287,7 +288,7 @@ static bool answer_exec(Relay *relay, RelayItem *item)
 
 /* --- a frozen node --- */
 
-/* Takes the user of AUTH or HELLO before the node does; false if the credentials are wrong. */
+/* Logs the client in for AUTH or HELLO before the node has executed it. Returns false if the credentials are wrong. */
 static bool log_in(Relay *relay, const RelayItem *item)
 {
     ControlLogin login;
@@ -299,8 +300,8 @@ static bool log_in(Relay *relay, const RelayItem *item)
     return true;
 }
 
-/* redis-cli and the libraries wait for the reply to AUTH before they send anything else. The node gets the request with
- * the next one that is meant for it. */
+/* Answers AUTH for a frozen node, because redis-cli and the libraries send nothing else before that reply. The node
+ * gets the AUTH together with the next request that is passed to it. */
 static bool answer_auth(Relay *relay, RelayItem *item)
 {
     ControlLogin login;
@@ -330,7 +331,7 @@ static bool is_login(const RelayItem *item)
            (item->command == SPLIT_AUTH || item->command == SPLIT_HELLO);
 }
 
-/* Obeys the queued requests ahead of their turn: one of them may be the THAW that lets the others be answered. */
+/* Executes the queued SLOTSCOPE requests of a frozen node out of order, because one of them may be the THAW. */
 static void obey_early(Relay *relay)
 {
     RelayItem *item = relay->scanned ? relay->scanned->next : relay->queue.first;
@@ -350,7 +351,7 @@ static bool has_transaction(const Relay *relay)
     return relay->transaction.count > 0 || relay->is_aborted;
 }
 
-/* False if the item has to wait. */
+/* Answers a queued item or passes it to the node. Returns false if the item has to wait. */
 static bool handle(Relay *relay, RelayItem *item)
 {
     if (item->kind == ITEM_FINISH) {
@@ -414,7 +415,8 @@ static void take_bytes(void *state, Slice bytes)
     else pass(relay, bytes, count_requests(relay));
 }
 
-/* Most of these requests need no attention, and stay in one piece with their neighbours. */
+/* Returns true if the relay needs this request separately. Most need no attention, and pass with the bytes around
+ * them. */
 static bool wants_request(void *state, SplitCommand command)
 {
     Relay *relay = state;
@@ -428,7 +430,7 @@ static bool wants_request(void *state, SplitCommand command)
 static void take_request(void *state, SplitCommand command, Slice bytes)
 {
     Relay *relay = state;
-    Error ignored; /* the split has read it before */
+    Error ignored; /* split.c has already validated the request */
     uint32_t used;
     RelayItem *item = push_item(relay, ITEM_REQUEST, bytes, count_requests(relay));
     item->command = command;
@@ -469,7 +471,8 @@ void relay_init(Relay *relay, const Control *control, const RelaySink *sink, voi
 
 void relay_end(Relay *relay)
 {
-    if (has_transaction(relay)) text_clear(&relay->held); /* a reply to EXEC would lack elements */
+    /* Drop a held reply to EXEC, because it lacks the replies to SLOTSCOPE. */
+    if (has_transaction(relay)) text_clear(&relay->held);
     set_limit(relay, false, 0);
     clear_queue(relay);
 }

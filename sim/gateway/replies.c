@@ -1,7 +1,8 @@
-/* replies.c -- writes to clients. What the kernel does not take waits in the client's backlog, a list of blocks.
+/* replies.c -- This file writes replies to clients. What the kernel does not accept waits in the client's backlog, a
+ * list of blocks.
  *
- * The backlog is the output buffer of the virtual node: the run is told its size, so the node's limits apply, and it
- * is written only while the node could write it. */
+ * The backlog is the output buffer of the virtual node. Its size is reported to the simulator, so the node's limits
+ * apply, and it is written only while the node could write it. */
 #include "sim/gateway/gateway_internal.h"
 
 #include <string.h>

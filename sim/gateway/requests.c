@@ -1,4 +1,4 @@
-/* requests.c -- reads from clients, and passes their requests to the run.
+/* requests.c -- This file reads from clients, and passes their requests to the simulator.
  *
  * A few bytes can ask for much: COMMAND returns 170 KB. So requests are passed on in portions, which grow while their
  * replies are small. A client with more than a portion waits in Gateway.waiting, and is not read until its node has
@@ -11,15 +11,15 @@
 #include <string.h>
 
 #define PORTION_FIRST 8u
-#define PORTION_MAX   200u /* other clients need their turn */
+#define PORTION_MAX   200u /* requests; a limit, so that other clients are served too */
 #define REPLIES_LARGE ((size_t)1 << 20)
-/* With so many bytes in all backlogs, the requests of clients that have one are stored instead of executed. */
+/* When all backlogs together reach this size, the requests of clients with a backlog are stored instead of executed. */
 #define BACKLOG_TOTAL_MAX ((uint64_t)384 << 20)
 #define STORED_MAX        (1u << 30) /* of one client: the default of client-query-buffer-limit */
 
 /* --- passing requests on --- */
 
-/* The name of its program goes with the first bytes after the client has given it. */
+/* Submits bytes of a client. The name of its program is attached whenever that has changed. */
 static void submit_bytes(Client *client, Slice bytes)
 {
     Error err;
@@ -39,12 +39,12 @@ static void pass(void *state, Slice bytes, uint64_t requests)
     client->gateway->is_owed = true;
     account_ask(client->gateway->account, &client->caller, bytes, requests);
     if (client->conn > 0) submit_bytes(client, bytes);
-    /* The node has just died: the audit may have seen the end of the connection before this socket. */
+    /* The node has just died. The audit may already have ended the connection, so it needs to hear of this request. */
     if (sim_gate_port(client->gateway->sim, client->host) == GATE_PORT_CLOSED)
         sim_audit_note_late_request(client->gateway->sim, client->host, client->program);
 }
 
-/* The client has shut down its side, and can still read. */
+/* Passes a half-close to the node: the client has shut down its side, and can still read. */
 static void pass_end(void *state)
 {
     const Client *client = state;
@@ -71,7 +71,7 @@ static void refuse_excess(Client *client)
     connections_close(client);
 }
 
-/* How many requests follow the last portion and its replies. */
+/* Returns the number of requests in the next portion: fewer after large replies, otherwise more. */
 static uint32_t next_portion(const Client *client)
 {
     uint32_t portion = client->portion;
@@ -80,7 +80,7 @@ static uint32_t next_portion(const Client *client)
     return portion < PORTION_MAX / 2 ? portion * 2 : PORTION_MAX;
 }
 
-/* Passes the next portion on, and returns its size. *is_all: no whole request is left. */
+/* Passes the next portion to the relay, and returns its size in bytes. Sets *is_all if no complete request is left. */
 static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
 {
     uint64_t before = client->relay.split.requests;
@@ -93,7 +93,7 @@ static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
     return size;
 }
 
-/* The same for the stored input. True if no whole request is left. */
+/* As hand_on, for the client's stored input. Returns true if no complete request is left. */
 static bool hand_on_input(Client *client)
 {
     bool is_all;
@@ -213,7 +213,8 @@ static void feed(Client *client)
 {
     GateIntake intake =
         client->conn > 0 ? sim_gate_intake(client->gateway->sim, client->conn) : GATE_READY;
-    /* redis-server reads on in both cases, and frees a blocked client as soon as it has gone. */
+    /* Like redis-server, keep reading from a blocked or deferred client, and free a blocked one as soon as it has
+     * gone. */
     set_reading(client, intake == GATE_BLOCKED || is_deferred(client));
     bool has_left = intake == GATE_BLOCKED && client->has_finished;
     if (!has_left && (intake != GATE_READY || is_deferred(client))) return;

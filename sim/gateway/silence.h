@@ -1,4 +1,5 @@
-/* silence.h -- makes a listening socket ignore connection attempts, as a machine without power or a firewall does. */
+/* silence.h -- This function makes a listening socket ignore connection attempts, to imitate a firewall or a machine
+ * without power. It is separate because it depends on the operating system. */
 #ifndef GATEWAY_SILENCE_H
 #define GATEWAY_SILENCE_H
 
