@@ -1,4 +1,4 @@
-/* connections.c -- which number each connection of a recorded run had.
+/* connections.c -- This file finds the number that each connection of a recorded run had.
  *
  * A command that opens a connection does not store its number, but the commands that use it do.
  * The simulator numbers all connections of a run 1, 2, 3, ..., including those of replicas and
@@ -49,7 +49,7 @@ static void number_from_records(Recording *recording)
 {
     OpenedList list = {0};
     Text texts = {0};
-    uint32_t at = 0, last = 0; /* the next record; the highest number so far */
+    uint32_t at = 0, last = 0; /* the index of the next record; the highest number so far */
     read_opened(recording->recorded, &list);
     for (uint32_t i = 0; i < recording->outcomes.count; i++) {
         Command command;

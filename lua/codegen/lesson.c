@@ -1,4 +1,4 @@
-/* lesson.c -- the calls of a lesson: beat, backstage, figure, takeaway, and the learner's turns. */
+/* lesson.c -- This file writes the calls of a lesson: beat, backstage, figure, takeaway, and the learner's turns. */
 #include "lua/codegen/writer.h"
 #include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
@@ -19,7 +19,7 @@ static void append_actor(ScriptWriter *writer, const PictureRow *row)
                   &writer->text);
 }
 
-/* A row does not say of which type its value was. */
+/* Appends an option's value as a literal or a string. The trace does not store its Lua type, so the type is guessed. */
 static void append_value(Slice name, Slice value, Text *out)
 {
     int64_t number;
@@ -30,7 +30,8 @@ static void append_value(Slice name, Slice value, Text *out)
     else quote_lua(out, value);
 }
 
-/* The option in the rows from `first` on that have its name. Returns their number. */
+/* Appends one option, whose values are in the consecutive rows from `first` on with this name. Returns the row
+ * count. */
 static uint32_t append_option(TraceText rows, uint32_t first, Slice name, Text *out)
 {
     PictureRow row;
@@ -46,7 +47,7 @@ static uint32_t append_option(TraceText rows, uint32_t first, Slice name, Text *
     return count;
 }
 
-/* A source of evidence, with its lines as a text. Returns the number of its rows. */
+/* Appends one source of an evidence figure, with its lines as a string. Returns the number of rows used. */
 static uint32_t append_source(ScriptWriter *writer, TraceText rows, uint32_t first, PictureRow row)
 {
     Text lines = {0};
@@ -66,7 +67,7 @@ static uint32_t append_source(ScriptWriter *writer, TraceText rows, uint32_t fir
     return count;
 }
 
-/* False if the rows are those of a plain figure (viz/scene/branches.h). */
+/* Appends a figure of branches (viz/scene/branches.h). Returns false if the rows describe a plain figure. */
 static bool append_branches(TraceText rows, Text *out)
 {
     PictureRow row;
@@ -136,7 +137,7 @@ static void append_sentence(Slice sentence, Text *out)
     if (sentence.size > 0) quote_lua(out, sentence);
 }
 
-/* A number or a range of numbers, such as "30 to 35"; any other answer is written as a text. */
+/* Appends the answer of an exercise: a number, a range such as "30 to 35", or else a string. */
 static void append_answer(Slice answer, Text *out)
 {
     char text[80], low[32], high[32];

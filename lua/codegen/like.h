@@ -1,5 +1,5 @@
-/* like.h -- clusters that start as a real one was (docs/howto/twin.md): cluster { like = text } from what a trace has
- * of them. */
+/* like.h -- These functions reconstruct `cluster { like = text }` from a trace. That call starts a copy of a real
+ * cluster (docs/howto/twin.md), and the trace holds only the commands that resulted from it. */
 #ifndef CODEGEN_LIKE_H
 #define CODEGEN_LIKE_H
 
@@ -11,21 +11,22 @@ typedef struct LikeNode {
     AddrState addr;
     WriterZone zone;
     char host_name[128];
-    AddrState announced; /* its host part, if the text names the node; otherwise the IP is 0 */
-    ConfPorts ports;     /* of the directives that the text has given it */
+    AddrState announced; /* the announced host, if the text names the node; otherwise the IP is 0 */
+    ConfPorts ports;     /* from the directives that the `like` text has produced */
 } LikeNode;
 
 typedef ARRAY_OF(LikeNode) LikeNodes;
 
-/* Whether the node that this command adds starts in such a cluster. */
+/* Returns true if the node that command `index` adds starts in a copy of a real cluster. */
 bool like_is_meant(const Recording *recording, uint32_t index);
-/* Its redis.conf without the lines that the text says, and what those say of the node; each may be NULL. */
+/* Splits a node's redis.conf: what the `like` text implies goes to *node, the other lines to *common. Each may be
+ * NULL. */
 void like_read_conf(Slice conf, Text *common, LikeNode *node);
-/* "zones = { ["paris"] = { "n1", "n2" } }"; nothing without zones */
+/* Appends `zones = { ["paris"] = { "n1", "n2" } }`, or nothing if there are no zones. */
 void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out);
-/* "keys = { ... }" from the plan of any formed cluster; nothing without keys */
+/* Appends `keys = { ... }` from the plan of any formed cluster, or nothing if it has no keys. */
 void like_keys(const Recording *recording, const Text *text, Text *out);
-/* "keys = { ... }, like = [[ ... ]]" from the plan of CMD_FORM */
+/* Appends `keys = { ... }, like = [[ ... ]]` from the plan of a CMD_FORM. */
 void like_text(const Recording *recording, const LikeNodes *nodes, const Text *plan, Text *out);
 
 #endif

@@ -5,12 +5,12 @@
 
 #include <stdlib.h>
 
-#define BODY_MAX  512 /* statements */
-#define SAVED_MIN 8   /* a loop that saves fewer statements is harder to read than they are */
+#define BODY_MAX  512 /* the most statements in the body of a loop */
+#define SAVED_MIN 8   /* a loop must save this many statements to be easier to read */
 
 typedef struct Loop {
     uint32_t body, rounds;
-    int first, step; /* slots; the step is 0 if all rounds are identical */
+    int first, step; /* the first slot and its increment, which is 0 if all rounds are identical */
 } Loop;
 
 void loops_add(Loops *loops, Slice statement, uint32_t slot_at)
@@ -49,7 +49,7 @@ static Loop measure(const Loops *loops, uint32_t start, uint32_t body)
     return loop;
 }
 
-/* The loop with the shortest body, or else one round of one statement. */
+/* Returns the loop with the shortest body that begins at `start`, or else one round of one statement. */
 static Loop find_loop(const Loops *loops, uint32_t start)
 {
     for (uint32_t body = 1; body <= BODY_MAX && start + 2 * body <= loops->lines.count; body++) {

@@ -1,4 +1,5 @@
-/* loops.h -- writes statements that repeat, exactly or for a series of slots, as `for` loops with the same effect. */
+/* loops.h -- This module folds statements that repeat, exactly or for a series of slots, into equivalent `for` loops.
+ * That keeps the scenario of a reshard short. */
 #ifndef CODEGEN_LOOPS_H
 #define CODEGEN_LOOPS_H
 
@@ -8,7 +9,7 @@
 
 typedef struct LoopLine {
     uint32_t at, size; /* in Loops.text, which lacks the slot numbers */
-    uint32_t slot_at;  /* in the line; 0: it has no slot */
+    uint32_t slot_at;  /* the offset of the slot number in the line; 0 if it has none */
     int slot;
 } LoopLine;
 
@@ -17,9 +18,9 @@ typedef struct Loops {
     ARRAY_OF(LoopLine) lines;
 } Loops;
 
-/* The statement declares no local variable. Its slot number begins at `slot_at`, unless that is 0. */
+/* Adds a statement, which must declare no local variable. Its slot number begins at `slot_at`, unless that is 0. */
 void loops_add(Loops *loops, Slice statement, uint32_t slot_at);
-/* Appends the statements, and frees them. */
+/* Appends the collected statements to *out, as loops where possible, and frees them. */
 void loops_flush(Loops *loops, Text *out);
 
 #endif

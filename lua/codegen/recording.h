@@ -1,17 +1,6 @@
-/* recording.h -- the commands of a recorded run, with what its records say about each: the number that it was
- * given, when a call was answered, and what clients outside have asked. Shared by the files of lua/codegen.
- *
- *   line.c      one command as a line        cluster.c   nodes that come: cluster { ... }, node { ... }
- *   emit.c      which file tells what        client.c    clients with a workload
- *   narration.c     say, step, predict, ...      picture.c   what is shown beside it
- *   call.c      command lines of a script    operator.c  redis-cli --cluster of a script
- *   request.c   what a request is about      external.c   clients outside, request by request
- *   traffic.c   an application's requests    moves.c     slots that went by the hands of redis-cli
- *   slot_calls.c  commands for one slot      loops.c     repeated lines as loops
- *   like.c      clusters that are like a real one
- *   lesson.c    beat, figure, takeaway, ...    terminal.c  typed lines
- *   recording.c reads commands and records    codegen.c    the whole text, with its waits
- *   connections.c  numbers of connections    resimulate.c  replies that a trace does not store */
+/* recording.h -- A Recording holds the commands of a recorded run together with their results: the number that each was
+ * assigned, when a call was answered, and the requests of real clients. The files of lua/codegen write the scenario
+ * from it. */
 #ifndef CODEGEN_RECORDING_H
 #define CODEGEN_RECORDING_H
 
@@ -22,39 +11,41 @@
 #include "sim/base/bitset.h"
 #include "sim/trace/state/state.h"
 
-typedef struct Outcome { /* of a command */
-    SimTime ended;       /* of a call: when it was answered or given up; SIM_TIME_MAX: never */
-    uint32_t given;      /* the number that sim_submit gave */
-    bool is_error;       /* of a call: the answer was an error, or none came */
-    bool is_empty;       /* of a call: the answer was an empty array */
-    bool is_told;        /* nothing is left to say of it */
+typedef struct Outcome { /* the result of one command */
+    SimTime ended;       /* when a call was answered or abandoned; SIM_TIME_MAX if never */
+    uint32_t given;      /* the number that sim_submit assigned */
+    bool is_error;       /* a call got an error reply, or no reply */
+    bool is_empty;       /* a call got an empty array */
+    bool is_told;        /* the scenario already covers this command */
 } Outcome;
 
 typedef enum Answer { ANSWER_NONE, ANSWER_FINE, ANSWER_ERROR, ANSWER_ELSEWHERE } Answer;
 
-typedef struct Asked {   /* a request of a client outside */
-    SimTime time, ended; /* ended: its answer came; SIM_TIME_MAX: none did */
-    uint32_t command;    /* that brought its last byte */
+typedef struct Asked {   /* a request of a real client */
+    SimTime time, ended; /* ended: when the reply came; SIM_TIME_MAX if none did */
+    uint32_t command;    /* the index of the command that carried its last byte */
     uint32_t conn;
-    bool is_told;  /* nothing is left to say of it */
-    Answer answer; /* ELSEWHERE: MOVED or ASK */
+    bool is_told;  /* the scenario already covers this request */
+    Answer answer; /* ANSWER_ELSEWHERE is MOVED or ASK */
     Request request;
 } Asked;
 
-typedef struct Caller { /* a connection from outside, by its number */
+/* A connection of a real client; Recording.callers is indexed by its number. */
+typedef struct Caller {
     HostId host;
     Text unread;       /* the beginning of a request */
-    Text unread_reply; /* the beginning of one */
-    uint32_t
-        first;    /* of its requests the oldest without an answer, as an index of Recording.asked */
-    bool is_lost; /* it does not speak the protocol */
+    Text unread_reply; /* the beginning of a reply */
+    /* Its oldest request without a reply, as an index of Recording.asked. */
+    uint32_t first;
+    bool is_lost; /* the client does not speak RESP */
     bool moves_slots;
-    bool has_state;    /* what it says has a meaning only on this connection */
-    uint32_t password; /* the request that gave it, as an index of Recording.asked, plus one */
-    bool is_open;      /* in the scenario */
+    bool has_state; /* its requests depend on the state of the connection, as after MULTI */
+    /* The request that gave the password, as an index of Recording.asked plus 1. */
+    uint32_t password;
+    bool is_open; /* the scenario has opened the connection */
 } Caller;
 
-typedef struct Identity { /* a process begins to have it */
+typedef struct Identity { /* from `time` on, the host has this node ID */
     SimTime time;
     HostId host;
     char id[NODE_ID_SIZE];
@@ -63,30 +54,30 @@ typedef struct Identity { /* a process begins to have it */
 typedef struct Recording {
     const Trace *recorded;
     TraceState state;           /* at the end of the run */
-    bool has_diverged;          /* it had to be simulated again, and was not the same run */
+    bool has_diverged;          /* the run had to be simulated again, and came out differently */
     ARRAY_OF(Outcome) outcomes; /* by command */
     uint64_t replicas[BITSET_WORDS_HOSTS]; /* hosts that were replicas before the first failover */
     ARRAY_OF(Identity) identities;
     ARRAY_OF(Asked) asked;
     ARRAY_OF(Caller) callers;
-    uint32_t asked_sent; /* how many of them resimulate.c has sent */
-    Text words;          /* of all requests (request.h) */
+    uint32_t asked_sent; /* the number of `asked` that resimulate.c has sent */
+    Text words;          /* the arguments of all requests (request.h) */
 } Recording;
 
-/* False and *err when the trace holds something that is no command. */
+/* Reads a trace. Returns false and sets *err if one of its commands cannot be decoded. */
 bool recording_read(Recording *recording, const Trace *recorded, const ScriptEngine *scripts,
                     Error *err);
 void recording_deinit(Recording *recording);
-/* One command. The texts are its until the next call with the same `texts`. */
+/* Decodes command `index`. Its strings are valid until the next call with the same `texts`. */
 void recording_command(const Recording *recording, uint32_t index, Command *command, Text *texts);
-/* The node that had this ID then; HOST_NONE. */
+/* Returns the host that had this node ID at `time`, or HOST_NONE. */
 HostId recording_host_with_id(const Recording *recording, Slice id, SimTime time);
 
 /* --- the steps of recording_read --- */
 
 bool recording_is_call(CommandKind kind);
 bool recording_opens_connection(CommandKind kind);
-bool recording_uses_connection(CommandKind kind); /* its number is in Command.u.number */
+bool recording_uses_connection(CommandKind kind); /* true if Command.u.number is a connection */
 /* Sets Outcome.given of the commands that open a connection. */
 void recording_number_connections(Recording *recording);
 /* Sets the ends of calls from the records of `trace`. commands[call] is the call's command plus 1. */

@@ -1,5 +1,5 @@
-/* request.h -- what a client outside has asked of a node: whether it is about data, about servers, or about
- * nothing that lasts. */
+/* request.h -- This module parses and classifies the requests of real clients. Whether a request concerns data, a
+ * server, the connection or nothing lasting decides how the scenario represents it. */
 #ifndef CODEGEN_REQUEST_H
 #define CODEGEN_REQUEST_H
 
@@ -7,23 +7,23 @@
 #include "sim/commands/command.h"
 
 typedef enum Matter {
-    MATTER_NOTHING, /* it asks how things are: PING, INFO, CLUSTER NODES */
-    MATTER_DATA,    /* it reads or writes keys */
-    MATTER_STATE,   /* it is about the connection: MULTI, ASKING, AUTH */
-    MATTER_SERVERS  /* it changes a server or the cluster: CLUSTER MEET, CONFIG SET, FLUSHALL */
+    MATTER_NOTHING, /* a query that changes nothing: PING, INFO, CLUSTER NODES */
+    MATTER_DATA,    /* reads or writes keys */
+    MATTER_STATE,   /* changes the state of the connection: MULTI, ASKING, AUTH */
+    MATTER_SERVERS  /* changes a server or the cluster: CLUSTER MEET, CONFIG SET, FLUSHALL */
 } Matter;
 
 typedef struct Request {
     const CommandRow *row; /* NULL: there is no such command */
     Matter matter;
-    uint32_t words, size;   /* where its words are in the text that request_read was given */
-    uint32_t key, key_size; /* the first one, there, too */
+    uint32_t words, size; /* the offset and size of its arguments in the `words` of request_read */
+    uint32_t key, key_size; /* the offset and size of its first key in the same text */
     uint32_t value_size;    /* of a SET */
 } Request;
 
-/* `words` grows by the request. Values that are very long are cut there. */
+/* Fills *request, and appends the arguments to `words`. Very long values are truncated there. */
 void request_read(const Slice *argv, uint32_t argc, Text *words, Request *request);
-/* The word at *at, which then stands behind it. `whole` is the size that it had. */
+/* Returns the argument at offset *at, and advances *at past it. *whole is set to its size before truncation. */
 Slice request_take_word(const Text *words, uint32_t *at, uint32_t *whole);
 
 #endif

@@ -1,5 +1,5 @@
-/* resimulate.c -- the facts that a trace does not store, found by simulating its commands again:
- * the replies to external clients, and at level 0 the ends of calls and the roles of nodes.
+/* resimulate.c -- This file simulates the commands of a trace again, to find what the trace does not store: the replies
+ * to real clients, and at level 0 the ends of calls and the roles of nodes.
  *
  * Another version of the simulator may diverge from the recorded run. The commands are then given
  * at their recorded times, with the numbers of connections and calls translated. */
@@ -15,9 +15,9 @@ typedef struct Resimulation {
     Recording *recording;
     Sim *sim;
     NumberMap conns, calls;   /* recorded number -> number in this simulation */
-    NumberMap recorded_conns; /* and back */
+    NumberMap recorded_conns; /* the inverse of `conns` */
     NumberMap call_commands;  /* number of a call in this simulation -> its command, plus 1 */
-    uint32_t unanswered;      /* requests of external clients */
+    uint32_t unanswered;      /* the number of requests of real clients without a reply */
 } Resimulation;
 
 static void map_set(NumberMap *map, uint32_t from, uint32_t to)
@@ -83,7 +83,7 @@ static void poll_replies(Resimulation *again)
     }
 }
 
-/* Goes from event to event, so that each reply has its time. */
+/* Advances one event at a time while requests are unanswered, so that each reply gets its exact time. */
 static void poll_until(Resimulation *again, SimTime until)
 {
     while (again->unanswered > 0 && sim_next_time(again->sim) < until) {
@@ -124,7 +124,8 @@ static void submit(Resimulation *again, uint32_t index, Command *command)
 {
     Recording *recording = again->recording;
     uint32_t given = 0;
-    /* They do not change the run, and they refer to record numbers, which depend on the level. */
+    /* Notes and operations are skipped: they do not change the run, and their record numbers depend on the trace
+     * level. */
     if (command->kind == CMD_NOTE || command->kind == CMD_OPERATION) return;
     run_to(again, command);
     if (recording_uses_connection(command->kind))

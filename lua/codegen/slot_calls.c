@@ -1,5 +1,5 @@
-/* slot_calls.c -- the commands that an operation such as c:scale or c:fix sends for each slot, written so that
- * the lines of two slots differ only in that number. loops.h then combines them. */
+/* slot_calls.c -- This file writes the commands that an operation such as c:scale or c:fix sends for each slot. The
+ * lines for two slots differ only in the slot number, so loops.h can combine them. */
 #include "lua/codegen/writer.h"
 
 #include "sim/base/resp/resp.h"
@@ -11,11 +11,11 @@
 typedef struct Transfer {
     HostId target;
     SimSpan pace;
-    uint32_t last; /* command */
+    uint32_t last; /* the index of the transfer's last command */
     Text migrate;  /* the line up to KEYS; empty if the slot had no keys */
 } Transfer;
 
-/* Each word after a comma. */
+/* Appends each word of the line as a Lua argument, preceded by a comma. */
 static void append_words(const ScriptWriter *writer, Slice line, Text *out)
 {
     Slices words = {0};
@@ -42,7 +42,8 @@ static bool read_call(const Recording *recording, uint32_t index, const char *st
            scan_starts(call->text, start);
 }
 
-/* Only an uninterrupted transfer of all keys counts, from SETSLOT MIGRATING to SETSLOT NODE. */
+/* Reads the transfer that begins at command `index`. Returns false unless it moves all keys without interruption, from
+ * SETSLOT MIGRATING to SETSLOT NODE. */
 static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *transfer,
                           Text *texts)
 {
@@ -75,7 +76,8 @@ static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *
     }
 }
 
-/* A slot without keys is written like the last one with keys for the same target. */
+/* Reads a transfer and marks its commands as written. A slot without keys reuses the MIGRATE arguments of the last slot
+ * with keys for the same target. */
 static bool take_transfer(ScriptWriter *writer, uint32_t index, Transfer *transfer)
 {
     Text texts = {0};

@@ -1,4 +1,5 @@
-/* terminal.c -- typed lines as calls of `terminal`. The commands that they have caused are not written. */
+/* terminal.c -- This file writes the lines that were typed in the terminal as calls of `terminal`. The commands that
+ * those lines caused are not written. */
 #include "lua/codegen/writer.h"
 
 #include "sim/base/text/quote.h"
@@ -6,7 +7,7 @@
 #include "sim/world/query/terminal.h"
 
 #define BLOCKED_MAX                                                                                \
-    (60 * SIM_SEC) /* after which `terminal` presses Ctrl-C, unless it runs in the background */
+    (60 * SIM_SEC) /* `terminal` then presses Ctrl-C, unless it runs in the background */
 
 static bool is_record(const Command *command, const char *kind)
 {
@@ -36,7 +37,7 @@ bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command)
     return true;
 }
 
-/* The time of the next prompt; that of the input if the scenario must not wait for the prompt. */
+/* Returns the time of the next prompt, or `start` if the scenario must not wait for that prompt. */
 static SimTime end_of(const ScriptWriter *writer, uint32_t index, SimTime start)
 {
     Text texts = {0};

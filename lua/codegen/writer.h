@@ -1,4 +1,5 @@
-/* writer.h -- the scenario while it is written: lines, each with its time. Shared by the files of lua/codegen. */
+/* writer.h -- A ScriptWriter holds a scenario while it is generated, as lines that each have a time. The files of
+ * lua/codegen share it, and each writes the lines for one kind of command. */
 #ifndef CODEGEN_WRITER_H
 #define CODEGEN_WRITER_H
 
@@ -7,24 +8,24 @@
 
 typedef struct WriterLine {
     SimTime time;
-    SimTime ended;      /* it lets time pass until then; SIM_TIME_MAX: it never ends */
-    uint32_t at, size;  /* in Draft.text; it may be several lines */
-    bool is_asked;      /* a client outside asked for it: some milliseconds do not matter */
-    bool is_plain_call; /* one line on a connection, which may become part of a loop */
-    uint32_t slot_at;   /* where in that line its slot number begins; 0: it has none */
+    SimTime ended;      /* when the line's call returns; SIM_TIME_MAX if it never does */
+    uint32_t at, size;  /* in ScriptWriter.text; the text may have several lines */
+    bool is_asked;      /* a request of a real client, so a few milliseconds do not matter */
+    bool is_plain_call; /* a single call on a connection, which may become part of a loop */
+    uint32_t slot_at;   /* the offset of the slot number in the line; 0 if it has none */
 } WriterLine;
 
-typedef struct WriterFault { /* fault(1), fault(2), ... */
+typedef struct WriterFault { /* a network fault, written as fault(1), fault(2), ... */
     uint32_t id;             /* in the trace */
     bool is_healed;
 } WriterFault;
 
-typedef struct WriterCluster { /* c, c2, c3, ... */
+typedef struct WriterCluster { /* a cluster, written as c, c2, c3, ... */
     HostId first;
     uint32_t count;
 } WriterCluster;
 
-typedef struct WriterMove { /* where a host is from its next start on */
+typedef struct WriterMove { /* the address that a host has from its next start on */
     HostId host;
     AddrState addr;
 } WriterMove;
@@ -37,83 +38,86 @@ typedef struct ScriptWriter {
     Recording recording;
     LineNames names;
     uint64_t members[BITSET_WORDS(HOSTS_MAX)]; /* of the first cluster, c */
-    SimTime now;                               /* of the command that is told */
+    SimTime now;                               /* the time of the command that is being written */
     Text text;
     ARRAY_OF(WriterLine) lines;
     ARRAY_OF(WriterFault) faults;
     ARRAY_OF(WriterMove) moves;
-    uint32_t nodes, machines; /* that exist so far; machines: with clients */
+    uint32_t nodes, machines; /* the hosts so far, without and with client machines */
     ARRAY_OF(WriterCluster) clusters;
-    uint32_t next_asked; /* the first request that is not told yet */
-    uint32_t quiet;      /* requests that are left out: questions, ... */
-    uint32_t elsewhere;  /* ... those that were answered with MOVED or ASK, ... */
-    uint32_t refused;    /* ... and with another error */
-    bool has_moves;      /* slots that clients outside have moved are told by c:reshard */
-    bool is_summed;      /* the requests of applications are told as one workload */
-    bool by_clock;       /* clients outside were there: lines have times of the run, not waits */
-    bool reveals;        /* the script tells answers itself: question:reveal() */
-    bool is_lesson;      /* it has beats */
-    bool has_expect;     /* the trace knows only whether an expect held */
-    /* Qualities of paths that wait for the cluster whose options they are. */
+    uint32_t next_asked; /* the first request that has not been written yet */
+    uint32_t quiet;      /* omitted requests that were mere queries, such as PING */
+    uint32_t elsewhere;  /* omitted requests that were answered with MOVED or ASK */
+    uint32_t refused;    /* omitted requests that got another error */
+    bool has_moves;      /* slots that real clients have moved are written as c:reshard */
+    bool is_summed;      /* the requests of applications are written as one workload */
+    bool by_clock;       /* the run had real clients, so lines wait for absolute times */
+    bool reveals;        /* the script reveals answers itself, with question:reveal() */
+    bool is_lesson;      /* the run has beats */
+    bool has_expect;     /* an expect was written, of which the trace has only the result */
+    /* Network profiles that will be written as options of the next cluster. */
     NetProfile link;
     bool has_link;
-    ARRAY_OF(uint32_t) zone_links;  /* commands */
+    ARRAY_OF(uint32_t) zone_links;  /* the indexes of their commands */
     ARRAY_OF(WriterZone) zones;     /* of all nodes so far */
     ARRAY_OF(uint32_t) typed_conns; /* open connections of the terminal */
     Text migrate_words; /* the last MIGRATE of an operation without its keys, as Lua arguments */
     HostId migrate_target;
 } ScriptWriter;
 
-/* Begins a line at this time: what is appended to draft->text until writer_end is its text. */
+/* Begins a line at this time. Its text is whatever is appended to writer->text until writer_end. */
 void writer_begin(ScriptWriter *writer, SimTime time, SimTime ended);
 void writer_end(ScriptWriter *writer);
 
-/* "c", of the cluster that was made with this node. */
+/* Appends an expression, such as "c", for the cluster that was created with this node. */
 void writer_cluster(const ScriptWriter *writer, HostId host, Text *out);
 
-/* Whether the script tells answers itself. */
+/* Sets ScriptWriter.reveals and is_lesson from the recorded notes. */
 void narration_plan(ScriptWriter *writer);
-/* Which of their connections have a state that counts. */
+/* Finds the connections of real clients that have a password or other state, which the scenario must keep. */
 void external_plan(ScriptWriter *writer);
-/* Whether clients outside have moved many slots: then their requests are told by c:reshard. */
+/* Decides whether real clients have moved so many slots that their requests are written as c:reshard. */
 void moves_plan(ScriptWriter *writer);
-void emit_moves(ScriptWriter *writer); /* when the names of all nodes are known */
-/* Whether an application was at work: then its requests are told as one workload. */
+void emit_moves(ScriptWriter *writer); /* call it when the names of all nodes are known */
+/* Decides whether real clients have sent so many data requests that they are written as one workload. */
 void traffic_plan(ScriptWriter *writer);
-/* That workload, when all other lines are there. */
+/* Writes the workload that traffic_plan has chosen. Call this after all other lines are written. */
 void emit_traffic(ScriptWriter *writer);
 
-/* Each tells the command, and perhaps some that follow: their outcomes say so. */
+/* Each of these writes the lines for command `index`. It may also cover later commands, and sets their
+ * Outcome.is_told. */
 void emit_nodes(ScriptWriter *writer, uint32_t index);
 void emit_zone_link(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_client(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_note(ScriptWriter *writer, uint32_t index, const Command *command);
-/* An option list of c:client, without its closing brace. */
+/* Appends the option table of c:client, without its closing brace. */
 void line_workload(const ScriptWriter *writer, HostId node, const char *name, Slice keys,
                    const WorkloadConfig *config, Text *text);
 void line_picture(const ScriptWriter *writer, const Command *command, Text *text);
-/* The call of a lesson that has written this note; nothing for other notes. */
+/* Appends the lesson call, such as beat or figure, that has produced this note. */
 void line_lesson(ScriptWriter *writer, uint32_t index, const Command *command);
 /* If the command after `index` is a note of this TraceType: decodes it, and marks it as written. */
 bool narration_take_next(ScriptWriter *writer, uint32_t index, uint32_t type, Command *next,
                          Text *texts);
-/* Whether a typed line has caused this command, which is then not written. */
+/* Returns true if a line in the terminal has caused this command. The command is then not written. */
 bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command);
-void emit_typed(ScriptWriter *writer, uint32_t index, const Command *command); /* a TERMINAL note */
+/* Writes a TERMINAL note as a call of `terminal`. */
+void emit_typed(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_external(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_call(ScriptWriter *writer, uint32_t index, const Command *command);
-/* A CONN_CALL of the form CLUSTER subcommand slot ...; false for any other. */
+/* Writes a CONN_CALL of the form `CLUSTER subcommand slot ...`. Returns false for any other command. */
 bool emit_slot_call(ScriptWriter *writer, uint32_t index, const Command *command);
-/* The Lua function that those lines need, if any. */
+/* Appends the Lua function move_keys, if the lines of emit_slot_call use it. */
 void slot_calls_define(const ScriptWriter *writer, Text *out);
-/* "c:reshard { slots = "100-199", to = c.n4", open for more options; of one slot "c:move_slot(100, c.n4" */
+/* Appends `c:reshard { slots = "100-199", to = c.n4`, or for one slot `c:move_slot(100, c.n4`. Options can follow. */
 void line_reshard(const ScriptWriter *writer, HostId member, uint32_t first, uint32_t last,
                   HostId to, Text *text);
 void emit_operation(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_command(ScriptWriter *writer, uint32_t index);
-/* "call "SET foo bar"", or the same word by word: IDs of nodes are asked for, because another seed gives others. */
+/* Appends `call "SET foo bar"`. A line with a node ID is written word by word, with :id() in place of the ID, because
+ * another seed gives other IDs. */
 void line_call(const ScriptWriter *writer, Slice line, Text *text);
-/* The number of the node that has this ID now; HOST_NONE. */
+/* Returns the host that has this node ID at ScriptWriter.now, or HOST_NONE. */
 HostId writer_host_with_id(const ScriptWriter *writer, Slice id);
 
 #endif
