@@ -1,6 +1,5 @@
-/* api.c -- the table `redis` of scripts: redis.call, redis.pcall, replies, log, and
- * redis.register_function while a library is loaded (redis-server 7.0: script_lua.c,
- * function_lua.c). */
+/* api.c -- This file implements the table `redis` of scripts: redis.call, redis.pcall, replies, log, and
+ * redis.register_function while a library is loaded (redis-server 7.0: script_lua.c, function_lua.c). */
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
@@ -33,8 +32,8 @@ static void append_argument(lua_State *L, lua_Number number, Text *out)
     else number_append_shortest(out, number + 0.0); /* -0 becomes 0 */
 }
 
-/* The arguments as words in a userdata of Lua's; *words is NULL after pushing an error. Numbers
- * become texts in the stack, so that all of them stay where they are. */
+/* Returns the arguments as an array in a Lua userdata, or pushes an error and returns NULL. Numbers are replaced by
+ * strings on the stack, which keeps all the strings alive. */
 static Slice *take_words(lua_State *L, int count)
 {
     bool is_valkey = has_rule(L, RULE_REPLIES_OF_VALKEY);
@@ -142,7 +141,7 @@ static int l_sha1hex(lua_State *L)
 
 /* --- the rest --- */
 
-/* Simplified: a virtual server has no log file; the arguments are checked and the text is gone. */
+/* Simplified: redis.log checks its arguments, but writes nothing to the server's log. */
 static int l_log(lua_State *L)
 {
     if (lua_gettop(L) < 2) return raise_about(L, "redis.log() requires two arguments or more.");
@@ -205,7 +204,7 @@ static int l_true(lua_State *L)
     return 1;
 }
 
-/* No debugger is at work. */
+/* redis.breakpoint always returns false, because there is no debugger. */
 static int l_breakpoint(lua_State *L)
 {
     lua_pushboolean(L, 0);
@@ -313,7 +312,7 @@ void redis_os_open(lua_State *L)
 
 /* --- redis.register_function --- */
 
-/* What the call says; texts point into values on the stack. */
+/* The arguments of redis.register_function. The strings point into values on the stack. */
 typedef struct Registration {
     ScriptFunction function;
     bool has_name, has_callback;
@@ -376,13 +375,14 @@ static const char *take_named(lua_State *L, Slice key, int value, Registration *
     return "unknown argument given to redis.register_function";
 }
 
-/* Named arguments: index 2 receives the callback. Keys and values stay on the stack. */
+/* Reads named arguments, and puts the callback at stack index 2. Returns an error message, or NULL. Keys and values
+ * stay on the stack. */
 static const char *take_table(lua_State *L, Registration *to)
 {
     if (!lua_istable(L, 1))
         return "calling redis.register_function with a single argument is only applicable to Lua "
                "table (representing named arguments).";
-    lua_pushnil(L); /* 2 */
+    lua_pushnil(L); /* reserves index 2 */
     for (lua_pushnil(L); redis_next(L, 1); lua_pushvalue(L, -2)) {
         Slice key;
         if (!take_text(L, -2, &key))

@@ -1,4 +1,5 @@
-/* hooks.h -- functions that Lua 5.1 and lua-cjson call in place of their usual ones.
+/* hooks.h -- Lua 5.1 and lua-cjson call these hooks in place of their usual functions. The hooks add the limits, the
+ * read-only tables and the determinism that scripts need.
  *
  * Redis patches the sources of Lua. Slotscope uses them unchanged, and eval.mk instead redirects
  * some calls between their object files: a call of NAME goes to hook_NAME. Lua 5.1.5 is the last
@@ -8,7 +9,7 @@
 
 #include <lua.h>
 
-/* The beginning of Lua's TValue. */
+/* The first fields of Lua's TValue. */
 typedef struct LuaValue {
     double contents;
     int type;

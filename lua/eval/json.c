@@ -1,4 +1,4 @@
-/* json.c -- lua-cjson for scripts, within the limits of the interpreter.
+/* json.c -- This file wraps lua-cjson for scripts, so that it obeys the limits of the interpreter.
  *
  * cjson takes its buffers from malloc, and frees them on its own errors only. A snapshot does not
  * contain them. So no buffer may outlive a call, even one that a limit ends. */
@@ -6,7 +6,7 @@
 #include "lua/eval/interpreter.h"
 
 #define DEPTH_MAX   1000 /* cjson recurses on the C stack */
-#define VALUE_BYTES 32   /* what a decoded value takes, roughly */
+#define VALUE_BYTES 32   /* the approximate memory of a decoded value */
 
 int luaopen_cjson(lua_State *L);
 
@@ -18,7 +18,7 @@ static void push_original(lua_State *L, const char *name)
     lua_getfield(L, lua_upvalueindex(UPVALUE_FUNCTIONS), name);
 }
 
-/* A direct call, so that error messages have the caller's name and position. */
+/* Calls cjson's function directly as C, so that error messages have the caller's name and position. */
 static int call_original(lua_State *L, const char *name)
 {
     push_original(L, name);
@@ -40,7 +40,7 @@ static void keep_buffer(lua_State *L, int functions, bool keep)
     state->is_inside = was_inside;
 }
 
-/* cjson.encode asks for the type of every value that it writes. */
+/* Enforces the limits during cjson.encode, which calls lua_type for every value that it writes. */
 int hook_lua_type(lua_State *L, int index)
 {
     ScriptState *state = redis_state(L);
@@ -72,8 +72,8 @@ static int l_encode(lua_State *L)
     return lua_isstring(L, -1) ? luaL_error(L, "%s", lua_tostring(L, -1)) : lua_error(L);
 }
 
-/* The buffer of cjson.decode is out of reach. So the limits are checked before the call, and do
- * not apply during it. An error of cjson ends the thread, after which threads.c applies them again. */
+/* The buffer of cjson.decode cannot be freed from here. So the limits are checked before the call, and do not apply
+ * during it. An error of cjson ends the thread, after which threads.c applies them again. */
 static int l_decode(lua_State *L)
 {
     size_t size = 0, values = 0;
@@ -111,7 +111,7 @@ static int l_decode_max_depth(lua_State *L)
     return set_max_depth(L, "decode_max_depth");
 }
 
-/* Only remembers the setting. */
+/* cjson.encode_keep_buffer only remembers its setting. The buffer is never kept between calls. */
 static int l_encode_keep_buffer(lua_State *L)
 {
     bool is_query = lua_isnoneornil(L, 1);
@@ -122,7 +122,7 @@ static int l_encode_keep_buffer(lua_State *L)
     return 1;
 }
 
-/* Pushes a module with a configuration of its own. */
+/* Pushes a cjson module that has its own configuration. */
 static int l_new(lua_State *L)
 {
     static const luaL_Reg wrappers[] = {{"encode", l_encode},
@@ -134,7 +134,7 @@ static int l_new(lua_State *L)
     ScriptState *state = redis_state(L);
     bool was_inside = state->is_inside;
     if (was_inside) redis_charge(L, 100);
-    state->is_inside = false; /* a new configuration has a buffer */
+    state->is_inside = false; /* a new configuration allocates a buffer, which must not fail */
     luaopen_cjson(L);
     int module = lua_gettop(L), functions = module + 1;
     keep_buffer(L, module, false);

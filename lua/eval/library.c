@@ -1,4 +1,4 @@
-/* library.c -- corrections to the standard library of Lua 5.1.
+/* library.c -- This file replaces some functions of the standard library of Lua 5.1.
  *
  * A function is here if Lua's own shows an address, gives other results on other machines, does
  * unbounded work, or is replaced by redis-server. Most of them check or adjust their arguments and
@@ -14,7 +14,7 @@
 #define KIBIBYTES_REPORTED 64 /* the real size of the heap depends on the machine */
 #define DIGITS             "0123456789"
 
-/* A direct call, so that error messages have the caller's name and position. */
+/* Calls Lua's own function directly as C, so that error messages have the caller's name and position. */
 static int call_original(lua_State *L)
 {
     return lua_tocfunction(L, lua_upvalueindex(1))(L);
@@ -22,7 +22,7 @@ static int call_original(lua_State *L)
 
 /* --- numbers --- */
 
-/* The sign of a NaN depends on the processor. This is the one of x86-64. */
+/* Gives a NaN the sign that it has on x86-64, because the sign depends on the processor. */
 static lua_Number with_fixed_nan(lua_Number number)
 {
     return isnan(number) ? copysign(number, -1.0) : number;
@@ -38,7 +38,7 @@ int hook_sprintf(char *out, const char *format, ...)
     return snprintf(out, LUAI_MAXNUMBER2STR, LUA_NUMBER_FMT, number);
 }
 
-/* The same call in a Lua that was compiled with _FORTIFY_SOURCE. */
+/* A Lua that was compiled with _FORTIFY_SOURCE calls this in place of hook_sprintf. */
 int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...)
 {
     (void)flag;
@@ -182,7 +182,7 @@ static int l_collectgarbage(lua_State *L)
 
 /* --- strings --- */
 
-/* Lua's own loops once for each repetition, even of "", and needs three times the memory. */
+/* Lua's own string.rep loops once for each repetition, even of "", and needs three times the memory. */
 static int l_rep(lua_State *L)
 {
     size_t size;
@@ -197,7 +197,7 @@ static int l_rep(lua_State *L)
     return 1;
 }
 
-/* The letter of the conversion that begins with the '%' at `at`; NULL if Lua will refuse it. */
+/* Returns the letter of the conversion that begins with the '%' at `at`, or NULL if Lua will refuse the conversion. */
 static const char *find_letter(const char *at)
 {
     size_t flags = strspn(++at, "-+ #0"), width = strspn(at + flags, DIGITS);

@@ -1,9 +1,9 @@
-/* memory.c -- the memory of an interpreter: its allocator, its limit, and garbage collection.
+/* memory.c -- This file manages the memory of an interpreter: its allocator, its limit, and garbage collection.
  *
- * A script can observe a collection: through weak tables, and through the order of a table from
- * which keys were removed. Lua schedules collections by the size of its objects, which depends on
- * the machine. Here each collection is a full one, and is scheduled by an estimate that is the same
- * everywhere: so many bytes for each step, string and thread. */
+ * A script can observe a collection: through weak tables, and through the order of a table from which keys were
+ * removed. Lua schedules collections by the size of its objects, which depends on the machine. Here each collection is
+ * a full one, and is scheduled by an estimate that is the same everywhere: a fixed number of bytes for each step,
+ * string and thread. */
 #include "lua/eval/hooks.h"
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
@@ -27,8 +27,8 @@ uint64_t *redis_table_flags(const void *table)
     return (uint64_t *)(uintptr_t)table - 1;
 }
 
-/* The limit applies only to code of a script: elsewhere nothing would catch the error. Lua 5.1
- * cannot collect during an allocation, so there is room for as much garbage as live data. */
+/* The limit applies only to code of a script, because elsewhere nothing would catch the error. Lua 5.1 cannot collect
+ * during an allocation, so allocations may reach twice the limit on live data. */
 static void *allocate(void *owner, void *block, size_t old_size, size_t new_size)
 {
     ScriptState *state = owner;
@@ -61,7 +61,7 @@ void redis_memory_open(ScriptState *state)
     state->L = lua_newstate(allocate, state);
     SIM_ASSERT(state->L);
     lua_atpanic(state->L, panic);
-    /* Without a pause, Lua calls luaC_step at every point where it could collect. */
+    /* With a pause of 0, Lua calls luaC_step at every point where it could collect. */
     lua_gc(state->L, LUA_GCSETPAUSE, 0);
     lua_gc(state->L, LUA_GCCOLLECT, 0);
 }
@@ -86,7 +86,7 @@ void hook_luaC_step(lua_State *L)
         state->garbage = 0;
         if (state->threshold < THRESHOLD_MAX) state->threshold *= 2;
     } else if (state->memory > REDIS_MEMORY_MAX / 4 * 3) {
-        state->steps += REDIS_STEPS_COLLECT; /* near the limit, collections follow each other */
+        state->steps += REDIS_STEPS_COLLECT; /* near the limit, collections are frequent */
     }
 }
 

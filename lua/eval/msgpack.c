@@ -1,5 +1,5 @@
-/* msgpack.c -- cmsgpack for Redis scripts: values as MessagePack and back, with the results
- * and messages of lua-cmsgpack 0.4 (redis-server 7.0: deps/lua/src/lua_cmsgpack.c). */
+/* msgpack.c -- This file implements cmsgpack for Redis scripts. It converts values to MessagePack and back, with the
+ * results and messages of lua-cmsgpack 0.4 (redis-server 7.0: deps/lua/src/lua_cmsgpack.c). */
 #include "lua/eval/interpreter.h"
 
 #include <math.h>
@@ -54,7 +54,7 @@ static void pack_integer(Text *out, int64_t n)
     }
 }
 
-/* Whole numbers as integers; others with four bytes if these hold them. */
+/* Packs a whole number as an integer, and any other as a float if that is exact, or else as a double. */
 static void pack_number(lua_State *L, Text *out)
 {
     lua_Number number = lua_tonumber(L, -1);
@@ -75,7 +75,7 @@ static void pack_number(lua_State *L, Text *out)
     }
 }
 
-/* Keys are 1 to n without a hole; an empty table is an array, too. */
+/* Returns true if the table's keys are 1 to n without a hole. An empty table is an array, too. */
 static bool is_array(lua_State *L)
 {
     lua_Number most = 0, count = 0;
@@ -119,7 +119,7 @@ static void pack_table(lua_State *L, Text *out, int level)
     }
 }
 
-/* Takes the value off the stack. Deeper than NESTING_MAX tables are nil. */
+/* Pops a value and packs it. Tables that are nested deeper than NESTING_MAX are packed as nil. */
 static void pack_value(lua_State *L, Text *out, int level)
 {
     int type = lua_type(L, -1);
@@ -211,7 +211,7 @@ static void push_double(lua_State *L, uint64_t bits)
     lua_pushnumber(L, number);
 }
 
-/* Signed numbers of 1, 2, 4 or 8 bytes. */
+/* Reads a signed integer of 1, 2, 4 or 8 bytes. */
 static int64_t take_signed(Reader *reader, unsigned bytes)
 {
     uint64_t value = take(reader, bytes), sign = UINT64_C(1) << (8 * bytes - 1);
@@ -230,7 +230,8 @@ static void unpack_coded(Reader *reader, unsigned code)
     case 0xCC:
     case 0xCD:
     case 0xCE: lua_pushnumber(L, (lua_Number)take(reader, 1u << (code - 0xCC))); break;
-    case 0xCF: lua_pushnumber(L, (lua_Number)(int64_t)take(reader, 8)); break; /* signed there */
+    /* Lua-cmsgpack reads an unsigned 64-bit integer as a signed one. */
+    case 0xCF: lua_pushnumber(L, (lua_Number)(int64_t)take(reader, 8)); break;
     case 0xD0:
     case 0xD1:
     case 0xD2:
@@ -260,8 +261,8 @@ static void unpack_value(Reader *reader)
     else unpack_coded(reader, code);
 }
 
-/* `limit` values from `offset` on, with the next offset in front (-1: there is nothing more); all
- * of them when both are 0. The text is at index 1, nothing above it. */
+/* Pushes the next offset (-1 at the end) and up to `limit` values from `offset` on. If both are 0, it pushes just all
+ * the values. The packed string must be the only value on the stack. */
 static int unpack(lua_State *L, lua_Integer limit, lua_Integer offset)
 {
     size_t size;

@@ -1,9 +1,9 @@
-/* portable.h -- makes Lua 5.1 behave as it does on 64-bit Linux, where it is compiled from its
- * sources. eval.mk includes this before Lua's files and before those of lua/eval. */
+/* portable.h -- This header makes Lua 5.1 behave as on 64-bit Linux, on the platforms where it is compiled from source.
+ * eval.mk includes it before Lua's files and before those of lua/eval. */
 #ifndef EVAL_PORTABLE_H
 #define EVAL_PORTABLE_H
 
-/* These come before the macros that redirect some of their functions. */
+/* These headers must precede the macros that redirect some of their functions. */
 #include <math.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* redis_script.c -- the ScriptEngine: creates the interpreters of a virtual server, compiles and
- * starts their scripts, and turns results and errors into replies.
+/* redis_script.c -- This ScriptEngine creates the interpreters of a virtual server, compiles and starts their scripts,
+ * and turns results and errors into replies.
  *
  * While a script is running or suspended, its thread is on top of the stack of state->L. */
 #include "lua/eval/redis_script.h"
@@ -92,7 +92,7 @@ static bool compile(ScriptState *state, Slice sha, Slice source, Text *error)
 
 /* --- FUNCTION LOAD --- */
 
-/* Pops the value on top into the entry of a library. */
+/* Pops the value on top, and stores it as this library's entry in REDIS_CALLABLES. */
 static void set_library(lua_State *L, uint32_t library)
 {
     lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
@@ -169,8 +169,8 @@ static void start(ScriptState *state, const ScriptStart *start)
     state->has_script = true;
 }
 
-/* Where the script failed: the function that raised the error, or its caller if that one is in C.
- * A thread that failed keeps its stack. */
+/* Finds where the script failed: in the function that raised the error, or in its caller if that function is in C. A
+ * thread that failed keeps its stack. */
 static bool find_position(lua_State *thread, lua_Debug *where)
 {
     for (int level = 0; level < 2; level++) {

@@ -1,5 +1,5 @@
-/* sandbox.c -- the globals of a script: the libraries that redis-server offers, all read-only.
- * Reading a global that does not exist is an error. */
+/* sandbox.c -- This file builds the globals of a script: the libraries that redis-server offers, all read-only. Reading
+ * a global that does not exist is an error. */
 #include "lua/eval/interpreter.h"
 #include "lua/stdlib/meter.h"
 #include "lua/stdlib/pattern.h"
@@ -63,7 +63,7 @@ static void protect(lua_State *L)
 {
     static const Meter meter = {
         .charge = redis_charge, .values_per_step = 32, .bytes_per_step = 256};
-    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) { /* _G is one of them */
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) { /* this includes _G itself */
         if (!lua_istable(L, -1)) continue;
         meter_functions(L, &meter);
         redis_set_readonly(L, -1);
@@ -112,7 +112,7 @@ void redis_sandbox_open(ScriptState *state)
     redis_api_push(L, state->kind);
     lua_setfield(L, -2, "redis");
     protect(L);
-    redis_api_alias(L); /* only now, or its functions would be metered twice */
+    redis_api_alias(L); /* after protect(), or the functions of `redis` would be metered twice */
     lua_setfield(L, LUA_REGISTRYINDEX, REDIS_GLOBALS);
     if (state->kind == SCRIPT_FUNCTION) open_for_functions(L);
 }

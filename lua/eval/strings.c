@@ -1,4 +1,4 @@
-/* strings.c -- creates the strings of Lua 5.1 with the hash of redis-server.
+/* strings.c -- This file creates the strings of Lua 5.1 with the hash function of redis-server.
  *
  * Lua hashes only a sample of the bytes of a string that has 32 or more; Redis 7 hashes all of them.
  * The hash decides the order of a table. With the sample, creating n strings that differ only in a
@@ -21,13 +21,13 @@ typedef struct LuaString {
     size_t size;
 } LuaString;
 
-/* The beginning of Lua's global_State. */
+/* The first fields of Lua's global_State. */
 typedef struct LuaStringTable {
     LuaString **buckets;
     uint32_t count, bucket_count; /* a power of 2 */
 } LuaStringTable;
 
-/* The beginning of lua_State. */
+/* The first fields of lua_State. */
 typedef struct LuaThread {
     void *unused[4];
     LuaStringTable *strings;
@@ -39,7 +39,8 @@ static LuaString **bucket_of(lua_State *L, uint32_t hash)
     return &table->buckets[hash & (table->bucket_count - 1)];
 }
 
-/* A string that is found is alive: memory.c never leaves a collection half done. */
+/* An existing string can be returned without a check that it is alive, because memory.c always completes a
+ * collection. */
 void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size)
 {
     ScriptState *state = redis_state(L);

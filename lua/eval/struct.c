@@ -1,17 +1,17 @@
-/* struct.c -- struct and bit for Redis scripts: binary layouts, and operations on 32 bits,
- * with the results and messages of Lua struct and BitOp (redis-server 7.0: deps/lua/src). */
+/* struct.c -- This file implements the libraries `struct` (binary layouts) and `bit` (32-bit operations) for Redis
+ * scripts, with the results and messages of Lua struct and BitOp (redis-server 7.0: deps/lua/src). */
 #include "lua/eval/interpreter.h"
 
 #include <string.h>
 
 #define INTEGER_BYTES_MAX 32
-#define ALIGNMENT         8 /* of a double, which '!' alone means */
+#define ALIGNMENT         8 /* that of a double; the default for '!' without a number */
 
 /* --- struct --- */
 
 typedef struct Layout {
     lua_State *L;
-    const char *format; /* the rest of it */
+    const char *format; /* the part that has not been read yet */
     bool big_endian;
     size_t align;
 } Layout;
@@ -109,7 +109,7 @@ static void pack_real(const Layout *layout, Text *out, lua_Number number, size_t
     put_bytes(layout, out, bits, size);
 }
 
-/* Returns how many bytes the text takes. */
+/* Packs string argument `arg`, and returns the number of bytes written. */
 static size_t pack_text(lua_State *L, Text *out, char option, size_t size, int arg)
 {
     size_t have;
@@ -127,7 +127,7 @@ static int l_pack(lua_State *L)
     Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
     Text *out = redis_scratch(L);
     int arg = 2;
-    lua_pushnil(L); /* what a missing argument is */
+    lua_pushnil(L); /* a missing argument reads as this nil */
     while (*layout.format) {
         char option = *layout.format++;
         size_t size = size_of(&layout, option);
@@ -175,8 +175,8 @@ static void push_real(lua_State *L, uint64_t bits, size_t size)
     lua_pushnumber(L, size == 4 ? (lua_Number)narrow : number);
 }
 
-/* A text of `size` bytes, of as many as the value before says ("c0"), or up to a NUL ("s"). Returns
- * how many bytes it took. */
+/* Pushes a string of `size` bytes, of the length in the previous value ("c0"), or up to a NUL ("s"). Returns the number
+ * of bytes consumed. */
 static size_t unpack_text(lua_State *L, char option, size_t size, Slice left, int *results)
 {
     const char *end = option == 's' && left.size ? memchr(left.chars, '\0', left.size) : NULL;
@@ -255,7 +255,7 @@ static int l_size(lua_State *L)
 
 /* --- bit --- */
 
-/* The number modulo 2^32, rounded to the nearest: beyond 2^51 other bits are there, as in BitOp. */
+/* Returns the argument rounded to the nearest integer, modulo 2^32. As in BitOp, that holds only up to 2^51. */
 static uint32_t check_bits(lua_State *L, int arg)
 {
     double shifted = luaL_checknumber(L, arg) + 6755399441055744.0; /* 2^52 + 2^51 */
@@ -266,7 +266,7 @@ static uint32_t check_bits(lua_State *L, int arg)
 
 static int push_bits(lua_State *L, uint32_t bits)
 {
-    lua_pushnumber(L, (int32_t)bits); /* so that its negative may be -0 */
+    lua_pushnumber(L, (int32_t)bits); /* a float, so that negating 0 gives -0 */
     return 1;
 }
 

@@ -1,4 +1,4 @@
-/* tables.c -- read-only tables, and an iteration order that does not depend on addresses.
+/* tables.c -- This file implements read-only tables, and an iteration order that does not depend on addresses.
  *
  * Lua 5.1 hashes numbers, strings and booleans without a random seed, so a table with such keys is
  * traversed in the order of redis-server. Other keys (objects: tables, functions, coroutines) are
@@ -44,7 +44,7 @@ int hook_lua_setmetatable(lua_State *L, int index)
 
 /* --- iteration --- */
 
-/* Keys are sorted by type, then by value. All objects have one rank. */
+/* Keys are sorted by type, then by value. Tables, functions and other objects share one rank. */
 static int rank_of(lua_State *L, int index)
 {
     int type = lua_type(L, index);
@@ -59,8 +59,8 @@ static bool is_before(lua_State *L, int a, int b)
     return lua_toboolean(L, a) < lua_toboolean(L, b);
 }
 
-/* Finds the smallest key after the one on top. What it charges and whether it fails must not
- * depend on the order in which lua_next visits the keys. */
+/* Finds the smallest key after the one on top. The steps that it counts, and whether it fails, must not depend on the
+ * order in which lua_next visits the keys. */
 static int next_sorted(lua_State *L, int table)
 {
     int previous = lua_gettop(L), best = previous + 1, objects = 0;

@@ -1,4 +1,5 @@
-/* threads.c -- runs a script in slices: step limits, suspension, pcall, xpcall and coroutines.
+/* threads.c -- This file runs a script in slices. It implements step limits, suspension, pcall, xpcall and
+ * coroutines.
  *
  * A script runs in a Lua thread. A hook counts its instructions and yields at the end of a slice.
  * Lua 5.1 cannot yield across a C function such as pcall or coroutine.resume, so these functions do
@@ -8,10 +9,11 @@
 #include "lua/eval/interpreter.h"
 
 #define HOOK_INTERVAL 100 /* instructions between two calls of the count hook */
-#define FRAME_STEPS   10  /* the hook does not see a thread that ends within the interval */
-#define STEP_BYTES    32  /* the garbage that a step is assumed to leave */
+/* The steps that each new frame counts as, because the hook misses a thread that ends within HOOK_INTERVAL. */
+#define FRAME_STEPS 10
+#define STEP_BYTES  32 /* the garbage that a step is assumed to leave */
 
-/* The stack of a function that waits for another thread. */
+/* Stack indexes in a function that waits for another thread. */
 enum { SLOT_THREAD = 1, SLOT_HANDLER };
 
 /* --- steps --- */
@@ -46,8 +48,8 @@ void redis_charge(lua_State *L, uint64_t steps)
         luaL_error(L, "a library function runs for too long: it cannot be suspended");
 }
 
-/* Lua calls functions from C through this, and cannot yield until they return. An error skips the
- * decrement, but it also ends the thread. */
+/* Counts the active calls from C, during which Lua cannot yield. An error skips the decrement, but it also ends the
+ * thread. */
 void hook_luaD_call(lua_State *L, void *function, int results)
 {
     ScriptState *state = redis_state(L);
@@ -56,7 +58,7 @@ void hook_luaD_call(lua_State *L, void *function, int results)
     state->c_calls--;
 }
 
-/* After the end of a slice it looks at every instruction for the first chance to yield. */
+/* The count hook. Once the slice is over, it runs at every instruction until the thread can yield. */
 static void on_count(lua_State *L, lua_Debug *where)
 {
     (void)where;
@@ -93,7 +95,7 @@ static void raise_on_return(lua_State *L, lua_Debug *where)
     lua_error(L);
 }
 
-/* luaRedisPcall: pcall returns an error of Redis, a table on top, as its text. */
+/* As luaRedisPcall does, replaces a Redis error table on top of the stack by its message. */
 static void unwrap_error(lua_State *L)
 {
     if (!lua_istable(L, -1)) return;
@@ -102,7 +104,7 @@ static void unwrap_error(lua_State *L)
     lua_remove(L, lua_isstring(L, -1) ? -2 : -1);
 }
 
-/* Pushes the results of the function in `caller` that has waited for `frame`; returns how many. */
+/* Pushes onto `caller` the results of the function that has waited for `frame`, and returns their number. */
 static int push_results(lua_State *caller, Frame frame, int status)
 {
     bool is_ok = status == 0 || status == LUA_YIELD;
@@ -185,8 +187,8 @@ static int run(ScriptState *state, lua_State *host, int base)
     }
 }
 
-/* Calls the thread in SLOT_THREAD with so many values from the top of the stack. The C function
- * that returns this returns the thread's results. */
+/* Runs the thread in SLOT_THREAD with `arguments` values from the top of the stack. A C function must return the result
+ * of this call, and so returns the thread's results. */
 static int wait_for(lua_State *L, FrameKind kind, int arguments)
 {
     ScriptState *state = redis_state(L);
@@ -261,7 +263,7 @@ static lua_State *running_coroutine(const ScriptState *state)
     return NULL;
 }
 
-/* The status of the first argument. */
+/* Returns the status of the coroutine in argument 1, as coroutine.status does. */
 static const char *check_status(lua_State *L)
 {
     const ScriptState *state = redis_state(L);

@@ -1,4 +1,4 @@
-/* value.c -- replies of commands as Lua values, and the value of a script as its reply
+/* value.c -- This file converts the replies of commands to Lua values, and the result of a script to its reply
  * (redis-server 7.0: script_lua.c). */
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
@@ -9,7 +9,7 @@
 
 /* --- numbers --- */
 
-/* What does not fit is the smallest. */
+/* A number that is out of range becomes INT64_MIN. */
 int64_t redis_truncated(lua_Number number)
 {
     if (number >= -9223372036854775808.0 && number < 9223372036854775808.0) return (int64_t)number;
@@ -62,7 +62,8 @@ static void push_elements(lua_State *L, const RespValues *values, uint32_t index
     if (!is_array) lua_rawset(L, -3);
 }
 
-/* "=8\r\ntxt:text\r\n": the reader has left the kind out; it stands before the text. */
+/* Recognises a verbatim string, "=8\r\ntxt:text\r\n". The reader omits its kind, which still precedes the text in
+ * memory. */
 static bool is_verbatim(const RespValue *value, Slice *kind)
 {
     const char *at = value->text.chars;
@@ -129,7 +130,7 @@ void redis_push_reply(lua_State *L, Slice resp, uint8_t protocol)
     Error err;
     uint32_t used;
     RespStatus status = resp_read(resp, &state->values, &used, &err, state->mem);
-    SIM_ASSERT(status == RESP_DONE); /* the server wrote it; what has no reply is no script's */
+    SIM_ASSERT(status == RESP_DONE); /* the server itself wrote the reply */
     redis_charge_bounded(L, state->values.count);
     push_value(L, &state->values, 0, protocol);
 }
@@ -171,7 +172,7 @@ bool redis_is_counted(lua_State *L)
     return is_counted;
 }
 
-/* One line: line ends at its end are cut, those inside become blanks. */
+/* Writes an error reply as one line: trailing line ends are removed, and inner ones become spaces. */
 static void write_error(Reply *reply, Slice text)
 {
     while (text.size > 0 && strchr("\r\n", text.chars[text.size - 1])) text.size--;
@@ -260,7 +261,8 @@ static bool reply_verbatim_of(lua_State *L, Reply *reply)
     return fine;
 }
 
-/* The fields that make a table something else than an array; the first that fits. */
+/* Replies for a table with a special field, such as `err`, `ok` or `map`. Returns false if the table is a plain
+ * array. */
 static bool reply_special(lua_State *L, Reply *reply, uint8_t script_protocol)
 {
     size_t size;
