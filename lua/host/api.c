@@ -1,4 +1,4 @@
-/* api.c -- loads the modules of lua/api, which lua/api/api.mk embeds as bytecode or as source. */
+/* api.c -- This file loads the modules of lua/api, which lua/api/api.mk embeds as bytecode or as source. */
 #include "lua/host/host.h"
 
 #include "lua/host/try.h"
@@ -16,7 +16,7 @@ static const struct {
 #include "api.inc"
 };
 
-/* require(name). Upvalues: the globals of the modules, and the results by name. */
+/* Implements require(name). Its upvalues are the globals of the modules, and the table of loaded modules. */
 static int l_require(lua_State *L)
 {
     const char *name = luaL_checkstring(L, 1);

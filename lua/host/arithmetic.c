@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-#define FUNCTION_STEPS 10 /* one of these functions takes as long as so many instructions */
+#define FUNCTION_STEPS 10 /* the Lua instructions that one call counts as */
 
 static const struct {
     const char *name;

@@ -1,4 +1,5 @@
-/* arithmetic.h -- Lua's inexact functions with the same bits everywhere (docs/internals/determinism.md). */
+/* arithmetic.h -- This module replaces Lua's inexact mathematical functions by ones that give the same bits on every
+ * machine, so that a scenario is deterministic (docs/internals/determinism.md). */
 #ifndef HOST_ARITHMETIC_H
 #define HOST_ARITHMETIC_H
 

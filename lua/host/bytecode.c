@@ -26,7 +26,8 @@ static int append(lua_State *L, const void *bytes, size_t size, void *context)
     return 0;
 }
 
-/* Seven bits in each byte, the most significant first; the last byte has its high bit set. */
+/* Reads a variable-length integer: seven bits a byte, the most significant first. The last byte has its high bit
+ * set. */
 static bool read_size(Dump *dump, size_t *size)
 {
     for (*size = 0; dump->position < dump->size;) {
@@ -43,7 +44,7 @@ static bool find_code(Dump *dump, size_t *count)
     static const char start[] = LUA_SIGNATURE "\x54"; /* the version, and format 0 */
     size_t source, first_line, last_line;
     if (dump->size < HEADER_SIZE || memcmp(dump->bytes, start, sizeof(start)) != 0) return false;
-    dump->position = HEADER_SIZE + 1; /* the number of upvalues */
+    dump->position = HEADER_SIZE + 1; /* skips the number of upvalues */
     if (!read_size(dump, &source) || source != 0) return false;
     if (!read_size(dump, &first_line) || !read_size(dump, &last_line)) return false;
     dump->position += 3; /* parameters, vararg flag, stack size */
@@ -55,7 +56,7 @@ bool bytecode_may_assign(lua_State *L)
     Dump dump;
     size_t count;
     dump.size = 0;
-    lua_dump(L, append, &dump, true); /* it may stop early: the code comes first */
+    lua_dump(L, append, &dump, true); /* a truncated dump is fine: the code comes first */
     if (!find_code(&dump, &count)) return true;
     for (size_t i = 0; i < count; i++) {
         uint32_t instruction;

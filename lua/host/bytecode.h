@@ -1,4 +1,5 @@
-/* bytecode.h -- what the instructions of a Lua function can do. */
+/* bytecode.h -- This function inspects the bytecode of a Lua function for assignments. poll.h needs that to find
+ * conditions without side effects. */
 #ifndef HOST_BYTECODE_H
 #define HOST_BYTECODE_H
 
@@ -6,8 +7,8 @@
 
 #include <stdbool.h>
 
-/* Has the Lua function on top of the stack an instruction that assigns to an upvalue, a global or a field of a table?
- * The functions that it defines or calls are not examined. True also if the bytecode is not that of Lua 5.4. */
+/* Returns true if the Lua function on top of the stack assigns to an upvalue, a global or a field of a table, or if its
+ * bytecode is not that of Lua 5.4. The functions that it defines or calls are not examined. */
 bool bytecode_may_assign(lua_State *L);
 
 #endif

@@ -1,9 +1,8 @@
-/* change.c -- what a script does once the user has changed its cluster (docs/howto/branches.md).
+/* change.c -- This file decides what a script does once the user has changed its cluster (docs/howto/branches.md).
  *
- * A script describes its own run. After a change, a script that fails simply stops. A lesson also
- * loses its narration at once: on a branch it goes on silently, so that its reports can be compared,
- * and otherwise it is paused. Pausing leaves what is part of the simulated system: tasks of `every`,
- * and operations that are in progress. */
+ * A script describes its own run. After a change, a script that fails simply stops. A lesson also loses its narration
+ * at once: on a branch it goes on silently, so that its reports can be compared, and otherwise it is paused. A pause
+ * does not stop the parts of the simulated system: tasks of `every`, and operations that are in progress. */
 #include "lua/host/host.h"
 
 #include "sim/commands/command.h"
@@ -71,7 +70,7 @@ static void pause_lesson(Script *script, const char *sentence)
 
 void host_note_change(Script *script)
 {
-    if (script->is_lab) return; /* it expects changes */
+    if (script->is_lab) return; /* a lab expects changes */
     script->change.has_happened = true;
     if (!script_has_beats(script)) return;
     if (script->change.is_branch)

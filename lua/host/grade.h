@@ -1,4 +1,5 @@
-/* grade.h -- the answer keys of a run, for grading a whole class (docs/reference/grading.md).
+/* grade.h -- These functions extract the answer keys of a run, so that one run can grade a whole class
+ * (docs/reference/grading.md).
  *
  * A run that has ended grades any number of answers against its keys. lua/classroom/keys/answer_keys.h makes sure that
  * these keys do not depend on the answers. */
@@ -7,7 +8,7 @@
 
 #include "lua/host/judge.h"
 
-bool script_names_predictions(Script *script); /* any, with the option `name` */
+bool script_names_predictions(Script *script); /* true if any prediction has the option `name` */
 
 /* Call it before the run: an answer of the wrong form then counts as wrong, and does not end the run. With
  * `asks_retired`, the run ends with the questions that a lesson of its file name had in version 1.0. */
@@ -17,10 +18,10 @@ bool script_reads_answers(Script *script);
 
 typedef struct AnswerKey {
     Text key;          /* equal for exercises that accept the same answers */
-    Text right, other; /* two different answers, for --set */
-    bool is_guessed;   /* it could be a word or a series of letters */
+    Text right, other; /* two different answers, in the form that --set takes */
+    bool is_guessed;   /* the answer could be read as a word or as a series of letters */
 } AnswerKey;
-/* Of a prediction or an exercise, by its number in judge.h. */
+/* Fills *key for a prediction or an exercise. `number` is as for script_question (judge.h). */
 bool script_answer_key(Script *script, uint32_t number, AnswerKey *key, Error *err);
 void answer_key_deinit(AnswerKey *key);
 

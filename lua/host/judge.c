@@ -1,4 +1,4 @@
-/* judge.c -- see judge.h; and the part of `core` that lua/api/questions uses. */
+/* judge.c -- see judge.h. This file also has the part of `core` that lua/api/questions uses. */
 #include "lua/host/judge.h"
 
 #include "lua/host/host.h"
@@ -64,7 +64,7 @@ void host_forget_questions(Script *script)
 
 /* --- calling Lua --- */
 
-/* The message follows the place in the script and the option: "lost=x: expected a number". */
+/* Sets *err from the Lua error on top, without its position and "--set ": "lost=x: expected a number". */
 static bool take_error(Script *script, Error *err)
 {
     static const char option[] = "--set ";
@@ -193,7 +193,7 @@ bool script_check_solvable(Script *script, Error *err)
 
 /* --- for lua/api --- */
 
-/* core.question(kind, name, text, choices, cards, label, most, seq): the run has reached it */
+/* core.question(kind, name, text, choices, cards, label, most, seq): registers a question that the run has reached */
 static int l_question(lua_State *L)
 {
     static const char *const kinds[] = {"prediction", "exercise", "knob", "challenge", NULL};
@@ -220,7 +220,7 @@ static int l_settle_question(lua_State *L)
     return 0;
 }
 
-/* core.grader(function): what host_call_grader calls */
+/* core.grader(function): sets the function that host_call_grader calls */
 static int l_grader(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TFUNCTION);

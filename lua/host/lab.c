@@ -27,7 +27,7 @@ static int l_lab(lua_State *L)
     return 2;
 }
 
-/* core.record_settings(): a SETTINGS record, if they have changed */
+/* core.record_settings(): writes a SETTINGS record if the settings have changed */
 static int l_record_settings(lua_State *L)
 {
     host_record_settings(L);

@@ -1,4 +1,5 @@
-/* lab.h -- labs: scenarios whose goals a learner meets in the terminal (docs/howto/labs.md).
+/* lab.h -- These functions let the window drive a lab, a scenario whose goals a learner meets in the terminal
+ * (docs/howto/labs.md).
  *
  * Goals, hints and feedback are LAB records (docs/reference/trace.md). The learner's actions are expected, so they
  * never interrupt a lab or excuse its errors. */
@@ -7,14 +8,14 @@
 
 #include "lua/host/script.h"
 
-/* The lines for script_do. They do nothing unless the lab waits for them. */
+/* Lines of Lua to pass to script_do. They do nothing unless the lab is waiting for them. */
 #define LAB_CONTINUE "lab.continue()" /* after a goal is met */
 #define LAB_EVIDENCE "lab.evidence"   /* to be called with one unabridged line of output */
 #define LAB_SOLVE    "lab.solve()"    /* types the solution of the present goal */
 
-/* Does its source call the built-in `goal`? Known from script_create on. */
+/* Returns true if the script's source calls the built-in `goal`. This is known from script_create on. */
 bool script_is_lab(const Script *script);
-/* Is it a lesson or a lab? Only these can give points. */
+/* Returns true for a lesson or a lab. Only these can give points. */
 bool script_has_end_card(const Script *script);
 /* Makes each goal wait for the learner; otherwise the lab types its own solution. Call it before the first script_run,
  * also for a replay. It has no effect on other scripts. */

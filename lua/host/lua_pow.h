@@ -1,4 +1,5 @@
-/* lua_pow.h -- redirects the calls of pow in Lua 5.4, where it is compiled from its sources.
+/* lua_pow.h -- This header redirects the calls of pow in Lua 5.4, where Lua is compiled from source, so that `^` gives
+ * the same result on every machine.
  *
  * Lua's interpreter and its constant folding compute `^` with pow. .packaging/libraries.mk includes
  * this before each of Lua's files. tests/scenarios/scripts/good/arithmetic.lua checks the result. */

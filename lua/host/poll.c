@@ -5,8 +5,9 @@
 #include "lua/host/host.h"
 #include "sim/cluster/effect.h"
 
-#define POLL_INTERVAL    (10 * SIM_MS) /* between events */
-#define VERDICTS_MAX     64            /* a condition may create new closures in every call */
+#define POLL_INTERVAL (10 * SIM_MS) /* the longest wait for the next call if no event occurs */
+/* Bounds the cache: a condition may create new closures in every call. */
+#define VERDICTS_MAX     64
 #define UNOBSERVED_CALLS 15
 
 static Task *current_task(Script *script)
@@ -21,7 +22,8 @@ static SimTime next_poll(SimTime now, SimTime deadline)
 
 /* --- observing a call --- */
 
-/* Of the C function on top of the stack. */
+/* Returns true if the C function on top of the stack is listed as read-only, and widens poll->scope to what it
+ * reads. */
 static bool is_reader(lua_State *L, Poll *poll)
 {
     lua_rawgeti(L, LUA_REGISTRYINDEX, host_of(L)->readers);
@@ -32,7 +34,7 @@ static bool is_reader(lua_State *L, Poll *poll)
     return true;
 }
 
-/* Of the Lua function on top of the stack. */
+/* Returns true if the Lua function on top of the stack has no assignment to a table or upvalue. Results are cached. */
 static bool assigns_nothing(lua_State *L, const Poll *poll)
 {
     int function = lua_gettop(L), verdicts = function + 1;
@@ -112,7 +114,7 @@ void poll_forget(Script *script, Poll *poll)
 
 /* --- core --- */
 
-/* Keeps the table at index 2. False if it is that of another wait_until than the task's last pause. */
+/* Stores the table at index 2 as the task's cache. Returns false if the task's last pause was in another wait_until. */
 static bool keep_verdicts(lua_State *L, Poll *poll)
 {
     if (poll->verdicts != 0) {
@@ -125,8 +127,8 @@ static bool keep_verdicts(lua_State *L, Poll *poll)
     return false;
 }
 
-/* core.poll(deadline, table) -> true at the deadline; before it, nothing, when the condition has to be called again.
- * Each wait_until passes a table of its own, which is empty at first. */
+/* core.poll(deadline, table) -> true at the deadline. Before that it waits, and returns nothing when the condition must
+ * be called again. Each wait_until passes its own table, which is empty at first. */
 static int l_poll(lua_State *L)
 {
     Script *script = host_of(L);

@@ -1,4 +1,5 @@
-/* poll.h -- the pause of wait_until, and the calls of its condition that can be skipped.
+/* poll.h -- This module implements the pause of wait_until. To save time, it skips the calls of the condition whose
+ * result cannot have changed.
  *
  * wait_until calls its condition after every notable event, and at least every 10 ms. A call is skipped only if it
  * must repeat the previous one, instruction for instruction:
@@ -15,25 +16,26 @@
 
 #include <lua.h>
 
-typedef struct Poll { /* of one task */
-    bool is_paused;   /* it waits in core.poll */
+typedef struct Poll { /* the wait_until state of one task */
+    bool is_paused;   /* the task waits in core.poll */
     SimTime deadline;
-    int verdicts; /* reference to this wait_until's table: function -> is it read-only, [1]: their number */
-    uint32_t unobserved; /* so many of the next calls are not observed: the last one had effects */
-    bool is_read_only;   /* the last call was observed from pause to pause, and had no effect */
-    RevisionScope scope; /* of what it has read */
-    uint64_t revision, lua_revision; /* at its end */
+    int verdicts; /* a reference to a cache: function -> is it read-only; [1] counts the entries */
+    /* The number of next calls not to observe, because the last had side effects. */
+    uint32_t unobserved;
+    bool is_read_only;   /* the last call was observed completely, and had no side effect */
+    RevisionScope scope; /* covers all that the last call read from the simulator */
+    uint64_t revision, lua_revision; /* the revisions at the end of the last call */
 } Poll;
 
 typedef struct Task Task;
 
-/* Instead of the turn of a task that is due: true if the turn would change nothing. The task then waits again. */
+/* Call this for a task that is due. If its turn would change nothing, the task waits again and the result is true. */
 bool poll_skip_turn(Script *script, Task *task);
-/* Before and after every other turn. */
+/* Call these before and after each turn that is not skipped. */
 void poll_begin_turn(Task *task);
 void poll_end_turn(Script *script, Task *task);
-void poll_forget(Script *script, Poll *poll); /* its wait_until is over */
-/* The hook for calls, which is installed while a turn is observed. */
+void poll_forget(Script *script, Poll *poll); /* call it when the wait_until is over */
+/* The Lua call hook that is installed while a turn is observed. */
 void poll_observe_call(lua_State *L, lua_Debug *call);
 
 #endif

@@ -1,19 +1,19 @@
-/* pool.h -- the memory of a Lua state. Most of its blocks are small and short-lived; they come from free lists in one
- * area of fixed size, and all others from the heap. */
+/* pool.h -- A Pool is the allocator of a scenario's Lua state. Most Lua blocks are small and short-lived, so they come
+ * from free lists in one area of fixed size. All other blocks come from the heap. */
 #ifndef HOST_POOL_H
 #define HOST_POOL_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#define POOL_STEP      16 /* block sizes are multiples of it */
+#define POOL_STEP      16 /* block sizes are multiples of this */
 #define POOL_BLOCK_MAX 512
 
 typedef struct Pool { /* all zero when empty */
     char *area;
     size_t used;
     bool takes_large;   /* large blocks come from the area too, and are not reused */
-    bool has_used_heap; /* otherwise a copy of the area has all blocks */
+    bool has_used_heap; /* if false, a copy of the area contains all blocks */
     void *free[POOL_BLOCK_MAX / POOL_STEP +
                1]; /* by size; a free block begins with the next one's address */
 } Pool;

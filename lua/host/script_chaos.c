@@ -7,9 +7,9 @@
 #include "sim/trace/record.h"
 #include "sim/world/audit/audit_usage.h"
 
-#define DELETION_DELAY (100 * SIM_MS) /* after the loss of a slot; nodes.conf may be saved first */
+#define DELETION_DELAY (100 * SIM_MS) /* keys are deleted this soon after a slot is lost */
 
-/* Those of chaos_kinds.lua. Their order is part of what a seed selects. */
+/* The kinds of faults in chaos_kinds.lua. Changing their order changes which faults a seed selects. */
 static const char *const kind_names[] = {"kill",    "power",      "failover",  "reshard",
                                          "latency", "lost-reply", "partition", "lag",
                                          "replace", "all"};
@@ -138,7 +138,7 @@ static bool has_deleted_keys(const Trace *trace, const DefectEvent *event)
     return false;
 }
 
-/* A repair restores the service but not those keys, and no application can protect them. */
+/* Reports keys that a known server defect has deleted. No repair restores them, and no application can protect them. */
 static void describe_deleted_keys(const Sim *sim, Text *failure)
 {
     DefectEvents events = defect_events_find(sim_trace(sim), trace_count(sim_trace(sim)));

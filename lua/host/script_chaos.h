@@ -1,5 +1,6 @@
-/* script_chaos.h -- `serve --chaos`, carried out by lua/api/control/chaos.lua (docs/reference/slotscope-command.md).
- * Like the verbs of script_control.h, it goes on when the script has ended. */
+/* script_chaos.h -- These functions start and stop the random faults of `serve --chaos`, which
+ * lua/api/control/chaos.lua injects (docs/reference/slotscope-command.md). Like the verbs of script_control.h, the
+ * faults continue after the script has ended. */
 #ifndef HOST_SCRIPT_CHAOS_H
 #define HOST_SCRIPT_CHAOS_H
 
@@ -8,13 +9,15 @@
 
 #define CHAOS_DEFAULT_KINDS 0u
 
-/* The value of --faults as a bit for each kind; NULL gives CHAOS_DEFAULT_KINDS. False and *err for an unknown one. */
+/* Parses the value of --faults into a bit for each kind; NULL gives CHAOS_DEFAULT_KINDS. Returns false and sets *err
+ * for an unknown kind. */
 bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err);
 /* Starts to inject faults that follow from the seed. */
 bool script_chaos_begin(Script *script, uint32_t kinds, Error *err);
 /* Call it regularly: an error of the scenario would otherwise hold up the repair of the present fault. */
 void script_chaos_continue(Script *script);
-/* Lets no further fault begin. True while the last one is being repaired, for which the script has to run on. */
+/* Prevents further faults. Returns true while the last fault is being repaired, for which the script must keep
+ * running. */
 bool script_chaos_stop(Script *script);
 /* Fills an empty outcome, except for `is_default`. */
 void script_chaos_outcome(Script *script, ChaosOutcome *outcome);

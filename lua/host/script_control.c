@@ -60,7 +60,7 @@ static void reply_lines(lua_State *L, int list, bool as_status, Reply *reply)
     }
 }
 
-/* The results of verbs.run are described there. */
+/* Calls verbs.run, and converts its results into a reply. lua/api/control/verbs.lua describes those results. */
 static int run_verb(lua_State *L)
 {
     ControlRequest *request = lua_touserdata(L, 1);

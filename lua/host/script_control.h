@@ -1,6 +1,6 @@
-/* script_control.h -- the command SLOTSCOPE, carried out by the modules of lua/api/control
- * (docs/reference/slotscope-command.md). What they do counts as done by hand: it goes on when the script has ended.
- * The tasks that they spawn begin with the next script_run. */
+/* script_control.h -- This function passes the command SLOTSCOPE to the modules of lua/api/control
+ * (docs/reference/slotscope-command.md). What they do counts as a user action, so it continues after the script has
+ * ended. The tasks that they spawn begin with the next script_run. */
 #ifndef HOST_SCRIPT_CONTROL_H
 #define HOST_SCRIPT_CONTROL_H
 

@@ -1,5 +1,5 @@
-/* script_restart.h -- runs one scenario with many seeds. Loading lua/api takes a quarter of a short run, so later runs
- * begin with a copy of the Lua state as it was after loading. */
+/* script_restart.h -- This function speeds up running one scenario with many seeds. Loading lua/api takes a quarter of
+ * a short run, so later runs begin with a copy of the Lua state as it was after loading. */
 #ifndef HOST_SCRIPT_RESTART_H
 #define HOST_SCRIPT_RESTART_H
 

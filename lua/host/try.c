@@ -1,4 +1,4 @@
-/* try.c -- see try.h; and the part of `core` that lua/api/turns.lua uses. */
+/* try.c -- see try.h. This file also has the part of `core` that lua/api/turns.lua uses. */
 #include "lua/host/try.h"
 
 #include "lua/host/host.h"
@@ -64,7 +64,7 @@ static int l_is_try(lua_State *L)
     return 1;
 }
 
-/* core.end_try(): the last record is the verdict; it does not return */
+/* core.end_try(): marks the last record as the verdict, and never returns */
 static int l_end_try(lua_State *L)
 {
     Script *script = host_of(L);

@@ -1,5 +1,5 @@
-/* warnings.c -- what went wrong without ending the script: an operation failed, or a node is probably
- * not what the script meant. Warnings are no part of the trace; `slotscope run` prints them. */
+/* warnings.c -- This file collects the problems that do not end a script, such as a failed operation or a likely
+ * mistake. Warnings are not part of the trace; `slotscope run` prints them. */
 #include "lua/host/warnings.h"
 
 #include "lua/host/host.h"
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WARNINGS_MAX 100u /* of a run; one more says that the rest is left out */
+#define WARNINGS_MAX 100u /* per run; one more warning says that the rest are omitted */
 
 static bool is_repeated(const Script *script, const ScriptWarning *warning)
 {
@@ -28,7 +28,7 @@ static void add(Script *script, ScriptWarning warning, int line, const char *sum
     else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
     error_set(&warning.reason, "%s", reason);
     if (script->warnings.count > WARNINGS_MAX) return;
-    if (!script->by_hand && is_repeated(script, &warning)) return; /* a user gets each answer */
+    if (!script->by_hand && is_repeated(script, &warning)) return; /* user actions may repeat one */
     if (script->warnings.count == WARNINGS_MAX) {
         warning = (ScriptWarning){0};
         error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);

@@ -1,4 +1,5 @@
-/* warnings.h -- the check of a script's source, for the commands that print its warnings. */
+/* warnings.h -- This function checks a script's source for likely mistakes. It is separate from script_create, because
+ * only the commands that print warnings need it. */
 #ifndef HOST_WARNINGS_H
 #define HOST_WARNINGS_H
 

@@ -1,4 +1,4 @@
-/* core_audit.c -- the part of `core` about the writes of real clients (sim/world/audit/audit.h). */
+/* core_audit.c -- This part of `core` reports on the writes of real clients (sim/world/audit/audit.h). */
 #include "lua/host/host.h"
 
 #include "sim/analysis/branch/losses.h"
@@ -9,7 +9,7 @@ static int free_losses(lua_State *L)
     return 0;
 }
 
-/* They are freed when the function returns, or when an error jumps out of it. */
+/* Pushes an empty RealLosses, which Lua frees when the calling function returns or raises an error. */
 static RealLosses *push_losses(lua_State *L)
 {
     RealLosses *losses = lua_newuserdatauv(L, sizeof(*losses), 0);

@@ -1,10 +1,10 @@
-/* core_explain.c -- the part of `core` for c:explain(): the diagnosis of the present state. */
+/* core_explain.c -- This part of `core` implements c:explain(), the diagnosis of the present state. */
 #include "lua/host/host.h"
 
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/outline.h"
 
-/* What a call counts as, in Lua instructions, so that a loop without a wait ends soon. */
+/* The Lua instructions that a call counts as, so that a loop without a wait soon reaches the step limit. */
 #define DIAGNOSIS_STEPS 20000
 #define REPAIR_STEPS    400000
 
@@ -113,7 +113,8 @@ static void write_outline(const Sim *sim, const Diagnosis *diagnosis, Text *out)
     mem_free(NULL, (void *)names, (count + 1) * sizeof(*names));
 }
 
-/* Real clients cannot follow the run into a branch. */
+/* Tests the repairs on branches. With real clients, which cannot follow the run into a branch, it only suggests
+ * them. */
 static void add_repairs(Script *script, const uint64_t *hosts)
 {
     const Trace *trace = sim_trace(script->sim);
@@ -122,7 +123,7 @@ static void add_repairs(Script *script, const uint64_t *hosts)
     else diagnosis_suggest_repairs(&script->diagnosis, trace, trace_count(trace), hosts);
 }
 
-/* core.explain(hosts or nil, with repairs) -> the diagnosis, with host numbers and ns; its text */
+/* core.explain(hosts or nil, with repairs) -> the diagnosis as a table (host numbers, times in ns), and as text */
 static int l_explain(lua_State *L)
 {
     Script *script = host_of(L);

@@ -1,4 +1,5 @@
-/* core_lesson.c -- lessons: whether a script is one, and the part of `core` that lua/api/lesson.lua uses. */
+/* core_lesson.c -- This file detects whether a script is a lesson, and has the part of `core` that lua/api/lesson.lua
+ * uses. */
 #include "lua/host/host.h"
 #include "lua/syntax/beats.h"
 #include "sim/base/hash/hash.h"
@@ -12,8 +13,8 @@ void host_begin_lesson(Script *script)
     script->beat_estimate = beats_count(source);
     script->is_lab = script->beat_estimate == 0 && beats_has_goals(source);
     if (script->beat_estimate == 0) return;
-    if (script->options.has_level &&
-        script->options.level == 0) { /* its beats wait for decisions */
+    /* Beats wait for records of level 1, so a lesson cannot run at level 0. */
+    if (script->options.has_level && script->options.level == 0) {
         script->options.level = 1;
         sim_set_level(script->sim, 1);
     }

@@ -1,8 +1,8 @@
-/* core_state.c -- the part of `core` that reads single values of the nodes' state. Conditions of wait_until call these
+/* core_state.c -- This part of `core` reads single values of the nodes' state. Conditions of wait_until call these
  * functions very often, so they create no tables that the caller did not ask for. */
 #include "lua/host/host.h"
 
-#define NODE_STEPS 4 /* reading one node of a list is worth so many steps */
+#define NODE_STEPS 4 /* the steps that reading one node of a list counts as */
 
 /* --- what a process says of itself; nothing if the host has no process --- */
 

@@ -1,4 +1,5 @@
-/* core_terminal.c -- the part of `core` for lua/api/terminal: its task, command lines and regular expressions. */
+/* core_terminal.c -- This part of `core` serves lua/api/terminal: it runs its task, and parses command lines and
+ * regular expressions. */
 #include "lua/host/host.h"
 
 #include "lua/stdlib/regex.h"
@@ -11,7 +12,7 @@
 
 /* --- the task --- */
 
-/* core.spawn_terminal(fn) -> the task. Like one of the user, it outlives the script and does not prolong it. */
+/* core.spawn_terminal(fn) -> the task. Like a user's task, it outlives the script and does not keep it running. */
 static int l_spawn_terminal(lua_State *L)
 {
     Script *script = host_of(L);
@@ -32,7 +33,7 @@ static int l_is_user(lua_State *L)
     return 1;
 }
 
-/* core.act_for_user(is_user): who has typed the line that the terminal's task runs from now on */
+/* core.act_for_user(is_user): sets whether the user or the script typed the line that the terminal runs next */
 static int l_act_for_user(lua_State *L)
 {
     Script *script = host_of(L);
@@ -54,7 +55,8 @@ static int l_park(lua_State *L)
     return host_wait(L, WAIT_TIME, SIM_TIME_NEVER, 0);
 }
 
-/* core.wake(task): its wait times out now, unless it has ended. Ctrl-C of the user takes over a line of the script. */
+/* core.wake(task): ends the task's wait now. If the user calls it (Ctrl-C), a line of the script becomes a user
+ * action. */
 static int l_wake(lua_State *L)
 {
     Script *script = host_of(L);
@@ -105,7 +107,7 @@ static int l_split_line(lua_State *L)
     return 1;
 }
 
-/* Of any version; the container if it has no such subcommand. */
+/* Returns the row of a command from any server version, or of its container command if the subcommand is unknown. */
 static const CommandRow *row_of(const Slices *words)
 {
     const CommandRow *row = words->count > 0 ? command_find_any(words->items[0]) : NULL;
@@ -157,7 +159,7 @@ static int l_redis_conf(lua_State *L)
 
 /* --- regular expressions --- */
 
-/* core.regex(pattern, option letters of grep) -> the expression; nil and what is wrong */
+/* core.regex(pattern, option letters of grep) -> the compiled expression; or nil and an error message */
 static int l_regex(lua_State *L)
 {
     const char *letters = luaL_checkstring(L, 2);
@@ -174,7 +176,7 @@ static int l_regex(lua_State *L)
     return 2;
 }
 
-/* core.regex_find(expression, text, from) -> the work, and the first and last position of a match */
+/* core.regex_find(expression, text, from) -> the instructions visited, and the first and last position of a match */
 static int l_regex_find(lua_State *L)
 {
     Slice text = host_text(L, 2);

@@ -1,4 +1,4 @@
-/* core_text.c -- the part of `core` that writes and reads texts with many small parts, which is slow in Lua. */
+/* core_text.c -- This part of `core` builds and parses strings with many small parts, which would be slow in Lua. */
 #include "lua/host/host.h"
 
 #include "sim/base/text/format.h"
@@ -33,7 +33,7 @@ static int l_slots_between(lua_State *L)
     return 1;
 }
 
-/* A word that needs no quotes in a command line. */
+/* Returns true if the word needs no quotes in a command line. */
 static bool is_plain(Slice word)
 {
     for (uint32_t i = 0; i < word.size; i++) {
