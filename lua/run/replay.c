@@ -5,7 +5,7 @@
 #include "lua/eval/redis_script.h"
 #include "sim/trace/record.h"
 
-#define STEP (20 * SIM_MS) /* between two looks at the number of events */
+#define STEP (20 * SIM_MS) /* the virtual time between two checks of the event count */
 
 static SimConfig config_of(const Trace *recorded)
 {
@@ -23,7 +23,7 @@ static SimTime time_of(const Trace *trace, uint64_t seq)
     return record.time;
 }
 
-/* Either run may have stopped in the middle of its last instant. */
+/* Missing records at the very end are no difference, because either run may have stopped within its last instant. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level)
 {
     TraceDifference found;
@@ -104,7 +104,8 @@ typedef struct Whole {
     const SpillDevice *spill;
 } Whole;
 
-/* Equal hashes only save time: the hash also covers the version of the program and the format. */
+/* Equal hashes settle the question quickly. Different ones do not, because the hash also covers the program version and
+ * the format. */
 static bool simulate_whole(void *state)
 {
     const Whole *whole = state;

@@ -1,4 +1,5 @@
-/* replay.h -- simulates the commands of a trace again, and decides whether this version reproduces the run. */
+/* replay.h -- This module simulates the commands of a trace again, and checks that this version of Slotscope reproduces
+ * the run. That recovers the state that a trace does not store. */
 #ifndef RUN_REPLAY_H
 #define RUN_REPLAY_H
 
@@ -10,27 +11,27 @@ typedef bool ReplayGuard(bool (*step)(void *state), void *state);
 
 typedef struct Replay {
     Sim *sim; /* NULL: this version does not reproduce the trace */
-    /* replay.c only */
+    /* The fields below are private to replay.c. */
     ReplayGuard *guard;
     bool has_begun;
-    uint32_t command;  /* the next one of the trace */
+    uint32_t command;  /* the index of the next command in the trace */
     uint64_t compared; /* the number of simulated records at the last comparison */
 } Replay;
 
-/* A replay at time 0. With a guard, each step is tried there first, and the trace must be complete.
+/* Returns a replay at time 0. With a guard, each step is first tried through the guard, and the trace must be complete.
  * The caller destroys `sim`. */
 Replay replay_create(const Trace *recorded, ReplayGuard *guard);
 /* Advances towards `until` by about `events_max` events. If the run differs, `sim` is destroyed and becomes NULL. */
 void replay_advance(Replay *replay, const Trace *recorded, SimTime until, uint64_t events_max);
-/* Both at once: the simulator at `until`, or NULL. */
+/* Combines replay_create and replay_advance. Returns the simulator at `until`, or NULL if the run differs. */
 Sim *replay_until(const Trace *recorded, SimTime until, ReplayGuard *guard);
-/* Does this version reproduce the whole trace? It is simulated only inside the guard. */
+/* Returns true if this version reproduces the whole trace. The simulation runs only inside the guard. */
 bool replay_is_same(const Trace *recorded, const SpillDevice *spill, ReplayGuard *guard);
-/* For a trace that it does reproduce: the simulator at `until`, with records of at least level 1. */
+/* Replays a reproducible trace at level 1 or higher, and returns the simulator at `until`. */
 Sim *replay_with_decisions(const Trace *recorded, SimTime until, Error *err);
 
-/* When a simulation first differs from a trace in records up to `level`; SIM_TIME_NEVER if they are the same for as
- * long as both last. */
+/* Returns when a simulation first differs from a trace in its records up to `level`. Returns SIM_TIME_NEVER if they
+ * agree for as long as both last. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level);
 /* Appends a scenario that gives the commands of the trace at `path`. It must run with the seed of the trace. */
 bool replay_write_scenario(const Trace *recorded, const char *path, Text *out, Error *err);

@@ -40,7 +40,8 @@ static bool is_at_limit(const Sim *sim, RunLimit limit)
            sim_event_count(sim) * ((now - HOUR) / SIM_SEC) / (now / SIM_SEC) >= LATE_EVENTS_MAX;
 }
 
-/* Steps are needed even without an observer: a task of the user may go on after the end of the scenario. */
+/* The run advances in steps even without an observer, because a user's task may continue after the scenario has
+ * ended. */
 RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err)
 {
     const Sim *sim = script_sim(script);
