@@ -13,13 +13,13 @@
 
 enum { OWN_UPVALUES = 2, UPVALUE_FUNCTION, UPVALUE_METER, UPVALUE_READS };
 
-/* The arguments of which a function may read every byte, if only to convert them to a number. */
+/* The range of arguments whose every byte a function may read, if only to convert them to a number. */
 typedef struct Reads {
     const char *name;
     int first, last;
 } Reads;
 
-/* These pass strings on without reading them, or count what they read of their first argument. */
+/* These functions pass strings on without reading them, or themselves count what they read of their first argument. */
 static const Reads exceptions[] = {
     {"assert", 1, 0},   {"getmetatable", 1, 0}, {"pcall", 1, 0},     {"xpcall", 1, 0},
     {"tostring", 1, 0}, {"type", 1, 0},         {"pack", 1, 0},      {"rawset", 1, 0},

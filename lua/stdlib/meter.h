@@ -1,4 +1,5 @@
-/* meter.h -- counts the work of C functions as steps, in scenarios and in the scripts of Redis.
+/* meter.h -- A meter counts the work of C functions as steps, so that they cannot evade the step limits of scenarios
+ * and of Redis scripts.
  *
  * A hook counts a call of a C function as one instruction, however long it takes. A metered function
  * also counts its arguments, its results, and the bytes of the strings among its arguments. A function

@@ -1,4 +1,5 @@
-/* pattern.h -- find, match, gmatch and gsub in bounded work, for whoever embeds Lua here. */
+/* pattern.h -- This module replaces string.find, match, gmatch and gsub by versions that count their work, so that a
+ * pattern cannot evade the step limit. Scenarios and Redis scripts both use it. */
 #ifndef STDLIB_PATTERN_H
 #define STDLIB_PATTERN_H
 
@@ -7,7 +8,7 @@
 
 typedef struct PatternHost {
     void (*charge)(lua_State *L, uint64_t steps);    /* may raise a Lua error */
-    int (*fail)(lua_State *L, const char *sentence); /* raises one */
+    int (*fail)(lua_State *L, const char *sentence); /* raises a Lua error */
 } PatternHost;
 
 /* Adds the functions to the table `string` on top. */

@@ -11,7 +11,8 @@
 #define UNBOUNDED (-1)
 
 enum { OP_BYTE, OP_FORK, OP_JUMP, OP_ASSERT, OP_MATCH };
-enum { NO_WORD_BEFORE = 1, NO_WORD_AFTER }; /* the other assertions are their signs: ^ $ < > b B */
+/* The other assertions are coded as their characters: ^ $ < > b B. */
+enum { NO_WORD_BEFORE = 1, NO_WORD_AFTER };
 
 typedef struct Parser {
     Regex *regex;
@@ -80,7 +81,7 @@ static bool take(Parser *parser, const char *text)
     return true;
 }
 
-/* One of ( ) | + ? { }, which need a backslash in a basic expression. */
+/* Consumes an operator such as ( or +, which needs a backslash in a basic expression. */
 static bool take_operator(Parser *parser, char sign)
 {
     const char text[] = {'\\', sign, '\0'};
@@ -253,7 +254,7 @@ const char *regex_compile(Regex *regex, Slice pattern, RegexOptions options)
 
 /* --- searching --- */
 
-/* The attempts that wait for a byte, in the order of their starts. */
+/* The partial matches that wait for the next byte, in the order of their start positions. */
 typedef struct Attempts {
     int count;
     int instruction[REGEX_PROGRAM_MAX];
@@ -264,7 +265,8 @@ typedef struct Search {
     const Regex *regex;
     Slice text;
     uint32_t at;
-    uint32_t visited[REGEX_PROGRAM_MAX]; /* the last position of each instruction, plus one */
+    /* The text position at which each instruction last ran, plus 1. */
+    uint32_t visited[REGEX_PROGRAM_MAX];
     RegexMatch match;
 } Search;
 

@@ -1,4 +1,4 @@
-/* regex.h -- POSIX regular expressions for the terminal's grep and pkill, on bytes.
+/* regex.h -- This module matches POSIX regular expressions against bytes, for the terminal's grep and pkill.
  *
  * All alternatives advance together (Thompson's construction), so a search takes at most the size of the text times
  * that of the program, and its work is the same on every machine. There are no back-references. */
@@ -16,7 +16,7 @@ typedef struct RegexOptions {
 typedef struct RegexInstruction {
     int op;
     int argument;      /* the distance of a jump, or the kind of an assertion */
-    uint64_t bytes[4]; /* that it accepts */
+    uint64_t bytes[4]; /* the set of bytes that the instruction accepts */
 } RegexInstruction;
 
 typedef struct Regex {
@@ -30,7 +30,7 @@ typedef struct RegexMatch {
     uint64_t work; /* instructions visited */
 } RegexMatch;
 
-/* NULL, or what is wrong with the pattern. Line feeds separate alternatives. */
+/* Compiles a pattern. Returns NULL, or a message that says what is wrong with it. Line feeds separate alternatives. */
 const char *regex_compile(Regex *regex, Slice pattern, RegexOptions options);
 /* The leftmost, longest match that starts at `from` or later. */
 RegexMatch regex_find(const Regex *regex, Slice text, uint32_t from);
