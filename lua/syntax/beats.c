@@ -3,7 +3,7 @@
 
 #include "lua/syntax/tokens.h"
 
-/* "t.beat", "t:beat" or "{ beat = 1 }". */
+/* Returns true if the name at `index` is a field, as in "t.beat", "t:beat" or "{ beat = 1 }". */
 static bool is_field(const Tokens *tokens, uint32_t index)
 {
     uint32_t before = token_before(tokens, index);
@@ -21,7 +21,7 @@ static bool is_call(const Tokens *tokens, uint32_t index)
            (after != NO_TOKEN && tokens->items[after].kind == KIND_VALUE);
 }
 
-/* 0 if the script may define this name itself. */
+/* Counts the calls of a built-in function. Returns 0 if the script may define this name itself. */
 static uint32_t count_builtin_calls(const Tokens *tokens, const char *name)
 {
     uint32_t calls = 0;

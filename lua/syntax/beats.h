@@ -1,13 +1,14 @@
-/* beats.h -- recognises a lesson or a lab from its source, before it runs. */
+/* beats.h -- These functions recognise a lesson or a lab from its source, because the host must know that before the
+ * script runs. */
 #ifndef SYNTAX_BEATS_H
 #define SYNTAX_BEATS_H
 
 #include "sim/base/slice.h"
 
-/* The number of calls of `beat` and `predict` in the text. It is 0 if the script never calls `beat`, or
- * may have its own: that is so if the name occurs other than in a call or as a field. */
+/* Returns the number of calls of `beat` and `predict` in the text. Returns 0 if the script never calls `beat`, or may
+ * define that name itself, which is assumed if the name occurs other than in a call or as a field. */
 uint32_t beats_count(Slice source);
-/* Whether it calls `goal`, by the same rule. */
+/* Returns true if the script calls `goal`, and does not seem to define that name itself. */
 bool beats_has_goals(Slice source);
 
 #endif

@@ -1,10 +1,11 @@
-/* compiles.h -- whether the bytes of a file are a scenario without a syntax error. */
+/* compiles.h -- This function checks whether a file is a scenario without syntax errors, for callers that do not want
+ * to create a Script. */
 #ifndef SYNTAX_COMPILES_H
 #define SYNTAX_COMPILES_H
 
 #include "sim/base/slice.h"
 
-/* As the host compiles it: in any encoding of source_text.h, and with autocorrection. Nothing is run. */
+/* Compiles the bytes as lua/host does: in any encoding of source_text.h, and with autocorrection. Nothing is run. */
 bool scenario_compiles(Slice bytes);
 
 #endif

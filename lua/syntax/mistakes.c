@@ -7,8 +7,9 @@
 
 #define PARAMETERS_MAX 3
 
-/* By number of parameters, without those that take any number or reject further ones. A method of several classes
- * has its greatest number. tests/e2e/cli/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
+/* The API's functions and methods by number of parameters, without those that take any number or reject further ones. A
+ * method of several classes has its greatest number. tests/e2e/cli/lua_warnings.py compares both tables with
+ * lua/api/slotscope.d.lua. */
 static const char *const functions[PARAMETERS_MAX + 1] = {
     [0] = " bus_bytes now ",
     [1] = " about backstage branch challenge client cluster delay_message drop_message "
@@ -40,7 +41,7 @@ typedef struct Finder {
     Text own[2]; /* lists of the functions and the methods that the script was found to define */
 } Finder;
 
-/* A list has a blank on both sides of each name. */
+/* Returns true if `list`, which has a space on both sides of each name, contains the name. */
 static bool is_listed(const Token *name, const char *list)
 {
     char word[32] = " ";
@@ -85,7 +86,7 @@ static uint32_t before_subscripts(const Tokens *tokens, uint32_t index)
     return index;
 }
 
-/* The first name of "a.b[i]:name". */
+/* Returns the first token of a path such as "a.b[i]:name". */
 static uint32_t path_start(const Tokens *tokens, uint32_t name)
 {
     while (follows(tokens, name, ".") || follows(tokens, name, ":"))
@@ -118,7 +119,7 @@ static bool is_own(Finder *finder, uint32_t index)
     return false;
 }
 
-/* 0 if the end of an argument is not recognised. */
+/* Returns the number of arguments of a call, or 0 if the end of an argument is not recognised. */
 static uint32_t count_arguments(const Tokens *tokens, uint32_t name)
 {
     uint32_t at = token_after(tokens, name), count = 0;
@@ -132,7 +133,7 @@ static uint32_t count_arguments(const Tokens *tokens, uint32_t name)
     return token_is(tokens, at, ")") ? count : 0;
 }
 
-/* wait("1s", "2s") */
+/* Detects surplus arguments, as in wait("1s", "2s"). */
 static bool has_surplus(const Tokens *tokens, uint32_t index, Mistake *mistake)
 {
     static const char *const takes[PARAMETERS_MAX + 1] = {"no arguments", "one argument",
@@ -149,7 +150,7 @@ static bool has_surplus(const Tokens *tokens, uint32_t index, Mistake *mistake)
     return true;
 }
 
-/* c:owner(0) ~= "n1" */
+/* Detects a comparison of a node with a string, as in c:owner(0) ~= "n1". */
 static bool compares_node(const Tokens *tokens, uint32_t index, Mistake *mistake)
 {
     if (!follows(tokens, index, ":") || !is_listed(&tokens->items[index], RETURNS_NODE))
@@ -164,7 +165,7 @@ static bool compares_node(const Tokens *tokens, uint32_t index, Mistake *mistake
     return true;
 }
 
-/* expect(c.n1:role(), "replica") */
+/* Detects an expect without a comparison, as in expect(c.n1:role(), "replica"). */
 static bool expects_value(const Tokens *tokens, uint32_t index, Mistake *mistake)
 {
     const Token *name = &tokens->items[index];

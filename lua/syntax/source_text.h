@@ -1,9 +1,9 @@
-/* source_text.h -- the bytes of a scenario's file as one kind of text: UTF-8, lines that end with a
- * line feed, no byte order mark.
+/* source_text.h -- This module converts the bytes of a scenario's file into one form: UTF-8 with line feeds and without
+ * a byte order mark. Files may therefore come from any editor.
  *
- * Taken are UTF-8, UTF-16 and UTF-32, with a mark or without where the bytes leave no doubt, and
- * Windows-1252, of which Latin-1 is a part. Text in other encodings is refused: it would turn into
- * other letters without a word. */
+ * It accepts UTF-8, UTF-16 and UTF-32, with a byte order mark or without one if the bytes are unambiguous, and
+ * Windows-1252, which includes Latin-1. Other encodings are refused, because they would silently turn into wrong
+ * characters. */
 #ifndef SYNTAX_SOURCE_TEXT_H
 #define SYNTAX_SOURCE_TEXT_H
 
@@ -11,19 +11,19 @@
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 
-/* What cannot be taken, and where. */
+/* Why a source is refused, and where. */
 typedef struct SourceProblem {
     int line; /* 0: the whole file */
     Error what;
 } SourceProblem;
 
-/* Appends the text to *out; false and *problem when it cannot be told what the bytes mean. */
+/* Appends the converted text to *out. Returns false and sets *problem if the encoding cannot be determined. */
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem);
-/* The same, but HTML is accepted: for the text of a cluster, whose reader removes markup. */
+/* As source_text_read, but accepts HTML. It is for the pasted description of a cluster, whose parser removes markup. */
 bool source_text_read_pasted(Slice bytes, Text *out, SourceProblem *problem);
 
-/* The letter that begins at chars[0], of `size` bytes in all; *used is how many bytes it has. -1
- * when they are no UTF-8. */
+/* Decodes the UTF-8 character at the start of `size` bytes, and sets *used to its length. Returns -1 if it is
+ * invalid. */
 int32_t source_letter(const char *chars, size_t size, uint32_t *used);
 
 #endif

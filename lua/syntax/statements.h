@@ -1,5 +1,5 @@
-/* statements.h -- the statements of a script, and the blocks that they stand in: for `slotscope shrink`, which leaves
- * some of them out. */
+/* statements.h -- This module splits a script into statements and the blocks that contain them, so that `slotscope
+ * shrink` can remove some of them. */
 #ifndef SYNTAX_STATEMENTS_H
 #define SYNTAX_STATEMENTS_H
 
@@ -9,20 +9,20 @@ typedef struct Statement {
     uint32_t from, to;         /* its bytes in the source */
     uint32_t token, token_end; /* its tokens */
     uint32_t block;            /* statements of one block have the same number */
-    uint32_t inner_from,
-        inner_to; /* bytes of the first block inside it; equal: there is none, or an empty one */
+    /* The bytes of the first block inside it; equal if it has none, or an empty one. */
+    uint32_t inner_from, inner_to;
 } Statement;
 
 typedef struct Statements {
     Slice source;
     Tokens tokens;
-    ARRAY_OF(Statement) items; /* by `from`; one that holds others comes before them */
+    ARRAY_OF(Statement) items; /* sorted by `from`; a statement precedes those that it contains */
 } Statements;
 
-/* Of a source that Lua takes; it must live as long as the result, which is all zero before. */
+/* Finds the statements of a source that compiles. *found must be all zero, and the source must outlive it. */
 void statements_find(Slice source, Statements *found);
 void statements_deinit(Statements *found);
-/* Has this statement the token? */
+/* Returns true if the statement contains this token. */
 bool statement_has(const Statements *found, const Statement *statement, const char *token);
 
 #endif

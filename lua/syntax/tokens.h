@@ -1,5 +1,5 @@
-/* tokens.h -- a script in pieces, for autocorrect_words.c and autocorrect_hints.c. The pieces are those of
- * Lua and of its neighbours: "!=" and "+=" are one sign each. */
+/* tokens.h -- This tokenizer serves autocorrection and the other modules that inspect a script's source. It also knows
+ * the operators of similar languages, so "!=" and "+=" are one token each. */
 #ifndef SYNTAX_TOKENS_H
 #define SYNTAX_TOKENS_H
 
@@ -26,20 +26,21 @@ typedef ARRAY_OF(Token) Tokens;
 
 #define NO_TOKEN UINT32_MAX
 
-void tokens_cut(Slice source, Tokens *tokens); /* `tokens` is empty before */
-/* Lua's word for a sign of another language; NULL when it is Lua's own, or when more than a word
- * must change. */
+void tokens_cut(Slice source, Tokens *tokens); /* `tokens` must be empty */
+/* Returns Lua's equivalent of an operator from another language. Returns NULL if the token is Lua's own, or if
+ * replacing it alone is not enough. */
 const char *tokens_meaning(const Token *token);
 
-/* Is token `index` this text, or one of these? NO_TOKEN is none. */
+/* These test whether token `index` equals the text, or one of the texts. They return false for NO_TOKEN. */
 bool token_is(const Tokens *tokens, uint32_t index, const char *text);
 bool token_is_any(const Tokens *tokens, uint32_t index, const char *const *texts, size_t count);
 bool token_is_binary(const Tokens *tokens, uint32_t index); /* an operator between two values */
 
-/* The token before or behind that is no comment; NO_TOKEN when there is none. */
+/* These return the previous or the next token that is not a comment, or NO_TOKEN. */
 uint32_t token_before(const Tokens *tokens, uint32_t index);
 uint32_t token_after(const Tokens *tokens, uint32_t index);
-/* Behind the bracket that closes the one at `index`; behind the expression that begins there. */
+/* These return the token after the bracket that closes the one at `index`, or after the expression that begins
+ * there. */
 uint32_t tokens_pass_brackets(const Tokens *tokens, uint32_t index);
 uint32_t tokens_pass_expression(const Tokens *tokens, uint32_t index);
 
