@@ -1,4 +1,5 @@
-/* array.h -- a growing array of any element type.
+/* array.h -- These macros implement a growable array of any element type. Its memory comes from a Mem, so that the
+ * arrays of a simulator are part of its snapshots.
  *
  *     typedef ARRAY_OF(SimTime) Times;
  *     array_push(mem, &times, value);   array_reserve(mem, &times, n);
@@ -44,8 +45,8 @@ void *array_grow(Mem *mem, void *items, uint32_t *capacity, uint32_t wanted, siz
     array_remove_at((array)->items, &(array)->count, (i), ARRAY_ITEM_SIZE(array))
 void array_remove_at(void *items, uint32_t *count, uint32_t index, size_t size);
 
-/* `at`, a variable of type uint32_t, becomes the first number from `low` to `high` for which `is_before`, a
- * condition about `at`, does not hold. It holds for all numbers before that one, and for none after it. */
+/* Binary search: sets `at`, a uint32_t variable, to the first index in [low, high) for which `is_before` is false, or
+ * to `high`. `is_before` is an expression in `at` that is true for all lower indices and false for all higher ones. */
 #define array_search(at, low, high, is_before)                                                     \
     do {                                                                                           \
         uint32_t from_ = (low), to_ = (high);                                                      \
@@ -57,8 +58,8 @@ void array_remove_at(void *items, uint32_t *count, uint32_t index, size_t size);
         (at) = from_;                                                                              \
     } while (0)
 
-/* How many elements come at or before `number`. Each begins with a uint64_t, as with the number of
- * its record, and they lie in the order of it. */
+/* Counts the elements whose key is at most `number`. The key is a uint64_t at the start of each element, such as a
+ * record number, and the array must be sorted by it. */
 #define array_until(array, number)                                                                 \
     array_count_until((array)->items, (array)->count, ARRAY_ITEM_SIZE(array), (number))
 uint32_t array_count_until(const void *items, uint32_t count, size_t size, uint64_t number);

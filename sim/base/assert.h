@@ -1,9 +1,8 @@
-/* assert.h -- SIM_ASSERT: our own mistakes stop the program, in every build.
+/* assert.h -- SIM_ASSERT stops the program, in every build, when it detects a bug in Slotscope itself.
  *
- * The message names the expression, the place, the simulated time, the event and the command line
- * that reproduces the run. The latter three come from the context that whoever drives a run has
- * set; it is the one piece of mutable global state in sim/, because an assert has no other way to
- * reach it. */
+ * The message names the expression, its location, the simulated time, the event and the command line that reproduces
+ * the run. The last three come from an AssertContext, which the code that drives a run sets. That context is the only
+ * mutable global state in sim/, because an assertion has no other way to reach it. */
 #ifndef BASE_ASSERT_H
 #define BASE_ASSERT_H
 
@@ -15,7 +14,7 @@ typedef struct AssertContext {
     const char *reproduce;       /* command line, or NULL */
 } AssertContext;
 
-/* Borrowed until replaced; NULL clears it. */
+/* Sets the context that failed assertions print. The pointer must stay valid until the next call; NULL clears it. */
 void assert_set_context(const AssertContext *context);
 
 _Noreturn void assert_fail(const char *expression, const char *file, int line);

@@ -1,7 +1,7 @@
-/* bitpool.h -- immutable, interned bit sets: equal contents, equal id.
+/* bitpool.h -- A BitPool interns immutable bit sets, such as sets of slots, so that equal sets have equal ids.
  *
- * A thousand nodes hold a million peer entries. Each entry keeps an id, a message carries an id, and "nothing new" is
- * one comparison. Id 0 is the empty set. A reshard makes two sets for each slot that it moves, so a set is stored as
+ * A thousand nodes hold a million peer entries. Entries and messages store only an id, so one comparison shows that a
+ * set is unchanged. Id 0 is the empty set. A reshard makes two sets for each slot that it moves, so a set is stored as
  * its ranges, and expanded to a bitmap (2 kB for slots) only while it is in use. */
 #ifndef BASE_BITPOOL_H
 #define BASE_BITPOOL_H
@@ -20,9 +20,9 @@ typedef struct BitPool BitPool; /* opaque; sim/base/bitpool.c */
 BitPool *bitpool_create(Mem *mem, uint32_t bits);
 void bitpool_destroy(BitPool *pool);
 
-/* The id of the set equal to `words`, new or old. */
+/* Returns the id of the set that equals `words`, and adds the set if it is new. */
 uint32_t bitpool_intern(BitPool *pool, const uint64_t *words);
-/* The same for set `id` with its words in `span` replaced. `words` is read only there. */
+/* Interns a copy of set `id` in which the words in `span` are taken from `words`. No other part of `words` is read. */
 uint32_t bitpool_intern_changed(BitPool *pool, uint32_t id, const uint64_t *words, WordSpan span);
 /* A span outside of which the two sets are equal. */
 WordSpan bitpool_difference(const BitPool *pool, uint32_t a, uint32_t b);
@@ -32,15 +32,15 @@ bool bitpool_has(const BitPool *pool, uint32_t id, uint32_t bit);
 
 /* The set as a bitmap, valid until the set is forgotten or bitpool_release is called. */
 const uint64_t *bitpool_words(const BitPool *pool, uint32_t id);
-/* The owner calls this where no result of bitpool_words is in use. It frees the bitmaps if many sets were added
- * since it last did. */
+/* Frees the cached bitmaps if many sets were added since they were last freed. No result of bitpool_words may be in
+ * use. */
 void bitpool_release(BitPool *pool);
 
 /* Forgets all sets but the first `count`, at least the empty one. */
 void bitpool_trim(BitPool *pool, uint32_t count);
 /* How many sets, from id 0 on, are the same in both pools. */
 uint32_t bitpool_common(const BitPool *a, const BitPool *b);
-/* Makes `to` hold exactly the first `count` sets of `from`. It copies only those that it has never held. */
+/* Makes `to` hold exactly the first `count` sets of `from`. Only sets that `to` has never held are copied. */
 void bitpool_assign(BitPool *to, const BitPool *from, uint32_t count);
 
 #endif

@@ -1,4 +1,5 @@
-/* bitset.h -- fixed bit arrays in 64-bit words; bit i is bit i%64 of word i/64. */
+/* bitset.h -- These functions treat an array of 64-bit words as a fixed-size set, for example of slots or hosts. Bit i
+ * is bit i%64 of word i/64. */
 #ifndef BASE_BITSET_H
 #define BASE_BITSET_H
 
@@ -22,14 +23,14 @@ static inline void bitset_remove(uint64_t *words, uint32_t bit)
     words[bit / 64] &= ~(UINT64_C(1) << (bit % 64));
 }
 
-/* The words from `first` to before `end`. */
+/* A range of word indices; `end` is exclusive. */
 typedef struct WordSpan {
     uint32_t first, end;
 } WordSpan;
 
 /* The smallest span that holds all set bits. */
 WordSpan bitset_span(const uint64_t *words, uint32_t word_count);
-/* All bits from `first` to before `end`. */
+/* Sets all bits in [first, end). */
 void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end);
 uint32_t bitset_count(const uint64_t *words, uint32_t word_count);
 /* The first set bit at or after `from`, or bit_count when there is none. */

@@ -1,4 +1,4 @@
-/* cache.h -- asks the processor to load memory into its cache. No value changes. */
+/* cache.h -- These functions prefetch memory into the processor's cache. They affect only speed, never a result. */
 #ifndef BASE_CACHE_H
 #define BASE_CACHE_H
 
@@ -6,7 +6,7 @@
 
 #define CACHE_LINE 64
 
-/* gcc takes a function that only prefetches for one without effects, and removes its calls. The empty statement
+/* gcc assumes that a function that only prefetches has no effect, and removes its calls. The empty asm statement
  * prevents that. */
 static inline void cache_fetch_line(const void *address)
 {
@@ -16,7 +16,7 @@ static inline void cache_fetch_line(const void *address)
 #endif
 }
 
-/* The range need not be aligned. */
+/* Prefetches every cache line of a range, which need not be aligned. */
 static inline void cache_fetch(const void *from, size_t size)
 {
     const char *bytes = from;

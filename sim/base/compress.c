@@ -19,7 +19,7 @@ bool compress_expand(const void *frame, size_t frame_size, void *bytes, size_t s
 
 #include <zstd.h>
 
-#define LEVEL 1 /* a run compresses while it simulates */
+#define LEVEL 1 /* the fastest standard level, because a run compresses while it simulates */
 
 bool compress_append(ByteWriter *out, const void *bytes, size_t size)
 {

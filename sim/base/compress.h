@@ -1,4 +1,4 @@
-/* compress.h -- Zstandard frames, through libzstd.
+/* compress.h -- These functions compress and expand Zstandard frames with libzstd, for the blocks of a trace.
  *
  * The bytes of a frame depend on the version of the library, so no result may depend on them. The browser build has no
  * libzstd: there both functions return false. */
@@ -7,9 +7,10 @@
 
 #include "sim/base/bytes.h"
 
-/* Appends a frame that is shorter than the bytes. False: there is none, and `out` has its old size. */
+/* Appends the bytes as a compressed frame. Returns false and keeps the size of `out` if the frame would not be
+ * shorter. */
 bool compress_append(ByteWriter *out, const void *bytes, size_t size);
-/* False unless the frame holds exactly `size` bytes. It never writes more. */
+/* Decompresses a frame into `bytes`. Returns false unless it expands to exactly `size` bytes, and never writes more. */
 bool compress_expand(const void *frame, size_t frame_size, void *bytes, size_t size);
 
 #endif

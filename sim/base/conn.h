@@ -1,9 +1,10 @@
-/* conn.h -- the names of what happens to a client's connection and of what its opener wishes, shared
- * by all who open some: scripts, clients that work, and servers that are clients of others. */
+/* conn.h -- ConnWish names the actions that a client requests on a connection, and ConnNews the events that it
+ * receives. They are shared by all code that opens connections: scripts, workloads, and servers that connect to other
+ * servers. */
 #ifndef BASE_CONN_H
 #define BASE_CONN_H
 
-/* A larger buffer is freed when it is empty: an operation may leave thousands of connections idle. */
+/* An empty buffer above this size is freed, because an operation may leave thousands of connections idle. */
 #define CONN_IDLE_BUFFER_MAX 1024
 
 typedef enum ConnWish { CONN_OPEN, CONN_SEND, CONN_CLOSE } ConnWish;
@@ -11,10 +12,10 @@ typedef enum ConnWish { CONN_OPEN, CONN_SEND, CONN_CLOSE } ConnWish;
 typedef enum ConnNews {
     CONN_UP,
     CONN_REFUSED,
-    CONN_TIMED_OUT, /* no answer to connect for two minutes */
-    CONN_BYTES,     /* more bytes have come */
-    CONN_CLOSED,    /* by the server, its death or a reset */
-    CONN_LATE       /* the time is over for which the opener wanted to wait */
+    CONN_TIMED_OUT, /* the connection attempt got no answer for two minutes */
+    CONN_BYTES,     /* more bytes have arrived */
+    CONN_CLOSED,    /* the server closed or reset the connection, or died */
+    CONN_LATE       /* the client's own timeout has expired */
 } ConnNews;
 
 #endif

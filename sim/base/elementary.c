@@ -17,9 +17,9 @@
 #define PI           ((Wide){0x1.921fb54442d18p+1, 0x1.1a62633145c07p-53})
 #define NOT_A_NUMBER copysign((double)NAN, -1.0)
 #define INFINITE     ((double)INFINITY)
-#define TINY         0x1p-30 /* below it, sin x and its relatives round to x */
+#define TINY         0x1p-30 /* below this value, sin x and similar functions round to x */
 #define SERIES_MAX   0.78    /* the series of sin and cos hold up to PI / 4 */
-#define EXP_MAX      760.0   /* beyond it, exp is infinite or 0 */
+#define EXP_MAX      760.0   /* beyond this magnitude, exp is infinite or 0 */
 
 /* --- series --- */
 
@@ -69,7 +69,7 @@ static Wide odd_reciprocal_series(Wide z)
 
 /* --- exponentials and logarithms --- */
 
-/* e^x is the result * 2^*exponent; |x| <= EXP_MAX. */
+/* Computes e^x as (result * 2^*exponent). Requires |x| <= EXP_MAX. */
 static Wide scaled_exp(Wide x, int *exponent)
 {
     double k = floor(x.high / LN_2.high + 0.5);
@@ -92,7 +92,7 @@ double elementary_exp(double x)
     return isnan(x) ? NOT_A_NUMBER : rounded_exp(wide_of(x));
 }
 
-/* x is positive and finite. ln m = 2 atanh((m - 1) / (m + 1)). */
+/* Computes ln x for a positive, finite x, using ln m = 2 atanh((m - 1) / (m + 1)) for its mantissa m. */
 static Wide wide_log(double x)
 {
     int exponent;
@@ -125,7 +125,7 @@ double elementary_log10(double x)
     return logarithm(x, LN_10);
 }
 
-/* By multiplication, so that a power such as 10^23, halfway between two doubles, rounds to even. */
+/* Computes x^n by multiplication, so that a power such as 10^23, halfway between two doubles, rounds to even. */
 static double whole_power(double x, int n)
 {
     int exponent;
@@ -137,7 +137,7 @@ static double whole_power(double x, int n)
     return ldexp(n < 0 ? wide_divide(ONE, power).high : power.high, exponent * n);
 }
 
-/* x is not negative, and y is not 0. */
+/* Computes x^y for x >= 0 and y != 0. */
 static double positive_power(double x, double y)
 {
     if (x == 1) return 1;
@@ -157,7 +157,7 @@ double elementary_pow(double x, double y)
     return is_negative ? -power : power;
 }
 
-/* (e^x + sign * e^-x) / 2 is the result * 2^*exponent; SERIES_MAX < x <= EXP_MAX. */
+/* Computes (e^x + sign * e^-x) / 2 as (result * 2^*exponent). Requires SERIES_MAX < x <= EXP_MAX. */
 static Wide scaled_hyperbolic(double x, double sign, int *exponent)
 {
     Wide power = scaled_exp(wide_of(x), exponent);
@@ -205,7 +205,7 @@ double elementary_tanh(double x)
 
 /* --- sine, cosine and tangent --- */
 
-/* The 32 bits of 2 / PI of which the last has the value 2^-last. */
+/* Returns 32 consecutive bits of the binary expansion of 2 / PI, ending with the bit of weight 2^-last. */
 static uint32_t two_over_pi_bits(int last)
 {
     static const uint32_t words[] = {
@@ -285,7 +285,7 @@ double elementary_tan(double x)
 
 /* --- their inverses --- */
 
-/* The angle of the point (x, y), or of (-x, y); x and y are not negative, and not both 0. */
+/* Returns the angle of the point (x, y), or of (-x, y) if is_mirrored. x and y are not negative, and not both 0. */
 static double angle_of(Wide y, Wide x, bool is_mirrored)
 {
     bool is_steep = y.high > x.high;

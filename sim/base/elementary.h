@@ -1,4 +1,5 @@
-/* elementary.h -- exp, log, pow and the trigonometric functions, with the same bits on every machine.
+/* elementary.h -- These functions compute exp, log, pow and the trigonometric functions with the same bits on every
+ * machine, so that scripts that use them stay deterministic.
  *
  * The results of a C library differ in the last bit between libraries, versions and processors. These
  * functions use only operations whose results IEEE 754 prescribes, and compute with about 70 bits. So

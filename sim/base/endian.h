@@ -1,4 +1,4 @@
-/* endian.h -- eight bytes as a number, the same on every machine. */
+/* endian.h -- This header reads a little-endian 64-bit integer independently of the machine's byte order. */
 #ifndef BASE_ENDIAN_H
 #define BASE_ENDIAN_H
 

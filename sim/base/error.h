@@ -1,4 +1,5 @@
-/* error.h -- somebody's bad input, told in one sentence. */
+/* error.h -- An Error describes invalid input in one sentence, so that a library can leave the reporting to its caller.
+ * Bugs in Slotscope itself use SIM_ASSERT instead. */
 #ifndef BASE_ERROR_H
 #define BASE_ERROR_H
 
@@ -6,8 +7,7 @@
 #include <stdbool.h>
 
 typedef struct Error {
-    char
-        text[512]; /* one sentence: the value, what is allowed, the place; "" when there was none */
+    char text[512]; /* names the value, what is allowed, and the location; "" if no error */
 } Error;
 
 /* Fills *err and returns false, so that a function can `return error_set(err, ...)`. A text that is

@@ -1,5 +1,5 @@
-/* idpool.h -- small numbers to take and give back; the last given is the next taken
- * (deterministic). */
+/* idpool.h -- An IdPool allocates small numbers and reuses the released ones, so that they can index arrays. The number
+ * released last is allocated next, which is deterministic. */
 #ifndef BASE_IDPOOL_H
 #define BASE_IDPOOL_H
 

@@ -1,10 +1,9 @@
-/* ids.h -- the small numbers that name things everywhere in the simulator.
+/* ids.h -- This header defines the small integers that identify hosts, nodes, addresses and links in all modules.
  *
- * A *host* is a place where a redis-server process can run: a name (n1), an address, a disk.
- * A *node* is an identity of the protocol: a 40-digit node ID (protocol.md §2.1). A host that
- * restarts with its disk is the same node; a host that restarts without it is a new node at an old
- * address. Both are dense numbers from 0, so that tables are arrays. Everything that the protocol
- * stores about others is by NodeId; everything that happens to a process is by HostId. */
+ * A *host* is a machine on which a redis-server process can run: it has a name (n1), an address and a disk. A *node* is
+ * an identity of the protocol, with a 40-digit node ID (protocol.md §2.1). A host that restarts with its disk is the
+ * same node; one that restarts without it is a new node at an old address. Both are numbered densely from 0, so that
+ * tables can be arrays. The protocol refers to peers by NodeId; processes and their faults use HostId. */
 #ifndef BASE_IDS_H
 #define BASE_IDS_H
 
@@ -16,7 +15,7 @@ typedef uint32_t AddrId;  /* an interned address: ip, client port, bus port; 0 i
 typedef uint32_t LinkId;  /* one end of a connection: 2 * connection + (0 opener | 1 acceptor) */
 typedef uint32_t SlotsId; /* an interned set of slots (sim/base/bitpool.h); 0 is the empty set */
 typedef uint32_t
-    ShardId; /* the node that drew a shard ID, and which one of its own (sim/cluster/shard.h) */
+    ShardId; /* encodes the node that generated a shard ID, and a counter (sim/cluster/shard.h) */
 
 #define HOST_NONE     ((HostId)0xFFFF)
 #define NODE_NONE     ((NodeId)0xFFFF)
@@ -26,14 +25,14 @@ typedef uint32_t
 #define SHARD_ID_NONE ((ShardId)0)
 
 #define SLOT_COUNT         16384 /* protocol.md §1.1, CLUSTER_SLOTS */
-#define HOSTS_MAX          4096 /* bound of every table by host or node; more than any sensible cluster */
+#define HOSTS_MAX          4096  /* the size limit of all tables that are indexed by host */
 #define NODES_MAX          8192
 #define NODE_ID_SIZE       40 /* hex digits of a node ID, without a terminating NUL */
 #define BITSET_WORDS_HOSTS (HOSTS_MAX / 64)
 
-/* The two ports of a redis-server, of which a firewall can close one. */
+/* The two ports of a redis-server. A firewall rule closes one of them. */
 typedef enum ServerPort {
-    PORT_ANY, /* either of them, or none */
+    PORT_ANY, /* no particular port */
     PORT_CLIENTS,
     PORT_BUS,
     PORT_COUNT

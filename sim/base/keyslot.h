@@ -1,5 +1,5 @@
-/* keyslot.h -- from key to slot: CRC16 of the hashed part (protocol.md §1.1, §1.2). Knows nothing
- * of nodes. */
+/* keyslot.h -- These functions map a key to its hash slot with CRC16 (protocol.md §1.1, §1.2). They do not depend on
+ * nodes, so servers, clients and the view can all use them. */
 #ifndef BASE_KEYSLOT_H
 #define BASE_KEYSLOT_H
 
@@ -12,8 +12,8 @@ typedef struct KeyPart {
 
 /* CRC16/XMODEM: polynomial 0x1021, start 0, nothing reflected. */
 uint16_t keyslot_crc16(const void *bytes, uint32_t size);
-/* What lies between the first '{' and the first '}' behind it, if it is not empty; else the whole
- * key. */
+/* Returns the hash tag, which lies between the first '{' and the next '}'. If the tag is missing or empty, it returns
+ * the whole key. */
 KeyPart keyslot_part(const char *key, uint32_t size);
 uint16_t keyslot_of(const char *key, uint32_t size); /* 0..16383; keys are binary safe */
 /* The slot of all keys that a glob pattern can match, or -1 if they may be in several. Redis: patternHashSlot(). */
@@ -23,7 +23,7 @@ typedef struct SlotTag {
     char chars[4];
 } SlotTag;
 
-/* The shortest text of digits and letters in this slot, as Valkey puts it in the cursors of CLUSTERSCAN. */
+/* Returns the shortest alphanumeric string that hashes to this slot. Valkey puts it in the cursors of CLUSTERSCAN. */
 SlotTag keyslot_tag(uint16_t slot);
 
 #endif

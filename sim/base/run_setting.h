@@ -1,4 +1,5 @@
-/* run_setting.h -- the settings of a run (--set name=value), and the command that repeats it. */
+/* run_setting.h -- This module formats the settings of a run (--set name=value) and the command line that repeats the
+ * run. It removes passwords, so that reports can include both. */
 #ifndef BASE_RUN_SETTING_H
 #define BASE_RUN_SETTING_H
 
@@ -13,7 +14,7 @@ typedef struct RunSetting {
 /* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell and without passwords. */
 void run_command_line(Text *out, const char *command, const char *path, uint64_t seed,
                       const RunSetting *settings, uint32_t count);
-/* Appends "name=value" without passwords, and returns whether it has one. */
+/* Appends "name=value" with passwords redacted, and returns whether the setting contained a password. */
 bool run_setting_redact(Text *out, RunSetting setting);
 
 #endif

@@ -1,4 +1,5 @@
-/* spill.h -- storage outside the memory of the process, for bytes that are written once and rarely read.
+/* spill.h -- A Spill moves bytes that are written once and rarely read to external storage, so that the memory of a run
+ * does not grow with its length.
  *
  * The libraries use no files, so the program provides a SpillDevice (viz/os/spill_file.h). Without one, or when it is
  * full, the owner of the bytes keeps them in memory: spilling never changes a result. */
@@ -15,18 +16,19 @@ typedef struct SpillDevice {
     SpillFile *(*open)(void); /* NULL: there is no storage */
     /* Appends at `offset`, the size of all successful writes so far. False: nothing was stored. */
     bool (*write)(SpillFile *file, uint64_t offset, const void *bytes, size_t size);
-    /* Reads the bytes of one write. It does not return on failure. */
+    /* Reads back the bytes of one write. On failure it ends the program. */
     void (*read)(SpillFile *file, uint64_t offset, void *bytes, size_t size);
     void (*close)(SpillFile *file);
-    size_t threshold; /* the first bytes stay in memory, so that a small run opens no file */
+    size_t threshold; /* bytes kept in memory first, so that a small run opens no file */
 } SpillDevice;
 
 typedef struct Spill Spill;
 
-Spill *spill_create(const SpillDevice *device); /* borrows it; NULL for NULL */
+Spill *spill_create(const SpillDevice *device); /* borrows the device; returns NULL if it is NULL */
 void spill_destroy(Spill *spill);
 
-/* Stores a copy of the bytes and sets *offset. False, also for a NULL spill: the caller keeps them. */
+/* Stores a copy of the bytes and sets *offset. Returns false if they were not stored, or if `spill` is NULL; the caller
+ * must then keep them in memory. */
 bool spill_put(Spill *spill, const void *bytes, size_t size, uint64_t *offset);
 /* Reads back the bytes of one spill_put. */
 void spill_get(Spill *spill, uint64_t offset, void *bytes, size_t size);

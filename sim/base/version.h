@@ -1,4 +1,4 @@
-/* version.h -- the version of Slotscope. Traces, --version and packages (.packaging/version.sh) take it from here. */
+/* version.h -- This header defines the version of Slotscope for traces, --version and .packaging/version.sh. */
 #ifndef BASE_VERSION_H
 #define BASE_VERSION_H
 

@@ -1,4 +1,5 @@
-/* wide.h -- double-double arithmetic: a number as the sum of two doubles, with about 100 bits.
+/* wide.h -- A Wide represents a number as the sum of two doubles (double-double arithmetic), which gives about 100 bits
+ * of precision.
  *
  * For elementary.c. Magnitudes must stay between 2^-900 and 2^900, or be 0. The compiler must not fuse
  * multiplications and additions (-ffp-contract=off). */
@@ -22,14 +23,14 @@ static inline Wide wide_negated(Wide a)
     return (Wide){-a.high, -a.low};
 }
 
-/* Exact (Knuth, The Art of Computer Programming, 4.2.2). */
+/* Returns the exact sum (Knuth, The Art of Computer Programming, 4.2.2). */
 static inline Wide wide_sum(double a, double b)
 {
     double sum = a + b, part = sum - a;
     return (Wide){sum, (a - (sum - part)) + (b - part)};
 }
 
-/* The same for |a| >= |b|. */
+/* A faster wide_sum that requires |a| >= |b|. */
 static inline Wide wide_ordered_sum(double a, double b)
 {
     double sum = a + b;
@@ -42,7 +43,7 @@ static inline double wide_upper_half(double a)
     return scaled - (scaled - a);
 }
 
-/* Exact (Dekker, 1971). */
+/* Returns the exact product (Dekker, 1971). */
 static inline Wide wide_product(double a, double b)
 {
     double a1 = wide_upper_half(a), a2 = a - a1, b1 = wide_upper_half(b), b2 = b - b1;

@@ -1,5 +1,5 @@
-/* crc64.h -- CRC-64 with the polynomial of Jones, reflected: the checksum at the end of a DUMP
- * payload and of an RDB file (redis-server: crc64.c). */
+/* crc64.h -- This function computes the reflected CRC-64 with the Jones polynomial, which is the checksum at the end of
+ * a DUMP payload and of an RDB file (redis-server: crc64.c). */
 #ifndef BASE_CRC64_H
 #define BASE_CRC64_H
 

@@ -1,7 +1,7 @@
-/* crc_row.h -- a row of a CRC table, computed by the compiler.
+/* crc_row.h -- These macros let the compiler compute a row of a CRC table, so that no table is initialised at run time.
  *
- * A CRC is linear: the remainder of a byte is the XOR of the remainders of its bits. CRC_ROW takes those of the eight
- * bits, the lowest first, and expands to those of all 256 bytes. */
+ * A CRC is linear: the remainder of a byte is the XOR of the remainders of its bits. CRC_ROW takes the remainders of
+ * the eight bits, lowest first, and expands to the remainders of all 256 bytes. */
 #ifndef BASE_CRC_ROW_H
 #define BASE_CRC_ROW_H
 

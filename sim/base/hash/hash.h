@@ -1,5 +1,5 @@
-/* hash.h -- a 64-bit hash of bytes, the same on every machine; for interning and for golden hashes.
- */
+/* hash.h -- These functions compute a 64-bit hash that is the same on every machine. It is used for interning, for
+ * checksums, and for comparing runs. */
 #ifndef BASE_HASH_H
 #define BASE_HASH_H
 

@@ -1,4 +1,5 @@
-/* sha.h -- what SHA-1 and SHA-256 share: blocks, how the last one is filled, and words as text (FIPS 180-4 §5). */
+/* sha.h -- This module has the code that SHA-1 and SHA-256 share: the division into blocks, the padding of the last
+ * block, and hexadecimal output (FIPS 180-4 §5). */
 #ifndef BASE_SHA_H
 #define BASE_SHA_H
 
@@ -10,9 +11,9 @@
 
 typedef void ShaAddBlock(uint32_t *state, const uint32_t words[SHA_BLOCK_WORDS]);
 
-/* All bytes, and the end that the standard puts behind them. */
+/* Passes all bytes, followed by the standard's padding, to add_block, one block at a time. */
 void sha_add(uint32_t *state, Slice bytes, ShaAddBlock *add_block);
-/* The first `size` hexadecimal digits of the state, and a zero byte. */
+/* Writes the first `size` hexadecimal digits of the state, and a NUL. */
 void sha_hex(const uint32_t *state, uint32_t size, char *hex);
 
 #endif

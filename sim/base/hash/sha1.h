@@ -1,5 +1,5 @@
-/* sha1.h -- SHA-1 (FIPS 180-4): the name of a script in the cache of a server (protocol.md §1.7),
- * and what DEBUG DIGEST-VALUE makes of a value. */
+/* sha1.h -- These functions compute SHA-1 (FIPS 180-4). A server needs it to name the scripts in its cache (protocol.md
+ * §1.7), and for DEBUG DIGEST-VALUE. */
 #ifndef BASE_SHA1_H
 #define BASE_SHA1_H
 

@@ -1,4 +1,4 @@
-/* sha256.h -- SHA-256, by which redis-server knows the passwords of its users. */
+/* sha256.h -- This function computes SHA-256, the form in which redis-server stores the passwords of its users. */
 #ifndef BASE_SHA256_H
 #define BASE_SHA256_H
 

@@ -1,4 +1,4 @@
-/* xxh3.c -- xxHash, built into the program from its header, so that the browser's player has it too. */
+/* xxh3.c -- xxHash is compiled in from its header, so that the browser build has it too. */
 #include "sim/base/hash/xxh3.h"
 
 #define XXH_INLINE_ALL

@@ -1,4 +1,4 @@
-/* xxh3.h -- the 64-bit hash function XXH3 with seed 0. Redis 8.4 and later use it for DIGEST. */
+/* xxh3.h -- This function computes the 64-bit hash XXH3 with seed 0. Redis 8.4 and later use it for DIGEST. */
 #ifndef BASE_XXH3_H
 #define BASE_XXH3_H
 

@@ -1,10 +1,9 @@
-/* resp.h -- RESP, the protocol between clients and servers: replies written, requests and replies
- * read.
+/* resp.h -- This module reads and writes RESP, the protocol between Redis clients and servers.
  *
- * Three parts: a Reply is written by whoever answers a command; a request reader takes commands out
- * of the bytes of a connection (both forms: an array of bulk strings, and a plain line); a value
- * reader makes a table of a reply's bytes for scripts, redis-cli's formatting and tests. Everything
- * read is bounded: no input can make it run or allocate without limit. */
+ * It has three parts. A command handler writes its answer to a Reply. The request reader extracts commands from the
+ * bytes of a connection, as arrays of bulk strings or as inline commands. The reply reader parses a reply into a table
+ * of values, for scripts, for the output of redis-cli and for tests. No input can make a reader run or allocate without
+ * limit. */
 #ifndef BASE_RESP_H
 #define BASE_RESP_H
 
@@ -15,7 +14,7 @@
 
 /* --- replies, written --- */
 
-/* Error replies by their first word, in the order of these words: INFO errorstats. */
+/* Counts of error replies for INFO errorstats, keyed and sorted by the first word of the error. */
 #define ERROR_WORD_MAX 30 /* an error whose first word is longer counts as ERR */
 typedef struct ErrorCount {
     char word[ERROR_WORD_MAX + 1];
@@ -32,8 +31,8 @@ typedef struct Reply {
     Text out;
     uint8_t protocol;    /* 2 or 3 */
     uint32_t errors;     /* error replies written so far */
-    uint32_t bulks;      /* texts (bulk strings) written so far */
-    ErrorCounts *counts; /* where errors are counted by their words; NULL: nowhere */
+    uint32_t bulks;      /* bulk strings written so far */
+    ErrorCounts *counts; /* the statistics in which errors are counted; may be NULL */
 } Reply;
 
 void reply_status(Reply *reply, const char *chars);     /* "+OK" */
@@ -47,23 +46,24 @@ void reply_bulk_text(Reply *reply, const char *chars);
 void reply_bulk_format(Reply *reply, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void reply_null(Reply *reply);                  /* "$-1", "_" */
 void reply_null_array(Reply *reply);            /* "*-1", "_" */
-void reply_array(Reply *reply, uint32_t count); /* followed by so many elements */
+void reply_array(Reply *reply, uint32_t count); /* the caller then writes `count` elements */
 void reply_map(Reply *reply, uint32_t pairs);
 void reply_set(Reply *reply, uint32_t count);
 void reply_push(Reply *reply, uint32_t count);
-/* A number already printed as Redis does. */
+/* Writes a double that the caller has already formatted as Redis does. */
 void reply_double_text(Reply *reply, const char *digits);
 void reply_bool(Reply *reply, bool value);
 void reply_verbatim(Reply *reply, const char *kind, Slice text); /* kind "txt" */
-/* For counts that are known only afterwards: where the head will stand, and its insertion there. */
+/* These write an array or map whose length is known only after its elements. reply_mark returns the current position,
+ * and reply_array_at or reply_map_at later inserts the header there. */
 uint32_t reply_mark(const Reply *reply);
 void reply_array_at(Reply *reply, uint32_t mark, uint32_t count);
 void reply_map_at(Reply *reply, uint32_t mark, uint32_t pairs);
 void reply_raw(Reply *reply, Slice bytes);                   /* bytes that are RESP already */
-void reply_raw_at(Reply *reply, uint32_t mark, Slice bytes); /* the same before what followed */
+void reply_raw_at(Reply *reply, uint32_t mark, Slice bytes); /* inserts them at the mark */
 void reply_deinit(Reply *reply);
 
-/* A request as bytes: "*2\r\n$3\r\nGET\r\n$1\r\na\r\n". */
+/* Appends the words as a RESP request, such as "*2\r\n$3\r\nGET\r\n$1\r\na\r\n". */
 void resp_request(Text *out, const Slice *words, uint32_t count);
 
 /* --- requests, read (networking.c: processMultibulkBuffer, processInlineBuffer) --- */
@@ -76,23 +76,22 @@ typedef enum RespStatus { RESP_MORE, RESP_DONE, RESP_BAD } RespStatus;
 
 typedef ARRAY_OF(Slice) Slices;
 
-/* Takes one request from the front of `bytes`: RESP_DONE with its words (pointing into `bytes`, or
- * for a quoted line into `scratch`) and *used bytes consumed; an empty line is RESP_DONE with no
- * words. RESP_MORE: not all there yet. RESP_BAD: *err is the text after "ERR Protocol error: ",
- * and the connection is to be closed. */
+/* Parses one request at the start of `bytes`. RESP_DONE: `words` has its arguments (which point into `bytes`, or for a
+ * quoted line into `scratch`) and *used its size; an empty line has no words. RESP_MORE: the request is incomplete.
+ * RESP_BAD: *err has the text after "ERR Protocol error: ", and the caller must close the connection. */
 RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t *used, Error *err,
                              Mem *mem);
-/* The same; no word of an array may be longer than this (proto-max-bulk-len). */
+/* Like resp_take_request, but refuses a bulk string that is longer than `word_max` (proto-max-bulk-len). */
 RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words, Text *scratch,
                                    uint32_t *used, Error *err, Mem *mem);
-/* The size of the request at the front, if it is a whole array as libraries write it; else 0. */
+/* Returns the size of the first request if it is a complete array, as client libraries write it; otherwise 0. */
 uint32_t resp_usual_size(Slice bytes);
-/* How far an array that is not complete has been checked. All zero: not at all. */
+/* How far resp_lacks_words has checked an incomplete request. It starts as all zero. */
 typedef struct RespProgress {
     uint32_t at, words_left;
 } RespProgress;
-/* Would resp_take_short_request return RESP_MORE for an array? It looks only at the bytes that are new since the last
- * call, so a request of millions of words that comes in pieces is not read again and again. */
+/* Returns whether resp_take_short_request would return RESP_MORE for an array. Only bytes that are new since the last
+ * call are examined, so a huge request that arrives in pieces is not parsed again for each piece. */
 bool resp_lacks_words(Slice bytes, uint64_t word_max, RespProgress *progress);
 void resp_append_quoted(Text *out, Slice text); /* as resp_split_line reads it */
 /* Splits a line as redis-cli does: quotes "..." with \n \r \t \b \a \\ \" \xHH, and '...'. False
@@ -105,7 +104,7 @@ typedef enum RespKind {
     RESP_STATUS,
     RESP_ERROR,
     RESP_INTEGER,
-    RESP_BULK, /* a verbatim text, too */
+    RESP_BULK, /* also a verbatim string */
     RESP_NULL,
     RESP_ARRAY,
     RESP_MAP, /* count is pairs; children are 2 * count */
@@ -130,17 +129,17 @@ typedef ARRAY_OF(RespValue) RespValues; /* in reading order: an element's childr
 
 /* Reads one whole reply; items [0] is its root. */
 RespStatus resp_read(Slice bytes, RespValues *values, uint32_t *used, Error *err, Mem *mem);
-/* What redis-cli prints on a terminal: OK, (error) ..., (integer) 1, "a", (nil), 1) "a", 1# "k" =>
- * ... Ends with a newline. */
+/* Appends what redis-cli prints on a terminal, with a final newline: OK, (error) ..., (integer) 1, "a", (nil), 1) "a",
+ * or 1# "k" => ... */
 void resp_cli_text(const RespValues *values, Text *out);
-/* The same for the reply to a command line: of INFO, CLUSTER NODES and the like redis-cli prints
- * the text as it is. */
+/* Like resp_cli_text, for the reply to the command `line`. Like redis-cli, it prints the replies to INFO, CLUSTER NODES
+ * and similar commands unquoted. */
 void resp_cli_reply(const char *line, const RespValues *values, Text *out);
-/* Does a text of a script show what redis-cli prints: behind its prompt, or lines of CLUSTER NODES?
- * Then its lines stay whole, and its stars, backticks and backslashes are what they are. */
+/* Returns whether a script's text contains a redis-cli prompt or a line of CLUSTER NODES. Such a text is displayed
+ * verbatim: its lines are not wrapped, and its asterisks, backticks and backslashes are not markup. */
 bool resp_cli_is_shown(Slice text);
-/* One line where possible, with its kind in front: "+OK", "-ERR ...", ":1", "$text", "_" for nil;
- * an array is "*2" and its elements below it, indented by two spaces. For traces and tests. */
+/* Appends a reply in the short form that traces and tests use: "+OK", "-ERR ...", ":1", "$text", or "_" for nil. An
+ * array is "*2", followed by one line for each element, indented by two spaces. */
 void resp_plain_text(const RespValues *values, Text *out);
 
 #endif

@@ -1,4 +1,5 @@
-/* resp_output.h -- the exact bytes that redis-cli writes for a reply (resp_cli.c). */
+/* resp_output.h -- This function (in resp_cli.c) produces the exact bytes that redis-cli writes for a reply, which
+ * differ between a terminal and a pipe. */
 #ifndef BASE_RESP_OUTPUT_H
 #define BASE_RESP_OUTPUT_H
 

@@ -1,4 +1,4 @@
-/* count.h -- the format in which users read a count. */
+/* count.h -- This function formats a count with thousands separators, so that all outputs show counts alike. */
 #ifndef BASE_COUNT_H
 #define BASE_COUNT_H
 

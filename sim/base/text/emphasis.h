@@ -1,4 +1,5 @@
-/* emphasis.h -- the rules of markup that all readers and writers of narration share. */
+/* emphasis.h -- This module has the rules for *emphasis* and `code` markup in narration. The code that writes such text
+ * and the code that displays it must agree on them. */
 #ifndef BASE_EMPHASIS_H
 #define BASE_EMPHASIS_H
 
@@ -7,7 +8,7 @@
 
 #include <stdbool.h>
 
-/* Appends plain text so that none of it is markup. */
+/* Appends plain text with its asterisks, backticks and backslashes escaped, so that they are not read as markup. */
 void emphasis_escape(Slice plain, Text *out);
 
 /* An asterisk directly after an operand, as in N*(N-1) or 2**14, does not begin an emphasis. */

@@ -10,7 +10,8 @@
 
 #define DIGITS_MAX 20 /* of a uint64_t */
 
-/* Every function that takes one returns false to leave the whole text to the C library. */
+/* The state of the fast path. A function that takes a Formatter returns false to make vsnprintf format the whole
+ * text. */
 typedef struct Formatter {
     char *at;
     const char *end; /* the last byte, which is kept for the NUL */
@@ -66,7 +67,7 @@ static bool skip(const char **format, char c)
     return true;
 }
 
-/* After "%.": a string with a precision, which is an argument or has two digits. It ends at a NUL, too. */
+/* Formats "%.*s" or "%.NNs" (two digits); *format points after "%.". The string also ends at a NUL. */
 static bool put_limited_string(Formatter *out, const char **format)
 {
     const char *digits = *format;
@@ -84,7 +85,7 @@ static bool put_limited_string(Formatter *out, const char **format)
     return put_bytes(out, chars, end ? (size_t)(end - chars) : (size_t)limit);
 }
 
-/* After %l. */
+/* Formats %lu, %ld, %llu or %lld; *format points after "%l". */
 static bool put_long(Formatter *out, const char **format)
 {
     if (skip(format, 'u')) return put_unsigned(out, va_arg(out->args, unsigned long));
@@ -94,7 +95,7 @@ static bool put_long(Formatter *out, const char **format)
     return skip(format, 'd') && put_signed(out, va_arg(out->args, long long));
 }
 
-/* *format stands behind the percent sign, and is moved behind the conversion. */
+/* Formats one conversion. *format points after the percent sign, and is advanced past the conversion. */
 static bool put_conversion(Formatter *out, const char **format)
 {
     switch (*(*format)++) {

@@ -1,4 +1,4 @@
-/* format.h -- snprintf for the formats that requests, keys and replies use, at a fraction of its cost.
+/* format.h -- These functions are a faster snprintf for the formats that requests, keys and replies use.
  *
  * %s, %.*s, %.40s, %c, %% and decimal integers without flags or a width are formatted here. Any other format, and any
  * text that does not fit, goes to the C library, so the result is always that of snprintf. */

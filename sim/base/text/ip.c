@@ -41,7 +41,7 @@ static bool read_group(Slice word, Groups *groups)
     return true;
 }
 
-/* Groups between colons, or none. At the end of an address, the last two may be written as an IPv4 address. */
+/* Parses zero or more colon-separated IPv6 groups. If is_end, the last two may be written as an IPv4 address. */
 static bool read_groups(Slice text, bool is_end, Groups *groups)
 {
     uint32_t ip;
@@ -72,7 +72,8 @@ static bool read_v6(Slice text, Groups *groups)
     return true;
 }
 
-/* The first of the longest runs of two or more zeros (RFC 5952); V6_GROUPS if there is none. */
+/* Finds the groups that "::" replaces: the first longest run of two or more zeros (RFC 5952). Returns its start, or
+ * V6_GROUPS if there is none. */
 static uint32_t find_gap(const uint16_t *groups, uint32_t *length)
 {
     uint32_t best = V6_GROUPS, run = 0;

@@ -21,7 +21,7 @@ static bool is_word_character(char c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '_';
 }
 
-/* The size of the character at `at` if a terminal or an editor shows it as it is, else 0. */
+/* Returns the size of the character at `at` if a terminal or an editor displays it unchanged, otherwise 0. */
 static uint32_t printable_size(Slice text, uint32_t at)
 {
     uint32_t c, size = utf8_decode(text, at, &c);
@@ -94,8 +94,8 @@ static bool is_plain_word(Slice text)
     return text.size > 0 && text.chars[0] != '='; /* zsh expands =name */
 }
 
-/* Commands are printed on terminals, so printf produces the control characters. A line feed stays
- * as it is, because command substitution would remove it. */
+/* The command may be printed on a terminal, so a control character is written as a call of the shell's printf. A line
+ * feed stays literal, because command substitution would remove it. */
 void quote_shell(Text *out, Slice text)
 {
     quote_shell_keeping(out, text, '\n');
@@ -143,7 +143,7 @@ static uint32_t skip_digits(Slice text, uint32_t at)
     return at;
 }
 
-/* -1, +2.5, -3e-05: a spreadsheet must read these as numbers. */
+/* Returns whether the text is a signed number such as -1, +2.5 or -3e-05, which CSV must not escape as a formula. */
 static bool is_signed_number(Slice text)
 {
     if (text.size < 2 || !is_one_of(text.chars[0], "+-") || !is_digit(text.chars[1])) return false;

@@ -1,4 +1,4 @@
-/* quote.h -- a user's text inside Lua, a shell command, CSV, JSON or terminal output.
+/* quote.h -- These functions quote a user's text for Lua, a shell command, CSV, JSON or a terminal.
  *
  * Each function appends any bytes so that the reader of that language takes them as data, never as
  * code, and can recover them exactly (tests/unit/base/test_quote.c). Every writer uses these functions;
@@ -11,16 +11,16 @@
 
 /* A Lua string literal on one line, with its quotation marks. */
 void quote_lua(Text *out, Slice text);
-/* The same, but as a [[long string]] if the text has several lines and can be written that way. */
+/* Like quote_lua, but writes a [[long string]] if the text has several lines and can be written that way. */
 void quote_lua_lines(Text *out, Slice text);
 /* A key in a Lua table constructor: `name` if the text is an identifier, else `["text"]`. */
 void quote_lua_key(Text *out, Slice text);
 
 /* One word of a POSIX shell command; a plain word gets no quotation marks. The text has no NUL. */
 void quote_shell(Text *out, Slice text);
-/* The same, but this control character is not escaped: the caller replaces it later. */
+/* Like quote_shell, but leaves the control character `kept` unescaped, so that the caller can replace it later. */
 void quote_shell_keeping(Text *out, Slice text, char kept);
-/* The same for a file name as an operand: a leading "-" cannot be taken for an option. */
+/* Like quote_shell, for a file name. A leading "-" is protected from being taken for an option. */
 void quote_shell_path(Text *out, const char *path);
 /* " --set name=value", for a command that repeats a run. */
 void quote_shell_setting(Text *out, const char *name, const char *value);
@@ -34,7 +34,7 @@ void quote_csv(Text *out, Slice text);
 #define QUOTE_JSON_BYTE 0xEF00u
 /* A JSON string, with its quotation marks. The result is always valid UTF-8. */
 void quote_json(Text *out, Slice text);
-/* The same without the quotation marks, for a string that is written in pieces. */
+/* Like quote_json without the quotation marks, for a string that is written in pieces. */
 void quote_json_contents(Text *out, Slice text);
 
 typedef enum TerminalText {

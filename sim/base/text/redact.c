@@ -16,7 +16,7 @@ static Slice part(Slice text, uint32_t from, uint32_t to)
     return from < to ? (Slice){text.chars + from, to - from} : slice_of("");
 }
 
-/* In either case, unlike scan_ends. */
+/* Tests for a suffix, ignoring case (unlike scan_ends). */
 static bool ends_with(Slice text, const char *lower)
 {
     uint32_t size = (uint32_t)strlen(lower);
@@ -48,13 +48,13 @@ bool redact_is_sensitive(const Slice *argv, uint32_t at)
                (redact_is_secret_name(argv[at - 1]) || slice_is(argv[at - 1], "masteruser"));
     bool migrates = slice_is(argv[0], "migrate");
     if (!migrates && !slice_is(argv[0], "hello")) return false;
-    uint32_t first = migrates ? 6 : 2; /* option */
+    uint32_t first = migrates ? 6 : 2; /* the index of the first option */
     const char *pair = migrates ? "auth2" : "auth";
     if (at > first && (slice_is(argv[at - 1], "auth") || slice_is(argv[at - 1], pair))) return true;
     return at > first + 1 && slice_is(argv[at - 2], pair);
 }
 
-/* Anything but a permission or a keyword, so also a password that lacks its ">". */
+/* Treats every ACL rule other than a permission or a keyword as secret, including a password that lacks its ">". */
 static bool is_secret_rule(Slice rule)
 {
     return !scan_at(rule, 0, "+-~&%(") && scan_over(rule, 0, SCAN_LOWER "-") < rule.size &&
@@ -96,12 +96,13 @@ static bool takes_secret(Slice word)
     if (scan_over(word, 0, NAME) < word.size) return false;
     if (scan_at(word, 0, "-"))
         return slice_equal(word, slice_of("-a")) || redact_is_secret_name(word);
-    /* A directive. The bare words are more often the name of a test or a target. */
+    /* The word may be a directive. A bare "auth" or "pass" is more often the name of a test or a make target. */
     return redact_is_secret_name(word) && scan_over(word, 0, SCAN_LOWER) == word.size &&
            !slice_is(word, "auth") && !slice_is(word, "pass");
 }
 
-/* A Redis command counts in capitals or after redis-cli, but not in `pytest -k auth tests`. */
+/* Returns whether word `at` of a shell command is a secret. A Redis command such as AUTH is recognised only in capitals
+ * or after redis-cli, so that `pytest -k auth tests` is left alone. */
 static bool is_secret_word(const Slice *words, uint32_t at)
 {
     bool follows_cli = false;
@@ -144,7 +145,7 @@ static uint32_t value_end(const Scanner *scanner, const char *stops)
     return text.size;
 }
 
-/* Whether NAME= precedes the cursor. A script also has NAME = "..." and "NAME": "...". */
+/* Returns whether a secret's NAME= precedes the cursor. In a script, NAME = "..." and "NAME": "..." count too. */
 static bool follows_secret_name(const Scanner *scanner)
 {
     Slice text = scanner->text;
@@ -167,7 +168,8 @@ static uint32_t userinfo_end(Slice text, uint32_t from)
     return end;
 }
 
-/* Adds the word that begins at the cursor, if one does. Returns its end if it is a secret. */
+/* If a word begins at the cursor, adds it to scanner->words. Returns its end if it is a secret, otherwise the
+ * cursor. */
 static uint32_t take_word(Scanner *scanner)
 {
     Slice text = scanner->text;
@@ -192,7 +194,7 @@ static uint32_t secret_end(Scanner *scanner)
     if (ends_with(before, "://")) return userinfo_end(text, scanner->at);
     if (follows_secret_name(scanner)) {
         const char *stops = scanner->is_script ? BLANKS SEPARATORS : BLANKS "\n";
-        scanner->words.count = 0; /* the name does not also take the next word */
+        scanner->words.count = 0; /* so that the name does not mark the next word as a secret too */
         return value_end(scanner, scanner->quote ? "" : stops);
     }
     if (scanner->is_script) return take_word(scanner);
@@ -203,7 +205,7 @@ static uint32_t secret_end(Scanner *scanner)
     return is_secret_rule(part(text, scanner->at, end)) ? end : scanner->at;
 }
 
-/* "$PASSWORD" reveals nothing, and the command still works with it. */
+/* Recognises a variable such as "$PASSWORD". It is not redacted: it reveals nothing, and keeps the command usable. */
 static bool is_variable(Slice value)
 {
     uint32_t at = scan_over(value, 0, "\"");
@@ -255,7 +257,7 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
 bool redact_typed(Text *out, Slice before, Slice line)
 {
     Text command = {0}, shown = {0};
-    /* At the prompt of redis-cli, every line is a Redis command. `grep auth FILE` is none. */
+    /* Treat the line as a Redis command, as at the prompt of redis-cli, unless it is like `grep auth FILE`. */
     text_append(&command, before.size == 0 && scan_starts(line, "grep ") ? " " : "redis-cli ");
     if (before.size > 0) text_append_bytes(&command, before.chars, before.size);
     redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});

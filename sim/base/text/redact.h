@@ -1,4 +1,5 @@
-/* redact.h -- decides what is a password, and keeps it out of outputs (docs/reference/cli.md, "Passwords").
+/* redact.h -- This module decides what is a password, and keeps passwords out of all outputs (docs/reference/cli.md,
+ * "Passwords").
  *
  * A password is recognised by its place: after a name, in a URL, or as an argument of a Redis command. */
 #ifndef BASE_REDACT_H
@@ -14,16 +15,16 @@ bool redact_is_secret_name(Slice name);
 /* Whether MONITOR and SLOWLOG hide argv[at] of a request: passwords, user names and ACL rules.
  * Redis: redactClientCommandArgument(). */
 bool redact_is_sensitive(const Slice *argv, uint32_t at);
-/* The subset of those arguments with which a client could log in. */
+/* Whether argv[at] is a sensitive argument (see redact_is_sensitive) with which a client could log in. */
 bool redact_is_credential(const Slice *argv, uint32_t at);
 
 /* Each of these appends its input, with REDACTED in place of every secret. */
 
-/* A Redis request on one line. Returns whether it has a credential. */
+/* Redacts a Redis request on one line. Returns whether it contained a credential. */
 bool redact_request(Text *out, Slice line);
-/* An error message or an error reply that may quote an argument. */
+/* Redacts an error message or an error reply that may quote an argument. */
 void redact_message(Text *out, Slice message);
-/* argv[at] of a program. The argument may be a script, as after `sh -c`. */
+/* Redacts argv[at] of a program. The argument may be a shell script, as after `sh -c`. */
 void redact_argument(Text *out, const Slice *argv, uint32_t at);
 
 #endif

@@ -1,4 +1,5 @@
-/* scan.h -- tests on slices, for readers of free-form text. */
+/* scan.h -- These functions search and test slices, for the parsers of free-form text such as pasted output. An index
+ * past the end is allowed and matches nothing, so callers need no bounds checks. */
 #ifndef BASE_SCAN_H
 #define BASE_SCAN_H
 
@@ -15,7 +16,7 @@ static inline bool scan_is_in(char c, const char *set)
     return c != '\0' && strchr(set, c) != NULL;
 }
 
-/* Whether the text has a character at `at`, and that is in the set. */
+/* Whether `at` is inside the text, and the character there is in the set. */
 static inline bool scan_at(Slice text, uint32_t at, const char *set)
 {
     return at < text.size && scan_is_in(text.chars[at], set);
@@ -71,7 +72,7 @@ static inline bool scan_has(Slice text, const char *part)
     return scan_find(text, 0, part) < text.size;
 }
 
-/* Whether `word`, in either case, is one of the words of `list`, which blanks separate. */
+/* Whether `word` is in `list`, a blank-separated list of lower-case words. The case of `word` is ignored. */
 static inline bool scan_is_one_of(Slice word, const char *list)
 {
     for (size_t size = 0; *list != '\0'; list += size + (list[size] == ' ')) {

@@ -1,4 +1,5 @@
-/* text.h -- building and reading short texts: a growing buffer, durations, nearest names. */
+/* text.h -- A Text is a growable string, in which most messages and replies are built. This module also parses and
+ * formats durations and slot ranges, and suggests a name for a misspelled word. */
 #ifndef BASE_TEXT_H
 #define BASE_TEXT_H
 
@@ -20,13 +21,13 @@ typedef struct Text {
 
 void text_append(Text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void text_append_bytes(Text *text, const void *bytes, uint32_t size);
-/* Room for so many more bytes, all at once: where to write them. They count after text_wrote. */
+/* text_room reserves `size` more bytes and returns where to write them. text_wrote then adds them to the text. */
 char *text_room(Text *text, uint32_t size);
 void text_wrote(Text *text, uint32_t size);
-void text_cut(Text *text, uint32_t size); /* keeps its first bytes */
+void text_cut(Text *text, uint32_t size); /* truncates the text to `size` bytes */
 void text_deinit(Text *text);
 
-/* Never NULL. */
+/* Returns the text as a C string, never NULL. */
 static inline const char *text_chars(const Text *text)
 {
     return text->chars ? text->chars : "";
@@ -38,8 +39,8 @@ static inline void text_clear(Text *text)
     if (text->chars) text->chars[0] = '\0';
 }
 
-/* Reads "5s", "500ms", "1.5s", "250us", "10ns", "2min", "1h"; false with *err naming what is
- * allowed. */
+/* Parses a duration: "5s", "500ms", "1.5s", "250us", "10ns", "2min" or "1h". Otherwise it returns false, and *err names
+ * the allowed forms. */
 bool text_parse_span(const char *chars, SimSpan *span, Error *err);
 /* Reads a moment of a run, for all options that take one: seconds ("12.5"), a duration as above, or
  * "end" (SIM_TIME_MAX). */
@@ -49,16 +50,17 @@ void text_append_span(Text *text, SimSpan span);
 /* Writes a point of time as seconds with three decimals: "19.460". */
 void text_append_time(Text *text, SimTime time);
 
-/* What stands behind the last slash of a path. */
+/* Returns the part of a path after its last slash. */
 const char *text_file_name(const char *path);
 
-/* The name of `names` (count) nearest to `word` by edit distance, or NULL when none is near enough
- * to be a likely slip. */
+/* Returns the entry of `names` that is nearest to `word` by edit distance, or NULL if none is near enough for `word` to
+ * be a likely typo. */
 const char *text_nearest(const char *word, const char *const *names, uint32_t count);
 
 /* Appends the set bits as Redis prints slots: "0-5460 5462", separated by `separator`. */
 void text_append_ranges(Text *text, const uint64_t *words, uint32_t bit_count, char separator);
-/* Reads such ranges (separator ' ' or ',') into words, cleared first; false on anything else. */
+/* Clears `words` and parses ranges such as "0-5460 5462" (separated by ' ' or ',') into it. Returns false and sets *err
+ * for any other text. */
 bool text_parse_ranges(const char *chars, uint64_t *words, uint32_t bit_count, Error *err);
 
 #endif

@@ -1,4 +1,5 @@
-/* utf8.h -- decoding of UTF-8, as strict as RFC 3629. */
+/* utf8.h -- These functions decode UTF-8 as strictly as RFC 3629 requires, so that callers can measure, cut and escape
+ * text that may contain invalid bytes. */
 #ifndef BASE_UTF8_H
 #define BASE_UTF8_H
 

@@ -8,7 +8,7 @@ static char lower(char c)
     return (char)(c >= 'A' && c <= 'Z' ? c + 32 : c);
 }
 
-/* Capital letters of Latin-1, Greek and Cyrillic; all have two bytes. */
+/* Converts the capital letters of Latin-1, Greek and Cyrillic to lower case. All of them have two bytes in UTF-8. */
 static uint32_t lower_wide(uint32_t code)
 {
     if ((code >= 0xC0 && code <= 0xDE && code != 0xD7) || (code >= 0x391 && code <= 0x3AB) ||

@@ -1,4 +1,5 @@
-/* word_fold.h -- reduces a text to its words, so that case, punctuation and markup do not count in a comparison. */
+/* word_fold.h -- This function reduces a text to its words, so that case, punctuation and markup do not count when two
+ * texts, such as answers, are compared. */
 #ifndef BASE_WORD_FOLD_H
 #define BASE_WORD_FOLD_H
 
