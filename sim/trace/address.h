@@ -1,16 +1,16 @@
-/* address.h -- where a server listens, or says that it does: an IP address or a name, and its ports.
+/* address.h -- An AddrState is the address on which a server listens, or which it announces: an IP address or a name,
+ * and its ports.
  *
- * An IPv4 address is its number. Any other host part is a text, to which the run gives a number of the reserved network
- * 0.0.0.0/8 when it defines the first address with it (world_addr). So two defined addresses of a run have the same
- * host part exactly if their numbers are equal. Nodes, messages and records hold only an AddrId. */
+ * An IPv4 address is stored as its number. Any other host part is a string, to which the run assigns a number from the
+ * reserved network 0.0.0.0/8 when it first defines an address with it (world_addr). So two defined addresses of a run
+ * have the same host part exactly if their numbers are equal. Nodes, messages and records hold only an AddrId. */
 #ifndef TRACE_ADDRESS_H
 #define TRACE_ADDRESS_H
 
 #include "sim/base/text/ip.h"
 
-#define IP_TEXT_FIRST                                                                              \
-    0x00010000u /* a workload uses the numbers below for the names that it reads */
-#define IP_UNNUMBERED 0x00FFFFFFu /* a text that the run has not numbered */
+#define IP_TEXT_FIRST 0x00010000u /* workloads use lower numbers for the names that they read */
+#define IP_UNNUMBERED 0x00FFFFFFu /* a name or IPv6 address that has not been assigned a number */
 
 typedef struct AddrState {
     uint32_t ip;             /* 10.0.0.1 is 0x0A000001; 0: unknown */
@@ -25,25 +25,26 @@ typedef struct AddrText {
 
 /* Sets the host part and keeps the ports. For IP_INVALID, *addr is unchanged. */
 IpKind addr_set_ip(AddrState *addr, Slice text);
-/* `ports` with the host part of `host`. */
+/* Returns an address with the ports of `ports` and the host part of `host`. */
 AddrState addr_with_ip(const AddrState *ports, const AddrState *host);
-/* The address as seen over the other kind of connection, TLS or plain. */
+/* Returns the address with `port` and `other_port` exchanged, as seen over the other kind of connection (TLS or
+ * plain). */
 AddrState addr_swap_ports(const AddrState *addr);
 
 bool addr_is_v6(const AddrState *addr);
 bool addr_is_name(const AddrState *addr);
-bool addr_same_ip(const AddrState *a, const AddrState *b); /* numbered or not */
+bool addr_same_ip(const AddrState *a, const AddrState *b); /* also works for IP_UNNUMBERED */
 bool addr_equal(const AddrState *a, const AddrState *b);
 
 IpText addr_ip(const AddrState *addr);
 AddrText addr_text(const AddrState *addr);        /* "::1:6379", as in MOVED and in the log */
 AddrText addr_socket_text(const AddrState *addr); /* "[::1]:6379", as in CLIENT LIST */
 
-/* What an ADDR_DEFINED or ADDR_EXTENDED defines. False if it is malformed. */
+/* Reads the address that an ADDR_DEFINED or ADDR_EXTENDED record defines. Returns false if it is malformed. */
 struct TraceRecord;
 bool addr_of_record(const struct TraceRecord *record, AddrState *addr);
 
-/* Is it more than an IPv4 address with two ports? */
+/* Returns whether the address needs an ADDR_EXTENDED record: it has a name, an IPv6 address or a second client port. */
 static inline bool addr_is_extended(const AddrState *addr)
 {
     return addr->name.chars[0] != '\0' || addr->other_port != 0;

@@ -1,34 +1,35 @@
-/* client_end.h -- how an operation of a client ended, read off its record. */
+/* client_end.h -- This module reads the outcome of a client's operation from the trace. Several record types report
+ * such outcomes, and their readers get all of them in one form. */
 #ifndef TRACE_CLIENT_END_H
 #define TRACE_CLIENT_END_H
 
 #include "sim/trace/trace.h"
 
-/* What a client got for something it sent. */
+/* The outcome of a client's request. */
 typedef enum ClientEnd {
-    CLIENT_OK,       /* a value or nothing there, an acknowledged write */
+    CLIENT_OK,       /* a value, a nil reply, or an acknowledged write */
     CLIENT_REDIRECT, /* MOVED, ASK */
     CLIENT_ERROR,    /* any other error reply */
-    CLIENT_LOST      /* no reply: refused, closed, given up */
+    CLIENT_LOST      /* no reply: the connection was refused or closed, or the client gave up */
 } ClientEnd;
 
-/* An operation of a workload, or a command beside it. One of several keys is one operation, but an old
- * trace tells each of its keys alone, and no reads. */
+/* A completed operation of a workload, or a single command of a client. A multi-key operation counts once, except in
+ * old traces, which record each key separately and have no reads. */
 typedef struct ClientOperation {
-    HostId to; /* HOST_NONE: nobody answered */
+    HostId to; /* the host that replied; HOST_NONE if none did */
     ClientEnd end;
-    bool is_ask;               /* REDIRECT: with ASK, not MOVED */
+    bool is_ask;               /* for CLIENT_REDIRECT: it was ASK, not MOVED */
     bool is_workload, is_read; /* is_read: a GET or MGET of a workload */
-    SimSpan took;              /* of a workload; else 0 */
+    SimSpan took;              /* the latency; 0 unless is_workload */
 } ClientOperation;
 
-/* Writes that are still to come and belong to an operation of several keys. All zero: none. */
+/* Counts the WRITE_ENDED records of a multi-key operation that have not been read yet. It starts as all zero. */
 typedef struct ClientParts {
     HostId client;
     uint32_t left;
 } ClientParts;
 
-/* Has an operation ended with this record? Give it all records in their order. */
+/* Returns true and fills *out if this record ends an operation. The caller must pass all records, in order. */
 bool client_operation_ended(ClientParts *parts, const TraceRecord *record, ClientOperation *out);
 ClientEnd client_end_of_reply(TraceText reply);
 

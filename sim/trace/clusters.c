@@ -25,7 +25,7 @@ static void take_in(const Acquaintance *host, uint64_t *nodes, uint32_t words)
     for (uint32_t i = 0; host->knows && i < words; i++) nodes[i] |= host->knows[i];
 }
 
-/* Adds the hosts that belong to the nodes found so far, until none is left. */
+/* Assigns the cluster number of host `first` to all hosts that are connected with it, directly or through others. */
 static void find_one(const Acquaintance *hosts, uint32_t count, uint32_t words, uint32_t first,
                      uint16_t *cluster_of)
 {

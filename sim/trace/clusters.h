@@ -1,4 +1,5 @@
-/* clusters.h -- which hosts belong to one cluster: their nodes know each other, directly or through others. */
+/* clusters.h -- This module divides the hosts of a run into clusters, because one run can have several. Hosts are in
+ * the same cluster if their nodes know each other, directly or through others. */
 #ifndef TRACE_CLUSTERS_H
 #define TRACE_CLUSTERS_H
 
@@ -8,15 +9,16 @@
 #define CLUSTER_NONE   0xFFFF
 #define NODE_SET_WORDS BITSET_WORDS(NODES_MAX)
 
-/* Who knows whom: a host's present node, and a set of those that it knows (NULL: nobody). */
+/* A host's current node, and the bit set of the nodes in its node table (NULL if it knows none). */
 typedef struct Acquaintance {
     NodeId node;
     const uint64_t *knows;
 } Acquaintance;
-/* Numbers the clusters in order of their first host; returns how many. `nodes`: so many identities. */
+/* Sets cluster_of[] for each host, numbering the clusters in the order of their first hosts. Returns the number of
+ * clusters. `nodes` is the number of NodeIds in use. */
 uint16_t clusters_find(const Acquaintance *hosts, uint32_t count, uint32_t nodes,
                        uint16_t *cluster_of);
-/* The same for a state of this trace. A process that has ended still knows the nodes that it knew last. */
+/* Like clusters_find, for a state of this trace. A process that has exited counts with its last node table. */
 uint16_t clusters_at(const Trace *trace, const TraceState *state, uint16_t *cluster_of);
 
 #endif

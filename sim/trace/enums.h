@@ -1,7 +1,7 @@
-/* enums.h -- the small enumerations that trace records carry, with their words.
+/* enums.h -- This header defines the small enumerations that trace records contain, and the text for each value.
  *
- * One list each; the enum, its text and the JSON come from it. Append only: the numbers are in
- * files. */
+ * Each enum, its texts and its JSON are generated from one list. Only append to a list: trace files store the
+ * numbers. */
 #ifndef TRACE_ENUMS_H
 #define TRACE_ENUMS_H
 
@@ -58,14 +58,14 @@ typedef enum LostReason { LOST_VALUES(ENUM_NAME) LOST_COUNT } LostReason;
     V(REPL_CONNECTED, "connected")
 typedef enum ReplState { REPL_VALUES(ENUM_NAME) REPL_COUNT } ReplState;
 
-/* outbound link object, §3.10 */
+/* the state of a node's outbound bus link to a peer, §3.10 */
 #define PLINK_VALUES(V) \
     V(PLINK_NONE, "none") \
     V(PLINK_CONNECTING, "connecting") \
     V(PLINK_CONNECTED, "connected")
 typedef enum PeerLink { PLINK_VALUES(ENUM_NAME) PLINK_COUNT } PeerLink;
 
-/* how far one side of an atomic slot migration is, §13.4 and §13.6 */
+/* the phase of one side of an atomic slot migration, §13.4 and §13.6 */
 #define ATOMIC_VALUES(V) \
     V(ATOMIC_CONNECTS, "connects") \
     V(ATOMIC_COPIES, "copies") \
@@ -127,7 +127,7 @@ typedef enum RoleReason { ROLE_VALUES(ENUM_NAME) ROLE_COUNT } RoleReason;
     V(HANGUP_TIMED_OUT, "no answer")
 typedef enum HangupReason { HANGUP_VALUES(ENUM_NAME) HANGUP_COUNT } HangupReason;
 
-/* what a client knows of a write of its workload in the end */
+/* the outcome of a workload's write, as its client sees it */
 #define WRITE_VALUES(V) \
     V(WRITE_ACKED, "acknowledged") \
     V(WRITE_UNKNOWN, "unknown") \
@@ -135,14 +135,14 @@ typedef enum HangupReason { HANGUP_VALUES(ENUM_NAME) HANGUP_COUNT } HangupReason
     V(WRITE_REPEATED, "acknowledged, sent more than once")
 typedef enum WriteEnd { WRITE_VALUES(ENUM_NAME) WRITE_COUNT } WriteEnd;
 
-/* what a read of a workload brought in the end */
+/* the outcome of a workload's read */
 #define READ_VALUES(V) \
     V(READ_VALUE, "a value") \
     V(READ_NOTHING, "nothing there") \
     V(READ_REFUSED, "refused") \
     V(READ_LOST, "no answer")
 typedef enum ReadEnd { READ_VALUES(ENUM_NAME) READ_COUNT } ReadEnd;
-/* what a script shows in place of the nodes, or beside them (picture.h) */
+/* the kind of picture that a script displays instead of the nodes, or beside them (picture.h) */
 #define PICTURE_VALUES(V) \
     V(PICTURE_NONE, "none") \
     V(PICTURE_KEY, "key") \
@@ -152,7 +152,7 @@ typedef enum ReadEnd { READ_VALUES(ENUM_NAME) READ_COUNT } ReadEnd;
     V(PICTURE_MAPS, "maps")
 typedef enum PictureKind { PICTURE_VALUES(ENUM_NAME) PICTURE_COUNT } PictureKind;
 
-/* the figure of the following beats; lua/api/figures.lua has the same order */
+/* the figure that a lesson shows in the following beats; lua/api/figures.lua has the same order */
 #define FIGURE_VALUES(V) \
     V(FIGURE_CLUSTER, "cluster") \
     V(FIGURE_SLOTS, "slots") \

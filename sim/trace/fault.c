@@ -45,7 +45,8 @@ bool fault_changes(const TraceRecord *record)
     return kind_of(record) != FAULT_NONE;
 }
 
-/* A host has at most one fault of each kind: slow(3) ends slow(2). An exit also ends a freeze. */
+/* Returns whether the record ends the fault. A host has at most one fault of each kind, so slow(3) ends slow(2). An
+ * exit also ends a freeze. */
 static bool ends(const TraceRecord *record, const Fault *fault)
 {
     if (fault->rule)
@@ -56,7 +57,7 @@ static bool ends(const TraceRecord *record, const Fault *fault)
            (kind == fault->kind || (kind == FAULT_EXIT && fault->kind == FAULT_FREEZE));
 }
 
-/* The index of a running operation, which is added if it is new. */
+/* Returns the index of a running operation in faults->operations, and adds the operation if it is new. */
 static uint32_t need_operation(FaultList *faults, uint32_t operation)
 {
     for (uint32_t i = 0; i < faults->operations.count; i++) {
@@ -83,7 +84,8 @@ static void read_operation(FaultList *faults, const TraceRecord *record)
     }
 }
 
-/* A crash during the step of its node is still a fault, so the reason must match too. */
+/* Returns whether an exit is the current step of a running operation. The exit reason must match too, because a crash
+ * during that step is still a fault. */
 static PlannedStop find_plan(const FaultList *faults, const TraceRecord *record)
 {
     ExitReason reason = record->u.PROCESS_EXITED.reason;
@@ -205,7 +207,7 @@ static Impact impact_of(const Fault *fault, const TraceRecord *suspicion, FaultN
     case FAULT_FREEZE: return at_peer ? IMPACT_BLOCKS : at_observer ? IMPACT_DELAYS : IMPACT_NONE;
     case FAULT_DISK_SLOW:
     case FAULT_SLOW: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;
-    /* Only the jump matters: it makes a pending ping look old. */
+    /* Only a jump of the clock matters, because it makes an unanswered ping look old. */
     case FAULT_CLOCK: return at_observer && fault->from >= since ? IMPACT_DELAYS : IMPACT_NONE;
     case FAULT_NETWORK: return impact_of_rule(fault->rule, suspicion->host, peer.host, silence);
     case FAULT_MESSAGE: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;

@@ -1,8 +1,8 @@
-/* fault.h -- what a fault is: which records start and end one, and how users read them.
+/* fault.h -- This module defines what a fault is: which records start and end one, and how it is described to users.
+ * The analyses and the view share it, so that they agree.
  *
  * A fault is a process that has exited, is frozen or is slowed, a full or slow disk, a wrong clock, a dropped or
- * delayed message, or a rule of the network: a cut, a degraded link or a firewall. fault.c has the list, and
- * fault_text.c the texts. */
+ * delayed message, or a network rule: a cut, a degraded link or a firewall. */
 #ifndef TRACE_FAULT_H
 #define TRACE_FAULT_H
 
@@ -19,7 +19,7 @@ typedef enum FaultKind {
     FAULT_DISK_SLOW,
     FAULT_CLOCK,
     FAULT_NETWORK,
-    FAULT_MESSAGE /* of the sender; it is never active, and `to` is the end of its delay */
+    FAULT_MESSAGE /* belongs to the sender; it is never active, and `to` is the end of the delay */
 } FaultKind;
 
 /* The kind of fault that this record starts, or FAULT_NONE. slow(1), free_disk() and a corrected clock end faults, so
@@ -28,8 +28,8 @@ FaultKind fault_started_by(const TraceRecord *record);
 /* Does the record start or end a fault? Every start of a process counts. */
 bool fault_changes(const TraceRecord *record);
 
-/* An exit that is a step of an operation. It is listed because it silences the node like any other,
- * but users do not see it as a fault. */
+/* Marks an exit that is a step of an operation, such as a rolling restart. FaultList includes it because the node stops
+ * replying, but it is not shown to users as a fault. */
 typedef enum PlannedStop { PLANNED_NONE, PLANNED_RESTART, PLANNED_REMOVAL } PlannedStop;
 
 typedef struct Fault {
@@ -45,7 +45,7 @@ typedef struct Fault {
 typedef struct FaultNode {
     uint64_t seq; /* the record that defined it */
     HostId host;
-    uint64_t removed_seq; /* the first record in which another node removes it from its table; 0 */
+    uint64_t removed_seq; /* the first record in which another node forgets it; 0 if none has */
 } FaultNode;
 
 typedef struct FaultOperation {
@@ -56,35 +56,36 @@ typedef struct FaultOperation {
 /* The faults of a run, in the order of their starts. All zero is empty. */
 typedef struct FaultList {
     ARRAY_OF(Fault) all;
-    ARRAY_OF(uint32_t) active;           /* indices of those that last */
+    ARRAY_OF(uint32_t) active;           /* indices in `all` of the faults that have not ended */
     ARRAY_OF(FaultNode) nodes;           /* by NodeId */
-    ARRAY_OF(FaultOperation) operations; /* those with steps that are running */
+    ARRAY_OF(FaultOperation) operations; /* the running operations that have steps */
 } FaultList;
 
 /* Reads the next record of a trace; it may be of any type. */
 void faults_read(FaultList *faults, const TraceRecord *record);
 void faults_deinit(FaultList *faults); /* leaves the list empty */
 
-/* The host is down or empty, and all other nodes have removed it from their tables. `state` is no outline. */
+/* Returns whether the host is down or has neither slots nor a primary, and all other nodes have forgotten it. `state`
+ * must include the beliefs about other nodes. */
 bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host);
 /* Whether record `seq`, which has been read, is a planned stop. */
 PlannedStop faults_planned(const FaultList *faults, uint64_t seq);
-/* Its texts, without their subject: "removed", "is switched off after its removal". */
+/* These return the text for a planned stop, without its subject: "removed", "is switched off after its removal". */
 const char *planned_stop_label(PlannedStop stop);
 const char *planned_stop_sentence(PlannedStop stop, uint32_t host_count);
 
-/* The fault that explains a SUSPECTED record, or NULL. A node that gets no reply cannot know why, so the trace names
- * no cause. The result is the first fault that blocked all replies during the silence; if there is none, the last one
+/* Returns the fault that explains a SUSPECTED record, or NULL. The trace names no cause, because a node cannot know why
+ * it gets no reply. The result is the first fault that blocked all replies during the silence, or else the last fault
  * that could delay them. */
 const Fault *faults_behind(const FaultList *faults, const TraceRecord *suspicion);
 
-/* Is it in force right after record `seq`? */
+/* Returns whether the fault is in effect right after record `seq`. */
 static inline bool fault_is_active(const Fault *fault, uint64_t seq)
 {
     return fault->seq <= seq && seq < fault->end_seq;
 }
 
-/* Is it a cut, or a firewall that drops everything for a port? */
+/* Returns whether the fault is a network cut, or a firewall that drops all traffic to a port. */
 static inline bool fault_is_cut(const Fault *fault)
 {
     return fault->rule && rule_stops(fault->rule);
@@ -94,7 +95,7 @@ static inline bool fault_is_cut(const Fault *fault)
  * zones are read from the state. */
 void fault_label(const TraceRecord *record, const TraceState *state, Text *out);
 
-/* How a rule degrades its links: "loss 1%, latency +80 ms". A label has only the first part. */
+/* Appends how a rule degrades its links: "loss 1%, latency +80 ms". NAMES_LABEL gives only the first item. */
 void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out);
 
 /* The sentence of a record that starts or ends a fault of `host_count` hosts, without its subject: "is killed

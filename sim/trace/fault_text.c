@@ -16,7 +16,7 @@ static const struct {
     [EXIT_FAILED] = {"exited with an error", "exits with an error", "exit with an error"},
 };
 
-/* value / unit without trailing zeros; `unit` is a power of ten. */
+/* Appends value / unit as a decimal without trailing zeros. `unit` is a power of ten. */
 static void append_decimal(uint32_t value, uint32_t unit, Text *out)
 {
     text_append(out, "%" PRIu32 "%s", value / unit, value % unit > 0 ? "." : "");
@@ -28,7 +28,6 @@ static void append_decimal(uint32_t value, uint32_t unit, Text *out)
 
 /* --- the network --- */
 
-/* "loss 12%, latency +80 ms"; a label has only the first of them. */
 void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out)
 {
     Text parts[4] = {{0}};

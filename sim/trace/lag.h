@@ -1,9 +1,8 @@
-/* lag.h -- how long a replica has been without a write that its primary has.
+/* lag.h -- This module measures replication lag: how long a replica has lacked a write that its primary has.
  *
- * Made from the offsets of processes. A trace of level 2 tells them, so whoever reads it can follow them;
- * the world follows them itself where the trace leaves them out, and records what comes of it
- * (REPLICA_BEHIND). A replica counts from its first copy on. While it is cut off from its primary, it falls
- * behind more and more. */
+ * The lag is computed from replication offsets. A trace of level 2 records the offsets, so its readers can compute the
+ * lag. Where the trace omits them, the simulator computes the lag and records the result as REPLICA_BEHIND. A replica
+ * counts from its first synchronization on, and its lag keeps growing while it is cut off from its primary. */
 #ifndef TRACE_LAG_H
 #define TRACE_LAG_H
 
@@ -13,10 +12,10 @@ typedef struct Lags Lags; /* opaque; sim/trace/lag.c */
 
 Lags *lags_create(Mem *mem);
 void lags_destroy(Lags *lags); /* NULL is allowed */
-/* Records of any type, in order. */
+/* Reads the next record of the trace, which may be of any type. */
 void lags_take(Lags *lags, const TraceRecord *record);
-/* The next host from `host` on that lacked a write since it was asked last, and for how long at most; HOST_NONE:
- * no more. Forgets it. */
+/* Returns the first host from `host` on that has lagged since it was last queried, or HOST_NONE. Sets *lag to its
+ * highest lag in that period, and resets that maximum. */
 HostId lags_next(Lags *lags, HostId host, SimTime now, SimSpan *lag);
 
 #endif

@@ -1,4 +1,5 @@
-/* moment.h -- a point of a run. */
+/* moment.h -- A Moment is a position in a run. It has both a record number and a time, because many records can have
+ * the same time, and time also passes between records. */
 #ifndef TRACE_MOMENT_H
 #define TRACE_MOMENT_H
 
@@ -6,7 +7,7 @@
 
 #include "sim/base/time.h"
 
-/* After record `seq`, and at its time or later. */
+/* The position after record `seq`. `time` is not before the time of that record. */
 typedef struct Moment {
     uint64_t seq;
     SimTime time;

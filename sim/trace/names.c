@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PIECES_MAX 5  /* names and ranges of names in one list; more are counted */
-#define EXAMPLES   3  /* names that follow such a count in a sentence */
+#define PIECES_MAX 5  /* names or ranges in one list; a longer list is replaced by a count */
+#define EXAMPLES   3  /* example names after the count, in a sentence */
 #define LABEL_MAX  31 /* bytes */
 
 /* A name is a stem and a number: "n12". */
 typedef struct Name {
     Text text;
-    uint32_t stem;   /* size of what stands before the number */
+    uint32_t stem;   /* the length of the part before the number */
     uint64_t number; /* 0 when there is none */
 } Name;
 
@@ -35,7 +35,7 @@ static bool follows(const Name *a, const Name *b)
 
 typedef ARRAY_OF(Name) Names;
 
-/* Where the run of names with following numbers that begins at `from` ends; two make no run. */
+/* Returns the end of the range of consecutively numbered names that starts at `from`. A range needs three names. */
 static uint32_t run_end(const Names *names, uint32_t from)
 {
     uint32_t end = from + 1;
@@ -43,7 +43,7 @@ static uint32_t run_end(const Names *names, uint32_t from)
     return end - from >= 3 ? end : from + 1;
 }
 
-/* Appends the names, which are freed. False: they are too many, and were counted as `noun`. */
+/* Appends the names and frees them. If they are too many, it appends their count with `noun` and returns false. */
 static bool append_names(Names *names, NameStyle style, const char *noun, Text *out)
 {
     uint32_t pieces = 0, piece = 0, start = out->size;
@@ -70,7 +70,7 @@ static bool append_names(Names *names, NameStyle style, const char *noun, Text *
     return fits;
 }
 
-/* The zone whose nodes these are, no more and no fewer; NULL if there is none. */
+/* Returns the zone that consists of exactly these servers, or NULL if there is none. */
 static const char *whole_zone(const TraceState *state, const uint64_t *hosts)
 {
     const char *zone = NULL;
@@ -135,7 +135,7 @@ static bool append_hosts(const TraceState *state, const uint64_t *hosts, NameSty
     return append_names(&names, style, noun, out);
 }
 
-/* Follows the nodes of a list that began at `start`. */
+/* Appends the names of clients after the node names that begin at offset `start` of *out. */
 static void append_clients(const TraceState *state, const uint64_t *clients, NameStyle style,
                            uint32_t start, Text *out)
 {

@@ -1,4 +1,5 @@
-/* names.h -- sets of hosts and nodes as users read them. */
+/* names.h -- These functions format sets of hosts and nodes for users, so that all sentences and labels abbreviate long
+ * lists in the same way. */
 #ifndef TRACE_NAMES_H
 #define TRACE_NAMES_H
 
@@ -9,10 +10,10 @@ typedef enum NameStyle {
     NAMES_LABEL     /* "n2 n3 n5", "n2-n6", "zone c", "rome + oslo", "57 nodes"; at most 31 bytes */
 } NameStyle;
 
-/* A count of nodes does not include clients: they follow it. */
+/* Appends the names of a bit set of hosts. Clients are listed after the servers, and not counted as nodes. */
 void names_of_hosts(const TraceState *state, const uint64_t *hosts, NameStyle style, Text *out);
 void names_of_nodes(const TraceState *state, const uint64_t *nodes, Text *out); /* NAMES_SENTENCE */
-/* The name of its host; "the former n1" for a node that has been replaced there. */
+/* Appends the name of the node's host, or "the former n1" if the host has since become another node. */
 void name_of_node(const TraceState *state, NodeId node, Text *out);
 
 #endif

@@ -1,4 +1,5 @@
-/* netrule.h -- a fault of the network as the trace tells it: a cut, a bad link, a firewall. */
+/* netrule.h -- A NetRuleState is a network fault as the trace records it: a cut, a degraded link or a firewall. These
+ * functions let readers of a trace decide which hosts reach each other, without a simulator. */
 #ifndef TRACE_NETRULE_H
 #define TRACE_NETRULE_H
 
@@ -8,47 +9,47 @@
 typedef struct NetRuleState {
     uint32_t rule;
     bool oneway, cut;
-    ServerPort port; /* not PORT_ANY: a firewall before the hosts of `to`, and nothing else */
-    bool only_new;   /* the firewall lets connections live that stand */
+    ServerPort port; /* unless PORT_ANY: only a firewall for this port of the hosts in `to` */
+    bool only_new;   /* the firewall blocks only new connections */
     uint32_t loss_ppm;
     SimSpan latency, jitter;
     uint64_t bytes_per_s;
-    uint64_t from[BITSET_WORDS_HOSTS], to[BITSET_WORDS_HOSTS]; /* a firewall: all bits of `from` for
-                                                                  everybody, also who comes later */
+    /* Bit sets of hosts. A firewall against all senders, including hosts added later, has every bit of `from` set. */
+    uint64_t from[BITSET_WORDS_HOSTS], to[BITSET_WORDS_HOSTS];
 } NetRuleState;
 
-/* Does the record begin a fault? */
+/* Returns whether the record adds a network rule. */
 bool rule_begins(const TraceRecord *record);
 
-/* The fault that such a record begins; false and *err when its hosts are not ranges. */
+/* Reads the rule that a record adds. Returns false and sets *err if its sets of hosts are not valid ranges. */
 bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err);
 
 #define RULE_LOSS_OF_ALL_PPM 1000000
 
-/* Nothing passes: a cut, or a link that loses every packet. */
+/* Returns whether the rule drops all packets: it is a cut, or has a loss of 100%. */
 static inline bool rule_cuts(const NetRuleState *rule)
 {
     return rule->cut || rule->loss_ppm >= RULE_LOSS_OF_ALL_PPM;
 }
 
-/* Does it drop all packets from `from` to `to`? */
+/* Returns whether the rule drops all packets from `from` to `to`. */
 bool rule_cuts_path(const NetRuleState *rule, HostId from, HostId to);
 bool rules_cut_path(const NetRuleState *rules, uint32_t count, HostId from, HostId to);
 
-/* Nothing passes, or nothing to one port. What only hinders new connections does not count: those that
- * stand may carry everything. */
+/* Returns whether the rule drops all packets, or all packets to one port. A firewall that blocks only new connections
+ * does not count, because the established ones may carry all traffic. */
 static inline bool rule_stops(const NetRuleState *rule)
 {
     return rule_cuts(rule) || (rule->port != PORT_ANY && !rule->only_new);
 }
 
-/* A firewall that holds for whoever comes. */
+/* Returns whether the rule is a firewall that applies to every sender. */
 bool rule_is_for_all(const NetRuleState *rule);
 
 /* Do firewalls drop what `from` sends to that port of `to`? */
 bool rules_close_port(const NetRuleState *rules, uint32_t count, HostId from, HostId to,
                       ServerPort port);
-/* Do firewalls leave two nodes no connection of the cluster bus? One that either opens is enough. */
+/* Returns whether firewalls prevent every bus connection between two nodes, whichever of them opens it. */
 bool rules_close_bus(const NetRuleState *rules, uint32_t count, HostId a, HostId b);
 
 #endif

@@ -23,7 +23,7 @@ static uint8_t *put_run(uint8_t *at, uint32_t gap, uint32_t length)
     return varint16_put(varint16_put(at, (uint16_t)(2 + 2 * gap)), (uint16_t)(length - 2));
 }
 
-/* Returns the end. Stops as soon as that is beyond `limit`. */
+/* Writes the set as runs, and returns the end of the output. It stops early once the output passes `limit`. */
 static uint8_t *put_runs(uint8_t *at, const uint8_t *limit, const uint64_t *words,
                          uint32_t word_count, uint32_t first_word)
 {
@@ -77,7 +77,7 @@ void nodeset_encode_one(NodeId node, Text *out)
 
 /* --- decoding --- */
 
-/* Defines the words up to that of bit `end - 1`. */
+/* Extends the set with zero words until it covers bit `end - 1`. */
 static void extend(NodeSet *set, uint32_t end)
 {
     while (set->word_count < BITSET_WORDS(end)) set->words[set->word_count++] = 0;

@@ -1,4 +1,5 @@
-/* nodeset.h -- a set of nodes as compact bytes, for records and keyframes (docs/reference/trace.md §4). */
+/* nodeset.h -- These functions encode a set of nodes in few bytes, which keeps the records and keyframes of large
+ * clusters small (docs/reference/trace.md §4). */
 #ifndef TRACE_NODESET_H
 #define TRACE_NODESET_H
 

@@ -1,4 +1,5 @@
-/* observed.h -- what the simulator observes about a host beyond its beliefs, and what follows for a request.
+/* observed.h -- This module defines what the simulator records about a host in addition to its beliefs, such as a pause
+ * or a full memory, and derives from that the result of a request.
  *
  * Observations never influence a run. Traces have them from format 3 and level 1 on (docs/reference/trace.md). */
 #ifndef TRACE_OBSERVED_H
@@ -9,7 +10,7 @@
 
 #include "sim/base/time.h"
 
-/* The condition of a server, a bit each. The numbers are in files. */
+/* Bit flags for the condition of a server. Trace files store these values. */
 enum {
     CONDITION_WRITES_PAUSED = 1,
     CONDITION_ALL_PAUSED = 2,
@@ -21,25 +22,24 @@ enum {
     CONDITION_MISCONF = 128,
     CONDITION_READS_WHEN_DOWN = 256, /* cluster-allow-reads-when-down */
     CONDITION_SAVE_FAILS = 512,      /* snapshots fail, so MISCONF holds or will follow */
-    /* Without a process: */
+    /* The following flags apply to a host without a process. */
     CONDITION_NO_POWER = 1024,
     CONDITION_DATA_ON_DISK = 2048 /* a start would load an RDB or append-only file */
 };
 
 #define BLOCKED_MIN (100 * SIM_MS)
-#define WAITING_MIN (250 * SIM_MS) /* a request without a result for so long is waiting */
+#define WAITING_MIN (250 * SIM_MS) /* a request counts as waiting after this time */
 
 typedef struct Observed {
-    uint64_t
-        discarded;    /* writes that this host has acknowledged, and that no copy of the data has */
-    uint64_t at_risk; /* those that only an outdated copy has */
-    uint32_t waiting; /* requests of a client */
+    uint64_t discarded; /* writes that this host acknowledged and no copy of the data has */
+    uint64_t at_risk;   /* acknowledged writes that only an outdated copy has */
+    uint32_t waiting;   /* on a client host: its requests that are waiting */
     uint16_t condition;
 } Observed;
 
 typedef enum Access { ACCESS_READ, ACCESS_WRITE } Access;
 
-/* What a request gets. */
+/* The outcome of a request. */
 typedef enum RequestResult {
     RESULT_SERVED,
     RESULT_PAUSED,      /* it is executed when the pause ends */
@@ -67,10 +67,10 @@ struct HostState;
 /* What a server does with a GET or SET for a slot that it owns, in the order of protocol.md §1.4. Only the status,
  * cluster state, cluster mode and condition of `host` are read. */
 RequestResult observed_result(const struct HostState *host, Access access);
-/* The part of that which comes before a redirect, and so applies to every slot. */
+/* Like observed_result, but makes only the checks that precede a redirect, and so apply to every slot. */
 RequestResult observed_admission(const struct HostState *host, Access access);
 
-/* Does it reply with an error? */
+/* Returns whether the server answers such a request with an error reply. */
 bool observed_rejects(const struct HostState *host, Access access);
 
 struct Text;

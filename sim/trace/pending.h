@@ -1,4 +1,4 @@
-/* pending.h -- the requests of workloads that have not ended at the end of a trace.
+/* pending.h -- This module lists the requests of workloads that are still unanswered at the end of a trace.
  *
  * An operation gets its record when it ends, so the records do not show one that hangs. A growing trace
  * asks its simulator for them; a file has them in the section PEND (docs/reference/trace.md). */
@@ -9,7 +9,7 @@
 #include "sim/trace/trace.h"
 
 typedef struct PendingRequest {
-    SimTime begun; /* its operation */
+    SimTime begun; /* when its operation began */
     HostId client;
     uint16_t slot;
     bool is_read;
@@ -21,15 +21,16 @@ typedef struct PendingRequests {
     uint32_t count, capacity;
 } PendingRequests;
 
-/* Appends to *out on the plain heap; false: the run has no workload. */
+/* A callback that appends the unanswered requests to *out, on the plain heap. Returns false if the run has no
+ * workload. */
 typedef bool PendingLister(const void *context, PendingRequests *out);
 void trace_set_pending_lister(Trace *trace, PendingLister *list, const void *context);
 
-/* Appends them to *out on the plain heap. False: the trace has no such list, because it has no
- * workload, has level 0, or is old. */
+/* Appends the unanswered requests to *out, on the plain heap. Returns false if the trace has no such list, because it
+ * has no workload, has level 0, or is from an older version. */
 bool trace_pending(const Trace *trace, PendingRequests *out);
 
-/* For file.c. Reading sets reader->failed for anything but such a list. */
+/* These write and read the section PEND of a file. pending_decode sets reader->failed if the list is malformed. */
 void pending_encode(const PendingRequests *requests, ByteWriter *out);
 void pending_decode(Trace *trace, ByteReader *reader);
 

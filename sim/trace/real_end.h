@@ -1,18 +1,19 @@
-/* real_end.h -- how a request or a connection of a real client has ended: the field `end` of REAL_ERRORS.
+/* real_end.h -- A RealEnd says how a request or a connection of a real client program has ended. It is the field `end`
+ * of a REAL_ERRORS record.
  *
- * Append only: the numbers are in files. */
+ * Only append to the enum: trace files store the numbers. */
 #ifndef TRACE_REAL_END_H
 #define TRACE_REAL_END_H
 
 typedef enum RealEnd {
     REAL_DENIED,     /* an error reply that is due to the state of the node */
-    REAL_REJECTED,   /* one that is due to the request */
+    REAL_REJECTED,   /* an error reply that is due to the request itself */
     REAL_UNKNOWN,    /* a write without a reply */
     REAL_UNANSWERED, /* another request without a reply */
     REAL_MOVED,
     REAL_ASKED,
     REAL_CLOSED,  /* a connection that the node has closed */
-    REAL_REFUSED, /* or not accepted */
+    REAL_REFUSED, /* a connection that the node has not accepted */
     REAL_END_COUNT
 } RealEnd;
 

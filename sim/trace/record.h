@@ -1,4 +1,4 @@
-/* record.h -- the types of trace records and their fields, generated from trace_events.def.
+/* record.h -- This header generates the types of trace records and their fields from trace_events.def.
  *
  * Every file that includes this header is rebuilt when a record type is added. Headers include trace.h instead, which
  * declares TraceRecord without its fields. */
@@ -47,8 +47,8 @@ typedef enum TraceType {
 #define TRACE_KIND_ENUM_KEY     KeyChange
 #define TRACE_KIND_ENUM_READ    ReadEnd
 
-/* The payloads: struct TraceHOST_ADDED { TraceText name; ... }. A record without fields has a
- * dummy. */
+/* One struct for the fields of each record type, such as TraceHOST_ADDED. The dummy member keeps a struct without
+ * fields valid C. */
 #define F(kind, name) TRACE_KIND_##kind name;
 #define TRACE_EVENT(NAME, level, fields)                                                           \
     typedef struct Trace##NAME {                                                                   \
@@ -61,9 +61,9 @@ typedef enum TraceType {
 struct TraceRecord {
     SimTime time;
     uint64_t seq;   /* set by trace_append */
-    uint64_t cause; /* seq of the record that led to this one; 0: nothing before it */
-    HostId host;    /* who acts or believes; HOST_NONE: the run */
-    uint16_t type;  /* TraceType */
+    uint64_t cause; /* seq of the record that caused this one; 0 if none */
+    HostId host; /* the host that acts or whose belief changes; HOST_NONE for the run as a whole */
+    uint16_t type; /* TraceType */
     union {
 #define TRACE_EVENT(NAME, level, fields) Trace##NAME NAME;
 #include "sim/trace/trace_events.def"
@@ -76,7 +76,7 @@ static inline bool trace_type_is_observation(uint32_t type)
     return type >= TRACE_SERVER_CONDITION && type <= TRACE_RESTARTED_EMPTY;
 }
 
-/* The level written for a type when nothing else is said (trace_events.def). */
+/* Returns the default trace level of a record type, from trace_events.def. */
 int trace_type_level(TraceType type);
 const char *trace_type_name(TraceType type); /* "HOST_ADDED" */
 

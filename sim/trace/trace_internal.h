@@ -1,4 +1,5 @@
-/* trace_internal.h -- the inside of a Trace, shared by trace.c and the readers and writers of files. */
+/* trace_internal.h -- This header defines the members of a Trace. They are hidden from other modules, but trace.c
+ * shares them with the readers and writers of files. */
 #ifndef TRACE_TRACE_INTERNAL_H
 #define TRACE_TRACE_INTERNAL_H
 
@@ -15,7 +16,7 @@
 #define KEYFRAME_SPACING_RECORDS 16384
 
 typedef struct Keyframe {
-    uint64_t seq;   /* records it stands after */
+    uint64_t seq;   /* the record that it follows */
     uint8_t *bytes; /* NULL: it is packed, or still in the opened file */
     uint32_t size;
     PackedBlock packed;      /* in a trace with a spill */
@@ -32,33 +33,34 @@ struct Trace {
     SimTime end;
     Definitions definitions;
     ARRAY_OF(Keyframe) keyframes;
-    uint64_t keyframe_bytes; /* of all */
-    uint32_t thinned;        /* how often every second one was dropped */
+    uint64_t keyframe_bytes; /* the total size of all keyframes */
+    uint32_t thinned;        /* how often every second keyframe was dropped */
     CommandLog commands;
-    Spill *spill;          /* NULL: everything stays in memory */
-    ByteWriter draft;      /* the bytes of the last keyframe that was made; room for the next */
-    uint64_t draft_seq;    /* records it stands after */
-    KeyframeCursor cursor; /* of an incomplete draft */
-    TraceState *blank;     /* room for the next keyframe's state; NULL: none yet */
+    Spill *spill;       /* NULL: everything stays in memory */
+    ByteWriter draft;   /* the most recently encoded keyframe; the buffer is reused for the next */
+    uint64_t draft_seq; /* the record that `draft` follows */
+    KeyframeCursor cursor;       /* of an incomplete draft */
+    TraceState *blank;           /* reused to build the next keyframe's state; NULL until needed */
     PendingLister *list_pending; /* of a growing trace; else NULL */
     const void *pending_context;
     PendingRequests pending; /* of a file */
     bool has_pending;
     TraceFile *file; /* the opened file; NULL: none */
-    uint64_t unread; /* its records that are not in the log yet */
+    uint64_t unread; /* records of that file that are not in the log yet */
 };
 
 /* Appends a keyframe that is encoded already; the bytes are copied. */
 void trace_push_keyframe(Trace *trace, uint64_t seq, uint64_t log_size, DefinitionCounts counts,
                          const uint8_t *bytes, size_t size);
-/* The encoded keyframe, which may be put into *room. */
+/* Returns the encoded keyframe. If it must be unpacked or read from a file, *room is used as the buffer. */
 const uint8_t *trace_keyframe_bytes(const Trace *trace, uint32_t index, ByteWriter *room);
-/* The log, with all records in it. */
+/* Returns the log, after loading any records that are still unread in an opened file. */
 const Log *trace_whole_log(const Trace *trace);
 
-/* file.c. These read from trace->file, and do not return if it is damaged. */
+/* These functions (in file.c) read from trace->file, and end the program if it is damaged. */
 void trace_file_need_record(const Trace *trace, uint64_t seq);
-void trace_file_need_time(const Trace *trace, SimTime time); /* and the first record after it */
+void trace_file_need_time(const Trace *trace,
+                          SimTime time); /* through the first record after `time` */
 void trace_file_keyframe_bytes(const Trace *trace, uint32_t index, ByteWriter *bytes);
 void trace_file_keyframe(const Trace *trace, uint32_t index, TraceState *state);
 void trace_file_destroy(TraceFile *file);

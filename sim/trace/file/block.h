@@ -1,4 +1,5 @@
-/* block.h -- a piece of a trace in the form that it has in a file (docs/reference/trace.md §6); private to sim/trace.
+/* block.h -- This module compresses the blocks into which a trace is divided. A block has the same packed form in
+ * memory, in a spill and in a file (docs/reference/trace.md §6). It is private to sim/trace.
  *
  * The packed form of a block is a Zstandard frame if that is shorter than the content, and else the content itself. */
 #ifndef TRACE_BLOCK_H
@@ -8,11 +9,11 @@
 #include "sim/base/spill.h"
 
 #define BLOCK_SIZE      ((uint32_t)256 << 10) /* of records or commands, unless a single one is larger */
-#define BLOCK_RATIO_MAX 1024 /* of content to packed form: a small file cannot take much memory */
+#define BLOCK_RATIO_MAX 1024 /* highest compression ratio; bounds the memory that a file can use */
 
 /* A packed block in memory or in a spill. All zero: none. */
 typedef struct PackedBlock {
-    uint8_t *bytes;  /* NULL: it is in the spill */
+    uint8_t *bytes;  /* NULL if the block is in the spill */
     uint64_t offset; /* in the spill */
     uint64_t hash;   /* of the content */
     uint32_t size, content_size;
@@ -21,15 +22,15 @@ typedef struct PackedBlock {
 uint64_t block_hash(const uint8_t *content, size_t size);
 /* Appends the packed form. */
 void block_pack(ByteWriter *out, const uint8_t *content, size_t size);
-/* False unless it is the packed form of `size` bytes. */
+/* Decompresses a block into `content`. Returns false unless it has exactly `size` bytes of content. */
 bool block_unpack(const uint8_t *packed, size_t packed_size, uint8_t *content, size_t size);
 
-/* Packs the content, and offers it to the spill. */
+/* Packs the content, and stores it in the spill if the spill accepts it, otherwise in `mem`. */
 PackedBlock packed_create(Mem *mem, Spill *spill, const uint8_t *content, uint32_t size);
 void packed_deinit(Mem *mem, PackedBlock *block);
-/* Appends its packed form. */
+/* Appends the packed form of the block to *out. */
 void packed_copy(const PackedBlock *block, Spill *spill, ByteWriter *out);
-/* Writes its content_size bytes. */
+/* Decompresses the block into `content`, which must have room for content_size bytes. */
 void packed_unpack(const PackedBlock *block, Spill *spill, uint8_t *content);
 
 #endif

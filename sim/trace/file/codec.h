@@ -1,15 +1,15 @@
-/* codec.h -- one record as bytes and back; the encoder and decoder of every type come from the
- * table.
+/* codec.h -- These functions encode and decode one record. They are generated from trace_events.def, and are private to
+ * sim/trace, where the log, the file reader and the comparison of runs use them.
  *
- * A record is: type, host + 1 (0: the run), time since the record before, distance to its cause (0:
- * none), then its fields in the order of the table (docs/reference/trace.md §3). All numbers are LEB128 in
- * their shortest form. Used by the log, by the file reader, to compare runs, and by nobody outside sim/trace. */
+ * A record consists of its type, its host + 1 (0: no host), the time since the previous record, the distance to its
+ * cause (0: none), and its fields in the order of the table (docs/reference/trace.md §3). All numbers are LEB128 in
+ * their shortest form. */
 #ifndef TRACE_CODEC_H
 #define TRACE_CODEC_H
 
 #include "sim/trace/trace.h"
 
-/* Bytes being read, and what was wrong with them: NULL as long as nothing was. */
+/* A position in encoded bytes. `problem` is NULL until decoding fails, and then gives the reason. */
 typedef struct CodecReader {
     const uint8_t *at, *end;
     const char *problem; /* "a number is out of range" */
@@ -19,10 +19,11 @@ typedef struct CodecReader {
 size_t codec_bound(const TraceRecord *record);
 /* Writes the record at `at`; `before` is the time of the record before it. Returns the end. */
 uint8_t *codec_encode(uint8_t *at, const TraceRecord *record, SimTime before);
-/* Reads the record that follows one at `before` and has number `seq`. Texts point into the bytes.
- * False and reader->problem for bytes that codec_encode cannot have written. */
+/* Decodes record `seq`; `before` is the time of the previous record. Text fields point into the encoded bytes. Returns
+ * false and sets reader->problem for bytes that codec_encode cannot have written. */
 bool codec_decode(CodecReader *reader, uint64_t seq, SimTime before, TraceRecord *record);
-/* The same without checks, for bytes that codec_encode has written or codec_decode has accepted. Returns their end. */
+/* Like codec_decode without checks, for bytes that codec_encode has written or codec_decode has accepted. Returns the
+ * end of the record. */
 const uint8_t *codec_decode_valid(const uint8_t *at, uint64_t seq, SimTime before,
                                   TraceRecord *record);
 
@@ -36,7 +37,7 @@ static inline uint8_t *codec_put_varint(uint8_t *at, uint64_t value)
     return at;
 }
 
-uint64_t codec_get_long_varint(CodecReader *reader); /* of two or more bytes */
+uint64_t codec_get_long_varint(CodecReader *reader); /* the slow path, for two or more bytes */
 
 static inline uint64_t codec_get_varint(CodecReader *reader)
 {

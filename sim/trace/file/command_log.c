@@ -33,7 +33,7 @@ void command_log_deinit(CommandLog *log)
 
 /* --- appending --- */
 
-/* The block holds the last `count` commands. */
+/* Stores a block that holds the last `count` commands of the log. */
 static void add_block(CommandLog *log, const void *bytes, uint32_t size, uint32_t count)
 {
     CommandBlock block = {.first = log->count - count, .size = size, .count = count};
@@ -58,7 +58,7 @@ void command_log_append(CommandLog *log, const void *bytes, uint32_t size)
     if (log->open.size + size > BLOCK_SIZE) close_open_block(log);
     log->count++;
     if (size > BLOCK_SIZE &&
-        log->starts.count == 0) { /* such as an RDB file: it is not copied first */
+        log->starts.count == 0) { /* a large command, such as an RDB file, skips the open block */
         add_block(log, bytes, size, 1);
         return;
     }
@@ -82,7 +82,8 @@ static const uint8_t *bytes_of(const CommandLog *log, const CommandBlock *block)
     return cache->bytes.bytes;
 }
 
-/* Where command `at` of the block starts; for block->count, where the last one ends. */
+/* Returns the offset at which command `at` of the block starts, or for at == block->count, where the last command
+ * ends. */
 static uint32_t start_in(const CommandBlock *block, const uint8_t *bytes, uint32_t at)
 {
     uint32_t table = block->size - (block->count - 1) * (uint32_t)sizeof(uint32_t), start;
@@ -116,7 +117,7 @@ const uint8_t *command_log_get(const CommandLog *log, uint32_t index, uint32_t *
 
 /* --- cutting --- */
 
-/* The commands before `count` of the block that holds command `count` become the open block. */
+/* Truncates the log inside a closed block: the commands of that block before index `count` become the open block. */
 static void reopen(CommandLog *log, uint32_t count)
 {
     uint32_t number = array_until(&log->blocks, count) - 1;

@@ -1,6 +1,7 @@
-/* command_log.h -- the encoded commands of a trace: append at the end, read anywhere. Private to sim/trace.
+/* command_log.h -- A CommandLog stores the encoded commands of a run, which a replay needs. It is private to sim/trace.
  *
- * Commands lie in blocks. A full block is offered to the spill, and read back when one of its commands is wanted. */
+ * Commands are appended to blocks, and can be read in any order. A full block is offered to the spill, and read back
+ * when one of its commands is needed. */
 #ifndef TRACE_COMMAND_LOG_H
 #define TRACE_COMMAND_LOG_H
 
@@ -8,11 +9,11 @@
 #include "sim/base/bytes.h"
 #include "sim/base/spill.h"
 
-/* Its commands, followed by a uint32_t for each but the first: where that one starts. */
+/* A block contains its commands, followed by the uint32_t start offset of each command except the first. */
 typedef struct CommandBlock {
     uint64_t first;  /* the index of its first command */
     uint64_t offset; /* in the spill */
-    uint8_t *bytes;  /* NULL: it is in the spill */
+    uint8_t *bytes;  /* NULL if the block is in the spill */
     uint32_t size, count;
 } CommandBlock;
 
@@ -27,9 +28,9 @@ typedef struct CommandLog {
     Spill *spill; /* borrowed; may be NULL */
     uint32_t count;
     ARRAY_OF(CommandBlock) blocks;
-    ByteWriter open;           /* the commands after those of the blocks ... */
-    ARRAY_OF(uint32_t) starts; /* ... and where each starts */
-    CommandCache *cache;       /* apart, so that reading leaves the log const */
+    ByteWriter open;           /* the commands that are not in a full block yet */
+    ARRAY_OF(uint32_t) starts; /* the offset of each command in `open` */
+    CommandCache *cache;       /* a pointer, so that reading a const log can update it */
 } CommandLog;
 
 void command_log_init(CommandLog *log, Mem *mem);

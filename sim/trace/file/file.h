@@ -1,4 +1,5 @@
-/* file.h -- traces as files (docs/reference/trace.md §6), beyond trace_write and trace_read of trace.h. */
+/* file.h -- These functions write a trace file block by block, and open one without reading all of it
+ * (docs/reference/trace.md §6). trace_write and trace_read in trace.h handle a whole file at once. */
 #ifndef TRACE_FILE_H
 #define TRACE_FILE_H
 
@@ -9,7 +10,7 @@ typedef enum TracePacking {
     TRACE_STORED /* no block is compressed: the browser build can read it, and the bytes are the same everywhere */
 } TracePacking;
 
-/* Takes the next bytes of a file. */
+/* A callback that receives the next bytes of the file that is being written. */
 typedef void TraceSink(void *context, const void *bytes, size_t size);
 
 /* Writes the file one block at a time. */
@@ -20,18 +21,19 @@ void trace_write_as(const Trace *trace, TracePacking packing, ByteWriter *out);
 /* Reports that the file `name` is damaged, and ends the program: it must not return. */
 typedef void TraceRefusal(const char *name, const Error *err);
 
-/* Opens a file by its index, and takes *bytes, which is left empty. NULL and *err as for trace_read.
+/* Opens a file by reading only its index. It takes ownership of *bytes, which is left empty. On failure it returns NULL
+ * and sets *err, like trace_read.
  *
  * Records and keyframes are decompressed and checked when they are first used, and `refuse` is called if one is
  * damaged. The trace cannot be changed. A file of format 1 has no index, and is read whole. */
 Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Error *err);
-/* For a caller that wants an error instead of the refusal: reads the records up to `seq` now; trace_get_keyframe. After
- * false, the trace can only be destroyed. */
+/* These return false and set *err for a damaged file, instead of calling its TraceRefusal; the trace can then only be
+ * destroyed. trace_reach loads the records up to `seq`, and trace_try_keyframe is like trace_get_keyframe. */
 bool trace_reach(const Trace *trace, uint64_t seq, Error *err);
 bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state, Error *err);
 
-/* Folds a record of the trace into a state that came from the trace. If they contradict each other, an opened file is
- * refused; in any other trace it is a bug. */
+/* Applies a record of the trace to a state that came from the same trace. If they contradict each other, an opened file
+ * is refused as damaged; in any other trace, that is a bug. */
 void trace_fold(const Trace *trace, TraceState *state, const TraceRecord *record);
 
 #endif

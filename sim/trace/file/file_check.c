@@ -30,7 +30,8 @@ static bool has_process(const HostState *host)
     return host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN;
 }
 
-/* Passes over a well-formed record of failure reports. state_apply gives the reason for a malformed one. */
+/* Advances the state past a valid record of failure reports without applying it. Returns false for any other record, so
+ * that state_apply applies it or reports its error. */
 static bool skip_reports(TraceState *state, const TraceRecord *record)
 {
     ReportChange change;
@@ -43,8 +44,8 @@ static bool skip_reports(TraceState *state, const TraceRecord *record)
     return true;
 }
 
-/* Of a belief at time 0 about the node of another host, the outline needs only that it exists. state_apply gives the
- * reason for an invalid record. */
+/* Shortcut for a PEER_* record at time 0 about another host's node: it notes only that the peer is known, which is all
+ * that FILE_CHECK_OUTLINE needs. Returns false if state_apply must handle the record. */
 static bool skip_belief(TraceState *state, const TraceRecord *record)
 {
     static const Belief known = {.known = true, .primary = NODE_NONE};
@@ -127,7 +128,8 @@ uint64_t file_check_outline(const TraceState *state)
     return hash;
 }
 
-/* Only a process has beliefs and reports. Their decoders have refused ids that are not defined. */
+/* Returns false if a host without a process has beliefs or failure reports. The decoders have already checked the
+ * ids. */
 static bool beliefs_are_possible(const TraceState *state, HostId host)
 {
     if (has_process(&state->hosts.items[host])) return true;

@@ -1,6 +1,7 @@
-/* file_check.h -- the checks that records and keyframes of a file pass before a trace holds them; private to sim/trace.
+/* file_check.h -- These functions validate the records and keyframes of a file before they enter a trace, because a
+ * file may be damaged. They are private to sim/trace.
  *
- * Each returns false and a reason without a place in the file. */
+ * On failure each returns false and sets *err. The caller adds the position in the file. */
 #ifndef TRACE_FILE_CHECK_H
 #define TRACE_FILE_CHECK_H
 
@@ -9,16 +10,17 @@
 
 typedef enum FileCheckDepth {
     FILE_CHECK_ALL,
-    /* Failure reports are checked for their form, but not folded: they are most of a large trace, and only a reader
-     * that folds them itself depends on their order (trace_fold). Nor are the beliefs of time 0 about other nodes. */
+    /* Failure reports are checked for their syntax, but not applied to the state: they are most of a large trace, and
+     * only readers that apply them (trace_fold) depend on their order. Beliefs at time 0 about other nodes are skipped
+     * too. */
     FILE_CHECK_OUTLINE
 } FileCheckDepth;
 
 typedef struct FileCheck {
     Trace *trace;
     FileCheckDepth depth;
-    TraceState folded;  /* the records so far */
-    TraceState decoded; /* room for a keyframe */
+    TraceState folded;  /* the state after the records so far */
+    TraceState decoded; /* scratch space for decoding a keyframe */
 } FileCheck;
 
 void file_check_init(FileCheck *check, Trace *trace, FileCheckDepth depth);
@@ -29,10 +31,11 @@ bool file_check_record(FileCheck *check, CodecReader *reader, Error *err);
 /* Compares a keyframe with the records so far, and appends it to the trace. Needs FILE_CHECK_ALL. */
 bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Error *err);
 
-/* A hash of all that readers of a state take for granted about the records: everything but the failure reports and
- * the beliefs about other nodes. */
+/* Returns a hash of the outline of a state: everything except the failure reports and the beliefs about other nodes.
+ * Readers rely on this part of a keyframe to agree with the records. */
 uint64_t file_check_outline(const TraceState *state);
-/* Decodes the keyframe after record `seq`, whose records had this outline, and checks that it is a possible state. */
+/* Decodes the keyframe after record `seq`, and checks that it is a possible state. `outline` is the file_check_outline
+ * hash of the state that the records give at that point. */
 bool file_check_lone_keyframe(const Trace *trace, uint64_t seq, uint64_t outline,
                               const ByteWriter *bytes, TraceState *state, Error *err);
 

@@ -56,7 +56,7 @@ static bool size_is_possible(const FileBlock *block)
            block->size / BLOCK_RATIO_MAX <= block->section.size;
 }
 
-/* `before` is the previous block of its kind, or NULL. */
+/* Returns whether a block's index entry is consistent with `before`, the previous block of its kind (or NULL). */
 static bool follows(const FileIndex *index, const FileBlock *block, const FileBlock *before)
 {
     bool advances = block->last > (before ? before->last : 0);

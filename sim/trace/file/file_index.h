@@ -1,5 +1,5 @@
-/* file_index.h -- the blocks of a file of format 2, found by its index (docs/reference/trace.md §6); private to
- * sim/trace. */
+/* file_index.h -- The index of a trace file (format 2 and later) lists its blocks, so that a reader can load only those
+ * that it needs (docs/reference/trace.md §6). This module is private to sim/trace. */
 #ifndef TRACE_FILE_INDEX_H
 #define TRACE_FILE_INDEX_H
 
@@ -12,7 +12,7 @@ typedef struct FileBlock {
     Section section;
     uint64_t hash, size; /* of its content */
     uint64_t
-        last; /* its last record; the record before its keyframe; the count of commands with it */
+        last; /* by kind: its last record, the record before its keyframe, or the number of commands up to its end */
     SimTime time; /* of its last record */
 } FileBlock;
 
@@ -27,9 +27,9 @@ typedef struct FileIndex {
 void file_index_deinit(FileIndex *index);
 /* Appends the payload of the section INDX. */
 void file_index_encode(const FileIndex *index, ByteWriter *out);
-/* Reads the file after its header, but no payload other than the index. */
+/* Reads the index and locates all sections after the header, without reading their payloads. */
 bool file_index_read(FileReader *file, FileIndex *index);
-/* Replaces *content by that of a block, after checking it. */
+/* Decompresses and checks a block, and replaces *content with the result. */
 bool file_block_read(const FileReader *file, const FileBlock *block, ByteWriter *content);
 
 /* The last of the blocks; all zero if there is none. */

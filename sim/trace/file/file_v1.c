@@ -12,7 +12,7 @@ typedef struct Reading {
     FileCheck check;
     ByteReader keyframes;
     uint64_t keyframes_left;
-    uint64_t keyframe_seq; /* of the next one */
+    uint64_t keyframe_seq; /* the record after which the next keyframe was taken */
 } Reading;
 
 static bool find_sections(Reading *self)
@@ -49,7 +49,7 @@ static bool open_keyframes(Reading *self)
     return find_keyframe(self, 0);
 }
 
-/* Reads the keyframe that stands after the records folded so far, if there is one. */
+/* Reads the next keyframe if it was taken right after the records that have been read so far. */
 static bool read_keyframe(Reading *self)
 {
     if (self->keyframes_left == 0 || self->keyframe_seq != self->check.folded.seq) return true;

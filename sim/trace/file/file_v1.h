@@ -1,4 +1,5 @@
-/* file_v1.h -- the reader of format 1 (docs/reference/trace.md §6); private to sim/trace. */
+/* file_v1.h -- This function reads trace files of format 1, so that files from older versions still open
+ * (docs/reference/trace.md §6). It is private to sim/trace. */
 #ifndef TRACE_FILE_V1_H
 #define TRACE_FILE_V1_H
 

@@ -1,4 +1,4 @@
-/* file_write.c -- writes a trace in format 2, one block at a time (docs/reference/trace.md §6). */
+/* file_write.c -- This file writes a trace file with an index, one block at a time (docs/reference/trace.md §6). */
 #include "sim/trace/file/file.h"
 
 #include "sim/trace/file/file_index.h"
@@ -9,8 +9,8 @@ typedef struct Writer {
     TracePacking packing;
     TraceSink *sink;
     void *context;
-    ByteWriter section; /* the one that is being made */
-    ByteWriter content; /* room for that of a block */
+    ByteWriter section; /* the section that is being written */
+    ByteWriter content; /* scratch space for the content of a block */
     FileIndex index;
 } Writer;
 
@@ -36,7 +36,7 @@ static void put_content(Writer *self, FileBlock block, const uint8_t *content, s
     finish_block(self, &block);
 }
 
-/* Writes a block that the trace has packed already; false if it has not. */
+/* Writes a block that the trace has already compressed. Returns false if it has not, or if the file is TRACE_STORED. */
 static bool put_packed(Writer *self, FileBlock block, const PackedBlock *packed)
 {
     if (packed->size == 0 || self->packing == TRACE_STORED) return false;

@@ -10,7 +10,7 @@
 
 #define TAG_SIZE   4
 #define FRONT_SIZE (TAG_SIZE + 8)   /* tag and length */
-#define FRAME_SIZE (FRONT_SIZE + 8) /* and checksum */
+#define FRAME_SIZE (FRONT_SIZE + 8) /* tag, length and checksum */
 
 static const char magic[8] = "SLSCOPE"; /* with its NUL */
 
@@ -62,7 +62,7 @@ void header_encode(const TraceHeader *header, ByteWriter *out)
     put_chars(out, header->program);
     put_chars(out, header->scenario);
     if (!header->lacks_observations)
-        bytes_put_varint(out, FILE_VERSION); /* here a checksum covers it */
+        bytes_put_varint(out, FILE_VERSION); /* repeated here, where the checksum covers it */
 }
 
 /* --- reading sections --- */

@@ -1,4 +1,5 @@
-/* section.h -- what the file formats share: the frame of a section, and the header (docs/reference/trace.md §6).
+/* section.h -- This module reads and writes the parts that all formats of a trace file share: the framing of sections,
+ * and the header (docs/reference/trace.md §6).
  *
  *     magic  version  section...      each section: tag, length, payload, checksum
  *
@@ -9,7 +10,7 @@
 #include "sim/trace/trace.h"
 
 #define FILE_VERSION            3
-#define FILE_VERSION_UNOBSERVED 2  /* the same, without the records of observed.h */
+#define FILE_VERSION_UNOBSERVED 2  /* like format 3, but without the records of observed.h */
 #define FILE_START_SIZE         12 /* magic and version */
 #define FILE_KEYFRAMES_MAX      ((uint32_t)1 << 16)
 #define FILE_THINNED_MAX        24
@@ -21,7 +22,7 @@ typedef enum SectionKind {
     SECTION_KEYFRAMES,
     SECTION_COMMANDS,
     SECTION_PENDING,
-    SECTION_INDEX, /* format 2 only */
+    SECTION_INDEX, /* format 2 and later */
     SECTION_END,
     SECTION_COUNT
 } SectionKind;
@@ -41,32 +42,31 @@ typedef struct FileReader {
 /* --- writing --- */
 
 void file_put_start(ByteWriter *out, const TraceHeader *header);
-/* The payload is appended between these two; `out` holds nothing else. */
+/* The caller appends the payload between section_begin and section_end. `out` holds only this one section. */
 void section_begin(ByteWriter *out, SectionKind kind);
 void section_end(ByteWriter *out);
 void header_encode(const TraceHeader *header, ByteWriter *out);
 
 /* --- reading: each returns false and fills file->err for anything malformed --- */
 
-/* "trace file, section "records", byte 812: " and the rest. Always false. */
+/* Sets file->err to the message, after a prefix such as `trace file, section "records", byte 812: `. Returns false. */
 bool file_refuse(const FileReader *file, SectionKind kind, size_t offset, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* Reads the magic and a known version. */
 bool file_read_start(FileReader *file, uint32_t *version);
-/* Reads the section HEAD. */
-/* The caller has set header->lacks_observations from the version. */
+/* Reads the section HEAD. The caller has already set header->lacks_observations from the version. */
 bool file_read_header(FileReader *file, TraceHeader *header);
 /* Reads the section END., which must end the file. */
 bool file_read_end(FileReader *file);
-/* Appends so many commands to the trace; the reader fails if they are not there. */
+/* Reads `count` commands and appends them to the trace. Sets reader->failed if there are fewer. */
 void file_read_commands(ByteReader *reader, uint64_t count, Trace *trace);
 
 bool section_is_next(const FileReader *file, SectionKind kind);
 /* Passes over the next section without reading its payload. */
 bool section_skip(FileReader *file, SectionKind kind, Section *section);
-bool section_check(const FileReader *file, const Section *section);      /* its checksum */
-bool section_read(FileReader *file, SectionKind kind, Section *section); /* both of these */
-/* A reader of the payload whose offsets are those of the file. */
+bool section_check(const FileReader *file, const Section *section);      /* verifies the checksum */
+bool section_read(FileReader *file, SectionKind kind, Section *section); /* skip, then check */
+/* Returns a reader for the payload of a section. Its offsets are relative to the start of the file. */
 ByteReader section_open(const FileReader *file, const Section *section);
 /* Was the payload read to its end, without failure? */
 bool section_close(const FileReader *file, const Section *section, const ByteReader *reader);

@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 
-/* An outcome is a beat of its own if an earlier beat has asked its question. */
+/* Returns whether the record answers a question from an earlier beat. Such an OUTCOME is a beat of its own. */
 static bool is_late_outcome(const BeatScan *scan, const Trace *trace, const TraceRecord *record)
 {
     if (record->type != TRACE_OUTCOME || !record->u.OUTCOME.known) return false;

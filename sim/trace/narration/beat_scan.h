@@ -1,13 +1,14 @@
-/* beat_scan.h -- the records at which the beats of a lesson begin and end (docs/reference/lua.md#lessons). */
+/* beat_scan.h -- A BeatScan finds the records at which the beats (the narrated steps) of a lesson begin and end, so
+ * that all readers number the beats alike (docs/reference/lua.md#lessons). */
 #ifndef TRACE_BEAT_SCAN_H
 #define TRACE_BEAT_SCAN_H
 
 #include "sim/trace/trace.h"
 
 typedef struct BeatScan {
-    uint64_t open;  /* the first record of the present beat; 0: backstage */
+    uint64_t open;  /* the first record of the current beat; 0 between beats (backstage) */
     uint32_t count; /* of the beats that have begun */
-    bool is_in_try; /* the scenes of a try are no beats of the lesson */
+    bool is_in_try; /* inside a learner's attempt, whose scenes do not count as beats */
 } BeatScan;
 
 /* Takes the next record, and returns whether it ends the present beat or begins another. */

@@ -1,20 +1,20 @@
-/* picture.h -- the rows of a PICTURE: what a script shows beside its words, as whoever draws or prints
- * it reads them.
+/* picture.h -- This module parses the rows of a PICTURE record, an illustration that a script displays with its
+ * narration. The code that draws pictures and the code that prints them share it.
  *
- * Rows are lines, cells are separated by tabs (lua/api/picture.lua writes them):
+ * Rows are lines, and cells are separated by tabs (lua/api/picture.lua writes them):
  *
- *   key       part            how far the way from key to owner is shown, a PicturePart
- *             key             one row each
- *   bars      title unit name ...        names of the columns, when there is more than one
- *             label value ...            one row each
- *   boxes     before after low high rule filled       keys are before, a number, after; a BoxRule
- *             name ...                   of all servers; keys lie on the first `filled`
- *   receipts  client before lost     number of its host; acknowledged writes before the
- *                                      receipt begins; once compared, ranges of those lost: "12-81 90"
- *   maps      client                   number of its host, or, when the script plays it:
- *             name words map           as in CLIENT_MAP: "0-5460=0 5462=2"
+ *   key       part                                how many stages from key to owner are shown, a PicturePart
+ *             key                                 one row each
+ *   bars      title  unit  name ...               names of the columns, when there is more than one
+ *             label  value ...                    one row each
+ *   boxes     before after low high rule filled   a key is `before`, a number and `after`; `rule` is a BoxRule
+ *             name ...                            of all servers; keys lie on the first `filled`
+ *   receipts  client  before  lost                the client's HostId; writes acknowledged before the receipt
+ *                                                 begins; once compared, ranges of the lost writes: "12-81 90"
+ *   maps      client                              the client's HostId, or for a client that the script imitates:
+ *             name  words  map                    as in CLIENT_MAP: "0-5460=0 5462=2"
  *
- * A trace may come from anywhere, so a row can lack cells, and a number can be none. */
+ * A trace file is not trusted, so a row can lack cells, and a numeric cell can hold other text. */
 #ifndef TRACE_PICTURE_H
 #define TRACE_PICTURE_H
 
@@ -23,17 +23,17 @@
 #define PICTURE_CELLS_MAX 8u
 
 typedef enum PicturePart {
-    PART_KEY,    /* its letters */
+    PART_KEY,    /* the characters of the key */
     PART_NUMBER, /* its CRC16 */
-    PART_BITS,   /* the last 14 of 16 */
+    PART_BITS,   /* the low 14 bits of the CRC16 */
     PART_SLOT,
     PART_OWNER
 } PicturePart;
 
 typedef enum BoxRule {
-    BOX_REMAINDER, /* of the hash by the number of servers */
-    BOX_MISSES,    /* the same; keys that are looked up elsewhere now are marked */
-    BOX_SLOTS      /* the owner of its slot has a key */
+    BOX_REMAINDER, /* a key lies on server (hash mod number of servers) */
+    BOX_MISSES,    /* like BOX_REMAINDER, and keys that now map to another server are marked */
+    BOX_SLOTS      /* a key lies on the owner of its slot */
 } BoxRule;
 
 typedef struct PictureRow {
@@ -45,7 +45,7 @@ typedef struct PictureRow {
 bool picture_row(TraceText rows, uint32_t index, PictureRow *row);
 /* A cell as a whole number of at most `most`; 0 when it is missing or something else. */
 uint64_t picture_number(const PictureRow *row, uint32_t cell, uint64_t most);
-/* Is the write of that number among the ranges? */
+/* Returns whether `number` lies in one of the ranges, such as "12-81 90". */
 bool picture_has(TraceText ranges, uint32_t number);
 
 #endif

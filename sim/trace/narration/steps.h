@@ -1,16 +1,17 @@
-/* steps.h -- the steps of an OPERATION_STEPS, as whoever draws or prints them reads them.
+/* steps.h -- This module parses the steps of an OPERATION_STEPS record, the plan of an operation such as a rolling
+ * restart. The code that draws steps and the code that prints them share it.
  *
- * Rows are lines and cells are separated by tabs, as in picture.h; a host is its number, and `-`
- * stands for one that does not exist yet:
+ * Rows are lines, and cells are separated by tabs, as in picture.h. A host is given by its number, or by `-` if it does
+ * not exist yet:
  *
- *   restart  HOST          its process stops and starts again
- *   promote  HOST OTHER    HOST takes over from OTHER, by CLUSTER FAILOVER
- *   add      HOST          a new node joins
- *   follow   HOST OTHER    HOST becomes a replica of OTHER
- *   move     FROM TO SLOTS so many slots go
- *   remove   HOST          it leaves, and is forgotten
+ *   restart  HOST              its process stops and starts again
+ *   promote  HOST  OTHER       HOST takes over from OTHER, by CLUSTER FAILOVER
+ *   add      HOST              a new node joins
+ *   follow   HOST  OTHER       HOST becomes a replica of OTHER
+ *   move     FROM  TO  SLOTS   this number of slots is migrated
+ *   remove   HOST              the node leaves, and the others forget it
  *
- * A trace may come from anywhere: a line of other words is a step that is shown as it is. */
+ * A trace file is not trusted, so any other line is accepted too, and shown verbatim. */
 #ifndef TRACE_STEPS_H
 #define TRACE_STEPS_H
 
@@ -34,8 +35,8 @@ typedef enum StepKind {
 typedef struct OperationStep {
     StepKind kind;
     HostId host, other; /* HOST_NONE where there is none; MOVE: from and to */
-    uint32_t slots;     /* MOVE */
-    TraceText words;    /* OTHER: what is shown */
+    uint32_t slots;     /* for STEP_MOVE: the number of slots */
+    TraceText words;    /* for STEP_OTHER: the text to show */
 } OperationStep;
 
 /* The parts of OPERATION_STEP.waits. */
@@ -47,7 +48,7 @@ typedef struct StepWait {
 StepWait steps_read_wait(TraceText waits);
 
 uint32_t steps_count(TraceText steps);
-/* The step of this number, the first is 1; false when there is none. */
+/* Parses step `number`, counted from 1. Returns false if there is no such step. */
 bool steps_at(TraceText steps, uint32_t number, OperationStep *step);
 
 #endif

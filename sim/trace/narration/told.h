@@ -1,10 +1,12 @@
-/* told.h -- records that happen to nobody. */
+/* told.h -- These functions identify annotations: records that describe a run, but are not events in it. A comparison
+ * of two runs, for example, must ignore them. */
 #ifndef TRACE_TOLD_H
 #define TRACE_TOLD_H
 
 #include "sim/trace/trace.h"
 
-/* What a script says of the run, what announces another future, and figures that are noted now and then. */
+/* Returns whether the record is an annotation: narration, the start of a branch, a periodic statistic or an
+ * observation. */
 bool trace_is_told(const TraceRecord *record);
 /* Is this TraceType recorded only at the request of a figure? Such records never influence a run. */
 bool trace_type_is_watched(uint32_t type);

@@ -1,5 +1,5 @@
-/* turn.h -- the rows of a TURN record: a knob, a challenge or an exercise of a lesson
- * (docs/reference/trace.md). lua/api/turns.lua writes them. */
+/* turn.h -- This module parses a TURN record, the part of a lesson in which the learner acts: a knob (an adjustable
+ * value), a challenge or an exercise (docs/reference/trace.md). lua/api/turns.lua writes its rows. */
 #ifndef TRACE_TURN_H
 #define TRACE_TURN_H
 
@@ -29,10 +29,10 @@ typedef struct TurnCard {
     TraceText text, answer, reason;
 } TurnCard;
 
-typedef struct TurnMeasure { /* a curve over a slider */
+typedef struct TurnMeasure { /* a quantity that is plotted against the value of a slider */
     TraceText title, note;
-    TraceText unit;     /* follows a number, with its space */
-    TraceText relation; /* to the goal, in words; empty: there is no goal */
+    TraceText unit;     /* appended to a number; includes any leading space */
+    TraceText relation; /* how the value must compare with the goal, in words; empty if no goal */
     uint64_t max, goal; /* in thousandths of the unit */
 } TurnMeasure;
 
@@ -43,28 +43,28 @@ typedef struct MeasuredValue {
 
 typedef struct TurnTry { /* the field `value` of a VERDICT record */
     TraceText value;
-    uint32_t forecast; /* from 1; 0: none was made */
+    uint32_t forecast; /* the learner's prediction, counted from 1; 0 if none was made */
     uint32_t value_count;
     MeasuredValue values[TURN_MEASURES_MAX];
 } TurnTry;
 
-/* Texts that the record lacks are empty. */
+/* A parsed TURN record. Texts that the record lacks are empty. */
 typedef struct Turn {
-    Text copy; /* of the record's texts, since a live trace moves them */
+    Text copy; /* owns the texts below, because a growing trace may move the originals */
     TurnKind kind;
     TraceText name, goal, label, hint, solution;
     uint32_t limit; /* of the moves in one try */
-    bool can_play;  /* a card */
+    bool can_play;  /* the learner can run the scene of a card */
     ARRAY_OF(TurnChoice) choices;
     ARRAY_OF(TurnCard) cards;
     TraceText first_hint; /* of an exercise, whose `hint` gives the answer away */
     TraceText question, forecasts[TURN_FORECASTS_MAX];
     uint32_t forecast_count, measure_count;
     TurnMeasure measures[TURN_MEASURES_MAX];
-    ARRAY_OF(TraceText) examples; /* the values that slides try */
+    ARRAY_OF(TraceText) examples; /* the values that exported slides demonstrate */
 } Turn;
 
-/* Replaces *turn, which is zeroed or holds an earlier result. */
+/* Parses the TURN record `seq` into *turn, which must be zeroed or hold an earlier result. */
 void turn_read(Turn *turn, const Trace *trace, uint64_t seq);
 void turn_deinit(Turn *turn);
 /* The index of the choice with this value; UINT32_MAX if there is none. */

@@ -1,4 +1,5 @@
-/* belief_pool.h -- beliefs, and the pool in which a TraceState keeps each different one once.
+/* belief_pool.h -- A Belief is one entry of a node's table of peers. A BeliefPool stores each distinct Belief once, so
+ * that the host-by-node matrix of a TraceState needs only a 32-bit cell for each.
  *
  * The processes of a cluster agree about nearly everything, so the 4 million cells of 2,000 nodes refer to a few
  * thousand entries. A shared entry never changes. The times of level 2 differ in every cell and change often: such a
@@ -14,13 +15,13 @@
 /* What the process of one host believes of one node. All zero, primary NODE_NONE, when !known. */
 typedef struct Belief {
     uint64_t epoch;   /* configEpoch */
-    uint64_t ping_ms; /* level 2: unanswered ping since (node clock), 0 none */
+    uint64_t ping_ms; /* level 2: node clock when the unanswered ping was sent; 0 if none */
     uint64_t pong_ms; /* level 2 */
     uint64_t offset;  /* level 2 */
     SlotsId slots;
     AddrId addr;
     uint16_t flags;
-    NodeId primary; /* NODE_NONE */
+    NodeId primary; /* NODE_NONE if it has none */
     bool known;
     bool up;      /* outbound link established */
     uint8_t link; /* level 2: PeerLink */
@@ -50,11 +51,11 @@ typedef struct BeliefCells {
 } BeliefCells;
 
 void belief_pool_reset(Mem *mem,
-                       BeliefPool *pool); /* to the blank entry; also initialises all zero */
+                       BeliefPool *pool); /* keeps only the blank entry; accepts a zeroed pool */
 void belief_pool_deinit(Mem *mem, BeliefPool *pool);
 void belief_pool_copy(Mem *mem, BeliefPool *to, const BeliefPool *from);
 
-/* These two may move the entries, so `belief` must not point at one. */
+/* These two functions may move the entries, so `belief` must not point into the pool. */
 BeliefCell belief_pool_share(Mem *mem, BeliefPool *pool, const Belief *belief);
 BeliefCell belief_pool_add_private(Mem *mem, BeliefPool *pool, const Belief *belief);
 
@@ -63,7 +64,7 @@ static inline Belief *belief_pool_entry(const BeliefPool *pool, BeliefCell cell)
     return &pool->entries.items[cell / 2];
 }
 
-/* Have enough entries been added to pay for a pass over so many cells? */
+/* Returns whether enough entries were added to justify a garbage collection over `cell_count` cells. */
 static inline bool belief_pool_wants_collection(const BeliefPool *pool, uint32_t cell_count)
 {
     return pool->entries.count > 2 * pool->live + cell_count / 32 + 256;

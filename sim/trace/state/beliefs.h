@@ -1,6 +1,6 @@
-/* beliefs.h -- the matrix of beliefs as bytes: each row as its differences from an earlier one,
- * since the processes of a cluster agree about nearly everything (docs/reference/trace.md §5). Private to
- * sim/trace. */
+/* beliefs.h -- These functions encode the matrix of beliefs in a keyframe. Each row is stored as its differences from
+ * an earlier row, because the processes of a cluster agree about nearly everything (docs/reference/trace.md §5). They
+ * are private to sim/trace. */
 #ifndef TRACE_BELIEFS_H
 #define TRACE_BELIEFS_H
 
@@ -9,17 +9,19 @@
 
 #define REFERENCES_MAX 8
 
-/* What the earlier rows leave for the next one. */
+/* The earlier rows against which the next row can be encoded. */
 typedef struct References {
     HostId hosts[REFERENCES_MAX];
-    uint32_t count, last; /* last: index of the one used last, likely to fit again */
+    uint32_t count,
+        last; /* last: the index of the most recently used row, which is likely to fit again */
     bool may_have_columns;
 } References;
 
-/* For each host in order; the first call initialises *references. */
+/* Encodes the row of one host. Call it for each host in order; the first call initialises *references. */
 void beliefs_encode_row(const TraceState *state, HostId host, References *references,
                         ByteWriter *out);
-/* Fills the rows of all hosts; tables and matrix have their sizes. False when malformed. */
+/* Decodes the rows of all hosts into a state whose tables and matrix already have their sizes. Returns false if the
+ * bytes are malformed. */
 bool beliefs_decode(ByteReader *reader, TraceState *state);
 
 #endif

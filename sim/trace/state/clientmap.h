@@ -1,7 +1,8 @@
-/* clientmap.h -- where a client believes the slots to be: runs of slots, each with a host, in order.
+/* clientmap.h -- A ClientMap is a client's slot map, stored as sorted ranges of slots with one host each, so that it
+ * stays small in states and records.
  *
- * A part reaches to the next one, the last to the last slot. Neighbours differ, and nothing stands
- * for slots at the beginning that belong to nobody: so equal maps have equal parts. */
+ * Each part extends to the start of the next part, or to the last slot. Adjacent parts have different hosts, and
+ * leading slots without a host have no part. So equal maps have equal parts. */
 #ifndef TRACE_CLIENTMAP_H
 #define TRACE_CLIENTMAP_H
 
@@ -12,18 +13,18 @@
 
 typedef struct ClientMapPart {
     uint16_t first; /* slot */
-    HostId host;    /* HOST_NONE: it knows nobody */
+    HostId host;    /* HOST_NONE if the client knows no owner */
 } ClientMapPart;
 typedef ARRAY_OF(ClientMapPart) ClientMap;
 
-/* From slot `first` on it is `host`; `first` lies behind all that was added before. */
+/* Assigns the slots from `first` on to `host`. `first` must be higher than in all earlier calls. */
 void clientmap_add(Mem *mem, ClientMap *map, uint16_t first, HostId host);
 HostId clientmap_host(const ClientMap *map, uint16_t slot);
 
-/* Changes as a record tells them: "0-5460=2 5462=-", slots in order, with numbers of hosts. */
+/* Appends one range to the text of a CLIENT_MAP record, such as "0-5460=2 5462=-": ascending slots, and HostIds. */
 void clientmap_append_change(Text *text, uint16_t first, uint16_t last, HostId host);
-/* Makes *to (empty) of `from` and its changes; false when the text is malformed or names a host
- * beyond the first `host_count`. */
+/* Fills the empty map *to with `from` after applying `changes`. Returns false if the text is malformed, or names a host
+ * at or above `host_count`. */
 bool clientmap_change(Mem *mem, const ClientMap *from, TraceText changes, uint32_t host_count,
                       ClientMap *to);
 

@@ -1,11 +1,10 @@
-/* flights.h -- the messages under way, in the order sent; part of a TraceState.
+/* flights.h -- Flights is the list of messages in flight in a TraceState, in the order in which they were sent.
  *
- * A message that has ended leaves a gap, which is closed together with many others: when a thousand
- * nodes tell each other of failures, a million messages are under way, and moving all that follow
- * for each that arrives takes minutes. Who reads them steps over the gaps by flights_next:
+ * A removed message leaves a gap, and gaps are closed in batches. When a thousand nodes report failures to each other,
+ * a million messages are in flight, and shifting the array at each arrival would take minutes. Readers skip the gaps
+ * with flights_next:
  *
- *     for (const FlightState *flight = NULL; (flight = flights_next(&state->flights, flight));)
- */
+ *     for (const FlightState *flight = NULL; (flight = flights_next(&state->flights, flight));) */
 #ifndef TRACE_FLIGHTS_H
 #define TRACE_FLIGHTS_H
 
@@ -17,37 +16,38 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-typedef struct FlightState { /* a message under way */
-    uint64_t msg, seq;       /* number, growing from one to the next; record that sent it */
+typedef struct FlightState { /* a message in flight */
+    uint64_t msg, seq;       /* the message's number, which ascends; the record that sent it */
     HostId from, to;
     uint8_t kind; /* MsgKind */
     bool rare;
-    bool ended; /* a gap; never true of what flights_next and flights_find return */
+    bool ended; /* marks a gap; flights_next and flights_find never return one */
     uint32_t bytes;
     uint64_t epoch;
-    SimTime sent, due; /* due 0: nobody knows (cut or lost) */
+    SimTime sent, due; /* due: the expected arrival; 0 if unknown, as across a cut */
 } FlightState;
 
 typedef struct Flights { /* all zero: none */
-    uint32_t count;      /* messages under way */
-    uint32_t used;       /* places with the gaps; the last one is no gap */
+    uint32_t count;      /* messages in flight */
+    uint32_t used;       /* entries of `places` in use, including gaps; the last is never a gap */
     uint32_t capacity;
     FlightState *places;
-    uint32_t of_kind[MSG_COUNT], rare_of_kind[MSG_COUNT]; /* how many are under way */
+    uint32_t of_kind[MSG_COUNT], rare_of_kind[MSG_COUNT]; /* messages in flight, by kind */
 } Flights;
 
-/* The one after `flight`; NULL begins, and ends. Good until the next change. */
+/* Returns the message after `flight`, the first for NULL, or NULL at the end. It is valid until the list changes. */
 const FlightState *flights_next(const Flights *flights, const FlightState *flight);
-/* NULL when no such message is under way. */
+/* Returns the message with number `msg`, or NULL if it is not in flight. */
 const FlightState *flights_find(const Flights *flights, uint64_t msg);
-/* The number of the last one sent of those under way; 0 when there is none. */
+/* Returns the highest number of a message in flight, or 0 if there is none. */
 uint64_t flights_last(const Flights *flights);
 
 void flights_reserve(Mem *mem, Flights *flights, uint32_t count);
-/* Above flights_last; or all are added to an empty list in any order, and then sorted. */
+/* Adds a message whose number is above flights_last. An empty list may instead be filled in any order, followed by
+ * flights_sort. */
 void flights_add(Mem *mem, Flights *flights, FlightState flight);
 void flights_sort(Flights *flights);
-void flights_remove(Flights *flights, const FlightState *flight); /* one that flights_find found */
+void flights_remove(Flights *flights, const FlightState *flight); /* a result of flights_find */
 void flights_clear(Flights *flights);                             /* keeps its memory */
 void flights_copy(Mem *mem, Flights *to, const Flights *from);
 void flights_deinit(Mem *mem, Flights *flights);

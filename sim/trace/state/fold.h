@@ -1,21 +1,22 @@
-/* fold.h -- the parts of state_apply, one file a group of rows; private to sim/trace.
+/* fold.h -- These functions are the parts of state_apply, one for each group of record types. They are private to
+ * sim/trace.
  *
- * Every function folds one record whose ids were found to be defined (fold.c), or refuses it and
- * leaves the state as it was. */
+ * To fold a record is to apply it to a TraceState. Each function folds one record whose ids fold.c has checked, or
+ * refuses it and leaves the state unchanged. */
 #ifndef TRACE_FOLD_H
 #define TRACE_FOLD_H
 
 #include "sim/trace/state/state.h"
 
-/* Refuses: "record 12 (PEER_FLAGS): " and the rest. Always false. */
+/* Sets *err to the message, after a prefix such as "record 12 (PEER_FLAGS): ". Returns false. */
 bool fold_refuse(Error *err, const TraceRecord *record, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Is the text a node ID, 40 lower-case hex digits? */
 bool fold_is_node_id(TraceText text);
 
-/* The host of the record, whose process must run or be frozen; NULL with *err otherwise. */
+/* Returns the host of the record if its process is running or frozen. Otherwise it returns NULL and sets *err. */
 HostState *fold_process(TraceState *state, const TraceRecord *record, Error *err);
-/* What a process that is gone believed is no more. */
+/* Clears everything that the process of a host believed, after that process has ended. */
 void fold_clear_process(TraceState *state, HostId host);
 
 /* fold_belief.c: SELF_*, PEER_* and HANDSHAKE_*. */
@@ -31,7 +32,7 @@ bool fold_flight(TraceState *state, const TraceRecord *record, Error *err);
 /* fold_define.c: ADDR_DEFINED, HOST_ADDED, NODE_DEFINED, SLOTS_DEFINED. */
 bool fold_definition(TraceState *state, const TraceRecord *record, Error *err);
 
-/* Are the ids in its fields defined? */
+/* Returns whether all ids in the fields of the record have been defined, and otherwise sets *err. */
 bool fold_fields_defined(const TraceState *state, const TraceRecord *record, Error *err);
 
 #endif

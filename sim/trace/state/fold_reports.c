@@ -4,7 +4,8 @@
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 
-/* The first peer of which the reporter's row does not allow the change; NODE_NONE if it allows all. */
+/* Returns the first peer whose report by `reporter` is added although it exists, or removed although it does not.
+ * Returns NODE_NONE if there is no such conflict. */
 static NodeId find_conflict(const ReportMatrix *reports, NodeId reporter,
                             const ReportChange *change, uint32_t first_word)
 {
@@ -31,7 +32,7 @@ static bool can_follow(const ReportMatrix *reports, const ReportChange *change,
     return true;
 }
 
-/* Rows change by words, and the column of a single peer by bits. */
+/* Applies a change to the matrix: bit by bit if it has a single peer, otherwise a word at a time. */
 static void apply(Mem *mem, ReportMatrix *reports, const ReportChange *change)
 {
     const NodeSet *peers = &change->peers;

@@ -1,7 +1,8 @@
-/* keyframe.h -- a TraceState as bytes and back (docs/reference/trace.md §5); private to sim/trace.
+/* keyframe.h -- These functions encode and decode a keyframe: a complete TraceState, from which a reader can start
+ * instead of applying all earlier records (docs/reference/trace.md §5). They are private to sim/trace.
  *
- * What never changes once it is defined (addresses, nodes, slot sets) is kept once for all
- * keyframes of a trace, in its Definitions; a keyframe says how many of each there were. */
+ * Addresses, nodes and slot sets never change once they are defined. So a trace stores them once, in its Definitions,
+ * and a keyframe stores only how many of each existed. */
 #ifndef TRACE_KEYFRAME_H
 #define TRACE_KEYFRAME_H
 
@@ -10,7 +11,7 @@
 #include "sim/trace/state/beliefs.h"
 #include "sim/trace/state/state.h"
 
-/* How many of each a keyframe knows. */
+/* The number of addresses, nodes and slot sets that were defined at a keyframe. */
 typedef struct DefinitionCounts {
     uint32_t addrs, nodes, slots;
 } DefinitionCounts;
@@ -22,38 +23,38 @@ typedef struct Definitions {
     BitPool *slots;
 } Definitions;
 
-/* A bit set as its runs: their count, then gap and length of each. Reading clears `words` first;
- * false when malformed. */
+/* These write and read a bit set as runs: their count, then the gap and length of each. keyframe_get_set clears `words`
+ * first, and returns false if the bytes are malformed. */
 void keyframe_put_set(ByteWriter *out, const uint64_t *words, uint32_t bits);
 bool keyframe_get_set(ByteReader *reader, uint64_t *words, uint32_t bits);
 
 void definitions_init(Definitions *definitions, Mem *mem);
 void definitions_deinit(Definitions *definitions);
-/* Adds what `state` defines beyond what is there already. */
+/* Adds the addresses, nodes and slot sets of `state` that `definitions` does not have yet. */
 void definitions_add(Definitions *definitions, const TraceState *state);
-/* Forgets what was added since there were so many. */
+/* Truncates the definitions to these counts. */
 void definitions_cut(Definitions *definitions, DefinitionCounts counts);
 DefinitionCounts definitions_counts(const Definitions *definitions);
-/* Does `state` define the same, and perhaps more? */
+/* Returns whether `state` has all of these definitions. It may have more. */
 bool definitions_match(const Definitions *definitions, const TraceState *state);
-/* Appends the section DEFS of format 1 to empty definitions; false and *err for anything malformed. */
+/* Reads the section DEFS of format 1 into empty definitions. Returns false and sets *err if it is malformed. */
 bool definitions_read(Definitions *definitions, ByteReader *reader, Error *err);
 
-/* Appends the encoded state; its definitions have been added. */
+/* Appends the encoded state. definitions_add must have been called for it. */
 void keyframe_encode(const TraceState *state, ByteWriter *out);
 /* How far a state is encoded; all zero at the start. */
 typedef struct KeyframeCursor {
     uint32_t hosts, rows;
     References references;
 } KeyframeCursor;
-/* The same for at most `parts` hosts or rows of beliefs; true when it is complete. With a `source`, the failure reports
- * come from there. */
+/* Like keyframe_encode, but encodes at most `parts` hosts or rows of beliefs in one call. Returns true when the
+ * keyframe is complete. If `source` is not NULL, it supplies the failure reports. */
 bool keyframe_encode_parts(const TraceState *state, const ReportSource *source,
                            KeyframeCursor *cursor, uint32_t parts, ByteWriter *out);
-/* The same without beliefs and failure reports; only for comparing. */
+/* Like keyframe_encode, but omits beliefs and failure reports. The result is only used to compare states. */
 void keyframe_encode_outline(const TraceState *state, ByteWriter *out);
-/* Replaces *state (initialised) by the encoded one; false and *err for bytes that keyframe_encode
- * has not written, *state is then some valid state. */
+/* Decodes a keyframe into the initialised *state. For bytes that keyframe_encode has not written, it returns false and
+ * sets *err; *state is then valid but unspecified. */
 bool keyframe_decode(const uint8_t *bytes, size_t size, const Definitions *definitions,
                      TraceState *state, Error *err);
 

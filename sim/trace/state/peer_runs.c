@@ -4,9 +4,9 @@
 #include "sim/trace/record.h"
 #include "sim/trace/trace_internal.h"
 
-#define RUN_MIN 256 /* records; a PeerRun is smaller than so many */
+#define RUN_MIN 256 /* records in the shortest indexed run; they outweigh its PeerRun */
 
-/* Each of these payloads begins with the peer. */
+/* All of these record types have the peer as their first field, so u.PEER_ADDED.peer is valid for each. */
 NodeId peer_runs_subject(const TraceRecord *record)
 {
     bool is_belief = record->type >= TRACE_PEER_ADDED && record->type <= TRACE_PEER_OFFSET;

@@ -1,7 +1,7 @@
-/* peer_runs.h -- the records in which a process that starts at time 0 lists the other nodes.
+/* peer_runs.h -- This module indexes the PEER_* records in which a process that starts at time 0 lists the other nodes.
  *
- * A formed cluster of 2,000 nodes has 18 million. The log notes each long run of them, so that a reader that keeps no
- * beliefs about other nodes can pass over it in one step. */
+ * A formed cluster of 2,000 nodes has 18 million such records. The log notes each long sequence (run) of them, so that
+ * a reader that keeps no beliefs about other nodes can skip it in one step. */
 #ifndef TRACE_PEER_RUNS_H
 #define TRACE_PEER_RUNS_H
 
@@ -19,22 +19,22 @@ typedef struct PeerRun {
 
 /* The run that contains record `seq`, or NULL. Valid until the trace is next read or changed. */
 const PeerRun *trace_peer_run(const Trace *trace, uint64_t seq);
-/* The same, but only a run that begins right after record `seq`. */
+/* Like trace_peer_run, but returns only a run that begins right after record `seq`. */
 const PeerRun *trace_peer_run_after(const Trace *trace, uint64_t seq);
 
 /* --- private to sim/trace --- */
 
 typedef struct PeerRuns {
     ARRAY_OF(PeerRun) list;
-    PeerRun open; /* ends with the last record; first 0: none */
+    PeerRun open; /* the run that ends with the latest record; its `first` is 0 if there is none */
     bool has_process;
     HostId host; /* of the process that started last */
     NodeId node;
 } PeerRuns;
 
-/* The peer of a record of a type that a run can contain; else NODE_NONE. */
+/* Returns the peer that a PEER_* record is about, or NODE_NONE if a PeerRun cannot contain the record's type. */
 NodeId peer_runs_subject(const TraceRecord *record);
-/* Takes each record of time 0, and the one after them. */
+/* Updates the index. It must be called for each record of time 0, and for the first record after them. */
 void peer_runs_take(Mem *mem, PeerRuns *runs, const TraceRecord *record);
 /* Keeps the runs within the first `count` records. */
 void peer_runs_cut(PeerRuns *runs, uint64_t count);

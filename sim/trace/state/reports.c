@@ -52,8 +52,8 @@ static uint64_t *row_at(const ReportMatrix *reports, NodeId reporter)
     return reports->words + (size_t)(reports->row_of.items[reporter] - 1) * reports->width;
 }
 
-/* The row of a reporter, at least `width` words wide. The number of rows grows by quarters, not by doubling: the
- * matrices of all hosts together are the largest part of a state. */
+/* Returns the row of a reporter, after creating it or widening it to `width` words. The number of rows grows by a
+ * quarter instead of doubling, because the matrices of all hosts are the largest part of a state. */
 static uint64_t *need_row(Mem *mem, ReportMatrix *reports, NodeId reporter, uint32_t width)
 {
     SIM_ASSERT(reporter < NODES_MAX);
@@ -200,7 +200,7 @@ void reports_encode(const ReportMatrix *reports, ByteWriter *out)
     text_deinit(&scratch);
 }
 
-/* An empty set leaves *set as it is. */
+/* Reads a set of nodes. An empty encoding means that the previous value of *set is repeated. */
 static void get_set(ByteReader *reader, uint32_t node_count, NodeSet *set)
 {
     TraceText bytes;

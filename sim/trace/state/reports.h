@@ -1,4 +1,5 @@
-/* reports.h -- the failure reports that one process holds, as bits: a row for each reporter, a column for each peer.
+/* reports.h -- A ReportMatrix stores the failure reports that one process holds as bits, with a row for each reporter
+ * and a column for each peer.
  *
  * A partition of 1,000 nodes has 120 million reports. Rows exist only for nodes that have reported, and are only as
  * wide as the highest peer needs. */
@@ -26,7 +27,8 @@ void reports_deinit(Mem *mem, ReportMatrix *reports); /* leaves it empty and usa
 void reports_clear(ReportMatrix *reports);            /* keeps the memory */
 void reports_copy(Mem *mem, ReportMatrix *to, const ReportMatrix *from);
 
-/* Adds or removes the reports of one reporter about a bit set of peers. All must be absent, or present. */
+/* These add or remove the reports of one reporter about a bit set of peers. Added reports must all be absent before,
+ * and removed ones must all be present. */
 void reports_add_row(Mem *mem, ReportMatrix *reports, NodeId reporter, const uint64_t *peers,
                      uint32_t word_count);
 void reports_remove_row(ReportMatrix *reports, NodeId reporter, const uint64_t *peers,
@@ -57,10 +59,11 @@ bool reports_next(const ReportMatrix *reports, Report *report);
 /* Finds a report that `a` has and `b` lacks; false if there is none. */
 bool reports_find_extra(const ReportMatrix *a, const ReportMatrix *b, Report *extra);
 
-/* The form in a keyframe. Decoding adds to an empty matrix, and fails the reader if the bytes are malformed. */
+/* These write and read the matrix in a keyframe. Decoding adds to an empty matrix, and sets reader->failed if the bytes
+ * are malformed. */
 void reports_encode(const ReportMatrix *reports, ByteWriter *out);
 void reports_decode(ByteReader *reader, uint32_t node_count, Mem *mem, ReportMatrix *reports);
-/* The list of pairs that keyframes of format 1 have instead; an empty one stands for no reports. */
+/* Reads the reports as keyframes of format 1 store them: as a list of pairs, which may be empty. */
 void reports_decode_list(ByteReader *reader, uint32_t node_count, Mem *mem, ReportMatrix *reports);
 
 #endif

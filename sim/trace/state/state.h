@@ -1,10 +1,11 @@
-/* state.h -- everything a view may know at one moment: the fold of the records up to there.
+/* state.h -- A TraceState is the state of the cluster at one moment of a trace. It results from applying (folding) the
+ * records up to that moment, and is all that a view may know.
  *
- * A TraceState is made by three means that must agree: by the simulator from its own truth
- * (sim/world/observe/keyframe.c), by decoding a keyframe, and by folding records onto an earlier state.
- * What the trace's level leaves out (pings, pongs, offsets at level 1) is zero in all three. Rows
- * are by HostId and NodeId; beliefs are a dense matrix host x node. Slot sets are ids into `slots`,
- * a pool owned by the state (ids are those of the trace's SLOTS_DEFINED records, in order). */
+ * A TraceState is made in three ways that must agree: by the simulator from its own data
+ * (sim/world/observe/keyframe.c), by decoding a keyframe, and by folding records onto an earlier state. Fields that the
+ * trace's level omits (pings, pongs and offsets at level 1) are zero in all three. Tables are indexed by HostId and
+ * NodeId, and beliefs are a dense host-by-node matrix. Slot sets are ids in the state's pool `slots`, numbered in the
+ * order of the trace's SLOTS_DEFINED records. */
 #ifndef TRACE_STATE_H
 #define TRACE_STATE_H
 
@@ -20,9 +21,9 @@
 #include "sim/trace/state/reports.h"
 #include "sim/trace/trace.h"
 
-/* Bounds of the tables beside HOSTS_MAX and NODES_MAX; the fold and the keyframe reader refuse
- * more. A run never comes to them: it ends, or refuses a command, before. Messages under way have
- * no bound: a thousand nodes that lose each other have millions. */
+/* Size limits of the tables, in addition to HOSTS_MAX and NODES_MAX. state_apply and the keyframe reader refuse more. A
+ * run never exceeds them, because it ends or refuses a command first. Messages in flight have no limit: a partition of
+ * a thousand nodes has millions. */
 #define ADDRS_MAX      ((uint32_t)1 << 20)
 #define SLOT_SETS_MAX  ((uint32_t)1 << 20)
 #define NET_RULES_MAX  ((uint32_t)1 << 16)
@@ -50,35 +51,35 @@ typedef enum ProcessStatus {
 } ProcessStatus;
 
 typedef enum NodeOrigin {
-    NODE_STARTED_HERE, /* its host drew the ID, or read it as that of `myself` */
+    NODE_STARTED_HERE, /* its host generated the ID, or loaded it as the ID of `myself` */
     NODE_ABSENT,       /* only a nodes.conf of its host names it; no process has had the ID */
     NODE_ADOPTED       /* it was absent, until its present host started with the ID */
 } NodeOrigin;
 
 typedef struct NodeState { /* an identity */
     char id[NODE_ID_SIZE];
-    HostId host;    /* where it was born */
+    HostId host;    /* the host that created or adopted the ID */
     uint8_t origin; /* NodeOrigin */
 } NodeState;
 
 typedef struct HandshakeState {
     uint32_t handshake; /* number, unique within the host's process */
     AddrId addr;
-    char id[NODE_ID_SIZE]; /* the temporary one */
+    char id[NODE_ID_SIZE]; /* the temporary node ID */
 } HandshakeState;
 
 typedef struct OpenSlotState { /* a slot that this process migrates to `peer`, or imports from it */
     uint16_t slot;
     NodeId peer;
     bool importing;
-    uint32_t keys; /* that this process holds in it */
+    uint32_t keys; /* the number of keys that this process holds in the slot */
 } OpenSlotState;
 typedef ARRAY_OF(OpenSlotState) OpenSlotStates;
 
-/* A host, its process and what that process believes of itself. All but the first group is zero
- * (and repl_primary NODE_NONE) unless status is RUNNING or FROZEN: a dead process believes nothing;
- * its disk is its own affair. A new row (state_need_host) has node NODE_NONE and slow_permille
- * 1000; HOST_ADDED sets `since`; slow_permille outlives the process. */
+/* A host, its process, and what that process believes about itself. Unless the process is running or frozen, the fields
+ * from `state` to `open_slots` are zero (repl_primary is NODE_NONE); the contents of its disk are not included. A new
+ * row (state_need_host) has node NODE_NONE and slow_permille 1000. HOST_ADDED sets `since`, and slow_permille outlives
+ * the process. */
 typedef struct HostState {
     char name[24];
     char zone[24];
@@ -87,8 +88,8 @@ typedef struct HostState {
     ProcessStatus status;
     NodeId node; /* identity of the present or last process; NODE_NONE before the first */
     uint32_t slow_permille; /* 1000: normal */
-    int32_t clock_ms;       /* so far ahead is its clock, which the node clock follows */
-    uint32_t disk_factor;   /* the disk takes so many times as long; 0: normal */
+    int32_t clock_ms;       /* how far its wall clock is ahead; the node's clock follows it */
+    uint32_t disk_factor;   /* disk operations take this many times as long; 0: normal */
     bool disk_full;
     SimTime since; /* when status last changed */
     Observed observed;
@@ -96,7 +97,7 @@ typedef struct HostState {
     ClusterState state; /* cluster_state */
     uint16_t size;      /* primaries with slots */
     uint64_t current_epoch, last_vote_epoch;
-    uint64_t auth_ms; /* election: when it may ask (node clock), 0 = never */
+    uint64_t auth_ms; /* when the replica may request votes, by its own clock; 0: no election */
     uint64_t auth_epoch;
     uint16_t votes, rank;
     bool auth_sent;
@@ -106,21 +107,21 @@ typedef struct HostState {
     ReportMatrix reports;
     ARRAY_OF(HandshakeState) handshakes; /* sorted by number */
     OpenSlotStates open_slots;           /* sorted by slot, migrating before importing */
-    ClientMap client_map;                /* of a client: where it sends what */
+    ClientMap client_map;                /* on a client host: its slot map */
 } HostState;
 
 struct TraceState {
     Mem *mem;
     uint64_t seq; /* records folded so far */
-    SimTime time; /* of the last one */
+    SimTime time; /* of the last record */
     uint64_t title_seq, step_seq, say_seq, predict_seq,
-        predicted_seq; /* last record of each, 0 none */
+        predicted_seq; /* the latest record of each type; 0 if none */
     uint32_t expect_held, expect_failed;
     ARRAY_OF(AddrState) addrs; /* [0] is ADDR_NONE */
     ARRAY_OF(NodeState) nodes;
     ARRAY_OF(HostState) hosts;
     ARRAY_OF(NetRuleState) rules; /* in the order added */
-    Flights flights;              /* the messages under way, in the order sent */
+    Flights flights;              /* the messages in flight, in the order sent */
     BitPool *slots;
     BeliefPool belief_pool;
     BeliefCell *beliefs; /* host_stride rows of node_stride */
@@ -132,37 +133,34 @@ void state_init(TraceState *state, Mem *mem); /* empty, at seq 0 */
 void state_deinit(TraceState *state);
 void state_reset(TraceState *state); /* empty again, at seq 0; keeps its memory */
 void state_copy(TraceState *to, const TraceState *from); /* `to` is initialised */
-/* Equal in everything but spare capacity; when not, *why (may be NULL) names the first difference.
- */
+/* Compares everything except spare capacity. If the states differ, *why (may be NULL) names the first difference. */
 bool state_equal(const TraceState *a, const TraceState *b, Text *why);
 
-/* Folds one record, the one after state->seq. A record that cannot follow (docs/reference/trace.md §4: ids
- * not yet defined, beliefs of a process that does not run, news of a peer not known, ...) is
- * refused: false and *err, and the state is as before. */
+/* Applies the record that follows state->seq. For an impossible record, it returns false, sets *err and leaves the
+ * state unchanged. Examples are undefined ids, beliefs of a process that does not run, and changes to an unknown peer
+ * (docs/reference/trace.md §4). */
 bool state_apply(TraceState *state, const TraceRecord *record, Error *err);
 
-/* Builders, for the fold and for keyframes made from the truth. Tables grow as needed; a returned
- * row is valid until the next builder call. A belief that is reset must be blank again:
- * belief_blank(). */
-/* Makes the matrix of beliefs large enough for so many, once for all; what is in use keeps its
- * place. */
+/* The following functions build a state, for state_apply and for the simulator's keyframes. Tables grow as needed, so a
+ * returned row is valid only until the next such call. To reset a belief, assign belief_blank(). */
+/* Grows the matrix of beliefs to this many hosts and nodes in one step, and keeps its contents. */
 void state_cover(TraceState *state, uint32_t host_count, uint32_t node_count);
 HostState *state_need_host(TraceState *state, HostId host);
 NodeState *state_need_node(TraceState *state, NodeId node);
 AddrState *state_need_addr(TraceState *state, AddrId addr);
-/* Gives the cell a private entry; state_set_belief needs less memory. */
+/* Returns a writable belief, for which the cell gets a private entry. state_set_belief needs less memory. */
 Belief *state_need_belief(TraceState *state, HostId host, NodeId node);
-/* Host and node exist, and `belief` does not point into the state. */
+/* The host and the node must exist, and `belief` must not point into the state. */
 void state_set_belief(TraceState *state, HostId host, NodeId node, const Belief *belief);
 void state_blank_beliefs(TraceState *state, HostId host);
 
-/* Is there a redis-server with cluster mode? */
+/* Returns whether the host is a redis-server with cluster mode enabled. */
 static inline bool state_in_cluster(const HostState *host)
 {
     return host->node_timeout_ms > 0;
 }
 
-/* Does a node of a cluster run there? */
+/* Returns whether the host has a running (not frozen) process in cluster mode. */
 static inline bool state_runs_node(const HostState *host)
 {
     return host->status == PROCESS_RUNNING && state_in_cluster(host);
@@ -173,7 +171,7 @@ static inline const BeliefCell *state_belief_cells(const TraceState *state, Host
     return state->beliefs + (size_t)host * state->node_stride;
 }
 
-/* Valid until the state changes. */
+/* Returns what the process of `host` believes about `node`. The pointer is valid until the state changes. */
 static inline const Belief *state_belief(const TraceState *state, HostId host, NodeId node)
 {
     return belief_pool_entry(&state->belief_pool, state_belief_cells(state, host)[node]);
@@ -187,14 +185,14 @@ static inline const Belief *state_own_entry(const TraceState *state, HostId host
     return node < state->nodes.count ? state_belief(state, host, node) : &none;
 }
 
-/* HOST_NONE if there is no such node. */
+/* Returns the host of a node, or HOST_NONE if there is no such node. */
 static inline HostId state_host_of(const TraceState *state, NodeId node)
 {
     return node < state->nodes.count ? state->nodes.items[node].host : HOST_NONE;
 }
 
-/* Can a packet go from a to b now: no cut of the rules stands between them, and firewalls leave them a
- * connection, for two nodes on the cluster bus. */
+/* Returns whether a packet can go from a to b: no rule cuts the path, and no firewall closes the port that they need.
+ * That is the client port if one of them is a client, otherwise the cluster bus. */
 bool state_reachable(const TraceState *state, HostId a, HostId b);
 
 static inline bool state_reachable_both_ways(const TraceState *state, HostId a, HostId b)

@@ -1,4 +1,5 @@
-/* state_tables.h -- filling a TraceState's tables in place; for keyframe.c and state.c only. */
+/* state_tables.h -- This function truncates the host table of a TraceState in place, so that its memory is reused. Only
+ * keyframe.c and state.c need it. */
 #ifndef TRACE_STATE_TABLES_H
 #define TRACE_STATE_TABLES_H
 
