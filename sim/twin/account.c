@@ -144,7 +144,7 @@ static uint32_t join_places(TwinPlace *places, uint32_t count)
     return kept;
 }
 
-/* ", lines 3-5, 9"; all places are in one file. */
+/* Appends line numbers such as ", lines 3-5, 9". All places must be in the same file. */
 static void append_lines(const TwinPlace *places, uint32_t count, Text *out)
 {
     uint32_t shown = count <= RANGES_SHOWN + 2 ? count : RANGES_SHOWN, more = 0;
@@ -180,7 +180,7 @@ static void append_places(const Twin *twin, const TwinNote *note, Text *out)
 
 /* --- printing --- */
 
-/* Resolves the marks of TWIN_PRIVATE. */
+/* Appends the text without the markers of TWIN_PRIVATE. In an anonymous twin, the marked parts become "(hidden)". */
 static void append_public(const Twin *twin, Slice text, Text *out)
 {
     bool is_hiding = false;
@@ -211,7 +211,7 @@ static void append_note(const Twin *twin, const TwinNote *note, Text *out)
     if (note->places.count > 0) append_places(twin, note, out);
 }
 
-/* Each line of `text` ends with a line feed. */
+/* Appends the text indented and wrapped at WIDTH. Each line of `text` must end with a line feed. */
 static void append_wrapped(const char *text, Text *out)
 {
     for (const char *indent = "  "; *text != '\0';) {

@@ -1,4 +1,5 @@
-/* account.h -- what a twin took from its input, what it assumed, and what it could not use.
+/* account.h -- The account is the report that tells the user what a twin took from its input, what it assumed, and what
+ * it could not use.
  *
  * A note is a topic with the lines that it applies to. Notes with the same topic are one note, so the account of 200
  * nodes is as short as that of six. The account never quotes a line, because any line can contain a password. */
@@ -10,11 +11,11 @@
 #define TWIN_NO_VIEW UINT32_MAX
 
 typedef struct TwinPlace {
-    uint32_t file, first, last; /* line numbers; first 0: no place */
-    uint32_t view;              /* the note names the node of this view; TWIN_NO_VIEW */
+    uint32_t file, first, last; /* line numbers; `first` is 0 if there is no location */
+    uint32_t view;              /* the view whose node the note names, or TWIN_NO_VIEW */
 } TwinPlace;
 
-/* Printed as "TOPIC of NODES: NAMES (PLACES)". What was taken has file names without line numbers. */
+/* One note of the account, printed as "TOPIC of NODES: NAMES (PLACES)". A TWIN_TAKEN note omits the line numbers. */
 struct TwinNote {
     TwinNoteKind kind;
     bool is_routine;    /* printed after the others */
@@ -36,11 +37,12 @@ static inline TwinPlace place_of_line(uint32_t file, uint32_t line)
 /* Adds a place, and `name` unless it is NULL, to the note with this topic. */
 void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *topic,
                   const char *name);
-/* Lines that were read and need no attention: they are named together, at the end of what was taken. */
+/* Notes a kind of input that was read and needs no attention. All such names are listed together, after the other
+ * TWIN_TAKEN notes. */
 void account_routine(Twin *twin, const char *name);
-/* Lines that a reader does not expect a twin to use: they come last among those not used. */
+/* Notes lines that no user would expect a twin to use. They are listed after the other TWIN_UNUSED notes. */
 void account_ignore(Twin *twin, TwinPlace place, const char *topic);
-/* The same as account_cite for lines that only a diagnosis uses. */
+/* Like account_cite, for lines that a diagnosis uses but a twin does not. */
 void account_cite_diagnostic(Twin *twin, TwinPlace place, const char *topic, const char *name);
 /* Adds the note "BEFORE n1-n3, n5 AFTER", without the blanks, unless the set is empty. */
 void account_nodes(Twin *twin, TwinNoteKind kind, const char *before, const TwinSet *nodes,

@@ -18,7 +18,7 @@ IpKind twin_ip_kind(const TwinNode *node)
 bool twin_set_ip(TwinNode *node, Slice text)
 {
     IpText ip;
-    /* Bold in Markdown; line_split has removed the opening stars. */
+    /* Remove the closing asterisks of bold Markdown; line_split has removed the opening ones. */
     if (scan_ends(text, "**") && ip_parse((Slice){text.chars, text.size - 2}, &ip) == IP_V4)
         text.size -= 2;
     if (text.size > 2 && text.chars[0] == '[' && text.chars[text.size - 1] == ']')
@@ -39,7 +39,7 @@ static void swap_ports(TwinNode *node)
     node->other_port = port;
 }
 
-/* A nodes.conf has the plain port first, and does not say which port the cluster uses: the bus port shows it. */
+/* A nodes.conf lists the plain port first, and does not say whether the cluster uses TLS. The bus port reveals that. */
 void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port)
 {
     if (plain_port >= 0) {

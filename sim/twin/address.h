@@ -1,29 +1,31 @@
-/* address.h -- the address of a node of a twin: its kind, its two ports for clients, and how it is written. */
+/* address.h -- These functions set, compare and format the address of a twin's node. Input formats differ in whether
+ * they list the plain or the TLS port, and this module reconciles them. */
 #ifndef TWIN_ADDRESS_H
 #define TWIN_ADDRESS_H
 
 #include "sim/twin/twin.h"
 
-IpKind twin_ip_kind(const TwinNode *node); /* IP_INVALID: it is unknown */
-/* Takes an IP address, which may stand in brackets, or a name. A name that is too long for an address is a host name.
- * False if the text is none of these. */
+IpKind twin_ip_kind(const TwinNode *node); /* IP_INVALID if the address is unknown */
+/* Sets the node's address from an IP address, which may be in brackets, or from a name. A name that is too long for
+ * `ip` is stored in `host_name`. Returns false for any other text. */
 bool twin_set_ip(TwinNode *node, Slice text);
-/* The fields tcp-port and tls-port of a nodes.conf, each -1 if it is missing, beside the port that `node` has. */
+/* Combines the port that `node` has with the fields tcp-port and tls-port of a nodes.conf (each -1 if missing). */
 void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port);
 /* Fills in the IP and the ports that only an older description of the node has. */
 void twin_keep_address(TwinNode *node, const TwinNode *old);
-/* The cluster has `tls-cluster yes`; its directives port and tls-port are these, or 0 if they are not known. */
+/* Applies `tls-cluster yes` to all nodes. The arguments are the directives port and tls-port, or 0 if unknown. */
 void twin_use_tls(Twin *twin, uint16_t plain_port, uint16_t tls_port);
-/* A configuration without tls-cluster has these ports.
- * It is that of `node` (or TWIN_NO_NODE), and of those with its port. */
+/* Applies the directives port and tls-port of a configuration without tls-cluster to `node` (may be TWIN_NO_NODE), and
+ * to all nodes with the same port. */
 void twin_add_tls_port(Twin *twin, uint32_t node, uint16_t plain_port, uint16_t tls_port);
-/* If the address of one node shows that the cluster uses TLS, all nodes do. */
+/* Marks all nodes as using TLS if the address of any node shows that the cluster does. */
 void twin_settle_ports(Twin *twin);
 
 int twin_compare_ips(const TwinNode *a, const TwinNode *b); /* IPv4 addresses by their numbers */
-/* "10.0.0.1:6379@16379,host", and a field for a second port or TLS. */
+/* Appends "10.0.0.1:6379@16379,host", followed by a field for the second port or for TLS if needed. */
 void twin_append_address(const TwinNode *node, Text *out);
-/* A pattern for its network, such as "10.0.*" or "2001:db8:1:*"; a narrow one has one more part. "" for a name. */
+/* Returns a pattern for the node's network, such as "10.0.*" or "2001:db8:1:*", with one more part if is_narrow.
+ * Returns "" if the address is a name. */
 IpText twin_network(const TwinNode *node, bool is_narrow);
 
 #endif

@@ -20,7 +20,7 @@ static bool differs(const Twin *twin, const TwinView *view, const TwinRow *row)
            (has_flags && is_dead != twin_is_dead(node));
 }
 
-/* All nodes of a twin agree. The real ones may not. */
+/* Notes where the node lists of the input disagree, because all nodes of a twin start with the same view. */
 static void note_disagreements(Twin *twin)
 {
     for (uint32_t v = 0; v < twin->views.count; v++) {
@@ -102,7 +102,7 @@ static void note_silent(Twin *twin)
                   ", which did not answer and is flagged as failed");
 }
 
-/* For a replica whose version can synchronize. */
+/* Returns whether a replica and its primary both run, and their versions can synchronize. */
 static bool has_running_primary(const Twin *twin, uint32_t index)
 {
     const TwinNode *node = &twin->nodes.items[index];

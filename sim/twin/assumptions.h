@@ -1,4 +1,5 @@
-/* assumptions.h -- notes on where the twin is healthier, or more in agreement, than its input can show. */
+/* assumptions.h -- This function notes in the account where the twin is healthier or more consistent than its input
+ * shows, so that users do not mistake an assumption for a fact about their cluster. */
 #ifndef TWIN_ASSUMPTIONS_H
 #define TWIN_ASSUMPTIONS_H
 

@@ -5,9 +5,10 @@
 #include "sim/config/conffile.h"
 #include "sim/twin/zones.h"
 
-#define INCLUDES_MAX 64 /* for one layer; ends a cycle */
+#define INCLUDES_MAX 64 /* included files in one layer; the limit stops a cycle of includes */
 
-/* Simulated, but they would hide the nodes from the clients of a scenario, or disclose names. */
+/* These directives are simulated, but not copied: they would hide the nodes from a scenario's clients, or disclose
+ * names. */
 static const char client_names[] =
     "cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-announce-client-port "
     "cluster-announce-client-tls-port cluster-announce-human-nodename "
@@ -78,7 +79,7 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
     bool is_valid = false;
     for (Profile other = 0; other < PROFILE_COUNT; other++)
         is_valid = is_valid || is_accepted(line, other, &ignored);
-    /* The advice repeats the value, so it is shown only for a single word. */
+    /* The parser's advice repeats the value, so it is shown only if the value is a single word. */
     bool is_short = strchr(line, ' ') == strrchr(line, ' ');
     /* A newer server can have further keywords. */
     SettingKind kind = setting_at(directive->setting)->kind;
@@ -95,7 +96,7 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
     text_deinit(&topic);
 }
 
-/* Several lines of these directives add up. */
+/* Returns whether repeated lines of this directive add to its value instead of replacing it. */
 static bool accumulates(const char *name)
 {
     return scan_is_one_of(slice_of(name), "save client-output-buffer-limit");
@@ -121,7 +122,7 @@ static void accept(Parse *parse, uint32_t index, const char *line, const char *v
     text_append(&parse->accepted, "%s\n", line);
 }
 
-/* Why a directive with this value stays out of the twin; NULL if it does not. */
+/* Returns the reason why a directive with this value is not copied to the twin, or NULL if it is copied. */
 static const char *find_obstacle(const Setting *setting, const char *value, bool is_default)
 {
     Slice name = slice_of(setting->name);
@@ -172,7 +173,8 @@ static bool is_beside(const char *a, const char *b)
     return folder_size(a) == folder_size(b) && strncmp(a, b, folder_size(a)) == 0;
 }
 
-/* The path is that of another machine, so only its last part counts. A file in the same folder is preferred. */
+/* The included path is from another machine, so only its file name is compared. A file in the same folder is
+ * preferred. */
 uint32_t layer_find_included(const Twin *twin, const TwinDirective *include, uint32_t from)
 {
     const char *pattern = text_file_name(text_chars(&twin->directive_lines) + include->line);
@@ -231,7 +233,7 @@ void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer
     NodeConfig config = config_default_of(layer->profile);
     ConfProblem problem;
     read_range(&parse, first, end);
-    /* Only too many save points can make lines fail together that pass one by one. */
+    /* Lines that are valid one by one can fail together only if they have too many save points. */
     bool is_read = conf_read(&config, slice_of(text_chars(&parse.accepted)), &problem);
     if (!is_read)
         twin_note(twin, TWIN_UNUSED, "all but the last line of save: %s", problem.advice.text);

@@ -1,5 +1,6 @@
-/* layer.h -- the values that one configuration file, or one node's replies, give to the simulated directives.
- * The lines are read by the parser of the nodes; those that it refuses, or that have no effect, go to the account. */
+/* layer.h -- A Layer holds the directive values from one source: one configuration file, or the replies of one node.
+ * settings.c combines the layers. The lines are checked by the simulator's own parser, and those that it refuses or
+ * that have no effect are noted in the account. */
 #ifndef TWIN_LAYER_H
 #define TWIN_LAYER_H
 
@@ -8,7 +9,7 @@
 
 #define VALUE_NONE 0
 
-/* All values of a twin, each once, so that a value is a number. */
+/* Interns the values of directives, so that a value can be stored and compared as a number. */
 typedef ARRAY_OF(Text) ValuePool;
 
 /* A line that set a value. */
@@ -18,7 +19,7 @@ typedef struct LayerLine {
 } LayerLine;
 
 typedef struct Layer {
-    uint32_t node; /* TWIN_NO_NODE: it is not known whose configuration this is */
+    uint32_t node; /* TWIN_NO_NODE if the node of this configuration is unknown */
     SettingSource source;
     Profile profile;
     uint32_t values[SETTINGS_MAX]; /* by index in settings.def */
@@ -29,8 +30,8 @@ uint32_t layer_value_add(ValuePool *pool, const char *text);
 const char *layer_value_text(const ValuePool *pool, uint32_t value);
 uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile);
 
-/* The file among the inputs that an `include` names, from file number `from` on; the number of files if
- * there is none. */
+/* Returns the first input file, from number `from` on, that an `include` names, or the number of files if there is
+ * none. */
 uint32_t layer_find_included(const Twin *twin, const TwinDirective *include, uint32_t from);
 /* Reads the directives of layer->source among those from `first` to `end`, and the files that they include. */
 void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer *layer);

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define SPANS_MAX      4096 /* the faults of further ones never end */
+#define SPANS_MAX      4096 /* problems that are logged in further spans are never marked as ended */
 #define THREAD_SKEW_MS 10   /* threads and children of a server write slightly out of order */
 #define HOST_PID_MIN   100  /* lower process IDs recur in every container */
 
@@ -17,7 +17,7 @@ static uint64_t hash_text(uint64_t hash, Slice text)
     return hash_bytes(hash, text.chars, text.size);
 }
 
-/* The same without the suffix in "redis.log.1", "redis.log-20260105" and "redis.log.2.gz". */
+/* Hashes a file name without its rotation suffix, as in "redis.log.1", "redis.log-20260105" and "redis.log.2.gz". */
 static uint64_t hash_stem(uint64_t hash, Slice name)
 {
     uint32_t end = scan_find(name, 0, ".log");
@@ -52,7 +52,7 @@ static void name_span(const Twin *twin, Slice names, Slice source, TwinLogSpan *
 
 /* --- spans --- */
 
-/* "Running mode=cluster, port=7000." and "Node configuration loaded, I'm ID" */
+/* Reads the port from "Running mode=cluster, port=7000.", and the ID from "Node configuration loaded, I'm ID". */
 static void read_identity(Slice message, TwinLogSpan *span)
 {
     Slice id = scan_from(message, scan_find(message, 0, ", I'm ") + 6);
@@ -71,7 +71,7 @@ static bool are_other_servers(const TwinLogSpan *a, const TwinLogSpan *b)
            (a->node_id && b->node_id && a->node_id != b->node_id);
 }
 
-/* The span that `added`, which has one line, belongs to; NULL if it begins a new one. */
+/* Returns the existing span that the one-line span `added` continues, or NULL if it begins a new span. */
 static TwinLogSpan *find_span(const Twin *twin, const TwinLogSpan *added)
 {
     for (uint32_t i = twin->log_spans.count; i-- > 0;) {
@@ -173,7 +173,8 @@ static Evidence find_evidence(const TwinLogSpan *a, const TwinLogSpan *b)
                                                                           : EVIDENCE_NONE;
 }
 
-/* The next span of the same server; NULL. Evidence that a third span of that time shares too proves nothing. */
+/* Returns the next span of the same server, or NULL. Evidence, such as a port, does not count if a third span from the
+ * same period shares it. */
 static const TwinLogSpan *find_next(const Twin *twin, const TwinLogSpan *span)
 {
     const TwinLogSpan *all = twin->log_spans.items, *next = NULL;

@@ -1,7 +1,9 @@
-/* logs.h -- which lines of server logs are from one server, so that only a later line of that server ends a fault.
+/* logs.h -- This module determines which log lines come from the same server, because only a later line of that server
+ * can show that a problem has ended.
  *
- * Logs come joined, rotated, in any order, and mixed in a journal. Their lines are divided into spans, and a span is
- * linked to the next one of its server if the input leaves no doubt. A fault that no linked span ends stays open. */
+ * Pasted logs may be concatenated, rotated, out of order, or mixed in a journal. Their lines are divided into spans,
+ * and a span is linked to the next span of its server if the input leaves no doubt. A problem stays open unless its own
+ * span or a linked one ends it. */
 #ifndef TWIN_LOGS_H
 #define TWIN_LOGS_H
 
@@ -25,17 +27,17 @@ struct TwinLogSpan {
     uint64_t node_id;      /* 0: not logged */
     uint16_t port;         /* 0: not logged */
     bool has_start;        /* the process started in this span */
-    ARRAY_OF(LogEnd) ends; /* the first of each kind and ID */
-    /* After logs_end_problems: */
+    ARRAY_OF(LogEnd) ends; /* the first line that ends a problem, for each kind and node ID */
+    /* logs_end_problems sets the following fields. */
     bool has_exited;
-    const TwinLogSpan *next; /* of the same server; NULL */
+    const TwinLogSpan *next; /* the next span of the same server, or NULL */
 };
 
-/* Adds a line to its span, and returns TwinProblem.span for it. `names` is that of its view. */
+/* Adds a line to its span, and returns the value for TwinProblem.span. `names` is TwinView.names of the line's view. */
 uint32_t logs_add_line(Twin *twin, uint32_t file, Slice names, const LogLine *line);
-/* Ends the problems that `span` has reported so far, and keeps the line for those of earlier spans. */
+/* Marks the matching problems of `span` as ended, and remembers the line for the problems of earlier spans. */
 void logs_add_end(Twin *twin, uint32_t span, const LogEnd *end);
-/* When all texts are read: ends the problems whose end is in a later span. */
+/* Marks the problems as ended that a later span of the same server ends. Call it after all texts are read. */
 void logs_end_problems(Twin *twin);
 void logs_deinit(Twin *twin);
 

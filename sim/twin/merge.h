@@ -1,6 +1,6 @@
-/* merge.h -- what a text says about nodes becomes a part of the twin. Texts of several nodes may
- * disagree: the one that knows the highest epoch is the newest, and of two equal ones a node knows
- * itself best. A slot belongs to whoever claims it with the highest config epoch, as in Redis. */
+/* merge.h -- This function merges the node list of one text into the twin, because the texts of several nodes may
+ * disagree. The text with the highest epoch counts as the newest; in a tie, a node's description of itself wins. A slot
+ * belongs to the node that claims it with the highest config epoch, as in Redis. */
 #ifndef TWIN_MERGE_H
 #define TWIN_MERGE_H
 
@@ -8,7 +8,7 @@
 
 typedef ARRAY_OF(TwinNode) TwinNodes;
 
-/* `epoch`: the highest that the text knows. */
+/* `epoch` is the highest epoch in the text. */
 void merge_text(Twin *twin, const TwinNodes *nodes, uint64_t epoch);
 
 #endif

@@ -5,8 +5,8 @@
 
 #include <inttypes.h>
 
-/* The longest CLUSTER NODES of `node`, or of any node for TWIN_NO_NODE; NULL if there is none. A partial one
- * counts only if the input has nothing better. */
+/* Returns the longest CLUSTER NODES of `node` (of any node for TWIN_NO_NODE), or NULL. A filtered list counts only if
+ * the input has no complete one. */
 static const TwinView *find_longest_list(const Twin *twin, uint32_t node)
 {
     const TwinView *longest = NULL;
@@ -48,7 +48,8 @@ bool missing_check(Twin *twin, Error *err)
         int64_t known = twin_view_number(view, "cluster_known_nodes");
         if (known < 0) continue;
         const TwinView *list = find_list(twin, view);
-        /* The replies that the program has collected are complete, but a handshake can begin between them. */
+        /* Replies that Slotscope collected itself are complete; their counts differ only if a handshake began between
+         * them. */
         bool is_collected = twin->is_collected && view->file == 0;
         if (list && !is_collected && known > list->rows.count)
             return refuse(twin, list, known, err);

@@ -1,11 +1,13 @@
-/* missing.h -- finds node lists that were copied only in part, by cluster_known_nodes of CLUSTER INFO. */
+/* missing.h -- This check detects a node list that was copied only in part, by comparing its length with
+ * cluster_known_nodes of CLUSTER INFO. */
 #ifndef TWIN_MISSING_H
 #define TWIN_MISSING_H
 
 #include "sim/twin/twin.h"
 
-/* After twin_views_resolve. False and *err if lines of CLUSTER NODES are missing, because their absence would look like
- * a fault of the cluster. The other formats can omit nodes, so there the difference is only noted in the account. */
+/* Returns false and sets *err if lines of CLUSTER NODES are missing, because their absence would look like a fault of
+ * the cluster. Other formats can omit nodes, so for them the difference is only noted in the account. Call it after
+ * twin_views_resolve. */
 bool missing_check(Twin *twin, Error *err);
 
 #endif

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define PROBLEMS_MAX (4 * TWIN_NODES_MAX) /* further ones become one PROBLEM_OTHER */
+#define PROBLEMS_MAX (4 * TWIN_NODES_MAX) /* further problems are combined into one PROBLEM_OTHER */
 
 static bool is_repetition(const TwinProblem *a, const TwinProblem *b)
 {
@@ -53,7 +53,7 @@ TwinEndpoint twin_endpoint(Slice address)
     TwinEndpoint endpoint = {{0}};
     TwinNode node = {0};
     address.size = scan_until(address, 0, "@,");
-    /* An explicit bus port, because the default one of a high client port is out of range. */
+    /* Append a dummy bus port, because the default (client port + 10000) is out of range for a high client port. */
     char word[2 * TWIN_NAME_SIZE];
     snprintf(word, sizeof(word), "%.*s@1", (int)address.size, address.chars);
     if (line_read_address(slice_of(word), &node, NULL) && node.port > 0 &&

@@ -15,7 +15,8 @@ static bool has_no_expiring_keys(const TwinView *view)
     return view->other_keys == 0 && scan_has(field(view, "db0"), ",expires=0");
 }
 
-/* PROBLEM_KIND_COUNT: none. A full server drops just below its limit whenever it frees a client buffer. */
+/* Returns the memory problem that INFO shows, or PROBLEM_KIND_COUNT. Usage within 5% of maxmemory counts, because a
+ * full server drops just below its limit whenever it frees a client buffer. */
 static TwinProblemKind find_memory_problem(const TwinView *view)
 {
     int64_t limit = twin_view_number(view, "maxmemory"),

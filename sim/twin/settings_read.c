@@ -1,4 +1,4 @@
-/* settings_read.c -- sorts the directives of the input by name (settings.h). */
+/* settings_read.c -- This file classifies the directives of the input by name (settings.h). */
 #include "sim/base/text/redact.h"
 #include "sim/base/resp/resp.h"
 #include "sim/base/text/scan.h"
@@ -12,10 +12,10 @@ static const char file_only[] = "include user rename-command loadmodule";
 /* Directives of servers that are newer than every profile: Redis 8.10 and Valkey 9.2. */
 static const char newer[] = "cluster-bus-port-protected-mode cluster-replica-priority";
 
-/* They are withheld like passwords. */
+/* These directives are treated like passwords, and never copied. */
 static const char confidential[] = "masteruser primaryuser user aclfile rename-command hash-seed";
 
-/* They show which node a configuration belongs to. Its address comes from the node list. */
+/* These directives only identify the node that a configuration belongs to. Its address comes from the node list. */
 static const char identities[] = "port tls-port cluster-port bind cluster-announce-ip "
                                  "cluster-announce-port cluster-announce-bus-port "
                                  "cluster-announce-tls-port cluster-announce-hostname "
@@ -81,7 +81,8 @@ static void cite_named(Twin *twin, TwinNoteKind kind, TwinPlace place, const cha
     text_deinit(&lower);
 }
 
-/* `value` is the first word behind the name, or for a pair its whole value. */
+/* Stores or notes one directive. `value` is the first word after the name in a file, or the whole value from a
+ * reply. */
 static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Slice line)
 {
     TwinView *view = &twin->views.items[directive.view];
@@ -113,7 +114,8 @@ static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Sl
     }
 }
 
-/* Where a remark begins that a server would refuse: "# ours", "<-- changed", "// 2 s". */
+/* Returns the start of a trailing remark that a server would refuse ("# ours", "<-- changed", "// 2 s"), or
+ * line.size. */
 static uint32_t find_remark(Slice line)
 {
     if (scan_has(line, "\"") && !scan_has(line, "\"\"")) return line.size;

@@ -14,7 +14,7 @@ typedef struct Version {
     uint32_t major, minor; /* major 0: unknown */
 } Version;
 
-/* Each row applies from its version on. */
+/* The RDB format and the profile of each server version. A row applies from `since` up to the next row. */
 static const struct {
     Version since;
     uint32_t rdb;
@@ -78,7 +78,7 @@ static uint32_t take_number(Slice *text)
     return fits ? (uint32_t)number : 0;
 }
 
-/* Valkey reports a redis_version too. */
+/* Returns the server version from INFO. valkey_version is tried first, because Valkey also reports a redis_version. */
 static Version version_of(const TwinView *view)
 {
     Slice text;
@@ -107,7 +107,7 @@ static void note_products(Twin *twin, const TwinView *view)
                   "service, which may promote and replace nodes by its own rules");
 }
 
-/* The profile that has most of the directives; of equal ones the first. */
+/* Returns the profile that knows the most directives of the input, or the first such profile in a tie. */
 static Profile guess_profile(const Twin *twin)
 {
     uint32_t lacking[PROFILE_COUNT] = {0};
@@ -142,8 +142,8 @@ static Version most_common(const Version *versions, uint32_t count)
     return best;
 }
 
-/* Fills in the versions that nodes report. Returns the version of an unidentified node, preferring one
- * whose files the others cannot read, or else the most common version. */
+/* Fills in the versions that nodes report. Returns the version of an unidentified node, preferring one whose RDB files
+ * the others cannot read, or else the most common version. */
 static Version collect(Twin *twin, Version *versions)
 {
     Version stray = {0};
@@ -206,9 +206,8 @@ static void note_profiles(Twin *twin, const Version *versions)
     }
 }
 
-/* Valkey cannot have received the data of Redis 7.4 or later, so such a replica starts empty. An older
- * replica of a newer
- * primary may be in sync, after a failover. */
+/* Notes the replicas whose version cannot synchronize with their primary. Valkey cannot have received data from Redis
+ * 7.4 or later, so such a replica starts empty. An older replica of a newer primary may be in sync after a failover. */
 static void check_replicas(Twin *twin, const Version *versions)
 {
     TwinSet empty = {{0}}, endangered = {{0}}, misjudged = {{0}};

@@ -1,4 +1,5 @@
-/* versions.h -- the profile of each node, from the version in INFO or else from the directives of the input.
+/* versions.h -- This module chooses the profile (the simulated server version) of each node, from the version in INFO
+ * or else from the directives of the input.
  *
  * A version gets the nearest profile among those that refuse the same upgrades. Redis 7.4 writes RDB files that Valkey
  * cannot read, so it gets redis-8.6 and not redis-7.0, whose files Valkey reads (protocol.md §13.7). */
@@ -7,7 +8,7 @@
 
 #include "sim/twin/twin.h"
 
-/* For twin_finish, after the views have their nodes. */
+/* Sets the profile of each node. twin_finish calls it after twin_views_resolve. */
 void versions_settle(Twin *twin);
 
 #endif

@@ -99,7 +99,7 @@ bool twin_port_is_tls(const Twin *twin, uint32_t node)
         const TwinView *view = &twin->views.items[i];
         /* A list has the ports for the kind of connection over which it was read. */
         if (view->is_over_tls && view->rows.count > 0) return true;
-        /* The nodes of a cluster are taken to be alike in this. */
+        /* Assume that either all nodes of a cluster require TLS, or none does. */
         const TwinNode *own = view->node == TWIN_NO_NODE ? asked : &twin->nodes.items[view->node];
         if (listens_only_in_tls(view) || (view->tls_port != 0 && view->tls_port == own->port))
             return true;
@@ -140,7 +140,8 @@ static bool mentions_port(const char *text, const TwinNode *node)
     return mentions(text, port);
 }
 
-/* The only node whose host the text mentions, or else the only one of those, or of all, that has the port. */
+/* Returns the node that the text and port identify, or TWIN_NO_NODE if they are ambiguous. A mentioned host decides; if
+ * the text mentions several hosts or none, the port does. */
 static uint32_t find_mentioned(const Twin *twin, const char *text, uint16_t port)
 {
     enum { BY_HOST, BY_BOTH, BY_PORT, WAYS };
@@ -161,7 +162,7 @@ static uint32_t find_mentioned(const Twin *twin, const char *text, uint16_t port
     return count[way] == 1 ? found[way] : TWIN_NO_NODE;
 }
 
-/* The owner of the only nodes.conf in the folder of the file. */
+/* Returns the node of the nodes.conf in the same folder as `path`, if that folder has exactly one. */
 static uint32_t find_neighbour(const Twin *twin, const char *path)
 {
     size_t size = (size_t)(text_file_name(path) - path);
@@ -184,7 +185,7 @@ static bool is_alone_in_file(const Twin *twin, uint32_t v)
            (v + 1 == twin->views.count || views[v + 1].file != views[v].file);
 }
 
-/* From the most to the least certain evidence. */
+/* Returns the node that reported view `v`, or TWIN_NO_NODE. The most reliable evidence is tried first. */
 static uint32_t find_reporter(const Twin *twin, uint32_t v)
 {
     const TwinView *view = &twin->views.items[v];

@@ -1,7 +1,8 @@
-/* view.h -- what one node reported, before it is merged with the reports of others.
+/* view.h -- A TwinView holds what one node reported, before it is merged with the reports of other nodes. A diagnosis
+ * needs the separate views to find disagreements.
  *
- * The input falls into views: the replies that follow one prompt, one nodes.conf, one configuration file. A node can
- * have several views, and a view need not have a node list. */
+ * The input is divided into views: the replies that follow one prompt, one nodes.conf, or one configuration file. A
+ * node can have several views, and a view need not have a node list. */
 #ifndef TWIN_VIEW_H
 #define TWIN_VIEW_H
 
@@ -36,8 +37,8 @@ typedef struct TwinRow {
 
 struct TwinView {
     uint32_t file, line; /* where it begins */
-    uint32_t node;       /* who reported it, after twin_finish; TWIN_NO_NODE if unknown */
-    /* What identifies that node: "" or 0 if the text does not say. */
+    uint32_t node; /* the node that reported it (set by twin_finish); TWIN_NO_NODE if unknown */
+    /* The following fields identify the reporting node. Each is "" or 0 if the text does not give it. */
     char id[NODE_ID_SIZE + 1];
     char address[TWIN_NAME_SIZE]; /* of the prompt: "10.0.0.1:6379" */
     uint16_t port;
@@ -50,7 +51,7 @@ struct TwinView {
     ARRAY_OF(TwinRange) ranges;
     ARRAY_OF(TwinMove) moves; /* open slots; only the IDs, `slot` and `importing` are set */
     Text fields;              /* the lines of INFO and CLUSTER INFO: "name:value\n" */
-    bool has_data;            /* anything but a node list */
+    bool has_data;            /* the view has content other than a node list */
     bool is_silent;           /* the node did not answer a command */
     bool has_tls_cluster;
     bool is_over_tls;              /* its command line has --tls or a rediss:// address */
@@ -65,7 +66,7 @@ TwinRow *twin_view_add(TwinView *view, const TwinNode *node, Slice address);
 void twin_row_slots(const TwinView *view, const TwinRow *row, uint64_t *slots);
 /* The value of a field of INFO or CLUSTER INFO, such as "cluster_state"; false if the view has none. */
 bool twin_view_field(const TwinView *view, const char *name, Slice *value);
-/* The same as a count; -1 if the view has none. */
+/* Returns a field of INFO or CLUSTER INFO as a number, or -1 if the view does not have it. */
 int64_t twin_view_number(const TwinView *view, const char *name);
 /* Reads the `address` of a row or a view into the address fields of `node`; false if it is no address. */
 bool twin_view_address(const char *address, TwinNode *node);

@@ -1,6 +1,6 @@
-/* zones.h -- which nodes share a zone (a data centre, a rack), guessed from what differs in their
- * host names and addresses. Whoever spreads a cluster puts a replica into another zone than its
- * primary: of all ways to divide the nodes the one counts that shows this best. */
+/* zones.h -- This module assigns nodes to zones (data centres or racks). If the input names none, it guesses them from
+ * the differences in host names and addresses. Operators put a replica in another zone than its primary, so the
+ * grouping that best separates replicas from their primaries wins. */
 #ifndef TWIN_ZONES_H
 #define TWIN_ZONES_H
 
@@ -10,7 +10,7 @@
 
 /* Uses the zones that the input names, or else guesses. The account says which, and says so if there are none. */
 void zones_settle(Twin *twin);
-/* Whether a text has this form: * stands for any letters. */
+/* Returns whether the text matches a glob pattern in which * stands for any characters. */
 bool zones_match(const char *pattern, const char *text);
 
 #endif

@@ -1,4 +1,5 @@
-/* lines.h -- lines of CLUSTER NODES and nodes.conf, of versions 3.0 to 9.x, and words in them.
+/* lines.h -- These functions parse one line of CLUSTER NODES or nodes.conf, in the formats of versions 3.0 to 9.x. The
+ * parsers of other node lists reuse them for IDs, addresses and slots.
  *
  * Versions differ in the address: ip:port, ip:port@bus-port, then a host name behind a comma, then
  * further fields with names (shard-id=, tls-port=, availability-zone=). */
@@ -11,23 +12,23 @@
 
 typedef ARRAY_OF(Slice) Words;
 
-/* The words between blanks; what is left over of quotes and marks at their ends is taken away. */
+/* Splits a line at blanks, and strips leftover quotes and markup from the ends of each word. */
 void line_split(Slice line, Words *words);
-/* The node ID that this word is or ends with, as "12:1f3a..."; false when there is none. */
+/* Sets *id to the node ID that the word is or ends with, as in "12:1f3a...". Returns false if there is none. */
 bool line_id(Slice word, Slice *id);
-/* Where the record of a node begins: an ID with an address behind it. `count` when nowhere. */
+/* Returns the index of the first node ID that is followed by an address, or words->count if there is none. */
 uint32_t line_node_start(const Words *words);
-/* Whether a word can be a part of such a record behind its address. */
+/* Returns whether the word can be one of the fields after the address in a node line. */
 bool line_is_part(Slice word);
 
-/* Reads a record from its ID on. Open slots go to *moves. False and *err, a sentence without the
- * place. */
+/* Parses a node line that starts at its ID, and adds its open slots to twin->moves. On failure it returns false and
+ * sets *err, without the file and line. */
 bool line_read_node(const Slice *words, uint32_t count, TwinNode *node, Twin *twin, Error *err);
-/* "10.0.0.1:6379@16379,host,..." into the fields of a node. */
+/* Parses an address such as "10.0.0.1:6379@16379,host,..." into the fields of a node. */
 bool line_read_address(Slice word, TwinNode *node, Error *err);
-/* "0-5460", "7" */
+/* Adds a range such as "0-5460", or a single slot, to the bit set `slots`. */
 bool line_read_slots(Slice word, uint64_t *slots, Error *err);
-/* A copy with its NUL, cut when it is too long. */
+/* Copies the word as a NUL-terminated string, truncated to fit `capacity`. */
 void line_copy(Slice word, char *out, uint32_t capacity);
 
 #endif

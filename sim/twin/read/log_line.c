@@ -9,7 +9,7 @@
 
 /* --- timestamps --- */
 
-/* From 1; 0 if the text has no name of a month. */
+/* Returns the month (1 to 12) whose abbreviated name is in the text, or 0. */
 static int64_t find_month(Slice text)
 {
     static const char names[][4] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
@@ -39,7 +39,8 @@ static int64_t days_since_1970(int64_t year, int64_t month, int64_t day)
            day - 719469;
 }
 
-/* "05 Jan 2026 10:00:00.123", the same without a year, "Jan  5 10:00:00", ISO 8601, or milliseconds; else 0. */
+/* Parses "05 Jan 2026 10:00:00.123" (the year is optional), "Jan  5 10:00:00", ISO 8601 or a Unix time in milliseconds.
+ * Returns milliseconds since 1970, or 0 for any other text. */
 static int64_t read_time(Slice text)
 {
     int64_t month = find_month(text), year = MISSING_YEAR, day;
@@ -70,7 +71,8 @@ bool log_times_are_ordered(int64_t first_ms, int64_t second_ms)
 
 /* --- formats --- */
 
-/* Where the level stands in "M 05 Jan 2026 10:00:00.123 # MESSAGE"; 0 if no timestamp and level follow the role. */
+/* Returns the index of the level ("#") in "M 05 Jan 2026 10:00:00.123 # MESSAGE", or 0 if no timestamp and level follow
+ * the role. */
 static uint32_t find_level(Slice line, uint32_t role)
 {
     if (!scan_at(line, role + 2, SCAN_DIGITS)) return 0;
@@ -81,8 +83,8 @@ static uint32_t find_level(Slice line, uint32_t role)
     return 0;
 }
 
-/* "1:M 05 Jan 2026 10:00:00.123 # MESSAGE" behind any prefix, or "1:M MESSAGE". `line` includes the prefix that the
- * paste has removed, which can have taken the process ID for a line number. */
+/* Parses "1:M 05 Jan 2026 10:00:00.123 # MESSAGE" after any prefix, or "1:M MESSAGE". `line` includes the prefix that
+ * paste_read removed, because paste_read may have mistaken the process ID for a line number. */
 static bool read_legacy(Slice line, uint32_t start, LogLine *out)
 {
     for (uint32_t role = scan_until(line, start, "MSCX"); role < line.size;

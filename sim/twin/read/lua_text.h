@@ -1,4 +1,4 @@
-/* lua_text.h -- distinguishes a scenario from pasted output, for input whose name does not. */
+/* lua_text.h -- These functions distinguish a Lua scenario from pasted server output when the file name does not. */
 #ifndef TWIN_LUA_TEXT_H
 #define TWIN_LUA_TEXT_H
 
@@ -6,7 +6,7 @@
 
 /* Whether the text passes node lines to `like` or write_nodes, the only uses that a scenario has for them. */
 bool lua_text_embeds_nodes(Slice text);
-/* Whether it begins with a Lua statement, or creates a cluster. It may still have syntax errors. */
+/* Whether the text begins with a Lua statement, or creates a cluster. It may still have syntax errors. */
 bool lua_text_resembles_scenario(Slice text);
 
 #endif

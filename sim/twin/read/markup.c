@@ -10,7 +10,8 @@
 
 /* --- quoted-printable (RFC 2045) --- */
 
-/* A password in base64 can end with "=" too, but its line has one blank and no node ID. */
+/* Returns whether the line ends with a soft line break of quoted-printable ("="). A base64 password can end with "="
+ * too, so the line must also have a node ID or a quoted list. */
 static bool has_soft_break(Slice line)
 {
     bool fits = line.size >= SOFT_BREAK_MIN && line.size <= SOFT_BREAK_MAX;
@@ -86,7 +87,7 @@ static uint32_t take_replacement(Slice text, Text *out)
     return 0;
 }
 
-/* "&gt;", "&#62;", "&#x3e;", and the same escaped twice */
+/* Decodes an HTML entity such as "&gt;", "&#62;" or "&#x3e;", also when it was escaped twice ("&amp;gt;"). */
 static uint32_t take_entity(Slice text, Text *out)
 {
     static const struct {
@@ -135,7 +136,8 @@ static bool is_url(Slice text)
     return scan_starts(text, "mailto:") || scan_starts(text, "http") || scan_starts(text, "tel:");
 }
 
-/* Programs take addresses for links: <URL|text> (Slack), text<URL> (mail), [text](URL), [text|URL] (Jira). */
+/* Replaces a link with its text, because programs turn addresses into links: <URL|text> (Slack), text<URL> (mail),
+ * [text](URL), [text|URL] (Jira). */
 static uint32_t take_link(Slice text, Text *out)
 {
     uint32_t bar = scan_until(text, 1, "|>] "), end = scan_until(text, bar, ">]) ");
@@ -151,7 +153,7 @@ static uint32_t take_link(Slice text, Text *out)
     return end + 1;
 }
 
-/* Colours of a terminal, "```sh" and "{code:java}" mean nothing. */
+/* Returns the size of a terminal colour code, "```sh" or "{code:java}" at the start of the text, or 0. */
 static uint32_t size_of_decoration(Slice text)
 {
     static const char languages[] = "sh bash shell console text txt plain plaintext log conf ini "

@@ -1,4 +1,5 @@
-/* markup.h -- the encodings and markup that mail, chat, tickets and terminals put into a line. */
+/* markup.h -- These functions remove the encodings and markup that mail, chat, ticket systems and terminals add to a
+ * line, so that the parsers see what the server printed. */
 #ifndef TWIN_MARKUP_H
 #define TWIN_MARKUP_H
 

@@ -1,5 +1,5 @@
-/* paste.h -- a pasted text as lines, without what terminals, mail, logs and chat programs add (markup.h, prefix.h).
- * Node lines that have lost the line break between them are separate again. */
+/* paste.h -- A Paste is a pasted text that has been split into lines and cleaned for the parsers. What terminals, mail,
+ * logs and chat programs add is removed (markup.h, prefix.h), and node lines that were run together are separated. */
 #ifndef TWIN_PASTE_H
 #define TWIN_PASTE_H
 
@@ -11,7 +11,7 @@ typedef struct PasteLine {
     uint32_t number, last_number; /* the lines of the file that it stands for, from 1 */
     uint32_t start, size;
     uint32_t prefix_start;        /* where it began, before its prefixes were removed */
-    uint32_t width;               /* in the file, before anything was taken away */
+    uint32_t width;               /* its length in the file, before anything was removed */
     uint32_t origin, origin_size; /* the pod, host or file that its prefix names */
     bool begins_blank, ends_blank;
 } PasteLine;
@@ -26,7 +26,7 @@ typedef struct Paste {
 void paste_read(Slice text, Paste *paste);
 void paste_deinit(Paste *paste);
 
-/* Empty past the last line. */
+/* Returns line `i`, or an empty slice past the last line. */
 static inline Slice paste_line(const Paste *paste, uint32_t i)
 {
     if (i >= paste->lines.count) return (Slice){"", 0};
@@ -34,7 +34,7 @@ static inline Slice paste_line(const Paste *paste, uint32_t i)
                    paste->lines.items[i].size};
 }
 
-/* All that was removed from the start of a line. The line follows it in memory. */
+/* Returns the prefixes that were removed from the start of line `i`. The line follows them directly in memory. */
 static inline Slice paste_prefix(const Paste *paste, uint32_t i)
 {
     const PasteLine *line = &paste->lines.items[i];

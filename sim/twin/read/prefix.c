@@ -6,7 +6,8 @@
 
 #define NAME_CHARACTERS SCAN_ALNUM "._-"
 
-/* In `form`, 9 is a digit, _ a digit or blank, and a a letter. */
+/* Returns whether the text starts with the pattern `form`, in which '9' is a digit, '_' a digit or blank, and 'a' a
+ * letter. */
 static bool has_form(Slice text, const char *form)
 {
     for (uint32_t i = 0; form[i] != '\0'; i++) {
@@ -116,7 +117,7 @@ uint32_t prefix_number(Slice line, uint32_t *number)
     return scan_at(line, bar, "|") ? bar + 1 : bar > end ? bar : 0;
 }
 
-/* An IPv6 address has more colons. */
+/* Recognises "12:" before a directive or a JSON value. A further colon in the word would make it an IPv6 address. */
 uint32_t prefix_lone_number(Slice line)
 {
     uint32_t mark = scan_over(line, 0, SCAN_DIGITS), end = scan_until(line, mark + 1, ": ");

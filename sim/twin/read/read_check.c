@@ -18,13 +18,13 @@ static bool read_slots(Reading *reading, uint32_t *i, TwinNode *node, Error *why
     }
     Slice list = slice_of(text_chars(&joined));
     list.size = scan_until(list, 0, "(");
-    bool fine = true;
-    for (uint32_t at = 0, end; fine && at < list.size; at = end + 1) {
+    bool ok = true;
+    for (uint32_t at = 0, end; ok && at < list.size; at = end + 1) {
         end = scan_until(list, at, " ,[]");
-        fine = end == at || line_read_slots((Slice){list.chars + at, end - at}, node->slots, why);
+        ok = end == at || line_read_slots((Slice){list.chars + at, end - at}, node->slots, why);
     }
     text_deinit(&joined);
-    return fine;
+    return ok;
 }
 
 /* "M: ID 10.0.0.1:6379", and the lines below it */
@@ -112,7 +112,8 @@ static bool read_key_count(Reading *reading)
     return true;
 }
 
-/* Compares a total with the lines above it. */
+/* Compares a summary line, such as "All 16384 slots covered", with the slots listed above it, and adds a problem if
+ * some are missing. */
 static void check_total(Reading *reading, Slice line)
 {
     if (scan_has(line, " keys in ")) {

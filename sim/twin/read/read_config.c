@@ -40,7 +40,8 @@ static void cite_unknown(Reading *reading, Slice name, uint32_t first, uint32_t 
     text_deinit(&shown);
 }
 
-/* CONFIG GET names a directive once, so a repeated one belongs to another node, unless a command asked again. */
+/* Adds a name and value from CONFIG GET. A reply has each directive once, so a second cluster-node-timeout begins
+ * another node's section, unless the text shows the command. */
 static void add_pair(Reading *reading, Slice name, Slice value, uint32_t first, uint32_t last)
 {
     if (!settings_knows(name)) {
@@ -56,7 +57,8 @@ static void add_pair(Reading *reading, Slice name, Slice value, uint32_t first, 
     reading->is_understood = true;
 }
 
-/* A name in place of a value means that the value is empty, or that its line was deleted. */
+/* Returns false if `text` is the name of the next directive; the value of `name` is then empty, or its line was
+ * deleted. */
 static bool can_be_value(Slice name, Slice text)
 {
     return !settings_knows(text) || (scan_starts(name, "shutdown-on") && slice_is(text, "save"));
@@ -64,7 +66,8 @@ static bool can_be_value(Slice name, Slice text)
 
 /* --- CONFIG GET with quotes: numbered, RESP3 map, CSV, JSON --- */
 
-/* The next token, if it continues the reply. A name is always quoted; JSON may have a bare number as a value. */
+/* Consumes the next token if it continues a CONFIG GET reply. A name is always quoted; a JSON value may be a bare
+ * number. */
 static bool take_quoted(Tokens *tokens, Token *token, bool is_value)
 {
     Tokens ahead = *tokens;

@@ -1,4 +1,4 @@
-/* read_errors.c -- errors in place of replies (reading.h). */
+/* read_errors.c -- This file recognises the errors that a text has where a reply was expected (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/twin/read/reading.h"
 
@@ -14,7 +14,8 @@ static const char *const asked_names[] = {[ASKED_UNKNOWN] = "commands",
                                           [ASKED_DBSIZE] = "DBSIZE",
                                           [ASKED_OTHER] = "commands"};
 
-/* The reply to a command can repeat its arguments, so only the kind of error is shown. NULL if the line has none. */
+/* Returns the error code with which the line begins, or NULL. The rest of an error is never shown, because it can
+ * repeat the command's arguments. */
 static const char *find_error(Slice line)
 {
     static const char *const kinds[] = {
@@ -36,7 +37,8 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     if (!scan_starts(line, "Could not connect") && !scan_starts(line, "Error: ") &&
         !scan_starts(line, "I/O error"))
         return false;
-    if (reading->asked == ASKED_UNKNOWN) { /* not a reply, so it may be any text */
+    if (reading->asked ==
+        ASKED_UNKNOWN) { /* no known command precedes the line, so its text is not quoted */
         text_append(out, "no answer");
         return true;
     }

@@ -15,7 +15,7 @@ static const struct {
                 {"repl_backlog_size", "repl-backlog-size"},
                 {"aof_enabled", "appendonly"}};
 
-/* Without the quotes of a reply that was printed as a string, and the type of a RESP3 text. */
+/* Strips the quotes of a reply that was printed as a string, and the "txt:" of a RESP3 verbatim string. */
 static Slice unquoted(Slice line)
 {
     line = scan_from(line, scan_starts(line, "\""));
@@ -24,7 +24,8 @@ static Slice unquoted(Slice line)
     return line;
 }
 
-/* "name:value". Prose and YAML have a blank after the colon, and an address has a dot or hyphen before it. */
+/* Splits an INFO field, "name:value". It rejects prose and YAML, which have a blank after the colon, and addresses,
+ * which have a dot or hyphen before it. */
 static bool split_field(Slice line, Slice *name, Slice *value)
 {
     uint32_t colon = scan_over(line, 0, FIELD_CHARACTERS);
@@ -42,7 +43,8 @@ static bool is_field(const Reading *reading, uint32_t i)
     return split_field(unquoted(paste_line(&reading->paste, i)), &name, &value);
 }
 
-/* "# Server". The sections of a comment in redis.conf have more words or more marks. */
+/* Recognises a section title of INFO, such as "# Server". Headings in a redis.conf have more words or more "#"
+ * signs. */
 static bool is_title(const Reading *reading, uint32_t i)
 {
     Slice line = unquoted(paste_line(&reading->paste, i)), word = scan_from(line, 2);
@@ -97,7 +99,7 @@ static void take_field(Reading *reading, Slice name, Slice value, uint32_t i)
     }
 }
 
-/* Whether the section has this field already, so that this reply is that of another node. */
+/* Returns whether the current section already has this field, which means that the reply is from another node. */
 static bool is_repeated(const Reading *reading, Slice name)
 {
     char field[32];
@@ -147,7 +149,7 @@ bool reading_info(Reading *reading)
     return true;
 }
 
-/* "(integer) 18", or "18" where nothing else can be meant */
+/* Reads the reply to DBSIZE: "(integer) 18", or a bare "18" if it follows that command or is the whole text. */
 bool reading_dbsize(Reading *reading)
 {
     const Words *words = &reading->words;

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#define PARENT_DISTANCE 64 /* lines; a server prints its logo while it starts */
+#define PARENT_DISTANCE 64 /* lines to search for a parent; the startup logo can lie between */
 
 typedef bool LogReader(const Paste *paste, uint32_t i, LogLine *out);
 
@@ -22,8 +22,8 @@ static bool read_nearby(const Reading *reading, LogReader *read, uint32_t i, con
            read(paste, i, out) && !out->is_child;
 }
 
-/* A child has a process ID of its own, and so has a server before it becomes a daemon. Their lines are attributed to
- * the server that names the child, that reports its failure, or that completes its start. */
+/* Attributes a log line to its parent server. A forked child has its own process ID, and so does a server before it
+ * daemonizes. The parent is the nearby server that names the child, reports its failure, or completes the start. */
 static void find_parent(const Reading *reading, LogReader *read, LogLine *line)
 {
     LogLine parent;
@@ -47,7 +47,7 @@ static bool read_log_line(Reading *reading, LogReader *read)
     LogLine line;
     if (!read(&reading->paste, reading->at, &line) || slice_is(reading->words.items[0], "$"))
         return false;
-    /* A node line behind the prefix of a log */
+    /* Leave a line of CLUSTER NODES that only has the prefix of a log to the parser of node lines. */
     if (line_node_start(&reading->words) < reading->words.count &&
         scan_has(line.message, "connected"))
         return false;

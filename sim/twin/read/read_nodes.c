@@ -5,10 +5,10 @@
 
 #define WRAP_WIDTH_MIN 60
 
-/* One way to read the lines of a node. */
+/* One interpretation of a node line that may be wrapped over several lines. */
 typedef struct Record {
     Text text;
-    uint32_t last; /* line */
+    uint32_t last; /* the index of its last line */
     TwinNode node;
     const Slice *words; /* from the ID on, in reading->words */
     bool has_remark;
@@ -25,7 +25,7 @@ static bool are_parts(const Words *words)
     return words->count > 0;
 }
 
-/* A line that ends with an ID whose address is in the next one. */
+/* Returns whether line `i` ends with a node ID, and the next line begins with an address. */
 static bool is_split_start(Reading *reading, uint32_t i)
 {
     Slice id;
@@ -54,7 +54,8 @@ static bool stands_alone(Reading *reading, uint32_t i)
     return scan_ends(first, ">") || scan_is_one_of(first, "vars (integer) $ #");
 }
 
-/* Rows that a terminal has cut are all equally long, but for a blank at their end. */
+/* Guesses how long lines were wrapped. If the wrapped lines are equally long (except for a final blank), a terminal has
+ * cut them at its width. */
 Break reading_find_break(Reading *reading)
 {
     uint32_t widest = 0, least = UINT32_MAX, count = 0;
@@ -110,7 +111,7 @@ static void gather(Reading *reading, Break how, Record *record)
 
 /* --- records --- */
 
-/* A word that is meant as slots may still be damaged; anything else begins a remark. */
+/* Returns whether the word looks like slots, even if it is damaged. Any other word begins a remark. */
 static bool is_meant_as_slots(Slice word)
 {
     uint32_t dash = scan_until(word, 1, "-");
@@ -149,7 +150,8 @@ static bool parse(Reading *reading, Break how, Record *record)
     return line_read_node(record->words, end - start, &record->node, reading->twin, &record->why);
 }
 
-/* One broken line does not show how it was broken, so both ways are tried. A reading without a remark is preferred. */
+/* Parses a wrapped node line by trying both kinds of line break, because a single line does not show which was used. A
+ * result without a trailing remark is preferred. */
 static bool parse_best(Reading *reading, Record *record)
 {
     Break usual = reading->breaks, other = usual == BREAK_WORDS ? BREAK_ANYWHERE : BREAK_WORDS;
@@ -183,7 +185,7 @@ static void keep(Reading *reading, const Record *record, uint32_t first_move)
                      "remarks at the end of a line");
 }
 
-/* A sentence or a log line can name an ID and an address, too. */
+/* Returns whether the words are prose or a log line that merely mentions a node ID and an address. */
 static bool is_sentence(const Words *words)
 {
     uint32_t start = line_node_start(words);
@@ -224,7 +226,7 @@ bool reading_node_line(Reading *reading)
     return is_read || !is_prose;
 }
 
-/* A node line that has lost its beginning. Without it the cluster would be a different one. */
+/* Refuses the input if the current line is a node line that has lost its beginning. Ignoring it would drop a node. */
 bool reading_damaged_line(Reading *reading)
 {
     const Words *words = &reading->words;

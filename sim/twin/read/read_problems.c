@@ -36,7 +36,8 @@ static const char *const harmless[] = {"Using a password with",
 
 /* --- the parts of a line --- */
 
-/* A phrase that begins with a capital letter begins a word: "REMOVED" is not "MOVED". */
+/* Returns whether the line contains one of the phrases. A capitalised phrase must not follow a capital letter, so that
+ * "REMOVED" does not match "MOVED". */
 static bool has_phrase(const char *line, const char *const *list)
 {
     for (; *list; list++) {
@@ -73,8 +74,8 @@ static bool resembles_node(Slice line)
            (digits >= 20 && digits < line.size && digits <= NODE_ID_SIZE);
 }
 
-/* The last IP with a port, or a host name with a port where a sentence announces one. What precedes an "@" can be
- * a password. */
+/* Returns the last IP:port in the line, or host:port after a word such as "at" or "to". Text before an "@" is skipped,
+ * because it can be a password. */
 static TwinEndpoint find_endpoint(Slice line)
 {
     TwinEndpoint found = {{0}};
@@ -121,7 +122,8 @@ void reading_add_problem(Reading *reading, TwinProblemKind kind)
     twin_add_problem(reading->twin, &problem);
 }
 
-/* The output of a tool is in order, but other lines without a server and a time can be in any. */
+/* Ends earlier problems of redis-cli --cluster in this file. Only that tool's output is known to be in order; other
+ * lines without a server and a time may not be. */
 static void end_tool_problems(Reading *reading, const LogEnd *end)
 {
     if (end->kind != PROBLEM_JOIN_PENDING && end->kind != PROBLEM_CREATE_UNFINISHED &&
@@ -136,7 +138,7 @@ static void end_tool_problems(Reading *reading, const LogEnd *end)
     }
 }
 
-/* Returns whether the line is of a kind that ends a problem. */
+/* Ends the problems that this line shows to be over. Returns whether it has a phrase that ends any kind of problem. */
 static bool end_problems(Reading *reading, const char *line, uint32_t span)
 {
     bool is_end = false;
@@ -156,7 +158,7 @@ bool reading_is_warning(Slice message)
     return scan_starts(message, "WARNING") || scan_starts(message, "Warning");
 }
 
-/* PROBLEM_KIND_COUNT: none. */
+/* Returns the kind of problem that the line reports, or PROBLEM_KIND_COUNT if it reports none. */
 static TwinProblemKind classify(const char *line, LineSeverity severity)
 {
     if (has_phrase(line, harmless)) return PROBLEM_KIND_COUNT;
@@ -169,7 +171,8 @@ static TwinProblemKind classify(const char *line, LineSeverity severity)
                                                                         : PROBLEM_KIND_COUNT;
 }
 
-/* Some fields of a node line, as awk prints them. The first one identifies the node. */
+/* Adds the problems of a node line that a filter such as awk has reduced to some fields. The first field names the
+ * node. */
 static void add_cut_line(Reading *reading, Slice line)
 {
     Slice first = {line.chars, scan_until(line, 0, " \t")};
@@ -198,7 +201,7 @@ bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, u
     if (kind == PROBLEM_KIND_COUNT) return false;
     if (kind == PROBLEM_OTHER && span != 0 && reading_is_warning(line)) kind = PROBLEM_WARNING;
     TwinProblem problem = reading_problem(reading, kind);
-    /* A log, or a line of unknown meaning, can have the address of a client. */
+    /* Take no address from a log or from a line of unknown meaning, where it may be that of a client. */
     if (span == 0 && kind != PROBLEM_OTHER) {
         TwinEndpoint named = find_endpoint(line);
         if (named.chars[0]) problem.address = named;

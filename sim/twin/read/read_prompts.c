@@ -5,7 +5,8 @@
 
 #include <string.h>
 
-/* The following lines are about the node at `address`, or the one that `names` mentions. Either may be empty. */
+/* Attributes the following lines to the node at `address`, or to the node that `names` mentions. Either may be
+ * empty. */
 static void turn_to(Reading *reading, Slice address, Slice names)
 {
     TwinView *view = reading_view(reading);
@@ -13,7 +14,8 @@ static void turn_to(Reading *reading, Slice address, Slice names)
                    (names.size == 0 || slice_equal(slice_of(text_chars(&view->names)), names));
     if (is_same) return;
     bool is_new = view->rows.count == 0 && !view->has_data && !view->address[0];
-    if (!is_new) reading_section_next(reading); /* else a heading, and then a prompt */
+    if (!is_new)
+        reading_section_next(reading); /* an empty section, as after a heading, is reused */
     view = reading_view(reading);
     line_copy(address, view->address, sizeof(view->address));
     if (names.size > 0 && view->names.size > 0) text_append(&view->names, " ");
@@ -60,7 +62,7 @@ void reading_follow_origin(Reading *reading)
 
 /* --- prompts and command lines --- */
 
-/* The first command of interest among the words from `first` on. */
+/* Returns the first command that has a parser, among the words from `first` on. */
 static Asked find_command(const Words *words, uint32_t first)
 {
     for (uint32_t i = first; i < words->count; i++) {
@@ -103,7 +105,8 @@ static bool read_cli_prompt(Reading *reading)
     return set_command(reading, find_command(words, at + 1));
 }
 
-/* The address that the options of redis-cli from word `first` on select. False if they name no host. */
+/* Appends the address that the options of redis-cli select, from word `first` on. Returns false if they name no
+ * host. */
 static bool append_target(const Words *words, uint32_t first, Text *out)
 {
     Slice host = {0}, port = slice_of("6379");
@@ -196,7 +199,7 @@ bool reading_prompt(Reading *reading)
     bool is_repeated = reading->asked == ASKED_NODES &&
                        strcmp(no_reply.address.chars, reading->no_reply.address.chars) == 0;
     if (!is_repeated) reading_end_reply(reading);
-    /* The output of a command line can go to a filter or a file. */
+    /* Expect a reply only if the output of the command goes to neither a filter nor a file. */
     reading->awaits_reply = reading->asked == ASKED_NODES &&
                             slice_is(words->items[words->count - 1], "nodes") &&
                             !scan_has(line, " >") && !reading->is_filtered;

@@ -37,7 +37,7 @@ typedef ARRAY_OF(Entry) Entries;
 
 /* --- tokens --- */
 
-/* The raw form shows an empty string as an empty line, so it is skipped in all forms. */
+/* Reads the next non-empty token. Raw output shows an empty string only as a blank line, so all formats skip it. */
 static bool take(Tokens *tokens, Token *token)
 {
     while (tokens_next(tokens, token)) {
@@ -46,7 +46,7 @@ static bool take(Tokens *tokens, Token *token)
     return false;
 }
 
-/* The following functions advance only if the next token fits. */
+/* This and the following take_* functions consume a token only if it matches. */
 
 static bool take_word(Tokens *tokens, const char *word)
 {
@@ -94,7 +94,7 @@ static bool is_name_next(Tokens tokens)
            take_word(&tokens, "nodes");
 }
 
-/* The name of a field and its value, which may be empty. */
+/* Consumes the name of a field and its value, which may be empty, and copies the value. */
 static void take_field(Tokens *tokens, char *value)
 {
     Token token;
@@ -118,7 +118,7 @@ static bool is_id(const char *text)
 
 /* --- entries become nodes --- */
 
-/* In the form of CLUSTER NODES. */
+/* Appends the address of an entry in the format of CLUSTER NODES. */
 static void append_address(const Entry *entry, Text *out)
 {
     const char *endpoint = entry->fields[FIELD_ENDPOINT], *ip = entry->fields[FIELD_IP];
@@ -144,7 +144,7 @@ static bool is_primary(const Entry *entry)
     return scan_is_one_of(slice_of(entry->fields[FIELD_ROLE]), "master primary");
 }
 
-/* The entries stand in lines `first` to `last`. */
+/* Adds the entries, which were read from lines `first` to `last`, to the current node list. */
 static void add_nodes(Reading *reading, TwinList list, const Entries *entries, uint32_t first,
                       uint32_t last)
 {
@@ -179,7 +179,7 @@ typedef struct Shard {
     Entries entries;
 } Shard;
 
-/* A field that a later version may add: a name and a value, with a known field behind them. */
+/* Skips a field that a later version may add: an unknown name and its value, followed by a known field. */
 static bool skip_unknown_field(Reading *reading, Tokens *tokens)
 {
     Token name, value;
@@ -193,7 +193,7 @@ static bool skip_unknown_field(Reading *reading, Tokens *tokens)
     return true;
 }
 
-/* Valkey gives a shard an ID, too. No field of a node follows it. */
+/* Skips the ID that Valkey lists for a shard. Unlike the ID of a node, it is not followed by another node field. */
 static bool skip_shard_id(Tokens *tokens)
 {
     char id[TWIN_NAME_SIZE] = "";
@@ -205,7 +205,7 @@ static bool skip_shard_id(Tokens *tokens)
     return true;
 }
 
-/* Each node begins with the same field, and ends where a field is repeated. */
+/* Reads the nodes of a shard. All nodes begin with the same field, so a repeated field begins the next node. */
 static void take_shard_nodes(Reading *reading, Tokens *tokens, Shard *shard)
 {
     Field first = peek_field(*tokens);
@@ -224,7 +224,7 @@ static void take_shard_nodes(Reading *reading, Tokens *tokens, Shard *shard)
     }
 }
 
-/* The keys come in the order of the server, or sorted by a JSON tool. */
+/* Reads one shard. "slots" and "nodes" may come in either order, because JSON tools sort the keys. */
 static bool take_shard(Reading *reading, Tokens *tokens, Shard *shard)
 {
     Tokens ahead = *tokens;
@@ -244,7 +244,8 @@ static bool take_shard(Reading *reading, Tokens *tokens, Shard *shard)
     return true;
 }
 
-/* After a failover a shard lists its old primary too, as failed. */
+/* Finds the primary of a shard, and makes it the owner of the slots. After a failover, the failed old primary is listed
+ * too. */
 static void assign_roles(Reading *reading, Shard *shard, uint32_t line)
 {
     Entry *primary = NULL;
@@ -309,7 +310,7 @@ static bool take_endpoint(Tokens *tokens, Entry *entry)
     return true;
 }
 
-/* A node is listed again for each range of its shard. */
+/* Adds an entry, or only its slots if the node is known. CLUSTER SLOTS repeats a node for each range of its shard. */
 static void merge_entry(Entries *entries, const Entry *entry)
 {
     for (uint32_t i = 0; i < entries->count; i++) {
@@ -321,7 +322,8 @@ static void merge_entry(Entries *entries, const Entry *entry)
     array_push(NULL, entries, *entry);
 }
 
-/* A range with its nodes. A range that is `listed` already begins another reply. */
+/* Reads one range of CLUSTER SLOTS with its nodes. Returns false for a range in `listed`, which begins another
+ * reply. */
 static bool take_slots_entry(Tokens *tokens, Entries *entries, uint64_t *listed)
 {
     Entry primary = {.fields[FIELD_ROLE] = "master"};

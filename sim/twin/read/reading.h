@@ -1,8 +1,9 @@
-/* reading.h -- the state of twin_read, and the readers for the kinds of text.
+/* reading.h -- This header declares the state of twin_read, and one reader for each kind of text. read.c offers each
+ * line to the readers in turn.
  *
  * A reader looks at line `at`, whose words are in `words`. If the line is not of its kind, it returns false and changes
- * nothing. Otherwise it reads as many lines as belong together, cites each in the account, and leaves `at` on the last
- * one. So every line that is not blank ends up in the account. */
+ * nothing. Otherwise it reads all lines that belong together, cites each in the account, and leaves `at` on the last
+ * one. So every line that is not blank appears in the account. */
 #ifndef TWIN_READING_H
 #define TWIN_READING_H
 
@@ -42,10 +43,10 @@ typedef struct Reading {
     bool is_conf; /* most lines are directives */
     Break breaks;
     uint32_t after_pair;    /* the line that follows the last raw pair of CONFIG GET; 0: none */
-    uint32_t after_secret;  /* the same for a directive with a secret */
+    uint32_t after_secret;  /* the line after a secret directive with an empty value; 0: none */
     bool awaits_reply;      /* the previous line asks for CLUSTER NODES */
     bool is_filtered;       /* the last command line prints only a part of a node list */
-    TwinProblem no_reply;   /* what it means if no reply follows */
+    TwinProblem no_reply;   /* the problem to add if no reply follows */
     uint32_t counted_slots; /* in the summary lines of `--cluster info` so far */
 
     /* The current section, which becomes one view. */
@@ -67,7 +68,7 @@ void reading_section_begin(Reading *reading);
 void reading_section_end(Reading *reading);
 /* Ends the section and begins one about an unknown node. */
 void reading_section_next(Reading *reading);
-/* The same for another section about the same node. */
+/* Ends the section and begins another about the same node. */
 void reading_section_continue(Reading *reading);
 /* Adds an entry of a node list, which stands in lines `first` to `last`. A repeated node begins a new section. */
 TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node, Slice address,
@@ -75,7 +76,7 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
 
 /* --- read_prompts.c, read_errors.c --- */
 
-/* Follows the pod, host or file that the prefix of the line names. */
+/* Switches to the section of the pod, host or file that the prefix of the current line names. */
 void reading_follow_origin(Reading *reading);
 bool reading_prompt(Reading *reading);
 /* At a prompt or the end of the text: notes a CLUSTER NODES that got no reply. */
@@ -85,19 +86,19 @@ bool reading_error(Reading *reading);
 
 /* --- read_problems.c, read_log.c --- */
 
-/* What a line means that has no phrase of problems.def. */
+/* How to classify a line that has no phrase of problems.def. */
 typedef enum LineSeverity {
-    SEVERITY_NOTICE,  /* nothing */
+    SEVERITY_NOTICE,  /* never a problem */
     SEVERITY_UNKNOWN, /* a problem if it has a word such as "failed" */
-    SEVERITY_ERROR    /* a problem */
+    SEVERITY_ERROR    /* always a problem */
 } LineSeverity;
 
-/* A problem at the current line, with the address of the node that was asked. */
+/* Returns a problem that is located at the current line, with the address of the node that was queried. */
 TwinProblem reading_problem(const Reading *reading, TwinProblemKind kind);
 void reading_add_problem(Reading *reading, TwinProblemKind kind);
 /* Adds or ends the problem that the current line reports; true if it adds one. `span` is as in TwinProblem. */
 bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint32_t span);
-bool reading_is_warning(Slice message); /* it begins with that word */
+bool reading_is_warning(Slice message); /* whether it begins with "WARNING" or "Warning" */
 bool reading_log(Reading *reading);
 bool reading_syslog(Reading *reading);
 
@@ -107,7 +108,7 @@ bool reading_syslog(Reading *reading);
 TwinPlace reading_place(const Reading *reading, uint32_t first, uint32_t last);
 void reading_cite(Reading *reading, TwinNoteKind kind, uint32_t first, uint32_t last,
                   const char *topic);
-/* Refuses the input because of this line. Returns true: the line is dealt with. */
+/* Rejects the whole input because of this line. Always returns true, which a reader passes on as "line handled". */
 bool reading_refuse(Reading *reading, uint32_t line, const char *why);
 
 /* --- read_nodes.c, read_check.c, read_topology.c, read_config.c, read_info.c --- */

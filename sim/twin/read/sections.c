@@ -1,7 +1,7 @@
 /* sections.c -- divides a text into sections, each about one node (reading.h).
  *
  * A text can hold the replies of many nodes. A section ends at a prompt, command line, heading or prefix that names
- * another node, and where something is said a second time. */
+ * another node, and where a node or a field is repeated. */
 #include "sim/base/text/scan.h"
 #include "sim/trace/state/state.h"
 #include "sim/twin/read/reading.h"
@@ -27,7 +27,8 @@ void reading_section_begin(Reading *reading)
     array_clear(&reading->list_places);
 }
 
-/* Whether the port of the prompt or of INFO is not that of `myself`, but that of another node. */
+/* Returns whether the node list is from another node than the rest of the section: the port of the prompt or of INFO
+ * belongs to a node that is not `myself`. */
 static bool has_foreign_list(const Reading *reading)
 {
     const TwinView *view = reading_view(reading);
@@ -82,7 +83,8 @@ static void find_stray_loopback(Reading *reading)
                                         .place = place_of_line(local->file, local->line)});
 }
 
-/* A diagnosis cannot be based on a partial list, but must not lose the faults in it. */
+/* Turns the failure flags and open slots of a filtered node list into problems. A diagnosis cannot use such a list, but
+ * must still report them. */
 static void add_partial_list(Twin *twin, const TwinView *view)
 {
     TwinPlace place = place_of_line(view->file, view->rows.items[0].line);

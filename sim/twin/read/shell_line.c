@@ -7,7 +7,7 @@
 #define WORD_CHARACTERS SCAN_ALNUM "-_"
 #define SEARCHES        "grep egrep fgrep zgrep rg awk gawk findstr select-string"
 
-/* Moves *at behind the next word, and returns that; empty at the end of the line. */
+/* Returns the next word and moves *at past it. The result is empty at the end of the line. */
 static Slice next_word(Slice line, uint32_t *at)
 {
     uint32_t start = scan_until(line, *at, WORD_CHARACTERS);
@@ -34,7 +34,8 @@ bool shell_line_searches(Slice line)
     return false;
 }
 
-/* The idioms that print whole files with their names, and substitutions, as for masking. */
+/* Returns whether a filter keeps every line: an idiom that prints whole files with their names, or a sed
+ * substitution. */
 static bool keeps_everything(Slice command)
 {
     static const char *const starts[] = {"tail -n +1 ", "tail -n+1 ", "tail +1 ",  "grep . ",

@@ -1,12 +1,14 @@
-/* shell_line.h -- the commands in a pasted line of a shell that select parts of a text. */
+/* shell_line.h -- These functions recognise filters such as grep in a pasted shell command, because the output after
+ * such a command may be incomplete. */
 #ifndef TWIN_SHELL_LINE_H
 #define TWIN_SHELL_LINE_H
 
 #include "sim/base/slice.h"
 
-/* Whether the line runs a search such as grep, behind any prompt or none. Its pattern is not a message. */
+/* Whether the line runs a search such as grep, with or without a prompt. Its pattern must not be read as an error
+ * message. */
 bool shell_line_searches(Slice line);
-/* Whether it prints a node list through a command that can omit lines or fields. */
+/* Whether the line prints a node list through a command that can omit lines or fields. */
 bool shell_line_filters_list(Slice line);
 
 #endif

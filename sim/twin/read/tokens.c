@@ -57,7 +57,7 @@ static void append(Token *token, Slice part)
     line_copy(part, token->text + used, TOKEN_SIZE - used);
 }
 
-/* A line that was cut where it was full continues without a blank. */
+/* Returns whether line `i` was wrapped in the middle of a word, so that the next line continues it without a blank. */
 static bool is_cut(const Paste *paste, uint32_t i)
 {
     const PasteLine *line = &paste->lines.items[i];

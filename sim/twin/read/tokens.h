@@ -1,5 +1,5 @@
-/* tokens.h -- the strings and numbers of a nested reply, however a client has printed it: raw, numbered, as RESP3 maps,
- * CSV, JSON or a Python value. The nesting is dropped, because the raw form does not show it. */
+/* tokens.h -- This tokenizer extracts the strings and numbers of a nested reply, however a client has printed it: raw,
+ * numbered, as RESP3 maps, CSV, JSON or a Python value. It drops the nesting, because the raw form does not show it. */
 #ifndef TWIN_TOKENS_H
 #define TWIN_TOKENS_H
 
@@ -19,7 +19,7 @@ typedef struct Tokens {
     uint32_t line, at;
 } Tokens;
 
-/* Skips punctuation, numbering, type names and nulls. False at the end of the text. */
+/* Reads the next token, skipping punctuation, numbering, type names and nulls. Returns false at the end of the text. */
 bool tokens_next(Tokens *tokens, Token *token);
 /* Whether the rest of the current line has no token. */
 bool tokens_at_line_end(Tokens tokens);
